@@ -9,15 +9,18 @@ const laneOf = (id: JobId): string => id.slice(0, id.indexOf('/'))
 
 const NONE: ReadonlySet<string> = new Set()
 
+const lanesOf = (jobs: readonly { readonly id: JobId }[]): ReadonlySet<string> =>
+  jobs.length === 0 ? NONE : new Set(jobs.map(({ id }) => laneOf(id)))
+
 export function freedLanes<T extends MessageType>(type: T, request: Request<T>, reply: Reply<T>): ReadonlySet<string> {
   switch (type) {
     case 'job.turn': {
       const { settlements } = request as Request<'job.turn'>
-      return settlements.length === 0 ? NONE : new Set(settlements.map(({ id }) => laneOf(id)))
+      return lanesOf(settlements)
     }
     case 'lease.reap': {
       const { decisions } = request as Request<'lease.reap'>
-      return decisions.length === 0 ? NONE : new Set(decisions.map(({ id }) => laneOf(id)))
+      return lanesOf(decisions)
     }
     case 'job.cancel': {
       const { ids, force } = request as Request<'job.cancel'>
@@ -46,6 +49,7 @@ export class LimitedLanes {
     if (type === 'job.turn') this.note(request as Request<'job.turn'>, reply as Reply<'job.turn'>)
     // Nobody else tells of what was taken by force or reaped, and both are rare.
     const isAnyLane = type !== 'job.turn'
+    if (!isAnyLane && this.lanes.size === 0) return []
     return [...freedLanes(type, request, reply)].filter((lane) => isAnyLane || this.lanes.has(lane))
   }
 

@@ -92,9 +92,14 @@ export function nextEpochUs(previous: number, storeNowUs: number): number {
   return Math.max(previous + 1, storeNowUs)
 }
 
+/** What the last token began with, joined once: the jobs of a claim share it, and each would be a rope of seven pieces. */
+let stem = { epoch: 0, workerId: '', nonce: '', text: '0::.' }
+
 /** The token of one grant. `ordinal` tells apart the jobs that one claim is given. */
 export function leaseToken(epoch: number, workerId: string, nonce: string, ordinal: number): string {
-  return `${epoch}:${workerId}:${nonce}.${ordinal}`
+  if (epoch !== stem.epoch || nonce !== stem.nonce || workerId !== stem.workerId)
+    stem = { epoch, workerId, nonce, text: [epoch, workerId, `${nonce}.`].join(':') }
+  return stem.text + ordinal
 }
 
 /** States in which a job may be found after its own settlement of that kind was applied: then it is known as repeated. */

@@ -93,6 +93,8 @@ export class ResultWaiters {
 
   /** The job has ended. */
   notify(id: JobId): void {
+    // Also an empty map would have the id joined and hashed first.
+    if (this.waiters.size === 0) return
     const waiters = this.waiters.get(id)
     if (waiters === undefined) return
     // Whatever ends was there, even if it is not kept.

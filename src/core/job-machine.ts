@@ -51,7 +51,10 @@ function deriveTable(): TransitionTable {
 /** Every legal move, derived from the machine. */
 export const TRANSITIONS: TransitionTable = deriveTable()
 
+/** The same as maps: a job makes four moves, and objects of nine shapes are slow to ask by a name that varies. */
+const MOVES = new Map(Object.entries(TRANSITIONS).map(([state, moves]) => [state, new Map(Object.entries(moves))]))
+
 /** The state after `event`, or null when the move is not legal. */
 export function nextState(state: MachineState, event: JobEventType): JobState | null {
-  return TRANSITIONS[state][event] ?? null
+  return MOVES.get(state)?.get(event) ?? null
 }

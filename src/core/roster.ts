@@ -17,7 +17,8 @@ export class Roster<T extends Member> {
   }
 
   has(member: T): boolean {
-    return this.members[member.place] === member
+    // To the engine -1 is no index but the name of a property, which makes every look here a slow one.
+    return member.place !== -1 && this.members[member.place] === member
   }
 
   add(member: T): void {

@@ -62,7 +62,7 @@ export const LUA_MUTANTS = [
   {
     name: 'lua-settle-by-the-start-of-a-token',
     file: `${INCLUDE}/held.lua`,
-    find: 'return string.find(text, token, 2, true) == 2 and string.byte(text, 2 + #token) == 124',
+    find: 'return string.find(text, token, 2, true) == 2 and byte(text, 2 + #token) == 124',
     replace: 'return string.find(text, token, 2, true) == 2',
     suites: [BOUNDS],
   },
@@ -285,7 +285,7 @@ local asked = read_others(tonumber(others))`,
   {
     name: 'lua-lease-left-by-a-forgotten-job',
     file: `${INCLUDE}/settle.lua`,
-    find: 'for _, id in ipairs(done) do completed_leases[#completed_leases + 1] = id end',
+    find: 'completed_leases = done',
     replace: '',
     suites: [BOUNDS],
     second: [MODEL],

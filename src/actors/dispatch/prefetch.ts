@@ -23,7 +23,9 @@ interface Held {
 
 export class Prefetch {
   private readonly limit: number
-  private held: Held[] = []
+  /** From `head` on; `shift` would move all others for each job. */
+  private held: (Held | undefined)[] = []
+  private head = 0
   private averageMs: number | null = null
   private timer: TimerHandle = null
 
@@ -33,12 +35,12 @@ export class Prefetch {
   }
 
   get size(): number {
-    return this.held.length
+    return this.held.length - this.head
   }
 
   /** Whether another one may be held beside those that start at once in `free` slots. */
   hasRoom(free: number): boolean {
-    return this.held.length - Math.max(0, free) < this.limit
+    return this.size - Math.max(0, free) < this.limit
   }
 
   /** Told how long each attempt took. */
@@ -59,17 +61,25 @@ export class Prefetch {
   }
 
   hold(actor: JobActor, now: number): void {
+    if (this.head > 0) {
+      this.held = this.held.slice(this.head)
+      this.head = 0
+    }
     this.held.push({ actor, since: now })
   }
 
   /** The one that has waited longest. */
   take(): JobActor | undefined {
-    return this.held.shift()?.actor
+    if (this.size === 0) return undefined
+    const first = this.held[this.head]
+    this.held[this.head] = undefined
+    this.head += 1
+    return first?.actor
   }
 
   /** Calls `overdue` when something has been held for `HELD_MS`; once, and only if anything is held now. */
   watch(timers: Timers, overdue: () => void): void {
-    if (this.held.length === 0 || this.timer !== null) return
+    if (this.size === 0 || this.timer !== null) return
     this.timer = timers.set(() => {
       this.timer = null
       overdue()
@@ -83,8 +93,10 @@ export class Prefetch {
 
   /** Takes out all that were held since `since` or before. */
   takeHeldSince(since: number): readonly JobActor[] {
-    const overdue = this.held.filter((each) => each.since <= since)
-    this.held = this.held.filter((each) => each.since > since)
+    const held = this.held.filter((each) => each !== undefined)
+    const overdue = held.filter((each) => each.since <= since)
+    this.held = held.filter((each) => each.since > since)
+    this.head = 0
     return overdue.map(({ actor }) => actor)
   }
 }

@@ -82,7 +82,7 @@ export class MemoryBackend implements Backend {
       const reply = handler(request)
       if (this.shared.ends.isAwaited) this.shared.ends.tell(lanesEnded(type, request))
       if (FILLING.has(type)) this.hint(null)
-      else {
+      else if (type !== 'job.turn' || this.shared.store.hasHadPolicies) {
         // What follows in a topic goes to the same worker as a rule, which asks as it settles.
         const isTaken = type !== 'job.turn'
         for (const lane of freedLanes(type, request, reply))

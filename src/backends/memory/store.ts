@@ -54,6 +54,8 @@ export class MemoryStore {
     this.movedOn(row)
   })
   private sequence = 0
+  /** Until then no lane has limits. */
+  hasHadPolicies = false
 
   private readonly kept = {
     jobs: this.jobs,
@@ -199,7 +201,7 @@ export class MemoryStore {
   private forget(row: JobRow): void {
     const { id, lane, idempotencyKey } = row.definition
     this.jobs.delete(id)
-    this.expiring.delete(row)
+    if (this.expiring.size > 0) this.expiring.delete(row)
     this.links.removed(id)
     row.forget()
     if (idempotencyKey !== null) this.keys.delete(keyOf(lane, idempotencyKey))
@@ -317,6 +319,7 @@ export class MemoryStore {
 
   private policy({ changes, usage = [] }: Request<'queue.policy'>): Reply<'queue.policy'> {
     const now = this.clock.now()
+    this.hasHadPolicies ||= changes.length > 0
     for (const change of changes) changePolicy(this.lane(change.lane), change, now)
     const content = { running: this.running.list(), now }
     return {

@@ -39,13 +39,18 @@ function textOf(name: string, args: readonly (string | number)[]): string {
   return Buffer.byteLength(text) === text.length ? text : lineOf(name, args, Buffer.byteLength)
 }
 
+/** What ends one argument and begins the next. Made once for short ones, so that a line has two pieces an argument in place of five. */
+const between = (bytes: number): string => `\r\n$${bytes}\r\n`
+const BETWEEN = Array.from({ length: 256 }, (_, bytes) => between(bytes))
+
 function lineOf(name: string, args: readonly (string | number)[], bytesIn: (text: string) => number): string {
-  let line = `*${args.length + 1}\r\n$${name.length}\r\n${name}\r\n`
+  let line = `*${args.length + 1}\r\n$${name.length}\r\n${name}`
   for (const argument of args) {
     const text = typeof argument === 'string' ? argument : String(argument)
-    line += `$${bytesIn(text)}\r\n${text}\r\n`
+    const bytes = bytesIn(text)
+    line += (bytes < BETWEEN.length ? BETWEEN[bytes] : between(bytes)) + text
   }
-  return line
+  return `${line}\r\n`
 }
 
 /** The driver takes other byte arrays than its own for text. */

@@ -129,8 +129,35 @@ function payloadOf(bytes: Buffer, from: number): Payload {
 
 const optional = (text: string | undefined): number | null => (text === undefined || text === '' ? null : Number(text))
 
+/** A job without options that could run at once, with JSON as its input. */
+const PLAIN = /^(\d+) \d+ 0 {2}\n([^\n]*)\n\n/
+/** Beyond this, to decode in vain costs more than it can save. */
+const PLAIN_BYTES_MAX = 512
+/** Jobs that share the very text of their type find their handler and counters without it being hashed again. */
+let lastType = ''
+
+/** The most usual definition, with one call into the buffer in place of six; null: it is another. */
+function unpackPlain(bytes: Buffer): ClaimedDefinition | null {
+  if (bytes.length > PLAIN_BYTES_MAX) return null
+  const text = bytes.toString()
+  const head = PLAIN.exec(text)
+  if (head === null || text[head[0].length] !== JSON_PAYLOAD) return null
+  if (head[2] !== lastType) lastType = head[2] ?? ''
+  return {
+    runAt: Number(head[1]),
+    deadlineAt: null,
+    type: lastType,
+    maxAttempts: USUAL.maxAttempts,
+    maxCrashes: USUAL.maxCrashes,
+    options: NO_OPTIONS,
+    payload: text.slice(head[0].length + 1),
+  }
+}
+
 /** What a claim needs of a definition. Throws STORE_CORRUPT. */
 export function unpackClaimed(bytes: Buffer): ClaimedDefinition {
+  const plain = unpackPlain(bytes)
+  if (plain !== null) return plain
   const first = bytes.indexOf(NEWLINE)
   const second = bytes.indexOf(NEWLINE, first + 1)
   const third = bytes.indexOf(NEWLINE, second + 1)

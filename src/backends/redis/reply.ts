@@ -21,7 +21,7 @@ export function bufferOf(reply: RedisReply | undefined): Buffer {
 }
 
 export function textOf(reply: RedisReply | undefined): string {
-  return bufferOf(reply).toString('utf8')
+  return bufferOf(reply).toString()
 }
 
 /** Text, or null for nil. */

@@ -104,12 +104,17 @@ export class Turn {
     claim: Claim | null = null,
   ): Promise<LaneView | null> {
     const rounds = withoutRepeats(items).flatMap((round) => chunksOf(round, BATCH.settlements, settlementBytes))
+    const hadLinks = this.session.links.has(lane)
     let view: LaneView | null = null
     for (const [index, round] of rounds.entries()) {
       const isLast = claim !== null && index === rounds.length - 1
       const limit = isLast ? Math.min(claim.limit, BATCH.claimJobs) : -1
       view = await this.call(lane, round, isLast ? { claim, lane, limit, ordinal: 0 } : null)
-      if (!isLast && view.more && !this.session.isTopic(lane)) this.listener.left(lane, claim !== null)
+      if (isLast || !view.more || this.session.isTopic(lane)) continue
+      // Where completions let nothing start, what is left is no news: a busy worker would make a third call for each two.
+      const mayFree =
+        view.isLimited || hadLinks || this.session.links.has(lane) || round.some(({ item }) => item.kind !== 'complete')
+      this.listener.left(lane, claim !== null || !mayFree)
     }
     return view
   }

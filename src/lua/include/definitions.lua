@@ -5,9 +5,11 @@ local function read_definitions(ids)
   local all, bytes, chunk = {}, 0, 4
   while #all < #ids and bytes < BYTES_MAX do
     local part = redis.call('HMGET', defs, unpack(ids, #all + 1, math.min(#all + chunk, #ids)))
+    local before = #all
     for index = 1, #part do
-      all[#all + 1] = part[index]
-      bytes = bytes + (part[index] and #part[index] or 0)
+      local def = part[index]
+      all[before + index] = def
+      if def then bytes = bytes + #def end
     end
     chunk = math.max(1, math.min(250, math.floor((BYTES_MAX - bytes) / (bytes / #all + 1))))
   end

@@ -22,8 +22,8 @@ end
 -- What may be granted of what waits: as much as one reply carries.
 local function grantable(limit, removed)
   local entries, is_ready, fifo_taken, taken = first_waiting(limit, removed)
-  local ids = {}
-  for index, entry in ipairs(entries) do ids[index] = string.sub(entry, 28) end
+  local ids, sub = {}, string.sub
+  for index = 1, #entries do ids[index] = sub(entries[index], 28) end
   local all = read_definitions(ids)
   local runs, ready_ids = runs_before(ids, is_ready, #all)
   if #all < #entries then taken = { #ready_ids, fifo_taken[#all] or #all } end
@@ -36,9 +36,16 @@ local function grant(found, removed)
   local expires, tail = string.format('%.0f', now + lease_ms), '|' .. now_text .. ',' .. now_text .. ','
   local first_epoch, rest = string.format('%.0f', now_us), ':' .. worker .. ':' .. nonce .. '.'
   local ids, given, before, records, expiries, has_run = {}, {}, {}, {}, {}, false
-  for index, def in ipairs(found.definitions) do
+  local DIGITS = { '0', '1', '2', '3', '4', '5', '6', '7', '8', '9' }
+  local n, sub, first, tens = 0, string.sub, ordinal - 1, nil
+  for index = 1, #found.definitions do
+    local def = found.definitions[index]
     if def then
-      local id, entry, n, epoch, counts = found.ids[index], found.entries[index], #ids + 1, first_epoch, '|1|0|'
+      n = n + 1
+      local id, entry, epoch, counts = found.ids[index], found.entries[index], first_epoch, '|1|0|'
+      -- Lua writes a number as a fraction, which takes longer than all else here: so one in ten is written.
+      local unit = (first + n) % 10
+      if unit == 0 or not tens then tens = first + n < 10 and rest or rest .. (first + n - unit) / 10 end
       ids[n], given[n], before[n] = id, def, found.runs[index] or ''
       local last = found.runs[index] and run_of(found.runs[index])
       if last then
@@ -47,7 +54,7 @@ local function grant(found, removed)
       end
       local pair = n * 2
       records[pair - 1] = id
-      records[pair] = 'R' .. epoch .. rest .. (ordinal + n - 1) .. counts .. string.sub(entry, 14, 27) .. tail .. string.sub(entry, 1, 13)
+      records[pair] = 'R' .. epoch .. tens .. DIGITS[unit + 1] .. counts .. sub(entry, 14, 27) .. tail .. sub(entry, 1, 13)
       expiries[pair - 1], expiries[pair] = expires, id
     end
   end

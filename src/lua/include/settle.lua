@@ -29,20 +29,21 @@ end
 
 -- Completed jobs of which nothing is kept: pairs of id and token.
 local function settle_forgotten(count)
-  local ids, done = {}, {}
-  for index = 1, count do ids[index] = ARGV[args_read + index * 2 - 1] end
+  local ids, done, ended, before, args = {}, {}, 0, #verdicts, ARGV
+  for index = 1, count do ids[index] = args[args_read + index * 2 - 1] end
   local texts = read('HMGET', run, ids)
-  for index, id in ipairs(ids) do
-    local text, token = texts[index], ARGV[args_read + index * 2]
+  for index = 1, count do
+    local id, text, token = ids[index], texts[index], args[args_read + index * 2]
     if text and is_held(text, token) then
-      verdicts[#verdicts + 1] = 'a'
-      done[#done + 1] = id
+      ended = ended + 1
+      verdicts[before + index], done[ended] = 'a', id
     else
-      verdicts[#verdicts + 1] = missed(id, text, token, 'complete')
+      verdicts[before + index] = missed(id, text, token, 'complete')
     end
   end
   args_read = args_read + count * 2
   if #done == 0 then return end
-  for _, id in ipairs(done) do completed_leases[#completed_leases + 1] = id end
+  -- These are the first that a turn settles.
+  completed_leases = done
   forget(done)
 end
