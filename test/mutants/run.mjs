@@ -9,6 +9,7 @@ import { spawn } from 'node:child_process'
 import { cpSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import '../../scripts/certificates.mjs'
 import { slice } from '../../scripts/slice.mjs'
 import { readBuilt, writeBuilt } from '../../scripts/texts.mjs'
 import { MUTANTS } from './catalog.mjs'
@@ -123,7 +124,8 @@ async function judge(mutant) {
   const isRight = isControl ? passes(result) : status !== 0 && failed > 0
   const seconds = ((performance.now() - since) / 1000).toFixed(1)
   const verdict = isControl ? (isRight ? 'passes' : 'FAILS') : isRight ? 'caught' : 'SURVIVED'
-  console.log(`${verdict}  ${name}  (${seconds} s)`)
+  const by = isRight && !isControl ? `  ${failures[0]?.slice(0, 200)}` : ''
+  console.log(`${verdict}  ${name}  (${seconds} s)${by}`)
   rmSync(join(work, name), { recursive: true, force: true })
   return isRight ? null : [`${name}: exit ${status}, ${passed} passed, ${failed} failed`, ...failures].join('\n  ')
 }

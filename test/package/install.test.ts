@@ -9,6 +9,7 @@ import { delimiter, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { beforeAll, describe, expect, it } from 'vitest'
+import { certificates } from '../../scripts/certificates.mjs'
 import { temporaryFolder } from '../support/cli.ts'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
@@ -29,7 +30,7 @@ const run = promisify(execFile)
 /** Without what npm tells the scripts that it runs, this test among them. */
 function environment(node: string): NodeJS.ProcessEnv {
   const own = Object.entries(process.env).filter(([name]) => !/^(npm_|NODE_OPTIONS$|HOLDFAST_)/.test(name))
-  return { ...Object.fromEntries(own), PATH: `${dirname(node)}${delimiter}${process.env.PATH}` }
+  return { ...Object.fromEntries(own), ...certificates, PATH: `${dirname(node)}${delimiter}${process.env.PATH}` }
 }
 
 beforeAll(async () => {
