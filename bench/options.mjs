@@ -1,4 +1,6 @@
 // What a run may be told on the command line: the options, and which scenario and which peer there is on which store.
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 
 const EVERYWHERE = [
@@ -12,8 +14,9 @@ const EVERYWHERE = [
   'memory',
   'backlog',
 ]
+const STEPS = ['steps', 'steps-one', 'resume', 'sleepers', 'signal']
 /** Those that every store of ours has and most peers have not. */
-const OURS = [...EVERYWHERE, 'ordered', 'schedules', 'stream', 'flow']
+const OURS = [...EVERYWHERE, ...STEPS, 'ordered', 'schedules', 'stream', 'flow']
 
 export const STORES = {
   memory: OURS,
@@ -41,7 +44,13 @@ export const PEERS = {
     'graphile-worker': ON_POSTGRES,
     'graphile-worker-defaults': ON_POSTGRES,
     'pg-boss': ON_POSTGRES,
+    dbos: ['steps', 'steps-one', 'signal'],
   },
+}
+
+export const SERVERS = {
+  redis: async () => (await import('./server.mjs')).Server,
+  postgres: async () => (await import('./postgres.mjs')).PostgresServer,
 }
 
 const FSYNC = { redis: ['always', 'everysec', 'no'], postgres: ['on', 'off'] }
@@ -51,6 +60,7 @@ const OPTIONS = {
   scenario: { type: 'string', default: 'process' },
   concurrency: { type: 'string' },
   jobs: { type: 'string' },
+  steps: { type: 'string' },
   payload: { type: 'string', default: '100' },
   runs: { type: 'string' },
   processes: { type: 'string' },
@@ -61,6 +71,9 @@ const OPTIONS = {
   dead: { type: 'string' },
   keep: { type: 'string', default: '0' },
   peer: { type: 'string' },
+  against: { type: 'string' },
+  quick: { type: 'boolean', default: false },
+  cold: { type: 'boolean', default: false },
   only: { type: 'string' },
   folder: { type: 'string' },
   fsync: { type: 'string' },
@@ -85,9 +98,25 @@ function checkServer({ store, fsync, url }) {
   if (!known.includes(fsync) || url !== undefined) usage(`--fsync is one of ${among(known)}, without --url`)
 }
 
+export function parse(options, args) {
+  try {
+    return parseArgs({ options, args }).values
+  } catch (error) {
+    return usage(`${error.message}; the options are ${among(Object.keys(options).map((name) => `--${name}`))}`)
+  }
+}
+
+export function checkAgainst({ against, peer }) {
+  if (against === undefined) return
+  if (peer !== undefined) usage('the other side is --peer or --against, not both')
+  if (!['dist/src/index.js', 'node_modules'].every((part) => existsSync(join(against, part)))) {
+    usage(`--against is a built checkout: run npm ci and npm run build in ${against}`)
+  }
+}
+
 /** The options of the command line; ends the process with a line about them when they make no sense. */
-export function readOptions() {
-  const { values } = parseArgs({ options: OPTIONS })
+export function readOptions(args) {
+  const values = parse(OPTIONS, args)
   const { store, scenario, peer, only } = values
   if (!Object.hasOwn(STORES, store)) usage(`--store is one of ${among(Object.keys(STORES))}`)
   if (!STORES[store].includes(scenario)) usage(`--scenario is one of ${among(STORES[store])}`)
@@ -96,13 +125,14 @@ export function readOptions() {
   }
   if (only !== undefined && (only !== 'peer' || peer === undefined)) usage('--only peer needs --peer')
   checkServer(values)
+  checkAgainst(values)
   return values
 }
 
 /** How many jobs, the same for both sides: a slow peer has a say. Scenarios that last for a time have no number. */
 function jobsOf(values, defaults, { concurrency, peer }) {
   if (defaults.jobs === undefined) return {}
-  const ofStore = defaults.jobs[values.store]
+  const ofStore = typeof defaults.jobs === 'number' ? defaults.jobs : defaults.jobs[values.store]
   const usual = typeof ofStore === 'function' ? ofStore(concurrency) : ofStore
   return { jobs: Number(values.jobs ?? Math.min(usual, peer?.jobs?.[values.scenario] ?? usual)) }
 }
@@ -118,11 +148,11 @@ export function runOptions(values, { defaults }, peer) {
     ...jobsOf(values, defaults, { concurrency, peer }),
     keepCompleted: values.keep === '0' ? 0 : values.keep,
   }
-  for (const name of ['processes', 'partitions', 'minutes', 'seconds', 'rate', 'dead']) {
+  for (const name of ['steps', 'processes', 'partitions', 'minutes', 'seconds', 'rate', 'dead']) {
     const wanted = values[name] ?? defaults[name]
     if (wanted !== undefined) options[name] = Number(wanted)
   }
-  const runs = Number(values.runs ?? defaults.runs ?? 5)
+  const runs = Number(values.runs ?? Math.min(defaults.runs ?? 5, values.quick ? 3 : Infinity))
   for (const [name, value] of [...Object.entries(options), ['runs', runs]]) {
     if (typeof value !== 'number' || name === 'keepCompleted') continue
     if (!Number.isInteger(value) || value < 1) usage(`--${name} is a whole number above 0`)

@@ -11,7 +11,7 @@ import { cpuMicroseconds } from './process-cpu.mjs'
 const DEBIAN = '/usr/lib/postgresql'
 const START_MS = 15_000
 const LOOK_AGAIN_MS = 50
-const SCHEMAS = ['holdfast', 'graphile_worker', 'pgboss', 'bench']
+const SCHEMAS = ['holdfast', 'graphile_worker', 'pgboss', 'dbos', 'bench']
 
 /** The one of the PATH, else the newest of Debian's, which are not on it. */
 function program(name) {
@@ -92,10 +92,15 @@ async function startServer({ fsync, folder }) {
   }
 }
 
-async function useServer(url) {
+async function adminOf(url) {
   const admin = new pg.Client({ connectionString: url })
   admin.on('error', () => {})
   await admin.connect()
+  return admin
+}
+
+async function useServer(url) {
+  const admin = await adminOf(url)
   const { rows } = await admin.query(
     `SELECT 1 FROM pg_class JOIN pg_namespace n ON n.oid = relnamespace
      WHERE nspname NOT IN ('pg_catalog', 'information_schema') AND nspname NOT LIKE 'pg\\_toast%' LIMIT 1`,
@@ -115,6 +120,11 @@ export class PostgresServer {
 
   static async open(options) {
     return new PostgresServer(options.url === undefined ? await startServer(options) : await useServer(options.url))
+  }
+
+  /** To one that another process of the run has opened. */
+  static async attach({ url, pid }) {
+    return new PostgresServer({ url, pid, admin: await adminOf(url) })
   }
 
   async query(text, values) {

@@ -59,6 +59,11 @@ export class Server {
     return new Server(await startServer(options), options.fsync ?? 'off')
   }
 
+  /** To one that another process of the run has opened. */
+  static attach({ url }) {
+    return new Server({ url, admin: new Redis(url) })
+  }
+
   async clear() {
     await this.admin.flushall('SYNC')
     await this.admin.config('SET', 'slowlog-log-slower-than', String(SLOW_MICROSECONDS), 'slowlog-max-len', '1024')

@@ -7,7 +7,7 @@ import { PEERS, STORES } from './options.mjs'
 const run = fileURLToPath(new URL('./run.mjs', import.meta.url))
 const pattern = new RegExp(process.argv[2] ?? '')
 const LIMIT_MS = 300_000
-const FEW = ['--jobs', '200', '--runs', '1', '--json']
+const FEW = ['--jobs', '200', '--steps', '5', '--runs', '1', '--cold', '--json']
 const SHORT = ['--processes', '2', '--minutes', '1', '--seconds', '3', '--dead', '5000']
 
 function combinations() {

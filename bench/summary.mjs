@@ -29,6 +29,14 @@ export function quantile(values, share) {
   return sorted.length === 0 ? Number.NaN : sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))]
 }
 
+export const PERCENTILES = [1, 5, 10, 20, 30, 40, 50, 60, 70, 80, 90, 95, 99]
+
+/** The result of a run that took many times: their median, and what a plot of them needs. */
+export function distribution(times) {
+  const percentiles = PERCENTILES.map((percent) => quantile(times, percent / 100))
+  return { value: quantile(times, 0.5), extra: { p99: quantile(times, 0.99) }, detail: { percentiles } }
+}
+
 /** How many times better ours is in each further figure that both sides have and that `units` gives a direction. */
 export function extraRatios(ours, theirs, units) {
   const both = Object.entries(units).filter(

@@ -1,5 +1,6 @@
 // An idle worker here, a producer in another process: time from the start of one enqueue to the start of its handler.
 import { machineTime, prove } from '../scenario/shared.mjs'
+import { distribution } from '../summary.mjs'
 import { Child } from './processes.mjs'
 
 const WARM_UP = 50
@@ -24,7 +25,5 @@ export async function latency(module, options) {
   await worker.stop()
   prove('latency', times.length - (await queue.waiting()), options.jobs + WARM_UP)
   await queue.close()
-  const sorted = times.slice(WARM_UP).sort((a, b) => a - b)
-  const at = (share) => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))]
-  return { value: at(0.5), extra: { p99: at(0.99) } }
+  return distribution(times.slice(WARM_UP))
 }

@@ -8,7 +8,6 @@ import { ClaimTimes } from './statement-times.mjs'
 const PEAK_WARM_UP_MS = 5_000
 const PEAK_MS = 15_000
 const DRAIN_MS = 60_000
-const MINUTE_MS = 60_000
 
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms))
 const total = (tables, key) => tables.reduce((sum, table) => sum + table[key], 0)
@@ -55,12 +54,12 @@ async function minuteOf(minute, { flow, claims, server }, before) {
   return { figures, after: { done: flow.done, wal } }
 }
 
-async function minutesOf(count, parts) {
+async function minutesOf({ minutes: count, seconds }, parts) {
   const minutes = []
   let before = { done: parts.flow.done, wal: await parts.server.walBytes() }
   const startedAt = performance.now()
   for (let minute = 1; minute <= count; minute += 1) {
-    await sleep(Math.max(0, startedAt + minute * MINUTE_MS - performance.now()))
+    await sleep(Math.max(0, startedAt + minute * seconds * 1_000 - performance.now()))
     const { figures, after } = await minuteOf(minute, parts, before)
     before = after
     minutes.push(figures)
@@ -91,7 +90,7 @@ export async function steady(module, options) {
   const queue = await module.open(options)
   const flow = await Flow.start(queue, options)
   flow.pace(rate)
-  const minutes = await minutesOf(options.minutes, { flow, claims, server: options.server })
+  const minutes = await minutesOf(options, { flow, claims, server: options.server })
   await flow.drain(DRAIN_MS)
   prove('steady', flow.done, flow.added)
   claims.stop()

@@ -19,6 +19,8 @@ export const extra = {
 export const PARTS = 3
 export const BATCH = 250
 const STARTS = 200
+/** A short run has fewer of them. */
+const FLOWS_A_START = 50
 
 const part = defineJob('part')
 const whole = defineJob('whole')
@@ -34,7 +36,7 @@ const flowOf = (index, payloadBytes) => {
 const median = (times) => times.sort((a, b) => a - b)[Math.floor(times.length / 2)]
 
 /** One at a time, to an idle worker. */
-async function startsOf(hf, { payloadBytes, concurrency }) {
+async function startsOf(hf, { payloadBytes, concurrency, jobs }) {
   const heard = { part: () => {}, whole: () => {} }
   let endedAt = 0
   const worker = await hf.worker({
@@ -52,7 +54,7 @@ async function startsOf(hf, { payloadBytes, concurrency }) {
       heard[name] = resolve
     })
   const [plain, waited] = [[], []]
-  for (let index = 0; index < STARTS; index += 1) {
+  for (let index = 0; index < Math.min(STARTS, jobs / FLOWS_A_START); index += 1) {
     const from = performance.now()
     const started = next('part')
     await hf.enqueue(part, inputOf(payloadBytes, index))

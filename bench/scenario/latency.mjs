@@ -3,6 +3,7 @@
 import { handle } from '../holdfast.mjs'
 import * as holdfast from '../queue/holdfast.mjs'
 import { latency } from '../queue/latency.mjs'
+import { distribution } from '../summary.mjs'
 import { inputOf, noop, open } from './shared.mjs'
 
 export const unit = { name: 'ms p50', higherIsBetter: false }
@@ -32,5 +33,5 @@ async function inOneProcess(options) {
   }
   await worker.stop()
   await hf.close()
-  return times.sort((a, b) => a - b)[Math.floor(times.length / 2)]
+  return distribution(times)
 }

@@ -16,7 +16,7 @@ export const extra = {
 }
 
 const AT_ONCE = 100
-/** How long an idle worker is looked at, and the room around that. */
+/** How long an idle worker is looked at, at most, and the room around that. */
 const IDLE_MS = 10_000
 const ROOM_MS = 5_000
 
@@ -61,14 +61,15 @@ export async function run(options) {
   const hf = await open(options, () => {
     calls += 1
   })
-  const firstAt = Date.now() + 1.5 * (await makingMs(hf, options)) + IDLE_MS + ROOM_MS
+  const lookMs = Math.min(IDLE_MS, Math.max(1_000, options.seconds * 500))
+  const firstAt = Date.now() + 1.5 * (await makingMs(hf, options)) + lookMs + ROOM_MS
   await makeAll(hf, options, firstAt)
   const late = []
   const worker = await hf.worker({
     handlers: [handle(tick, (_, { scheduledFor }) => void late.push(Date.now() - scheduledFor.getTime()))],
     concurrency: options.concurrency,
   })
-  const idleMs = Math.min(IDLE_MS, firstAt - Date.now() - ROOM_MS / 2)
+  const idleMs = Math.min(lookMs, firstAt - Date.now() - ROOM_MS / 2)
   if (idleMs < 1_000) throw new Error('schedules: making them took longer than it may')
   await sleep(1_000)
   const before = calls

@@ -1,10 +1,10 @@
 // A steady run (PostgreSQL; --minutes, default 30) at half of the measured peak (or --rate): the worst minute beside the first, in claim
-// times and in bytes of tables and indexes. `details` has every minute.
+// times and in bytes of tables and indexes. `details` has every minute; --seconds makes the minutes shorter.
 import * as holdfast from '../queue/holdfast.mjs'
 import { steady } from '../queue/steady.mjs'
 
 export const unit = { name: 'times the claim p99 of the first minute, in the worst minute', higherIsBetter: false }
-export const defaults = { concurrency: 100, minutes: 30, runs: 1, warmUp: false }
+export const defaults = { concurrency: 100, minutes: 30, seconds: 60, runs: 1, warmUp: false }
 export const extra = {
   claimP99OfFirst: { name: 'worst minute of claim p99, times the first', higherIsBetter: false },
   claimP50OfFirst: { name: 'worst minute of claim p50, times the first', higherIsBetter: false },

@@ -31,7 +31,8 @@ function warmUp(hf, count, payloadBytes) {
   return hf.enqueueMany(jobs)
 }
 
-async function completed(worker, count, start) {
+/** Calls `start` and waits until the ends of so many jobs are stored. */
+export async function completed(worker, count, start) {
   let done = 0
   const all = new Promise((resolve) => {
     const listener = () => {

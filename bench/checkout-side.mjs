@@ -1,0 +1,18 @@
+// The process of one side of `--against`: runs a scenario whenever it is told to, and stays warm in between.
+import { SERVERS } from './options.mjs'
+
+let attached
+
+process.on('message', ({ options, server }) => {
+  measure(options, server).catch((error) => {
+    console.error(error)
+    process.exit(1)
+  })
+})
+process.on('disconnect', () => process.exit())
+
+async function measure(options, server) {
+  if (server !== undefined) attached ??= await (await SERVERS[options.store]()).attach(server)
+  const { run } = await import(`./scenario/${options.scenario}.mjs`)
+  process.send(await run({ ...options, server: attached }))
+}

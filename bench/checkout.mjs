@@ -1,0 +1,41 @@
+// A built checkout as one side of a scenario, in a process of its own. The scenarios are ours whatever the checkout has: a copy of them
+// stands beside links to its build, so that every import of theirs, and of the processes that they start, finds that one.
+import { execFileSync, fork } from 'node:child_process'
+import { once } from 'node:events'
+import { cpSync, symlinkSync } from 'node:fs'
+import { basename, join, resolve } from 'node:path'
+import { fileURLToPath } from 'node:url'
+
+const bench = fileURLToPath(new URL('.', import.meta.url))
+
+/** With a plus when the product there has changes that are not committed. */
+export function commitOf(checkout) {
+  const git = (...args) => execFileSync('git', args, { cwd: checkout, encoding: 'utf8', stdio: 'pipe' }).trim()
+  try {
+    return `${git('rev-parse', '--short', 'HEAD')}${git('status', '--porcelain', 'src', 'workers') === '' ? '' : '+'}`
+  } catch {
+    return 'unknown'
+  }
+}
+
+/** `folder`: an empty one, for the copy. */
+export function sideOfCheckout(checkout, folder) {
+  cpSync(bench, join(folder, 'bench'), { recursive: true, filter: (path) => basename(path) !== 'node_modules' })
+  for (const name of ['dist', 'node_modules', 'package.json']) symlinkSync(resolve(checkout, name), join(folder, name))
+  const child = fork(join(folder, 'bench', 'checkout-side.mjs'), { serialization: 'advanced' })
+  const failed = once(child, 'exit').then(() => {
+    throw new Error(`the scenario failed on the build in ${checkout}`)
+  })
+  failed.catch(() => {})
+  return {
+    name: 'holdfast',
+    version: commitOf(checkout),
+    settings: 'the same scenario and options, each build in a process of its own',
+    async run({ server, ...options }) {
+      child.send({ options, server: server && { url: server.url, pid: server.pid } })
+      const [result] = await Promise.race([once(child, 'message'), failed])
+      return result
+    },
+    stop: () => child.disconnect(),
+  }
+}

@@ -1,0 +1,65 @@
+// DBOS driven at its best: workflows are called in the process that runs them, which spares them the queue that our jobs go through, and
+// with it a claim and a poll. A workflow that waits for a message stays in memory, where our job is put away and claimed again.
+// Its pool has 20 connections: 5 were slower. Finished workflows and their steps stay in its tables.
+import { setTimeout as sleep } from 'node:timers/promises'
+import { DBOS } from '@dbos-inc/dbos-sdk'
+import { peerVersion } from '../setup.mjs'
+import { stepRate, wakeTimes } from './measure.mjs'
+
+const POOL = 20
+const LOOK_MS = 25
+
+export const name = 'dbos'
+export const version = peerVersion('@dbos-inc/dbos-sdk')
+export const settings = `workflows called directly, without a queue; a pool of ${POOL}, LISTEN/NOTIFY, no tracing, errors alone logged; finished workflows stay`
+
+async function launch({ url }, body) {
+  const workflow = DBOS.registerWorkflow(body, { name: 'bench' })
+  DBOS.setConfig({
+    name: 'bench',
+    systemDatabaseUrl: url,
+    systemDatabasePoolSize: POOL,
+    enableOTLP: false,
+    tracingEnabled: false,
+    logLevel: 'error',
+  })
+  await DBOS.launch()
+  return workflow
+}
+
+const shutDown = () => DBOS.shutdown({ deregister: true })
+
+const runSteps = (options) =>
+  stepRate(options, async (effect) => {
+    const workflow = await launch(options, async (steps) => {
+      for (let index = 0; index < steps; index += 1) await DBOS.runStep(effect, { name: 'step' })
+    })
+    const runAll = (jobs, steps) => {
+      let begun = 0
+      const slot = async () => {
+        while (begun++ < jobs) await workflow(steps)
+      }
+      return Promise.all(Array.from({ length: options.concurrency }, slot))
+    }
+    return { runAll, close: shutDown }
+  })
+
+/** A workflow records the end of its timeout before it waits. */
+async function untilWaiting({ server, jobs }) {
+  const recorded = 'SELECT count(*)::int AS count FROM dbos.operation_outputs'
+  do await sleep(LOOK_MS)
+  while ((await server.query(recorded))[0].count < jobs)
+}
+
+const runSignals = (options) =>
+  wakeTimes(options, async (woke) => {
+    const workflow = await launch(options, async () => woke(await DBOS.recv('go', 3_600)))
+    const waiting = await Promise.all(Array.from({ length: options.jobs }, () => DBOS.startWorkflow(workflow)()))
+    await untilWaiting(options)
+    return {
+      signal: (index, value) => DBOS.send(waiting[index].workflowID, value, 'go'),
+      close: () => Promise.all(waiting.map((each) => each.getResult())).then(shutDown),
+    }
+  })
+
+export const run = (options) => (options.scenario === 'signal' ? runSignals(options) : runSteps(options))
