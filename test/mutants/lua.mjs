@@ -62,7 +62,7 @@ export const LUA_MUTANTS = [
   {
     name: 'lua-settle-by-the-start-of-a-token',
     file: `${INCLUDE}/held.lua`,
-    find: 'return string.find(text, token, 2, true) == 2 and byte(text, 2 + #token) == 124',
+    find: 'return find(text, token, 2, true) == 2 and byte(text, 2 + #token) == 124',
     replace: 'return string.find(text, token, 2, true) == 2',
     suites: [BOUNDS],
   },
