@@ -81,10 +81,5 @@ interface Store {
   readonly capabilities: Capabilities
 }
 
-/** What a store puts where a message belongs that none of its capabilities needs. */
-export const refuses = (capability: CapabilityName) => (): never => {
-  throw unsupported(capability, `this store does not offer ${capability}`)
-}
-
 const unsupported = (capability: CapabilityName, problem: string): HoldfastError =>
   new HoldfastError('UNSUPPORTED', problem, { details: { capability } })

@@ -42,7 +42,7 @@ const DRAINING: Readonly<Record<string, string>> = {
   feed_carry: 'what it appends is cut off a lane then, and only here it can be pruned',
   job_cancel: 'ends jobs',
   job_claim: 'a worker must get at the jobs that fill the memory',
-  job_note: 'a handler waits for it; one bounded value and a bounded log for each job that runs',
+  job_note: 'a handler waits for it; one bounded value, a bounded log and bounded steps for each job that runs',
   job_promote: 'moves jobs towards their end',
   job_remove: 'removes jobs',
   job_turn: 'ends jobs, and a worker must get at the jobs that fill the memory',

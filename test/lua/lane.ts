@@ -140,6 +140,7 @@ export class Lane {
       ],
     })
     await this.run('job_note', [1, 'r1', of('r1'), 'j1', 9, 1, `${of('r1').split(':')[0]} 1 {}`])
+    await this.run('job_signal', [9, 'r1', 'key', '"go"', 'j1'])
     await this.enqueue(
       ['f1', ''],
       ['f2', ''],
@@ -254,17 +255,20 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
       '',
       'x',
     ],
+    job_inherit: ['n9', 1, '', '{}\nj1', 3, '', '{}\nu'],
     job_list: [Number.MAX_SAFE_INTEGER, 0, 50, 50, 'falckd', 'q', 'type'],
     job_logs: everyId,
     job_note: [
-      ...[3, 'r1', of('r1'), 'j2', 2, 2, '7 1 {}', '7 2 {}'],
+      ...[3, 'r1', of('r1'), 'j2', 2, '2+1', '7 1 {}', '7 2 {}', 1, 1, '{}\nj1'],
       ...['none', '', 'j', 0, 0],
       ...['f1', '', 'j', 9, 1, '7 1 {}'],
     ],
     job_promote: everyId,
     job_read: [1, ...everyId],
     job_remove: everyId,
+    job_signal: [9, ...everyId.flatMap((id) => [id, 'other key', '"go"', 'j1'])],
     job_states: everyId,
+    job_steps: [9, 1000, ...everyId.flatMap((id) => [id, 0])],
     job_turn: [
       ...[5, WORKER, 'n3', 60_000, 0],
       ...[1, 1, 1, settlements.length],

@@ -119,8 +119,8 @@ test.each([1, 2, 3, 4])('the same as without it, seed %i', async (seed) => {
   expect(usual.quick).toBeGreaterThan(5)
 })
 
-const UNUSED = ['fifo', 'ready', 'idempotency', 'cancelled', 'dlq']
-const BESIDE = ['keyed', 'failures', 'terms', 'history', 'progress', 'logs', 'concurrency']
+const UNUSED = ['steps', 'fifo', 'ready', 'idempotency', 'cancelled', 'dlq']
+const BESIDE = ['keyed', 'failures', 'terms', 'history', 'progress', 'logs', 'concurrency', 'stepped']
 test.each([
   ['is not kept', [0, 1, 0, 0], [], ['completed', 'keep', 'keep_outputs']],
   ['is kept', [0, 0, 1, 0], [HOUR, HOUR, 1], BESIDE],

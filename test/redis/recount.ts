@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto'
 import type { Column, Dump } from './dump.ts'
 import { LINK_TYPES, linkFaults } from './recount-links.ts'
 import { scheduleFaults } from './recount-schedules.ts'
+import { stepFaults } from './recount-steps.ts'
 import { streamFaults, streamKeyOf } from './recount-streams.ts'
 import { asOrdinary, lineFaults } from './recount-topic.ts'
 
@@ -24,6 +25,7 @@ const TYPES: Readonly<Record<string, Column['type']>> = {
     parked: 'zset',
   },
   ...{ completed: 'zset', cancelled: 'zset', dlq: 'zset', keep: 'zset', keep_outputs: 'zset' },
+  ...{ steps: 'hash', stepped: 'zset' },
   ...LINK_TYPES,
 }
 const META_FIELDS = [
@@ -49,7 +51,7 @@ const PLACES: Readonly<Record<string, readonly string[]>> = {
   '-': ['fifo', 'ready', 'scheduled', 'parked'],
   // One that waited for others, and then for its time.
   Q: ['ready', 'parked', 'scheduled'],
-  W: ['retrying', 'ready', 'parked'],
+  W: ['retrying', 'scheduled', 'ready', 'parked'],
   R: ['leases'],
   X: ['leases'],
   C: ['completed'],
@@ -154,6 +156,7 @@ class LaneCount {
     this.checkDeadlines()
     this.checkColumns()
     this.checkKeys()
+    for (const fault of stepFaults(this.hash('steps'), this.zset('stepped'), this.jobs)) this.report(fault)
   }
 
   private hash(role: string): ReadonlyMap<string, string> {
@@ -287,6 +290,8 @@ class LaneCount {
     const places = this.places.get(id) ?? []
     const [place] = places
     const fits = places.length === 1 && place !== undefined && PLACES[state]?.includes(place) === true
+    if (state === 'W' && place === 'scheduled' && !this.zset('stepped').has(id))
+      this.report(`${id} sleeps without steps`)
     if (!fits) this.report(`${id} in state ${state} is in ${places.join(' and ') || 'no place'}`)
   }
 

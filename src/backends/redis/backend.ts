@@ -33,7 +33,7 @@ export const REDIS_CAPABILITIES: Capabilities = Object.freeze({
   continuations: true,
   partitions: true,
   streams: true,
-  steps: false,
+  steps: true,
   rateLimits: true,
 })
 

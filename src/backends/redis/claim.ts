@@ -27,12 +27,14 @@ interface Granted {
   readonly startedAt: number
   /** null: it never ran, and nobody has moved it. */
   readonly runAt: number | null
+  /** An earlier run may have stored steps. */
+  readonly isResumed: boolean
 }
 
 function claimedJob(definition: ClaimedDefinition, granted: Granted): ClaimedJob {
   const { options, deadlineAt } = definition
   const { terms } = granted
-  return {
+  const job: ClaimedJob = {
     id: granted.id,
     type: definition.type,
     lane: granted.lane,
@@ -52,6 +54,7 @@ function claimedJob(definition: ClaimedDefinition, granted: Granted): ClaimedJob
     keepResultMs: options.keepResultMs ?? null,
     waitedMs: Math.max(0, granted.startedAt - (granted.runAt ?? definition.runAt)),
   }
+  return granted.isResumed || options.resumed === true ? { ...job, resumed: true } : job
 }
 
 /** What a claim got; of the damaged ones nothing is known but their tokens. */
@@ -84,6 +87,7 @@ export function readGrant(reply: readonly RedisReply[], grantee: Grantee): ReadG
           nowMs,
           startedAt: nowMs,
           runAt: run?.runAt ?? null,
+          isResumed: run !== null && run.leaseEpoch !== null,
         }),
       )
     } catch {
@@ -101,7 +105,7 @@ function termsOf(reply: RedisReply | undefined): Terms | null {
 /** A job whose lease is known already: what an earlier claim was given. */
 export function readHeld(
   parts: readonly [id: RedisReply, definition: RedisReply, run: RedisReply, terms: RedisReply],
-  at: { readonly lane: string; readonly nowMs: number },
+  at: { readonly lane: string; readonly nowMs: number; readonly isResumed: boolean },
 ): ClaimedJob {
   const [id, definition, runText, terms] = parts
   const run: Run = parseRun(textOf(runText))
@@ -115,5 +119,6 @@ export function readHeld(
     nowMs: at.nowMs,
     startedAt: run.startedAt ?? at.nowMs,
     runAt: run.runAt,
+    isResumed: at.isResumed,
   })
 }

@@ -35,7 +35,7 @@ const PROMOTED: Readonly<Record<string, PromoteOutcome | 'damaged'>> = {
 }
 const BY_FORCE = JSON.stringify({ code: 'CANCELLED', message: 'cancelled by force while it ran' })
 
-function sound<T extends string>(outcome: T | 'damaged', id: JobId): T {
+export function sound<T extends string>(outcome: T | 'damaged', id: JobId): T {
   if (outcome !== 'damaged') return outcome as T
   throw new HoldfastError('STORE_CORRUPT', `the record of ${id} is damaged`, { details: { outcome: 'refused', id } })
 }

@@ -23,6 +23,8 @@ interface Options {
   readonly replayOf?: JobId
   /** Only of a job of a topic. */
   readonly keyHash?: number
+  /** It had records or signals before its first run. The one thing that may be added later: by `job_signal.lua`. */
+  readonly resumed?: true
 }
 
 const JSON_PAYLOAD = 'j'
@@ -41,6 +43,7 @@ function isUsual(job: JobDefinition): boolean {
     job.keepResultMs === null &&
     job.replayOf === null &&
     job.keyHash === undefined &&
+    job.steps === undefined &&
     !job.maxAttemptsFixed &&
     job.maxAttempts === USUAL.maxAttempts &&
     job.maxCrashes === USUAL.maxCrashes
@@ -61,6 +64,7 @@ function optionsOf(job: JobDefinition): Options {
     ...(job.keepResultMs === null ? {} : { keepResultMs: job.keepResultMs }),
     ...(job.replayOf === null ? {} : { replayOf: job.replayOf }),
     ...(job.keyHash === undefined ? {} : { keyHash: job.keyHash }),
+    ...(job.steps === undefined ? {} : { resumed: true }),
   }
 }
 

@@ -1,7 +1,7 @@
 /** What running jobs say of themselves, and reading their logs. The lines of a job are one text of a hash, trimmed as it grows. */
 import { HoldfastError } from '../../core/errors.ts'
 import type { JobId, JobState, Payload } from '../../core/job.ts'
-import type { LogQuery, Note, Reply, Request, StoredLine, Verdict } from '../protocol/index.ts'
+import type { LogQuery, Note, Reply, Request, StepEntry, StoredLine, Verdict } from '../protocol/index.ts'
 import { STATES } from './job-links.ts'
 import { hasGone, hasMissing, hasNone, listOf, meaningOf, optionalText, storedValue, textOf } from './reply.ts'
 import type { RedisArgument } from './servers.ts'
@@ -13,8 +13,8 @@ const NOTED: Readonly<Record<string, Verdict>> = { a: 'applied', l: 'leaseLost',
  * What a note adds to a call. Its lines are put behind those that are there, so these count too: as many as the attempt has logged, as
  * long as those at hand, and something for earlier attempts, of which nothing is known here.
  */
-export function noteBytes({ progress, lines, keepLines }: Note): number {
-  const reported = progress?.length ?? 0
+export function noteBytes({ progress, lines, keepLines, steps = [] }: Note): number {
+  const reported = steps.reduce((sum, step) => sum + stepBytes(step), progress?.length ?? 0)
   const last = lines.at(-1)
   if (last === undefined) return reported
   const own = lines.reduce((sum, { text }) => sum + text.length, 0)
@@ -27,7 +27,7 @@ const EARLIER_BYTES_A_LINE = 40
 
 /** The arguments of one note, as `note.lua` takes them. */
 export function noteArguments(
-  { progress, lines, keepLines }: Note,
+  { progress, lines, keepLines, steps = [] }: Note,
   { local, token }: { readonly local: string; readonly token: string },
 ): readonly RedisArgument[] {
   const epoch = token.slice(0, token.indexOf(':'))
@@ -36,9 +36,19 @@ export function noteArguments(
     token,
     progress === null ? '' : valueArgument(progress),
     keepLines,
-    lines.length,
+    steps.length === 0 ? lines.length : `${lines.length}+${steps.length}`,
     ...lines.map(({ number, text }) => `${epoch} ${number} ${text}`),
+    ...steps.flatMap(stepArguments),
   ]
+}
+
+export const stepBytes = ({ head, value }: StepEntry): number => head.length + value.length
+
+/** The arguments of one record, as `shelf_write.lua` takes them. */
+export function stepArguments({ number, takes, head, value }: StepEntry): readonly RedisArgument[] {
+  const stored = valueArgument(value)
+  const text = typeof stored === 'string' ? `${head}\n${stored}` : Buffer.concat([Buffer.from(`${head}\n`), stored])
+  return [number, takes ?? '', text]
 }
 
 /** A value with the letter of its kind in front. */

@@ -3,7 +3,7 @@ import { HoldfastError } from '../../core/errors.ts'
 import type { AttemptOutcome, AttemptRecord, Failure, RetryPolicy } from '../../core/job.ts'
 import type { Settlement } from '../protocol/index.ts'
 
-/** R running, X running and asked to cancel, Q queued, W waiting for a retry or queued after it, C completed, K cancelled, D dead. */
+/** R running, X running and asked to cancel, Q queued, W asleep, waiting for a retry or queued after it, C completed, K cancelled, D dead. */
 export type RunState = 'R' | 'X' | 'Q' | 'W' | 'C' | 'K' | 'D'
 
 export interface Run {
@@ -79,7 +79,7 @@ export function termsText({ retry, maxAttempts }: Terms): string {
 export const parseTerms = (text: string): Terms => parseJson<Terms>(text, 'terms')
 export const parseFailure = (text: string): Failure => parseJson<Failure>(text, 'failure')
 
-function parseJson<T>(text: string, what: string): T {
+export function parseJson<T>(text: string, what: string): T {
   try {
     return JSON.parse(text) as T
   } catch {

@@ -4,7 +4,6 @@
  */
 
 import type { Payload } from '../../core/job.ts'
-import { refuses } from '../capabilities.ts'
 import type { Note, Settlement, Verdict } from '../protocol/index.ts'
 import { noteArguments, noteBytes } from './note.ts'
 import { outcomeOf, termsText } from './record.ts'
@@ -132,10 +131,14 @@ export class SettlementSections {
 /** Failure of an attempt that was given back while its cancellation was asked for. */
 const CANCELLED_ON_REQUEST = JSON.stringify({ code: 'CANCELLED', message: 'cancelled on request' })
 
+function termsOf(item: Settlement): string {
+  if (item.kind === 'wait') return [item.seen, ...item.awaits.map((name) => JSON.stringify(name))].join('\n')
+  return item.kind === 'retry' ? termsText(item) : ''
+}
+
 /** The ten arguments of one settlement in the last section. */
 export function otherArguments(item: Exclude<Settlement, Completion>, local: string): readonly RedisArgument[] {
-  if (item.kind === 'wait') return refuses('steps')()
-  const failure = item.kind === 'release' ? CANCELLED_ON_REQUEST : JSON.stringify(item.failure)
+  const failure = item.kind === 'release' || item.kind === 'wait' ? CANCELLED_ON_REQUEST : JSON.stringify(item.failure)
   return [
     item.kind,
     local,
@@ -145,7 +148,7 @@ export function otherArguments(item: Exclude<Settlement, Completion>, local: str
     outcomeOf(item),
     'crashes' in item ? item.crashes : '',
     failure,
-    item.kind === 'retry' ? termsText(item) : '',
-    item.kind === 'retry' ? item.delayMs : item.kind === 'dead' ? item.code : '',
+    termsOf(item),
+    item.kind === 'retry' || item.kind === 'wait' ? item.delayMs : item.kind === 'dead' ? item.code : '',
   ]
 }

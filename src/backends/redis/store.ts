@@ -1,7 +1,6 @@
 /** The Redis store as the table of messages: each is one or a few atomic scripts, in the slot of its lane. */
 
 import type { Clock, Timers } from '../../core/clock.ts'
-import { refuses } from '../capabilities.ts'
 import { lanesLeftBy } from '../freed.ts'
 import type { BackendHandlers } from '../protocol/index.ts'
 import { ahead } from './ahead.ts'
@@ -23,6 +22,7 @@ import { changeSchedules, listSchedules, type ScheduleContext } from './schedule
 import { readSeries } from './series.ts'
 import type { RedisSession } from './session.ts'
 import { readStats } from './stats.ts'
+import { enqueueWithSteps, inheritsSteps, signal, steps } from './step.ts'
 import { Streams } from './streams.ts'
 import { lookAtTopics } from './topic.ts'
 import { Turn, type TurnListener } from './turn.ts'
@@ -72,7 +72,8 @@ export class RedisStore {
   private readonly statesOf = async (ids: readonly string[]) => (await states(this.session, { ids })).states
 
   readonly handlers = {
-    'job.enqueue': (request) => enqueue(this.enqueuing, request),
+    'job.enqueue': (request) =>
+      (request.jobs.some(inheritsSteps) ? enqueueWithSteps : enqueue)(this.enqueuing, request),
     'job.turn': async (request) => {
       // After a change of server what is held is renewed before anything is claimed.
       if (request.claims.length > 0) await this.session.servers.settled()
@@ -82,8 +83,8 @@ export class RedisStore {
     'lease.reap': (request) => reap(this.context, request),
     'job.note': (request) => note(this.session, request),
     'job.logs': (request) => logs(this.session, request),
-    'job.steps': refuses('steps'),
-    'job.signal': refuses('steps'),
+    'job.steps': (request) => steps(this.session, request),
+    'job.signal': (request) => signal(this.session, request, this.onReady),
     'job.states': (request) => states(this.session, request),
     'job.cancel': (request) => cancel(this.session, request, this.onReady),
     'job.remove': (request) => remove(this.session, request, this.onRemoved),

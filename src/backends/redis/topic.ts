@@ -27,7 +27,7 @@ export async function lookAtTopics(
 /** What may be left in a lane without unfinished jobs. */
 const KEPT = [
   ...['meta', 'defs', 'run', 'failures', 'terms', 'history', 'outputs', 'progress', 'logs', 'idempotency', 'keyed'],
-  ...['concurrency', 'completed', 'cancelled', 'dlq', 'keep', 'keep_outputs'],
+  ...['concurrency', 'completed', 'cancelled', 'dlq', 'keep', 'keep_outputs', 'steps', 'stepped'],
   ...['parents', 'children', 'untold', 'leaving', 'feed'],
 ]
 

@@ -268,12 +268,13 @@ export class Turn {
       for (let from = 0; ; from += BATCH.leases) {
         const reply = listOf(await this.session.run('lease_find', lane, [owner, from, BATCH.leases]))
         const nowMs = Math.floor(numberOf(reply[0]) / 1000)
-        const [ids = [], definitions, runs, terms] = reply.slice(2).map(listOf)
+        const [ids = [], definitions, runs, terms, stepped] = reply.slice(2).map(listOf)
         ids.forEach((id, index) => {
           found.push(
             readHeld([id, definitions?.[index] ?? null, runs?.[index] ?? null, terms?.[index] ?? null], {
               lane,
               nowMs,
+              isResumed: stepped?.[index] !== null,
             }),
           )
         })

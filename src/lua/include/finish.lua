@@ -1,11 +1,13 @@
 --@include record
 --@include attempts
+--@include shelves
 -- How jobs end. A terminal job is in one of completed, cancelled, dlq by sequence, with what is known of its end in `run`, and in
 -- keep when it is to be removed some day.
 local function forget(ids)
   write('HDEL', defs, ids)
   write('HDEL', run, ids)
-  if redis.call('EXISTS', failures, terms, history, outputs, progress, logs, keyed, concurrency) == 0 then return end
+  if redis.call('EXISTS', failures, terms, history, outputs, progress, logs, keyed, concurrency, steps) == 0 then return end
+  if redis.call('EXISTS', steps) == 1 then shelves().drop(ids) end
   if redis.call('EXISTS', history) == 1 then forget_attempts(ids) end
   for _, column in ipairs({ failures, terms, history, outputs, progress, logs, concurrency }) do
     if redis.call('EXISTS', column) == 1 then write('HDEL', column, ids) end

@@ -1,18 +1,24 @@
 --@include batch
 --@include held
+--@include shelves
+--@include step_arguments
 -- What running jobs say of themselves: for each id, token, progress behind the letter of its kind or nothing, how many lines to keep,
--- how many follow, and these. A line is `<lease epoch> <number> <JSON>`.
+-- how many follow, and these. A line is `<lease epoch> <number> <JSON>`. With records of steps the count is `<lines>+<records>`, and they come last.
 -- logs: `<lease epoch> <number> <count>` of the last line and of all on the first line, then the lines.
 
--- How many arguments the notes at `args_read` have.
+-- How many arguments the notes at `args_read` have, and whether records are among them.
 local function note_arguments(count)
-  local at = args_read
+  local at, has_records = args_read, false
   for _ = 1, count do
-    local lines = tonumber(ARGV[at + 5])
+    local lines, records = string.match(ARGV[at + 5] or '', '^(%d+)%+?(%d*)$')
     if not lines or not tonumber(ARGV[at + 4]) then error({ err = 'HOLDFAST_ARGUMENTS a note' }) end
     at = at + 5 + lines
+    if records ~= '' then
+      check_records(at + 1, records)
+      at, has_records = at + records * 3, true
+    end
   end
-  return at - args_read
+  return at - args_read, has_records
 end
 
 -- Lines that came before are known by their numbers.
@@ -54,12 +60,13 @@ end
 local function take_notes(count)
   local letters, progressed = {}, {}
   for index = 1, count do
-    local id, token, value, kept, lines = unpack(ARGV, args_read + 1, args_read + 5)
-    local first = args_read + 6
-    args_read = first + lines - 1
+    local id, token, value, kept, counts = unpack(ARGV, args_read + 1, args_read + 5)
+    local first, lines, records = args_read + 6, string.match(counts, '^(%d+)%+?(%d*)$')
+    args_read = first + lines + (tonumber(records) or 0) * 3 - 1
     local text = redis.call('HGET', run, id)
     if text and is_held(text, token) then
       letters[index] = 'a'
+      if records ~= '' then shelves().record(id, ARGV, first + lines, records) end
       if value ~= '' then add(progressed, id, value) end
       local log = lines ~= '0' and with_lines(redis.call('HGET', logs, id), first, tonumber(lines), tonumber(kept))
       if log then redis.call('HSET', logs, id, log) end
@@ -67,6 +74,7 @@ local function take_notes(count)
       letters[index] = (text or redis.call('HEXISTS', defs, id) == 1) and 'l' or 'g'
     end
   end
+  if Shelves then Shelves.save() end
   write('HSET', progress, progressed)
   return table.concat(letters)
 end

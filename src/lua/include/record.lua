@@ -1,7 +1,7 @@
 -- The two records of a job.
 -- defs: `<created 13> <sequence 14> <priority> <deadline or nothing> <run_at or nothing>` on the first line, then what only clients read.
 -- run:  `<state><token>|<attempts>|<crashes>|<sequence 14>|<started 13 or nothing>,<updated 13>,<run_at>`, absent until the first claim.
--- States of run: R running, X running and asked to cancel, Q queued, W waiting for a retry or queued after it,
+-- States of run: R running, X running and asked to cancel, Q queued, W asleep, waiting for a retry or queued after it,
 -- C completed, K cancelled, D dead.
 -- A terminal job was updated when it ended; behind its run stands `|<marks><duration or nothing>|<code or nothing>`. Marks: x its
 -- cancellation was requested, u its output was nothing.

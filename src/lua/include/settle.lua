@@ -8,7 +8,7 @@ local verdicts = {}
 -- turn of 200 jobs 0.3 ms longer (2026-11-30).
 local completed_leases = {}
 -- States in which a job may be found after its own settlement: then it is known as repeated. See STATES_AFTER in rules.ts.
-local AFTER = { complete = 'C', retry = 'WQK', dead = 'D', cancel = 'K', release = 'QWK', requeue = 'QW' }
+local AFTER = { complete = 'C', retry = 'WQK', dead = 'D', cancel = 'K', release = 'QWK', requeue = 'QW', wait = 'WQK' }
 
 local function missed(id, text, token, kind)
   local def = redis.call('HGET', defs, id)
@@ -20,9 +20,11 @@ local function missed(id, text, token, kind)
   if not text or not has_token(text, token) then return 'l' end
   local state = string.sub(text, 1, 1)
   if not string.find(AFTER[kind], state, 1, true) then return 'l' end
-  if state == 'W' and kind ~= 'retry' then
-    local head = header_of(def)
-    if head and redis.call('ZSCORE', retrying, head.sequence .. head.priority .. ':' .. id) then return 'l' end
+  local head = state == 'W' and header_of(def)
+  if head then
+    local member = head.sequence .. head.priority .. ':' .. id
+    if kind ~= 'retry' and redis.call('ZSCORE', retrying, member) then return 'l' end
+    if kind ~= 'wait' and redis.call('ZSCORE', scheduled, member) then return 'l' end
   end
   return 's'
 end

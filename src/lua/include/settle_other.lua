@@ -3,6 +3,7 @@
 --@include others
 -- Every other way an attempt ends, one by one.
 local APPLY = {}
+--@include settle_wait
 
 function APPLY.release(s, job, head)
   if s.outcome ~= '' then add_attempt(s.id, job, 'released', s.duration, '') end
@@ -52,7 +53,7 @@ local function settle_other(s, is_reaped)
   if is_reaped and tonumber(redis.call('ZSCORE', leases, s.id) or 0) > now then return 'l' end
   local job, head, kind, verdict = run_of(text), header_of(def), s.kind, 'a'
   if not job then return 'l' end
-  if job.state == 'X' and (kind == 'retry' or kind == 'release' or kind == 'requeue') then kind, verdict = 'cancel', 'c' end
+  if job.state == 'X' and (kind == 'retry' or kind == 'release' or kind == 'requeue' or kind == 'wait') then kind, verdict = 'cancel', 'c' end
   -- What cannot be read cannot wait anywhere either.
   if not head and kind ~= 'cancel' then kind, s.extra = 'dead', 'STORE_CORRUPT' end
   redis.call('ZREM', leases, s.id)

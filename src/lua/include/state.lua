@@ -15,10 +15,12 @@ local function state_letters(ids)
       letter = redis.call('HEXISTS', defs, ids[index]) == 1 and 'q' or 'n'
     elseif not letter then
       local head = header_of(redis.call('HGET', defs, ids[index]) or '')
-      local set = text and retrying or scheduled
-      local due = head and redis.call('ZSCORE', set, head.sequence .. head.priority .. ':' .. ids[index])
+      local member = head and head.sequence .. head.priority .. ':' .. ids[index]
+      local is_retry = head and text and redis.call('ZSCORE', retrying, member)
+      local due = head and not is_retry and redis.call('ZSCORE', scheduled, member)
       if not head then letter = 'n'
-      elseif due then letter = text and 'w' or due == NEVER and 'h' or 's'
+      elseif is_retry then letter = 'w'
+      elseif due then letter = due == NEVER and 'h' or 's'
       else letter = 'q' end
     end
     letters[index] = letter

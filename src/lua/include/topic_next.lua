@@ -19,7 +19,10 @@ end
 
 -- Whether there is anything of them beside what every job has.
 local function is_any_beside(ids)
-  if redis.call('EXISTS', failures, terms, history, outputs, progress, logs, keyed, concurrency) == 0 then return false end
+  if redis.call('EXISTS', failures, terms, history, outputs, progress, logs, keyed, concurrency, stepped) == 0 then return false end
+  for _, id in ipairs(redis.call('EXISTS', stepped) == 1 and ids or {}) do
+    if redis.call('ZSCORE', stepped, id) then return true end
+  end
   for _, column in ipairs({ failures, terms, history, outputs, progress, logs, keyed, concurrency }) do
     if is_any_in(column, ids) then return true end
   end

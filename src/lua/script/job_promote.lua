@@ -1,13 +1,15 @@
---! keys: defs run ready scheduled retrying aside deadlines
+--! keys: defs run ready scheduled retrying aside deadlines steps stepped
 --! args: ...
 --! flags: allow-oom
 --! returns: one letter an id: p promoted, i in another state, n not found, x damaged
--- Makes scheduled and retrying jobs due now.
+-- Makes scheduled and retrying jobs due now. One that sleeps gets a signal without a name, which ends its first wait.
 --@include now
---@include waiting
+--@include make_due
+--@include shelves
 --@include permit
 --@include never
-for _, set in ipairs({ ready, scheduled, retrying, aside, deadlines }) do redis.call('ZCARD', set) end
+for _, set in ipairs({ ready, scheduled, retrying, aside, deadlines, stepped }) do redis.call('ZCARD', set) end
+redis.call('HLEN', steps)
 permit(defs, MOVES)
 local letters = {}
 for at = 1, #ARGV do
@@ -20,17 +22,17 @@ for at = 1, #ARGV do
   else
     local head = header_of(def)
     local member = head.sequence .. head.priority .. ':' .. id
-    local is_held = redis.call('ZSCORE', scheduled, member) == NEVER
-    if is_held or redis.call('ZREM', scheduled, member) + redis.call('ZREM', retrying, member) == 0 then
+    local due = redis.call('ZSCORE', scheduled, member)
+    if due == NEVER or redis.call('ZREM', scheduled, member) + redis.call('ZREM', retrying, member) == 0 then
       letters[at] = 'i'
     else
       local job = text and run_of(text) or
         { token = '', attempts = 0, crashes = '0', sequence = head.sequence, started = '' }
-      job.state, job.updated, job.run_at = 'Q', now_text, now_text
-      redis.call('HSET', run, id, run_text(job))
-      place_ready(id, head, now)
+      if due and job.state == 'W' then shelves().signal(Shelves.open(id), '""\nu') end
+      make_due(id, head, job)
       letters[at] = 'p'
     end
   end
 end
+if Shelves then Shelves.save() end
 return table.concat(letters)

@@ -1,0 +1,32 @@
+/** Recounts the records and signals of a lane: each belongs to a job that is there, and is where its removal will look for it. */
+
+const HEAD = /^(\d+) (\d+) (,(?:\d+,)*)(?:\n.+)*$/
+
+export function stepFaults(
+  steps: ReadonlyMap<string, string>,
+  stepped: ReadonlyMap<string, number>,
+  jobs: ReadonlyMap<string, unknown>,
+): readonly string[] {
+  const faults: string[] = []
+  const stray = new Set(steps.keys())
+  for (const id of stepped.keys()) {
+    if (!jobs.has(id)) faults.push(`stepped has ${id}, which is not in defs`)
+    const { needed, allowed } = fieldsOf(id, steps)
+    for (const field of needed) if (!stray.delete(`${field} ${id}`)) faults.push(`steps lacks ${field} of ${id}`)
+    for (const field of allowed) stray.delete(`${field} ${id}`)
+  }
+  return [...faults, ...[...stray].map((field) => `steps has ${field}, which nothing counts`)]
+}
+
+const upTo = (last: string, letter: string): readonly string[] =>
+  Array.from({ length: Number(last) }, (_, index) => `${letter}${index + 1}`)
+
+/** The records of a replay have gaps, and a signal without a name has no key. */
+function fieldsOf(id: string, steps: ReadonlyMap<string, string>): Record<'needed' | 'allowed', readonly string[]> {
+  const [head, last = '', signalled = '', untaken = ''] = HEAD.exec(steps.get(`h ${id}`) ?? '') ?? []
+  if (head === undefined) return { needed: ['a sound head'], allowed: [] }
+  const [records, keyed] = [upTo(last, 'r'), upTo(signalled, 'n')]
+  const keys = keyed.flatMap((field) => steps.get(`${field} ${id}`) ?? []).map((digest) => `k${digest}`)
+  const signals = (untaken.match(/\d+/g) ?? []).map((number) => `s${number}`)
+  return { needed: ['h', ...records.slice(-1), ...keys, ...signals], allowed: [...records, ...keyed] }
+}

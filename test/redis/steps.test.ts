@@ -1,0 +1,213 @@
+/** Steps in every form of the scripts, held against a recount of the keys, and what only Redis has: bounded removal, and records without a job. */
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import type { ClaimedJob, LeaseRef, Settlement, StepEntry } from '#dist/src/backends/protocol/index.js'
+import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
+import type { JobDefinition } from '#dist/src/core/job.js'
+import type { ServerClock } from '../support/clock/server-clock.ts'
+import { claim, claimOf, claimOne, complete, definition, put, release, retryIn, settle } from '../support/protocol.ts'
+import type { RedisServer } from '../support/redis-server.ts'
+import { miscounts, RedisStage } from './stage.ts'
+import { openBackend } from './support.ts'
+
+const HOUR = 3_600_000
+const stage = new RedisStage()
+let server: RedisServer
+let clock: ServerClock
+let raw: RedisBackend
+
+beforeAll(async () => {
+  clock = await stage.clock()
+  server = await stage.server({ appendFsync: 'no', env: clock.env })
+})
+beforeEach(async () => {
+  await server.command('FLUSHALL')
+  raw = await openBackend(server.url, 'n')
+})
+afterEach(() => raw.close())
+afterAll(() => stage.clear())
+
+const keyOf = (role: string): string => `hf:{n:default}:${role}`
+const localOf = (id: string): string => id.slice('default/'.length)
+const records = (count: number, value = '1'): StepEntry[] =>
+  Array.from({ length: count }, (_, index) => ({ number: index + 1, head: '{}', value }))
+const write = ({ id, token }: LeaseRef, steps: readonly StepEntry[]) =>
+  raw.call('job.note', { notes: [{ id, token, progress: null, lines: [], keepLines: 0, steps }] })
+const read = async (...ids: string[]) =>
+  (await raw.call('job.steps', { queries: ids.map((id) => ({ id, after: 0 })) })).jobs
+const send = async (id: string, ...names: string[]) =>
+  (await raw.call('job.signal', { signals: names.map((name) => ({ id, name, key: name, value: '1' })) })).outcomes
+const wait = ({ id, token }: LeaseRef, seen = 0): Settlement => ({
+  ...{ id, token, kind: 'wait', durationMs: 1, keepMs: null, delayMs: HOUR, awaits: ['go\n"on"'], seen },
+})
+const maintain = () => raw.call('store.maintain', { limit: 100, keepDeadMs: null })
+const makeTopic = () =>
+  raw.call('topic.look', { changes: [{ kind: 'register', topic: 'default', partitions: 1 }], lines: [] })
+const stepKeys = () => server.command('KEYS', '*:step*')
+
+async function isSound(): Promise<void> {
+  expect(await miscounts(server, 'n')).toEqual([])
+}
+
+describe.each(['a lane', 'a lane with limits', 'a lane with links', 'a topic', 'a topic with links'])(
+  'in %s',
+  (form) => {
+    const isTopic = form.includes('topic')
+    const terms: Partial<JobDefinition> = isTopic
+      ? { keyHash: 0 }
+      : form.includes('limits')
+        ? { concurrencyKey: 'k' }
+        : {}
+    const wanted = isTopic ? { partitions: { default: [0] } } : {}
+
+    /** With two records, one signal that is taken and one that is not. */
+    async function running(): Promise<ClaimedJob> {
+      if (isTopic) await makeTopic()
+      if (form.includes('limits'))
+        await raw.call('queue.policy', { changes: [{ lane: 'default', maxInFlight: 1, maxPerKey: 1 }] })
+      const { id } = await put(raw, { ...terms, steps: records(1) })
+      if (form.includes('links')) await put(raw, { ...terms, after: { parents: ['far/away'], onFailure: 'run' } })
+      const job = await claimOne(raw, wanted)
+      expect(job).toMatchObject({ id, resumed: true })
+      expect(await send(id, 'a', 'b', 'a')).toEqual(['stored', 'stored', 'stored'])
+      await write(job, [{ number: 2, head: '{}', value: '', takes: 1 }])
+      expect(await read(id)).toMatchObject([{ steps: [{ number: 1 }, { number: 2 }], signals: [{ name: 'b' }] }])
+      return job
+    }
+
+    it('a sleeper is woken by its signal, by hand and by its time, and holds up nobody but its partition', async () => {
+      let job = await running()
+      const { id } = job
+      const wakers = [
+        () => send(id, 'go\n"on"'),
+        () => raw.call('job.promote', { ids: [id] }),
+        () => clock.advance(2 * HOUR),
+      ]
+      for (const [round, wake] of wakers.entries()) {
+        expect(await settle(raw, wait(job, 2 + round))).toBe('applied')
+        expect(await settle(raw, release(job))).toBe('leaseLost')
+        expect((await raw.call('job.states', { ids: [id] })).states).toEqual(['scheduled'])
+        await put(raw, terms)
+        const others = await claim(raw, wanted)
+        expect(others).toHaveLength(isTopic ? 0 : 1)
+        for (const other of others) await settle(raw, complete(other))
+        await isSound()
+        await wake()
+        await isSound()
+        job = await claimOne(raw, wanted)
+        expect(job).toMatchObject({ id, attempt: 1, resumed: true })
+      }
+      await settle(raw, wait(job, 3))
+      expect((await claimOne(raw, wanted)).id).toBe(id)
+    })
+
+    it.each<[string, (job: ClaimedJob) => Promise<unknown>]>([
+      [
+        'is not kept',
+        (job) =>
+          raw.call('job.turn', {
+            settlements: [{ ...complete(job), keepMs: 0 }],
+            claims: [claimOf(wanted)],
+            resend: false,
+          }),
+      ],
+      [
+        'was kept long enough',
+        (job) =>
+          settle(raw, { ...complete(job), keepMs: 1 })
+            .then(() => clock.advance(1_000))
+            .then(maintain),
+      ],
+      ['is removed asleep', (job) => settle(raw, wait(job, 2)).then(() => raw.call('job.remove', { ids: [job.id] }))],
+      [
+        'is purged asleep',
+        (job) =>
+          settle(raw, wait(job, 2)).then(() =>
+            raw.call('queue.purge', { lane: 'default', states: ['scheduled'], olderThanMs: 0, limit: 9, cursor: null }),
+          ),
+      ],
+      ['is cancelled by force', ({ id }) => raw.call('job.cancel', { ids: [id], force: true, keepMs: 0 })],
+    ])('nothing is left of a job that %s', async (_how, end) => {
+      await end(await running())
+      expect(await stepKeys()).toEqual([])
+      await isSound()
+    })
+  },
+)
+
+it('a job without steps has no key for them', async () => {
+  const { id } = await put(raw)
+  await settle(raw, retryIn(await claimOne(raw), HOUR))
+  await raw.call('job.promote', { ids: [id] })
+  await settle(raw, complete(await claimOne(raw)))
+  expect(await stepKeys()).toEqual([])
+})
+
+it('a signal before the first run leaves options and payload as they are', async () => {
+  const own = { payload: new Uint8Array([10, 0, 255]), metadata: { a: '%1' } }
+  await send((await put(raw, own)).id, 'a')
+  expect(await claimOne(raw)).toMatchObject({ ...own, resumed: true })
+})
+
+it('a claim whose answer was lost says again that there are steps', async () => {
+  await put(raw)
+  await settle(raw, wait(await claimOne(raw)))
+  clock.advance(2 * HOUR)
+  const claims = [claimOf()]
+  for (const resend of [false, true])
+    expect((await raw.call('job.turn', { settlements: [], claims, resend })).grants[0]?.jobs).toMatchObject([
+      { resumed: true },
+    ])
+})
+
+it('a page ends at half a megabyte, and each job that is read gets one', async () => {
+  const steps = records(3, '1'.repeat(300_000))
+  const pages = await read((await put(raw, { steps })).id, (await put(raw, { steps })).id)
+  expect(pages.map((page) => `${page?.steps.length} ${page?.more}`)).toEqual(['2 true', '2 true'])
+})
+
+it('what is too much for one removal is left to upkeep, and no later job of that id finds it', async () => {
+  const ids: string[] = []
+  for (const count of [10_000, 10_000, 2, 2]) ids.push((await put(raw, { steps: records(count) })).id)
+  await raw.call('job.remove', { ids })
+  expect(await server.command('ZCARD', keyOf('stepped'))).toBe(2)
+  const { id } = await put(raw, { id: ids[3] ?? '' })
+  expect(await read(id)).toMatchObject([{ steps: [] }])
+  await write(await claimOne(raw), records(1, '2'))
+  await maintain()
+  expect(await read(id)).toMatchObject([{ steps: [{ value: '2' }] }])
+  await isSound()
+})
+
+it('upkeep removes the records that a release without steps has left, and no others', async () => {
+  const [gone, kept] = [await put(raw, { steps: records(2) }), await put(raw, { steps: records(2) })]
+  await claimOne(raw, { limit: 1 })
+  for (const role of ['defs', 'run']) await server.command('HDEL', keyOf(role), localOf(gone.id))
+  await server.command('DEL', keyOf('leases'))
+  expect(await miscounts(server, 'n')).toEqual([`default: stepped has ${localOf(gone.id)}, which is not in defs`])
+  clock.advance(25 * HOUR)
+  await maintain()
+  await isSound()
+  expect((await read(kept.id))[0]?.steps).toHaveLength(2)
+})
+
+it('a replay that is not accepted, or is there already, stores no records', async () => {
+  const { id } = await put(raw, { idempotencyKey: 'once' })
+  const jobs = [{ idempotencyKey: 'once' }, { id }].map((own) => definition({ ...own, steps: records(2) }))
+  await raw.call('job.enqueue', { jobs })
+  expect(await stepKeys()).toEqual([])
+})
+
+it('damaged steps are not taken for none, and stop no other job', async () => {
+  const [bad, good] = [await put(raw, { steps: records(1) }), await put(raw, { steps: records(1) })]
+  await server.command('HSET', keyOf('steps'), `h ${localOf(bad.id)}`, 'junk')
+  await settle(raw, wait(await claimOne(raw, { limit: 1 })))
+  expect(await read(bad.id, good.id)).toMatchObject([{ steps: [{ head: '' }] }, { steps: [{ head: '{}' }] }])
+  await expect(send(bad.id, 'a')).rejects.toMatchObject({ code: 'STORE_CORRUPT' })
+})
+
+it('the steps of ended jobs go along when their lane becomes a topic', async () => {
+  const { id } = await put(raw, { steps: records(2) })
+  await settle(raw, complete(await claimOne(raw)))
+  await makeTopic()
+  expect((await read(id))[0]?.steps).toHaveLength(2)
+})
