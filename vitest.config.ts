@@ -1,7 +1,8 @@
 import { fileURLToPath } from 'node:url'
-import { defineConfig } from 'vitest/config'
+import { defaultExclude, defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import './scripts/certificates.mjs'
+import { hasTurn } from './scripts/slice.mjs'
 
 // Tests run against what ships. HOLDFAST_DIST points them at another build, such as one with a planted bug.
 const dist = process.env.HOLDFAST_DIST ?? fileURLToPath(new URL('./dist', import.meta.url))
@@ -12,6 +13,14 @@ const LONG = [
   /\/(conformance|chaos)\/|\/scenario\.test\.ts$/,
   /\/(demo-kill|explore|heap|power|simulation)\.test\.ts$/,
 ]
+
+/** The same faults at random on each store. A slice has each kind on one of them. */
+const IN_TURN = [
+  ['sqlite', 'postgres', 'redis'].map((store) => `test/chaos/processes-${store}.test.ts`),
+  ['postgres', 'redis'].map((store) => `test/chaos/outage-${store}.test.ts`),
+  ['postgres', 'redis', 'sqlite'].map((store) => `test/${store}/scenario.test.ts`),
+]
+const waiting = IN_TURN.flatMap((files) => files.filter((_, index) => !hasTurn(index, files.length)))
 
 const rankOf = ({ moduleId }: TestSpecification): number => {
   const rank = LONG.findIndex((pattern) => pattern.test(moduleId))
@@ -33,6 +42,7 @@ export default defineConfig({
   },
   test: {
     include: ['test/**/*.test.ts'],
+    exclude: [...defaultExclude, ...waiting],
     // As Node loads it: what was built needs no second transformation in each of 200 files.
     server: { deps: { external: [/\/dist\/(src|workers)\//] } },
     pool: 'forks',
