@@ -107,6 +107,7 @@ export type {
 } from './dashboard/options.ts'
 export type { Blocker } from './explain/blockers.ts'
 export type { ExplainEvent, Explanation, NextAction } from './explain/explain.ts'
+export type { OpenWait, StepStanding } from './explain/step-standing.ts'
 export type { MetricsRegistry } from './observe/board.ts'
 export type { ScheduleOptions } from './schedules/options.ts'
 export type { CatchUp, Overlap } from './schedules/schedule.ts'

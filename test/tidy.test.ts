@@ -131,7 +131,7 @@ describe('imports', () => {
 
   test('of the command line see the public API only, and a few files without state', () => {
     const allowed =
-      /^src\/(cli\/.*|index|adapters\/node|core\/(import-module|json-value|nearest)|dashboard\/(job-way|page\/job\/lifecycle-lines))\.ts$/
+      /^src\/(cli\/.*|index|adapters\/node|core\/(import-module|json-value|nearest|shell-word)|steps\/waterfall|dashboard\/(job-way|page\/job\/lifecycle-lines))\.ts$/
     const wrong = imports.filter(
       ({ from, to }) => from.startsWith('src/cli/') && to.startsWith('src/') && !allowed.test(to),
     )

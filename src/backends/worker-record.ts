@@ -9,6 +9,9 @@ const isText = (value: unknown): value is string => typeof value === 'string'
 const texts = (value: unknown): readonly string[] => (Array.isArray(value) ? value.filter(isText) : [])
 const count = (value: unknown): number => (typeof value === 'number' && Number.isFinite(value) ? value : 0)
 
+const stepOf = (step: Readonly<Record<string, unknown>> | null): NonNullable<WorkerBeat['steps']> =>
+  isText(step?.id) && isText(step.name) ? [{ id: step.id, name: step.name, forMs: count(step.forMs) }] : []
+
 /** A list of one, or of none. */
 export function readWorker(id: string, text: string, beatAgoMs: number): readonly SeenWorker[] {
   let info: Readonly<Record<string, unknown>> | null
@@ -37,6 +40,7 @@ export function readWorker(id: string, text: string, beatAgoMs: number): readonl
       ...(isText(info.release) ? { release: info.release } : {}),
       ...(Array.isArray(info.topics) ? { topics: texts(info.topics) } : {}),
       ...(Array.isArray(info.groups) ? { groups: texts(info.groups) } : {}),
+      ...(Array.isArray(info.steps) ? { steps: info.steps.flatMap(stepOf) } : {}),
       beatAgoMs: Math.max(0, beatAgoMs),
     },
   ]

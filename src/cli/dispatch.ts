@@ -6,7 +6,7 @@
 import { nearest } from '../core/nearest.ts'
 import { VERSION } from '../index.ts'
 import { adviceOnDurations, findCommand, parseArguments, UsageError } from './arguments.ts'
-import { cancelCommand, replayCommand, retryCommand } from './command/change.ts'
+import { cancelCommand, replayCommand, retryCommand, signalCommand } from './command/change.ts'
 import { dashboardCommand } from './command/dashboard.ts'
 import { demoCommand } from './command/demo.ts'
 import { doctorCommand } from './command/doctor.ts'
@@ -16,7 +16,7 @@ import { dlqCommand, jobsCommand } from './command/jobs.ts'
 import { lanesCommand, pauseCommand, resumeCommand, statsCommand } from './command/lane.ts'
 import { limitCommand } from './command/limit.ts'
 import { machineCommand } from './command/machine.ts'
-import { explainCommand, jobCommand, logsCommand } from './command/read.ts'
+import { explainCommand, jobCommand, logsCommand, stepsCommand } from './command/read.ts'
 import { purgeCommand, removeCommand } from './command/remove.ts'
 import { scheduleCommand, schedulesCommand } from './command/schedule.ts'
 import { streamCommand, streamsCommand } from './command/stream.ts'
@@ -38,12 +38,14 @@ const COMMANDS: readonly Command[] = [
   workCommand,
   jobsCommand,
   jobCommand,
+  stepsCommand,
   logsCommand,
   explainCommand,
   machineCommand,
   cancelCommand,
   replayCommand,
   retryCommand,
+  signalCommand,
   removeCommand,
   dlqCommand,
   lanesCommand,

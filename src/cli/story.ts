@@ -92,6 +92,10 @@ function nextOf({ nextAction: action, blockers }: Explanation, now: number): str
       return runsOn(action, now)
     case 'wait_for_parent':
       return 'it waits for its parent to complete.'
+    case 'asleep':
+      return `it wakes at ${new Date(action.at).toISOString()}, or by holdfast retry.`
+    case 'wait_for_signal':
+      return `it goes on with the signal, or without it at ${new Date(action.at).toISOString()}.`
     case 'replayable':
       return 'nothing by itself; it can be replayed.'
     case 'none':

@@ -4,6 +4,8 @@
  */
 import { stripVTControlCharacters } from 'node:util'
 
+export { shellWord } from '../core/shell-word.ts'
+
 /** C0, DEL and C1; bidi marks, embeddings and isolates; line separators; byte order mark; lone surrogates. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what is removed here
 const UNSAFE = /[\u0000-\u001f\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]|\p{Surrogate}/gu
@@ -41,10 +43,6 @@ export function hasPassword(url: string): boolean {
 export function shorten(text: string, limit: number): string {
   return text.length > limit ? `${text.slice(0, limit - 1)}…` : text
 }
-
-/** One word of a command that somebody may copy into a shell. */
-export const shellWord = (text: string): string =>
-  /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`
 
 const UNITS = ['B', 'kB', 'MB', 'GB', 'TB'] as const
 

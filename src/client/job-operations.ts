@@ -140,8 +140,8 @@ export class JobOperations {
     const job = await this.#stored(id)
     if (job === null) return null
     const { backend } = this.#context
-    const [history, context] = await Promise.all([backend.ask('job.history', { ids: [id] }), contextOf(job, backend)])
-    return explainJob(toRecord(job), history.attempts[0] ?? [], context)
+    const [attempts = []] = (await backend.ask('job.history', { ids: [id] })).attempts
+    return explainJob(toRecord(job), attempts, await contextOf(job, attempts, backend))
   }
 
   /**

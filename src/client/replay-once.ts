@@ -14,6 +14,7 @@ import { requireAccepted } from './enqueue-refusal.ts'
 import { isJobId } from './job-id.ts'
 import { readJobs } from './relatives.ts'
 import { replaysFrom } from './replay.ts'
+import { takenOver } from './replay-steps.ts'
 
 interface Context {
   readonly backend: BackendActor
@@ -83,7 +84,7 @@ async function replayOf(
       definition: { payloadBytesMax, ulid: () => ulidOf(source.finishedAt ?? source.createdAt, hash) },
     },
   )
-  return job
+  return { ...job, ...(await takenOver(source.id, options, backend)) }
 }
 
 async function store(definitions: readonly JobDefinition[], backend: BackendActor): Promise<void> {

@@ -7,7 +7,8 @@ import type { ReplayOptions } from '../contract/job-requests.ts'
 import { parseFlag, show } from '../core/config.ts'
 import { invalidArgument } from '../core/errors.ts'
 import type { JobDefinition, JobId } from '../core/job.ts'
-import { headOf } from '../steps/record.ts'
+import { headOf, headText } from '../steps/record.ts'
+import { TAKEN_OVER } from '../steps/waterfall.ts'
 
 /** How many names an error lists. */
 const NAMES_MAX = 20
@@ -23,7 +24,8 @@ export async function takenOver(
   refuseWithout('steps', backend.backend, 'steps')
   const stored = await readSteps(source, backend)
   const kept = fromStep === undefined ? goneWell(stored) : before(stored, fromStep)
-  return { steps: kept.map(({ number, head, value }) => ({ number, head, value })) }
+  const marked = (step: StoredStep): string => headText({ ...headOf(step), leaseEpoch: TAKEN_OVER })
+  return { steps: kept.map((step) => ({ number: step.number, head: marked(step), value: step.value })) }
 }
 
 /** Without failures; a wait that is not over begins anew. */

@@ -5,6 +5,8 @@ import type { Logger } from '../core/telemetry.ts'
 import { VERSION } from '../core/version.ts'
 import { type DashboardClient, dashboards } from '../dashboard/dashboard.ts'
 import type { Served, ServedCalls } from '../dashboard/served.ts'
+import { readHeads } from '../explain/step-heads.ts'
+import { toRecords } from '../steps/record.ts'
 import { withForeignCalls } from './foreign-calls.ts'
 import { replayOnce } from './replay-once.ts'
 
@@ -22,6 +24,7 @@ export const withViews = <Calls extends ServedCalls>(engine: Engine, calls: Call
 export const served = (calls: ServedCalls, { backend, clock, payloadBytesMax }: Omit<Engine, 'logger'>): Served => ({
   ...calls,
   replayOnce: (ids, options) => replayOnce(ids, options, { backend, clock, payloadBytesMax }),
+  stepHeads: async (job) => (calls.capabilities.steps ? toRecords((await readHeads(job, backend)).steps) : []),
   store: backend.backend.name,
   version: VERSION,
   now: () => clock.now(),

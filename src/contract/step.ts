@@ -56,7 +56,7 @@ export interface StepRecord {
   readonly at: number
   /** How long it took; null: it is not over. */
   readonly durationMs: number | null
-  /** Of the run that stored it. */
+  /** Of the run that stored it; 0: a replay took it over from its source. */
   readonly leaseEpoch: number
   /** What the step gave, or the value of the signal. */
   readonly value: unknown

@@ -9,7 +9,17 @@ import type { Answer, CauseInfo, Count, JobRow } from './job-api.ts'
 import type { ServedGroup, ServedStream } from './served-stream.ts'
 
 /** What somebody may do; `read` is what everybody may who is let in at all. */
-export const ABILITIES = ['replay', 'cancel', 'retry', 'remove', 'pause', 'limit', 'run', 'fail-head'] as const
+export const ABILITIES = [
+  'replay',
+  'cancel',
+  'retry',
+  'signal',
+  'remove',
+  'pause',
+  'limit',
+  'run',
+  'fail-head',
+] as const
 export type Ability = (typeof ABILITIES)[number]
 
 /** Every error, whatever the route: the product's codes. */

@@ -10,7 +10,7 @@ import type { JobAct, JobActed } from './job-api.ts'
 import { Requests, requestIdOf } from './once.ts'
 import type { Served } from './served.ts'
 
-const KNOWN = new Set(['requestId', 'input', 'queue', 'runAt', 'force'])
+const KNOWN = new Set(['requestId', 'input', 'queue', 'runAt', 'force', 'fromStep', 'resume', 'name', 'value'])
 
 type Acted = Pick<JobActed, 'outcome' | 'id'>
 type Act = (asked: Asked, id: JobId, act: JobAct) => Promise<Acted>
@@ -43,6 +43,8 @@ async function replay(asked: Asked, id: JobId, { requestId, queue, runAt, ...act
     mark: `request ${requestId}`,
     ...(queue !== undefined && { queue }),
     ...(runAt !== undefined && { runAt: () => runAt }),
+    ...(act.fromStep !== undefined && { fromStep: act.fromStep }),
+    ...(act.resume !== undefined && { resume: act.resume }),
     ...('input' in act && { input: await edited(asked, id, act.input) }),
   })
   if (made === 'open')
@@ -72,6 +74,12 @@ const retry: Act = async ({ served }, id) => {
   return { outcome: 'ready', id: null }
 }
 
+/** By its key the store knows a request that comes again, to whatever process. */
+const signal: Act = async ({ served }, id, { requestId, name = '', value = null }) => ({
+  outcome: await served.signal(id, name, reviveEdited(value, undefined, undefined), { key: `request ${requestId}` }),
+  id: null,
+})
+
 const remove: Act = async ({ served }, id) => {
   await served.remove(id)
   return { outcome: 'removed', id: null }
@@ -81,5 +89,6 @@ export const ACT_ROUTES: Routes = {
   'POST jobs/:lane/:id/replay': route('replay', replay),
   'POST jobs/:lane/:id/cancel': route('cancel', cancel),
   'POST jobs/:lane/:id/retry': route('retry', retry),
+  'POST jobs/:lane/:id/signal': route('signal', signal),
   'POST jobs/:lane/:id/remove': route('remove', remove),
 }

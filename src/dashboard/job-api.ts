@@ -1,4 +1,5 @@
 /** What page and server say to each other about jobs, as in `api.ts`. */
+import type { StepRecord } from '../contract/step.ts'
 import type { AttemptRecord, JobId, JobRecord, JobRelative, JobState } from '../core/job.ts'
 import type { Explanation } from '../explain/explain.ts'
 
@@ -93,6 +94,26 @@ export interface JobValues extends Answer {
   readonly tooLong: readonly ('input' | 'output')[]
 }
 
+/** `run`: 1, 2, 3 … of those that stored something; 0: a replay took it over. */
+export type StepRow = Omit<StepRecord, 'value'> & { readonly run: number }
+
+/** `GET jobs/:lane/:id/steps?name=…&failed=1&from=0&limit=50`, by number; without `from` the last ones. */
+export interface JobSteps extends Answer {
+  readonly steps: readonly StepRow[]
+  /** How many of those that match stand before these. */
+  readonly from: number
+  readonly matching: number
+  readonly total: number
+  readonly failed: number
+}
+
+/** `GET jobs/:lane/:id/steps/:number`: 403 unless inputs may be seen. `?as=file` gives one that is too long. */
+export interface StepValue extends Answer {
+  readonly value: unknown
+  readonly hasValue: boolean
+  readonly isTooLong: boolean
+}
+
 /** `GET jobs/:lane/:id/logs?after=…` */
 export interface JobLines extends Answer {
   readonly lines: readonly {
@@ -106,13 +127,18 @@ export interface JobLines extends Answer {
   readonly after: string | null
 }
 
-/** `POST jobs/:lane/:id/replay|cancel|retry|remove`. `requestId`: the same again acts once. */
+/** `POST jobs/:lane/:id/replay|cancel|retry|signal|remove`. `requestId`: the same again acts once. */
 export interface JobAct {
   readonly requestId: string
   /** Of `replay`: in place of the source's. */
   readonly input?: unknown
   readonly queue?: string
   readonly runAt?: number
+  readonly fromStep?: string
+  readonly resume?: boolean
+  /** Of `signal`. */
+  readonly name?: string
+  readonly value?: unknown
   /** Of `cancel`: takes it from its worker. */
   readonly force?: boolean
 }

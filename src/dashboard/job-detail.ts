@@ -11,10 +11,10 @@ import { wayOf } from './job-way.ts'
 import { reply } from './reply.ts'
 
 /** What a page can draw of a value. */
-const SHOWN_BYTES = 256 * 1024
+export const SHOWN_BYTES = 256 * 1024
 const LINES = 200
 
-async function existing(asked: Asked): Promise<JobDetail> {
+export async function existing(asked: Asked): Promise<JobDetail> {
   const id = jobIdOf(asked)
   const job = await asked.served.get(id)
   if (job === null) throw noSuchJob(id)
@@ -34,19 +34,23 @@ export async function showJob(asked: Asked): Promise<Job> {
     explanation: shownExplanation(explanation, { job, shown, redact }),
     parents,
     children: children ?? { count: 0, first: [] },
-    way: wayOf(job, attempts, parents),
+    way: wayOf(job, attempts, parents, explanation.steps?.suspended),
     cause: causeOfJob(job)?.id ?? null,
     hasOutput,
   }
+}
+
+export function requireInputs({ access }: Asked): void {
+  if (!access.inputs)
+    throw new HoldfastError('FORBIDDEN', 'you may not see inputs and outputs; the application decides who may')
 }
 
 const PARTS = ['input', 'output'] as const
 type Part = (typeof PARTS)[number]
 
 export async function showValues(asked: Asked): Promise<JobValues | Response> {
-  const { served, access, query, redact } = asked
-  if (!access.inputs)
-    throw new HoldfastError('FORBIDDEN', 'you may not see inputs and outputs; the application decides who may')
+  const { served, query, redact } = asked
+  requireInputs(asked)
   const only = partOf(query.get('part'))
   const job = await existing(asked)
   const { type, hasOutput } = job

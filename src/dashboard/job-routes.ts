@@ -5,6 +5,7 @@ import type { Route, Routes } from './context.ts'
 import { ACT_ROUTES } from './job-acts.ts'
 import { showJob, showLogs, showValues } from './job-detail.ts'
 import { listJobs } from './job-list.ts'
+import { showSteps, showStepValue } from './job-steps.ts'
 import { OPERATION_ROUTES, resumeOperations } from './operations.ts'
 
 /** Screens that are looked at sooner or later. */
@@ -21,6 +22,8 @@ export const JOB_ROUTES: Routes = {
   'GET jobs/:lane/:id': showJob,
   'GET jobs/:lane/:id/values': showValues,
   'GET jobs/:lane/:id/logs': showLogs,
+  'GET jobs/:lane/:id/steps': showSteps,
+  'GET jobs/:lane/:id/steps/:number': showStepValue,
   ...ACT_ROUTES,
   ...OPERATION_ROUTES,
 }

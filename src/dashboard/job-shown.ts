@@ -3,6 +3,7 @@
 import type { AttemptRecord, Failure, JobRecord } from '../core/job.ts'
 import { jsonable } from '../core/json-value.ts'
 import type { Explanation } from '../explain/explain.ts'
+import { fatalReason } from '../explain/step-words.ts'
 import type { Asked } from './context.ts'
 import type { JobRow } from './job-api.ts'
 
@@ -82,10 +83,16 @@ export function shownExplanation(
   explanation: Explanation,
   { job, shown, redact }: { readonly job: JobRecord; readonly shown: JobRecord; readonly redact: Redact },
 ): Explanation {
+  const fatal = explanation.steps?.fatal
   const hidden = pairsOf(job, shown)
   const told = hidden.length === 0 ? explanation : (replaced(explanation, hidden) as Explanation)
   return {
     ...told,
+    ...(fatal != null &&
+      job.lastFailure?.message !== shown.lastFailure?.message && {
+        // It has only a part of the message, which no pair finds.
+        summary: explanation.summary.replace(`: ${fatalReason(job, fatal.name)}`, ''),
+      }),
     lastError: shown.lastFailure,
     events: explanation.events.map((event) =>
       event.error === null ? event : { ...event, error: shownFailure(event.error, job.type, redact) },

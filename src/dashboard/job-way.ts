@@ -4,6 +4,7 @@
  */
 import { type AttemptRecord, isTerminal, type JobRecord, type JobRelative, type JobState } from '../core/job.ts'
 import { endedWith, isRetried, wasRetried } from '../explain/retried.ts'
+import type { StepStanding } from '../explain/step-standing.ts'
 import type { Move } from './job-api.ts'
 
 type Told = Pick<JobRecord, 'state' | 'createdAt' | 'runAt' | 'finishedAt' | 'lastFailure'>
@@ -11,19 +12,25 @@ type Step = readonly [from: JobState | null, to: JobState]
 
 /** What ends a job before it is let go by its parents. */
 const BY_PARENTS = new Set(['PARENT_FAILED', 'PARENT_LOST'])
+/** A run that ends in a sleep, or in a wait for a signal. */
+const SUSPENDED = ['queued', 'running', 'scheduled'] as const
 
 export function wayOf(
   job: Told,
   attempts: readonly AttemptRecord[],
   parents: readonly JobRelative[] = [],
+  { count, isLast }: Omit<StepStanding['suspended'], 'processingMs'> = { count: 0, isLast: false },
 ): readonly Move[] {
-  const states = [...beginning(job, attempts, parents)]
+  const states: JobState[] = count === 0 ? beginning(job, attempts, parents) : parents.length > 0 ? ['waiting'] : []
+  // Moves are only counted, so of its waits the last alone needs its true place.
+  for (let left = count - Number(isLast); left > 0; left -= 1) states.push(...SUSPENDED)
   for (const [index, attempt] of attempts.entries()) {
     for (let omitted = attempt.omittedBefore ?? 0; omitted > 0; omitted -= 1)
       states.push('queued', 'running', 'retry_wait')
     states.push('queued', 'running')
     if (index < attempts.length - 1 || !endedWith(job, attempt)) states.push(...behind(attempt))
   }
+  if (isLast) states.push(...SUSPENDED)
   const at = states.at(-1)
   const isInTime = job.finishedAt !== null && job.runAt <= job.finishedAt
   if (isTerminal(job.state) && isInTime && (at === 'scheduled' || at === 'retry_wait')) states.push('queued')

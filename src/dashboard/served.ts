@@ -7,6 +7,7 @@ import type { LanePolicy, LaneStats, LaneUsage, SeriesBucket, SeriesEveryMs } fr
 import type { EnqueueOptions, JobContract } from '../contract/contract.ts'
 import type { JobPage, ListOptions, ReplayOptions } from '../contract/job-requests.ts'
 import type { LanePolicyOptions } from '../contract/lane-policy.ts'
+import type { StepRecord } from '../contract/step.ts'
 import type { AttemptRecord, JobDetail, JobId, JobState } from '../core/job.ts'
 import type { Explanation } from '../explain/explain.ts'
 import type { WorkerOptions } from '../worker/worker.ts'
@@ -66,6 +67,8 @@ export interface ServedCalls {
   remove(id: JobId): Promise<void>
   replay(id: JobId, options?: ReplayOptions): Promise<{ readonly id: JobId }>
   retryNow(id: JobId): Promise<void>
+  signal(id: JobId, name: string, value?: unknown, options?: { readonly key?: string }): Promise<string>
+  steps(id: JobId): Promise<readonly StepRecord[]>
   pause(lane: string, note?: { readonly by?: string; readonly reason?: string }): Promise<void>
   resume(lane: string): Promise<void>
   setPolicy(lane: string, policy: LanePolicyOptions): Promise<void>
@@ -101,6 +104,8 @@ export type ReplayedOnce = { readonly id: JobId } | 'gone' | 'open' | 'before'
 export interface Served extends ServedCalls {
   /** New jobs of ended ones. The same again, from any process, adds nothing. */
   replayOnce(ids: readonly JobId[], options: ReplayOnceOptions): Promise<readonly ReplayedOnce[]>
+  /** As `steps` without their values, and cheap to ask again. */
+  stepHeads(job: Pick<JobDetail, 'id' | 'createdAt'>): Promise<readonly StepRecord[]>
   /** `memory`, `sqlite`, `postgres` or `redis`. */
   readonly store: string
   readonly version: string

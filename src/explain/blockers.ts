@@ -5,6 +5,7 @@
 import type { LanePolicy } from '../backends/protocol/index.ts'
 import type { JobId, JobRecord, JobRelative, JobState } from '../core/job.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
+import type { StepStanding } from './step-standing.ts'
 
 /** What the policy of a lane allows and what of it is in use; absent or null: not limited, or not known. */
 export interface LaneLimits {
@@ -40,15 +41,8 @@ export interface ExplainContext {
   readonly hasParents?: boolean
   /** How many jobs wait for this one, or did; absent: none. */
   readonly children?: number
-  /** Of a job that was put away: what it waits for, the first to end first. Absent: nothing, or it is not known. */
-  readonly waits?: readonly OpenWait[]
-}
-
-/** A sleep, or a wait for a signal, in a handler. */
-export interface OpenWait {
-  readonly name: string
-  /** null: it sleeps. */
-  readonly signal: string | null
+  /** Absent: it has none, or they are not known. */
+  readonly steps?: StepStanding
 }
 
 /** A job that others of its partition wait for. */

@@ -1,20 +1,24 @@
 /** Gathers what an explanation needs beside the job. What a store refuses or cannot tell is left out: an explanation says less, and never fails for it. */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
-import { readSteps } from '../actors/kernel/steps.ts'
 import type { StoredJob, Topic } from '../backends/protocol/index.ts'
-import { isTerminal, type JobId, type JobRelative } from '../core/job.ts'
+import { type AttemptRecord, isTerminal, type JobId, type JobRelative } from '../core/job.ts'
 import { originOf } from '../core/origin.ts'
 import { partitionsBefore } from '../partitions/partition.ts'
-import { endOf, headOf } from '../steps/record.ts'
-import { listWorkers } from '../worker/worker-list.ts'
-import type { ExplainContext, Head, OpenWait } from './blockers.ts'
+import { infosOf, seenWorkers } from '../worker/worker-list.ts'
+import type { ExplainContext, Head } from './blockers.ts'
+import { readHeads } from './step-heads.ts'
+import { type Runs, runningSteps, stepStanding } from './step-standing.ts'
 
 /** Jobs ahead are counted up to this. */
 const AHEAD_MAX = 1_000
 /** Running jobs of the lane that are looked at for those of one key. */
 const RUNNING_MAX = 500
 
-export async function contextOf(job: StoredJob, backend: BackendActor): Promise<ExplainContext> {
+export async function contextOf(
+  job: StoredJob,
+  attempts: readonly AttemptRecord[],
+  backend: BackendActor,
+): Promise<ExplainContext> {
   const { nowMs } = await backend.ask('store.health', {})
   const { openParents = [], children } = job
   const parents = openParents.length === 0 ? null : await known(standingOf(openParents, backend))
@@ -24,32 +28,22 @@ export async function contextOf(job: StoredJob, backend: BackendActor): Promise<
     ...(children !== undefined && { children: children.count }),
   }
   const blank = { nowMs, workers: null, isPaused: null, ahead: null, limits: null, ...relatives }
-  if (isTerminal(job.state)) return blank
-  const waits = isAsleep(job, backend) ? await known(openWaits(job.id, backend)) : null
-  const [workers, policy, ahead, head] = await Promise.all([
-    known(listWorkers(backend)),
+  if (isTerminal(job.state)) return { ...blank, ...(await stepsOf(job, backend, { running: [], attempts })) }
+  const [seen, policy, ahead, head] = await Promise.all([
+    known(seenWorkers(backend)),
     known(policyOf(job, backend)),
     job.state === 'queued' ? known(aheadOf(job, backend)) : null,
     job.partition === null ? null : known(headBefore(job, job.partition, backend)),
   ])
-  return { ...blank, workers, ahead, ...policy, ...(head !== null && { head }), ...(waits !== null && { waits }) }
+  const owner = seen?.workers.find(({ id }) => id === job.workerId)
+  const steps = await stepsOf(job, backend, { running: runningSteps(job, owner, seen?.nowMs ?? nowMs), attempts })
+  return { ...blank, workers: seen && infosOf(seen), ahead, ...policy, ...(head !== null && { head }), ...steps }
 }
 
-/** One that has not run yet is scheduled too. */
-const isAsleep = ({ state, startedAt }: StoredJob, { backend }: BackendActor): boolean =>
-  state === 'scheduled' && startedAt !== null && backend.capabilities.steps
-
-async function openWaits(id: JobId, backend: BackendActor): Promise<readonly OpenWait[]> {
-  const steps = await readSteps(id, backend)
-  const waits = new Map<string, { readonly endsAt: number; readonly wait: OpenWait }>()
-  for (const step of steps) {
-    const head = headOf(step)
-    const { name, kind, outcome, signal = name } = head
-    if (outcome === 'open')
-      waits.set(name, { endsAt: endOf(step, head), wait: { name, signal: kind === 'sleep' ? null : signal } })
-    else waits.delete(name)
-  }
-  return [...waits.values()].sort((one, other) => one.endsAt - other.endsAt).map(({ wait }) => wait)
+async function stepsOf(job: StoredJob, backend: BackendActor, runs: Runs): Promise<Pick<ExplainContext, 'steps'>> {
+  if (!backend.backend.capabilities.steps) return {}
+  const steps = await known(readHeads(job, backend).then((heads) => stepStanding(job, heads, runs)))
+  return steps === null ? {} : { steps }
 }
 
 /** null: the store did not say. */

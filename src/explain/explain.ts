@@ -12,8 +12,10 @@ import {
   type JobRecord,
   type JobState,
 } from '../core/job.ts'
-import { type Blocker, blockersOf, type ExplainContext, type OpenWait, span } from './blockers.ts'
+import { type Blocker, blockersOf, type ExplainContext, span } from './blockers.ts'
 import { wasRetried } from './retried.ts'
+import type { StepStanding } from './step-standing.ts'
+import { awaitedOf, fatalText, stepAdvice, stepsText, waitText } from './step-words.ts'
 
 /** What will happen, or can be done, next. */
 export type NextAction =
@@ -29,6 +31,10 @@ export type NextAction =
       readonly owner: 'alive' | 'silent' | 'unknown'
     }
   | { readonly kind: 'wait_for_parent' }
+  /** In `ctx.sleep`, until `at`. */
+  | { readonly kind: 'asleep'; readonly name: string; readonly at: number }
+  /** In `ctx.waitFor`: it goes on with one of these, or at `at`. */
+  | { readonly kind: 'wait_for_signal'; readonly signals: readonly string[]; readonly at: number }
   | { readonly kind: 'replayable' }
   | { readonly kind: 'none' }
 
@@ -75,6 +81,8 @@ export interface Explanation {
   readonly events: readonly ExplainEvent[]
   /** How many jobs wait for it, or did. */
   readonly children: number
+  /** Absent: it has no steps, waits or signals. */
+  readonly steps?: StepStanding
   /** One line that says it all. */
   readonly summary: string
 }
@@ -100,12 +108,16 @@ const SUGGESTIONS: Readonly<Record<string, string>> = {
 }
 
 export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], context: ExplainContext): Explanation {
-  const { nowMs } = context
+  const { nowMs, steps } = context
   const blockers = blockersOf(job, context)
-  const processingMs = attempts.reduce((sum, attempt) => sum + inHandlerMs(attempt, nowMs), 0)
+  const processingMs = attempts.reduce(
+    (sum, attempt) => sum + inHandlerMs(attempt, nowMs),
+    steps?.suspended.processingMs ?? 0,
+  )
   const totalMs = Math.max(0, (job.finishedAt ?? nowMs) - job.createdAt)
   const isCause = job.state === 'retry_wait' || job.state === 'queued' || isCancelledWithParent(job)
   const code = job.dlqCode ?? (isCause ? job.lastFailure?.code : undefined)
+  const advice = adviceOn(blockers) ?? (code === undefined ? null : (SUGGESTIONS[code] ?? 'Look at the last error.'))
   return {
     jobId: job.id,
     type: job.type,
@@ -125,11 +137,11 @@ export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], c
     durations: { totalMs, processingMs, waitingMs: Math.max(0, totalMs - processingMs) },
     nextAction: nextActionOf(job, context),
     blockers,
-    suggestedAction:
-      adviceOn(blockers) ?? (code === undefined ? null : (SUGGESTIONS[code] ?? 'Look at the last error.')),
+    suggestedAction: stepAdvice(job, steps, advice),
     children: context.children ?? 0,
     events: eventsOf(job, attempts, context),
-    summary: `${summaryOf(job, context, blockers)}${childrenText(job, context)}`,
+    ...(steps !== undefined && { steps }),
+    summary: `${summaryOf(job, context, blockers)}${stepsText(steps, nowMs)}${childrenText(job, context)}`,
   }
 }
 
@@ -163,12 +175,12 @@ function adviceOn(blockers: readonly Blocker[]): string | null {
   return left.map(({ kind }) => ADVICE[kind]).find((advice) => advice !== undefined) ?? null
 }
 
-function nextActionOf(job: JobRecord, { workers }: ExplainContext): NextAction {
+function nextActionOf(job: JobRecord, { workers, steps }: ExplainContext): NextAction {
   switch (job.state) {
     case 'waiting':
       return { kind: 'wait_for_parent' }
     case 'scheduled':
-      return { kind: 'run_at', at: job.runAt }
+      return whenDue(job.runAt, steps)
     case 'queued':
       return { kind: 'wait_for_worker' }
     case 'running':
@@ -191,27 +203,39 @@ function nextActionOf(job: JobRecord, { workers }: ExplainContext): NextAction {
   }
 }
 
+function whenDue(at: number, steps: StepStanding | undefined): NextAction {
+  if (steps?.waits[0] === undefined) return { kind: 'run_at', at }
+  const signals = awaitedOf(steps)
+  return signals.length === 0
+    ? { kind: 'asleep', name: steps.waits[0].name, at }
+    : { kind: 'wait_for_signal', signals, at }
+}
+
 function ownerOf({ workerId }: JobRecord, workers: ExplainContext['workers']): 'alive' | 'silent' | 'unknown' {
   const owner = workers?.find(({ id }) => id === workerId)
   if (owner === undefined) return 'unknown'
   return owner.isAlive ? 'alive' : 'silent'
 }
 
-/** A job that was let go by its parents has the time of that, one that was retried the time of the retry. */
-function firstStateOf(job: JobRecord, attempts: readonly AttemptRecord[], hasParents: boolean): JobState {
+/** A job that was let go by its parents has the time of that, one that was retried or has slept the time of that. */
+function firstStateOf(
+  job: JobRecord,
+  attempts: readonly AttemptRecord[],
+  { hasParents = false, steps }: ExplainContext,
+): JobState {
   const isLater = job.runAt > job.createdAt
   // The replay of one that waited may run at once.
   if (job.state === 'waiting' || (hasParents && (job.replayOf === null || isLater))) return 'waiting'
-  return isLater && !wasRetried(job, attempts) ? 'scheduled' : 'queued'
+  return isLater && !wasRetried(job, attempts) && !steps?.suspended.count ? 'scheduled' : 'queued'
 }
 
 function eventsOf(
   job: JobRecord,
   attempts: readonly AttemptRecord[],
-  { hasParents = false }: ExplainContext,
+  context: ExplainContext,
 ): readonly ExplainEvent[] {
   const blank = { attempt: null, workerId: null, durationMs: null, error: null }
-  const state = firstStateOf(job, attempts, hasParents)
+  const state = firstStateOf(job, attempts, context)
   const events: ExplainEvent[] = [{ ...blank, at: job.createdAt, kind: 'enqueued', state }]
   for (const { attempt, workerId, startedAt, finishedAt, durationMs, outcome, failure, omittedBefore } of attempts) {
     const omitted = omittedBefore === undefined ? {} : { omittedBefore }
@@ -239,7 +263,7 @@ function eventsOf(
   return events
 }
 
-function summaryOf(job: JobRecord, { nowMs, waits = [] }: ExplainContext, blockers: readonly Blocker[]): string {
+function summaryOf(job: JobRecord, { nowMs, steps }: ExplainContext, blockers: readonly Blocker[]): string {
   const tries = `attempt ${job.attempts} of ${job.maxAttempts}`
   const error = job.lastFailure === null ? '' : `${job.lastFailure.code}: ${firstLine(job.lastFailure.message)}`
   const inTime = span(Math.max(0, job.runAt - nowMs))
@@ -249,9 +273,7 @@ function summaryOf(job: JobRecord, { nowMs, waits = [] }: ExplainContext, blocke
     case 'waiting':
       return (blockers.at(-1)?.text ?? 'it waits for its parent to complete').replace('it waits', 'waits')
     case 'scheduled':
-      return waits.length === 0
-        ? `not due yet; becomes ready in ${inTime}${why}`
-        : `${sleepText(waits)}, ${inTime} at most${why}`
+      return `${waitText(job, steps, nowMs) ?? `not due yet; becomes ready in ${inTime}`}${why}`
     case 'queued':
       return readySummary(job, error, why)
     case 'running': {
@@ -266,21 +288,18 @@ function summaryOf(job: JobRecord, { nowMs, waits = [] }: ExplainContext, blocke
         : `completed at ${tries} on ${job.workerId ?? 'a worker'}`
     case 'cancelled':
       if (isCancelledWithParent(job)) return `cancelled before it ran; ${error}`
+      if (steps?.suspended.isLast === true) return 'cancelled while it waited in its handler'
       return job.attempts === 0
         ? 'cancelled before it ran'
         : `cancelled after ${job.attempts} attempt${job.attempts === 1 ? '' : 's'}`
     case 'dlq':
-      return `dead-lettered with ${job.dlqCode ?? 'no code'} after ${tries}${error === '' ? '' : `; ${error}`}`
+      return (
+        fatalText(job, steps) ??
+        `dead-lettered with ${job.dlqCode ?? 'no code'} after ${tries}${error === '' ? '' : `; ${error}`}`
+      )
     default:
       return job.state satisfies never
   }
-}
-
-/** Of a job that waits in its handler. */
-function sleepText(waits: readonly OpenWait[]): string {
-  const signals = waits.flatMap(({ signal }) => (signal === null ? [] : [`'${signal}'`]))
-  const [first] = waits
-  return signals.length === 0 ? `sleeps in '${first?.name}'` : `waits for the signal ${signals.join(' or ')}`
 }
 
 function readySummary({ lane }: JobRecord, error: string, why: string): string {

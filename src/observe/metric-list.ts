@@ -31,13 +31,18 @@ export const METRICS = {
   ),
   holdfast_attempts_total: counter(
     ['lane', 'type', 'outcome'],
-    'Attempts that ended: completed, failed (a retry follows), dlq, cancelled, released (given back), or lost (the lease was gone)',
+    'Attempts that ended: completed, failed (a retry follows), dlq, cancelled, released (given back, or put away to wait), or lost (the lease was gone)',
   ),
   holdfast_attempt_duration_seconds: spans(['lane', 'type'], 'How long handlers ran, whatever came of it'),
   holdfast_job_wait_duration_seconds: spans(
     ['lane'],
     'How long jobs waited since they could run until a worker took them',
   ),
+  holdfast_steps_total: counter(
+    ['lane', 'type', 'outcome'],
+    'Calls of steps, by the type of their job: done, or failed. Results of earlier runs, sleeps and waits do not count',
+  ),
+  holdfast_step_duration_seconds: spans(['lane', 'type'], 'How long calls of steps took, whatever came of them'),
   holdfast_dead_letters_total: counter(['lane', 'code'], 'Jobs that became dead letters, by the code that says why'),
   holdfast_claims_total: counter(['outcome'], 'Claims that the store answered: granted, or empty'),
   holdfast_leases_expired_total: counter(

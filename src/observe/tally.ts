@@ -119,6 +119,11 @@ export class Tally implements Meter {
     this.#kept.holdfast_attempts_total.at(lane, type, 'lost').value += 1
   }
 
+  stepped({ lane, type }: ClaimedJob, outcome: 'done' | 'failed', ms: number): void {
+    this.#kept.holdfast_steps_total.at(lane, type, outcome).value += 1
+    this.#kept.holdfast_step_duration_seconds.at(lane, type).add(ms)
+  }
+
   blocked(ms: number): void {
     this.#kept.holdfast_main_loop_blocked_seconds_total.at().value += ms / 1_000
   }

@@ -1,10 +1,10 @@
 /**
- * Spans of OpenTelemetry: one for each enqueue, one for each attempt, in one trace however many processes lie between. The context travels with
+ * Spans of OpenTelemetry: one for each enqueue, attempt and call of a step, in one trace however many processes lie between. The context travels with
  * the job, beside where it comes from. The API is looked for only where a program has set a provider.
  */
 import type { Attributes, Span } from '@opentelemetry/api'
 import type { Meter } from '../actors/kernel/meter.ts'
-import type { Spans } from '../actors/kernel/spans.ts'
+import type { Spans, StepTry } from '../actors/kernel/spans.ts'
 import type { ClaimedJob, Settlement } from '../backends/protocol/index.ts'
 import type { Clock } from '../core/clock.ts'
 import { toFailure } from '../core/failure.ts'
@@ -113,6 +113,16 @@ class OpenTelemetry implements Tracing {
     return attempt === undefined ? call() : context.with(trace.setSpan(context.active(), attempt.span), call)
   }
 
+  step<T>(job: ClaimedJob, { name, attempt }: StepTry, call: () => T): T {
+    const { context, trace } = this.#api
+    const attributes = { 'holdfast.job.type': job.type, 'holdfast.step.name': name, 'holdfast.step.attempt': attempt }
+    return this.within(job, () => {
+      // Behind a colon stands which one of many it is, and tools group by the names of spans.
+      const span = this.#tracer.startSpan(`step ${name.split(':', 1)[0]}`, { attributes })
+      return context.with(trace.setSpan(context.active(), span), () => this.#ending(span, call))
+    })
+  }
+
   ended(job: ClaimedJob, settlement: Settlement, state: JobState): void {
     const attempt = this.#attempts.get(job)
     if (attempt === undefined) return
@@ -129,6 +139,7 @@ class OpenTelemetry implements Tracing {
     span.end()
   }
 
+  stepped(): void {}
   blocked(): void {}
   asked(): void {}
 }

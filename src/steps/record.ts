@@ -16,12 +16,16 @@ export interface StepHead {
   readonly durationMs: number | null
   /** Of one that failed for good. */
   readonly failure?: Failure
+  readonly tries?: number
   /** Of the begin of a wait: when it is over, in epoch milliseconds of the store, or how long after this record. */
   readonly until?: number
   readonly spanMs?: number
   /** The signal that it waits for, where that has another name. */
   readonly signal?: string
 }
+
+/** How the message of STEP_FAILED begins; by it the step is found that a job died of. */
+export const failedForGood = (name: string): string => `the step '${name}' failed for good: `
 
 export const headText = (head: StepHead): string => JSON.stringify(head)
 

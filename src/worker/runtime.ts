@@ -93,8 +93,9 @@ export class Runtime {
       onFired: () => this.dispatcher.wake(),
     })
     const { concurrency, prefetch, pollMs } = settings
+    const env = this.environment()
     this.dispatcher = new Dispatcher({
-      ...{ backend, env: this.environment(), keeper, wakeUps: notifier, lanes, leaseMs, concurrency, prefetch, pollMs },
+      ...{ backend, env, keeper, wakeUps: notifier, lanes, leaseMs, concurrency, prefetch, pollMs },
       partitions: () => this.shares.next(),
       mayClaim: () => this.mayClaim,
       onSettled: (ending, verdict) => this.settled(ending, verdict),
@@ -114,7 +115,7 @@ export class Runtime {
     this.keeper = keeper
     this.shutdown = new Shutdown({ timers, dispatcher: this.dispatcher, keeper, killGraceMs: settings.killGraceMs })
     // Partitions of one that claims nothing would stand still.
-    const look = () => ({ ...this.present, ...this.shares.offered(this.isClaiming) })
+    const look = () => ({ ...this.present, ...this.shares.offered(this.isClaiming), ...env.steps.watch.told() })
     const onBeat: MembershipOptions['onBeat'] = (answer) => {
       void this.shares.refresh()
       if (answer?.scheduleInMs !== undefined) this.scheduler.next(answer.scheduleInMs)
@@ -127,13 +128,13 @@ export class Runtime {
   private environment(): AttemptEnvironment {
     const { settings, pool, slotsLost: lost, notes } = this
     const { clock, timers, random, logger, warn, inContext, payloadBytesMax, retention, inspect } = this.engine
-    const { backend, enqueue, publish, parents, spans } = this.engine
+    const { backend, enqueue, publish, parents, spans, meter } = this.engine
     const { id: workerId, handlers, killGraceMs, retry: defaultRetry, queueRetry, context, keepLogs } = settings
     return {
       ...{ clock, timers, random, logger, warn, inContext, payloadBytesMax, retention, inspect },
       ...{ workerId, handlers, killGraceMs, defaultRetry, queueRetry, context, logLevel: keepLogs.level },
       ...{ pool, lost, notes, enqueue, publish, parents, spans },
-      steps: new StepReader({ backend, timers, isStopping: () => this.stopping !== null }),
+      steps: new StepReader({ backend, timers, clock, meter, spans, isStopping: () => this.stopping !== null }),
       onProgress: ({ id: jobId, type, attempt }, progress) => {
         if (this.events.has('progress'))
           this.events.emit('progress', { jobId, type, attempt, workerId, progress: decodeValue(progress) })

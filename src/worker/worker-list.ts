@@ -1,6 +1,6 @@
 /** The workers that a store knows, as users and `explain` see them. Who counts as alive is decided here, by the store's clock. */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
-import type { SeenWorker } from '../backends/protocol/index.ts'
+import type { Reply, SeenWorker } from '../backends/protocol/index.ts'
 import { DEFAULTS } from '../core/config.ts'
 
 /** A worker that the store has heard of within the last minutes. */
@@ -35,15 +35,19 @@ export interface WorkerInfo {
 }
 
 /** Those heard of within the last 5 minutes, the latest beat first. */
-export async function listWorkers(backend: BackendActor): Promise<readonly WorkerInfo[]> {
-  const { workers, nowMs } = await backend.ask('worker.list', {
-    forgetAfterMs: DEFAULTS.workerForgetMs,
-    limit: DEFAULTS.workerListMax,
-  })
-  return workers.map((worker) => infoOf(worker, nowMs))
-}
+export const seenWorkers = (backend: BackendActor): Promise<Reply<'worker.list'>> =>
+  backend.ask('worker.list', { forgetAfterMs: DEFAULTS.workerForgetMs, limit: DEFAULTS.workerListMax })
 
-function infoOf({ beatAgoMs, upMs, leaseMs: _leaseMs, ...worker }: SeenWorker, nowMs: number): WorkerInfo {
+export const infosOf = ({ workers, nowMs }: Reply<'worker.list'>): readonly WorkerInfo[] =>
+  workers.map((worker) => infoOf(worker, nowMs))
+
+export const listWorkers = async (backend: BackendActor): Promise<readonly WorkerInfo[]> =>
+  infosOf(await seenWorkers(backend))
+
+function infoOf(
+  { beatAgoMs, upMs, leaseMs: _leaseMs, steps: _steps, ...worker }: SeenWorker,
+  nowMs: number,
+): WorkerInfo {
   return {
     ...worker,
     isAlive: beatAgoMs <= DEFAULTS.workerLiveMs,

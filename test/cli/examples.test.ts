@@ -2,7 +2,7 @@
 import { cpSync, mkdirSync, symlinkSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { beforeAll, describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { MAIN, startNode, temporaryFolder } from '../support/cli.ts'
 import { freePort } from '../support/free-port.ts'
 import { RedisServer } from '../support/redis-server.ts'
@@ -43,6 +43,13 @@ describe('examples', () => {
       'order-events.mjs',
       [/2 consumers have billed 79 of 80 events/, /after the replay: 80/, /7 of the 7/, /mail has read 80 events/],
     ],
+    [
+      'shop-import.mjs',
+      [
+        /killed in page:shoes/,
+        /list .*1×\n.*bags .*1×\n.*coats .*3×\n.*hats .*1×\n.*shoes .*2×\n.*socks .*1×\n20 products/,
+      ],
+    ],
     ['ordered-orders.mjs', [/was killed in the middle/, /8 of 8 customers in order/]],
   ])(
     '%s',
@@ -58,6 +65,22 @@ describe('examples', () => {
     },
     60_000,
   )
+
+  it('approval.mjs', async () => {
+    const env = { PORT: String(await freePort()) }
+    const { child, said, ended } = startNode([join('examples', 'approval.mjs')], { cwd: project, env })
+    onTestFinished(() => void child.kill())
+    let mail = ''
+    child.stdout?.on('data', (text: string) => (mail += text))
+    await said('\n')
+    const [link = ''] = /http:\S+/.exec(mail) ?? []
+    expect(await (await fetch(link)).text()).toContain('<form method="post">')
+    const form = { method: 'POST', body: new URLSearchParams({ by: 'Ada', decision: 'approve' }) }
+    expect((await fetch(`${link}0`, form)).status).toBe(404)
+    expect(await (await fetch(link, form)).text()).toContain('Thank you')
+    const stdout = expect.stringMatching(/^mail .*\nthe bank pays 420 .*\napproved by Ada\n$/)
+    expect(await ended).toMatchObject({ code: 0, stderr: '', stdout })
+  }, 60_000)
 
   it('redis-workers.mjs', async () => {
     const server = await RedisServer.start({ appendOnly: true })

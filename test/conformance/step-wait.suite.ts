@@ -33,6 +33,7 @@ export function stepWaitSuite({ capabilities, harness }: SuiteContext): void {
         { name: 'nap', kind: 'sleep', outcome: 'open' },
       ])
       expect((await hf.explain(job.id))?.summary).toMatch(/^sleeps in 'nap', .* at most/)
+      expect((await hf.explain(job.id))?.steps).toMatchObject({ done: 1, suspended: { count: 1, isLast: true } })
       await harness().advance(DAY / 48)
       await runAll(hf, nap)
       expect(calls).toEqual(['before'])

@@ -9,6 +9,7 @@ import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest'
 import { launchChromium } from '../support/chromium.ts'
 import { silent } from '../support/silent.ts'
+import { runOrders, stepped } from '../support/stepped.ts'
 
 const MARKUP = `<img class="evil" src="x" onerror="alert(1)"><b>bold</b>`
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
@@ -188,4 +189,37 @@ test('each screen fits a telephone and can be used by everybody, light and dark'
     const dark = await hardships("{ runOnly: ['color-contrast'] }")
     expect({ place, isTooWide, light, dark }).toEqual({ place, isTooWide: false, light: [], dark: [] })
   }
+})
+
+test('steps are seen, a signal is sent, and the job is replayed from a step and woken', async () => {
+  const press = (name: string | RegExp) => page.getByRole('button', { name }).click()
+  const id = await stepped(hf, 'approval')
+  await page.goto(`${base}/jobs/${id}`)
+  await press(/^look up done/)
+  expect(await page.content()).not.toContain('card 4242')
+  await press('Show its value')
+  await page.getByText('card 4242').waitFor()
+  await page.evaluate(AXE)
+  expect(await hardships('{}')).toEqual([])
+
+  await press('Send signal…')
+  await page.getByLabel('Value, as JSON').fill('{"by":"ada"}')
+  await press('Send it')
+  await page.getByText('Delivered').waitFor()
+  await runOrders(hf)
+  expect(await hf.result(id)).toEqual({ by: 'ada' })
+
+  await page.reload()
+  await press(/^answer received/)
+  await press('Replay from here…')
+  await press('Replay from there')
+  await page.getByText('Taken over from').waitFor()
+  await runOrders(hf)
+  await page.reload()
+  await press('Wake…')
+  await press('Wake it')
+  await page.getByText('It is ready').waitFor()
+  await runOrders(hf)
+  const steps = await hf.steps(page.url().slice(`${base}/jobs/`.length))
+  expect(steps.at(-1)).toMatchObject({ name: 'answer', outcome: 'timed_out' })
 })

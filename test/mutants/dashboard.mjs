@@ -3,6 +3,14 @@
 /** @type {readonly import('./catalog.mjs').Mutant[]} */
 export const DASHBOARD_MUTANTS = [
   {
+    name: 'dashboard-shows-values-of-steps-to-all',
+    file: 'src/dashboard/job-steps.js',
+    find: 'requireInputs(asked);',
+    replace: '',
+    suites: ['test/dashboard/job-steps.test.ts'],
+    only: 'are hidden',
+  },
+  {
     name: 'dashboard-operation-takes-late-jobs',
     file: 'src/dashboard/operation-wish.js',
     find: 'sinceOf(job) <= asOf',

@@ -46,6 +46,14 @@ it('a request, its job, a retry, and chained jobs in a thread and in another pro
     'enqueue order.place > process order.place',
     'process order.invoice > enqueue mail.send',
     'process order.place > enqueue order.invoice',
+    // Both in the first attempt: the second is handed the result.
+    'process order.place > step price',
+    'process order.place > step price',
+    'step price > GET /price',
+  ])
+  expect(spans.filter(({ name }) => name === 'step price')).toMatchObject([
+    { status: { code: 2, message: 'no price' } },
+    { status: { code: 0 }, attributes: { 'holdfast.step.name': 'price:17', 'holdfast.step.attempt': 2 } },
   ])
   const [failed, placed] = spans.filter(({ name }) => name === 'process order.place')
   expect(failed).toMatchObject({

@@ -48,6 +48,8 @@ export interface StepEnd {
   readonly value: Payload
   /** null: it went well. */
   readonly failure: Failure | null
+  /** Of one that failed: how often it was called. */
+  readonly tries?: number
 }
 
 export class StepCall {
@@ -72,12 +74,12 @@ export class StepCall {
     for (let attempt = 1; ; attempt += 1) {
       let value: unknown
       try {
-        value = await this.#once(attempt)
+        value = await owner.env.steps.watch.call(owner, { name, attempt }, () => this.#once(attempt))
       } catch (error) {
         const failure = failureOf(error, owner.env.clock)
         const delayMs = this.#delayBehind(failure, attempt)
         if (delayMs === null) throw error
-        if (delayMs === 'never') return { value: '', failure }
+        if (delayMs === 'never') return { value: '', failure, tries: attempt }
         await this.#pause(delayMs)
         if (this.#stopped !== null) throw error
         continue

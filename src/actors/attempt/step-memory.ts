@@ -8,7 +8,7 @@ import { delay } from '../../core/clock.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { Payload } from '../../core/job.ts'
 import { StepBook, type Stored } from '../../steps/book.ts'
-import { endOf, type StepHead } from '../../steps/record.ts'
+import { endOf, failedForGood, type StepHead } from '../../steps/record.ts'
 import { StoreTime } from '../../steps/store-time.ts'
 import { type AttemptOwner, leaseEpochOf, leaseLost } from './attempt-owner.ts'
 import { InOrder } from './in-order.ts'
@@ -113,7 +113,7 @@ export class StepMemory {
 function answerOf({ name, outcome, failure }: Omit<StepHead, 'leaseEpoch'>, value: Payload): unknown {
   if (outcome !== 'failed') return decodeValue(value)
   const why = failure?.message ?? 'no reason was stored'
-  throw new HoldfastError('STEP_FAILED', `the step '${name}' failed for good: ${why}`, {
+  throw new HoldfastError('STEP_FAILED', failedForGood(name) + why, {
     details: { step: name },
     cause: failure,
   })

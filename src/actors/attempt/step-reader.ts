@@ -3,6 +3,7 @@ import { refuseWithout } from '../../backends/capabilities.ts'
 import type { JobSteps, StepQuery } from '../../backends/protocol/index.ts'
 import type { Timers } from '../../core/clock.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
+import { StepWatch, type StepWatchOptions } from './step-watch.ts'
 
 export interface StepsRead {
   /** null: the job is not there. */
@@ -16,7 +17,7 @@ interface Asked {
   readonly reject: (error: unknown) => void
 }
 
-export interface StepReaderOptions {
+export interface StepReaderOptions extends StepWatchOptions {
   readonly backend: BackendActor
   readonly timers: Timers
   /** True once the worker claims nothing more: then no step begins either. */
@@ -25,11 +26,13 @@ export interface StepReaderOptions {
 
 export class StepReader {
   readonly isStopping: () => boolean
+  readonly watch: StepWatch
   readonly #options: StepReaderOptions
   #asked: Asked[] = []
 
   constructor(options: StepReaderOptions) {
     this.#options = options
+    this.watch = new StepWatch(options)
     this.isStopping = options.isStopping
   }
 

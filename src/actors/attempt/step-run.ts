@@ -116,10 +116,10 @@ export class StepRun implements StepsUnderWay {
     const startedAt = clock.monotonic()
     this.#running.set(name, call)
     try {
-      const { value, failure } = await call.end()
+      const { value, failure, tries = 1 } = await call.end()
       const durationMs = Math.round(clock.monotonic() - startedAt)
       const outcome = failure === null ? 'done' : 'failed'
-      const head = { name, kind: 'step', outcome, durationMs, ...(failure !== null && { failure }) } as const
+      const head = { name, kind: 'step', outcome, durationMs, ...(failure !== null && { failure, tries }) } as const
       const answer = this.#memory.record(head, value)
       this.#ended(name)
       return await answer

@@ -9,6 +9,8 @@ export interface Meter {
   ended(job: ClaimedJob, settlement: Settlement, state: JobState): void
   /** The store did not: the lease was gone. */
   lost(job: ClaimedJob): void
+  /** The function of a step has returned or thrown. */
+  stepped(job: ClaimedJob, outcome: 'done' | 'failed', ms: number): void
   /** The main loop stood still. */
   blocked(ms: number): void
   /** Every call to the store, with an answer that is on its way. */
@@ -33,6 +35,10 @@ const both = (one: Meter, other: Meter): Meter => ({
   lost(job) {
     one.lost(job)
     other.lost(job)
+  },
+  stepped(job, outcome, ms) {
+    one.stepped(job, outcome, ms)
+    other.stepped(job, outcome, ms)
   },
   blocked(ms) {
     one.blocked(ms)

@@ -40,7 +40,7 @@ export interface MembershipOptions {
   /** What has ended goes with each beat. */
   readonly ends: Pick<EndCount, 'take' | 'putBack'>
   /** What the worker does now. */
-  readonly look: () => Pick<WorkerBeat, 'concurrency' | 'running' | 'isStopping' | 'topics' | 'groups'>
+  readonly look: () => Pick<WorkerBeat, 'concurrency' | 'running' | 'isStopping' | 'topics' | 'groups' | 'steps'>
   /** Told after each beat, also one that the store did not take: then there is no answer. */
   readonly onBeat?: (answer: Reply<'worker.beat'> | null) => void
 }

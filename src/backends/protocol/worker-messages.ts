@@ -32,6 +32,8 @@ export interface WorkerBeat {
   readonly topics?: readonly string[]
   /** Of a consumer: the groups whose partitions it takes if it wins them, as `<stream>/<group>`; absent: it is none. */
   readonly groups?: readonly string[]
+  /** The steps that it has been running longest, with the ids of their jobs; absent: none. */
+  readonly steps?: readonly { readonly id: string; readonly name: string; readonly forMs: number }[]
 }
 
 /** What ended since the last beat of a worker, of one type in one lane; both empty: of all that it does not name. */

@@ -29,6 +29,6 @@ export const machineCommand: Command = {
 
 const wayFrom = (context: CommandContext): Promise<readonly Move[]> =>
   withJob(context, async (store, id) => {
-    const [job, attempts] = await Promise.all([store.get(id), store.attempts(id)])
-    return job === null ? [] : wayOf(job, attempts, job.parents)
+    const [job, attempts, story] = await Promise.all([store.get(id), store.attempts(id), store.explain(id)])
+    return job === null ? [] : wayOf(job, attempts, job.parents, story?.steps?.suspended)
   })

@@ -1,4 +1,4 @@
-/** Commands that read one job: `job`, `logs`, `explain`. */
+/** Commands that read one job: `job`, `steps`, `logs`, `explain`. */
 import { jsonable, toJson } from '../../core/json-value.ts'
 import { type AttemptRecord, type Holdfast, HoldfastError, type JobDetail, type LogLine } from '../../index.ts'
 import { defined, numberFlag, textFlag } from '../arguments.ts'
@@ -6,10 +6,13 @@ import { type Command, type CommandContext, withJob } from '../command.ts'
 import { showTree, treeOf } from '../job-tree.ts'
 import { datePaths } from '../json.ts'
 import type { Cell } from '../output.ts'
+import { showSteps, stepsOf } from '../step-table.ts'
 import { stateCell, tellStory } from '../story.ts'
 import { shorten } from '../text.ts'
 
 const VALUE_CHARS = 2_000
+/** The newest ones, in `job`. */
+const STEPS_SHOWN = 30
 
 /** As the library says it where it does not give null. */
 function notFound({ namespace }: Holdfast, id: string): HoldfastError {
@@ -17,33 +20,40 @@ function notFound({ namespace }: Holdfast, id: string): HoldfastError {
   return new HoldfastError('JOB_NOT_FOUND', problem, { details: { jobId: id } })
 }
 
+async function existing(store: Holdfast, id: string): Promise<JobDetail> {
+  const found = await store.get(id)
+  if (found === null) throw notFound(store, id)
+  return found
+}
+
 export const jobCommand: Command = {
   name: 'job',
   usage: 'job ID [--graph]',
-  summary: 'show one job with its input, output and attempts',
+  summary: 'show one job with its input, output, attempts and steps',
   options: { graph: { type: 'boolean', meaning: 'what it waits for, and what waits for it, as a tree' } },
   words: [1, 1],
   wordFlag: 'id',
   async run(context) {
     if (context.flags.graph === true) return showGraph(context)
-    const { job, history } = await withJob(context, async (store, id) => {
-      const found = await store.get(id)
-      if (found === null) throw notFound(store, id)
-      return { job: found, history: await store.attempts(id) }
+    const { job, history, steps } = await withJob(context, async (store, id) => {
+      const found = await existing(store, id)
+      const steps = store.capabilities.steps ? await stepsOf(store, found) : null
+      return { job: found, history: await store.attempts(id), steps }
     })
     const dates = datePaths(jsonable(job))
-    const record = { ...job, history, ...(dates.length === 0 ? {} : { dates }) }
-    context.output.result(record, () => showJob(context, job, history))
+    const record = { ...job, history, ...steps, ...(dates.length === 0 ? {} : { dates }) }
+    context.output.result(record, () => {
+      showJob(context, job, history)
+      if (steps === null) return
+      context.output.line()
+      showSteps(context.output, job, steps, STEPS_SHOWN)
+    })
     return 0
   },
 }
 
 async function showGraph(context: CommandContext): Promise<0> {
-  const tree = await withJob(context, async (store, id) => {
-    const found = await store.get(id)
-    if (found === null) throw notFound(store, id)
-    return treeOf(store, found)
-  })
+  const tree = await withJob(context, async (store, id) => treeOf(store, await existing(store, id)))
   context.output.result(tree, () => showTree(context.output, tree))
   return 0
 }
@@ -77,6 +87,26 @@ function showJob({ output }: CommandContext, job: JobDetail, attempts: readonly 
     ['input', valueCell(job.input)],
     ['output', job.hasOutput ? valueCell(job.output) : '-'],
   ])
+}
+
+export const stepsCommand: Command = {
+  name: 'steps',
+  usage: 'steps ID',
+  summary: 'show all steps of a job, and what it waits for',
+  options: {},
+  words: [1, 1],
+  wordFlag: 'id',
+  async run(context) {
+    const { output } = context
+    const { job, steps } = await withJob(context, async (store, id) => {
+      const found = await existing(store, id)
+      return { job: found, steps: await stepsOf(store, found) }
+    })
+    if (steps === null)
+      output.result({ steps: [], waits: [], running: [], unawaited: [] }, () => output.line('No steps.'))
+    else output.result(steps, () => showSteps(output, job, steps))
+    return 0
+  },
 }
 
 export const logsCommand: Command = {

@@ -21,6 +21,14 @@ if (args[0] === 'front') {
   await hf.worker({
     handlers: [
       handle(order, async (input, ctx) => {
+        await ctx.step(
+          'price:17',
+          ({ attempt }) => {
+            if (attempt === 1) throw new Error('no price')
+            trace.getTracer('http').startSpan('GET /price').end()
+          },
+          { retry: retry.immediate(2) },
+        )
         if (ctx.attempt === 1) throw Object.assign(new Error('stock is locked'), { code: 'STOCK_LOCKED' })
         trace.getActiveSpan().addEvent('placed')
         await ctx.enqueue(invoice, input)

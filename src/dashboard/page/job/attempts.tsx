@@ -28,12 +28,14 @@ const OUTCOMES = {
   released: { state: 'queued', word: 'given back' },
 } as const satisfies Record<AttemptRecord['outcome'], object>
 
-export function Attempts({ job: { job, attempts } }: { job: Job }) {
+export function Attempts({ job: { job, attempts, explanation } }: { job: Job }) {
   useKeys({ q: { says: 'waits as long as they were, or short', does: toggle } })
   if (attempts.length === 0) return null
   const { createdAt, finishedAt } = job
   const nowMs = finishedAt ?? second.value ?? storeNow()
   const { rows, waitedMs, ranMs } = waterfallOf({ attempts, createdAt, finishedAt, nowMs, isTrue: isTrue.value })
+  // Runs that ended in a wait are no attempts, and lie in the time between them.
+  const betweenMs = Math.min(waitedMs, explanation.steps?.suspended.processingMs ?? 0)
   const shown = rows.slice(-SHOWN_MAX)
   const isCut = rows.some(({ wait }) => wait.isCut)
   return (
@@ -41,7 +43,7 @@ export function Attempts({ job: { job, attempts } }: { job: Job }) {
       <header>
         <h2>Attempts</h2>
         <p class="second">
-          {span(waitedMs + ranMs)} in all: {span(waitedMs)} waiting, {span(ranMs)} at work
+          {span(waitedMs + ranMs)} in all: {span(waitedMs - betweenMs)} waiting, {span(ranMs + betweenMs)} at work
         </p>
         {(isCut || isTrue.value) && (
           <button type="button" class="button is-plain" aria-pressed={isTrue.value} onClick={toggle}>
@@ -105,7 +107,7 @@ interface BarProps {
   readonly children?: ComponentChildren
 }
 
-const Bar = ({ kind, at: { from, width }, children }: BarProps) => (
+export const Bar = ({ kind, at: { from, width }, children }: BarProps) => (
   <i class={kind} style={{ left: `${from * 100}%`, width: `${width * 100}%` }}>
     {children}
   </i>

@@ -1,18 +1,20 @@
 /** What somebody can do with one job: only what its state allows and they may, each as a button and, where it is usual, a key. */
-import { type Signal, useSignal } from '@preact/signals'
+import { type Signal, signal, useSignal } from '@preact/signals'
 import { isTerminal, type JobId } from '../../../core/job.ts'
-import type { Job, JobActed, JobValues } from '../../job-api.ts'
+import type { OpenWait } from '../../../explain/step-standing.ts'
+import type { Job, JobAct, JobActed, JobValues } from '../../job-api.ts'
 import { act, askOnce, may, session } from '../ask.ts'
 import { type Keys, useKeys } from '../keys.ts'
 import { Act } from '../parts/act.tsx'
 import { openDialog } from '../parts/dialog.tsx'
 import { type Choice, Menu } from '../parts/menu.tsx'
+import { Text } from '../parts/text.tsx'
 import { tell, tellError } from '../parts/toast.tsx'
 import { go, jobPath } from '../place.ts'
 
 const apiOf = (id: JobId): string => jobPath(id).slice(1)
 
-export async function replay(id: JobId, options: { readonly input?: unknown } = {}): Promise<void> {
+export async function replay(id: JobId, options: Pick<JobAct, 'input' | 'fromStep' | 'resume'> = {}): Promise<void> {
   const { id: replayId } = await act<JobActed>(`${apiOf(id)}/replay`, options)
   if (replayId === null) return
   go(jobPath(replayId))
@@ -71,7 +73,7 @@ async function editInput(id: JobId, text: Signal<string>): Promise<void> {
     body: (
       <>
         <p>A new job runs with this input. The old one stays as it was.</p>
-        <InputField text={text} />
+        <JsonField label="Input, as JSON" rows={14} text={text} />
       </>
     ),
     label: 'Replay with this input',
@@ -82,13 +84,13 @@ async function editInput(id: JobId, text: Signal<string>): Promise<void> {
 /** Else the end of it is shown first. */
 const toStart = (field: HTMLTextAreaElement | null): void => field?.setSelectionRange(0, 0)
 
-const InputField = ({ text }: { text: Signal<string> }) => (
+const JsonField = ({ label, rows, text }: { label: string; rows: number; text: Signal<string> }) => (
   <label class="field">
-    <span>Input, as JSON</span>
+    <span>{label}</span>
     <textarea
       ref={toStart}
       class="code"
-      rows={14}
+      rows={rows}
       spellcheck={false}
       value={text.value}
       onInput={(event) => {
@@ -106,14 +108,98 @@ function parsed(text: string): unknown {
   }
 }
 
-export function JobActs({ job: { job } }: { job: Job }) {
+export const askToReplayFrom = (id: JobId, fromStep: string): void =>
+  openDialog({
+    title: 'Replay from this step?',
+    body: (
+      <p>
+        A new job keeps what was stored before{' '}
+        <b>
+          <Text>{fromStep}</Text>
+        </b>
+        . It does that step and all later ones again, with their effects. The old job stays as it was.
+      </p>
+    ),
+    label: 'Replay from there',
+    does: () => replay(id, { fromStep }),
+  })
+
+export function askToSignal(id: JobId, awaited: string): void {
+  const [name, text] = [signal(awaited), signal('')]
+  openDialog({
+    title: 'Send a signal',
+    body: (
+      <>
+        <p>The handler gets the value where it waits for this name. A signal cannot be taken back.</p>
+        <label class="field">
+          <span>Name</span>
+          <input autocomplete="off" value={name} onInput={(event) => (name.value = event.currentTarget.value)} />
+        </label>
+        <JsonField label="Value, as JSON; empty is null" rows={5} text={text} />
+      </>
+    ),
+    label: 'Send it',
+    does: async () => {
+      const value = parsed(text.value.trim() || 'null')
+      const { outcome } = await act<JobActed>(`${apiOf(id)}/signal`, { name: name.value, value })
+      if (outcome === 'already_terminal') throw new Error('The job has ended; nothing was sent.')
+      tell(outcome === 'delivered' ? 'Delivered: the job goes on' : 'Stored: it is kept until the job waits for it')
+    },
+  })
+}
+
+const askToWake = (id: JobId, wait: OpenWait): void =>
+  openDialog({
+    title: 'Wake this job?',
+    body: (
+      <p>
+        <b>
+          <Text>{wait.name}</Text>
+        </b>{' '}
+        ends now. The handler goes on as if{' '}
+        {wait.signal === null ? 'it had slept to the end' : 'no signal had come in time'}.
+      </p>
+    ),
+    label: 'Wake it',
+    does: () => retryNow(id),
+  })
+
+/** What only a job with steps is offered. */
+function StepActs({
+  job: {
+    job: { id, state },
+    explanation,
+  },
+}: {
+  job: Job
+}) {
+  const { waits = [], done = 0 } = explanation.steps ?? {}
+  const [first] = waits
+  const awaited = waits.find((wait) => wait.signal !== null)?.signal ?? ''
+  const isResumable = (state === 'dlq' || state === 'cancelled') && done > 0
+  return (
+    <>
+      {isResumable && may('replay') && (
+        <Act label="Replay the rest" kind="main" does={() => replay(id, { resume: true })} />
+      )}
+      {!isTerminal(state) && may('signal') && (
+        <Act label="Send signal…" kind={awaited === '' ? 'plain' : 'main'} does={() => askToSignal(id, awaited)} />
+      )}
+      {state === 'scheduled' && first && may('retry') && <Act label="Wake…" does={() => askToWake(id, first)} />}
+    </>
+  )
+}
+
+export function JobActs({ job: found }: { job: Job }) {
+  const { job, explanation } = found
   const { id, state } = job
+  const { waits = [], done = 0 } = explanation.steps ?? {}
   const text = useSignal('')
   const hasEnded = isTerminal(state)
   const can = {
     replay: hasEnded && may('replay'),
     edit: hasEnded && may('replay') && session.value?.inputs === true,
-    retry: (state === 'retry_wait' || state === 'scheduled') && may('retry'),
+    retry: (state === 'retry_wait' || (state === 'scheduled' && waits.length === 0)) && may('retry'),
     cancel: !hasEnded && may('cancel'),
     remove: hasEnded && may('remove'),
   }
@@ -129,7 +215,14 @@ export function JobActs({ job: { job } }: { job: Job }) {
   const isDead = state === 'dlq'
   return (
     <>
-      {can.replay && <Act label="Replay" kind={isDead ? 'main' : 'plain'} does={() => replay(id)} />}
+      {explanation.steps !== undefined && <StepActs job={found} />}
+      {can.replay && (
+        <Act
+          label={done > 0 ? 'Replay all steps' : 'Replay'}
+          kind={isDead && done === 0 ? 'main' : 'plain'}
+          does={() => replay(id)}
+        />
+      )}
       {can.edit && <Act label="Edit input, replay…" does={edit} />}
       {can.retry && <Act label="Run it now" kind="main" does={() => retryNow(id)} />}
       {can.cancel && <Act label="Cancel…" does={() => askToCancel(job)} />}

@@ -6,22 +6,31 @@ import { act, may } from '../ask.ts'
 import { Act } from '../parts/act.tsx'
 import { Text } from '../parts/text.tsx'
 import { tell } from '../parts/toast.tsx'
+import { wholeTime } from '../parts/words.ts'
 import { jobPath, path, to } from '../place.ts'
+import { zone } from '../settings.ts'
 import { retryNow } from './job-acts.tsx'
 
 const NAMED_MAX = 5
 /** What the command line would do: there are buttons here. */
-const COMMAND = /\s*\((?:holdfast|failHead|children)\b[^)]*\)/g
+const COMMAND = /\s*\((?:holdfast|failHead|children)\b(?:\\'|'[^']*'|[^)'\\])*\)/g
+/** The end of a wait, which is shown in the zone of the viewer. */
+const UNTIL = /(?<= now and until )\d{4}-\d\d-\d\dT[\d:]{8}Z(?= at most)/
 
 export function Why({ job: { job, explanation, parents, cause } }: { job: Job }) {
-  const { summary, blockers, suggestedAction } = explanation
+  const { summary, suggestedAction, steps } = explanation
+  // Of one that waits in its handler the summary says when it is due.
+  const isAsleep = job.state === 'scheduled' && steps?.waits[0] !== undefined
+  const blockers = explanation.blockers.filter(({ kind }) => !isAsleep || kind !== 'not_due')
   const failed = job.lastFailure?.code === 'PARENT_FAILED' ? parents.filter(hasFailed) : []
   return (
     <dl class="why">
       <dt>Why</dt>
       <dd>
         <p class="summary">
-          <Text>{summary.replace(COMMAND, '')}</Text>
+          <Text>
+            {summary.replace(COMMAND, '').replace(UNTIL, (at) => (isAsleep ? wholeTime(job.runAt, zone.value) : at))}
+          </Text>
         </p>
         {blockers.length > 0 && (
           <ul>

@@ -1,0 +1,80 @@
+// Imports a catalogue page by page, each page a step. The shop refuses one page twice, and the worker is killed in the middle of another:
+// the next worker goes on there, and asks for nothing again that was stored.
+// Run: node examples/shop-import.mjs
+import { fork } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { createServer } from 'node:http'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { connect, defineJob, handle, retry } from 'holdfast'
+
+process.env.HOLDFAST_LOG ??= 'silent'
+
+const importShop = defineJob('shop.import')
+
+const importer = handle(importShop, async ({ shop }, ctx) => {
+  const pages = await ctx.step('list', ({ signal }) => get(`${shop}/pages`, signal))
+  // Every run counts anew, from what the steps return.
+  let products = 0
+  for (const page of pages) {
+    // The name says which page it is: by it a later run finds the result.
+    const found = await ctx.step(`page:${page}`, ({ signal }) => get(`${shop}/pages/${page}`, signal), {
+      retry: retry.fixed(3, '50ms'),
+      timeout: '30s',
+    })
+    products += found.length
+  }
+  return { products }
+})
+
+async function get(url, signal) {
+  const response = await fetch(url, { signal })
+  if (!response.ok) throw new Error(`the shop answered ${response.status}`)
+  return response.json()
+}
+
+async function work(url) {
+  const hf = await connect(url)
+  // Short, so that the job of a dead worker is back within seconds.
+  await hf.worker({ handlers: [importer], lease: '2s', reap: '200ms' })
+  await once(process, 'disconnect')
+  await hf.close()
+}
+
+async function show() {
+  const folder = mkdtempSync(join(tmpdir(), 'holdfast-'))
+  const url = `sqlite:${join(folder, 'jobs.db')}`
+  const hf = await connect(url)
+  const startWorker = () => fork(fileURLToPath(import.meta.url), [url])
+  let worker = startWorker()
+
+  const asked = {}
+  const shop = createServer((request, response) => {
+    const page = request.url.split('/')[2]
+    const step = page === undefined ? 'list' : `page:${page}`
+    asked[step] = (asked[step] ?? 0) + 1
+    if (page === undefined) return response.end(JSON.stringify(['bags', 'coats', 'hats', 'shoes', 'socks']))
+    if (page === 'coats' && asked[step] <= 2) return response.writeHead(503).end()
+    if (page !== 'shoes' || asked[step] > 1)
+      return response.end(JSON.stringify([1, 2, 3, 4].map((n) => `${page}-${n}`)))
+    worker.kill('SIGKILL')
+    console.log(`the worker was killed in ${step}; another one starts`)
+    worker = startWorker()
+  })
+  await once(shop.listen(0, '127.0.0.1'), 'listening')
+
+  const job = await hf.enqueue(importShop, { shop: `http://127.0.0.1:${shop.address().port}` })
+  const { products } = await job.result({ timeout: '1m' })
+  for (const { name } of await hf.steps(job.id)) console.log(`${name.padEnd(11)} asked for ${asked[name]}×`)
+  console.log(`${products} products imported`)
+
+  worker.disconnect()
+  await once(worker, 'exit')
+  shop.close()
+  await hf.close()
+  rmSync(folder, { recursive: true })
+}
+
+await (process.argv[2] === undefined ? show() : work(process.argv[2]))

@@ -1,0 +1,74 @@
+/** Steps on the command line: seen, explained, signalled, woken and replayed. */
+import { join } from 'node:path'
+import { connect } from 'holdfast'
+import { afterAll, expect, it } from 'vitest'
+import { runInProcess, temporaryFolder } from '../support/cli.ts'
+import { silent } from '../support/silent.ts'
+import { runOrders, stepped } from '../support/stepped.ts'
+
+const url = `sqlite:${join(temporaryFolder(), 'steps.db')}`
+const hf = await connect(url, { logger: silent })
+afterAll(() => hf.close())
+
+const holdfast = (...args: string[]) => runInProcess(args, { HOLDFAST_URL: url })
+const json = async (...args: string[]) => JSON.parse((await holdfast(...args, '--json')).stdout)
+
+it('shows what a job waits for, tells of a mistyped signal, and delivers the right one', async () => {
+  const id = await stepped(hf, 'approval')
+  const { stdout } = await holdfast('job', id)
+  expect(stdout).toMatch(/1 +look up +done .*█ +\{"card":"card 4242"\}/)
+  expect(stdout).toMatch(/answer +waiting .*·\nIt waits for the signal 'approved' since 20\S+ \(.+\), until 20/)
+  for (const key of ['a', 'a', 'b'])
+    expect((await holdfast('signal', id, 'aproved', '--key', key)).stderr).toMatch(/waits for 'approved', not/)
+  expect(await json('explain', id)).toMatchObject({
+    summary: expect.stringMatching(/3 steps done; 2 signals 'aproved' that nobody waits for$/),
+    nextAction: { kind: 'wait_for_signal', signals: ['approved'] },
+    suggestedAction: expect.stringContaining(
+      `meant to be 'approved'? It goes on when it is sent the signal (holdfast signal ${id} approved JSON)`,
+    ),
+  })
+  expect(await holdfast('signal', id, 'approved', '{by')).toMatchObject({ code: 2, stdout: '' })
+  expect(await json('signal', id, 'approved', '{"n":{"$bigint":"7"}}')).toMatchObject({ outcome: 'delivered' })
+  await runOrders(hf)
+  expect(await hf.result(id)).toEqual({ n: 7n })
+  expect(await holdfast('signal', id, 'approved')).toMatchObject({ code: 1, stdout: 'not sent: the job has ended\n' })
+})
+
+it('retry ends a sleep', async () => {
+  const id = await stepped(hf, 'sleep')
+  expect((await hf.explain(id))?.nextAction).toMatchObject({ kind: 'asleep', name: 'cool down' })
+  expect(await json('retry', id)).toEqual({ id, ready: true, ended: 'cool down' })
+  expect((await hf.explain(id))?.steps?.unawaited).toEqual([])
+  await runOrders(hf)
+  expect((await holdfast('steps', id)).stdout).toMatch(/2 +cool down +slept/)
+})
+
+it('a sleeper that is cancelled has run', async () => {
+  const id = await stepped(hf, 'sleep')
+  await hf.cancel(id)
+  expect(await json('explain', id)).toMatchObject({
+    summary: 'cancelled while it waited in its handler; 3 steps done',
+    events: [{ state: 'queued' }, { state: 'cancelled' }],
+  })
+  expect((await holdfast('steps', id)).stdout).toMatch(/cool down +left open .*\n$/)
+})
+
+it('names the step that a job died of, and replays from a step', async () => {
+  const id = await stepped(hf, 'declined')
+  const { stdout } = await holdfast('explain', id)
+  expect(stdout).toContain("dead: step 'charge (card)' failed 3 times: card 4242 was declined")
+  expect(stdout).toContain(`holdfast replay ${id} --from-step 'charge (card)'`)
+  const from = await json('replay', id, '--from-step', 'reserve:0')
+  expect((await json('steps', from.id)).steps).toMatchObject([{ name: 'look up', leaseEpoch: 0 }])
+  const resumed = await json('replay', id, '--resume')
+  expect((await holdfast('steps', resumed.id)).stdout.match(/taken over/g)).toHaveLength(3)
+  expect((await holdfast('replay', id, '--from-step', 'chrage')).stderr).toMatch(/it has look up, reserve:0/)
+  expect(await holdfast('replay', id, '--from-step', 'look up', '--resume')).toMatchObject({ code: 2 })
+})
+
+it('job shows the newest steps, steps all of them', async () => {
+  const id = await stepped(hf, 40)
+  expect((await holdfast('job', id)).stdout).toContain(`11 earlier steps: holdfast steps ${id}`)
+  expect((await holdfast('steps', id)).stdout.match(/ done /g)).toHaveLength(41)
+  expect((await holdfast('steps', (await hf.enqueue('plain', 1)).id)).stdout).toBe('No steps.\n')
+})

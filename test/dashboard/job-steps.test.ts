@@ -1,0 +1,78 @@
+/** Steps in the data API, and where they lie in the waterfall. */
+import { afterAll, expect, test } from 'vitest'
+import type { Job, JobActed, JobSteps } from '#dist/src/dashboard/job-api.js'
+import { stepWaterfall } from '#dist/src/steps/waterfall.js'
+import { ask, board, type Wish } from '../support/dashboard.ts'
+import { runOrders, stepped } from '../support/stepped.ts'
+
+const { client, served } = board('steps')
+afterAll(() => client.close())
+
+const JOB = 'jobs/:lane/:id'
+const FORBIDDEN = { code: 'FORBIDDEN' }
+
+test('steps come by pages, the last first, or by name', async () => {
+  const job = await stepped(client, 1_100)
+  const page = (query = {}) => ask<JobSteps>(served, `GET ${JOB}/steps`, { job, query })
+  expect(await page({ limit: '1' })).toMatchObject({ from: 1_100, total: 1_101, steps: [{ name: 'reserve:1099' }] })
+  expect((await page({ from: '0', limit: '1' })).steps).toMatchObject([{ name: 'look up', run: 1 }])
+  expect(await page({ name: 'Reserve:109' })).toMatchObject({ matching: 11 })
+  expect(await page({ failed: '1' })).toMatchObject({ steps: [] })
+  await expect(page({ limit: '0' })).rejects.toMatchObject({ code: 'INVALID_ARGUMENT' })
+})
+
+test('values and failures of steps are hidden as those of jobs are', async () => {
+  const [lane = '', id = ''] = (await stepped(client, 'declined')).split('/')
+  const get = async (path: string, wish: Wish = {}) =>
+    JSON.stringify(await ask(served, `GET ${JOB}${path}`, { params: { lane, id, number: '1' }, ...wish }))
+  for (const path of ['', '/steps', '/steps/:number']) {
+    expect(await get(path)).toContain('card 4242')
+    expect(await get(path, { redact: () => 'hidden' })).not.toContain('card 4242')
+    await expect(get(path, { access: { lanes: ['other'] } })).rejects.toMatchObject({ code: 'JOB_NOT_FOUND' })
+  }
+  expect(await get('/steps')).not.toContain('"value"')
+  await expect(get('/steps/:number', { access: { inputs: false } })).rejects.toMatchObject(FORBIDDEN)
+})
+
+test('a signal needs its right, and is one though two processes are asked', async () => {
+  const job = await stepped(client, 'approval')
+  const wish = { job, body: { requestId: 'r1', name: 'other' } }
+  const route = `POST ${JOB}/signal`
+  await expect(ask(served, route, { ...wish, access: { can: new Set(['retry']) } })).rejects.toMatchObject(FORBIDDEN)
+  const other = board('steps')
+  for (const each of [served, other.served]) await ask(each, route, wish)
+  await other.client.close()
+  expect((await client.explain(job))?.steps?.unawaited).toEqual([{ name: 'other', count: 1 }])
+})
+
+test('a replay resumes', async () => {
+  const job = await stepped(client, 'declined')
+  const { id } = await ask<JobActed>(served, `POST ${JOB}/replay`, { job, body: { requestId: 'r1', resume: true } })
+  await runOrders(client)
+  const { steps } = await ask<JobSteps>(served, `GET ${JOB}/steps`, { job: id ?? '' })
+  expect(steps.map(({ run }) => run)).toEqual([0, 0, 0, 1])
+})
+
+test('the way of a job leads through its sleep', async () => {
+  const job = await stepped(client, 'sleep')
+  const way = async () => (await ask<Job>(served, `GET ${JOB}`, { job })).way.map(({ to, times }) => `${to} ${times}`)
+  expect(await way()).toEqual(['queued 1', 'running 1', 'scheduled 1'])
+  await client.retryNow(job)
+  await runOrders(client)
+  expect(await way()).toEqual(['queued 1', 'running 2', 'scheduled 1', 'queued 1', 'completed 1'])
+})
+
+test('a week of waiting leaves the work readable, and parallel steps lie side by side', () => {
+  const WEEK = 604_800_000
+  const step = (at: number, durationMs: number) => ({ kind: 'step', at, durationMs, leaseEpoch: 1 }) as const
+  const bars = stepWaterfall(
+    [step(50, 50), step(100, 100), { ...step(100 + WEEK, WEEK), kind: 'sleep' }, step(200 + WEEK, 100)],
+    0,
+  )
+  expect(bars.map(({ place }) => place)).toEqual([
+    { from: 0, width: 50 / 230, isFolded: false },
+    { from: 0, width: 100 / 230, isFolded: false },
+    { from: 100 / 230, width: 30 / 230, isFolded: true },
+    { from: 130 / 230, width: 100 / 230, isFolded: false },
+  ])
+})

@@ -1,0 +1,48 @@
+/** What is seen of steps while they run, and what is counted of them. */
+import { connect, defineJob, handle } from 'holdfast'
+import { Registry } from 'prom-client'
+import { expect, it, onTestFinished } from 'vitest'
+import { readWorker, writeWorker } from '#dist/src/backends/worker-record.js'
+import { silent } from '../support/silent.ts'
+import { runOrders, stepped } from '../support/stepped.ts'
+import { settledAt, virtualClient } from '../support/virtual-client.ts'
+import { valueIn } from './exposition.ts'
+
+it('calls of steps are counted by type and outcome, and what is handed over is not', async () => {
+  const hf = await connect('memory:', { logger: silent, metrics: new Registry() })
+  onTestFinished(() => hf.close())
+  await hf.replay(await stepped(hf, 'declined'), { resume: true })
+  await runOrders(hf)
+  const text = await hf.metrics()
+  expect(valueIn(text, 'holdfast_steps_total', { type: 'shop.order', outcome: 'done' })).toBe(3)
+  expect(valueIn(text, 'holdfast_steps_total', { type: 'shop.order', outcome: 'failed' })).toBe(6)
+  expect(valueIn(text, 'holdfast_step_duration_seconds_count', { type: 'shop.order' })).toBe(9)
+  expect(text).not.toContain('reserve')
+})
+
+it('explain says which step runs and for how long, until its result is stored', async () => {
+  const { client, world, process } = virtualClient(() => ({}))
+  const settled = async <T>(work: Promise<T>): Promise<T> => settledAt(world, work).then(() => work)
+  const pause = (ms: number) => new Promise<void>((resolve) => void process.set(resolve, ms))
+  const crawl = defineJob('crawl')
+  const handler = handle(crawl, async (_, ctx) => {
+    await ctx.step('page:7', () => pause(41_000))
+    await pause(5_000)
+  })
+  const { id } = await settled(client.enqueue(crawl, null))
+  await settled(client.worker({ handlers: [handler] }))
+  await settled(pause(40_000))
+  expect((await settled(client.explain(id)))?.summary).toMatch(/; runs 'page:7' for 40 s$/)
+  // Who may see a worker may not see the jobs of all its lanes.
+  const [worker] = await settled(client.workers())
+  expect(worker).not.toHaveProperty('steps')
+  await settled(pause(1_100))
+  expect((await settled(client.explain(id)))?.steps).toMatchObject({ running: [], done: 1 })
+  await settled(client.close())
+})
+
+it('running steps come through the text that stores keep of a worker', () => {
+  const steps = [{ id: 'a/1', name: 'page:7', forMs: 900 }]
+  const read = readWorker('w', JSON.stringify({ steps: [null, ...steps, { id: 1 }] }), 0)
+  expect(read.flatMap((worker) => readWorker('w', writeWorker(worker), 0))).toMatchObject([{ steps }])
+})
