@@ -1,6 +1,6 @@
 /** What a test of faults on Redis needs, all of it gone at its end, and what it counts there. */
 import { join } from 'node:path'
-import type { Holdfast, WorkerOptions } from 'holdfast'
+import type { AttemptRecord, Holdfast, WorkerOptions } from 'holdfast'
 import { ServerClock } from '../support/clock/server-clock.ts'
 import { RedisServer, type RedisServerOptions } from '../support/redis-server.ts'
 import { ServerFolder } from '../support/server-process.ts'
@@ -32,6 +32,10 @@ export class RedisStage extends Stage {
   }
 }
 
+/** A lease that ran out is a crash, unless the store was away meanwhile: then a reaper gives the job back uncharged, and knows no duration. */
+const hasRunOut = ({ outcome, durationMs, startedAt, finishedAt }: AttemptRecord): boolean =>
+  outcome === 'crashed' || (outcome === 'released' && durationMs === 0 && (finishedAt ?? 0) - startedAt >= QUICK.lease)
+
 /** Of jobs that should all have been done: those that were not, and those that ran more often than their grants explain. */
 export async function unexplained(
   hf: Holdfast,
@@ -44,7 +48,7 @@ export async function unexplained(
     const runs = ran.filter((each) => each === id).length
     if (job?.state !== 'completed') found.push(`${id} is ${job?.state ?? 'absent'}`)
     if (runs < 1 || runs > attempts.length) found.push(`${id} ran ${runs} times, was granted ${attempts.length} times`)
-    const earlier = attempts.slice(0, -1).filter(({ outcome }) => outcome !== 'crashed')
+    const earlier = attempts.slice(0, -1).filter((attempt) => !hasRunOut(attempt))
     if (earlier.length > 0) found.push(`${id} was granted again after ${earlier[0]?.outcome}`)
   }
   return found
