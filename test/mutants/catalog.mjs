@@ -16,6 +16,7 @@ import { LUA_MUTANTS } from './lua.mjs'
 import { POLICY_MUTANTS } from './policy.mjs'
 import { POSTGRES_MUTANTS } from './postgres.mjs'
 import { REDIS_MUTANTS } from './redis.mjs'
+import { REDIS_STEP_MUTANTS } from './redis-steps.mjs'
 import { REDIS_STREAM_MUTANTS } from './redis-stream.mjs'
 import { RESULT_MUTANTS } from './results.mjs'
 import { SCHEDULE_MUTANTS } from './schedule.mjs'
@@ -454,6 +455,7 @@ export const MUTANTS = [
   ...POLICY_MUTANTS,
   ...POSTGRES_MUTANTS,
   ...REDIS_MUTANTS,
+  ...REDIS_STEP_MUTANTS,
   ...REDIS_STREAM_MUTANTS,
   ...RESULT_MUTANTS,
   ...SCHEDULE_STORE_MUTANTS,

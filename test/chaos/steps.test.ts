@@ -1,0 +1,109 @@
+/**
+ * Jobs of 20 steps, each an effect that is counted outside, of which some sleep or wait for a signal half-way, while their workers are killed and frozen: no step
+ * whose result was stored runs again, and none is skipped. A slice has one store and a few seconds.
+ * HOLDFAST_CHAOS_SEED gives the same victims again, HOLDFAST_CHAOS_JOBS says how many jobs: they come at a steady pace, 2,000 in 3 minutes.
+ */
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { setTimeout } from 'node:timers/promises'
+import { connect, defineJob, type Holdfast } from 'holdfast'
+import { expect, it } from 'vitest'
+import { seedFrom, slice, someOf } from '../../scripts/slice.mjs'
+import { SeededRandom } from '../simulation/random.ts'
+import { Child } from '../support/child.ts'
+import { lookFor } from '../support/look.ts'
+import { ServerFolder } from '../support/server-process.ts'
+import { Member, trouble } from './crew.ts'
+import { FIELDS } from './fields.ts'
+import { StepLedger } from './step-ledger.ts'
+
+const NAMESPACE = 'steps'
+const JOBS = Number(process.env.HOLDFAST_CHAOS_JOBS ?? (slice === null ? 400 : 80))
+const STEPS = 20
+const JOB_EVERY_MS = 90
+const LEASE_MS = 1_000
+/** Of a process, on a machine that has much else to do. */
+const START_MS = 60_000
+/** From one to the next, at least and at most. Where processes start slowly it is longer, so that they come to work. */
+const FAULT_EVERY_MS = { least: 1_500, most: 4_000 }
+/** So many jobs after its own a signal is sent, at most: before the first run, in one, or to a sleeper. */
+const SIGNAL_LAG = 40
+const WORKER = { lease: LEASE_MS, reap: 200, poll: 100, concurrency: 32 }
+const seed = seedFrom('HOLDFAST_CHAOS_SEED')
+
+const task = defineJob<{ steps: number; workMs: number; sleepMs: number; awaits: boolean }>('task')
+const awaitsSignal = (number: number): boolean => number % 5 === 1
+
+it.each(someOf(Object.entries(FIELDS), 1))(
+  `%s: of ${JOBS} jobs no stored step runs again and none is skipped under SIGKILL and SIGSTOP past the lease`,
+  async (_store, make) => {
+    const field = await make()
+    const folder = await ServerFolder.make('steps')
+    const ledger = join(folder.path, 'ledger')
+    writeFileSync(ledger, '')
+    const hf = await connect(field.url, { namespace: NAMESPACE })
+    const start = () => new Child('step-crew.mjs', [field.url, NAMESPACE, ledger, JSON.stringify(WORKER)])
+    const crew = ['a', 'b', 'c'].map((name) => new Member(name, start))
+    try {
+      await judge(hf, await play(hf, crew), ledger)
+      expect((await field.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])
+    } finally {
+      await Promise.all(crew.map(({ child }) => child.kill()))
+      await hf.close()
+      await field.stop()
+      await folder.remove()
+    }
+  },
+  180_000 + 3 * JOB_EVERY_MS * JOBS,
+)
+
+/** The ids of the jobs, once all have completed. */
+async function play(hf: Holdfast, crew: readonly Member[]): Promise<readonly string[]> {
+  console.log(`seed ${seed}`)
+  const random = new SeededRandom(seed)
+  const startedAt = performance.now()
+  for (const { child } of crew) await child.line('ready', START_MS)
+  const everyMs = Math.min(FAULT_EVERY_MS.most, Math.max(FAULT_EVERY_MS.least, (performance.now() - startedAt) / 3))
+  const until = performance.now() + JOBS * JOB_EVERY_MS
+  const isEnough = async () => performance.now() > until
+  const [ids, { kills, freezes }] = await Promise.all([
+    produce(hf, random.fork()),
+    trouble(crew, { random, leaseMs: LEASE_MS, least: 2, everyMs, isEnough }),
+  ])
+  console.log(`${kills} kills, ${freezes} freezes`)
+  for (let done = 0; done < JOBS; )
+    done = await lookFor('more jobs have completed', async () => {
+      const { counts } = await hf.stats()
+      if (counts.completed === done) throw new Error(JSON.stringify(counts))
+      return counts.completed
+    })
+  return ids
+}
+
+async function produce(hf: Holdfast, random: SeededRandom): Promise<readonly string[]> {
+  const ids: string[] = []
+  const signals: { readonly id: string; readonly behind: number }[] = []
+  const begunAt = performance.now()
+  for (let number = 0; number < JOBS; number += 1) {
+    // The pace is part of the scenario; nothing is awaited by it.
+    await setTimeout(Math.max(0, begunAt + number * JOB_EVERY_MS - performance.now()))
+    const input = { steps: STEPS, workMs: 150, sleepMs: number % 5 === 0 ? 1_500 : 0, awaits: awaitsSignal(number) }
+    const { id } = await hf.enqueue(task, input, { maxAttempts: 100, maxCrashes: 100 })
+    ids.push(id)
+    if (input.awaits) signals.push({ id, behind: Math.min(JOBS - 1, number + random.integer(0, SIGNAL_LAG)) })
+    for (const due of signals.filter(({ behind }) => behind === number)) await hf.signal(due.id, 'go', due.id)
+  }
+  return ids
+}
+
+async function judge(hf: Holdfast, ids: readonly string[], path: string): Promise<void> {
+  const ledger = new StepLedger(readFileSync(path, 'utf8'))
+  const faults: string[] = []
+  for (const [number, id] of ids.entries()) {
+    faults.push(...ledger.judge(id, await hf.steps(id), STEPS))
+    if (awaitsSignal(number) && (await hf.get(id))?.output !== id) faults.push(`${id} did not get its signal`)
+  }
+  console.log(`${JOBS * STEPS} steps, ${ledger.unstored} cut off before they were stored, ${ledger.recalled} recalled`)
+  expect(faults.slice(0, 20)).toEqual([])
+  expect(ledger.recalled).toBeGreaterThan(0)
+}
