@@ -1,0 +1,29 @@
+// How the table, the plots and the README write figures and names, and when a figure meets its target.
+
+const NAMES = {
+  redis: 'Redis',
+  postgres: 'PostgreSQL',
+  sqlite: 'SQLite',
+  bullmq: 'BullMQ',
+  'bee-queue': 'Bee-Queue',
+  'graphile-worker': 'Graphile Worker',
+  dbos: 'DBOS',
+  holdfast: 'Holdfast',
+}
+
+export const nameOf = (key) => NAMES[key] ?? key
+
+/** Three digits at most: no run repeats a fourth. */
+export function figure(value) {
+  const rounded = Number(Number(value).toPrecision(Math.abs(value) < 1 ? 2 : 3))
+  if (rounded >= 1e6) return `${rounded / 1e6} M`
+  return rounded >= 1e3 ? `${rounded / 1e3} k` : String(rounded)
+}
+
+export function isBelowTarget({ target: { ratio, rate, least = {} } }, report) {
+  if (report === undefined) return false
+  const further = Object.entries(least).map(([key, wanted]) => [wanted, report.ours.extra?.[key]])
+  return [[ratio, report.ratio], [rate, report.ours.median], ...further].some(
+    ([wanted, reached]) => wanted !== undefined && !(reached >= wanted),
+  )
+}

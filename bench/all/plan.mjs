@@ -1,0 +1,109 @@
+// The rows of --all. Each is one command of the benchmark: [name, options, sizes under --quick, more]. A name is the scenario, and after a
+// slash what tells it from other rows of that scenario. Under --quick a run of the slower side lasts one to four seconds on two cores.
+// More: `ratio` (to the other side) and `rate` are targets, as is `least` for further figures; `full` are sizes without --quick.
+
+const slots = (count, peer) => `--concurrency ${count}${peer === undefined ? '' : ` --peer ${peer}`}`
+/** For bytes, which do not vary. */
+const ONCE = '--runs 1 --cold'
+const GRAPHILE = 'graphile-worker'
+const HALF_OF_UNORDERED = { least: { ofUnordered: 0.5 } }
+
+const ROWS = {
+  redis: [
+    ['process/100', slots(100, 'bullmq'), '--jobs 60000', { ratio: 6 }],
+    ['process/10', slots(10, 'bullmq'), '--jobs 30000', { ratio: 8 }],
+    ['process/1', slots(1, 'bullmq'), '--jobs 15000', { ratio: 10 }],
+    ['process/kept', `${slots(100)} --keep 7d`, '--jobs 60000'],
+    ['processes', '', '--jobs 150000 --runs 1'],
+    ['backlog', '', `--jobs 300000 ${ONCE}`],
+    ['enqueue-one', '--peer bullmq', '--jobs 8000', { ratio: 1.5 }],
+    ['enqueue-concurrent', '--peer bullmq', '--jobs 50000', { ratio: 4 }],
+    ['enqueue-bulk', '--peer bullmq', '--jobs 40000', { ratio: 5 }],
+    ['enqueue-bulk/bee-queue', '--peer bee-queue', '--jobs 60000', { ratio: 2 }],
+    ['latency', '--peer bee-queue', '--jobs 200', { ratio: 0.9 }],
+    ['memory', `--peer bullmq ${ONCE}`, '--jobs 50000'],
+    ['idle', '', '--processes 8 --jobs 50'],
+    ['threads-noop', slots(2, 'bullmq'), '--jobs 8000', { ratio: 4 }],
+    ['ordered', '--peer bullmq', '--jobs 20000', HALF_OF_UNORDERED],
+    ['flow', '--peer bullmq', '--jobs 3000', { ratio: 3 }],
+    ['schedules', '', '--seconds 4'],
+    ['stream', '', '--jobs 30000', { rate: 100_000, least: { consume: 100_000, consumeOfBare: 0.7 } }],
+    ['steps', '', '', { rate: 20_000 }],
+    ['steps-one', '', ''],
+    ['resume', '', '--jobs 5'],
+    ['sleepers', '', '--jobs 20000 --runs 1'],
+    ['signal', '', '--jobs 200 --runs 1'],
+  ],
+  postgres: [
+    ['process/100', slots(100, GRAPHILE), '--jobs 30000', { ratio: 2.5 }],
+    ['process/10', slots(10, GRAPHILE), '--jobs 25000', { ratio: 2 }],
+    ['process/1', slots(1, GRAPHILE), '--jobs 15000'],
+    ['process/kept', `${slots(100, 'pg-boss')} --keep 7d`, '--jobs 20000 --runs 1'],
+    ['processes', '', '--jobs 40000 --runs 1'],
+    ['enqueue-one', `--peer ${GRAPHILE}`, '--jobs 700'],
+    ['enqueue-concurrent', `--peer ${GRAPHILE}`, '--jobs 2500', { ratio: 30, full: '--jobs 5000' }],
+    ['enqueue-bulk', `--peer ${GRAPHILE}`, '--jobs 20000'],
+    ['transactional', '--peer bare', '--jobs 700'],
+    ['latency', `--peer ${GRAPHILE}`, '--jobs 300 --runs 1'],
+    ['notify', '', '--seconds 1'],
+    ['held-xmin', '', '--seconds 2 --dead 100000'],
+    ['steady', '', '--minutes 3 --seconds 2 --rate 5000', { full: '--minutes 3' }],
+    ['ordered', '', '--jobs 10000 --runs 1', HALF_OF_UNORDERED],
+    ['stream', '', '--jobs 30000 --runs 1', { rate: 30_000 }],
+    ['steps', '--peer dbos', '--steps 40', { ratio: 5, rate: 10_000 }],
+    ['steps-one', '--peer dbos', '', { ratio: 2 }],
+    ['resume', '', '--jobs 5 --runs 1'],
+    ['sleepers', '', '--jobs 8000 --runs 1'],
+    ['signal', '--peer dbos', '--jobs 100 --runs 1'],
+  ],
+  sqlite: [
+    ['process/100', slots(100), '--jobs 30000'],
+    ['process/10', slots(10), '--jobs 30000'],
+    ['process/1', slots(1), '--jobs 30000'],
+    ['process/plainjob', slots(100, 'plainjob'), '--jobs 8000', { ratio: 20, full: '--jobs 30000' }],
+    ['process/kept', `${slots(100)} --keep 7d`, '--jobs 15000'],
+    ['enqueue-one', '--peer bare', '--jobs 1500'],
+    ['enqueue-concurrent', '', '--jobs 15000'],
+    ['enqueue-bulk', '', '--jobs 30000'],
+    ['latency', '', '--runs 1'],
+    ['memory', ONCE, '--jobs 50000'],
+    ['ordered', '', '--jobs 20000 --runs 1', HALF_OF_UNORDERED],
+    ['steps', '', '', { rate: 10_000 }],
+    ['steps-one', '', ''],
+    ['resume', '', '--jobs 5 --runs 1'],
+    ['sleepers', '', '--jobs 8000 --runs 1'],
+    ['signal', '', '--jobs 200 --runs 1'],
+  ],
+  memory: [
+    ['process/100', slots(100), '', { rate: 500_000 }],
+    ['process/10', slots(10), ''],
+    ['process/1', slots(1), ''],
+    ['enqueue-one', '', ''],
+    ['latency', '', '--runs 1'],
+    ['memory', ONCE, ''],
+    ['threads-noop', slots(2, 'bare'), '--jobs 20000', { ratio: 0.9 }],
+    ['threads', slots(2, 'bare'), '--jobs 40', { ratio: 0.97 }],
+    ['steps', '', ''],
+  ],
+}
+
+/** With --against: what an ordinary job costs in this build beside another. */
+const AGAINST_JOBS = { redis: 60_000, postgres: 25_000, sqlite: 30_000, memory: 100_000 }
+const againstRow = (store) => ['process/against', slots(100), `--jobs ${AGAINST_JOBS[store]}`, { isAgainst: true }]
+
+export const PLAN = Object.entries(ROWS).flatMap(([store, rows]) =>
+  [...rows, againstRow(store)].map(([name, options, quick, more = {}]) => {
+    const { full = '', isAgainst = false, ...target } = more
+    return { id: `${store}/${name}`, store, scenario: name.split('/')[0], options, quick, full, isAgainst, target }
+  }),
+)
+
+/** Enough to show that a row runs, and no more. */
+const TINY = `--jobs 64 --seconds 1 --minutes 2 --rate 50 --dead 100 --processes 2 ${ONCE}`
+
+/** What follows the store and the scenario in the command of a row. `size`: full, quick or tiny. */
+export function argumentsOf({ scenario, options, quick, full }, size) {
+  const tiny = /^(steps|resume)/.test(scenario) ? `${TINY} --steps 2` : TINY
+  const sizes = { full, quick: `--quick ${quick}`, tiny }
+  return `${options} ${sizes[size]}`.split(' ').filter(Boolean)
+}

@@ -1,0 +1,63 @@
+// Runs one row of the plan as a process group of its own, so that a row that fails or hangs takes nothing with it and leaves nothing behind.
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { chmodSync, mkdtempSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+
+const ONE = fileURLToPath(new URL('../one.mjs', import.meta.url))
+/** For a server to stop by itself. */
+const GRACE_MS = 2_000
+const TOLD_CHARACTERS = 1_500
+
+function signalGroup({ pid }, signal) {
+  try {
+    process.kill(-pid, signal)
+  } catch (error) {
+    if (error.code !== 'ESRCH') throw error
+  }
+}
+
+/** Also that of a process that did not end after it had printed it. */
+function reportIn(output) {
+  try {
+    const report = JSON.parse(output.trim().split('\n').at(-1))
+    return Number.isFinite(report.ours.median) ? report : null
+  } catch {
+    return null
+  }
+}
+
+/** Answers `{ report }`, or `{ error, log }`. `signal` ends it as the limit does. */
+export async function runRow(args, { limitSeconds, parentFolder, signal }) {
+  const folder = mkdtempSync(join(parentFolder, '.bench-'))
+  // PostgreSQL may run as another user.
+  chmodSync(folder, 0o755)
+  const child = spawn(process.execPath, [ONE, ...args, '--folder', folder, '--json'], { detached: true })
+  const heard = { stdout: '', stderr: '' }
+  for (const stream of Object.keys(heard)) {
+    child[stream].setEncoding('utf8').on('data', (text) => {
+      heard[stream] += text
+    })
+  }
+  let killer
+  const end = () => {
+    signalGroup(child, 'SIGTERM')
+    killer ??= setTimeout(() => signalGroup(child, 'SIGKILL'), GRACE_MS)
+  }
+  let isLate = false
+  const limit = setTimeout(() => {
+    isLate = true
+    end()
+  }, limitSeconds * 1_000)
+  signal.addEventListener('abort', end)
+  child.once('exit', end)
+  const [code, killedBy] = await once(child, 'close')
+  signal.removeEventListener('abort', end)
+  for (const timer of [limit, killer]) clearTimeout(timer)
+  rmSync(folder, { recursive: true, force: true, maxRetries: 10 })
+  const report = reportIn(heard.stdout)
+  if (report !== null) return { report }
+  const error = isLate ? `not done in ${limitSeconds} s` : `ended with ${code ?? killedBy} and no figure`
+  return { error, log: heard.stderr.slice(-TOLD_CHARACTERS) }
+}

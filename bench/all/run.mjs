@@ -1,0 +1,114 @@
+// Runs the rows of the plan, stores the result after each, and writes the table, the plots and the figures of the README from it.
+//   npm run bench -- --all [--quick] [--against DIR] [--json]
+//   npm run bench -- --all --rows 'redis/process'      those again, by a pattern; the others stay
+//   npm run bench -- --all --missing                   those that have no figure yet
+//   npm run bench -- --all --page                      measures nothing
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { checkAgainst, parse, usage } from '../options.mjs'
+import { installPeers } from '../setup.mjs'
+import { BOUNDS } from './bounds.mjs'
+import { figure, isBelowTarget } from './figure.mjs'
+import { filesOf, RESULT } from './page.mjs'
+import { argumentsOf, PLAN } from './plan.mjs'
+import { runRow } from './row.mjs'
+
+const ROW_SECONDS = { full: 900, quick: 75, tiny: 120 }
+/** A quick run ends within a quarter of an hour on any machine. */
+const QUICK_SECONDS = 880
+
+const root = fileURLToPath(new URL('../..', import.meta.url))
+const typed = (type, names) => Object.fromEntries(names.map((name) => [name, { type }]))
+const values = parse({
+  ...typed('boolean', ['all', 'quick', 'tiny', 'missing', 'page', 'json']),
+  ...typed('string', ['rows', 'against', 'limit', 'out']),
+})
+const size = ['tiny', 'quick'].find((name) => values[name]) ?? 'full'
+const rowSeconds = Number(values.limit ?? ROW_SECONDS[size])
+const out = values.out ?? root
+checkAgainst(values)
+if (!(rowSeconds > 0 && rowSeconds <= 86_400)) usage('--limit is the seconds that a row may take, up to 86400')
+if (values.tiny && values.out === undefined) usage('the figures of --tiny mean nothing: give them a folder, --out DIR')
+
+function write(path, text) {
+  const file = join(out, path)
+  mkdirSync(dirname(file), { recursive: true })
+  writeFileSync(`${file}.new`, text)
+  renameSync(`${file}.new`, file)
+}
+
+function storedRows() {
+  const file = join(out, RESULT)
+  if (existsSync(file)) return JSON.parse(readFileSync(file, 'utf8')).rows
+  return values.page ? usage(`--page needs ${file}, which --all writes`) : {}
+}
+
+function patternOf(text = '') {
+  try {
+    return new RegExp(text)
+  } catch (error) {
+    return usage(`--rows: ${error.message}`)
+  }
+}
+
+/** Rows with a target come first, should the time run out. */
+function chosenRows(rows) {
+  const pattern = patternOf(values.rows)
+  const possible = PLAN.filter(({ isAgainst }) => !isAgainst || values.against !== undefined)
+  const named = possible.filter(({ id }) => pattern.test(id))
+  if (named.length === 0) usage(`--rows matches none of ${possible.map(({ id }) => id).join(', ')}`)
+  const rank = ({ target }) => (Object.keys(target).length > 0 ? 0 : 1)
+  return named.filter(({ id }) => !values.missing || rows[id]?.report === undefined).sort((a, b) => rank(a) - rank(b))
+}
+
+async function measure(row, signal) {
+  const args = argumentsOf(row, size)
+  const startedAt = process.uptime()
+  const limitSeconds = Math.min(rowSeconds, size === 'quick' ? Math.floor(QUICK_SECONDS - startedAt) : Infinity)
+  if (limitSeconds <= 0) return { args, seconds: 0, error: 'the quarter of an hour was over' }
+  const against = row.isAgainst ? ['--against', values.against] : []
+  const command = ['--store', row.store, '--scenario', row.scenario, ...args, ...against]
+  const outcome = await runRow(command, { limitSeconds, parentFolder: root, signal })
+  return { args, seconds: Number((process.uptime() - startedAt).toFixed(1)), ...outcome }
+}
+
+function lineOf(row, { report, error }) {
+  if (report === undefined) return `FAILED: ${error}`
+  const beside = report.peer === undefined ? '' : `, ${figure(report.ratio)} × ${report.peer.name}`
+  return `${figure(report.ours.median)} ${report.unit}${beside}${isBelowTarget(row, report) ? ', below its target' : ''}`
+}
+
+/** Answers the names of the rows that failed. */
+async function measureAll(rows) {
+  const chosen = chosenRows(rows)
+  if (chosen.some(({ options }) => options.includes('--peer'))) installPeers()
+  const stopping = new AbortController()
+  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(name, () => stopping.abort())
+  const failed = []
+  for (const [index, row] of chosen.entries()) {
+    process.stderr.write(`${index + 1}/${chosen.length} at ${Math.round(process.uptime())} s  ${row.id}  `)
+    const { log, ...outcome } = await measure(row, stopping.signal)
+    if (stopping.signal.aborted) usage('stopped; the rows before are stored, and --missing does the others')
+    console.error(`${outcome.seconds} s  ${lineOf(row, outcome)}${log ? `\n${log}` : ''}`)
+    if (outcome.report === undefined) failed.push(row.id)
+    // A row that fails when it is done again keeps the figure that it had.
+    if (outcome.report !== undefined || rows[row.id]?.report === undefined) rows[row.id] = outcome
+    const lines = Object.entries(rows).map(([id, each]) => `"${id}":${JSON.stringify(each)}`)
+    write(RESULT, `{"rows":{\n${lines.join(',\n')}\n}}\n`)
+  }
+  return failed
+}
+
+const rows = values.page || values.missing || values.rows !== undefined ? storedRows() : {}
+const failed = values.page ? [] : await measureAll(rows)
+for (const [path, text] of Object.entries(filesOf(rows, root))) write(path, text)
+
+const below = PLAN.filter((row) => isBelowTarget(row, rows[row.id]?.report)).map(({ id }) => id)
+const unexplained = below.filter((id) => BOUNDS[id] === undefined)
+if (unexplained.length > 0) {
+  console.error(`below their targets, with no sentence in bench/all/bounds.mjs: ${unexplained.join(', ')}`)
+}
+if (failed.length > 0) console.error(`failed; again with --rows '^(${failed.join('|')})$'`)
+if (values.json) console.log(JSON.stringify({ seconds: Math.round(process.uptime()), failed, below, rows }))
+process.exitCode = failed.length === 0 ? 0 : 1

@@ -1,0 +1,147 @@
+// Runs one scenario on one store, beside a peer when asked, in turn (A B A B …) on the same Node, and prints one JSON object.
+//   npm run bench -- --store sqlite --scenario process --concurrency 100 --json
+//   npm run bench -- --store postgres --scenario process --peer graphile-worker --json
+//   npm run bench -- --store redis --scenario process --against ../another-built-checkout
+// Redis and PostgreSQL are private servers (Redis without persistence, PostgreSQL with its defaults) unless --fsync or --url says
+// otherwise; they are emptied before every side. Every side proves that it did every job: a scenario throws when its counter is wrong.
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { cpus, totalmem } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { commitOf, sideOfCheckout } from './checkout.mjs'
+import { needsNewerNode, runOnNewerNode } from './node.mjs'
+import { readOptions, runOptions, SERVERS } from './options.mjs'
+import { installPeers } from './setup.mjs'
+import { extraRatios, sideSummary, summary } from './summary.mjs'
+
+const root = fileURLToPath(new URL('..', import.meta.url))
+const values = readOptions()
+if (needsNewerNode(values.peer)) await runOnNewerNode()
+if (values.store === 'redis') {
+  // The server keeps nothing on disk here, and our warning about that would be written by every client.
+  process.env.HOLDFAST_LOG ??= 'error'
+}
+
+// So that what a run started ends with it: the server and the folders go when the process exits.
+for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(1))
+
+// A real folder beside the project unless told otherwise: /tmp may be memory.
+function newFolder() {
+  const folder = mkdtempSync(join(values.folder ?? root, '.bench-'))
+  folders.push(folder)
+  return folder
+}
+const folders = []
+process.once('exit', () => {
+  for (const folder of folders) rmSync(folder, { recursive: true, force: true, maxRetries: 3 })
+})
+
+async function loadPeer() {
+  if (values.against !== undefined) return sideOfCheckout(values.against, newFolder())
+  if (values.peer === undefined) return null
+  if (values.peer === 'bare')
+    return import(`./peer/bare-${values.store === 'redis' ? 'redis-' : ''}${values.scenario}.mjs`)
+  installPeers()
+  if (values.peer === 'dbos') return import('./step/dbos.mjs')
+  const { sideOf } = await import('./peer/queue.mjs')
+  return sideOf(await import(`./queue/${values.peer}.mjs`), values.scenario)
+}
+
+const scenario = await import(`./scenario/${values.scenario}.mjs`)
+const peer = await loadPeer()
+const { options, runs: wantedRuns } = runOptions(values, scenario, peer)
+
+async function openServer() {
+  const load = SERVERS[values.store]
+  if (load === undefined) return null
+  const folder = newFolder()
+  return (await load()).open({ url: values.url, fsync: values.fsync, folder })
+}
+
+const server = await openServer()
+
+async function measureOnServer(side, options) {
+  await server.clear()
+  return side.run({ ...options, server, url: server.url })
+}
+
+async function measureOnFile(side, options) {
+  const folder = newFolder()
+  try {
+    return await side.run({
+      ...options,
+      folder,
+      url: values.store === 'memory' ? 'memory:' : `sqlite:${join(folder, 'jobs.db')}`,
+    })
+  } finally {
+    rmSync(folder, { recursive: true, force: true })
+  }
+}
+
+/** A side answers a number, or `{ value, extra, detail }`. */
+async function measure(side, options) {
+  const result = await (server === null ? measureOnFile(side, options) : measureOnServer(side, options))
+  return typeof result === 'number' ? { value: result, extra: {} } : result
+}
+
+const WARM_MS = 800
+
+/** One whole run; with --quick, quarters of one for as long on either side, since a fast side needs more jobs to get warm than a slow one has time for. */
+async function warmUp(side) {
+  if (!values.quick) return measure(side, options)
+  const size = options.steps === undefined ? 'jobs' : 'steps'
+  const quarter = options[size] === undefined ? options : { ...options, [size]: Math.ceil(options[size] / 4) }
+  const until = performance.now() + WARM_MS
+  while (performance.now() < until) await measure(side, quarter)
+}
+
+const ourSide = values.against === undefined ? scenario : sideOfCheckout(root, newFolder())
+const ours = []
+const theirs = []
+const sides = [
+  ...(values.only === 'peer' ? [] : [{ side: ourSide, results: ours }]),
+  ...(peer === null ? [] : [{ side: peer, results: theirs }]),
+]
+if (scenario.defaults.warmUp !== false && !values.cold) for (const { side } of sides) await warmUp(side)
+for (let run = 0; run < wantedRuns; run += 1) {
+  for (const { side, results } of sides) results.push(await measure(side, options))
+}
+for (const { side } of sides) side.stop?.()
+
+function ratioReport() {
+  if (ours.length === 0) return {}
+  const higherIsBetter = scenario.unit.higherIsBetter
+  const ratios = ours.map(({ value }, run) => (higherIsBetter ? value / theirs[run].value : theirs[run].value / value))
+  const extraRatio = extraRatios(ours, theirs, scenario.extra ?? {})
+  return { ratio: summary(ratios).median, ...(Object.keys(extraRatio).length === 0 ? {} : { extraRatio }) }
+}
+
+const report = {
+  ...options,
+  unit: scenario.unit.name,
+  ...(ours.length === 0 ? {} : { ours: sideSummary(ours) }),
+  ...(peer === null
+    ? {}
+    : {
+        peer: { name: peer.name, version: peer.version, settings: peer.settings, ...sideSummary(theirs) },
+        ...ratioReport(),
+      }),
+  ...(scenario.extra === undefined ? {} : { extraUnits: scenario.extra }),
+  ...(server === null ? {} : { server: await server.describe() }),
+  commit: commitOf(root),
+  version: JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).version,
+  node: process.version,
+  machine: { cpus: cpus().length, model: cpus()[0]?.model ?? 'unknown', memoryGb: Math.round(totalmem() / 2 ** 30) },
+}
+await server?.stop()
+
+if (values.json) console.log(JSON.stringify(report))
+else {
+  const line = (name, { median, min, max, extra = {} }) => {
+    const more = Object.entries(extra).map(([key, value]) => `, ${key} ${value.toFixed(1)}`)
+    return `${name}: median ${median.toFixed(1)} ${report.unit} (min ${min.toFixed(1)}, max ${max.toFixed(1)}${more.join('')})`
+  }
+  if (report.ours !== undefined) console.log(line('ours', report.ours))
+  if (peer !== null) console.log(line(`${peer.name} ${peer.version}`, report.peer))
+  if (report.ratio !== undefined) console.log(`ratio: ${report.ratio.toFixed(2)}`)
+}

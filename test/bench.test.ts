@@ -1,0 +1,69 @@
+/** The plan of `npm run bench -- --all` and what is made of its result. No figure is judged here. */
+import { spawnSync } from 'node:child_process'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { expect, onTestFinished, test } from 'vitest'
+import { BOUNDS } from '../bench/all/bounds.mjs'
+import { figure, isBelowTarget } from '../bench/all/figure.mjs'
+import { filesOf, RESULT } from '../bench/all/page.mjs'
+import { argumentsOf, PLAN } from '../bench/all/plan.mjs'
+import { readOptions, STORES } from '../bench/options.mjs'
+
+const root = fileURLToPath(new URL('..', import.meta.url))
+const read = (...path: string[]): string => readFileSync(join(...path), 'utf8')
+
+test('every scenario has a row in the plan and a line on the page', () => {
+  const inFiles = readdirSync(join(root, 'bench/scenario'))
+    .filter((file) => read(root, 'bench/scenario', file).includes('export const defaults'))
+    .map((file) => file.replace('.mjs', ''))
+  const scenarios = new Set([...inFiles, ...Object.values(STORES).flat()])
+  expect(new Set(PLAN.map(({ scenario }) => scenario))).toEqual(scenarios)
+  const described = read(root, 'docs/performance.md').split('\n## Scenarios\n')[1]
+  expect([...scenarios].filter((name) => !described?.includes(`\`${name}\``))).toEqual([])
+})
+
+test('every row has a name of its own and is a command that the benchmark takes', () => {
+  const names = PLAN.map(({ id }) => id)
+  expect([...new Set([...names, ...Object.keys(BOUNDS)])]).toEqual(names)
+  for (const row of PLAN) {
+    for (const size of ['full', 'quick', 'tiny']) {
+      const command = ['--store', row.store, '--scenario', row.scenario, ...argumentsOf(row, size)]
+      expect(() => readOptions(command), row.id).not.toThrow()
+    }
+  }
+})
+
+test('a target is missed when any of its figures is lower, or is not there', () => {
+  const report = { ratio: 5, ours: { median: 100, extra: { share: 0.5 } } }
+  const met = { ratio: 5, rate: 100, least: { share: 0.5 } }
+  const changes = [{}, { ratio: 5.001 }, { rate: 101 }, { least: { share: 0.6 } }, { least: { other: 1 } }]
+  const missed = changes.map((change) => isBelowTarget({ target: { ...met, ...change } }, report))
+  expect(missed).toEqual([false, true, true, true, true])
+  expect([0.644, 4.816, 999.7, 107_900, 1_234_000].map(figure)).toEqual(['0.64', '4.82', '1 k', '108 k', '1.23 M'])
+})
+
+test('rows that fail are told, cost no other row its figure, and can be done again', { timeout: 120_000 }, () => {
+  const out = mkdtempSync(join(tmpdir(), 'holdfast-bench-'))
+  onTestFinished(() => rmSync(out, { recursive: true }))
+  const bench = (...args: string[]) => {
+    const command = [join(root, 'bench/run.mjs'), '--all', '--tiny', '--json', '--out', out, ...args]
+    const { status, stdout } = spawnSync(process.execPath, command, { encoding: 'utf8' })
+    return { status, ...JSON.parse(stdout) }
+  }
+  const both = ['--rows', 'memory/(latency|steps)']
+  const first = bench('--rows', 'memory/latency')
+  const failed = ['memory/latency', 'memory/steps']
+  expect(bench(...both, '--limit', '0.001')).toMatchObject({ status: 1, failed, rows: first.rows })
+  expect(read(out, 'docs/performance.md')).toContain('| memory/steps | no figure: not done in 0.001 s |')
+
+  expect(bench(...both, '--missing')).toMatchObject({ status: 0, failed: [], rows: first.rows })
+  expect(read(out, 'docs/performance.md')).toMatch(/\| memory\/steps \| \*\*[\d. k]+\*\* steps\/s/)
+  expect(read(out, 'docs/performance-latency.svg')).toMatch(/<polyline points="[\d., ]+"/)
+  for (const folder of [out, root].filter((each) => existsSync(join(each, RESULT)))) {
+    for (const [path, text] of Object.entries(filesOf(JSON.parse(read(folder, RESULT)).rows, folder))) {
+      expect(read(folder, path), `${path} is what npm run bench -- --all --page writes`).toBe(text)
+    }
+  }
+})
