@@ -5,7 +5,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { connect } from 'holdfast'
+import { connect, type Holdfast } from 'holdfast'
 import { expect, it } from 'vitest'
 import { seedFrom, shareOf, someOf } from '../../scripts/slice.mjs'
 import { SeededRandom } from '../simulation/random.ts'
@@ -66,6 +66,11 @@ function producer(name: string, { url, namespace, ledger }: Place): Member {
   })
 }
 
+async function published(hf: Holdfast): Promise<number> {
+  const [stream] = await hf.streams()
+  return (stream?.partitions ?? []).reduce((sum, { end }) => sum + end, 0)
+}
+
 async function play(
   field: Field,
   { members: crew, ledger }: { readonly members: Member[]; readonly ledger: string },
@@ -81,6 +86,8 @@ async function play(
   const { kills, freezes } = await trouble(IS_LONG ? crew.slice(0, 4) : crew, {
     ...{ random: new SeededRandom(seed), leaseMs: IS_LONG ? 5 * LEASE_MS : LEASE_MS, least: FAULTS },
     everyMs: IS_LONG ? 1_000 : 400,
+    // In a long run for as long as events come.
+    isEnough: async () => !IS_LONG || (await published(hf)) >= EVENTS,
   })
   for (const { child } of crew.slice(4)) await child.line('done', START_MS)
   for (let lag = Number.POSITIVE_INFINITY; lag > 0; ) {
