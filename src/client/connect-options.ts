@@ -58,7 +58,7 @@ export interface ConnectOptions {
    */
   readonly topics?: Readonly<Record<string, TopicOptions>>
   /**
-   * How every job ends is written to the stream `$jobs`, in the step that ends it, by all processes on the namespace and from when this resolves; `false` ends that. Default: as it is stored, off at first.
+   * How every job ends is written to the stream `$jobs`, in the step that ends it, by all processes on the namespace and from when this resolves; with `{ changes: 'all' }` every change of its state is. `false` ends that. Default: as it is stored, off at first.
    */
   readonly feed?: boolean | FeedOptions
   /** What the application calls the version that runs here, such as `v214` or a commit: `workers()` tells it. Default: `HOLDFAST_RELEASE`. */

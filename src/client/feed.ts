@@ -9,8 +9,8 @@ const PARTITIONS = 8
 const DAY_MS = 86_400_000
 const EVENTS = 1_000_000
 
-/** Resolves when the end of every job is written from now on, or of none. */
-export async function switchFeed(backend: BackendActor, { isOn, keepMs, max }: ParsedFeed): Promise<void> {
+/** Resolves when what was asked for is written of every job from now on. */
+export async function switchFeed(backend: BackendActor, { isOn, changes, keepMs, max }: ParsedFeed): Promise<void> {
   if (isOn) refuseWithout('streams', backend.backend, 'streams')
   else if (!backend.backend.capabilities.streams) return
   const { streams } = await backend.ask('stream.look', { changes: [], names: [FEED] })
@@ -20,8 +20,9 @@ export async function switchFeed(backend: BackendActor, { isOn, keepMs, max }: P
     ageMs: keepMs ?? stored?.ageMs ?? DAY_MS,
     events: max === null ? (stored?.events ?? EVENTS / PARTITIONS) : Math.ceil(max / PARTITIONS),
   }
+  const moves = changes === null ? {} : { hasMoves: changes === 'all' }
   await backend.ask('stream.look', {
-    changes: [{ stream: FEED, partitions: PARTITIONS, keep: isOn ? keep : null, isFed: isOn }],
+    changes: [{ stream: FEED, partitions: PARTITIONS, keep: isOn ? keep : null, isFed: isOn, ...moves }],
     names: [],
   })
 }

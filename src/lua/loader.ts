@@ -49,11 +49,14 @@ const TOPIC_KEYS = ['line', 'heads', 'places']
 /** The same where jobs have links. One that stores jobs has a frame of its own, since links come with them. */
 export const FOR_LINKS: Substitutes = new Map([
   ['drop_outputs', 'link_outputs'],
+  ['due', 'feed_due'],
   ['finish', 'link_finish'],
+  ['grant', 'feed_grant'],
   ['remove', 'link_remove'],
   ['settle_kept', 'link_settle'],
   ['surplus', 'link_surplus'],
   ['unlinked', 'linked'],
+  ['waiting', 'feed_waiting'],
 ])
 export const LINK_FRAMES = { ends: 'link_frame', stores: 'link_enqueue' } as const
 const LINK_KEYS = ['parents', 'children', 'untold', 'leaving', 'waits', 'open_parents', 'questions', 'released']

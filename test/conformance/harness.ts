@@ -41,6 +41,7 @@ import { deadLetterSuite } from './dead-letter.suite.ts'
 import { explainSuite } from './explain.suite.ts'
 import { failureSuite } from './failure.suite.ts'
 import { feedSuite } from './feed.suite.ts'
+import { feedMovesSuite } from './feed-moves.suite.ts'
 import { graphSuite } from './graph.suite.ts'
 import { idempotencySuite } from './idempotency.suite.ts'
 import { jobClaimSuite } from './job-claim.suite.ts'
@@ -113,6 +114,7 @@ const SUITES = [
   streamClientSuite,
   consumeSuite,
   feedSuite,
+  feedMovesSuite,
   stepSuite,
   stepWorkerSuite,
   stepWaitSuite,

@@ -24,6 +24,8 @@ afterAll(async () => {
 
 it.each([null, 'k'])('with the key %s', async (idempotencyKey) => {
   const lane = `lane-${idempotencyKey}`
+  const feed = { stream: '$jobs', partitions: 1, keep: null, isFed: true, hasMoves: true }
+  await backend.call('stream.look', { changes: [feed], names: [] })
   const sent = await put(backend, { lane, idempotencyKey })
   const { id, token } = await claimOne(backend, { lanes: [lane] })
   const ending = await server.connect()
@@ -39,6 +41,11 @@ it.each([null, 'k'])('with the key %s', async (idempotencyKey) => {
   expect((await again).results).toEqual([{ outcome: 'created', id, state: expect.any(String) }])
   const { jobs } = await backend.call('job.list', { lane, states: null, type: null, limit: 10, cursor: null })
   expect(jobs.map((each) => [each.id, each.state])).toEqual([[id, 'completed']])
+  const { parts } = await backend.call('stream.read', {
+    reads: [{ stream: '$jobs', partition: 0, after: 0, limit: 99 }],
+  })
+  const told = parts[0]?.events.filter(({ key }) => key === id).map(({ type }) => type)
+  expect(told).toEqual(['queued', 'running', 'completed'])
 })
 
 const isWaiting = async (): Promise<boolean> =>

@@ -1,6 +1,8 @@
 /** The feed of PostgreSQL begins at one point in time: whoever is ending a job has done so before `stream.look` answers, and whoever ends one after that writes it. */
 import { randomBytes } from 'node:crypto'
+import { connect } from 'holdfast'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { grants } from '#dist/src/backends/postgres/migration-text.js'
 import { Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
 import { ENDING, endRow } from '#dist/src/backends/sql/ending.js'
 import { eventually } from '../support/event.ts'
@@ -49,4 +51,25 @@ it.each(['job_turn', 'job_delete', 'job_end'] as const)('a %s under way ends bef
   const { parts } = await raw.call('stream.read', { reads: [{ stream: '$jobs', partition: 0, after: 0, limit: 9 }] })
   expect(parts[0]?.events.map(({ key }) => key)).toEqual([jobs[1]?.id])
   await Promise.all([raw.close(), other.end()])
+})
+
+it('all changes begin behind an open transaction, also for a role that owns nothing, in its namespace alone; and leave no trigger behind', async () => {
+  const [other, client] = [await connect(server.url, { namespace: 'other' }), await server.connect()]
+  await client.query(`CREATE ROLE app LOGIN; ${grants('holdfast', 'app')}`)
+  const url = new URL(`${server.url}?migrate=off`)
+  url.username = 'app'
+  await client.query('BEGIN')
+  await other.enqueueTx(client, 'task', 1)
+  const connecting = connect(url.href, { feed: { changes: 'all' } })
+  await eventually(isWaiting, 'the feed to wait')
+  // It gives way to who came behind it, and tries again.
+  await other.enqueue('task', 2)
+  await client.query('COMMIT')
+  const hf = await connecting
+  await other.enqueue('task', 3)
+  const { id } = await hf.enqueue('task', 4)
+  expect((await hf.stream('$jobs').readNext('audit')).map(({ key }) => key)).toEqual([id])
+  const ends = await connect(url.href, { feed: { changes: 'ends' } })
+  expect(await server.query("SELECT tgname FROM pg_trigger WHERE tgrelid = 'holdfast.job'::regclass")).toEqual([])
+  await Promise.all([hf.close(), ends.close(), other.close(), client.end()])
 })

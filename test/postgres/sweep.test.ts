@@ -98,8 +98,12 @@ describe('F38 C062 a snapshot that is held for long', () => {
     await add(50)
     await store.call('job.enqueue', { jobs: [job('later', { delayMs: 60_000 }), job('urgent', { priority: 5 })] })
     expect(await pagesOfClaim()).toBeGreaterThan(5 * first)
+    const feed = { stream: '$jobs', partitions: 1, keep: null, isFed: true, hasMoves: true }
+    await store.call('stream.look', { changes: [feed], names: [] })
     const before = [await everyRow(), await dumpTables(admin)]
     expect(await sweep().run()).toBe(true)
+    // Rows that are put back are no new jobs to the feed.
+    expect(await server.query('SELECT key FROM holdfast.event_waiting')).toEqual([])
     expect([await everyRow(), await dumpTables(admin)]).toEqual(before)
     expect(await pagesOfClaim()).toBeLessThan(2 * first)
     // Leases, order and new sequences go on from where they were.

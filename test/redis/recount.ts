@@ -204,7 +204,9 @@ class LaneCount {
     const meta = this.hash('meta')
     for (const field of meta.keys()) if (!META_FIELDS.includes(field)) this.report(`meta has a field ${field}`)
     const gated = meta.has('gate') || meta.has('topic') ? GATED : 0
-    const last = Number(meta.get('sequence') ?? 0) - gated
+    // Where the feed hears of moves it is higher by twice as much.
+    const sequence = Number(meta.get('sequence') ?? 0)
+    const last = (meta.has('feed') ? sequence % (2 * GATED) : sequence) - gated
     if (last < 0 || last >= GATED) this.report(`meta has the sequence ${last} ${gated > 0 ? 'with' : 'without'} a gate`)
     if (this.zset('parked').size > 0 && !meta.has('limits')) this.report('jobs are parked in a lane without limits')
     for (const [id, { sequence }] of this.jobs)

@@ -5,6 +5,7 @@ import type { LaneLimits, PauseNote } from '../protocol/index.ts'
 import { Limiter } from './limiter.ts'
 import type { JobRow } from './row.ts'
 import { byDeadline, byReadiness, byRunAt, isCurrent, RowQueue } from './row-queue.ts'
+import type { Streams } from './streams.ts'
 import type { TopicLines } from './topic.ts'
 import { type ReadyRows, readyFor, TypesAside } from './types-aside.ts'
 
@@ -27,12 +28,16 @@ export class Lane {
       row.state === 'queued' || row.state === 'scheduled' || row.state === 'retry_wait' || row.state === 'waiting',
   )
 
-  constructor(name: string) {
+  private readonly feed: Pick<Streams, 'moved'>
+
+  constructor(name: string, feed: Pick<Streams, 'moved'>) {
+    this.feed = feed
     this.name = name
   }
 
-  /** Takes in a row that waits, by its state. */
+  /** Takes in a row that has just come to wait, by its state. */
   add(row: JobRow): void {
+    this.feed.moved(row)
     if (row.state === 'queued') {
       if (this.topic === null) this.ready.push(row)
     } else if (row.state !== 'waiting') this.due.push(row)
@@ -61,6 +66,7 @@ export class Lane {
     for (let row = this.due.peek(); row !== undefined && row.runAt <= now; row = this.due.peek()) {
       this.due.pop()
       row.move('due', now)
+      this.feed.moved(row)
       if (this.topic === null) this.ready.push(row)
       count += 1
     }

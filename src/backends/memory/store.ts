@@ -133,7 +133,7 @@ export class MemoryStore {
   private lane(name: string): Lane {
     let lane = this.lanes.get(name)
     if (lane === undefined) {
-      lane = new Lane(name)
+      lane = new Lane(name, this.streams)
       this.lanes.set(name, lane)
     }
     return lane
@@ -275,6 +275,7 @@ export class MemoryStore {
     row.run.startedAt = now
     row.run.leaseExpiresAt = now + claim.leaseMs
     this.running.add(row)
+    this.streams.moved(row)
   }
 
   private buryDeadlined(lane: Lane, now: number, keepMs: number | null): JobId[] {

@@ -1,9 +1,8 @@
 /** Streams of the memory store: for each partition its events in order, and where each group is in them. */
-import type { TerminalState } from '../../core/job.ts'
 import { changeGroup, positionOf, type StoredPosition } from '../group-changes.ts'
 import { Load } from '../load.ts'
 import {
-  type EndedJob,
+  type JobChange,
   type EventsRead,
   FEED,
   type NewEvent,
@@ -42,6 +41,7 @@ export class Streams {
   private readonly logs = new Map<string, Log>()
   /** Where the ends of jobs are written; null: nowhere. */
   private fed: Log | null = null
+  private hasMoves = false
 
   look({ changes, names }: Request<'stream.look'>, now: number): Reply<'stream.look'> {
     for (const change of changes) this.change(change)
@@ -55,7 +55,7 @@ export class Streams {
     }
   }
 
-  private change({ stream, partitions, keep, isFed }: StreamChange): void {
+  private change({ stream, partitions, keep, isFed, hasMoves }: StreamChange): void {
     const known = this.logs.get(stream)
     if (known !== undefined) known.keep = keep ?? known.keep
     else
@@ -63,17 +63,19 @@ export class Streams {
         partitions: Array.from({ length: partitions ?? 1 }, () => ({ events: [], end: 0 })),
         ...{ keep: keep ?? FOR_EVER, groups: new Map(), sent: new Map() },
       })
-    if (isFed !== undefined) this.fed = isFed ? (this.logs.get(stream) ?? null) : null
+    if (isFed === undefined) return
+    this.fed = isFed ? (this.logs.get(stream) ?? null) : null
+    this.hasMoves = isFed && (hasMoves ?? this.hasMoves)
+  }
+
+  /** Told of every job that is new, or in another state and has not ended. */
+  moved(row: JobRow): void {
+    if (this.hasMoves && this.fed !== null) tell(this.fed, row)
   }
 
   /** Told of every job that has ended. */
-  ended({ definition, sequence, state, run, updatedAt: at }: JobRow): void {
-    if (this.fed === null) return
-    const { id, lane, type } = definition
-    const code = run.dlqCode === null ? {} : { code: run.dlqCode }
-    const job: EndedJob = { id, lane, type, state: state as TerminalState, attempt: run.attempts, ...code, at }
-    const partition = sequence % this.fed.partitions.length
-    append(this.fed, { partition, type: state, key: id, payload: JSON.stringify(job) }, at)
+  ended(row: JobRow): void {
+    if (this.fed !== null) tell(this.fed, row)
   }
 
   /** True: there is more to be removed. */
@@ -159,4 +161,11 @@ function viewOf(stream: string, { partitions, keep, groups }: Log, now: number):
       .sort(([a], [b]) => compare(a, b))
       .map(([group, positions]) => ({ group, positions: positions.map((each) => positionOf(each, now)) })),
   }
+}
+
+function tell(feed: Log, { definition, sequence, state, view, updatedAt: at }: JobRow): void {
+  const { id, lane, type } = definition
+  const code = view.dlqCode === null ? {} : { code: view.dlqCode }
+  const job: JobChange = { id, lane, type, state, attempt: view.attempts, ...code, at }
+  append(feed, { partition: sequence % feed.partitions.length, type: state, key: id, payload: JSON.stringify(job) }, at)
 }

@@ -2,7 +2,7 @@
  * The messages about streams: events in partitions, kept in the order in which they were committed, read as often as somebody likes, and shared by
  * groups, each of which has its own place in every partition.
  */
-import type { JobId, Payload, TerminalState } from '../../core/job.ts'
+import type { JobId, Payload, JobState, TerminalState } from '../../core/job.ts'
 
 export interface NewEvent {
   readonly partition: number
@@ -33,6 +33,8 @@ export interface StreamChange {
   readonly keep: StreamKeep | null
   /** Only of `FEED`: whether the end of every job is written to it from now on, by whoever ends one; absent: as it was. */
   readonly isFed?: boolean
+  /** Beside `isFed: true`: whether moves are written too, the changes of state that end no job; absent: as it was. `isFed: false` ends it. */
+  readonly hasMoves?: boolean
 }
 
 export interface StreamPartition {
@@ -179,17 +181,25 @@ export interface StreamProtocol {
 export const FEED = '$jobs'
 
 /** The value of an event in `FEED`; its type is the state, and its key the id. */
-export interface EndedJob {
+export interface JobChange {
   readonly id: JobId
   readonly lane: string
   readonly type: string
-  readonly state: TerminalState
-  /** How many it had. */
+  readonly state: JobState
+  /** How many it has had, with the one that runs. */
   readonly attempt: number
   /** Of a dead letter: why. */
   readonly code?: string
   readonly at: number
 }
+
+/** The last change of a job. */
+export interface EndedJob extends JobChange {
+  readonly state: TerminalState
+}
+
+/** The events of a feed with `changes: 'all'`: `hf.stream<JobChanges>('$jobs')`. */
+export type JobChanges = Readonly<Record<JobState, JobChange>>
 
 /** The name under which `Backend.awaitEnds` gives hints that events were published; no lane can have it. */
 export const streamHint = (stream: string): string => `$${stream}`

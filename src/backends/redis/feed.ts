@@ -3,8 +3,9 @@
  * it over to the partitions of the stream and cuts it then. A partition knows how far it has each lane: what is carried twice is there once.
  */
 import type { Clock, Timers } from '../../core/clock.ts'
+import type { JobState } from '../../core/job.ts'
 import { hashOfKey, partitionOf } from '../../partitions/partition.ts'
-import { type EndedJob, FEED, streamHint } from '../protocol/index.ts'
+import { FEED, type JobChange, streamHint } from '../protocol/index.ts'
 import type { LaneRegistry } from './lane-registry.ts'
 import { ENDED } from './linked-lanes.ts'
 import { listOf, meaningOf, numberOf, textOf } from './reply.ts'
@@ -21,6 +22,15 @@ export interface FeedOptions {
   readonly timers: Timers
   /** Told when somebody waits for events. */
   readonly onPublished: (hint: string) => void
+}
+
+const STATES: Readonly<Record<string, JobState>> = {
+  ...ENDED,
+  H: 'waiting',
+  S: 'scheduled',
+  Q: 'queued',
+  R: 'running',
+  W: 'retry_wait',
 }
 
 /** Entries of a lane that are carried at once, each with the jobs that one call has ended. */
@@ -44,12 +54,13 @@ export class Feed {
     options.session.links.onFed = (lane) => this.isFed(lane)
   }
 
-  /** Resolves when whoever ends a job from now on tells of it, or nobody does. */
-  async turn(isOn: boolean): Promise<void> {
+  /** Resolves when whoever ends a job from now on tells of it, or nobody does. The same for moves; undefined: as it was. */
+  async turn(isOn: boolean, hasMoves: boolean | undefined): Promise<void> {
     const { session, registry } = this.options
-    await registry.feed(isOn)
+    await registry.feed(isOn, hasMoves)
+    const moves = hasMoves === undefined ? '-' : Number(hasMoves)
     const lanes = await registry.list()
-    await Promise.all(lanes.map((lane) => session.run('lane_feed', lane, [isOn ? 1 : 0])))
+    await Promise.all(lanes.map((lane) => session.run('lane_feed', lane, [isOn ? 1 : 0, moves])))
     if (!isOn) await this.carry()
   }
 
@@ -130,7 +141,7 @@ export class Feed {
       const place = textOf(id)
       const pairs = listOf(fields).map(textOf)
       for (let at = 0; at + 1 < pairs.length; at += 2) {
-        const job = readEnd(lane, pairs[at] ?? '', { text: pairs[at + 1] ?? '', place })
+        const job = readChange(lane, pairs[at] ?? '', { text: pairs[at + 1] ?? '', place })
         const partition = partitionOf(hashOfKey(job.id), count)
         const event = packEvent({ partition, type: job.state, key: job.id, payload: JSON.stringify(job) })
         const args = parts.get(partition) ?? [lane]
@@ -152,14 +163,14 @@ const sortable = (id: string): string =>
     .map((part) => part.padStart(16, '0'))
     .join('-')
 
-/** As `link_feed.lua` writes it. The place begins with the time. */
-function readEnd(
+/** As `feed.lua` writes it. The place begins with the time. */
+function readChange(
   lane: string,
   id: string,
   { text, place }: { readonly text: string; readonly place: string },
-): EndedJob {
+): JobChange {
   const [about = '', code = '', type = ''] = text.split('\n')
-  const state = meaningOf(ENDED, about[0])
+  const state = meaningOf(STATES, about[0])
   const at = Number.parseInt(place, 10)
   return {
     ...{ id: `${lane}/${id}`, lane, type, state, attempt: Number(about.slice(1)) },

@@ -15,6 +15,7 @@ const FRESH_MS = 60_000
 const DROPPED_AFTER_MS = 48 * 3_600_000
 
 const FEED_ON = 'on'
+const FEED_MOVES = 'moves'
 
 const isName = (_: string, index: number): boolean => index % 2 === 0
 
@@ -49,8 +50,8 @@ export class LaneRegistry {
   private async write(lane: string): Promise<void> {
     const at = this.clock.monotonic()
     // Whoever turns the feed on looks for lanes after that was noted: so a new lane is known there, or this is seen here.
-    const isFed = numberOf(await this.register(this.key, lane)) === 1
-    if (isFed) await this.session.run('lane_feed', lane, [1])
+    const fed = numberOf(await this.register(this.key, lane))
+    if (fed > 0) await this.session.run('lane_feed', lane, [1, fed === 2 ? 1 : '-'])
     this.noted.set(lane, at)
   }
 
@@ -84,12 +85,17 @@ export class LaneRegistry {
     await this.write(topic)
   }
 
-  /** Notes for all who note a lane from now on whether its jobs tell the feed how they end. */
-  async feed(isOn: boolean): Promise<void> {
+  /** Notes for all who note a lane from now on whether its jobs tell the feed how they end, and how they move; undefined: as it was. */
+  async feed(isOn: boolean, hasMoves: boolean | undefined): Promise<void> {
+    if (hasMoves !== undefined) await this.markFeed(FEED_MOVES, hasMoves)
+    await this.markFeed(FEED_ON, isOn)
+  }
+
+  private async markFeed(mark: string, isOn: boolean): Promise<void> {
     const { servers, scripts, namespace } = this.session
     const feed = feedKey(namespace)
-    if (isOn) await this.register(feed, FEED_ON)
-    else await servers.run(scripts.lane_forget, [feed], [FEED_ON, Number.MAX_SAFE_INTEGER])
+    if (isOn) await this.register(feed, mark)
+    else await servers.run(scripts.lane_forget, [feed], [mark, Number.MAX_SAFE_INTEGER])
   }
 
   /** As for topics: so every process finds the lane, and what is left over there. Null: it is noted already. */

@@ -53,7 +53,7 @@ export class Streams {
   async look({ changes, names }: Request<'stream.look'>): Promise<Reply<'stream.look'>> {
     for (const change of changes) {
       await this.records.make(change)
-      if (change.isFed !== undefined) await this.feed.turn(change.isFed)
+      if (change.isFed !== undefined) await this.feed.turn(change.isFed, change.isFed && change.hasMoves)
     }
     const found = await (names === null ? this.records.all() : this.records.named(names))
     if (found.has(FEED)) await this.feed.carry()

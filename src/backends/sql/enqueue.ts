@@ -174,6 +174,8 @@ function* withdrawCopies(created: readonly JobDefinition[]): Plan<Results> {
     ['queued', 'scheduled', 'waiting'].map((from) => endRow({ ...withdrawal, id, from }, true)),
   )
   yield* write('job_end', rows)
+  // SQLite has one writer, and so no copies.
+  yield* change('feed_withdraw', byId([...copies.keys()].map(({ id }) => id)))
   yield* change('child_drop', byId([...copies.keys()].filter(isWaiting).map(({ id }) => id)))
   return copies
 }

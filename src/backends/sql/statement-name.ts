@@ -134,6 +134,7 @@ export const SHARED_STATEMENTS = [
   'stream_keep',
   'stream_list',
   'stream_lock',
+  'stream_moves',
   'throttle_add',
   'throttle_drop',
   'throttle_list',
@@ -167,6 +168,7 @@ export const SQLITE_STATEMENTS = [
 export const POSTGRES_STATEMENTS = [
   'event_place',
   'event_publish',
+  'feed_withdraw',
   'head_claim',
   'job_add',
   'job_claim',

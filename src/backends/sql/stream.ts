@@ -11,7 +11,7 @@ export function* lookAtStreams(
 ): Plan<Reply<'stream.look'>> {
   for (const one of changes) {
     yield* apply(one)
-    if (one.isFed !== undefined) yield* feed(one.stream, one.isFed, fence)
+    if (one.isFed !== undefined) yield* feed(one, fence)
   }
   const wanted = names === null ? [{}] : names.map((stream) => ({ stream }))
   const rows = yield* read<StreamRow>(names === null ? 'stream_list' : 'stream_find', wanted)
@@ -41,14 +41,21 @@ function* apply({ stream, partitions, keep }: StreamChange): Plan<void> {
   if (added === 0 && keep !== null) yield* change('stream_keep', [{ stream, ...kept }])
 }
 
-/** Behind the fence: whoever was about to end jobs has done so before, and whoever ends one after it knows. */
-function* feed(stream: string, isFed: boolean, fence: (() => Plan<unknown>) | null): Plan<void> {
-  const isOn = (yield* read<{ found: number }>('feed_find', [{}])).length > 0
-  if (isOn === isFed) return
-  yield* atomically(function* () {
-    if (fence !== null) yield* fence()
-    return yield* change('stream_feed', [{ stream, is_fed: isFed ? 1 : 0 }])
-  })
+/**
+ * Behind the fence: whoever was about to end jobs has done so before, and whoever ends one after it knows. Moves are written by triggers, which
+ * come and go outside of it: they wait for the table of jobs, whose writers may be waiting for the fence.
+ */
+function* feed({ stream, isFed = false, hasMoves }: StreamChange, fence: (() => Plan<unknown>) | null): Plan<void> {
+  const [stored] = yield* read<{ has_moves: number }>('feed_find', [{}])
+  const hadMoves = stored?.has_moves === 1
+  const wantsMoves = isFed && (hasMoves ?? hadMoves)
+  if (hadMoves && !wantsMoves) yield* change('stream_moves', [{ stream, has_moves: 0 }])
+  if ((stored !== undefined) !== isFed)
+    yield* atomically(function* () {
+      if (fence !== null) yield* fence()
+      return yield* change('stream_feed', [{ stream, is_fed: isFed ? 1 : 0 }])
+    })
+  if (wantsMoves && !hadMoves) yield* change('stream_moves', [{ stream, has_moves: 1 }])
 }
 
 /** The columns of `event_list`. The first row of each read has no event, and the bounds of the partition. */

@@ -8,6 +8,7 @@ import type Database from 'better-sqlite3'
 import type { AtomicStep, Plan, Row, Step, StepResult } from '../sql/plan.ts'
 import { SHARED_STATEMENTS, SQLITE_STATEMENTS, type StatementName } from '../sql/statement-name.ts'
 import { textAt } from '../sql/text.ts'
+import { feedTriggers } from './feed-triggers.ts'
 import { TEXTS } from './texts.js'
 
 /** One statement of a file. */
@@ -78,6 +79,7 @@ export class Statements {
   private step(step: Step | AtomicStep, scope: Scope): StepResult {
     if (step.kind === 'atomic') return { value: this.run(step.plan(), scope) }
     const { kind, name, rows } = step
+    if (name === 'stream_moves') this.database.exec(feedTriggers(scope.ns, rows[0]?.has_moves === 1))
     const isFed = ENDING.has(name) && this.isFed(scope)
     // Only job_end tells of it.
     if (isFed && name === 'job_delete') return { written: rows.map(() => false), now: 0 }

@@ -9,7 +9,7 @@ local function run_linked()
 end
 local answer = run_linked()
 if type(answer) == 'table' and answer.err then return answer end
-for from = 1, #told, CHUNK do redis.call('XADD', feed, '*', unpack(told, from, math.min(from + CHUNK - 1, #told))) end
-local is_over = not is_fed and redis.call('EXISTS', parents, waits) == 0
+fed.write()
+local is_over = not fed.is_on and redis.call('EXISTS', parents, waits) == 0
 if is_over then redis.call('HDEL', meta, 'linked') end
-return { answer, ended_parents, is_over and 1 or 0, #told > 0 and 1 or 0 }
+return { answer, ended_parents, is_over and 1 or 0, #fed.told > 0 and 1 or 0 }

@@ -9,6 +9,7 @@ local function release_all(ids, found)
     elseif redis.call('ZREM', scheduled, sequence .. priority .. ':' .. id) == 1 then
       add(runs, id, run_text(first_run({ sequence = sequence, run_at = now_text })))
       add(entries, -priority, now_text .. sequence .. id)
+      if fed.has_moves then add(fed.placed, id, 'Q') end
     end
   end
   write('HSET', run, runs)

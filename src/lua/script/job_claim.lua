@@ -1,4 +1,4 @@
---! keys: meta defs run fifo ready scheduled retrying aside leases deadlines terms concurrency parked
+--! keys: meta defs run fifo ready scheduled retrying aside leases deadlines terms concurrency parked feed
 --! args: limit worker nonce lease_ms ordinal ...
 --! flags: allow-oom
 --! returns: as job_turn, without verdicts
@@ -10,4 +10,11 @@ local completed_leases = {}
 --@include turn
 if #ARGV > args_read then types = {} end
 for at = args_read + 1, #ARGV do types[ARGV[at]] = true end
-return claim_and_answer('', check_claim_keys())
+local paused, removed, limits, _, has_links = check_claim_keys()
+-- A lane with the feed is marked as one with links.
+if not has_links then return claim_and_answer('', paused, removed, limits) end
+--@include feed_due
+--@include feed_grant
+local answer = claim_and_answer('', paused, removed, limits)
+fed.write()
+return answer

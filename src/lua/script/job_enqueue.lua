@@ -1,4 +1,4 @@
---! keys: meta defs fifo ready scheduled aside deadlines idempotency keyed concurrency wake?
+--! keys: meta defs fifo ready scheduled aside deadlines idempotency keyed concurrency feed wake?
 --! args: ...3
 --! returns: one letter a job (q queued, s scheduled, e the id exists, d the key exists, r refused by the rate of the lane), ids of those that own the keys, w when the lane has something to start sooner than before, n when they are the first of the lane; ms until those that were refused may come again
 -- Stores new jobs: for each id, spec, definition. spec: nothing, or `<priority> <run_at> <delay_ms> <deadline> <key>`, all but the
@@ -14,12 +14,7 @@ local is_plain, ids, seen = now_text >= last, {}, {}
 for at = 1, #ARGV, 3 do ids[#ids + 1] = ARGV[at] end
 local existing = read('HMGET', defs, ids)
 local specs, owners = read_specs(#ids, is_plain)
-local sequence, gate = redis.call('HINCRBY', meta, 'sequence', #ids) - #ids, nil
-if sequence >= GATED then sequence, gate = sequence - GATED, open_gate(#ids) end
-if sequence < 0 or sequence + #ids > SEQUENCE_MAX then
-  redis.call('HINCRBY', meta, 'sequence', -#ids)
-  return redis.error_reply('HOLDFAST_DAMAGED the sequence of the lane')
-end
+--@include sequence
 local letters, deduplicated, first_at = {}, {}, nil
 local stored, fresh, prior, later, beside, limits, keys, names, shares = {}, {}, {}, {}, {}, {}, {}, {}, {}
 for index, id in ipairs(ids) do
@@ -77,4 +72,5 @@ write('HSET', idempotency, keys)
 write('HSET', keyed, names)
 write('HSET', concurrency, shares)
 if is_sooner and wake then wake_one(1) end
+if tell_stored then tell_stored(letters) end
 return { table.concat(letters), deduplicated, (is_sooner and 'w' or '') .. (sequence == 0 and 'n' or ''), gate and close_gate(gate) }

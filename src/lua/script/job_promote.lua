@@ -1,9 +1,10 @@
---! keys: defs run ready scheduled retrying aside deadlines steps stepped
+--! keys: meta defs run ready scheduled retrying aside deadlines steps stepped feed
 --! args: ...
 --! flags: allow-oom
 --! returns: one letter an id: p promoted, i in another state, n not found, x damaged
 -- Makes scheduled and retrying jobs due now. One that sleeps gets a signal without a name, which ends its first wait.
 --@include now
+--@include feed_waiting
 --@include make_due
 --@include shelves
 --@include permit
@@ -35,4 +36,5 @@ for at = 1, #ARGV do
   end
 end
 if Shelves then Shelves.save() end
+fed.write()
 return table.concat(letters)

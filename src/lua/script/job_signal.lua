@@ -1,8 +1,9 @@
---! keys: defs run ready scheduled retrying aside deadlines steps stepped
+--! keys: meta defs run ready scheduled retrying aside deadlines steps stepped feed
 --! args: untaken_max ...4
 --! returns: one letter a signal: d it woke its job, s stored or known by its key, f too many are not taken, t the job has ended, n not found, x damaged
 -- Keeps signals for jobs, and wakes those that sleep until one comes: for each id, key, name as JSON, value behind the letter of its kind.
 --@include now
+--@include feed_waiting
 --@include make_due
 --@include shelves
 --@include permit
@@ -42,4 +43,5 @@ end
 local letters = {}
 for at = args_read + 1, #ARGV, 4 do letters[#letters + 1] = send(unpack(ARGV, at, at + 3)) end
 shelves().save()
+fed.write()
 return table.concat(letters)

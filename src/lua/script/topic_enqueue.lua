@@ -1,4 +1,4 @@
---! keys: meta defs run scheduled retrying aside deadlines idempotency keyed concurrency line heads places
+--! keys: meta defs run scheduled retrying aside deadlines idempotency keyed concurrency line heads places feed
 --! args: ...5
 --! returns: as job_enqueue; only m's where the lane is no topic
 -- Stores new jobs of a topic: id, spec and definition of each as in job_enqueue, then for each the hash of its key and the id that it replays, or nothing.
@@ -21,12 +21,7 @@ end
 for _, set in ipairs({ scheduled, retrying, aside, deadlines }) do redis.call('ZCARD', set) end
 for _, hash in ipairs({ run, idempotency, keyed, concurrency }) do redis.call('HLEN', hash) end
 permit(meta, MOVES)
-local sequence, gate = redis.call('HINCRBY', meta, 'sequence', count) - count, nil
-if sequence >= GATED then sequence, gate = sequence - GATED, open_gate(count) end
-if sequence < 0 or sequence + count > SEQUENCE_MAX then
-  redis.call('HINCRBY', meta, 'sequence', -count)
-  return redis.error_reply('HOLDFAST_DAMAGED the sequence of the lane')
-end
+--@include sequence
 local letters, deduplicated, has_head = {}, {}, false
 local stored, standing, later, beside, limits, keys, names, shares, members = {}, {}, {}, {}, {}, {}, {}, {}, {}, {}
 for index, id in ipairs(ids) do
@@ -67,4 +62,5 @@ for key, list in pairs({ [defs] = stored, [places] = standing, [idempotency] = k
 for key, list in pairs({ [line] = members, [scheduled] = later, [aside] = beside, [deadlines] = limits }) do write('ZADD', key, list) end
 has_head = next(vacated) ~= nil
 fill_heads()
+if tell_stored then tell_stored(letters) end
 return { table.concat(letters), deduplicated, has_head and 'w' or '', gate and close_gate(gate) }

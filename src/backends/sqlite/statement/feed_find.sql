@@ -1,3 +1,3 @@
--- Whether the ends of jobs are written to the feed.
+-- A row while the ends of jobs are written to the feed.
 --! bind: ns
-SELECT 1 AS found FROM holdfast_stream WHERE ns = ? AND stream = '$jobs' AND is_fed = 1
+SELECT has_moves IS 1 AS has_moves FROM holdfast_stream WHERE ns = ? AND stream = '$jobs' AND is_fed = 1

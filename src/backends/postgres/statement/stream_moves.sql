@@ -1,0 +1,3 @@
+-- `feed_watch` makes or drops the triggers with it.
+--! args: stream text, has_moves integer
+UPDATE holdfast.stream SET has_moves = $3::integer <> 0 WHERE ns = $1 AND stream = $2::text

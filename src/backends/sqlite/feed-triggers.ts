@@ -1,0 +1,34 @@
+/**
+ * The triggers that write to the feed each change of state that ends no job. They are there only while a namespace asks for that, so nobody else
+ * pays for them; and they hold for every connection, also that of a caller's transaction.
+ */
+
+const PART = `(
+  SELECT part.part FROM holdfast_stream AS stream JOIN holdfast_part AS part USING (stream_id)
+  WHERE stream.ns = NEW.ns AND stream.stream = '$jobs' AND stream.is_fed = 1 AND part.partition = NEW.seq % stream.partitions
+)`
+const VALUE = `json_object(
+  'id', NEW.id, 'lane', NEW.lane, 'type', NEW.type, 'state', NEW.state, 'attempt', NEW.attempts, 'at', NEW.updated_at
+)`
+const APPEND = `UPDATE holdfast_part SET last = last + 1 WHERE part = ${PART};
+INSERT INTO holdfast_event (seq, at, type, key, payload)
+SELECT (part << 40) | last, NEW.updated_at, NEW.state, NEW.id, ${VALUE} FROM holdfast_part WHERE part = ${PART};`
+/** One that waits for others is stored as any job and then held, in one transaction: it never was in its first state. */
+const CORRECT = `UPDATE holdfast_event SET type = NEW.state, payload = ${VALUE} WHERE seq = (
+  SELECT seq FROM holdfast_event WHERE seq > ${PART} << 40 AND seq < (${PART} + 1) << 40 AND key = NEW.id ORDER BY seq DESC LIMIT 1
+);`
+
+const TRIGGERS = [
+  { name: 'new', after: 'INSERT', when: '1', body: APPEND },
+  { name: 'move', after: 'UPDATE OF state', when: "NEW.state NOT IN (OLD.state, 'waiting')", body: APPEND },
+  { name: 'hold', after: 'UPDATE OF state', when: "NEW.state = 'waiting'", body: CORRECT },
+] as const
+
+/** The statements that make or drop those of a namespace. */
+export function feedTriggers(ns: number, isOn: boolean): string {
+  return TRIGGERS.map(({ name, after, when, body }) => {
+    const trigger = `holdfast_feed_${name}_${ns}`
+    if (!isOn) return `DROP TRIGGER IF EXISTS ${trigger};`
+    return `CREATE TRIGGER IF NOT EXISTS ${trigger} AFTER ${after} ON holdfast_job WHEN NEW.ns = ${ns} AND ${when} BEGIN ${body} END;`
+  }).join('\n')
+}
