@@ -2,9 +2,9 @@
 import { changeGroup, positionOf, type StoredPosition } from '../group-changes.ts'
 import { Load } from '../load.ts'
 import {
-  type JobChange,
   type EventsRead,
   FEED,
+  type JobChange,
   type NewEvent,
   type Reply,
   type Request,
@@ -21,6 +21,8 @@ import type { JobRow } from './row.ts'
 interface Partition {
   /** The oldest first. */
   events: StoredEvent[]
+  /** So many at the front of `events` are pruned: they are cut off when they are an eighth, so that pruning a few does not copy all. */
+  pruned: number
   end: number
 }
 
@@ -33,7 +35,7 @@ interface Log {
 }
 
 const FOR_EVER: StreamKeep = { ageMs: null, events: null }
-const firstOf = ({ events, end }: Partition): number => events[0]?.offset ?? end + 1
+const firstOf = ({ events, pruned, end }: Partition): number => events[pruned]?.offset ?? end + 1
 const boundsOf = (part: Partition): StreamPartition => ({ first: firstOf(part), end: part.end })
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
@@ -60,7 +62,7 @@ export class Streams {
     if (known !== undefined) known.keep = keep ?? known.keep
     else
       this.logs.set(stream, {
-        partitions: Array.from({ length: partitions ?? 1 }, () => ({ events: [], end: 0 })),
+        partitions: Array.from({ length: partitions ?? 1 }, () => ({ events: [], pruned: 0, end: 0 })),
         ...{ keep: keep ?? FOR_EVER, groups: new Map(), sent: new Map() },
       })
     if (isFed === undefined) return
@@ -105,7 +107,7 @@ export class Streams {
         const part = this.logs.get(stream)?.partitions[partition]
         if (part === undefined) return null
         const first = firstOf(part)
-        const from = Math.max(0, after + 1 - first)
+        const from = part.pruned + Math.max(0, after + 1 - first)
         const load = new Load(bytes)
         const events: StoredEvent[] = []
         for (const event of part.events.slice(from, from + limit)) {
@@ -134,7 +136,10 @@ export class Streams {
     for (const [partition, part] of log?.partitions.entries() ?? []) {
       const groups = [...(log?.groups ?? [])].map(([group, all]) => ({ group, offset: all[partition]?.offset ?? 0 }))
       const firstYoung = firstYoungOf(part, request.olderThanMs, now)
-      part.events = part.events.slice(pruning.take({ partition, ...boundsOf(part), firstYoung, groups }))
+      part.pruned += pruning.take({ partition, ...boundsOf(part), firstYoung, groups })
+      if (part.pruned * 8 < part.events.length) continue
+      part.events = part.events.slice(part.pruned)
+      part.pruned = 0
     }
     return pruning.reply
   }
@@ -150,7 +155,7 @@ function append({ partitions }: Log, event: NewEvent, at: number): number {
 
 function firstYoungOf(part: Partition, olderThanMs: number | null, now: number): number {
   if (olderThanMs === null) return firstOf(part)
-  return part.events.find(({ at }) => now - at < olderThanMs)?.offset ?? part.end + 1
+  return part.events.find(({ at }, index) => index >= part.pruned && now - at < olderThanMs)?.offset ?? part.end + 1
 }
 
 function viewOf(stream: string, { partitions, keep, groups }: Log, now: number): Stream {
