@@ -16,7 +16,7 @@ const EVERYWHERE = [
 ]
 const STEPS = ['steps', 'steps-one', 'resume', 'sleepers', 'signal']
 /** Those that every store of ours has and most peers have not. */
-const OURS = [...EVERYWHERE, ...STEPS, 'ordered', 'schedules', 'stream', 'flow']
+const OURS = [...EVERYWHERE, ...STEPS, 'ordered', 'schedules', 'stream', 'long-stream', 'feed', 'flow']
 
 export const STORES = {
   memory: OURS,

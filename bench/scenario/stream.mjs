@@ -1,5 +1,5 @@
 // A stream of 8 partitions: events are published in batches of 100, read by 1,000, and consumed by one group; where the store has transactions of the
-// user's, some are published in one each. Beside each the same by the bare commands of the store, in turn within the run.
+// user's, some are published in one each, one after the other, and all once more by 100 a transaction. Beside each the same by the bare commands of the store, in turn within the run.
 import { connect } from '../holdfast.mjs'
 import { bareStream } from './bare-stream.mjs'
 import { inputOf, perSecond, prove } from './shared.mjs'
@@ -24,6 +24,9 @@ export const extra = {
   publishTx: { name: 'transactions/s with one event', higherIsBetter: true },
   publishTxBare: bareRate('transactions'),
   publishTxOfBare: share('transactions'),
+  publishManyTx: { name: 'events/s in transactions of 100', higherIsBetter: true },
+  publishManyTxBare: bareRate('events in transactions of 100'),
+  publishManyTxOfBare: share('events in transactions of 100'),
 }
 const PARTITIONS = 8
 const BATCH = 100
@@ -91,6 +94,12 @@ function ours(hf, stream, options) {
       return done
     },
     publishTx: (client, value) => hf.publishTx(client, stream.name, 'noted', value),
+    publishManyTx: (client, values) =>
+      hf.publishManyTx(
+        client,
+        stream.name,
+        values.map((value) => ({ type: 'noted', value })),
+      ),
   }
 }
 
@@ -112,6 +121,7 @@ const theirs = (bare, options) => ({
     return (await Promise.all(counts)).reduce((sum, count) => sum + count, 0)
   },
   publishTx: (_client, value) => bare.publish(0, [value]),
+  publishManyTx: (_client, values) => bare.publish(0, values),
 })
 
 async function inTransactions(bare, publishTx, { jobs, payloadBytes }) {
@@ -125,6 +135,18 @@ async function inTransactions(bare, publishTx, { jobs, payloadBytes }) {
     return count
   })
 }
+
+/** With the look after them, which on PostgreSQL gives their offsets. */
+const inLargeTransactions = ({ bare, stream }, publishManyTx, options) =>
+  rateOf(options.jobs, async () => {
+    const done = await inBatches(options, async (values) => {
+      await bare.begin()
+      await publishManyTx(bare.client, values)
+      await bare.commit()
+    })
+    await stream.groups()
+    return done
+  })
 
 export async function run(options) {
   const hf = await connect(options.url)
@@ -141,7 +163,10 @@ export async function run(options) {
     rates[`${name}OfBare`] = rates[name] / rates[`${name}Bare`]
   }
   for (const name of ['publish', 'read', 'consume']) await compare(name, (action) => rateOf(options.jobs, action))
-  if (bare?.begin !== undefined) await compare('publishTx', (action) => inTransactions(bare, action, options))
+  if (bare?.begin !== undefined) {
+    await compare('publishTx', (action) => inTransactions(bare, action, options))
+    await compare('publishManyTx', (action) => inLargeTransactions({ bare, stream }, action, options))
+  }
   await hf.close()
   await bare?.close()
   const { publish: value, ...rest } = rates

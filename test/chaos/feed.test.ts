@@ -1,0 +1,61 @@
+/**
+ * A listener of the feed leaves while workers run jobs of which nothing is kept; when it is back it knows how each has ended.
+ * A slice has one store. HOLDFAST_CHAOS_JOBS says how many jobs, HOLDFAST_CHAOS_AWAY_MS over how long they come.
+ */
+import { setTimeout } from 'node:timers/promises'
+import { connect, defineJob, handle, PermanentError } from 'holdfast'
+import { expect, it } from 'vitest'
+import { someOf } from '../../scripts/slice.mjs'
+import { lookFor } from '../support/look.ts'
+import { FIELDS } from './fields.ts'
+
+const ROUNDS = 20
+const EACH = Math.ceil(Number(process.env.HOLDFAST_CHAOS_JOBS ?? 400) / ROUNDS)
+const AWAY_MS = Number(process.env.HOLDFAST_CHAOS_AWAY_MS ?? 0)
+const task = defineJob<string>('task')
+const endOf = (index: number): string => ['dlq', 'cancelled'][index % 20] ?? 'completed'
+const handler = handle(task, (end) => {
+  if (end === 'dlq') throw new PermanentError('as it was told')
+})
+
+async function listen(url: string, heard: string[]) {
+  const hf = await connect(url, { feed: true })
+  await hf
+    .stream('$jobs')
+    .consume('audit', (events) => void heard.push(...events.map(({ key, type }) => `${key} ${type}`)), { batch: 500 })
+  return hf
+}
+
+async function play(url: string): Promise<void> {
+  const [heard, expected]: [string[], string[]] = [[], []]
+  const first = await listen(url, heard)
+  const hf = await connect(url, { keepCompleted: 0, keepDead: 0, keepCancelled: 0 })
+  await hf.worker({ handlers: [handler], concurrency: 50 })
+  const round = async (): Promise<void> => {
+    const ends = Array.from({ length: EACH }, (_, index) => endOf(index))
+    const jobs = await hf.enqueueMany(
+      ends.map((input) => ({ job: task, input, options: { delay: input === 'cancelled' ? 3_600_000 : 0 } })),
+    )
+    expected.push(...jobs.map(({ id }, index) => `${id} ${ends[index]}`))
+    await Promise.all(jobs.filter((_, index) => ends[index] === 'cancelled').map(({ id }) => hf.cancel(id)))
+  }
+  await round()
+  await lookFor('the first end', async () => heard[0])
+  await first.close()
+  // The pace of the load is part of the scenario; nothing is awaited by it.
+  for (let done = 1; done < ROUNDS; done += 1) await Promise.all([round(), setTimeout(AWAY_MS / (ROUNDS - 1))])
+  const second = await listen(url, heard)
+  await lookFor('all ends', async () => heard[expected.length - 1])
+  await Promise.all([second.close(), hf.close()])
+  expect(heard.sort()).toEqual(expected.sort())
+}
+
+for (const [store, make] of someOf(Object.entries(FIELDS), 1))
+  it(
+    `${store}: a listener that was away knows how each of ${EACH * ROUNDS} jobs has ended: E7`,
+    async () => {
+      const field = await make()
+      await play(field.url).finally(() => field.stop())
+    },
+    120_000 + AWAY_MS,
+  )
