@@ -3,7 +3,14 @@
 export type { Inspect } from './actors/attempt/lifecycle.ts'
 export type { BatchFailure } from './actors/stream/batch-run.ts'
 export type { Capabilities } from './backends/capabilities.ts'
-export type { EndedJob, JobChange, JobChanges, LaneStats, RateLimit, ThrottleReason } from './backends/protocol/index.ts'
+export type {
+  EndedJob,
+  JobChange,
+  JobChanges,
+  LaneStats,
+  RateLimit,
+  ThrottleReason,
+} from './backends/protocol/index.ts'
 export type { TransactionHandle, TransactionRows, TransactionValue } from './backends/transactional.ts'
 export type { Holdfast } from './client/client.ts'
 export { connect } from './client/client.ts'

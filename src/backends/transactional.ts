@@ -58,8 +58,8 @@ export interface TransactionalEnqueue {
   enqueue(job: JobDefinition): TransactionSteps<EnqueueResult>
   /** A job was written, and workers may hear of it once `onEnd` says that the transaction has ended; null: nobody will say so. */
   written?(job: JobDefinition, result: EnqueueResult, onEnd: ((listener: () => void) => void) | null): void
-  /** null: there is no such stream, and nothing was written. Throws as `enqueue` does. */
-  publish(event: TransactionalEvent): TransactionSteps<TransactionalPublished | null>
+  /** Events of one stream. null: there is no such stream, and nothing was written. Throws as `enqueue` does. */
+  publish(events: readonly TransactionalEvent[]): TransactionSteps<readonly TransactionalPublished[] | null>
   /** An event was written, and who waits for it may hear of it once `onEnd` says that the transaction has ended; null: nobody will say so. */
   published?(event: TransactionalEvent, onEnd: ((listener: () => void) => void) | null): void
   /** The error for what the caller's library threw. */

@@ -1,4 +1,4 @@
-/** Publishing an event inside the caller's own transaction, in the way in which `enqueueTx` enqueues a job. */
+/** Publishing events inside the caller's own transaction, in the way in which `enqueueTx` enqueues a job. */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import {
   awaitSteps,
@@ -15,30 +15,31 @@ import type { StreamLog } from './stream-log.ts'
 
 interface Taken {
   readonly log: StreamLog
-  readonly event: UnplacedEvent
+  readonly events: readonly UnplacedEvent[]
 }
 
+type Placed = readonly TransactionalPublished[]
+
 /** Rejects; inside an open synchronous transaction it throws. `take` checks what the caller has given, before anything is written. */
-export const publishTx = (
-  backend: BackendActor,
-  transaction: unknown,
-  take: () => Taken,
-): Promise<TransactionalPublished> =>
+export const publishTx = (backend: BackendActor, transaction: unknown, take: () => Taken): Promise<Placed> =>
   throughTransaction(backend, transaction, {
     now: (caller) => publishNow(backend, caller, take()),
     later: (caller) => publishLater(backend, caller, take),
   })
 
-const eventOf = ({ log, event }: Taken): TransactionalEvent => ({
-  ...{ ...event, stream: log.name },
-  hash: event.key === null ? log.nextTurn() : hashOfKey(event.key),
-})
+const eventsOf = ({ log, events }: Taken): readonly TransactionalEvent[] =>
+  events.map((event) => ({
+    ...{ ...event, stream: log.name },
+    hash: event.key === null ? log.nextTurn() : hashOfKey(event.key),
+  }))
 
-function publishNow(backend: BackendActor, caller: SynchronousTransaction, taken: Taken): TransactionalPublished {
+function publishNow(backend: BackendActor, caller: SynchronousTransaction, taken: Taken): Placed {
   const store = storeOf(backend, caller)
-  const event = eventOf(taken)
+  const events = eventsOf(taken)
+  const [event] = events
+  if (event === undefined) return []
   try {
-    const placed = runSteps(store.publish(event), caller.execute)
+    const placed = runSteps(store.publish(events), caller.execute)
     if (placed === null) throw noStream(event.stream)
     store.published?.(event, null)
     return placed
@@ -51,18 +52,20 @@ async function publishLater(
   backend: BackendActor,
   caller: AsynchronousTransaction,
   take: () => Taken,
-): Promise<TransactionalPublished> {
+): Promise<Placed> {
   const store = storeOf(backend, caller)
   const taken = take()
-  const event = eventOf(taken)
+  const events = eventsOf(taken)
+  const [event] = events
+  if (event === undefined) return []
   try {
     const probing = caller.probe()
     if (probing !== null) await probing
-    let placed = await awaitSteps(store.publish(event), caller.execute)
+    let placed = await awaitSteps(store.publish(events), caller.execute)
     if (placed === null && store.dialect === 'postgres') {
       // Nobody waits there for the caller's transaction, which sees what is committed meanwhile unless it was told not to.
       await taken.log.open()
-      placed = await awaitSteps(store.publish(event), caller.execute)
+      placed = await awaitSteps(store.publish(events), caller.execute)
     }
     if (placed === null) throw noStream(event.stream)
     store.published?.(event, caller.onEnd ?? null)

@@ -121,6 +121,12 @@ export interface StreamClient {
     value: unknown,
     options?: PublishOptions,
   ): Promise<{ readonly partition: number; readonly offset: number | null }>
+  /** As `publishTx` for many events, in their order; all are checked before one is written. On PostgreSQL up to 1,000 share a statement. */
+  publishManyTx(
+    transaction: Transaction,
+    stream: string,
+    events: readonly NewStreamEvent[],
+  ): Promise<readonly { readonly partition: number; readonly offset: number | null }[]>
   /** All streams, with their groups. Rejects with UNSUPPORTED unless `capabilities.streams`. */
   streams(): Promise<readonly StreamInfo[]>
 }

@@ -102,9 +102,18 @@ export class StreamOperations {
       const { log } = this.#open(stream, {})
       refuseFeed(log)
       checkPublishOptions(options)
-      return { log, event: takeEvent({ ...event, ...options }, payloadBytesMax) }
+      return { log, events: [takeEvent({ ...event, ...options }, payloadBytesMax)] }
     }
-    return publishTx(backend, transaction, take)
+    return publishTx(backend, transaction, take).then(onlyOf)
+  }
+
+  publishManyTx(transaction: unknown, stream: string, events: readonly NewStreamEvent[]) {
+    const { backend, payloadBytesMax } = this.#context
+    return publishTx(backend, transaction, () => {
+      const { log } = this.#open(stream, {})
+      refuseFeed(log)
+      return { log, events: takeEvents(events, payloadBytesMax) }
+    })
   }
 
   async #publish({ log, schemas }: Checked, event: NewStreamEvent, options: PublishOptions = {}): Promise<EventPlace> {
@@ -113,28 +122,12 @@ export class StreamOperations {
     const taken = takeEvent({ ...event, ...options }, this.#context.payloadBytesMax)
     const checking = checkEvent(schemas, taken)
     if (checking !== undefined) await checking
-    const [place] = await log.publish([taken])
-    if (place === undefined) throw new HoldfastError('INTERNAL', 'the store left an event unanswered')
-    return place
+    return onlyOf(await log.publish([taken]))
   }
 
   async #publishMany({ log, schemas }: Checked, events: readonly NewStreamEvent[]): Promise<readonly EventPlace[]> {
     refuseFeed(log)
-    if (!Array.isArray(events)) throw invalidArgument('events', 'expected an array')
-    if (events.length > LIMITS.enqueueBatch * 100)
-      throw invalidArgument('events', `at most ${LIMITS.enqueueBatch * 100} at once`)
-    const { payloadBytesMax } = this.#context
-    const room = new BatchRoom(payloadBytesMax)
-    const taken = events.map((event, index) => {
-      try {
-        checkGivenEvent(event)
-        const own = takeEvent(event, payloadBytesMax)
-        room.take(own.payload)
-        return own
-      } catch (error) {
-        throw inEntry(index, error)
-      }
-    })
+    const taken = takeEvents(events, this.#context.payloadBytesMax)
     for (const [index, event] of schemas === undefined ? [] : taken.entries()) {
       try {
         await checkEvent(schemas, event)
@@ -155,6 +148,28 @@ export class StreamOperations {
       groups: infoOf(found),
     }))
   }
+}
+
+function takeEvents(events: readonly NewStreamEvent[], payloadBytesMax: number) {
+  if (!Array.isArray(events)) throw invalidArgument('events', 'expected an array')
+  if (events.length > LIMITS.enqueueBatch * 100)
+    throw invalidArgument('events', `at most ${LIMITS.enqueueBatch * 100} at once`)
+  const room = new BatchRoom(payloadBytesMax)
+  return events.map((event, index) => {
+    try {
+      checkGivenEvent(event)
+      const own = takeEvent(event, payloadBytesMax)
+      room.take(own.payload)
+      return own
+    } catch (error) {
+      throw inEntry(index, error)
+    }
+  })
+}
+
+function onlyOf<Place>([place]: readonly Place[]): Place {
+  if (place === undefined) throw new HoldfastError('INTERNAL', 'the store left an event unanswered')
+  return place
 }
 
 function refuseFeed({ name }: StreamLog): void {
@@ -206,5 +221,6 @@ export const streamCalls = (streams: StreamOperations, consumers: StreamConsumer
     streams.stream(name, options, consumers) as unknown as EventStream<Events>,
   publishTx: (transaction: Transaction, stream: string, type: string, value: unknown, options?: PublishOptions) =>
     streams.publishTx(transaction, stream, { type, value }, options),
+  publishManyTx: (transaction, stream, events) => streams.publishManyTx(transaction, stream, events),
   streams: () => streams.list(),
 })

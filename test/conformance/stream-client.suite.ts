@@ -284,6 +284,23 @@ export function streamClientSuite(context: SuiteContext): void {
     expect(await codeOf(hf.publishTx({} as never, 'orders', 'created', { id: 1 }))).toBe('INVALID_ARGUMENT')
   })
 
+  if (capabilities.transactionalEnqueue)
+    it('113 many events of a transaction keep their order, and none is written where one is refused', async () => {
+      const hf = await harness().connect()
+      const stream = hf.stream('many', { partitions: 3 })
+      const { partition } = await stream.publish('first', 0, { key: 'a' })
+      const values = [new Uint8Array([1]), 'a "\\x', undefined, ...Array.from({ length: 998 }, (_, index) => index)]
+      const events = values.map((value) => ({ type: 'noted', value, key: 'a' }))
+      await harness().store.transact?.(async (transaction) => {
+        const many = async (own: typeof events) => hf.publishManyTx(transaction, 'many', own)
+        expect(await codeOf(many([...events, null as never]))).toBe('INVALID_ARGUMENT')
+        expect(await many([])).toEqual([])
+        expect((await many(events)).map((place) => place.partition)).toEqual(events.map(() => partition))
+      })
+      const pages = [1, 1_001].map((after) => stream.read({ partition, after, limit: 1_000 }))
+      expect((await Promise.all(pages)).flat().map(({ value }) => value)).toEqual(values)
+    })
+
   it('114 reading the past moves no group, and a limit is 1 to 1,000', async () => {
     const orders = ordersOf(await harness().connect())
     await orders.publishMany(upTo(1_005).map((id) => ({ type: 'created', value: { id } })))

@@ -138,7 +138,6 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
     { stream: 'wide', nonce: 'n', force: 0 },
   ],
   ['event_place', (index) => ({ part: index + 1 }), undefined],
-  ['event_write', () => ({}), { stream: 's7', hash: 7, type: 't', key: null, payload: '1' }],
   ['event_young', (index) => ({ part: index + 1, first: 9, limit: BATCH, older_ms: 1 }), undefined],
   ['event_drop', (index) => ({ part: index + 1, first: 9, until: 9 + BATCH }), undefined],
   ['part_list', (index) => ({ stream_id: index + 1 }), undefined],

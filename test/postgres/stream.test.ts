@@ -38,9 +38,9 @@ const eventOf = (name: string): NewEvent => ({ partition: 0, type: name, key: nu
 function publishIn(client: Client, name: string, stream = STREAM, hash = 7) {
   const event: TransactionalEvent = { stream, hash, type: name, key: null, payload: '1' }
   return awaitSteps(
-    backends[0].transactional.publish(event),
+    backends[0].transactional.publish([event]),
     async (text, values) => (await client.query(text, values)).rows,
-  )
+  ).then((placed) => placed?.[0] ?? null)
 }
 
 async function readAfter(raw: PostgresBackend, after: number): Promise<readonly (readonly [number, string])[]> {
@@ -137,7 +137,7 @@ it('what was committed in a transaction comes before what is published after it'
   ])
   const other = { stream: 'other', hash: 0, type: 'x', key: null, payload: '1' }
   await client.query('BEGIN')
-  const steps = backends[0].transactional.publish(other)
+  const steps = backends[0].transactional.publish([other])
   expect(await awaitSteps(steps, async (text, values) => (await client.query(text, values)).rows)).toBeNull()
   await client.query('ROLLBACK')
 })

@@ -20,9 +20,9 @@ it('an event of a transaction has its offset at once, which is free again after 
     })
     const publish = (type: string, stream = 'orders'): TransactionalPublished | null => {
       const event = { stream, hash: 4_000_000_001, type, key: 'k', payload: '1' }
-      const steps = backend.transactional?.publish(event)
+      const steps = backend.transactional?.publish([event])
       if (steps === undefined) throw new Error('no transactions')
-      return runSteps(steps, (text, values) => database.prepare(text).all(...values) as object[])
+      return runSteps(steps, (text, values) => database.prepare(text).all(...values) as object[])?.[0] ?? null
     }
     database.exec('BEGIN IMMEDIATE')
     expect([publish('a'), publish('b')]).toEqual([

@@ -123,6 +123,13 @@ describe('the shop on PostgreSQL', () => {
     await server.stop()
   })
 
+  it('relays each order to a stream and bills it once, wherever the shop is killed', async () => {
+    const env = { DATABASE_URL: server.url, HOLDFAST_LOG: 'silent' }
+    const { code, stdout, stderr } = await startNode(['examples/outbox-to-stream.mjs'], { cwd: project, env }).ended
+    expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
+    expect(stdout).toContain('180 orders, 180 events, 180 invoices\norders without an invoice: 0')
+  }, 120_000)
+
   it('keeps both or neither', async () => {
     const { client, location } = await database.place()
     await client.query('DROP TABLE orders')

@@ -3,6 +3,7 @@
  * statements handed to the caller's library one by one. Libraries differ in how they send arrays, numbers and JSON and in how they
  * name and decode columns, so every parameter goes as text with a cast, and what is read comes as text.
  */
+import { chunksOf } from '../../core/chunks.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobDefinition } from '../../core/job.ts'
 import { type EnqueueResult, streamHint } from '../protocol/index.ts'
@@ -53,13 +54,17 @@ export class PostgresTransactional implements TransactionalEnqueue {
     return result
   }
 
-  *publish(event: TransactionalEvent): TransactionSteps<TransactionalPublished | null> {
+  *publish(events: readonly TransactionalEvent[]): TransactionSteps<readonly TransactionalPublished[] | null> {
     const { statements, mark } = this.options
     const statement = statements.get('event_write')
-    const [, ...values] = valuesFor(statement, 0, { rows: [{ ...event }] })
-    const rows = yield { text: this.textOf(statement, false), values: [mark, ...values.map(toText)] }
-    const placed = firstValue(rows)
-    return placed === undefined ? null : readPlaced(String(placed))
+    const placed: TransactionalPublished[] = []
+    for (const chunk of chunksOf(events, ({ payload }) => payload.length, EVENTS_AT_ONCE)) {
+      const [, ...values] = valuesFor(statement, 0, { rows: chunk.map((event) => ({ ...event })) })
+      const rows = yield { text: this.textOf(statement, false), values: [mark, ...values.map(toText)] }
+      if (rows.length === 0) return null
+      for (const row of rows) placed.push(readPlaced(String(firstValue([row]))))
+    }
+    return placed
   }
 
   /**
@@ -128,6 +133,7 @@ export class PostgresTransactional implements TransactionalEnqueue {
   }
 }
 
+const EVENTS_AT_ONCE = { count: 1_000, size: 4_194_304 }
 const SQL_STATE = /^[0-9A-Z]{5}$/
 const ELSEWHERE = 'its database is not that of the store, at SERVER'
 
@@ -140,6 +146,7 @@ const REFUSALS: Readonly<Record<string, string>> = {
   '3F000': ELSEWHERE,
   '42P01': ELSEWHERE,
   '42703': ELSEWHERE,
+  '42883': ELSEWHERE,
 }
 
 const NAMESPACE = '(SELECT ns FROM holdfast.namespace WHERE mark = $1::text::uuid)'

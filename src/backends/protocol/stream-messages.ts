@@ -2,7 +2,7 @@
  * The messages about streams: events in partitions, kept in the order in which they were committed, read as often as somebody likes, and shared by
  * groups, each of which has its own place in every partition.
  */
-import type { JobId, Payload, JobState, TerminalState } from '../../core/job.ts'
+import type { JobId, JobState, Payload, TerminalState } from '../../core/job.ts'
 
 export interface NewEvent {
   readonly partition: number

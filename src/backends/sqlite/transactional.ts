@@ -55,10 +55,15 @@ export class SqliteTransactional implements TransactionalEnqueue {
     return result
   }
 
-  *publish(event: TransactionalEvent): TransactionSteps<TransactionalPublished | null> {
+  *publish(events: readonly TransactionalEvent[]): TransactionSteps<readonly TransactionalPublished[] | null> {
     const scope = yield* this.scope()
-    const placed = firstValue(yield* run('event_write', { ...event, ...scope }))
-    return placed === undefined ? null : readPlaced(String(placed))
+    const placed: TransactionalPublished[] = []
+    for (const event of events) {
+      const place = firstValue(yield* run('event_write', { ...event, ...scope }))
+      if (place === undefined) return null
+      placed.push(readPlaced(String(place)))
+    }
+    return placed
   }
 
   /** Throws where nothing can be written. */
