@@ -2,12 +2,12 @@
  * Which partition of a topic a key belongs to, and what has to be over before a partition opens. Pure, and the same in every process and
  * release: jobs of one key that went to two partitions would overtake each other.
  */
-import { createHash } from 'node:crypto'
+import { hash as digest } from 'node:crypto'
 
 export const PARTITIONS_MAX = 256
 
 /** The first 32 bits of the SHA-256 of the key as UTF-8. Stored with a job, so that it fits any number of partitions. */
-export const hashOfKey = (key: string): number => createHash('sha256').update(key, 'utf8').digest().readUInt32BE(0)
+export const hashOfKey = (key: string): number => Number.parseInt(digest('sha256', key).slice(0, 8), 16)
 
 export const partitionOf = (hash: number, count: number): number => hash % count
 

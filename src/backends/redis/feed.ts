@@ -139,6 +139,7 @@ export class Feed {
     const parts = new Map<number, RedisArgument[]>()
     for (const [id, fields] of entries) {
       const place = textOf(id)
+      const order = sortable(place)
       const pairs = listOf(fields).map(textOf)
       for (let at = 0; at + 1 < pairs.length; at += 2) {
         const job = readChange(lane, pairs[at] ?? '', { text: pairs[at + 1] ?? '', place })
@@ -146,7 +147,7 @@ export class Feed {
         const event = packEvent({ partition, type: job.state, key: job.id, payload: JSON.stringify(job) })
         const args = parts.get(partition) ?? [lane]
         parts.set(partition, args)
-        args.push(sortable(place), ...event)
+        args.push(order, ...event)
       }
     }
     const replies = await Promise.all(
@@ -172,9 +173,8 @@ function readChange(
   const [about = '', code = '', type = ''] = text.split('\n')
   const state = meaningOf(STATES, about[0])
   const at = Number.parseInt(place, 10)
-  return {
-    ...{ id: `${lane}/${id}`, lane, type, state, attempt: Number(about.slice(1)) },
-    ...(code !== '' && { code }),
-    at,
-  }
+  const [whole, attempt] = [`${lane}/${id}`, Number(about.slice(1))]
+  return code === ''
+    ? { id: whole, lane, type, state, attempt, at }
+    : { id: whole, lane, type, state, attempt, code, at }
 }

@@ -13,7 +13,7 @@ permit(meta, { 'HSET' })
 for at = args_read + 1, #ARGV, 3 do
   if ARGV[at] > last then
     offset = offset + 1
-    redis.call('XADD', events, offset .. '-0', now_text .. ' ' .. ARGV[at + 1], ARGV[at + 2])
+    redis.call('XADD', events, string.format('%d-0', offset), now_text .. ' ' .. ARGV[at + 1], ARGV[at + 2])
   end
 end
 if offset > first then redis.call('HSET', meta, 'end', offset, 'from ' .. lane, ARGV[#ARGV - 2]) end
