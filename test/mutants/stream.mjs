@@ -10,6 +10,14 @@ const CONSUMERS = 'test/runtime/consumers.test.ts'
 /** @type {readonly import('./catalog.mjs').Mutant[]} */
 export const STREAM_MUTANTS = [
   {
+    name: 'feed-hears-of-a-withdrawn-copy',
+    file: `${POSTGRES}/statement/feed_withdraw.sql`,
+    find: 'WHERE waiting.key',
+    replace: 'WHERE false AND waiting.key',
+    suites: ['test/postgres/enqueue-again.test.ts'],
+    only: 'with the key null',
+  },
+  {
     // What is rolled back leaves a gap, and what commits late comes behind readers.
     name: 'stream-offsets-of-transactions-from-a-sequence',
     file: `${POSTGRES}/statement/event_place.sql`,

@@ -102,3 +102,19 @@ it('F37 the log of writes cannot grow: the server ends itself, and after its res
   expect(new Set(ran).size).toBe(ran.length)
   expect(await miscounts(server)).toEqual([])
 }, 60_000)
+
+it('F37 a stream cannot grow: what is refused takes no offset, and what is there can be read', async () => {
+  const { disk, hf } = await onFullDisk()
+  const stream = hf.stream('orders')
+  const offsets: number[] = []
+  const publish = async () => void offsets.push((await stream.publish('noted', payload())).offset)
+  await publish()
+  await disk.fill()
+  const refused = await lookFor('an event is refused', () => publish().catch((error: unknown) => error))
+  expect(refused).toMatchObject({ code: 'STORE_FULL', details: { outcome: 'notDone' } })
+  expect(await stream.read({ limit: 1 })).toHaveLength(1)
+  await disk.free()
+  await publish()
+  expect(offsets).toEqual(offsets.map((_, index) => index + 1))
+  expect((await stream.read({ limit: 1_000 })).map(({ offset }) => offset)).toEqual(offsets)
+}, 60_000)

@@ -10,6 +10,8 @@ import { PostgresServer } from '../support/postgres-server.ts'
 import { claimOne, complete, put, settle } from '../support/protocol.ts'
 import { openBackend } from './support.ts'
 
+process.env.HOLDFAST_LOG ??= 'silent'
+
 const statements = new Statements('holdfast')
 
 let server: PostgresServer

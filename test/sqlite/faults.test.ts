@@ -98,6 +98,25 @@ describe('F43 C068 another connection has the lock', () => {
 })
 
 describe('F44 the disk is full', () => {
+  it('under a process that publishes: what is refused takes no offset', async () => {
+    const disk = await FullDisk.make()
+    closers.push(() => disk.remove())
+    const path = freshPath()
+    const hf = await client(path)
+    const filler = new Child('stream-filler.mjs', [`sqlite:${path}`], disk.env)
+    closers.push(() => filler.kill())
+    await filler.line('ready')
+    await disk.fill()
+    filler.tell('go')
+    await filler.line('STORE_FULL')
+    await disk.free()
+    filler.tell('go')
+    await filler.line('done')
+    const events = await hf.stream<{ noted: { number: number } }>('orders').read({ limit: 1_000 })
+    expect(events.length).toBeGreaterThan(1)
+    expect(events.map(({ offset, value }) => [offset, value.number])).toEqual(events.map((_, at) => [at + 1, at + 1]))
+  }, 60_000)
+
   it('under a worker process and a producer process: what was accepted is done when there is room: I1 I5 I18', async () => {
     const disk = await FullDisk.make()
     closers.push(() => disk.remove())

@@ -1,0 +1,24 @@
+// Publishes until an event is refused, says why, and publishes one more when it is told to.
+import { once } from 'node:events'
+import { connect } from 'holdfast'
+
+const hf = await connect(process.argv[2], { namespace: 'test', callDeadline: 1_000 })
+const stream = hf.stream('orders')
+let accepted = 0
+async function publish() {
+  await stream.publish('noted', { number: accepted + 1, pad: 'x'.repeat(20_000) })
+  accepted += 1
+}
+
+await publish()
+console.log('ready')
+await once(process.stdin, 'data')
+try {
+  for (;;) await publish()
+} catch (error) {
+  console.log(error.code)
+}
+await once(process.stdin, 'data')
+await publish()
+console.log('done')
+await hf.close()
