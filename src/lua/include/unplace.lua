@@ -2,15 +2,33 @@
 --@include removed
 --@include parked_member
 -- Takes jobs from where they wait.
-local function remove_from_fifo(entry)
-  local order = string.sub(entry, 1, 27)
-  local low, high = 0, redis.call('LLEN', fifo)
-  while low < high do
-    local middle = math.floor((low + high) / 2)
-    if string.sub(redis.call('LINDEX', fifo, middle), 1, 27) < order then low = middle + 1 else high = middle end
+local GUESSES = 8
+
+-- Redis walks a list to reach an index, so only its ends are cheap. Sequences grow about evenly along fifo: the last two looks say where an
+-- entry should be, and in a lane of plain jobs it is there. Where that keeps failing, what is left is halved.
+local function index_in_fifo(entry)
+  local order, wanted = string.sub(entry, 1, 27), tonumber(string.sub(entry, 14, 27)) or 0
+  local low, high = 0, redis.call('LLEN', fifo) - 1
+  local at, looks, last_at, last = 0, 0, 0, 0
+  while low <= high do
+    local found = redis.call('LINDEX', fifo, at)
+    if string.sub(found, 1, 27) == order then return found == entry and at end
+    if string.sub(found, 1, 27) < order then low = at + 1 else high = at - 1 end
+    local sequence, guess = tonumber(string.match(string.sub(found, 14, 27), '^%d+$') or 0), (low + high) / 2
+    looks = looks + 1
+    if looks == 1 then
+      guess = high
+    elseif looks <= GUESSES and sequence ~= last then
+      guess = at + (wanted - sequence) * (at - last_at) / (sequence - last)
+    end
+    last_at, last, at = at, sequence, math.max(low, math.min(high, math.floor(guess + 0.5)))
   end
-  if redis.call('LINDEX', fifo, low) ~= entry then return end
-  redis.call('LSET', fifo, low, order)
+end
+
+local function remove_from_fifo(entry)
+  local at = index_in_fifo(entry)
+  if not at then return end
+  redis.call('LSET', fifo, at, string.sub(entry, 1, 27))
   redis.call('HINCRBY', meta, 'removed', 1)
   drop_removed()
 end
