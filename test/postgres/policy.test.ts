@@ -1,7 +1,7 @@
 /** A policy of PostgreSQL is one point in time for all claimers: those under way end before it, later ones see it, limited ones queue up. */
 import { randomBytes } from 'node:crypto'
 import type { Client } from 'pg'
-import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
+import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import { Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
 import type { Row } from '#dist/src/backends/sql/plan.js'
@@ -102,4 +102,22 @@ it('many connections never exceed the limits of a lane, beside one without', asy
   await Promise.all(backends.map(work))
   expect(done.size).toBe(120)
   await Promise.all(backends.map((each) => each.close()))
+})
+
+it('a lane with a limit costs the 199 beside it no statement, and is served in its turn', async () => {
+  const lanes = Array.from({ length: 200 }, (_, index) => `l${index}`)
+  await backend.call('queue.policy', { changes: [{ lane: 'l100', maxInFlight: 1 }], usage: [] })
+  const served = async (filled: readonly string[], limit: number) => {
+    for (const lane of filled) await put(backend, { lane })
+    const sent = vi.spyOn(Statements.prototype, 'get')
+    const jobs = await claim(backend, { lanes, limit })
+    const names = sent.mock.calls.map(([name]) => name)
+    sent.mockRestore()
+    return { lanes: jobs.map(({ lane }) => lane), names }
+  }
+  expect(await served(['l150', 'l5'], 5)).toEqual({ lanes: ['l5', 'l150'], names: ['job_claim'] })
+  expect(await served(['l150', 'l100', 'l100', 'l5', 'l5'], 1)).toEqual({ lanes: ['l5'], names: ['job_claim'] })
+  const all = await served([], 5)
+  expect(all.lanes).toEqual(['l5', 'l100', 'l150'])
+  expect(all.names.filter((name) => name === 'job_claim')).toHaveLength(2)
 })

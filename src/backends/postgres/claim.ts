@@ -10,7 +10,7 @@ import { naming } from '../sql/child.ts'
 import { buryDamaged } from '../sql/damage.ts'
 import { buryDeadlined, MOVED_PER_CLAIM_MAX, promoteDue } from '../sql/due.ts'
 import { heldBy } from '../sql/held.ts'
-import { type Candidate, claimLimited, claimMixed, type LaneClaim, type LaneGrant } from '../sql/limited.ts'
+import { type Candidate, claimLimited, claimMixed, type LaneClaim } from '../sql/limited.ts'
 import { noteLast } from '../sql/note.ts'
 import { atomically, change, type Plan, type Row, read } from '../sql/plan.ts'
 import type { LaneRow } from '../sql/policy-row.ts'
@@ -117,76 +117,65 @@ export function* grant(claim: Claim, held: readonly ClaimedJob[]): Plan<Grant> {
   const burial = { lanes, limit: MOVED_PER_CLAIM_MAX, keepDead: claim }
   const deadlined: JobId[] = [...(yield* buryDeadlined(burial))]
   // Forced: others may hold what is due, and more may have become due since.
-  const limited = lanes.filter((lane) => policies.get(lane)?.limited === 1)
-  const open = { ...claim, lanes, limit }
-  const second =
-    limited.length === 0
-      ? yield* claimRest(open, yield* claimOnce(claimArgs(claim, limit, true)))
-      : yield* claimInOrder(open, { limited, mixed: null, before: [] })
+  const second = yield* claimRest({ ...claim, limit }, yield* claimOnce(claimArgs(claim, limit, true)))
   return { ...second, jobs: [...held, ...second.jobs], deadlined }
 }
 
-/** Where a claim has met jobs for other workers, it goes on behind them. */
-function* claimRest(claim: Claim, { grant, mixed }: Seen): Plan<Grant> {
-  if (mixed === null) return grant
-  return yield* claimInOrder(claim, { limited: [], mixed, before: grant.jobs })
-}
-
-interface Met {
-  readonly limited: readonly string[]
-  /** A lane where jobs for other workers were met that have not been set aside. */
-  readonly mixed: string | null
-  /** What the claim was granted before. */
-  readonly before: readonly ClaimedJob[]
-}
-
-/** Where a lane has limits, or jobs for other workers, lane by lane, so that none is served before its turn. */
-function* claimInOrder(claim: Claim, { limited, mixed, before }: Met): Plan<Grant> {
-  const jobs: ClaimedJob[] = [...before]
+/**
+ * The statement has served the lanes before the first that is claimed apart, or has jobs for other workers. From there on each such lane takes a
+ * transaction and all plain ones between two of them one statement, so that none is served before its turn.
+ */
+function* claimRest(claim: Claim, first: Seen): Plan<Grant> {
+  if (first.mixed === null && first.apart.length + first.limited.length === 0) return first.grant
+  const { lanes } = claim
+  const jobs: ClaimedJob[] = []
   const throttled: Throttle[] = []
-  const underLimits: string[] = []
   const forOthers: string[] = []
+  const apart = new Set<string>()
+  const limited = new Set(first.limited)
   const load = new Load(claim.bytes)
-  for (const { payload } of before) load.add(payload.length)
   let more = false
-  // What is due next is seen for all of them, with nothing granted.
-  const { dueInMs } = (yield* claimOnce(claimArgs(claim, 0, true))).grant
-  for (const lane of claim.lanes) {
-    if (load.isFull) {
-      more = true
-      break
+  let mixed: string | null = null
+  let at = 0
+  const nextApart = (): number => {
+    let index = at
+    while (index < lanes.length && lanes[index] !== mixed && !apart.has(lanes[index] ?? '')) index += 1
+    return index
+  }
+  const take = (seen: Seen): void => {
+    jobs.push(...seen.grant.jobs)
+    for (const { payload } of seen.grant.jobs) load.add(payload.length)
+    for (const lane of seen.apart) apart.add(lane)
+    mixed = seen.mixed
+    more ||= mixed === null && seen.grant.more
+    at = nextApart()
+  }
+  take(first)
+  for (let lane = lanes[at]; lane !== undefined && !load.isFull; lane = lanes[at]) {
+    const wanted = claim.limit - jobs.length
+    // Without room all there is to know is whether there is more. What is set aside where no limit is any more is still tidied.
+    if (wanted === 0 && more && (limited.has(lane) || !apart.has(lane))) at += 1
+    else if (lane === mixed || apart.has(lane)) {
+      const laneClaim = { claim, lane, wanted, ordinal: jobs.length, load }
+      const claimLane = lane === mixed ? claimMixed : claimLimited
+      const given = yield* atomically(() => claimLane(laneClaim, grantPicked), true)
+      jobs.push(...given.jobs)
+      more ||= given.more
+      if (given.throttle !== null) throttled.push(given.throttle)
+      if (given.isLimited) limited.add(lane)
+      if (given.isForOthers) forOthers.push(lane)
+      at += 1
+    } else {
+      const plain = { ...claim, lanes: lanes.slice(at, nextApart()), ...load.rest }
+      take(yield* claimOnce(claimArgs(plain, wanted, true, jobs.length)))
     }
-    const laneClaim = { claim, lane, wanted: claim.limit - jobs.length, ordinal: jobs.length, load }
-    const given = limited.includes(lane)
-      ? yield* atomically(() => claimLimited(laneClaim, grantPicked), true)
-      : yield* claimPlain(laneClaim, lane === mixed)
-    jobs.push(...given.jobs)
-    more ||= given.more
-    if (given.throttle !== null) throttled.push(given.throttle)
-    if (given.isLimited) underLimits.push(lane)
-    if (given.isForOthers) forOthers.push(lane)
   }
   return {
-    ...{ jobs, more, dueInMs, deadlined: [] },
+    ...{ ...first.grant, jobs, more: more || at < lanes.length },
     ...(throttled.length > 0 && { throttled }),
-    ...(underLimits.length > 0 && { limited: underLimits }),
+    ...(limited.size > 0 && { limited: lanes.filter((lane) => limited.has(lane)) }),
     ...(forOthers.length > 0 && { forOthers }),
   }
-}
-
-/** A lane without limits; `isMixed`: jobs for other workers were met there. */
-function* claimPlain(laneClaim: LaneClaim, isMixed: boolean): Plan<LaneGrant> {
-  const { claim, lane, wanted, ordinal, load } = laneClaim
-  let jobs: readonly ClaimedJob[] = []
-  if (!isMixed) {
-    const seen = yield* claimOnce(claimArgs({ ...claim, lanes: [lane], ...load.rest }, wanted, true, ordinal))
-    for (const { payload } of seen.grant.jobs) load.add(payload.length)
-    if (seen.mixed === null) return { ...seen.grant, throttle: null, isLimited: false, isForOthers: false }
-    jobs = seen.grant.jobs
-  }
-  const rest = { ...laneClaim, wanted: wanted - jobs.length, ordinal: ordinal + jobs.length }
-  const given = yield* atomically(() => claimMixed(rest, grantPicked), true)
-  return { ...given, jobs: [...jobs, ...given.jobs] }
 }
 
 /** What was picked under the limits of a lane. */
@@ -203,8 +192,13 @@ interface Seen {
   readonly isBlocked: boolean
   /** A lane where jobs for other workers were met; null: none. */
   readonly mixed: string | null
+  readonly limited: readonly string[]
+  /** Lanes where jobs wait under limits or are set aside. */
+  readonly apart: readonly string[]
   readonly grant: Grant
 }
+
+const lanesIn = (text: string | null): readonly string[] => (text ? text.split('/') : [])
 
 function* claimOnce(args: Row): Plan<Seen> {
   return yield* readGrant(yield* read<TurnRow>('job_claim', [args]))
@@ -214,6 +208,8 @@ function* claimOnce(args: Row): Plan<Seen> {
 export function* readGrant(rows: readonly TurnRow[]): Plan<Seen> {
   const jobs: { readonly ordinal: number; readonly job: ClaimedJob }[] = []
   let isBlocked = false
+  let limited: readonly string[] = []
+  let apart: readonly string[] = []
   let mixed: string | null = null
   let more = false
   let dueInMs: number | null = null
@@ -223,6 +219,8 @@ export function* readGrant(rows: readonly TurnRow[]): Plan<Seen> {
       if (job !== null) jobs.push({ ordinal: i ?? 0, job })
     } else if (kind === SEEN) {
       const [, , , , , blocked, moreReady] = row
+      limited = lanesIn(row[1])
+      apart = lanesIn(row[2])
       mixed = row[3]
       isBlocked = blocked === 1
       more = moreReady === 1
@@ -231,7 +229,7 @@ export function* readGrant(rows: readonly TurnRow[]): Plan<Seen> {
     }
   }
   jobs.sort((a, b) => a.ordinal - b.ordinal)
-  return { isBlocked, mixed, grant: { jobs: jobs.map(({ job }) => job), more, dueInMs, deadlined: [] } }
+  return { isBlocked, mixed, limited, apart, grant: { jobs: jobs.map(({ job }) => job), more, dueInMs, deadlined: [] } }
 }
 
 function* decode(row: TimedRow): Plan<ClaimedJob | null> {

@@ -2,17 +2,32 @@
 -- what is picked is materialised. Grants go by primary key alone (by_seq), whatever the planner believes of the table: `|| ''` keeps it from
 -- an index by which it would read all that is ready.
 policy AS MATERIALIZED (
-  SELECT policy.lane, policy.paused FROM holdfast.lane AS policy
+  SELECT policy.lane, policy.paused, limits.exist AS has_limits, NOT policy.paused AND (
+    NOT limits.exist OR (
+      SELECT job.seq FROM holdfast.job AS job
+      WHERE job.ns = $1 AND job.lane = policy.lane AND job.state = 'queued' AND NOT job.parked
+      ORDER BY job.priority DESC, job.run_at, job.seq LIMIT 1
+    ) IS NOT NULL OR (
+      SELECT job.concurrency_key FROM holdfast.job AS job
+      WHERE job.ns = $1 AND job.lane = policy.lane AND job.state = 'queued' AND job.parked
+      ORDER BY job.concurrency_key LIMIT 1
+    ) IS NOT NULL
+  ) AS is_apart
+  FROM holdfast.lane AS policy,
+    LATERAL (SELECT num_nonnulls(policy.max_in_flight, policy.rate_limit, policy.max_per_key) > 0 AS exist) AS limits
   WHERE policy.ns = $1 AND policy.lane = ANY ($2::text[]) AND (policy.paused OR policy.limited)
     AND NOT EXISTS (SELECT FROM fence)
 ),
 open AS MATERIALIZED (
-  SELECT input.lane FROM unnest($2::text[]) AS input (lane)
-  WHERE NOT EXISTS (SELECT FROM policy WHERE policy.lane = input.lane AND policy.paused)
+  SELECT input.lane, input.i FROM unnest($2::text[]) WITH ORDINALITY AS input (lane, i)
+  WHERE input.lane NOT IN (SELECT policy.lane FROM policy WHERE policy.paused)
 ),
--- Those with limits are claimed one by one, see `limited.ts`.
+-- Where jobs wait under limits or are set aside, the lane is claimed apart (`limited.ts`). Those behind the first such lane wait for their turn.
 lane AS MATERIALIZED (
-  SELECT open.lane FROM open WHERE NOT EXISTS (SELECT FROM policy WHERE policy.lane = open.lane)
+  SELECT open.lane FROM open
+  WHERE open.lane NOT IN (SELECT policy.lane FROM policy) AND (open.i > (
+    SELECT open.i FROM open WHERE open.lane IN (SELECT policy.lane FROM policy WHERE policy.is_apart) IS TRUE LIMIT 1
+  )) IS NOT TRUE
 ),
 chore AS MATERIALIZED (
   SELECT
@@ -32,11 +47,9 @@ chore AS MATERIALIZED (
     ) AS late_at
 ),
 state AS MATERIALIZED (
-  SELECT clock.now, chore.due_at, limits.exist AS is_limited, $7::integer = 0 AND (
-      limits.exist
-      OR least(chore.due_at, chore.late_at) IS NOT NULL AND least(chore.due_at, chore.late_at) <= clock.now
-    ) AS is_blocked
-  FROM clock, chore, (SELECT EXISTS (SELECT FROM policy WHERE NOT policy.paused) AS exist) AS limits
+  SELECT clock.now, chore.due_at,
+    $7::integer = 0 AND (least(chore.due_at, chore.late_at) <= clock.now) IS TRUE AS is_blocked
+  FROM clock, chore
 ),
 picked AS MATERIALIZED (
   SELECT ready.seq, ready.type, lane.lane, sum(ready.bytes) OVER (ROWS UNBOUNDED PRECEDING) - ready.bytes AS bytes_before

@@ -1,8 +1,10 @@
 -- The granted jobs, then what the claim saw in the columns of a job: whether chores come first, whether more is ready, when the
--- next is due; whether a lane has limits; and a lane where jobs are ready for other workers, which are granted nothing.
+-- next is due; the lanes that have limits, and those that are claimed apart; and a lane where jobs are ready for other workers, which are granted nothing.
 --@include granted_jobs
 UNION ALL
-SELECT 2, NULL, NULL, NULL, NULL,
+SELECT 2, NULL, NULL,
+  array_to_string(ARRAY(SELECT policy.lane FROM policy WHERE policy.has_limits AND NOT policy.paused), '/'),
+  array_to_string(ARRAY(SELECT policy.lane FROM policy WHERE policy.is_apart), '/'),
   (SELECT picked.lane FROM picked WHERE picked.type <> ALL ($9::text[]) LIMIT 1), NULL, state.is_blocked::integer, (
     EXISTS (SELECT FROM picked WHERE picked.bytes_before >= $10::bigint) OR (SELECT count(*) FROM granted) >= $3::bigint AND EXISTS (
       SELECT 1 FROM lane CROSS JOIN LATERAL (
@@ -12,5 +14,5 @@ SELECT 2, NULL, NULL, NULL, NULL,
       ) AS ready
       WHERE ready.seq NOT IN (SELECT seq FROM granted)
     )
-  )::integer, state.is_limited::integer, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, state.due_at, NULL, NULL, NULL, state.now
+  )::integer, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, state.due_at, NULL, NULL, NULL, state.now
 FROM state
