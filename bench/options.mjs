@@ -16,7 +16,7 @@ const EVERYWHERE = [
 ]
 const STEPS = ['steps', 'steps-one', 'resume', 'sleepers', 'signal']
 /** Those that every store of ours has and most peers have not. */
-const OURS = [...EVERYWHERE, ...STEPS, 'ordered', 'schedules', 'stream', 'long-stream', 'feed', 'flow']
+const OURS = [...EVERYWHERE, ...STEPS, 'ordered', 'schedules', 'stream', 'long-stream', 'feed', 'flow', 'lanes']
 
 export const STORES = {
   memory: OURS,
@@ -65,6 +65,7 @@ const OPTIONS = {
   runs: { type: 'string' },
   processes: { type: 'string' },
   partitions: { type: 'string' },
+  lanes: { type: 'string' },
   minutes: { type: 'string' },
   seconds: { type: 'string' },
   rate: { type: 'string' },
@@ -148,7 +149,7 @@ export function runOptions(values, { defaults }, peer) {
     ...jobsOf(values, defaults, { concurrency, peer }),
     keepCompleted: values.keep === '0' ? 0 : values.keep,
   }
-  for (const name of ['steps', 'processes', 'partitions', 'minutes', 'seconds', 'rate', 'dead']) {
+  for (const name of ['steps', 'processes', 'partitions', 'lanes', 'minutes', 'seconds', 'rate', 'dead']) {
     const wanted = values[name] ?? defaults[name]
     if (wanted !== undefined) options[name] = Number(wanted)
   }

@@ -33,6 +33,7 @@ const ROWS = {
     ['resume', '', '--jobs 5'],
     ['sleepers', '', '--jobs 20000 --runs 1'],
     ['signal', '', '--jobs 200 --runs 1'],
+    ['lanes', '', '--jobs 5000 --seconds 2 --runs 1'],
   ],
   postgres: [
     ['process/100', slots(100, GRAPHILE), '--jobs 30000', { ratio: 2.5 }],
@@ -55,6 +56,7 @@ const ROWS = {
     ['resume', '', '--jobs 5 --runs 1'],
     ['sleepers', '', '--jobs 8000 --runs 1'],
     ['signal', '--peer dbos', '--jobs 100 --runs 1'],
+    ['lanes', '--lanes 200', '--jobs 5000 --seconds 2 --runs 1'],
   ],
   sqlite: [
     ['process/100', slots(100), '--jobs 30000'],
@@ -73,6 +75,7 @@ const ROWS = {
     ['resume', '', '--jobs 5 --runs 1'],
     ['sleepers', '', '--jobs 8000 --runs 1'],
     ['signal', '', '--jobs 200 --runs 1'],
+    ['lanes', '', '--jobs 5000 --seconds 2 --runs 1'],
   ],
   memory: [
     ['process/100', slots(100), '', { rate: 500_000 }],

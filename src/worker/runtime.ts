@@ -80,12 +80,12 @@ export class Runtime {
     })
     const cancels = new CancelWatch({ timers, keeper, isTold: () => notifier.hearsCancels })
     const onCancel = (): void => inContext(() => cancels.heard())
-    const wake = (): void => inContext(() => this.shares.hinted())
+    const wake = (lane: string | null): void => inContext(() => this.shares.hinted(lane))
     const notifier = new Notifier(backend.backend, lanes, { wake, onCancel })
     this.shares = new TopicShares({
       ...{ backend, clock, timers, warn, lanes, declared: settings.topics, takesAll: settings.isPassing },
       look: () => this.present,
-      onChange: () => this.dispatcher.wake(),
+      onChange: (lane) => this.dispatcher.wake(lane),
     })
     this.scheduler = new Scheduler({
       ...{ backend, clock, timers, random, warn, isPassing: settings.isPassing },
@@ -96,6 +96,7 @@ export class Runtime {
     const env = this.environment()
     this.dispatcher = new Dispatcher({
       ...{ backend, env, keeper, wakeUps: notifier, lanes, leaseMs, concurrency, prefetch, pollMs },
+      namesAllLanes: settings.isPassing,
       partitions: () => this.shares.next(),
       mayClaim: () => this.mayClaim,
       onSettled: (ending, verdict) => this.settled(ending, verdict),

@@ -254,8 +254,8 @@ export const POSTGRES_MUTANTS = [
   {
     name: 'postgres-paused-lane-granted',
     file: `${INCLUDE}/claim.sql`,
-    find: ' AND policy.paused',
-    replace: ' AND NOT policy.paused',
+    find: 'WHERE policy.paused)',
+    replace: 'WHERE NOT policy.paused)',
     suites: [MODEL],
   },
   {

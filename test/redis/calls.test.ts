@@ -54,6 +54,27 @@ async function faulty(namespace: string): Promise<{ readonly servers: ScriptedSe
   return { servers, store: new RedisStore(session, STORE) }
 }
 
+test('among 2,000 lanes scripts look only near those that have jobs, and miss none', async () => {
+  const { servers, store } = await faulty(fresh())
+  const lanes = Array.from({ length: 2_000 }, (_, index) => `l${index}`)
+  await Promise.all(lanes.map((lane) => store.registry.note(lane)))
+  const at = (lane: string, more = {}) => job('1', { id: `${lane}/1`, lane, ...more })
+  await store.handlers['job.enqueue']({
+    jobs: [at('l1999'), at('l700', { priority: 3 }), at('l1200', { delayMs: 3_600_000 })],
+  })
+  const lookedAt = (): number =>
+    servers.sent.splice(0).reduce((sum, { name, keys }) => sum + (name === 'lane_probe' ? (keys.length - 1) / 8 : 0), 0)
+  const claims = [claim({ lanes, limit: 5, leaseMs: 1_000 })]
+  const [grant] = (await store.handlers['job.turn']({ settlements: [], claims, resend: false })).grants
+  expect(grant?.jobs.map(({ lane }) => lane)).toEqual(['l700', 'l1999'])
+  expect(grant?.dueInMs).toBeGreaterThan(3_000_000)
+  expect(lookedAt()).toBeLessThanOrEqual(4 * 32)
+  clock.set(60_000)
+  const { expired } = await store.handlers['lease.reap']({ decisions: [], limit: 10 })
+  expect(expired.map(({ id }) => id)).toEqual(['l1999/1', 'l700/1'])
+  expect(lookedAt()).toBeLessThanOrEqual(2 * 32)
+})
+
 const notDone = (): Promise<never> =>
   Promise.reject(new HoldfastError('STORE_UNAVAILABLE', 'away', { details: { outcome: 'notDone' } }))
 

@@ -136,3 +136,17 @@ test('the script that stores jobs leaves the token itself, but not in a Cluster,
   expect(own.tokens()).toEqual([])
   expect(start({ isCluster: true }).wake.listFor('a')).toBeNull()
 })
+
+test('tokens that lie in many lanes go together, but for those of topics, and their worker looks at all lanes', async () => {
+  const own = start()
+  own.session.metTopic('topic')
+  const lanes = Array.from({ length: 100 }, (_, index) => `l${index}`)
+  const { heard } = worker(own, [...lanes, 'topic'])
+  for (const [index, lane] of lanes.slice(0, 32).entries()) {
+    await eventually(() => own.servers.waits.length > index, 'the next wait')
+    own.servers.waits[index]?.end(wakeKey('ns', lane))
+  }
+  await eventually(() => heard.includes(null), 'a look at all lanes')
+  const sent = own.servers.sent.map(({ name, keys, args }) => [name, ...keys, ...args])
+  expect(sent).toEqual([['DEL', ...lanes.map((lane) => wakeKey('ns', lane))]])
+})

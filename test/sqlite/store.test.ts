@@ -1,5 +1,5 @@
 /** What the memory model cannot show: group commit, namespaces, restarts, damage in the file, bounded upkeep. */
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import type { Grant } from '#dist/src/backends/protocol/index.js'
 import { logBytes } from '#dist/src/backends/sqlite/connection.js'
 import { runGroup } from '#dist/src/backends/sqlite/group-commit.js'
@@ -376,4 +376,28 @@ test('the log that a long reader made grow is cut back once it has gone', () => 
   expect(isThere(store, '0', '51')).toEqual([true, true])
   reader.close()
   store.close()
+})
+
+test('a claim takes as many statements for 5,000 lanes as for 50, and finds what is ready, parked, due and overdue', () => {
+  const statementsFor = (length: number): number => {
+    const clock = new ManualClock()
+    const store = openStore({}, clock)
+    const at = (lane: string, more = {}) => job('1', { id: `${lane}/1`, lane, ...more })
+    const later = [at('l20', { delayMs: 10 }), at('l21', { delayMs: 500 })]
+    const overdue = at('l22', { delayMs: 100, deadlineAt: clock.ms + 5 })
+    store.call('job.enqueue', { jobs: [at('l40'), at('l30'), ...later, overdue] })
+    const claims = [{ ...claim({ lanes: ['l30'] }), types: ['another'] }]
+    store.call('job.turn', { settlements: [], claims, resend: false })
+    clock.ms += 10
+    const reads = vi.spyOn(Object.getPrototypeOf(store.connection.database.prepare('SELECT 1')), 'all')
+    const grant = take(store, { lanes: Array.from({ length }, (_, index) => `l${index}`), limit: 9 })
+    const count = reads.mock.calls.length
+    reads.mockRestore()
+    store.close()
+    expect(grant.jobs.map(({ lane }) => lane)).toEqual(['l20', 'l30', 'l40'])
+    expect(grant).toMatchObject({ more: false, dueInMs: 490, deadlined: ['l22/1'] })
+    expect(count).toBeGreaterThan(0)
+    return count
+  }
+  expect(statementsFor(5_000)).toBe(statementsFor(50))
 })

@@ -1,5 +1,5 @@
 /**
- * The claims of one dispatcher: each has a name of its own, and each lane has its turn to be the first that is looked at. A dangerous job
+ * The claims of one dispatcher: each has a name of its own, and names the lanes whose turn it is. A dangerous job
  * needs a slot when it comes: after one as many claims as there are lanes ask for no job beyond the free slots, or it would go back, and be
  * the first of the next claim, for as long as fast jobs or one slow one take all slots.
  */
@@ -8,6 +8,7 @@ import { nonce } from '../../core/random.ts'
 import { keepDeadOf } from '../lease/keep.ts'
 import { ClaimLoad } from './claim-load.ts'
 import type { DispatcherOptions } from './dispatcher-options.ts'
+import { LaneOrder } from './lane-order.ts'
 import { isDangerous } from './trial.ts'
 
 export class ClaimRequests {
@@ -15,40 +16,40 @@ export class ClaimRequests {
   readonly load: ClaimLoad
   private readonly keepDead: KeepDead
   private readonly types: readonly string[]
-  private lanes: readonly string[]
+  readonly lanes: LaneOrder
+  private othersInMs: number | null = null
   /** Claims yet to be answered that ask for nothing beyond the free slots. */
   private bareClaims = 0
   /** True while a job is worth having before a slot is free for it. */
   isMoreWorthHolding = false
 
-  constructor(options: Pick<DispatcherOptions, 'backend' | 'env' | 'lanes' | 'leaseMs' | 'partitions'>) {
+  constructor(options: DispatcherOptions) {
     this.options = options
-    this.lanes = options.lanes
+    this.lanes = new LaneOrder(options, options.env.clock)
     this.load = new ClaimLoad(options.leaseMs)
     this.keepDead = keepDeadOf(options.env.retention)
     this.types = [...options.env.handlers.keys()]
   }
 
   /** Told of each answer before the next claim is made. */
-  answered({ jobs, more, limited }: Grant, tookMs: number): void {
+  answered(grant: Grant, tookMs: number): void {
+    const { jobs, more, limited } = grant
+    this.othersInMs = this.lanes.answered(grant)
     this.load.answered(jobs, tookMs)
     if (this.load.tooHeavy !== null) this.options.env.warn({ code: 'INPUT_TOO_HEAVY' }, this.load.tooHeavy)
     this.bareClaims = jobs.some(isDangerous) ? this.lanes.length : Math.max(0, this.bareClaims - 1)
     // Under limits a job that is held but does not run would take the place of one that could.
-    this.isMoreWorthHolding = more && limited === undefined && this.bareClaims === 0
+    this.isMoreWorthHolding = more && limited === undefined && this.bareClaims === 0 && !this.lanes.isLimitedInLine
   }
 
   /** For as many jobs as wanted, as far as the store gives them in one go. */
   next(wanted: number): Claim {
     const { backend, env, leaseMs } = this.options
-    const [first = '', ...others] = this.lanes
-    const lanes = this.lanes
-    this.lanes = [...others, first]
     const partitions = this.options.partitions?.()
     return {
       workerId: env.workerId,
       nonce: nonce(env.random),
-      lanes,
+      lanes: this.lanes.next(this.isMoreWorthHolding, partitions !== undefined),
       ...this.load.next(Math.min(wanted, backend.backend.limits.claimJobs)),
       leaseMs,
       types: env.pool?.trouble.startable(this.types) ?? this.types,
@@ -56,10 +57,10 @@ export class ClaimRequests {
       ...(partitions !== undefined && { partitions }),
     }
   }
-}
 
-/** When a job is due or a rate permits the next start, whichever comes first. */
-export function nextChanceInMs({ dueInMs, throttled = [] }: Grant): number | null {
-  const times = [dueInMs, ...throttled.map(({ inMs }) => inMs)].filter((inMs) => inMs !== null)
-  return times.length === 0 ? null : Math.min(...times)
+  /** When a job is due, a rate permits the next start, or lanes that were left out are to be looked at, whichever comes first. */
+  nextChanceInMs({ dueInMs, throttled = [] }: Grant): number | null {
+    const times = [dueInMs, this.othersInMs, ...throttled.map(({ inMs }) => inMs)].filter((inMs) => inMs !== null)
+    return times.length === 0 ? null : Math.min(...times)
+  }
 }

@@ -14,6 +14,8 @@ export interface DispatcherOptions {
   readonly keeper: Keeper
   readonly wakeUps: WakeUps
   readonly lanes: readonly string[]
+  /** Every claim names all lanes, however many: then an empty answer says that nothing is left. */
+  readonly namesAllLanes?: boolean
   /** The partitions that the next claim asks for; absent, or undefined: none of its lanes is a topic. */
   readonly partitions?: () => Claim['partitions']
   readonly concurrency: number

@@ -9,7 +9,7 @@ import type { HoldfastError } from '../../core/errors.ts'
 import { JobActor, type JobHooks } from '../attempt/job-actor.ts'
 import { Actor } from '../kernel/actor.ts'
 import { Watch } from '../kernel/watch.ts'
-import { ClaimRequests, nextChanceInMs } from './claim-request.ts'
+import { ClaimRequests } from './claim-request.ts'
 import type { DispatcherMessage, DispatcherOptions } from './dispatcher-options.ts'
 import { IdleWait } from './idle-wait.ts'
 import { returnGrants } from './late-grants.ts'
@@ -49,9 +49,8 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.pulse = new Pulse(() => options.env.clock.monotonic())
     this.overlaps = options.backend.backend.overlapsTurns
     const { timers, random } = options.env
-    const wake = (): void => this.wake()
-    this.trial = new Trial(timers, wake)
-    this.wait = new IdleWait({ timers, random, wakeUps: options.wakeUps, pollMs: options.pollMs, wake })
+    this.trial = new Trial(timers, () => this.wake())
+    this.wait = new IdleWait({ ...options, timers, random, wake: () => this.wake() })
   }
 
   /** Handlers that run now, those given up after their grace not counted. */
@@ -65,7 +64,8 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.wake()
   }
 
-  wake(): void {
+  wake(lane: string | null = null): void {
+    this.claims.lanes.hint(lane)
     this.tell({ type: 'wake' })
   }
 
@@ -214,10 +214,9 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   }
 
   private settled(turn: SentTurn, verdicts: readonly Verdict[]): void {
-    const { keeper, onSettled } = this.options
     turn.endings.forEach((ending, index) => {
-      keeper.drop(ending.actor)
-      onSettled(ending, verdicts[index] ?? 'gone')
+      this.options.keeper.drop(ending.actor)
+      this.options.onSettled(ending, verdicts[index] ?? 'gone')
     })
   }
 
@@ -237,7 +236,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.prefetch.watch(this.options.env.timers, () => this.tell({ type: 'heldTooLong' }))
     if (this.inFlight.isClaiming) return
     if (this.isTurnDue) this.schedule()
-    else this.waitFor(nextChanceInMs(grant), this.freeSlots > 0 && this.mayClaim)
+    else this.waitFor(this.claims.nextChanceInMs(grant), this.freeSlots > 0 && this.mayClaim)
   }
 
   private get isTurnDue(): boolean {
@@ -309,6 +308,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
 
   private over(actor: JobActor, settlement: Settlement | null): void {
     this.running -= 1
+    this.claims.lanes.hint(actor.job.lane)
     this.prefetch.record(actor.durationMs)
     if (this.trial.ended(actor)) this.isClaimDue = true
     this.fillSlots()

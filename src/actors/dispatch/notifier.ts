@@ -2,7 +2,7 @@
  * Turns hints of the store into wake-ups of a dispatcher, and tells the store whether the dispatcher is idle: a store may spend a
  * wake-up on one idle worker alone. A lost hint costs latency only: a poll stands behind it.
  */
-import type { Backend, CancelListener, HintSubscription } from '../../backends/backend.ts'
+import type { Backend, CancelListener, HintListener, HintSubscription } from '../../backends/backend.ts'
 import { Actor } from '../kernel/actor.ts'
 
 type NotifierMessage = { readonly type: 'hint'; readonly lane: string | null }
@@ -16,7 +16,8 @@ export interface WakeUps {
 export class Notifier extends Actor<NotifierMessage> implements WakeUps {
   private readonly backend: Backend
   private readonly lanes: readonly string[]
-  private readonly wake: () => void
+  private readonly own: ReadonlySet<string>
+  private readonly wake: HintListener
   private readonly onCancel: CancelListener
   private subscription: HintSubscription | null = null
   private isWanted = false
@@ -24,11 +25,12 @@ export class Notifier extends Actor<NotifierMessage> implements WakeUps {
   constructor(
     backend: Backend,
     lanes: readonly string[],
-    { wake, onCancel }: { readonly wake: () => void; readonly onCancel: CancelListener },
+    { wake, onCancel }: { readonly wake: HintListener; readonly onCancel: CancelListener },
   ) {
     super('notifier')
     this.backend = backend
     this.lanes = lanes
+    this.own = new Set(lanes)
     this.wake = wake
     this.onCancel = onCancel
   }
@@ -60,6 +62,6 @@ export class Notifier extends Actor<NotifierMessage> implements WakeUps {
   }
 
   protected override receive({ lane }: NotifierMessage): void {
-    if (lane === null || this.lanes.includes(lane)) this.wake()
+    if (lane === null || this.own.has(lane)) this.wake(lane)
   }
 }

@@ -23,7 +23,7 @@ export interface TopicSharesOptions {
   readonly takesAll: boolean
   readonly look: () => Member
   /** Told when there may be something else to claim. */
-  readonly onChange: () => void
+  readonly onChange: (lane?: string | null) => void
 }
 
 type Partitions = NonNullable<Claim['partitions']>
@@ -65,8 +65,8 @@ export class TopicShares {
   }
 
   /** There is something to claim, or somebody has left. */
-  hinted(): void {
-    this.options.onChange()
+  hinted(lane: string | null): void {
+    this.options.onChange(lane)
     if (this.timer !== null || !this.isMember) return
     const { clock, timers } = this.options
     const pauseMs = Math.max(LOOK_MS, LOOK_MS_A_WORKER * this.workers)

@@ -116,9 +116,9 @@ export class Wake {
 
   private wakeAll(marks: readonly string[] | null): void {
     for (const subscriber of this.subscribers) {
-      const mark = marks?.find((each) => subscriber.lanes.has(each))
-      if (marks !== null && mark === undefined) continue
-      if (subscriber.isWanted) subscriber.listener(mark === undefined ? null : (subscriber.lanes.get(mark) ?? null))
+      const lanes = marks?.flatMap((mark) => subscriber.lanes.get(mark) ?? []) ?? [null]
+      if (lanes.length === 0) continue
+      if (subscriber.isWanted) for (const lane of lanes) subscriber.listener(lane)
       else subscriber.hasMissed = true
     }
   }

@@ -5,6 +5,7 @@ import { unpackClaimed } from './definition.ts'
 import { type LaneKeys, registryKey } from './key.ts'
 import type { LaneRegistry } from './lane-registry.ts'
 import { isAnyLinkDue } from './links-due.ts'
+import { occupied } from './occupied.ts'
 import { parseRun, parseTerms } from './record.ts'
 import { bufferOf, hasGone, listOf, meaningOf, numberOf, optionalText, textOf } from './reply.ts'
 import type { RedisReply } from './servers.ts'
@@ -84,11 +85,16 @@ interface AllLanes {
 /** The mark was read before the list, so a list that lacks a lane has an old one. */
 async function lookAtAll(session: RedisSession, registry: LaneRegistry): Promise<AllLanes> {
   const { remembered } = registry
-  const first = await probe(session, remembered?.lanes ?? [])
-  if (remembered !== null && remembered.mark === first.mark) return { lanes: remembered.lanes, looks: first.looks }
+  const first = await lookAtLeased(session, remembered?.lanes ?? [])
+  if (remembered !== null && remembered.mark === first.mark) return first
   const lanes = await registry.list()
   registry.remembered = { lanes, mark: first.mark }
-  return { lanes, looks: (await probe(session, lanes)).looks }
+  return lookAtLeased(session, lanes)
+}
+
+async function lookAtLeased(session: RedisSession, all: readonly string[]): Promise<AllLanes & Probed> {
+  const lanes = await occupied(session, all, ['leases'])
+  return { lanes, ...(await probe(session, lanes)) }
 }
 
 export interface LaneLook {

@@ -11,6 +11,7 @@ import { NEVER } from './definition.ts'
 import { GrantState, type LaneView } from './grant-state.ts'
 import { probe } from './lease.ts'
 import { giveBack, type MixedLanes, strangeIn } from './mixed-lanes.ts'
+import { occupied, WAITING } from './occupied.ts'
 import { listOf, meaningOf, numberOf, optionalNumber, optionalText, textOf } from './reply.ts'
 import type { RedisArgument, RedisReply } from './servers.ts'
 import { BATCH, chunksOf, groupByLane, type RedisSession } from './session.ts'
@@ -212,19 +213,25 @@ export class Turn {
     // An idle worker with many lanes looks at all of them in one call; one that has just settled has seen the first.
     const isFirstSeen = joined !== null || others.length === 0 || state.isFull
     if (first !== undefined && isFirstSeen) await this.claimLane(first, state, joined)
-    for (const lane of await this.worthwhile(isFirstSeen ? others : claim.lanes, state)) {
-      if (state.isFull) {
-        state.unvisited()
-        break
-      }
-      await this.claimLane(lane, state, null)
-    }
+    if (others.length > 0) await this.claimLanes(isFirstSeen ? others : claim.lanes, state)
     return state.grant()
   }
 
+  /** In growing parts: where the first lanes fill the claim, the others cost nothing. */
+  private async claimLanes(lanes: readonly string[], state: GrantState): Promise<void> {
+    for (let from = 0, size = FIRST_LANES; from < lanes.length; from += size, size *= 4) {
+      for (const lane of await this.worthwhile(lanes.slice(from, from + size), state)) {
+        if (state.isFull) return state.unvisited()
+        await this.claimLane(lane, state, null)
+      }
+    }
+  }
+
   /** Of several lanes on one server, a look at all of them in one call tells which can give something. */
-  private async worthwhile(lanes: readonly string[], state: GrantState): Promise<readonly string[]> {
-    if (lanes.length < 2 || state.isFull || this.session.servers.facts().isCluster) return lanes
+  private async worthwhile(all: readonly string[], state: GrantState): Promise<readonly string[]> {
+    if (all.length < 2 || state.isFull || this.session.servers.facts().isCluster) return all
+    const lanes = await occupied(this.session, all, WAITING)
+    if (lanes.length === 0) return lanes
     const { looks } = await probe(this.session, lanes)
     return lanes.filter((_lane, index) => {
       const look = looks[index]
@@ -293,6 +300,7 @@ export class Turn {
 
 /** Looks at one lane in one turn: each moves or removes something, the next turn goes on. */
 const ROUNDS_MAX = 100
+const FIRST_LANES = 32
 
 const ordinalOf = ({ token }: ClaimedJob): number => Number(token.slice(token.lastIndexOf('.') + 1))
 

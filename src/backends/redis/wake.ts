@@ -26,11 +26,16 @@ const STRANGE_WAKES = 16
 const UNTAKEN = 2
 /** How often a busy worker passes on that there is more. */
 const PASS_ON_MS = 20
+/** Whoever has more lanes than this takes all their tokens at once, after so many one by one. */
+const TOKENS_ONE_BY_ONE = 32
 
 interface Subscriber {
   readonly lanes: ReadonlySet<string>
+  readonly lists: readonly string[]
   readonly listener: HintListener
   isWanted: boolean
+  /** Tokens that were popped for it. */
+  tokens: number
 }
 
 export interface WakeOptions {
@@ -46,8 +51,8 @@ export class Wake implements LaneListener {
   private readonly passedAt = new Map<string, number>()
   /** Topics of which all are being told; true: again after that. */
   private readonly telling = new Map<string, boolean>()
-  /** Lanes of the pop under way; null: none is. */
-  private popping: ReadonlySet<string> | null = null
+  /** For whom the pop under way is; null: none is. */
+  private popping: readonly Subscriber[] | null = null
   private isNudged = false
   private readonly nudge: string
   /** A write that no replica needs to have. */
@@ -132,7 +137,8 @@ export class Wake implements LaneListener {
   }
 
   subscribe(lanes: readonly string[], listener: HintListener): HintSubscription {
-    const subscriber: Subscriber = { lanes: new Set(lanes), listener, isWanted: false }
+    const lists = lanes.map((lane) => wakeKey(this.options.session.namespace, lane))
+    const subscriber: Subscriber = { lanes: new Set(lanes), lists, listener, isWanted: false, tokens: 0 }
     this.subscribers.add(subscriber)
     const { servers } = this.options.session
     return {
@@ -150,16 +156,18 @@ export class Wake implements LaneListener {
   /** Starts the blocking pop; one that stands and lacks a lane is interrupted. */
   private wait(): void {
     if (this.isClosed || this.timer !== null) return
-    const lanes = new Set([...this.subscribers].flatMap(({ isWanted, lanes }) => (isWanted ? [...lanes] : [])))
-    if (lanes.size === 0) return
+    const idle = [...this.subscribers].filter(({ isWanted, lanes }) => isWanted && lanes.size > 0)
+    if (idle.length === 0) return
     if (this.popping !== null) {
       const { popping } = this
-      if (![...lanes].every((lane) => popping.has(lane))) this.interrupt()
+      const isAwaited = (lane: string): boolean => popping.some(({ lanes }) => lanes.has(lane))
+      if (!idle.every((each) => popping.includes(each) || [...each.lanes].every(isAwaited))) this.interrupt()
       return
     }
-    this.popping = lanes
+    this.popping = idle
     const { session } = this.options
-    const lists = [this.nudge, ...[...lanes].map((lane) => wakeKey(session.namespace, lane))]
+    const all = [this.nudge].concat(...idle.map((each) => each.lists))
+    const lists = idle.length === 1 ? all : [...new Set(all)]
     session.servers.pop(lists, WAIT_MS).then(
       (popped) => this.popped(popped === null || popped.list === this.nudge ? null : laneOfWakeKey(popped.list)),
       () => this.failed(),
@@ -182,11 +190,27 @@ export class Wake implements LaneListener {
     this.popping = null
     this.isNudged = false
     this.failures = 0
+    if (lane !== null) this.takeAllTokens(lane)
     // Whoever wanted it is busy by now: somebody else may be idle.
     if (lane !== null && !this.wakeOwn(lane)) this.push(lane)
     // The woken worker claims first; it is probably busy then and wants no more of this.
     if (lane === null) this.wait()
     else this.timer = this.options.timers.set(() => this.waitAgain(), REARM_MS, true)
+  }
+
+  /**
+   * While all were busy, a token may have been left in each of thousands of lists, and every pop names them all to take one. Now and then they
+   * go together, and their worker looks at all its lanes. Those of topics may be for somebody else.
+   */
+  private takeAllTokens(lane: string): void {
+    const taker = [...this.subscribers].find(({ isWanted, lanes }) => isWanted && lanes.has(lane))
+    if (taker === undefined || taker.lanes.size <= TOKENS_ONE_BY_ONE) return
+    taker.tokens += 1
+    if (taker.tokens % TOKENS_ONE_BY_ONE !== 0) return
+    const { session } = this.options
+    const lists = taker.lists.filter((list) => !session.isTopic(laneOfWakeKey(list)))
+    const look = (): void => taker.listener(null)
+    if (lists.length > 0) session.servers.command('DEL', this.nudge, lists).then(look, look)
   }
 
   private failed(): void {

@@ -160,6 +160,7 @@ export const SQLITE_STATEMENTS = [
   'job_unpark',
   'lane_find',
   'lease_grant',
+  'occupied_lanes',
   'ready_first',
   'ready_list',
   'ready_one',

@@ -17,6 +17,10 @@ import { change, type Plan, type Row, read, write } from '../sql/plan.ts'
 import { type ClaimRow, type Granted, readClaimed } from '../sql/row.ts'
 import { settle } from '../sql/settle.ts'
 
+/** A claim on more lanes ends when it is full, and passes over the empty ones once the first have not filled it. */
+const FEW_LANES = 32
+const FIRST_LANES = 4
+
 /** `now`: the store's time of the message at hand. */
 export function turnAt(now: () => number): (request: Request<'job.turn'>) => Plan<Reply<'job.turn'>> {
   return function* turn({ settlements, claims, resend }) {
@@ -36,11 +40,15 @@ function* grant(claim: Claim, { now, resend }: { now: number; resend: boolean })
   let more = false
   const limited: string[] = []
   const throttled: Throttle[] = []
-  for (const lane of claim.lanes) {
-    if (load.isFull) {
+  const isMany = claim.lanes.length > FEW_LANES
+  let occupied: ReadonlySet<string> | null = null
+  for (const [index, lane] of claim.lanes.entries()) {
+    if (load.isFull || (isMany && jobs.length >= limit)) {
       more = true
       break
     }
+    if (isMany && index === FIRST_LANES) occupied = yield* occupiedLanes(claim)
+    if (occupied?.has(lane) === false) continue
     const [policy] = yield* read<{ paused: number; limited: number }>('lane_find', [{ lane }])
     if (policy?.paused === 1) continue
     const firstDueAt = yield* nextDueAt(lane)
@@ -75,6 +83,13 @@ function* grant(claim: Claim, { now, resend }: { now: number; resend: boolean })
     ...(throttled.length > 0 && { throttled }),
     ...(limited.length > 0 && { limited }),
   }
+}
+
+/** With the topics of the claim. null: the namespace has jobs in so many lanes that to find them costs more than it saves. */
+function* occupiedLanes({ lanes, partitions = {} }: Claim): Plan<ReadonlySet<string> | null> {
+  const limit = 4 * lanes.length
+  const rows = yield* read<{ lane: string }>('occupied_lanes', [{ limit }])
+  return rows.length >= limit ? null : new Set([...rows.map(({ lane }) => lane), ...Object.keys(partitions)])
 }
 
 function* nextDueAt(lane: string): Plan<number | null> {
