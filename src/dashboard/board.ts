@@ -3,6 +3,7 @@ import type { LanePolicy, LaneStats, SeriesBucket, SeriesEveryMs } from '../back
 import { JOB_STATES, type JobRecord, type JobState } from '../core/job.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
 import { OPERATIONS_LANE } from './job-access.ts'
+import type { CountedLane } from './lane-rows.ts'
 import { Look } from './look.ts'
 import { COUNT_MAX, ReadyHistory } from './ready-history.ts'
 import type { chartsOf } from './series-sum.ts'
@@ -14,6 +15,8 @@ const EVERY_MS = {
 } as const
 /** Of what most stores have none of. */
 const RARE_MS = { some: 60_000, none: 300_000 } as const
+/** The first count ends here, and goes on at once only where so few are deeper. */
+const FIRST = { atMost: 1_000, deep: 4 } as const
 const HOUR_MS = 3_600_000
 export const RUNNING_MAX = 200
 const RELEASES_MAX = 20
@@ -37,7 +40,7 @@ export function boardOf(served: Served): Board {
 
 export class Board {
   readonly #served: Served
-  readonly lanes: Look<readonly LaneStats[]>
+  readonly lanes: Look<readonly CountedLane[]>
   readonly policies: Look<readonly LanePolicy[]>
   readonly workers: Look<readonly WorkerInfo[]>
   /** Up to `RUNNING_MAX`, the newest of them. */
@@ -60,7 +63,10 @@ export class Board {
       new Look(ask, everyMs, () => served.now())
     const rarely = ({ length }: readonly unknown[]): number => (length > 0 ? RARE_MS.some : RARE_MS.none)
     const { schedules: hasSchedules, partitions: hasTopics } = served.capabilities
-    this.lanes = look(() => this.#lookAtLanes(), EVERY_MS.lanes)
+    this.lanes = look<readonly CountedLane[]>(
+      (before) => (before === null ? this.#countFirst() : this.#lookAtLanes()),
+      EVERY_MS.lanes,
+    )
     this.#whole = look(() => this.#countWhole(), EVERY_MS.whole)
     this.policies = look(() => served.policies(), EVERY_MS.policies)
     this.workers = look(() => this.#lookAtWorkers(), EVERY_MS.workers)
@@ -118,6 +124,17 @@ export class Board {
     return charts
   }
 
+  /** A blank page waits for this one. No whole count begins yet: on SQLite all else that the page asks would stand behind it. */
+  async #countFirst(): Promise<readonly CountedLane[]> {
+    const { atMost } = FIRST
+    const first = await this.#served.stats({ atMost })
+    const deep = first.flatMap(({ counts }) => Object.values(counts)).filter((count) => count === atMost + 1).length
+    if (deep > FIRST.deep) return first.map((stats) => ({ ...stats, atMost }))
+    const lanes = deep === 0 ? first : await this.#served.stats({ atMost: COUNT_MAX })
+    this.#keepReady(lanes)
+    return lanes
+  }
+
   async #lookAtLanes(): Promise<readonly LaneStats[]> {
     const lanes = await this.#served.stats({ atMost: COUNT_MAX })
     this.#keepReady(lanes)
@@ -126,11 +143,11 @@ export class Board {
     return lanes.map((stats) => withWhole(stats, whole.find(({ lane }) => lane === stats.lane)?.counts))
   }
 
-  /** Takes a store that counts job by job a while: nobody waits for it. */
+  /** Takes a store that counts job by job a while: nobody waits for it. One that took too long for an answer is given its rest like any other. */
   async #countWhole(): Promise<readonly LaneStats[]> {
-    const lanes = await this.#served.stats({ atMost: Number.MAX_SAFE_INTEGER - 1 })
-    this.#keepReady(lanes)
-    return lanes
+    const lanes = await this.#served.stats({ atMost: Number.MAX_SAFE_INTEGER - 1 }).catch(() => null)
+    if (lanes !== null) this.#keepReady(lanes)
+    return lanes ?? []
   }
 
   #keepReady(lanes: readonly LaneStats[]): void {

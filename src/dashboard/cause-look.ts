@@ -4,6 +4,7 @@
  */
 
 import { setTimeout as pause } from 'node:timers/promises'
+import type { JobPage } from '../contract/job-requests.ts'
 import { CauseCount, type CountedCause } from './cause-count.ts'
 import { causeOf, ownWords } from './causes.ts'
 import type { Asked } from './context.ts'
@@ -16,8 +17,8 @@ const STEP = 200
 /** So long it looks at a time, and so many steps at least: most stores have no more dead letters. */
 const SPELL_MS = 500
 const SPELL_STEPS = 12
-/** Whoever asks first is told what is known after this. */
-const ANSWER_MS = 150
+/** Whoever asks first is told what is known after this, and waits for the first step up to the longer time. */
+const ANSWER_MS = { some: 30, none: 150 } as const
 /** Rest for each time that was spent. */
 const REST = 19
 const WANTED_MS = 30_000
@@ -37,6 +38,8 @@ class CauseLook {
   #lookedAt = 0
   #work: Promise<void> | null = null
   #first: Promise<void> | null = null
+  /** The page that was asked for last. */
+  #step: Promise<JobPage> | null = null
 
   constructor(served: Served) {
     this.#served = served
@@ -52,7 +55,7 @@ class CauseLook {
     })
     // Who asks is told when the store does not answer; later looks are tried again by whoever asks next.
     this.#work.catch(() => {})
-    await Promise.race([this.#first, rest(ANSWER_MS)])
+    await Promise.race([this.#first, Promise.all([this.#step, rest(ANSWER_MS.some)]), rest(ANSWER_MS.none)])
     return { count: this.#shown, isOver: this.#isOver }
   }
 
@@ -80,7 +83,8 @@ class CauseLook {
     let steps = 0
     do {
       steps += 1
-      const page = await this.#served.list({ state: 'dlq', limit: STEP, cursor: this.#cursor, within: SPELL_MS })
+      this.#step = this.#served.list({ state: 'dlq', limit: STEP, cursor: this.#cursor, within: SPELL_MS })
+      const page = await this.#step
       for (const job of page.jobs) this.#round.add(job)
       this.#cursor = page.cursor
     } while (this.#cursor !== null && (steps < SPELL_STEPS || performance.now() < until))

@@ -8,9 +8,14 @@ import type { Count } from './job-api.ts'
 import { COUNT_MAX } from './ready-history.ts'
 import { byLane, endedAt, endedIn, rounded, stepsUntil, sumOf } from './series-sum.ts'
 
+export interface CountedLane extends LaneStats {
+  /** Where its counts end, if that is before `COUNT_MAX`. */
+  readonly atMost?: number
+}
+
 export interface Situation {
   readonly nowMs: number
-  readonly lanes: readonly LaneStats[]
+  readonly lanes: readonly CountedLane[]
   readonly policies: readonly LanePolicy[]
   readonly workers: readonly WorkerInfo[]
   /** By the minute, of the last hour at least. */
@@ -25,13 +30,13 @@ export const PACE_MS = 300_000
 const CROWDED_MS = 15_000
 const LAST_HOUR = { everyMs: 300_000, spanMs: 3_600_000 } as const
 
-const countOf = (count: number): Count =>
-  count === COUNT_MAX + 1 ? { count: COUNT_MAX, isMore: true } : { count, isMore: false }
+const countOf = (count: number, atMost = COUNT_MAX): Count =>
+  count === atMost + 1 ? { count: atMost, isMore: true } : { count, isMore: false }
 
-export const countsOf = (lanes: readonly LaneStats[]): Counts =>
+export const countsOf = (lanes: readonly CountedLane[]): Counts =>
   Object.fromEntries(
     JOB_STATES.map((state) => {
-      const each = lanes.map(({ counts }) => countOf(counts[state]))
+      const each = lanes.map(({ counts, atMost }) => countOf(counts[state], atMost))
       const count = each.reduce((sum, { count: more }) => sum + more, 0)
       return [state, { count, isMore: each.some(({ isMore }) => isMore) }]
     }),
@@ -49,7 +54,7 @@ export function laneRows(situation: Situation): readonly LaneRow[] {
   return rows.sort((a, b) => needOf(a) - needOf(b) || (a.lane < b.lane ? -1 : 1))
 }
 
-function rowOf(stats: LaneStats, situation: Situation, own: readonly SeriesBucket[]): LaneRow {
+function rowOf(stats: CountedLane, situation: Situation, own: readonly SeriesBucket[]): LaneRow {
   const { nowMs, policies, workers, minutes, growth: growthOf } = situation
   const { lane, oldestReadyMs } = stats
   const taking = workers.filter((worker) => isTaking(worker) && worker.lanes.includes(lane))

@@ -2,8 +2,10 @@
  * Operations: acts on many jobs, each of which is a job of ours in a lane of ours. A worker of this process takes them from the first request on that
  * needs it, and stops with its client.
  */
+import type { LaneStats } from '../backends/protocol/index.ts'
 import { defineJob, handle } from '../contract/contract.ts'
 import { isTerminal, type JobDetail } from '../core/job.ts'
+import { boardOf } from './board.ts'
 import type { Asked, Routes } from './context.ts'
 import { noSuchJob, OPERATIONS_LANE, requireAbility } from './job-access.ts'
 import type { Operation } from './job-api.ts'
@@ -46,15 +48,17 @@ function work({ served, redact }: Asked): Promise<unknown> {
   return worker
 }
 
-const resumed = new WeakSet<Served>()
-
-/** Goes on with what a process left behind that has died, at the first look of this one. */
+/** Goes on with what a process left behind that has died. The counts tell of it: a list of that lane would read every job that waits. */
 export function resumeOperations(asked: Asked): void {
   const { served } = asked
-  if (resumed.has(served)) return
-  resumed.add(served)
-  const open = served.list({ lane: OPERATIONS_LANE, state: ['queued', 'running', 'retry_wait'], limit: 1 })
-  open.then(({ jobs }) => (jobs.length > 0 ? work(asked) : null)).catch(() => resumed.delete(served))
+  if (workers.has(served)) return
+  const isOpen = ({ lane, counts }: LaneStats): boolean =>
+    lane === OPERATIONS_LANE && counts.queued + counts.running + counts.retry_wait > 0
+  boardOf(served)
+    .lanes.latest()
+    .then(({ value }) => (value.some(isOpen) ? work(asked) : null))
+    // The next request tries again.
+    .catch(() => {})
 }
 
 async function start(asked: Asked): Promise<Operation> {

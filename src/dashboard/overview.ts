@@ -8,6 +8,7 @@ import type { Asked, Routes } from './context.ts'
 import { rowOf, shownRecord } from './job-shown.ts'
 import { HOUR_MS, isShownTo, situationOf } from './lane-routes.ts'
 import { countsOf, isTaking, laneRows, PACE_MS } from './lane-rows.ts'
+import { resumeOperations } from './operations.ts'
 import { chartsOf, failedIn, rounded, stepsUntil, sumOf, typesIn } from './series-sum.ts'
 import { verdictsOf } from './verdicts.ts'
 
@@ -90,5 +91,9 @@ const slowestIn = (minutes: Parameters<typeof typesIn>[0]): Overview['slowest'] 
     .slice(0, SHORT_LIST)
 
 export const overviewRoutes = (board: Board): Routes => ({
-  'GET overview': (asked) => showOverview(board, asked),
+  'GET overview': (asked) => {
+    // Every screen asks for the overview.
+    resumeOperations(asked)
+    return showOverview(board, asked)
+  },
 })

@@ -20,11 +20,15 @@ const POLICY = [
 const namesOf = (kind: string): string[] =>
   Object.keys(ASSETS).filter((name) => /^(main|icon)-/.test(name) && name.endsWith(kind))
 
+/** What the script imports, which a browser would ask for only when it has read that. */
+const SHARED = Object.keys(ASSETS).filter((name) => name.startsWith('chunk-'))
+
 /** `basePath` holds nothing that would need to be escaped. */
 export function pageAt(basePath: string): Response {
   const links = [
     ...namesOf('.svg').map((name) => `<link rel="icon" type="image/svg+xml" href="assets/${name}">`),
     ...namesOf('.css').map((name) => `<link rel="stylesheet" href="assets/${name}">`),
+    ...SHARED.map((name) => `<link rel="modulepreload" href="assets/${name}">`),
     ...namesOf('.js').map((name) => `<script type="module" src="assets/${name}"></script>`),
   ]
   const text = `<!doctype html>

@@ -104,9 +104,40 @@ test('a deep lane is counted whole from time to time, and nobody waits for that'
     return value[0]?.counts.queued
   }
   expect(await countAt(0, 500_000)).toBe(10_001)
-  expect(await countAt(2_000, 499_000)).toBe(500_000)
-  expect(await countAt(20_000, 480_000)).toBe(500_000)
-  expect(await countAt(22_000, 479_000)).toBe(480_000)
+  expect(asked).toEqual([1_000, 10_000])
+  expect(await countAt(2_000, 500_000)).toBe(10_001)
+  expect(await countAt(4_000, 499_000)).toBe(500_000)
+  expect(await countAt(22_000, 480_000)).toBe(500_000)
+  expect(await countAt(24_000, 479_000)).toBe(480_000)
   expect(board.ready.growth('mail')).toBe(-1_000)
   expect(asked.filter((atMost) => atMost > 10_000)).toHaveLength(2)
+})
+
+test('the first screens of a full store read little, and a whole count that fails is not asked for again at once', async () => {
+  let now = 0
+  const counted: number[] = []
+  const lists: { readonly within?: unknown }[] = []
+  const none = async () => []
+  const served = {
+    ...{ now: () => now, capabilities: {}, workers: none, policies: none },
+    series: async () => ({ buckets: [], nowMs: now }),
+    list: async (options: object) => {
+      lists.push(options)
+      return { jobs: [], cursor: null }
+    },
+    stats: async ({ atMost }: { readonly atMost: number }) => {
+      counted.push(atMost)
+      if (atMost > 10_000) throw new Error('no answer in time')
+      return Array.from({ length: 20 }, (_, index) => ({ ...statsOf(atMost + 1), lane: `lane-${index}` }))
+    },
+  } as unknown as Served
+  const routes = routesOf(served)
+  const asked = { served, access: EVERYTHING, params: {}, query: new URLSearchParams(), body: null, traceUrl: null }
+  const get = (route: string) => routes[`GET ${route}`]?.({ ...asked, redact: (value) => value, told: () => {} })
+  const [overview] = await Promise.all(['overview', 'jobs', 'causes'].map(get))
+  expect(overview).toMatchObject({ counts: { queued: { count: 20_000, isMore: true } } })
+  expect(counted).toEqual([1_000])
+  expect(lists.filter(({ within }) => within === undefined)).toEqual([])
+  for (; now < 20_000; now += 2_000) await get('overview')
+  expect(counted.filter((atMost) => atMost > 10_000)).toHaveLength(1)
 })

@@ -179,12 +179,17 @@ function isBefore(a: JobRow, b: JobRow): boolean {
 /** A page of those that are wanted, the newest first. */
 export function listOf(rows: readonly JobRow[], query: Request<'job.list'>): Reply<'job.list'> {
   const before = sequenceBefore(query.cursor)
-  const wanted = rows
-    .filter((row) => row.sequence < before)
-    .filter((row) => query.lane === null || row.definition.lane === query.lane)
-    .filter((row) => query.type === null || row.definition.type === query.type)
-    .filter((row) => query.states === null || query.states.includes(row.state))
-    .reverse()
+  const isWanted = ({ sequence, definition, state }: JobRow): boolean =>
+    sequence < before &&
+    (query.lane === null || definition.lane === query.lane) &&
+    (query.type === null || definition.type === query.type) &&
+    (query.states === null || query.states.includes(state))
+  const wanted: JobRow[] = []
+  // One more than asked for tells whether there is a next page.
+  for (let index = rows.length - 1; index >= 0 && wanted.length <= query.limit; index -= 1) {
+    const row = rows[index]
+    if (row !== undefined && isWanted(row)) wanted.push(row)
+  }
   const page = wanted.slice(0, query.limit)
   const last = page.at(-1)
   return {

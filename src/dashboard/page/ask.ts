@@ -3,7 +3,7 @@
  * ended and its pause is over, none in a hidden tab or while the page is frozen. What was answered stays until a newer answer comes.
  */
 import { signal } from '@preact/signals'
-import { useEffect, useRef } from 'preact/hooks'
+import { useLayoutEffect, useRef } from 'preact/hooks'
 import type { Ability, Problem, Session } from '../api.ts'
 import type { Answer } from '../job-api.ts'
 import { keepTime } from './clock.ts'
@@ -170,7 +170,8 @@ export function useAnswer<T extends Answer>(
 ): Look<T> {
   const look = lookAt<T>(path)
   const last = useRef<T | null>(null)
-  useEffect(() => look.watch(everyMs), [look, typeof everyMs === 'number' ? everyMs : 'by what it is'])
+  // Not after the next frame is drawn, as an effect would.
+  useLayoutEffect(() => look.watch(everyMs), [look, typeof everyMs === 'number' ? everyMs : 'by what it is'])
   const { data, error } = look.state.value
   last.current = data ?? (keeps ? last.current : null)
   return { data: last.current, error, again: () => void look.ask() }

@@ -1,4 +1,4 @@
-/** The screens of the page and where they are. Those that are large, or opened from others only, are loaded when they are first opened. */
+/** The screens of the page and where they are. All but the overview come in one file: a request, which `authorize` is asked for, costs more than their bytes. */
 import type { FunctionComponent } from 'preact'
 import { lazy } from 'preact-iso'
 import type { IconName } from './parts/icon.tsx'
@@ -12,48 +12,53 @@ export interface Screen {
   readonly nav?: { readonly name: string; readonly icon: IconName; readonly letter: string }
 }
 
+export const loadOthers = () => import('./screens/others.ts')
+
+const other = (name: keyof Awaited<ReturnType<typeof loadOthers>>): Screen['component'] =>
+  lazy<Screen['component']>(async () => (await loadOthers())[name])
+
 export const SCREENS: readonly Screen[] = [
   { path: '/', component: OverviewScreen, nav: { name: 'Overview', icon: 'overview', letter: 'o' } },
   {
     path: '/lanes',
-    component: lazy(() => import('./screens/lanes.tsx').then(({ LanesScreen }) => LanesScreen)),
+    component: other('LanesScreen'),
     nav: { name: 'Lanes', icon: 'lanes', letter: 'l' },
   },
-  { path: '/lanes/:lane', component: lazy(() => import('./screens/lane.tsx').then(({ LaneScreen }) => LaneScreen)) },
+  { path: '/lanes/:lane', component: other('LaneScreen') },
   {
     path: '/jobs',
-    component: lazy(() => import('./screens/jobs.tsx').then(({ JobsScreen }) => JobsScreen)),
+    component: other('JobsScreen'),
     nav: { name: 'Jobs', icon: 'jobs', letter: 'j' },
   },
-  { path: '/jobs/:lane/:id', component: lazy(() => import('./screens/job.tsx').then(({ JobScreen }) => JobScreen)) },
+  { path: '/jobs/:lane/:id', component: other('JobScreen') },
   {
     path: '/dead',
-    component: lazy(() => import('./screens/dead.tsx').then(({ DeadScreen }) => DeadScreen)),
+    component: other('DeadScreen'),
     nav: { name: 'Dead letters', icon: 'dead', letter: 'd' },
   },
-  { path: '/dead/:cause', component: lazy(() => import('./screens/cause.tsx').then(({ CauseScreen }) => CauseScreen)) },
+  { path: '/dead/:cause', component: other('CauseScreen') },
   {
     path: '/operations/:lane/:id',
-    component: lazy(() => import('./screens/operation.tsx').then(({ OperationScreen }) => OperationScreen)),
+    component: other('OperationScreen'),
   },
   {
     path: '/schedules',
-    component: lazy(() => import('./screens/schedules.tsx').then(({ SchedulesScreen }) => SchedulesScreen)),
+    component: other('SchedulesScreen'),
     nav: { name: 'Schedules', icon: 'schedules', letter: 's' },
   },
   {
     path: '/topics',
-    component: lazy(() => import('./screens/topics.tsx').then(({ TopicsScreen }) => TopicsScreen)),
+    component: other('TopicsScreen'),
     nav: { name: 'Topics', icon: 'topics', letter: 't' },
   },
   {
     path: '/streams',
-    component: lazy(() => import('./screens/streams.tsx').then(({ StreamsScreen }) => StreamsScreen)),
+    component: other('StreamsScreen'),
     nav: { name: 'Streams', icon: 'streams', letter: 'r' },
   },
   {
     path: '/workers',
-    component: lazy(() => import('./screens/workers.tsx').then(({ WorkersScreen }) => WorkersScreen)),
+    component: other('WorkersScreen'),
     nav: { name: 'Workers', icon: 'workers', letter: 'w' },
   },
 ]

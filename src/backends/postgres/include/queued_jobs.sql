@@ -1,6 +1,7 @@
 -- Jobs that are ready, of `given` lanes or of all: from lane to lane in each index, and there no further than the limit. The jobs of a topic are parked
 -- without a key: most of them are not ready. What is counted has an order, so that no other index looks as good. The oldest job is the first of some
--- priority; behind a hundred of these it is looked for among the rest.
+-- priority; behind a hundred of these it is looked for among the rest. All lanes without a limit are counted in one pass, in no order (`|| ''`): lane by
+-- lane a page of the table that has not been vacuumed would be read once for each lane that it has a job of.
 ready (lane) AS (
   (
     SELECT lane FROM given
@@ -42,7 +43,10 @@ queued AS (
       SELECT FROM holdfast.job AS job WHERE job.ns = $1 AND job.lane = ready.lane AND job.state = 'queued' AND NOT job.parked
       ORDER BY job.priority DESC, job.run_at, job.seq LIMIT $3::bigint
     ) AS part
-  ) AS found WHERE ready.lane IS NOT NULL
+  ) AS found WHERE ready.lane IS NOT NULL AND ($2::text IS NOT NULL OR $3::bigint < 9007199254740991)
+  UNION ALL
+  SELECT job.lane || '', count(*), NULL FROM holdfast.job AS job
+  WHERE $2::text IS NULL AND $3::bigint >= 9007199254740991 AND job.ns = $1 AND job.state = 'queued' AND NOT job.parked GROUP BY 1
   UNION ALL
   SELECT level.lane, 0, clock.now - CASE
     WHEN level.number <= 100 THEN (

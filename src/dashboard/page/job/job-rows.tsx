@@ -1,6 +1,6 @@
 /** The rows of a list of jobs as they come and change, what can be done with them, and how far was looked. */
 import type { ComponentChildren } from 'preact'
-import { useEffect } from 'preact/hooks'
+import { useEffect, useLayoutEffect } from 'preact/hooks'
 import type { Jobs } from '../../job-api.ts'
 import { useAnswer } from '../ask.ts'
 import { Act } from '../parts/act.tsx'
@@ -24,7 +24,7 @@ export function useJobList(query: URLSearchParams) {
   const asked = askedIn(query).toString()
   const list = listOf(asked)
   const look = useAnswer<Jobs>(`jobs?${asked}${asked === '' ? '' : '&'}limit=${PAGE}&watched`, { everyMs: pauseAfter })
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (look.data !== null) list.take(look.data)
   }, [list, look.data])
   const rows = list.rows.value

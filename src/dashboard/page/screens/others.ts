@@ -1,0 +1,12 @@
+/** The screens beside the overview, which the build makes one file of. */
+export { CauseScreen } from './cause.tsx'
+export { DeadScreen } from './dead.tsx'
+export { JobScreen } from './job.tsx'
+export { JobsScreen } from './jobs.tsx'
+export { LaneScreen } from './lane.tsx'
+export { LanesScreen } from './lanes.tsx'
+export { OperationScreen } from './operation.tsx'
+export { SchedulesScreen } from './schedules.tsx'
+export { StreamsScreen } from './streams.tsx'
+export { TopicsScreen } from './topics.tsx'
+export { WorkersScreen } from './workers.tsx'
