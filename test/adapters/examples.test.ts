@@ -1,5 +1,6 @@
-/** The examples of docs/dashboard.md show the page as they are printed, but for the login that they leave to the application. */
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+/** The examples of docs/dashboard.md show the page from the packed package as they are printed, but for the login that they leave to the application. */
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { beforeAll, expect, it } from 'vitest'
@@ -20,11 +21,15 @@ beforeAll(() => {
   mkdirSync(modules)
   for (const name of ['express', 'fastify', 'hono', 'koa', '@nestjs', 'reflect-metadata'])
     symlinkSync(join(ROOT, 'node_modules', name), join(modules, name))
-  symlinkSync(ROOT, join(modules, 'holdfast'), 'junction')
+  const pack = ['pack', '--ignore-scripts', '--json', '--pack-destination', folder]
+  const packed = execFileSync('npm', pack, { cwd: ROOT, encoding: 'utf8', maxBuffer: 2 ** 24 })
+  execFileSync('tar', ['-xzf', /"filename": ?"([^"]+)"/.exec(packed)?.[1] ?? 'none'], { cwd: folder })
+  renameSync(join(folder, 'package'), join(modules, 'holdfast'))
+  symlinkSync(join(ROOT, 'node_modules'), join(modules, 'holdfast/node_modules'), 'junction')
   writeFileSync(join(folder, 'package.json'), '{"type":"module"}')
   const module = `import { Module } from '@nestjs/common'\nexport class AppModule {}\nModule({})(AppModule)\n`
   writeFileSync(join(folder, 'app.module.js'), module)
-})
+}, 60_000)
 
 it('there is one for each adapter', () => expect(examples).toHaveLength(6))
 

@@ -7,7 +7,7 @@ import { connect, defineJob, type Holdfast, handle, retry } from 'holdfast'
 import { toNodeHandler } from 'holdfast/node'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest'
-import { launchChromium } from '../support/chromium.ts'
+import { launchChromium, watchRequests } from '../support/chromium.ts'
 import { silent } from '../support/silent.ts'
 import { runOrders, stepped } from '../support/stepped.ts'
 
@@ -72,6 +72,7 @@ beforeEach(async () => {
   context.setDefaultTimeout(10_000)
   page = await context.newPage()
   alarms = []
+  watchRequests(context, base, (text) => alarms.push(text))
   page.on('dialog', (dialog) => {
     alarms.push(dialog.message())
     void dialog.dismiss()
@@ -164,7 +165,6 @@ test('the address is the view: reload, Back and a copy of it show the same rows'
 /** What makes a page hard to use for some, as far as a machine can tell. */
 const hardships = (rules: string): Promise<string[]> =>
   page.evaluate<string[]>(`axe.run(document, ${rules}).then(({ violations }) => violations
-    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
     .map(({ id, nodes }) => id + ' ' + nodes.map(({ target }) => target).join(', ')))`)
 
 test('each screen fits a telephone and can be used by everybody, light and dark', { timeout: 90_000 }, async () => {

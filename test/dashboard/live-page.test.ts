@@ -1,7 +1,15 @@
 /** What moves on the dashboard's screens of jobs, and what must not, in a real browser. */
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { connect, defineJob, type EnqueueOptions, type Holdfast, handle, type JobHandle } from 'holdfast'
+import {
+  connect,
+  defineJob,
+  type EnqueueOptions,
+  type Holdfast,
+  handle,
+  type JobContext,
+  type JobHandle,
+} from 'holdfast'
 import { toNodeHandler } from 'holdfast/node'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest'
@@ -18,7 +26,7 @@ const hold = defineJob('hold')
 const ship = defineJob<{ order: number }>('order.ship', { topic: 'orders', key: ({ order }) => String(order) })
 
 const end = gate()
-const told = gate<(line: string) => void>()
+const told = gate<JobContext>()
 let browser: Browser
 let hf: Holdfast
 let server: Server
@@ -129,18 +137,21 @@ test('lines and progress of a running job are there within 2 s; scrolling up sto
     lanes: ['talks'],
     handlers: [
       handle(talk, async (_, ctx) => {
-        told.open((line) => ctx.log.info(line))
+        told.open(ctx)
         await end.passed
       }),
     ],
   })
   const { id } = await hf.enqueue(talk, null)
-  const say = await told.passed
+  const ctx = await told.passed
+  const say = (line: string) => ctx.log.info(line)
   await page.goto(`${base}/jobs/${id}`)
   await page.getByRole('tab', { name: 'Log' }).click()
   const log = page.getByRole('log')
   for (let line = 1; line <= 60; line += 1) say(`line ${line} of many`)
   await log.getByText('line 60 of many').waitFor({ timeout: 2_000 })
+  await ctx.progress(0.4)
+  await page.getByRole('region', { name: 'Progress' }).getByText('40 %').waitFor({ timeout: 2_000 })
   const top = () => log.evaluate(({ scrollTop }) => scrollTop)
   expect(await top()).toBeGreaterThan(0)
   await log.evaluate((box) => box.scrollTo({ top: 40 }))

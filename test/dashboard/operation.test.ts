@@ -2,13 +2,14 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, describe, expect, test } from 'vitest'
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
 import { openBackend } from '#dist/src/backends/open.js'
 import { systemClock } from '#dist/src/core/clock.js'
 import { systemRandom } from '#dist/src/core/random.js'
 import type { Jobs, Operation } from '#dist/src/dashboard/job-api.js'
 import { Child } from '../support/child.ts'
-import { ask, type Board, board, boardOn } from '../support/dashboard.ts'
+import { launchChromium } from '../support/chromium.ts'
+import { ask, type Board, board, boardOn, serve } from '../support/dashboard.ts'
 import { eventually } from '../support/event.ts'
 import { failureOf } from '../support/failure-of.ts'
 import * as protocol from '../support/protocol.ts'
@@ -21,14 +22,14 @@ const operate = ({ served }: Board, body: object, wish = {}): Promise<Operation>
     ...wish,
   })
 
-const ended = ({ served }: Board, { id }: { readonly id: string }, deadlineMs = 10_000): Promise<Operation> =>
+const ended = ({ served }: Board, { id }: { readonly id: string }): Promise<Operation> =>
   eventually(
     async () => {
       const operation = await ask<Operation>(served, 'GET operations/:id', { params: { id } })
       return !['waiting', 'running'].includes(operation.state) && operation
     },
     `operation ${id} ends`,
-    deadlineMs,
+    10_000,
   )
 
 async function deadLetters(
@@ -139,28 +140,45 @@ describe('POST operations', () => {
   })
 })
 
-test('a replay of 2,000 whose process is killed half way is finished by another, and each has exactly one', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'holdfast-operation-'))
-  const url = `sqlite:${join(folder, 'jobs.db')}`
-  const given = { clock: systemClock, random: systemRandom, warn: () => {}, openDeadlineMs: 10_000 }
-  const here = boardOn(await openBackend(url, { ...given, namespace: 'test' }))
-  const ids = await deadLetters(here, 2_000)
-  const asOf = await passed(here)
-  const child = new Child('operator.mjs', [url, 'test', String(asOf), '2000'])
-  const id = (await child.line('operation')).split(' ')[1] ?? ''
-  await eventually(
-    () => child.lines.filter((line) => line.startsWith('enqueue')).length > 15,
-    'half of them are replayed',
-    20_000,
-  )
-  await child.kill()
-  const before = (await replaysIn(here)).size
-  expect(before).toBeGreaterThan(0)
-  expect(before).toBeLessThan(2_000)
-  expect(await ended(here, { id }, 25_000)).toMatchObject({ state: 'done', done: 2_000, skipped: 0, failed: 0 })
-  const replays = await replaysIn(here)
-  expect([...new Set(ids.map((each) => replays.get(each)))]).toEqual([1])
-  expect(replays.size).toBe(2_000)
-  await here.client.close()
-  rmSync(folder, { recursive: true })
-}, 60_000)
+const REPLAYS = Number(process.env.HOLDFAST_REPLAYS ?? 2_000)
+
+test(
+  'the replay of a cause whose process is killed half way is finished by another, and each has exactly one',
+  async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'holdfast-operation-'))
+    const url = `sqlite:${join(folder, 'jobs.db')}`
+    const given = { clock: systemClock, random: systemRandom, warn: () => {}, openDeadlineMs: 10_000 }
+    const here = boardOn(await openBackend(url, { ...given, namespace: 'test' }))
+    // The oldest job, so that the operation comes to it after it has died.
+    await protocol.put(here.store, { lane: 'late' })
+    const ids = await deadLetters(here, REPLAYS)
+    const child = new Child('operator.mjs', [url, 'test', String(REPLAYS / 2 + 100)])
+    const browser = await launchChromium()
+    onTestFinished(async () => {
+      await Promise.all([browser.close(), child.kill(), here.client.close()])
+      rmSync(folder, { recursive: true })
+    })
+    const page = await browser.newPage()
+    await page.goto(`http://127.0.0.1:${(await child.line('port')).split(' ')[1]}/dead`)
+    await page.getByRole('button', { name: 'Replay' }).click()
+    await page.getByRole('dialog').getByRole('button', { name: 'Replay' }).click()
+    await page.waitForURL(/operations/)
+    await child.exited
+    await protocol.settle(here.store, protocol.dead(await protocol.claimOne(here.store, { lanes: ['late'] })))
+    const before = (await replaysIn(here)).size
+    expect(before).toBeGreaterThan(REPLAYS / 2)
+    expect(before).toBeLessThan(REPLAYS)
+
+    // Any screen of another process will do.
+    const [operation, base] = [new URL(page.url()).pathname, await serve(here.client.dashboard())]
+    await page.goto(`${base}/workers`)
+    await here.client.result(operation.replace('/operations/', ''))
+    await page.goto(`${base}${operation}`)
+    await page.getByRole('heading', { name: `${REPLAYS.toLocaleString('en')} jobs replayed` }).waitFor()
+    expect(await page.locator('.tally dd').allInnerTexts()).toEqual([REPLAYS.toLocaleString('en'), '0', '0'])
+    const replays = await replaysIn(here)
+    expect([...new Set(ids.map((each) => replays.get(each)))]).toEqual([1])
+    expect(replays.size).toBe(REPLAYS)
+  },
+  60_000 + 5 * REPLAYS,
+)

@@ -7,7 +7,7 @@ import { connect, defineJob, type Holdfast, handle, retry } from 'holdfast'
 import { toNodeHandler } from 'holdfast/node'
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
-import { launchChromium } from '../support/chromium.ts'
+import { launchChromium, watchRequests } from '../support/chromium.ts'
 import { eventually, gate } from '../support/event.ts'
 import { silent } from '../support/silent.ts'
 
@@ -66,6 +66,7 @@ let complaints: string[] = []
 async function open(options: BrowserContextOptions = {}): Promise<Page> {
   context = await browser.newContext(options)
   context.setDefaultTimeout(STEP_MS)
+  watchRequests(context, base, (text) => complaints.push(text))
   const page = await context.newPage()
   page.on('pageerror', (error) => complaints.push(error.message))
   page.on('console', (message) => {
@@ -98,7 +99,6 @@ test.each(SCREENS)('%s fits every window, and can be used by everybody', async (
     const faults = await page.evaluate<
       string[]
     >(`axe.run({ resultTypes: ['violations'] }).then(({ violations }) => violations
-      .filter(({ impact }) => impact === 'serious' || impact === 'critical')
       .map(({ id, nodes }) => id + ' ' + nodes.map(({ target }) => target).join(', ')))`)
     expect({ colorScheme, width, isTooWide, faults }).toEqual({ colorScheme, width, isTooWide: false, faults: [] })
   }

@@ -1,4 +1,5 @@
 /** The dashboard as a function from a request to its response, and over `node:http`. */
+import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -18,6 +19,26 @@ const at = (path: string, headers: Readonly<Record<string, string>> = {}): Reque
   new Request(`http://localhost${path}`, { headers })
 
 describe('the page', () => {
+  test('is loaded by the first request and not before', () => {
+    const script = `
+      import { Session } from 'node:inspector'
+      import { connect } from '${import.meta.resolve('#dist/src/index.js')}'
+      const loaded = []
+      const session = new Session()
+      session.connect()
+      session.on('Debugger.scriptParsed', ({ params }) => loaded.push(params.url))
+      session.post('Debugger.enable')
+      const count = () => loaded.filter((url) => /dashboard.(assets|server).js$/.test(url)).length
+      const hf = await connect('memory:')
+      const dashboard = hf.dashboard()
+      await hf.enqueue('greet', 1)
+      const before = count()
+      await dashboard(new Request('http://localhost/'))
+      console.log(before + ' ' + count())
+      await hf.close()`
+    expect(execFileSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' })).toBe('0 2\n')
+  })
+
   test('is the same document at each of its addresses, with the files of the build', async () => {
     const handler = hf.dashboard({ basePath: '/admin/jobs' })
     const page = await (await handler(at('/admin/jobs/lanes/mail'))).text()

@@ -1,5 +1,9 @@
 /** Routes of the dashboard's data API without HTTP: a client on a memory store, and somebody who asks. */
-import type { Holdfast } from 'holdfast'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import type { DashboardHandler, Holdfast } from 'holdfast'
+import { toNodeHandler } from 'holdfast/node'
+import { onTestFinished } from 'vitest'
 import { BackendActor } from '#dist/src/actors/kernel/backend-actor.js'
 import type { Backend } from '#dist/src/backends/backend.js'
 import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
@@ -34,6 +38,14 @@ export function boardOn(backend: Backend): Board {
 
 export const board = (name = `board-${++stores}`): Board =>
   boardOn(new MemoryBackend(name, { ...PLATFORM, namespace: 'test', warn: () => {}, openDeadlineMs: 1_000 }))
+
+/** Over HTTP after all, until the test ends. Gives the address. */
+export async function serve(handler: DashboardHandler): Promise<string> {
+  const server = createServer(toNodeHandler(handler))
+  onTestFinished(() => server.close().closeAllConnections())
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+}
 
 export interface Wish {
   /** `mail/01J…`, where the route names a job. */

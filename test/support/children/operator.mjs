@@ -1,36 +1,20 @@
-// A process with a dashboard: starts an operation on all dead letters as they were at a time, and says each time before it stores replays.
-import { args, holdfast, openRaw, say } from './store.mjs'
+// A process with a dashboard: says its port, and is killed as soon as it has stored so many jobs, before it hears of that.
+import { createServer } from 'node:http'
+import { args, openRaw, say } from './store.mjs'
 
 const dist = process.env.HOLDFAST_DIST ?? new URL('../../../dist', import.meta.url).pathname
 const load = (file) => import(`${dist}/src/${file}.js`)
-const [{ connectWith }, { served }, { BackendActor }, { systemClock, systemTimers }, { systemRandom }, { JOB_ROUTES }] =
-  await Promise.all(
-    [
-      'client/client',
-      'client/served',
-      'actors/kernel/backend-actor',
-      'core/clock',
-      'core/random',
-      'dashboard/job-routes',
-    ].map(load),
-  )
-void holdfast
-const [asOf, expect] = args.map(Number)
+const [{ connectWith }, { systemClock, systemTimers }, { systemRandom }, { dashboard }] = await Promise.all(
+  ['client/client', 'core/clock', 'core/random', 'adapters/node'].map(load),
+)
+let left = Number(args[0])
 const backend = await openRaw()
-const platform = { clock: systemClock, timers: systemTimers, random: systemRandom, backend }
 const { call } = backend
-backend.call = (type, request) => {
-  if (type === 'job.enqueue') say('enqueue', request.jobs.length)
-  return call.call(backend, type, request)
+backend.call = async (type, request) => {
+  const reply = await call.call(backend, type, request)
+  if (type === 'job.enqueue') left -= request.jobs.length
+  if (left <= 0) process.kill(process.pid, 'SIGKILL')
+  return reply
 }
-const access = { name: 'anna', can: new Set(['replay']), inputs: true, lanes: null }
-const { id } = await JOB_ROUTES['POST operations']({
-  served: served(connectWith(platform), {
-    clock: systemClock,
-    payloadBytesMax: 2 ** 20,
-    backend: new BackendActor(platform),
-  }),
-  ...{ access, params: {}, query: new URLSearchParams(), redact: (value) => value, told: () => {} },
-  body: { requestId: 'r1', action: 'replay', filter: { states: ['dlq'] }, asOf, expect },
-})
-say('operation', id)
+const hf = connectWith({ clock: systemClock, timers: systemTimers, random: systemRandom, backend })
+const server = createServer(dashboard(hf)).listen(0, '127.0.0.1', () => say('port', server.address().port))

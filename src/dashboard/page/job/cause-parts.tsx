@@ -1,5 +1,5 @@
 /** What the list of causes and the page of one have in common. */
-import type { CauseInfo } from '../../job-api.ts'
+import type { CauseInfo, Causes } from '../../job-api.ts'
 import { Text } from '../parts/text.tsx'
 import { askToOperate } from './operation-dialog.tsx'
 
@@ -20,6 +20,9 @@ export function Cause({ cause: { code, text, frame, isNew } }: { cause: CauseInf
     </span>
   )
 }
+
+/** While they are still being counted the page asks sooner. */
+export const pauseAfterCauses = (causes: Causes | null): number => (causes?.isOver === false ? 1_000 : 5_000)
 
 /** On all of them, as they were when they were counted. */
 export const actOnCause = (

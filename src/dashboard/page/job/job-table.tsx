@@ -1,4 +1,5 @@
 /** Jobs as rows: state, type and lane, what there is to say about it, when, and how often it was tried. */
+
 import type { ComponentChildren } from 'preact'
 import type { JobId } from '../../../core/job.ts'
 import type { JobRow } from '../../job-api.ts'
@@ -8,6 +9,7 @@ import { Text } from '../parts/text.tsx'
 import { Since, Time } from '../parts/time.tsx'
 import { span } from '../parts/words.ts'
 import { jobPath } from '../place.ts'
+import { isShare } from './progress.tsx'
 
 const NONE: ReadonlySet<JobId> = new Set()
 
@@ -48,9 +50,7 @@ export function JobTable({ name, rows, ticked, onTick, gone = NONE }: JobTablePr
 }
 
 const StateOf = ({ job: { state, progress } }: { job: JobRow }) => (
-  <State state={state}>
-    {state === 'running' && typeof progress === 'number' && ` ${Math.round(progress * 100)} %`}
-  </State>
+  <State state={state}>{state === 'running' && isShare(progress) && ` ${Math.round(progress * 100)} %`}</State>
 )
 
 const COLUMNS: readonly Column<JobRow>[] = [

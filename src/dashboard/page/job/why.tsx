@@ -74,6 +74,7 @@ function cureOf(blocker: Blocker, { id, lane, state }: Job['job']): ComponentChi
     case 'mixed_handlers':
     case 'owner_silent':
     case 'lease_expired':
+    case 'deadline_passed':
       return link('/workers', 'Workers')
     case 'not_due':
       return may('retry') && state !== 'queued' && <Act label="Run it now" does={() => retryNow(id)} />
@@ -85,7 +86,6 @@ function cureOf(blocker: Blocker, { id, lane, state }: Job['job']): ComponentChi
       return jobLinks([blocker.jobId])
     case 'limit':
     case 'rate':
-    case 'deadline_passed':
       return laneLink(lane)
     case 'busy':
       return link(jobsIn(lane, 'state=running'), 'What runs')

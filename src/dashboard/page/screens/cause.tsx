@@ -1,7 +1,7 @@
 /** One cause of dead letters: when it struck, one whole example, and its jobs. */
 import type { CauseInfo, Causes, Job } from '../../job-api.ts'
 import { may, useAnswer } from '../ask.ts'
-import { actOnCause, Cause } from '../job/cause-parts.tsx'
+import { actOnCause, Cause, pauseAfterCauses } from '../job/cause-parts.tsx'
 import { FailureText } from '../job/failure.tsx'
 import { JobRows, Newer, useJobList } from '../job/job-rows.tsx'
 import { Act } from '../parts/act.tsx'
@@ -13,12 +13,11 @@ import { Time } from '../parts/time.tsx'
 import { many, number } from '../parts/words.ts'
 import { jobPath, type ScreenProps, to } from '../place.ts'
 
-const EVERY_MS = 5_000
 const HOUR_MS = 3_600_000
 const ABOVE = { name: 'Dead letters', place: '/dead' }
 
 export function CauseScreen({ params: { cause: id = '' } }: ScreenProps) {
-  const look = useAnswer<Causes>('causes', { everyMs: EVERY_MS })
+  const look = useAnswer<Causes>('causes', { everyMs: pauseAfterCauses })
   const cause = look.data?.causes.find((each) => each.id === id)
   if (look.data !== null && cause !== undefined) return <Opened key={id} cause={cause} causes={look.data} />
   return (
@@ -50,6 +49,7 @@ function Opened({ cause, causes: { nowMs, isOver } }: { cause: CauseInfo; causes
         title={<Cause cause={cause} />}
         note={
           <>
+            {!isOver && 'At least '}
             {many(count, 'dead letter')} of <Text>{types.join(', ')}</Text>, the first <Time at={firstAt} />, the last{' '}
             <Time at={lastAt} />
           </>
@@ -57,7 +57,7 @@ function Opened({ cause, causes: { nowMs, isOver } }: { cause: CauseInfo; causes
       >
         {may('replay') && (
           <Act
-            label={`Replay ${number(count)}…`}
+            label={`Replay ${number(count)}${isOver ? '' : '+'}…`}
             kind="main"
             does={() => actOnCause('replay', cause, { asOf: nowMs, isOver })}
           />

@@ -2,7 +2,7 @@
 import { useLocation } from 'preact-iso'
 import type { CauseInfo, Causes } from '../../job-api.ts'
 import { may, useAnswer } from '../ask.ts'
-import { actOnCause, Cause } from '../job/cause-parts.tsx'
+import { actOnCause, Cause, pauseAfterCauses } from '../job/cause-parts.tsx'
 import { Act } from '../parts/act.tsx'
 import { Head } from '../parts/head.tsx'
 import { Empty, Shown } from '../parts/notice.tsx'
@@ -13,8 +13,6 @@ import { Time } from '../parts/time.tsx'
 import { many, number } from '../parts/words.ts'
 import { path, to } from '../place.ts'
 
-const EVERY_MS = 5_000
-
 /** What is left where there are too many causes to keep apart: nobody can tell its jobs from others. */
 const isRest = ({ id }: CauseInfo): boolean => id === 'other'
 const placeOf = ({ id }: CauseInfo): string => path('dead', id)
@@ -23,7 +21,7 @@ export function DeadScreen() {
   const { url } = useLocation()
   const query = new URLSearchParams(url.split('?')[1] ?? '')
   const asked = new URLSearchParams([...query].filter(([name]) => name === 'lane' || name === 'type'))
-  const look = useAnswer<Causes>(`causes${asked.size > 0 ? `?${asked}` : ''}`, { everyMs: EVERY_MS })
+  const look = useAnswer<Causes>(`causes${asked.size > 0 ? `?${asked}` : ''}`, { everyMs: pauseAfterCauses })
   const where = [...asked.values()].join(', ')
   return (
     <div class="one-line">
@@ -93,7 +91,7 @@ const columnsAt = (nowMs: number, isOver: boolean): readonly Column<CauseInfo>[]
       may('replay') &&
       !isRest(cause) && (
         <Act
-          label={`Replay ${number(cause.count)}…`}
+          label={`Replay ${number(cause.count)}${isOver ? '' : '+'}…`}
           about={cause.text}
           does={() => actOnCause('replay', cause, { asOf: nowMs, isOver })}
         />

@@ -10,6 +10,7 @@ import { Fields } from '../job/fields.tsx'
 import { JobActs } from '../job/job-acts.tsx'
 import { Logs } from '../job/logs.tsx'
 import { Neighbours } from '../job/neighbours.tsx'
+import { Progress } from '../job/progress.tsx'
 import { Steps } from '../job/steps.tsx'
 import { Values } from '../job/values.tsx'
 import { Way } from '../job/way.tsx'
@@ -78,6 +79,7 @@ function Screen({ job: found }: { job: Job }) {
         <JobActs job={found} />
       </Head>
       <Why job={found} />
+      <Progress job={job} />
       {found.explanation.steps !== undefined && <Steps job={found} />}
       <div class="course">
         <Way way={way} state={state} />

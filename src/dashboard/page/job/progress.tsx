@@ -1,0 +1,29 @@
+/** What the handler of a running job said last with `ctx.progress`: a share as a bar, a text as it is, anything else as a tree. */
+import type { Job } from '../../job-api.ts'
+import { Text } from '../parts/text.tsx'
+import { Value } from '../parts/value.tsx'
+
+export const isShare = (progress: unknown): progress is number =>
+  typeof progress === 'number' && progress >= 0 && progress <= 1
+
+export function Progress({ job: { state, progress } }: { job: Job['job'] }) {
+  if (state !== 'running' || progress === null || progress === undefined) return null
+  return (
+    <section class="job-progress" aria-label="Progress">
+      <h2>Progress</h2>
+      {isShare(progress) ? (
+        <p class="share">
+          <progress value={progress} max={1} aria-label="How much is done" /> {Math.round(progress * 100)} %
+        </p>
+      ) : typeof progress === 'string' ? (
+        <p>
+          <Text>{progress}</Text>
+        </p>
+      ) : (
+        <div class="tree code">
+          <Value value={progress} />
+        </div>
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,136 @@
+/** The dashboard in a real browser after something went wrong a while ago: the clock of the store is set back for that. */
+
+import type { Browser, Page } from 'playwright-core'
+import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest'
+import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
+import { connectWith } from '#dist/src/client/client.js'
+import { systemClock, systemTimers } from '#dist/src/core/clock.js'
+import { systemRandom } from '#dist/src/core/random.js'
+import { launchChromium } from '../support/chromium.ts'
+import { serve } from '../support/dashboard.ts'
+import * as protocol from '../support/protocol.ts'
+import { silent } from '../support/silent.ts'
+
+const HOUR_MS = 3_600_000
+
+let agoMs = 0
+const clock = { now: () => systemClock.now() - agoMs, monotonic: () => systemClock.monotonic() }
+const platform = { clock, timers: systemTimers, random: systemRandom }
+const store = new MemoryBackend('incident', { ...platform, namespace: 'test', warn: () => {}, openDeadlineMs: 1_000 })
+const hf = connectWith({ ...platform, backend: store, options: { logger: silent } })
+const ids = { patient: '', orphan: '', late: '' }
+let browser: Browser
+let page: Page
+let base: string
+
+beforeAll(async () => {
+  browser = await launchChromium()
+  agoMs = 2 * HOUR_MS
+  ids.patient = (await protocol.put(store, { payload: JSON.stringify('x'.repeat(2 ** 20 - 2)) })).id
+  agoMs = HOUR_MS
+  const attempt = await protocol.claimOne(store)
+  agoMs -= 2_000
+  await protocol.settle(store, { ...protocol.dead(attempt), durationMs: 2_000 })
+  // The last worker of a lane has all its slots taken, and is never heard of again.
+  agoMs = 18_000
+  await protocol.announce(store, [protocol.beatOf('worker-a', { lanes: ['mail'], concurrency: 1, running: 1 })])
+  ids.orphan = (await protocol.put(store, { lane: 'mail' })).id
+  await protocol.claimOne(store, { lanes: ['mail'], leaseMs: 5_000 })
+  ids.late = (await protocol.put(store, { lane: 'mail', deadlineAt: clock.now() + 10_000 })).id
+  agoMs = 0
+})
+
+afterAll(async () => {
+  await browser?.close()
+  await hf.close()
+})
+
+beforeEach(async () => {
+  base = await serve(hf.dashboard())
+  page = await browser.newPage({ viewport: { width: 390, height: 844 }, hasTouch: true })
+  page.setDefaultTimeout(10_000)
+})
+
+afterEach(() => page.close())
+
+test('a worker that died is said to be gone and never busy, and what it left behind leads to the cure', async () => {
+  await page.goto(base)
+  await page.getByText('no live worker').waitFor()
+  for (const [id, why] of [
+    [ids.late, /deadline has passed/],
+    [ids.orphan, /worker-a was last heard of/],
+    [ids.orphan, /lease ran out .* ago/],
+  ] as const) {
+    await page.goto(`${base}/jobs/${id}`)
+    expect(await page.locator('.why').innerText()).not.toMatch(/busy|slots? .* taken/)
+    await page.locator('.why li', { hasText: why }).getByRole('link', { name: 'Workers' }).click()
+    await page.getByText('will be taken back when the leases end').waitFor()
+    await page.locator('main').getByText('worker-a').first().waitFor()
+  }
+})
+
+test('an attempt of 2 s is readable beside a wait of an hour', async () => {
+  await page.goto(`${base}/jobs/${ids.patient}`)
+  const attempts = page.getByRole('region', { name: 'Attempts' })
+  const widthOf = async (part: string) => (await attempts.locator(part).boundingBox())?.width ?? 0
+  for (const width of [390, 1280]) {
+    await page.setViewportSize({ width, height: 844 })
+    expect(await attempts.locator('.took').innerText()).toMatch(/^2 s\s+waited 60 min/)
+    expect(await widthOf('.run')).toBeGreaterThan(80)
+    expect(await widthOf('.wait')).toBeLessThanOrEqual((await widthOf('.run')) + 1)
+  }
+  await attempts.getByRole('button', { name: 'Waits in full length' }).click()
+  await expect.poll(() => widthOf('.run')).toBeLessThan(10)
+})
+
+test('by thumb a dead letter is found and replayed, once for a double press; its input of 1 MiB stays out of the page', async () => {
+  await page.goto(base)
+  await page.getByRole('navigation').getByRole('link', { name: 'Dead' }).tap()
+  await page.locator('tbody .row-link', { hasText: 'no use' }).tap()
+  await page.getByRole('link', { name: 'Open it' }).tap()
+  await page.getByText('Dead-lettered with').waitFor()
+  await page.getByRole('tab', { name: 'Input' }).tap()
+  const values = page.waitForResponse(/\/values$/)
+  await page.getByRole('button', { name: 'Show input' }).tap()
+  await page.getByRole('link', { name: 'Save it as a file' }).waitFor()
+  expect((await (await values).body()).length).toBeLessThan(1_000)
+  const replay = page.getByRole('button', { name: 'Replay', exact: true })
+  expect((await replay.boundingBox())?.height).toBeGreaterThanOrEqual(44)
+  await replay.evaluate((button) => [button.click(), button.click()])
+  await page.locator('h1 .state.is-queued').waitFor()
+  expect((await hf.list({})).jobs.filter(({ replayOf }) => replayOf === ids.patient)).toHaveLength(1)
+})
+
+test('a hidden page asks nothing, and goes on when it is seen again', async () => {
+  const hide = (isHidden: boolean) =>
+    page.evaluate(`Object.defineProperty(document, 'hidden', { value: ${isHidden}, configurable: true })
+      document.dispatchEvent(new Event('visibilitychange'))`)
+  await page.clock.install()
+  await page.goto(base)
+  await page.locator('.figure').first().waitFor()
+  await hide(true)
+  await page.evaluate('{ const ask = fetch; window.asked = 0; window.fetch = (...all) => (asked++, ask(...all)) }')
+  await page.clock.fastForward(120_000)
+  expect(await page.evaluate('asked')).toBe(0)
+  await hide(false)
+  await expect.poll(() => page.evaluate('asked')).toBeGreaterThan(0)
+})
+
+test('a reader sees no input and no action; a page of another origin changes nothing', async () => {
+  await page.goto(`${await serve(hf.dashboard({ authorize: () => 'read' }))}/jobs/${ids.patient}`)
+  await page.getByRole('tab', { name: 'Input' }).click()
+  await page.getByText('You may not see inputs').waitFor()
+  expect(await page.getByRole('button', { name: /replay|remove/i }).count()).toBe(0)
+  const lane = `${base}/api/lanes/mail`
+  const form = `<form method="post" enctype="text/plain" action="${lane}"><input name='{"paused":true,"requestId":"' value='"}'><button>Go`
+  await page.goto(await serve(async () => new Response(form, { headers: { 'content-type': 'text/html' } })))
+  const write = {
+    method: 'POST',
+    headers: { 'content-type': 'application/json', 'x-holdfast': '1' },
+    body: '{"paused":true,"requestId":"r"}',
+  }
+  await expect(page.evaluate(`fetch('${lane}', ${JSON.stringify(write)})`)).rejects.toThrow('Failed to fetch')
+  await page.getByRole('button').click()
+  await page.getByText('FORBIDDEN').waitFor()
+  expect(await hf.policies()).toEqual([])
+})
