@@ -20,9 +20,9 @@ const OURS = [...EVERYWHERE, ...STEPS, 'ordered', 'schedules', 'stream', 'long-s
 
 export const STORES = {
   memory: OURS,
-  sqlite: [...OURS, 'transactional'],
-  redis: [...OURS, 'idle', 'processes'],
-  postgres: [...OURS, 'processes', 'transactional', 'steady', 'held-xmin', 'notify'],
+  sqlite: [...OURS, 'transactional', 'dashboard'],
+  redis: [...OURS, 'idle', 'processes', 'dashboard'],
+  postgres: [...OURS, 'processes', 'transactional', 'steady', 'held-xmin', 'notify', 'dashboard'],
 }
 
 const EMBEDDED = ['process', 'enqueue-one', 'enqueue-concurrent', 'enqueue-bulk']

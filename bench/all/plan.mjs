@@ -70,6 +70,7 @@ const ROWS = {
     ['latency', '', '--runs 1'],
     ['memory', ONCE, '--jobs 50000'],
     ['ordered', '', '--jobs 20000 --runs 1', HALF_OF_UNORDERED],
+    ['dashboard', ONCE, '--jobs 20000'],
     ['steps', '', '', { rate: 10_000 }],
     ['steps-one', '', ''],
     ['resume', '', '--jobs 5 --runs 1'],

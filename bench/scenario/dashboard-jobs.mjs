@@ -1,0 +1,80 @@
+// What `dashboard` looks at: `jobs` that have ended, one in a hundred as a dead letter, and as many that wait, in 20 lanes. The SQL stores are
+// given the first 2,000 of each kind by a client and the rest as copies of these rows, which takes a fraction of the time.
+import Database from 'better-sqlite3'
+import { defineJob, handle, retry } from '../holdfast.mjs'
+import { inputs, prove } from './shared.mjs'
+
+const LANES = Array.from({ length: 20 }, (_, index) => `lane-${index}`)
+const TYPES = LANES.map((queue) => defineJob(`${queue}.task`, { queue, retry: retry.none() }))
+const BATCH = 2_000
+
+async function enqueue(hf, count, payloadBytes) {
+  for (let from = 0; from < count; from += BATCH) {
+    const some = inputs(from, Math.min(BATCH, count - from), payloadBytes)
+    await hf.enqueueMany(some.map((input) => ({ job: TYPES[input.index % TYPES.length], input })))
+  }
+}
+
+async function work(hf, count) {
+  let left = count
+  let reached = () => {}
+  const enough = new Promise((resolve) => {
+    reached = resolve
+  })
+  const run = async ({ index }) => {
+    left -= 1
+    if (left === 0) reached()
+    if (index % 101 === 0) throw new Error(`there is no user ${index}`)
+  }
+  const worker = await hf.worker({ handlers: TYPES.map((type) => handle(type, run)), concurrency: 1_000 })
+  await enough
+  await worker.stop()
+}
+
+/** A copy has numbers of its own from `base` on, and its own digits at the beginning of the random part of its id. */
+const copied = (columns, base) =>
+  columns.map(
+    (name) =>
+      ({
+        seq: `seq + ${base} + copy * ${BATCH}`,
+        id: 'substr(id, 1, length(id) - 16) || (100000 + copy) || substr(id, length(id) - 9)',
+      })[name] ?? name,
+  )
+
+const COPY = {
+  sqlite({ url }, table, { copies, base }) {
+    const db = new Database(url.slice('sqlite:'.length))
+    db.pragma('cache_size = -500000')
+    const columns = db.pragma(`table_info(holdfast_${table})`).map(({ name }) => name)
+    db.exec(`CREATE TEMP TABLE first AS SELECT * FROM holdfast_${table};
+      WITH RECURSIVE copies (copy) AS (SELECT 1 UNION ALL SELECT copy + 1 FROM copies WHERE copy < ${copies})
+      INSERT INTO holdfast_${table} (${columns}) SELECT ${copied(columns, base)} FROM copies CROSS JOIN first`)
+    db.close()
+  },
+  async postgres({ server }, table, { copies, base }) {
+    const columns = Object.keys((await server.query(`SELECT * FROM holdfast.${table} LIMIT 1`))[0])
+    await server.query(`WITH first AS MATERIALIZED (SELECT * FROM holdfast.${table})
+      INSERT INTO holdfast.${table} (${columns}) OVERRIDING SYSTEM VALUE
+      SELECT rows.* FROM generate_series(1, ${copies}) AS copy,
+        LATERAL (SELECT ${copied(columns, base)} FROM first OFFSET 0) AS rows`)
+    if (table === 'archive') await server.query(`UPDATE holdfast.counter SET jobs = jobs * ${copies + 1}`)
+    // As the server would within a minute. Nothing is vacuumed: a backlog that has just come is not.
+    await server.query(`ANALYZE holdfast.${table}`)
+  },
+}
+
+export async function fill(hf, options) {
+  const { store, jobs, payloadBytes } = options
+  const copies = store in COPY && jobs % BATCH === 0 ? jobs / BATCH - 1 : 0
+  const first = jobs / (copies + 1)
+  await enqueue(hf, first, payloadBytes)
+  await work(hf, first)
+  await enqueue(hf, first, payloadBytes)
+  if (copies > 0) {
+    await COPY[store](options, 'archive', { copies, base: BATCH })
+    await COPY[store](options, 'job', { copies, base: jobs })
+  }
+  const { queued, completed, dlq } = (await hf.stats()).counts
+  prove('waiting', queued, jobs)
+  prove('ended', completed + dlq, jobs)
+}
