@@ -14,10 +14,11 @@ DELETE FROM holdfast_job_log WHERE job_seq IN (
   WHERE recorded = 1
 );
 
+-- With a limit of 0 nothing is looked up: a store without steps and signals pays for neither.
 DELETE FROM holdfast_job_step WHERE seq IN (
   SELECT step.seq FROM (
     SELECT seq, recorded FROM holdfast_archive INDEXED BY holdfast_archive_keep
-    WHERE ns = :ns AND keep_until <= :now ORDER BY keep_until LIMIT :limit
+    WHERE ns = :ns AND keep_until <= :now ORDER BY keep_until LIMIT iif((SELECT max(seq) FROM holdfast_job_step) IS NULL, 0, :limit)
   ) AS old CROSS JOIN holdfast_job_step AS step ON step.seq > old.seq << 14 AND step.seq < (old.seq + 1) << 14
   WHERE old.recorded = 1
 );
@@ -25,7 +26,7 @@ DELETE FROM holdfast_job_step WHERE seq IN (
 DELETE FROM holdfast_job_signal WHERE job_seq IN (
   SELECT seq FROM (
     SELECT seq, recorded FROM holdfast_archive INDEXED BY holdfast_archive_keep
-    WHERE ns = :ns AND keep_until <= :now ORDER BY keep_until LIMIT :limit
+    WHERE ns = :ns AND keep_until <= :now ORDER BY keep_until LIMIT iif((SELECT max(job_seq) FROM holdfast_job_signal) IS NULL, 0, :limit)
   )
   WHERE recorded = 1
 );

@@ -32,6 +32,7 @@ DELETE FROM holdfast_job_log WHERE job_seq IN (
   ORDER BY seq LIMIT :limit
 );
 
+-- With a limit of 0 nothing is looked up: a store without steps and signals pays for neither.
 DELETE FROM holdfast_job_step WHERE seq IN (
   SELECT step.seq FROM (
     SELECT seq FROM holdfast_archive INDEXED BY holdfast_archive_lane
@@ -42,7 +43,7 @@ DELETE FROM holdfast_job_step WHERE seq IN (
       SELECT seq FROM holdfast_archive INDEXED BY holdfast_archive_lane
       WHERE ns = :ns AND lane = :lane AND state = :state ORDER BY seq DESC LIMIT 1 OFFSET :count
     )
-    ORDER BY seq LIMIT :limit
+    ORDER BY seq LIMIT iif((SELECT max(seq) FROM holdfast_job_step) IS NULL, 0, :limit)
   ) AS old CROSS JOIN holdfast_job_step AS step ON step.seq > old.seq << 14 AND step.seq < (old.seq + 1) << 14
 );
 
@@ -55,7 +56,7 @@ DELETE FROM holdfast_job_signal WHERE job_seq IN (
     SELECT seq FROM holdfast_archive INDEXED BY holdfast_archive_lane
     WHERE ns = :ns AND lane = :lane AND state = :state ORDER BY seq DESC LIMIT 1 OFFSET :count
   )
-  ORDER BY seq LIMIT :limit
+  ORDER BY seq LIMIT iif((SELECT max(job_seq) FROM holdfast_job_signal) IS NULL, 0, :limit)
 );
 
 DELETE FROM holdfast_archive WHERE seq IN (
