@@ -61,6 +61,7 @@ const ROOMS: readonly (readonly [string, RegExp])[] = [
   ['dashboard', /^src\/dashboard\//],
   ['client', /^src\/client\//],
   ['index', /^src\/index\.ts$/],
+  ['testing', /^src\/testing\//],
   ['adapters', /^src\/adapters\//],
   ['cli', /^src\/cli\//],
   // Where threads begin: it imports workers, and nothing imports it.
@@ -106,6 +107,7 @@ describe('imports', () => {
     // Threads that host a part of a store are parts of the backends.
     const hosted: Readonly<Record<string, RegExp>> = {
       'workers/sqlite-store.ts': /^src\/(backends\/(sqlite\/|lease\/lease-stand-in)|core\/(clock|random))/,
+      'workers/thread-steps.ts': /^src\/transactions\/step-commit/,
       'workers/lease-keeper.ts':
         /^src\/(backends\/(lease\/(lease-policy|lease-stand-in|remote-login)|(redis|postgres)\/renewer)|core\/(clock|random))\b/,
     }

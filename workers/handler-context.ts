@@ -13,6 +13,7 @@ import { HoldfastError } from '../src/core/errors.ts'
 import { writtenForm } from '../src/core/instant.ts'
 import type { RetryPolicy } from '../src/core/job.ts'
 import { loggedLine } from '../src/core/log-fields.ts'
+import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
 import type { LogLevel, RunMessage, ThreadContract, ThreadEnqueue } from './handler-protocol.ts'
 import type { MainLink, TaskScope } from './main-link.ts'
@@ -152,6 +153,7 @@ class ThreadContext implements JobContext<unknown> {
   readonly publish: JobContext['publish']
   readonly parents: JobContext['parents']
   readonly step: JobContext['step']
+  readonly transaction: JobContext['transaction']
   readonly sleep: JobContext['sleep']
   readonly waitFor: JobContext['waitFor']
   readonly #scope: TaskScope
@@ -196,6 +198,7 @@ class ThreadContext implements JobContext<unknown> {
       return steps
     }
     this.step = (...call) => inSteps().step(...call)
+    this.transaction = (name, run) => inSteps().transaction(name, run, setup.transaction) as Promise<never>
     this.sleep = (...call) => inSteps().sleep(...call)
     this.waitFor = (...call) => inSteps().waitFor(...call)
   }
@@ -209,6 +212,7 @@ export interface ContextSetup {
   readonly message: RunMessage
   /** What the module's `setup()` returned. */
   readonly context: unknown
+  readonly transaction: OpenTransaction | null
 }
 
 export function createContext(scope: TaskScope, link: MainLink, setup: ContextSetup): JobContext<unknown> {

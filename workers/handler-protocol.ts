@@ -9,6 +9,7 @@ import type { EnqueueOptions } from '../src/contract/contract.ts'
 import type { ErrorCode } from '../src/core/errors.ts'
 import type { Failure, JobId, RetryPolicy } from '../src/core/job.ts'
 import type { LeftOut } from '../src/core/returned.ts'
+import type { CommitOrder } from '../src/transactions/step-commit.ts'
 
 /** Handed to a thread at its start: the modules it may load. Tasks name them by position. */
 export interface ThreadData {
@@ -134,6 +135,7 @@ export type LogLevel = 'trace' | 'debug' | 'info' | 'warn' | 'error' | 'fatal'
 
 /** A step, sleep or wait as the handler named it, unchecked. */
 export interface ThreadStep {
+  readonly task: number
   readonly name: unknown
   /** What it was given beside: options, or until when it sleeps. */
   readonly options: unknown
@@ -153,7 +155,13 @@ export type ThreadMessage =
   | { readonly type: 'unbegun'; readonly task: number }
   | { readonly type: 'progress'; readonly task: number; readonly call: number; readonly value: unknown }
   | { readonly type: 'parents'; readonly task: number; readonly call: number }
-  | ({ readonly type: 'step'; readonly task: number; readonly call: number } & ThreadStep)
+  | ({ readonly type: 'step'; readonly call: number } & ThreadStep)
+  | ({ readonly type: 'transaction'; readonly call: number } & ThreadStep)
+  /** That transaction is about to write its record. */
+  | { readonly type: 'number'; readonly task: number; readonly call: number; readonly step: number }
+  /** The handler has failed while steps of it run. */
+  | { readonly type: 'lastWords'; readonly task: number; readonly call: number }
+  | { readonly type: 'turned'; readonly task: number }
   /** The function of that step has ended; `failure` undefined: well. */
   | {
       readonly type: 'stepped'
@@ -163,7 +171,7 @@ export type ThreadMessage =
       readonly failure: Failure | undefined
     }
   /** A sleep or a wait for a signal begins. It is answered to `awaited`. */
-  | ({ readonly type: 'wait'; readonly task: number; readonly wait: number; readonly isSleep: boolean } & ThreadStep)
+  | ({ readonly type: 'wait'; readonly wait: number; readonly isSleep: boolean } & ThreadStep)
   | { readonly type: 'awaited'; readonly task: number; readonly call: number; readonly wait: number }
   | {
       readonly type: 'publish'
@@ -205,6 +213,10 @@ export type MainMessage =
   | { readonly type: 'abort'; readonly task: number; readonly reason: AbortReason }
   | { readonly type: 'forget'; readonly task: number }
   | { readonly type: 'step'; readonly call: number; readonly key: string; readonly attempt: number }
+  /** Run that transaction; answered by `stepped`. */
+  | { readonly type: 'commit'; readonly call: number; readonly key: string; readonly order: CommitOrder }
+  /** Answered by `turned`, when the handler has done what it does at once with all that came before. */
+  | { readonly type: 'turn'; readonly task: number }
   | { readonly type: 'late'; readonly call: number; readonly reason: AbortReason }
   | { readonly type: 'resolve'; readonly call: number; readonly value: unknown }
   | { readonly type: 'reject'; readonly call: number; readonly error: ErrorMessage }

@@ -3,6 +3,8 @@
  * One line for life; one attempt at a time is current. An abort may arrive before its task does, since
  * the two travel on different ports: it is kept until that task begins or the main thread says to forget it.
  */
+
+import { systemTimers } from '../src/core/clock.ts'
 import { HoldfastError } from '../src/core/errors.ts'
 import type { AbortReason, ErrorMessage, MainMessage, ThreadMessage } from './handler-protocol.ts'
 import { type Line, LogWindow } from './log-window.ts'
@@ -21,6 +23,8 @@ export class TaskScope {
   onLeave: (reason: HoldfastError) => void = () => undefined
   /** Told of the abort, before anybody can listen to the signal. */
   onAbort: () => void = () => undefined
+  /** Waits for the steps that still run; null: the handler has used none. */
+  lastWords: (() => Promise<unknown>) | null = null
   #reason: HoldfastError | null = null
   #controller: AbortController | null = null
 
@@ -63,7 +67,7 @@ export interface MainPort {
 }
 
 /** What is said of a call before it is answered. */
-export type StepOrder = Extract<MainMessage, { type: 'step' | 'late' }>
+export type StepOrder = Extract<MainMessage, { type: 'step' | 'commit' | 'late' }>
 
 interface Call {
   readonly task: number
@@ -173,6 +177,12 @@ export class MainLink {
       case 'forget':
         this.#earlyAborts.delete(message.task)
         return
+      case 'turn':
+        systemTimers.defer(() => {
+          if (this.#current?.task === message.task) this.tell(this.#current, { type: 'turned', task: message.task })
+        })
+        return
+      case 'commit':
       case 'step':
       case 'late':
         this.#calls.get(message.call)?.told?.(message)

@@ -12,6 +12,7 @@ import { toFailure } from '../src/core/failure.ts'
 import { importModule } from '../src/core/import-module.ts'
 import { retryDelay } from '../src/core/retry-delay.ts'
 import { type LeftOut, salvage } from '../src/core/returned.ts'
+import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
 import { createContext } from './handler-context.ts'
 import type { LoadMessage, LoadReply, RunMessage, RunReply } from './handler-protocol.ts'
@@ -20,6 +21,7 @@ import type { MainLink, TaskScope } from './main-link.ts'
 interface LoadedModule {
   readonly handler: (input: unknown, context: JobContext<unknown>) => unknown
   readonly context: unknown
+  readonly transaction: OpenTransaction | null
 }
 
 const asObject = (value: unknown): object | null =>
@@ -31,6 +33,12 @@ function member(namespace: object, key: string): unknown {
   if (typeof own === 'function') return own
   const inner = asObject(Reflect.get(namespace, 'default'))
   return inner === null ? own : Reflect.get(inner, key)
+}
+
+/** Its `transaction` is also given what `setup()` returned, where the pool of a module usually is. */
+function openerOf(namespace: object, context: unknown): OpenTransaction | null {
+  const open = member(namespace, 'transaction')
+  return typeof open === 'function' ? (work) => open(work, context) : null
 }
 
 function invalid(href: string, problem: string, cause?: unknown): HoldfastError {
@@ -116,12 +124,19 @@ export class ModuleRunner {
     try {
       requireTime(scope, message[17])
       const module = this.#loaded[message[1]] ?? (await this.#loadFor(scope, message))
-      const context = createContext(scope, this.#link, { message, context: module.context })
+      const context = createContext(scope, this.#link, {
+        message,
+        context: module.context,
+        transaction: module.transaction,
+      })
       if (message[15]) this.#link.started(scope)
       const outcome = readOutput(await outputOf(scope, module.handler(arrived(message[2]), context)))
       this.#link.conclude(scope)
       return [scope.sent, ...outcome]
     } catch (error) {
+      // What its steps still bring is kept, unless they were told to end.
+      if (scope.lastWords !== null && scope.reason === null)
+        await Promise.allSettled([outputOf(scope, scope.lastWords())])
       this.#link.conclude(scope)
       if (error instanceof NotLoaded) return [scope.sent, undefined, toFailure(error.cause), undefined, true]
       const failure = toFailure(error, (delay) => retryDelay(delay, systemClock))
@@ -160,7 +175,11 @@ export class ModuleRunner {
     } catch (error) {
       throw invalid(href, `its setup() failed: ${messageOf(error)}`, error)
     }
-    const module: LoadedModule = { handler: handler as LoadedModule['handler'], context }
+    const module: LoadedModule = {
+      handler: handler as LoadedModule['handler'],
+      context,
+      transaction: openerOf(namespace, context),
+    }
     this.#loaded[position] = module
     return module
   }

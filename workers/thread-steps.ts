@@ -8,13 +8,21 @@ import { Awaited } from '../src/core/awaited.ts'
 import { systemClock } from '../src/core/clock.ts'
 import { arrived } from '../src/core/crossing.ts'
 import { HoldfastError, invalidArgument } from '../src/core/errors.ts'
-import { toFailure } from '../src/core/failure.ts'
+import { ofStep, toFailure } from '../src/core/failure.ts'
 import { retryDelay } from '../src/core/retry-delay.ts'
+import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
 import type { StepAnswer, ThreadStep } from './handler-protocol.ts'
 import type { MainLink, StepOrder, TaskScope } from './main-link.ts'
 
 type StepFunction = (step: StepInfo) => unknown
+
+interface Asked {
+  readonly type: 'step' | 'transaction'
+  readonly name: string
+  readonly run: unknown
+  readonly options?: StepOptions | undefined
+}
 
 /** The step that code runs in. */
 const inside = new AsyncLocalStorage<{ readonly name: string; readonly key: string; enqueued: number }>()
@@ -35,14 +43,37 @@ export class ThreadSteps {
   constructor(scope: TaskScope, link: MainLink) {
     this.#scope = scope
     this.#link = link
+    scope.lastWords = () => link.call(scope, (call) => ({ type: 'lastWords', task: scope.task, call }))
   }
 
   readonly step = ((name: string, run: StepFunction, options?: StepOptions): Promise<unknown> => {
-    const answer = this.#step(name, run, options)
-    // A handler may leave the promise alone.
-    answer.catch(() => undefined)
-    return answer
+    let late = new AbortController()
+    const answer = this.#ask({ type: 'step', name, run, options }, (order) => {
+      if (order.type === 'late') late.abort(new HoldfastError(order.reason.code, order.reason.message))
+      if (order.type !== 'step') return null
+      late = new AbortController()
+      return resultOf(run, new CalledStep(name, order, [this.#scope.signal, late.signal]))
+    })
+    return ofStep(name, answer)
   }) as StepContext['step']
+
+  transaction(name: string, run: (transaction: never) => unknown, open: OpenTransaction | null): Promise<unknown> {
+    const { task } = this.#scope
+    const commit = async ({ call: step, key, order }: Extract<StepOrder, { type: 'commit' }>): Promise<void> => {
+      // Only now: it brings the codec and the adapters, which no other thread needs.
+      const { commitStep } = await import('../src/transactions/step-commit.ts')
+      await commitStep({
+        ...{ order, open, run, clock: systemClock },
+        askNumber: () =>
+          this.#link.call(this.#scope, (call) => ({ type: 'number', task, call, step })) as Promise<number>,
+        inside: (call) => inside.run({ name, key, enqueued: 0 }, call),
+      })
+    }
+    const answer = this.#ask({ type: 'transaction', name, run }, (order) =>
+      order.type === 'commit' ? commit(order) : null,
+    )
+    return ofStep(name, answer)
+  }
 
   readonly sleep = ((name: string, until: unknown): Promise<unknown> =>
     this.#wait(name, until, true)) as StepContext['sleep']
@@ -50,35 +81,38 @@ export class ThreadSteps {
   readonly waitFor = ((name: string, options: WaitForOptions): Promise<unknown> =>
     this.#wait(name, options, false)) as StepContext['waitFor']
 
-  async #step(name: string, run: StepFunction, options: StepOptions | undefined): Promise<unknown> {
+  /** `obey` does what the main thread says, and gives what that is to be told; null: nothing. */
+  async #ask(
+    { type, name, run, options }: Asked,
+    obey: (order: StepOrder) => Promise<unknown> | null,
+  ): Promise<unknown> {
     if (typeof run !== 'function') throw invalidArgument('run', `'${String(name)}' needs a function`)
     const { task } = this.#scope
     const named = namedAs(name, options)
     let thrown: unknown
-    let late = new AbortController()
+    let latest: Promise<unknown> | null = null
     const told = (order: StepOrder): void => {
-      if (order.type === 'late') {
-        late.abort(new HoldfastError(order.reason.code, order.reason.message))
-        return
-      }
-      late = new AbortController()
-      const info = new CalledStep(name, order, [this.#scope.signal, late.signal])
-      this.#run(info, run, order.call).catch((error: unknown) => {
-        thrown = error
-        const failure = toFailure(error, (delay) => retryDelay(delay, systemClock))
-        this.#link.tell(this.#scope, { type: 'stepped', task, step: order.call, value: undefined, failure })
+      const work = obey(order)
+      if (work === null) return
+      latest = work
+      void Promise.allSettled([work]).then(([end]) => {
+        // A try that has timed out must not answer for the next one.
+        if (work !== latest) return
+        const isDone = end.status === 'fulfilled'
+        if (!isDone) thrown = end.reason
+        const failure = isDone ? undefined : toFailure(thrown, (delay) => retryDelay(delay, systemClock))
+        this.#link.tell(this.#scope, {
+          type: 'stepped',
+          task,
+          step: order.call,
+          value: isDone ? end.value : undefined,
+          failure,
+        })
       })
     }
-    const answer = await this.#link.call(this.#scope, (call) => ({ type: 'step', task, call, ...named }), told)
+    const answer = await this.#link.call(this.#scope, (call) => ({ type, task, call, ...named }), told)
     if ('hasThrown' in (answer as StepAnswer)) throw thrown
     return arrived((answer as { readonly value: unknown }).value)
-  }
-
-  async #run(info: StepInfo, run: StepFunction, step: number): Promise<void> {
-    const { task } = this.#scope
-    const { name, key } = info
-    const value = sendable(await inside.run({ name, key, enqueued: 0 }, run, info), 'result')
-    this.#link.tell(this.#scope, { type: 'stepped', task, step, value, failure: undefined })
   }
 
   /** Begins at once, and is answered when somebody waits for it. */
@@ -106,7 +140,11 @@ export class ThreadSteps {
   }
 }
 
-const namedAs = (name: unknown, options: unknown): ThreadStep => ({
+async function resultOf(run: StepFunction, info: StepInfo): Promise<unknown> {
+  return sendable(await inside.run({ name: info.name, key: info.key, enqueued: 0 }, run, info), 'result')
+}
+
+const namedAs = (name: unknown, options: unknown): Omit<ThreadStep, 'task'> => ({
   name: sendable(name, 'name'),
   options: sendable(options, 'options') ?? null,
   outer: inside.getStore()?.name ?? null,

@@ -68,7 +68,7 @@ export function requireCapabilities(have: Capabilities, want: Partial<Capabiliti
 
 /** Throws UNSUPPORTED naming the capability that a call needs. */
 export function refuseWithout(
-  name: 'schedules' | 'continuations' | 'partitions' | 'streams' | 'steps',
+  name: 'schedules' | 'continuations' | 'partitions' | 'streams' | 'steps' | 'transactionalEnqueue',
   store: Store,
   offer: string,
 ): void {

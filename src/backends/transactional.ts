@@ -5,7 +5,7 @@
  */
 import type { HoldfastError } from '../core/errors.ts'
 import type { JobDefinition } from '../core/job.ts'
-import type { EnqueueResult, NewEvent } from './protocol/index.ts'
+import type { EnqueueResult, LeaseRef, NewEvent } from './protocol/index.ts'
 
 export type Dialect = 'postgres' | 'sqlite'
 
@@ -51,6 +51,15 @@ export function readPlaced(text: string): TransactionalPublished {
   return { partition, offset }
 }
 
+/** How the record of a step is written, as plain data. A statement that gives no row has found the job not held. */
+export interface RecordWrite {
+  readonly dialect: Dialect
+  /** Each with the names of its values, in order. */
+  readonly statements: readonly { readonly text: string; readonly names: readonly string[] }[]
+  /** All but those of the record: `number`, `head`, `value` and `duration_ms`. */
+  readonly values: Readonly<Record<string, TransactionValue>>
+}
+
 /** The half of a store that writes through a caller's transaction. It uses no connection of the store. */
 export interface TransactionalEnqueue {
   readonly dialect: Dialect
@@ -62,6 +71,7 @@ export interface TransactionalEnqueue {
   publish(events: readonly TransactionalEvent[]): TransactionSteps<readonly TransactionalPublished[] | null>
   /** An event was written, and who waits for it may hear of it once `onEnd` says that the transaction has ended; null: nobody will say so. */
   published?(event: TransactionalEvent, onEnd: ((listener: () => void) => void) | null): void
+  recordWrite(lease: LeaseRef): RecordWrite
   /** The error for what the caller's library threw. */
   toError(cause: unknown): HoldfastError
 }

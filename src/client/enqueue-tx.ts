@@ -15,6 +15,7 @@ import {
   type AsynchronousTransaction,
   type CallerTransaction,
   refuse,
+  requireDialect,
   type SynchronousTransaction,
 } from '../transactions/caller-transaction.ts'
 import { recogniseTransaction } from '../transactions/recognise.ts'
@@ -126,12 +127,10 @@ async function enqueueLater(
   }
 }
 
-const NAMES = { postgres: 'PostgreSQL', sqlite: 'SQLite' } as const
-
-export function storeOf(backend: BackendActor, { dialect }: CallerTransaction): TransactionalEnqueue {
+export function storeOf(backend: BackendActor, caller: CallerTransaction): TransactionalEnqueue {
   const store = backend.transactional()
-  if (dialect === store.dialect) return store
-  throw refuse(`it is one of ${NAMES[dialect]}, and the jobs are in ${NAMES[store.dialect]}`)
+  requireDialect(caller, store.dialect)
+  return store
 }
 
 export const toHoldfastError = (store: TransactionalEnqueue, error: unknown): HoldfastError =>

@@ -14,7 +14,7 @@ export interface StepInfo {
 }
 
 export interface StepOptions {
-  /** Repeats the step in place, delays up to a minute. When the budget is used up the failure is stored, and thrown as STEP_FAILED in every run. */
+  /** Repeats the step in place, delays up to 2 minutes. When the budget is used up the failure is stored, and thrown as STEP_FAILED in every run. */
   readonly retry?: RetryPolicy
   /** Fails the step with TIMEOUT. */
   readonly timeout?: Duration
@@ -34,20 +34,25 @@ export interface StepContext {
    * unless there is a `retry`. A name is used once in a run: 1 to 200 bytes.
    */
   step<T>(name: string, run: (step: StepInfo) => T | Promise<T>, options?: StepOptions): Promise<T>
+  /**
+   * A step inside a transaction of yours on the database of the store: your rows and its result commit together or not at all. The worker's
+   * `transaction` opens it. Only where `capabilities.transactionalEnqueue`; elsewhere UNSUPPORTED.
+   */
+  transaction<T, Tx = unknown>(name: string, run: (transaction: Tx) => T | Promise<T>): Promise<T>
   /** Waits for so long, or until then; up to 10 years. The job has no slot and no lease meanwhile, and a new run goes on from here. */
   sleep(name: string, until: Duration | Date): Promise<void>
   /** Waits for a signal in the same way and gives its value; `undefined` when the time is over. */
   waitFor<T = unknown>(name: string, options: WaitForOptions): Promise<T | undefined>
 }
 
-export type StepKind = 'step' | 'sleep' | 'signal'
+export type StepKind = 'step' | 'transaction' | 'sleep' | 'signal'
 
 /** `open`: a wait that is not over. */
 export type StepOutcome = 'done' | 'failed' | 'timed_out' | 'open'
 
 /** What is stored of a step or a wait. */
 export interface StepRecord {
-  /** 1, 2, 3 … in the job, in the order in which they were stored. */
+  /** Rises in the order in which they were stored, from 1 and with gaps. */
   readonly number: number
   readonly name: string
   readonly kind: StepKind

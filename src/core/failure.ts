@@ -112,6 +112,21 @@ function insideOf(thrown: object | null, depth: number, durationOf?: ReadDelay):
   }
 }
 
+/** Kept beside an error, which reaches the handler unchanged. */
+const steps = new WeakMap<object, Pick<Failure, 'step'>>()
+
+/** The failure of what `answer` rejects with will name the step. A handler may leave the promise alone. */
+export function ofStep<T>(name: unknown, answer: Promise<T>): Promise<T> {
+  answer.catch((thrown: unknown) => {
+    if (typeof name === 'string' && typeof thrown === 'object' && thrown !== null)
+      steps.set(thrown, { step: boundedBytes(name, MESSAGE_BYTES_MAX) })
+  })
+  return answer
+}
+
+const stepOf = (thrown: object | null): Pick<Failure, 'step'> | undefined =>
+  thrown === null ? undefined : steps.get(thrown)
+
 /** `durationOf` reads the delay of a `RetryAfter`; it is handed in so that this file needs no parser of its own. */
 export function toFailure(thrown: unknown, durationOf?: ReadDelay, depth = 0): Failure {
   const object = (typeof thrown === 'object' || typeof thrown === 'function') && thrown !== null ? thrown : null
@@ -127,6 +142,7 @@ export function toFailure(thrown: unknown, durationOf?: ReadDelay, depth = 0): F
     ...(name === undefined ? {} : { name }),
     ...(stack === undefined ? {} : { stack }),
     ...inside,
+    ...stepOf(object),
     ...(isPermanent ? { permanent: true as const } : {}),
   }
   if (object === null || name !== 'RetryAfter') return failure

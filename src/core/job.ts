@@ -100,6 +100,8 @@ export interface Failure {
   readonly permanent?: true
   /** The delay that the handler or a provider asked for, in milliseconds. */
   readonly retryAfterMs?: number
+  /** The step that threw it. */
+  readonly step?: string
   /** Set when the retry policy itself failed and the worker's default was used. */
   readonly policyError?: string
 }

@@ -57,6 +57,8 @@ export class StepBook {
   /** Takes in what earlier runs have stored, by rising number. */
   read(steps: readonly StoredStep[]): void {
     for (const step of steps) {
+      // A look for signals may bring what this run has written meanwhile, which has given later numbers since.
+      if (step.number <= this.#last) continue
       const head = headOf(step)
       const { name, kind, outcome } = head
       const isOpen = outcome === 'open'
@@ -91,13 +93,31 @@ export class StepBook {
 
   /** The next record. Throws BAD_STEP when the job has too many, or too much in them. */
   write(head: StepHead, value: Payload, takes?: number): StepEntry {
-    const bytes = this.#bytes + sizeOf(value)
-    if (this.#last >= RECORDS_MAX) throw tooMany(head.name)
-    if (bytes > PAYLOADS_MAX * this.#payloadBytesMax) throw tooLarge(head.name, bytes)
-    this.#last += 1
-    this.#bytes = bytes
-    return { number: this.#last, head: headText(head), value, ...(takes !== undefined && { takes }) }
+    requireRoom(head.name, this.#bytes + sizeOf(value), this.#payloadBytesMax)
+    const number = this.nextNumber(head.name)
+    this.count(value)
+    return { number, head: headText(head), value, ...(takes !== undefined && { takes }) }
   }
+
+  nextNumber(name: string): number {
+    if (this.#last >= RECORDS_MAX) throw tooMany(name)
+    this.#last += 1
+    return this.#last
+  }
+
+  count(value: Payload): void {
+    this.#bytes += sizeOf(value)
+  }
+
+  /** How much is used of the limit that is nearer, from 0 to 1. */
+  get fullness(): number {
+    return Math.max(this.#last / RECORDS_MAX, this.#bytes / (PAYLOADS_MAX * this.#payloadBytesMax))
+  }
+}
+
+/** Throws BAD_STEP when so many bytes are too much for the records of one job. */
+export function requireRoom(name: string, bytes: number, payloadBytesMax: number): void {
+  if (bytes > PAYLOADS_MAX * payloadBytesMax) throw tooLarge(name, bytes)
 }
 
 const GO_ON = 'go on in a new job, which `ctx.enqueue` gives the state'

@@ -9,6 +9,10 @@ export class StoreTime {
     this.#at = at
   }
 
+  get seenAt(): number {
+    return this.#at
+  }
+
   monotonicAt(storeMs: number): number {
     return this.#at + storeMs - this.#nowMs
   }

@@ -21,7 +21,7 @@ export function adaptBetterSqlite3(value: unknown): CallerTransaction | null {
     isSynchronous: true,
     requireOpen: () => {
       if (memberOf(value, 'inTransaction') !== true)
-        throw refuse('no transaction is open on this Database; call enqueueTx inside db.transaction(…), or after BEGIN')
+        throw refuse('no transaction is open on this Database; give it inside db.transaction(…), or after BEGIN')
     },
     execute: (text, values) => {
       const statements = prepared.get(value) ?? new Map<string, All>()

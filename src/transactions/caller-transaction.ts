@@ -95,9 +95,26 @@ export type Transaction =
   | NodeSqliteTransaction
   | TransactionHandle
 
+/**
+ * Opens a transaction, calls `work` with it, and commits; rolls back when that throws or rejects. `work` answers as the library needs it, at once or
+ * with a promise: `never` is the type that all of them take.
+ */
+export type OpenTransaction = (work: (transaction: Transaction) => never) => unknown
+
 /** The error of everything that is no transaction to write in. */
 export const refuse = (problem: string, details: Readonly<Record<string, unknown>> = {}): HoldfastError =>
   invalidArgument('transaction', problem, { outcome: 'refused', ...details })
+
+export function parseOpenTransaction(value: unknown): OpenTransaction | null {
+  if (value === undefined || typeof value === 'function') return (value as OpenTransaction | undefined) ?? null
+  throw invalidArgument('transaction', 'expected a function such as (work) => db.transaction().execute(work)')
+}
+
+const NAMES = { postgres: 'PostgreSQL', sqlite: 'SQLite' } as const
+
+export function requireDialect({ dialect }: CallerTransaction, ofStore: Dialect): void {
+  if (dialect !== ofStore) throw refuse(`it is one of ${NAMES[dialect]}, and the jobs are in ${NAMES[ofStore]}`)
+}
 
 type Method = (...values: readonly unknown[]) => unknown
 

@@ -17,6 +17,7 @@ import { type InContext, keepContext, timersIn } from '../core/context.ts'
 import type { JobId } from '../core/job.ts'
 import type { Random } from '../core/random.ts'
 import type { Logger, LogLevel, Warn } from '../core/telemetry.ts'
+import type { OpenTransaction } from '../transactions/caller-transaction.ts'
 
 export interface WorkerSettings {
   readonly id: string
@@ -39,6 +40,7 @@ export interface WorkerSettings {
   readonly retry: RetryOption | null
   readonly queueRetry: ReadonlyMap<string, RetryOption>
   readonly keepLogs: KeepLogs
+  readonly transaction: OpenTransaction | null
 }
 
 /** Which lines of `ctx.log` are stored with the job. */

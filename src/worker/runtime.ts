@@ -134,7 +134,7 @@ export class Runtime {
     return {
       ...{ clock, timers, random, logger, warn, inContext, payloadBytesMax, retention, inspect },
       ...{ workerId, handlers, killGraceMs, defaultRetry, queueRetry, context, logLevel: keepLogs.level },
-      ...{ pool, lost, notes, enqueue, publish, parents, spans },
+      ...{ pool, lost, notes, enqueue, publish, parents, spans, transaction: settings.transaction },
       steps: new StepReader({ backend, timers, clock, meter, spans, isStopping: () => this.stopping !== null }),
       onProgress: ({ id: jobId, type, attempt }, progress) => {
         if (this.events.has('progress'))

@@ -7,6 +7,7 @@ import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import type { Random } from '../core/random.ts'
 import { nonce } from '../core/random.ts'
 import { LOG_LEVELS, type LogLevel } from '../core/telemetry.ts'
+import { type OpenTransaction, parseOpenTransaction } from '../transactions/caller-transaction.ts'
 import type { KeepLogs, WorkerSettings } from './engine.ts'
 import type { Runtime } from './runtime.ts'
 import type { WorkerEvents } from './worker-events.ts'
@@ -56,6 +57,8 @@ export interface WorkerOptions<Context = AppContext> {
    * `info`; at most 1,000; 0 stores none.
    */
   readonly keepLogs?: number | { readonly lines?: number; readonly level?: LogLevel }
+  /** How your library opens a transaction, for `ctx.transaction`: `(work) => db.transaction().execute(work)`. The module of a thread exports its own. */
+  readonly transaction?: OpenTransaction
   /** What a handler gets between its signal and being given up or terminated. Default 2 s. */
   readonly killGrace?: Duration
 }
@@ -91,6 +94,7 @@ const OPTIONS = new Set([
   'killGrace',
   'prefetch',
   'keepLogs',
+  'transaction',
 ])
 
 const QUEUE_OPTIONS = new Set(['retry'])
@@ -160,6 +164,7 @@ export function toSettings(
     retry: options.retry === undefined ? null : toRetry(options.retry, 'retry'),
     queueRetry: toQueueRetry(options.queues === undefined ? {} : options.queues),
     keepLogs: toKeepLogs(options.keepLogs),
+    transaction: parseOpenTransaction(options.transaction),
   }
 }
 

@@ -64,6 +64,7 @@ import { scheduleClientSuite } from './schedule-client.suite.ts'
 import { scheduleFireSuite } from './schedule-fire.suite.ts'
 import { seeingSuite } from './seeing.suite.ts'
 import { stepSuite } from './step.suite.ts'
+import { stepTransactionSuite } from './step-transaction.suite.ts'
 import { stepWaitSuite } from './step-wait.suite.ts'
 import { stepWorkerSuite } from './step-worker.suite.ts'
 import { stopSuite } from './stop.suite.ts'
@@ -118,6 +119,7 @@ const SUITES = [
   stepSuite,
   stepWorkerSuite,
   stepWaitSuite,
+  stepTransactionSuite,
   scheduleSuite,
   scheduleFireSuite,
   linkSuite,

@@ -1,4 +1,4 @@
-/** Steps as handlers use them. Assertions 133–142, 150–151, 153–154, 156–158, 160. */
+/** Steps as handlers use them. Assertions 133–142, 150–151, 153–154, 156–158, 160, 162. */
 import { defineJob, type Holdfast, handle, type JobContext, retry, type WorkerOptions } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
@@ -113,6 +113,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect(await job.result()).toBe('paid')
       expect(keys[0]).toMatch(/^[\w-]{43}$/)
       expect(new Set(keys).size).toBe(1)
+      expect((await hf.attempts(job.id))[0]?.failure?.step).toBe('pay')
       expect((await hf.attempts(job.id)).map(({ failure }) => failure?.message)).toEqual([
         'the bank is closed',
         'the bank is closed',
@@ -432,6 +433,23 @@ export function stepWorkerSuite(context: SuiteContext): void {
       await runAll(hf, handler)
       expect(await replay.result()).toEqual(['charged', 2])
       expect(calls.names).toEqual(['a', 'charge', 'charge', 'b'])
+    })
+
+    it('162 a job without steps sends nothing about them and leaves nothing, also when it is tried again', async () => {
+      const sent: string[] = []
+      const wrap = (backend: Backend): Backend => {
+        const call: Backend['call'] = (type, request) => {
+          sent.push(`${type} ${JSON.stringify(request)}`)
+          return backend.call(type, request)
+        }
+        return Object.assign(Object.create(backend), { call })
+      }
+      const hf = await harness().connect({ wrap })
+      const job = await hf.enqueue(task, 1)
+      await runAll(hf, ({ attempt }) => (attempt === 1 ? Promise.reject(new Error('once more')) : attempt))
+      expect(await job.result()).toBe(2)
+      expect(sent.filter((text) => /^job\.(note|steps|signal)|"(note|steps|awaits)":/.test(text))).toEqual([])
+      expect(await hf.steps(job.id)).toEqual([])
     })
 
     it('160 a result that is too large ends the job, and says which step it was and what to do', async () => {

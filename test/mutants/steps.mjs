@@ -7,7 +7,7 @@ export const STEP_MUTANTS = [
   {
     name: 'step-resolves-before-the-write',
     file: 'src/actors/attempt/step-memory.js',
-    find: 'await notes.record(entry, true);',
+    find: 'await this.#inLine(notes.record(entry, true));',
     replace: 'notes.record(entry, true).catch(() => undefined);',
     suites: [MEMORY],
     only: 'steps of a handler',

@@ -138,6 +138,7 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
     { stream: 'wide', nonce: 'n', force: 0 },
   ],
   ['event_place', (index) => ({ part: index + 1 }), undefined],
+  ['step_write', () => ({}), { id: 'a/7', token: 't7', number: 1, head: '{}', value: '1' }],
   ['event_young', (index) => ({ part: index + 1, first: 9, limit: BATCH, older_ms: 1 }), undefined],
   ['event_drop', (index) => ({ part: index + 1, first: 9, until: 9 + BATCH }), undefined],
   ['part_list', (index) => ({ stream_id: index + 1 }), undefined],

@@ -120,6 +120,7 @@ test('a write after the claim names the whole token', () => {
     'lease_forget',
     'lease_renew',
     'log_add',
+    'step_write',
   ]
   for (const name of guarded) for (const text of textsOf(name)) expect(text, name).toMatch(/\btoken (=|IS) (:token|\?)/)
 })
@@ -128,7 +129,9 @@ test('every statement on jobs names the namespace or the number of a row it foun
   for (const name of STATEMENTS) {
     for (const text of textsOf(name)) {
       if (!/holdfast_(job|archive|lane)\b/.test(text)) continue
-      expect(text, name).toMatch(/\bns = (:ns|\?)|WHERE seq = (\?|:seq)|VALUES \(\s*:ns/)
+      expect(text, name).toMatch(
+        /\bns = (:ns|\?|\(SELECT ns FROM holdfast_namespace WHERE name = :namespace\))|WHERE seq = (\?|:seq)|VALUES \(\s*:ns/,
+      )
     }
   }
 })

@@ -10,6 +10,7 @@ import {
   isHoldfastError,
   type JobHandle,
   type JobRecord,
+  retry,
 } from 'holdfast'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { z } from 'zod'
@@ -46,6 +47,30 @@ export function libraryTests(library: Library, openPlace: () => Promise<Place>):
     await session.close()
     await hf.close()
     await place.remove()
+  })
+
+  it('a step commits with the order or not at all, and does not run again', async () => {
+    const task = defineJob('task', { retry: retry.immediate(3) })
+    const job = await hf.enqueue(task, 1)
+    let order = 0
+    const handler = handle(task, async (_, ctx) => {
+      const booked = await ctx.transaction('book', () => ({ order, at: new Date(5) })).catch(() => null)
+      if (ctx.attempt < 3) throw new Error('once more')
+      const awaits = await ctx.transaction('awaits', async () => "it's $1?").catch(({ message }) => message)
+      return { booked, awaits }
+    })
+    await hf.runUntilEmpty({
+      handlers: [handler],
+      transaction: (work) => {
+        order += 1
+        return session.transaction({ order, enqueue: work, fails: order === 1 })
+      },
+    })
+    const { booked, awaits } = (await job.result()) as { booked: unknown; awaits: string }
+    expect(booked).toEqual({ order: 2, at: new Date(5) })
+    const isRefused = !library.canWait || /^(better-sqlite3|node:sqlite)/.test(library.name)
+    expect(awaits).toContain(isRefused ? 'it is synchronous' : "it's $1?")
+    expect(await place.orders()).toEqual(isRefused ? [2] : [2, 3])
   })
 
   type Enqueue = (...[transaction]: Parameters<Work['enqueue']>) => Promise<JobHandle>

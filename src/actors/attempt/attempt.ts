@@ -23,6 +23,7 @@ import { type Failure, failureClass, type JobId, type Payload, type RetryPolicy 
 import { ownMetadata } from '../../core/origin.ts'
 import type { Random } from '../../core/random.ts'
 import type { Logger, LogLevel, Warn } from '../../core/telemetry.ts'
+import type { OpenTransaction } from '../../transactions/caller-transaction.ts'
 import type { SpanSwitch } from '../kernel/spans.ts'
 import type { LostSlots } from '../pool/lost-slots.ts'
 import type { PoolActor } from '../pool/pool-actor.ts'
@@ -57,6 +58,7 @@ export interface AttemptEnvironment {
   readonly logLevel: LogLevel
   /** What earlier runs have stored of their steps. */
   readonly steps: StepReader
+  readonly transaction: OpenTransaction | null
   /** Told of each progress that was accepted. */
   readonly onProgress: (job: ClaimedJob, progress: Payload) => void
   readonly enqueue: (

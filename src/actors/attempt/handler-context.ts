@@ -4,13 +4,15 @@
  */
 import { encodeValue } from '../../backends/codec.ts'
 import type { EnqueueOptions, InlineHandler, JobContext, JobContract, JobLogger } from '../../contract/contract.ts'
+import { invalidArgument } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
 import { originOf, ownMetadata } from '../../core/origin.ts'
+import { commitStep } from '../../transactions/step-commit.ts'
 import { expectedAttempts, storedFrom } from './attempt.ts'
 import { type AttemptOwner, leaseEpochOf, leaseLost } from './attempt-owner.ts'
 import { createJobLog } from './job-log.ts'
 import { lineText } from './log-line.ts'
-import { childKey } from './step-call.ts'
+import { childKey, insideOf } from './step-call.ts'
 import { StepRun } from './step-run.ts'
 
 export class HandlerContext implements JobContext<unknown> {
@@ -130,6 +132,16 @@ export class HandlerContext implements JobContext<unknown> {
 
   get step(): JobContext<unknown>['step'] {
     return (name, run, options) => this.#inSteps((steps) => steps.step(name, run, options)) as Promise<never>
+  }
+
+  get transaction(): JobContext<unknown>['transaction'] {
+    return (name, run) =>
+      this.#inSteps((steps) => {
+        if (typeof run !== 'function') throw invalidArgument('run', `'${String(name)}' needs a function`)
+        const { transaction: open, clock } = this.#owner.env
+        const inside = (call: () => unknown): unknown => insideOf(this.#owner, name, call)
+        return steps.transaction(name, (order, askNumber) => commitStep({ order, askNumber, open, run, inside, clock }))
+      }) as Promise<never>
   }
 
   get sleep(): JobContext<unknown>['sleep'] {

@@ -1,15 +1,14 @@
 /** The call of one step that has no result yet: with its signal and timeout, repeated in place where it has a `retry`. */
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { encodeValue } from '../../backends/codec.ts'
 import { retryDelayMs } from '../../backends/rules.ts'
 import type { StepInfo } from '../../contract/step.ts'
 import type { TimerHandle } from '../../core/clock.ts'
-import { HoldfastError, isHoldfastError, PermanentError } from '../../core/errors.ts'
-import { toFailure } from '../../core/failure.ts'
+import { HoldfastError } from '../../core/errors.ts'
 import { type Failure, failureClass, type Payload } from '../../core/job.ts'
 import { stepKey } from '../../steps/key.ts'
 import { RETRY_DELAY_MS_MAX, type StepTerms } from '../../steps/options.ts'
 import { nested } from '../../steps/refusal.ts'
+import { encodeResult } from '../../steps/result.ts'
 import type { AttemptOwner } from './attempt-owner.ts'
 import { failureOf } from './foreign-value.ts'
 
@@ -84,7 +83,7 @@ export class StepCall {
         if (this.#stopped !== null) throw error
         continue
       }
-      return { value: encoded(name, value, owner.env.payloadBytesMax), failure: null }
+      return { value: encodeResult(name, value, owner.env.payloadBytesMax), failure: null }
     }
   }
 
@@ -161,19 +160,5 @@ class CalledStep implements StepInfo {
   get signal(): AbortSignal {
     this.#signal ??= this.#makeSignal()
     return this.#signal
-  }
-}
-
-function encoded(name: string, value: unknown, bytesMax: number): Payload {
-  try {
-    return encodeValue(value, 'result', bytesMax)
-  } catch (cause) {
-    const bytes = isHoldfastError(cause) && cause.code === 'PAYLOAD_TOO_LARGE' ? cause.details.bytes : null
-    const advice = 'store it elsewhere and return where'
-    const problem =
-      bytes === null
-        ? `the result of step '${name}' cannot be kept: ${toFailure(cause).message}`
-        : `the result of step '${name}' has ${bytes === undefined ? '' : `${String(bytes)} bytes, `}more than the ${bytesMax} that are kept: ${advice}`
-    throw new PermanentError(problem, { code: 'BAD_OUTPUT', cause })
   }
 }

@@ -4,17 +4,25 @@
  */
 import { decodeValue } from '../../backends/codec.ts'
 import type { StoredSignal } from '../../backends/protocol/index.ts'
-import { delay } from '../../core/clock.ts'
+import { delay, type Timers } from '../../core/clock.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { Payload } from '../../core/job.ts'
 import { StepBook, type Stored } from '../../steps/book.ts'
-import { endOf, failedForGood, type StepHead } from '../../steps/record.ts'
+import { endOf, failedForGood, headOf, type StepHead } from '../../steps/record.ts'
 import { StoreTime } from '../../steps/store-time.ts'
 import { type AttemptOwner, leaseEpochOf, leaseLost } from './attempt-owner.ts'
 import { InOrder } from './in-order.ts'
 
 /** Between two tries to read from a store that is away, beside what a call waits itself. */
 const PAUSE_MS = 250
+const WARNED_FROM = 0.8
+
+/** The number of a record that a transaction is to write. No later result is handed over until it is settled. */
+export interface Reserved {
+  readonly number: number
+  /** The transaction is over for its library. undefined: it has not committed, and the job is still held. */
+  settle(): Promise<Stored | undefined>
+}
 
 export class StepMemory {
   readonly owner: AttemptOwner
@@ -27,12 +35,16 @@ export class StepMemory {
   #signals: readonly StoredSignal[] = []
   readonly #taken = new Set<number>()
   #loading: Promise<void> | null = null
+  /** Resolves when it is known of every number so far whether it is stored: notes and transactions may overtake each other. */
+  #settled: Promise<unknown> = Promise.resolve()
+  #hasWarned = false
 
-  constructor(owner: AttemptOwner) {
-    const { timers, payloadBytesMax } = owner.env
+  /** `defer` calls when the handler has done what it does at once with the last result. */
+  constructor(owner: AttemptOwner, defer: Timers['defer']) {
+    const { payloadBytesMax } = owner.env
     this.owner = owner
     this.book = new StepBook(payloadBytesMax)
-    this.order = new InOrder((run) => timers.defer(run))
+    this.order = new InOrder(defer)
   }
 
   /** Throws why nothing more may begin: the attempt is over, or was told to end. */
@@ -48,11 +60,16 @@ export class StepMemory {
     return this.#loading
   }
 
-  /** Reads what is new; repeated for as long as the store is away and the attempt goes on. */
+  /** Reads what is new. */
   async look(): Promise<void> {
-    for (let more = true; more; ) {
+    for (let more = true; more; ) more = await this.#patiently(() => this.#page())
+  }
+
+  /** Repeated for as long as the store is away and the attempt goes on. */
+  async #patiently<T>(ask: () => Promise<T>): Promise<T> {
+    for (;;) {
       try {
-        more = await this.#page()
+        return await ask()
       } catch (error) {
         this.requireHeld()
         if (!isHoldfastError(error) || !error.retryable) throw error
@@ -90,9 +107,71 @@ export class StepMemory {
   async record(head: Omit<StepHead, 'leaseEpoch'>, value: Payload, takes?: number): Promise<unknown> {
     const { notes, job } = this.owner
     const entry = this.book.write({ ...head, leaseEpoch: leaseEpochOf(job) }, value, takes)
-    await notes.record(entry, true)
+    await this.#inLine(notes.record(entry, true))
     await this.order.turnOf(entry.number)
     return answerOf(head, value)
+  }
+
+  /** Settles as the write does, and not before those of lower numbers. */
+  #inLine<T>(write: Promise<T>): Promise<T> {
+    this.#warnOfLimit()
+    write.catch(() => undefined)
+    const settled = this.#settled.then(() => write)
+    this.#settled = settled.catch(() => undefined)
+    return settled
+  }
+
+  #warnOfLimit(): void {
+    const { book, owner } = this
+    if (this.#hasWarned || book.fullness < WARNED_FROM) return
+    this.#hasWarned = true
+    owner.env.warn(
+      { code: 'STEPS_NEAR_LIMIT', job_id: owner.job.id, type: owner.job.type, records: book.last, bytes: book.bytes },
+      'a job has used 80 % of what it may store of its steps: go on in a new job',
+    )
+  }
+
+  reserve(name: string): Reserved {
+    const number = this.book.nextNumber(name)
+    let ask = (): void => undefined
+    const isOver = new Promise<void>((resolve) => {
+      ask = resolve
+    })
+    const known = this.#inLine(isOver.then(() => this.#committed(number)))
+    return {
+      number,
+      settle: () => {
+        ask()
+        return known
+      },
+    }
+  }
+
+  async #committed(number: number): Promise<Stored | undefined> {
+    const { env, job } = this.owner
+    try {
+      const stored = await this.#own(number)
+      if (stored !== undefined) return stored
+      // A commit whose reply was lost may still be under way.
+      if (await this.#patiently(() => env.steps.isHeld(job))) return await this.#own(number)
+      throw leaseLost(job, 'a transaction of its handler came too late')
+    } catch (error) {
+      // Nobody knows whether it has committed, so this run must not try it again. The next one reads it.
+      if (isHoldfastError(error)) this.owner.abort(error)
+      throw error
+    }
+  }
+
+  /** The next holder of the job may have given the same number. */
+  async #own(number: number): Promise<Stored | undefined> {
+    const { env, job } = this.owner
+    const { found } = await this.#patiently(() => env.steps.read({ id: job.id, after: number - 1 }))
+    const step = found?.steps[0]
+    if (step?.number !== number) return undefined
+    const head = headOf(step)
+    if (head.leaseEpoch !== leaseEpochOf(job)) return undefined
+    this.book.count(step.value)
+    return { step, head }
   }
 
   /** Stores the begin of a wait with whatever is written next. */
@@ -102,7 +181,7 @@ export class StepMemory {
     notes.record(this.book.write({ ...head, leaseEpoch: leaseEpochOf(job) }, ''), false).catch(() => undefined)
   }
 
-  /** Hands over what an earlier run has stored. */
+  /** Hands over what an earlier run or a transaction has stored. */
   async recall({ step, head }: Stored): Promise<unknown> {
     await this.order.turnOf(step.number)
     return answerOf(head, step.value)

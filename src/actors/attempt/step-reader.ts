@@ -1,6 +1,7 @@
 /** Reads what earlier runs have stored of their steps: one call for all jobs of a worker that ask in one turn of the loop. */
 import { refuseWithout } from '../../backends/capabilities.ts'
-import type { JobSteps, StepQuery } from '../../backends/protocol/index.ts'
+import type { JobSteps, LeaseRef, StepQuery } from '../../backends/protocol/index.ts'
+import type { RecordWrite } from '../../backends/transactional.ts'
 import type { Timers } from '../../core/clock.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 import { StepWatch, type StepWatchOptions } from './step-watch.ts'
@@ -39,6 +40,20 @@ export class StepReader {
   /** Throws UNSUPPORTED where the store has no steps. */
   requireOffered(): void {
     refuseWithout('steps', this.#options.backend.backend, 'steps')
+  }
+
+  /** Throws UNSUPPORTED where the store writes through no transaction of a caller. */
+  recordWrite(lease: LeaseRef): RecordWrite {
+    const { backend } = this.#options
+    refuseWithout('transactionalEnqueue', backend.backend, 'ctx.transaction')
+    return backend.transactional().recordWrite(lease)
+  }
+
+  /** By a note that says nothing: it takes the lock of the job, so it is answered when a transaction that has written a record is over. */
+  async isHeld({ id, token }: LeaseRef): Promise<boolean> {
+    const notes = [{ id, token, progress: null, lines: [], keepLines: 0 }]
+    const { verdicts } = await this.#options.backend.ask('job.note', { notes })
+    return verdicts[0] === 'applied'
   }
 
   read(query: StepQuery): Promise<StepsRead> {

@@ -4,8 +4,9 @@
  */
 import type { StepKind, StepOptions, WaitForOptions } from '../../contract/step.ts'
 import { Awaited } from '../../core/awaited.ts'
-import type { TimerHandle } from '../../core/clock.ts'
+import type { TimerHandle, Timers } from '../../core/clock.ts'
 import { invalidArgument } from '../../core/errors.ts'
+import { ofStep } from '../../core/failure.ts'
 import type { Known } from '../../steps/book.ts'
 import { parseStepName, parseStepOptions, parseWaitEnd, parseWaitFor, type WaitEnd } from '../../steps/options.ts'
 import { endOf } from '../../steps/record.ts'
@@ -14,6 +15,7 @@ import type { StepsUnderWay } from './attempt-notes.ts'
 import type { AttemptOwner } from './attempt-owner.ts'
 import { requireFlat, StepCall, type StepFunction } from './step-call.ts'
 import { StepMemory } from './step-memory.ts'
+import { type Commit, StepTransaction } from './step-transaction.ts'
 import { type OpenWait, StepWaits } from './step-waits.ts'
 
 /** A wait that is over sooner is sat out. */
@@ -26,7 +28,7 @@ const QUIET_MS = 10_000
 
 interface Wait {
   readonly name: string
-  readonly kind: Exclude<StepKind, 'step'>
+  readonly kind: Exclude<StepKind, 'step' | 'transaction'>
   readonly over: WaitEnd
   readonly signal: string | null
 }
@@ -37,7 +39,7 @@ export class StepRun implements StepsUnderWay {
   readonly #owner: AttemptOwner
   readonly #memory: StepMemory
   readonly #waits: StepWaits
-  readonly #running = new Map<string, StepCall>()
+  readonly #running = new Map<string, StepCall | StepTransaction>()
   /** Calls that the handler has no answer to. */
   #unanswered = 0
   /** Answers that it was given, and when it had the last one or made its last call. */
@@ -48,10 +50,9 @@ export class StepRun implements StepsUnderWay {
   /** Who waits until no step runs. */
   #idle: (() => void)[] = []
 
-  constructor(owner: AttemptOwner) {
-    owner.env.steps.requireOffered()
+  constructor(owner: AttemptOwner, defer: Timers['defer'] = (run) => owner.env.timers.defer(run)) {
     this.#owner = owner
-    this.#memory = new StepMemory(owner)
+    this.#memory = new StepMemory(owner, defer)
     this.#waits = new StepWaits(this.#memory)
     owner.notes.steps = this
   }
@@ -65,9 +66,26 @@ export class StepRun implements StepsUnderWay {
       if (known !== null && known.end !== null) return this.#memory.recall(known.end)
       return this.#call(new StepCall({ owner: this.#owner, name, run, terms }), name)
     })
-    // A handler may leave the promise alone.
-    answer.catch(() => undefined)
-    return answer
+    return ofStep(name, answer)
+  }
+
+  transaction(name: string, commit: Commit): Promise<unknown> {
+    const answer = this.#answer(async () => {
+      const write = this.#owner.env.steps.recordWrite(this.#owner.job)
+      const known = await this.#use(parseStepName(name), 'transaction', false)
+      if (known !== null && known.end !== null) return this.#memory.recall(known.end)
+      const transaction = new StepTransaction(this.#memory, name)
+      this.#running.set(name, transaction)
+      try {
+        return this.#memory.recall(await transaction.end(write, commit))
+      } catch (error) {
+        this.#memory.book.free(name)
+        throw error
+      } finally {
+        this.#ended(name)
+      }
+    })
+    return ofStep(name, answer)
   }
 
   sleep(name: string, until: unknown): Promise<unknown> {
@@ -87,6 +105,7 @@ export class StepRun implements StepsUnderWay {
   /** What is stored under the name, which is used from now on. Waits until all results that are asked for were handed over. */
   async #use(name: string, kind: StepKind, isLoadNeeded: boolean): Promise<Known | null> {
     const { book, order } = this.#memory
+    this.#owner.env.steps.requireOffered()
     requireFlat(this.#owner, name)
     await this.#requireGoing()
     const loading = this.#memory.load(isLoadNeeded)

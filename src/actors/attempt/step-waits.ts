@@ -48,7 +48,8 @@ export class StepWaits {
     const { timers, clock } = this.#memory.owner.env
     const found = this.#find(wait)
     const leftMs = wait.endsAt - clock.monotonic()
-    if (found !== null || leftMs <= 0) return Promise.resolve(found)
+    const isAllKnown = wait.signal === null || this.#memory.time.seenAt >= wait.endsAt
+    if (found !== null || (leftMs <= 0 && isAllKnown)) return Promise.resolve(found)
     this.#listen()
     return new Promise((resolve, reject) => {
       const settling =
@@ -68,7 +69,8 @@ export class StepWaits {
   /** A signal that came in time counts, though nobody has seen it yet. */
   async #lastLook(wait: OpenWait): Promise<StoredSignal | null> {
     if (wait.signal !== null) await this.#memory.look()
-    return this.#find(wait)
+    // Another look may have ended it meanwhile: it must not take a second signal.
+    return this.#open.has(wait) ? this.#find(wait) : null
   }
 
   /** An attempt that is told to end ends its waits; one that is over leaves them as they are. */

@@ -25,7 +25,7 @@ export class AttemptServices implements ThreadServices {
   }
 
   get steps(): ThreadSteps {
-    this.#steps ??= new ThreadSteps(this.#owner, this.#ctx)
+    this.#steps ??= new ThreadSteps(this.#owner)
     return this.#steps
   }
 

@@ -1,12 +1,14 @@
-/** The steps of a handler in a thread or process, by the same context as an inline one: a step calls its function over there. */
+/** The steps of a handler in a thread or process, by the same book as an inline one: a step calls its function over there. */
 import type { AbortReason, MainMessage, StepAnswer, ThreadStep } from '../../../workers/handler-protocol.ts'
-import type { JobContext } from '../../contract/contract.ts'
 import type { StepInfo, StepOptions, WaitForOptions } from '../../contract/step.ts'
 import { arrived, departing } from '../../core/crossing.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { Failure } from '../../core/job.ts'
-import type { AttemptOwner } from './attempt-owner.ts'
+import { stepKey } from '../../steps/key.ts'
+import { type AttemptOwner, leaseLost } from './attempt-owner.ts'
 import { insideOf } from './step-call.ts'
+import { StepRun } from './step-run.ts'
+import type { Commit } from './step-transaction.ts'
 
 type Post = (message: MainMessage) => void
 
@@ -29,30 +31,73 @@ class ThrownThere extends Error {
 interface Running {
   readonly resolve: (value: unknown) => void
   readonly reject: (error: ThrownThere) => void
+  /** Of a transaction. */
+  readonly askNumber?: () => Promise<number>
 }
 
 export class ThreadSteps {
   readonly #owner: AttemptOwner
-  readonly #context: JobContext<unknown>
+  readonly #run: StepRun
   readonly #running = new Map<number, Running>()
   readonly #waits = new Map<number, Promise<unknown>>()
+  #askTurn: () => void = () => undefined
+  #afterTurn: (() => void) | null = null
 
-  constructor(owner: AttemptOwner, context: JobContext<unknown>) {
+  constructor(owner: AttemptOwner) {
     this.#owner = owner
-    this.#context = context
+    // The turn that counts is that of the loop over there: else a later result would overtake one that the handler is about to ask for.
+    this.#run = new StepRun(owner, (next) => {
+      this.#afterTurn = next
+      // Behind the last result, which is still on its way to the port.
+      owner.env.timers.defer(this.#askTurn)
+    })
   }
 
-  async step(call: number, { name, options, outer }: ThreadStep, post: Post): Promise<StepAnswer> {
+  turned(): void {
+    if (this.#afterTurn !== null) this.#owner.env.timers.defer(this.#afterTurn)
+    this.#afterTurn = null
+  }
+
+  step(call: number, step: ThreadStep, post: Post): Promise<StepAnswer> {
     const run = (info: StepInfo): Promise<unknown> =>
       new Promise((resolve, reject) => {
         this.#running.set(call, { resolve, reject })
         info.signal.addEventListener('abort', () => post({ type: 'late', call, reason: reasonOf(info.signal) }))
         post({ type: 'step', call, key: info.key, attempt: info.attempt })
       })
-    const given = (arrived(options) as StepOptions | null) ?? undefined
+    const given = (arrived(step.options) as StepOptions | null) ?? undefined
+    const begun = this.#begin(step, post, (name) => this.#run.step(name, run, given))
+    return this.#answer(call, begun)
+  }
+
+  transaction(call: number, step: ThreadStep, post: Post): Promise<StepAnswer> {
+    const commit: Commit = (order, askNumber) =>
+      new Promise((resolve, reject) => {
+        this.#running.set(call, { resolve, reject, askNumber })
+        post({ type: 'commit', call, key: stepKey(this.#owner.job.id, order.name), order })
+      })
+    const begun = this.#begin(step, post, (name) => this.#run.transaction(name, commit))
+    return this.#answer(call, begun)
+  }
+
+  async number(step: number): Promise<number> {
+    const askNumber = this.#running.get(step)?.askNumber
+    if (askNumber === undefined) throw leaseLost(this.#owner.job, 'this transaction is over')
+    return await askNumber()
+  }
+
+  async lastWords(): Promise<void> {
+    await this.#run.lastWords()
+  }
+
+  #begin({ task, name, outer }: ThreadStep, post: Post, begin: (name: string) => Promise<unknown>): Promise<unknown> {
+    this.#askTurn = () => post({ type: 'turn', task })
+    return insideOf(this.#owner, outer, () => begin(name as string))
+  }
+
+  async #answer(call: number, begun: Promise<unknown>): Promise<StepAnswer> {
     try {
-      const value = await insideOf(this.#owner, outer, () => this.#context.step(name as string, run, given))
-      return { value: departing(value) }
+      return { value: departing(await begun) }
     } catch (error) {
       if (error instanceof ThrownThere) return { hasThrown: true }
       throw error
@@ -68,12 +113,10 @@ export class ThreadSteps {
   }
 
   /** It counts as awaited when `awaited` is called, and is answered then. */
-  wait(wait: number, { name, options, outer }: ThreadStep, isSleep: boolean): void {
-    const given = arrived(options)
-    const begun = insideOf(this.#owner, outer, () =>
-      isSleep
-        ? this.#context.sleep(name as string, given as Date)
-        : this.#context.waitFor(name as string, given as WaitForOptions),
+  wait(wait: number, step: ThreadStep, isSleep: boolean, post: Post): void {
+    const given = arrived(step.options)
+    const begun = this.#begin(step, post, (name) =>
+      isSleep ? this.#run.sleep(name, given) : this.#run.waitFor(name, given as WaitForOptions),
     )
     this.#waits.set(wait, begun)
   }

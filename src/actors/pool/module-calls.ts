@@ -14,7 +14,7 @@ export function isThreadMessage(value: unknown): value is ThreadMessage {
   if (typeof value !== 'object' || value === null || !('type' in value)) return false
   const fields = value as Readonly<Record<string, unknown>>
   if (typeof fields.task !== 'number') return false
-  if (fields.type === 'started' || fields.type === 'unbegun') return true
+  if (fields.type === 'started' || fields.type === 'unbegun' || fields.type === 'turned') return true
   if (fields.type === 'log') {
     const isText = fields.message === undefined || typeof fields.message === 'string'
     return isText && LEVELS.has(fields.level) && typeof fields.fields === 'object' && fields.fields !== null
@@ -22,11 +22,16 @@ export function isThreadMessage(value: unknown): value is ThreadMessage {
   const isNamed = fields.outer === null || typeof fields.outer === 'string'
   if (fields.type === 'stepped') return typeof fields.step === 'number'
   if (fields.type === 'wait') return typeof fields.wait === 'number' && isNamed
-  if (typeof fields.call !== 'number') return false
+  return typeof fields.call === 'number' && isCall(fields, isNamed)
+}
+
+function isCall(fields: Readonly<Record<string, unknown>>, isNamed: boolean): boolean {
   return (
     fields.type === 'progress' ||
     fields.type === 'parents' ||
-    (fields.type === 'step' && isNamed) ||
+    fields.type === 'lastWords' ||
+    ((fields.type === 'step' || fields.type === 'transaction') && isNamed) ||
+    (fields.type === 'number' && typeof fields.step === 'number') ||
     (fields.type === 'awaited' && typeof fields.wait === 'number') ||
     (fields.type === 'publish' && typeof fields.stream === 'string' && typeof fields.event === 'string') ||
     (fields.type === 'enqueue' && typeof fields.jobType === 'string')
@@ -49,7 +54,8 @@ export function serveMessage(run: PoolRun, message: ThreadMessage, post: Post): 
   else if (message.type === 'unbegun') run.parts.task.onUnbegun?.()
   else if (message.type === 'log') log(run, message)
   else if (message.type === 'stepped') run.parts.services.steps.stepped(message.step, message.value, message.failure)
-  else if (message.type === 'wait') run.parts.services.steps.wait(message.wait, message, message.isSleep)
+  else if (message.type === 'wait') run.parts.services.steps.wait(message.wait, message, message.isSleep, post)
+  else if (message.type === 'turned') run.parts.services.steps.turned()
   else answer(message.call, serve(run, message, post), post)
 }
 
@@ -61,12 +67,11 @@ function log(run: PoolRun, message: ThreadMessage & { type: 'log' }): void {
   }
 }
 
-async function serve(
-  run: PoolRun,
-  message: Exclude<ThreadMessage, { type: 'log' | 'started' | 'unbegun' | 'stepped' | 'wait' }>,
-  post: Post,
-): Promise<unknown> {
+async function serve(run: PoolRun, message: Extract<ThreadMessage, { call: number }>, post: Post): Promise<unknown> {
   if (message.type === 'step') return run.parts.services.steps.step(message.call, message, post)
+  if (message.type === 'transaction') return run.parts.services.steps.transaction(message.call, message, post)
+  if (message.type === 'number') return run.parts.services.steps.number(message.step)
+  if (message.type === 'lastWords') return run.parts.services.steps.lastWords()
   if (message.type === 'awaited') return run.parts.services.steps.awaited(message.wait)
   if (message.type === 'progress') return run.parts.services.progress(arrived(message.value))
   if (message.type === 'parents') return run.parts.services.parents()

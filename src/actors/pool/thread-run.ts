@@ -49,9 +49,15 @@ export interface ThreadServices {
 export interface ThreadStepServices {
   /** `post` says over there when the function of the step is to be called, and when it is late. */
   step(call: number, step: ThreadStep, post: (message: MainMessage) => void): Promise<StepAnswer>
+  transaction(call: number, step: ThreadStep, post: (message: MainMessage) => void): Promise<StepAnswer>
+  /** Of the record that this transaction is about to write. */
+  number(step: number): Promise<number>
+  turned(): void
+  /** Resolves when no step runs any more, or their grace is over. */
+  lastWords(): Promise<void>
   /** What that function gave. */
   stepped(step: number, value: unknown, failure: Failure | undefined): void
-  wait(wait: number, step: ThreadStep, isSleep: boolean): void
+  wait(wait: number, step: ThreadStep, isSleep: boolean, post: (message: MainMessage) => void): void
   awaited(wait: number): Promise<unknown>
 }
 

@@ -6,7 +6,7 @@
  */
 import type { Payload } from '../../core/job.ts'
 import type { Row } from '../sql/plan.ts'
-import { BYTES_MARK } from '../sql/row.ts'
+import { valueText } from '../sql/row.ts'
 import { POSTGRES_STATEMENTS, SHARED_STATEMENTS, type StatementName } from '../sql/statement-name.ts'
 import { textAt } from '../sql/text.ts'
 import { arrayLiteral } from './array-literal.ts'
@@ -87,12 +87,6 @@ export class Statements {
     }
     return statement
   }
-}
-
-/** A value as one text: JSON as it is, bytes in hexadecimal behind a mark, nothing as an empty row of bytes. */
-function valueText(value: Payload): string {
-  if (typeof value === 'string') return value === '' ? BYTES_MARK : value
-  return BYTES_MARK + Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString('hex')
 }
 
 function encode(value: unknown, type: string): unknown {

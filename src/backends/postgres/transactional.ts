@@ -6,12 +6,13 @@
 import { chunksOf } from '../../core/chunks.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobDefinition } from '../../core/job.ts'
-import { type EnqueueResult, streamHint } from '../protocol/index.ts'
+import { type EnqueueResult, type LeaseRef, streamHint } from '../protocol/index.ts'
 import { enqueue } from '../sql/enqueue.ts'
 import type { AtomicStep, Plan, Row, Step, StepResult } from '../sql/plan.ts'
 import {
   driverErrorOf,
   firstValue,
+  type RecordWrite,
   readPlaced,
   type TransactionalEnqueue,
   type TransactionalEvent,
@@ -65,6 +66,17 @@ export class PostgresTransactional implements TransactionalEnqueue {
       for (const row of rows) placed.push(readPlaced(String(firstValue([row]))))
     }
     return placed
+  }
+
+  recordWrite({ id, token }: LeaseRef): RecordWrite {
+    const { statements, mark } = this.options
+    const statement = statements.get('step_write')
+    const names = ['mark', ...statement.args.map(({ name }) => name)]
+    return {
+      dialect: this.dialect,
+      statements: [{ text: this.textOf(statement, false), names }],
+      values: { mark, id, token },
+    }
   }
 
   /**

@@ -128,6 +128,7 @@ export const SHARED_STATEMENTS = [
   'step_copy',
   'step_job',
   'step_list',
+  'step_write',
   'stream_add',
   'stream_feed',
   'stream_find',

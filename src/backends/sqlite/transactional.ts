@@ -8,13 +8,14 @@ import { resolve } from 'node:path'
 import type { Clock } from '../../core/clock.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobDefinition } from '../../core/job.ts'
-import type { EnqueueResult } from '../protocol/index.ts'
+import type { EnqueueResult, LeaseRef } from '../protocol/index.ts'
 import { enqueue } from '../sql/enqueue.ts'
 import type { AtomicStep, Plan, Row, Step, StepResult } from '../sql/plan.ts'
 import type { StatementName } from '../sql/statement-name.ts'
 import {
   driverErrorOf,
   firstValue,
+  type RecordWrite,
   readPlaced,
   type TransactionalEnqueue,
   type TransactionalEvent,
@@ -64,6 +65,12 @@ export class SqliteTransactional implements TransactionalEnqueue {
       placed.push(readPlaced(String(place)))
     }
     return placed
+  }
+
+  recordWrite({ id, token }: LeaseRef): RecordWrite {
+    const { namespace, clock } = this.options
+    const values = { namespace, id, token, now: Math.floor(clock.now()) }
+    return { dialect: this.dialect, statements: partsOf('step_write').map(positional), values }
   }
 
   /** Throws where nothing can be written. */

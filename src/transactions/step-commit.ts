@@ -1,0 +1,155 @@
+/**
+ * The half of `ctx.transaction` that runs where the handler does: opens a transaction of the application, calls the function, and writes the record of
+ * the step behind it on the same connection, so that the row of the job is locked for the commit alone. Synchronous for as long as the library is.
+ */
+import { types } from 'node:util'
+import { sizeOf } from '../backends/codec.ts'
+import { valueText } from '../backends/sql/row.ts'
+import {
+  awaitSteps,
+  driverErrorOf,
+  type RecordWrite,
+  runSteps,
+  type TransactionSteps,
+  type TransactionValue,
+} from '../backends/transactional.ts'
+import type { Clock } from '../core/clock.ts'
+import { HoldfastError } from '../core/errors.ts'
+import type { Payload } from '../core/job.ts'
+import { requireRoom } from '../steps/book.ts'
+import { headText } from '../steps/record.ts'
+import { encodeResult } from '../steps/result.ts'
+import {
+  type AsynchronousTransaction,
+  hasMethods,
+  type OpenTransaction,
+  refuse,
+  requireDialect,
+  type SynchronousTransaction,
+} from './caller-transaction.ts'
+import { recogniseTransaction } from './recognise.ts'
+
+/** All that is needed to write the record; plain data, since it goes to threads. */
+export interface CommitOrder {
+  readonly name: string
+  readonly leaseEpoch: number
+  readonly write: RecordWrite
+  /** Of the record; null: it is asked for when the function has ended. */
+  readonly number: number | null
+  /** Of the records that the job has. */
+  readonly bytes: number
+  readonly payloadBytesMax: number
+}
+
+export interface CommitParts {
+  readonly order: CommitOrder
+  readonly askNumber: () => Promise<number>
+  /** null: the application has not said how. */
+  readonly open: OpenTransaction | null
+  readonly run: (transaction: never) => unknown
+  /** Calls as inside of the step. */
+  readonly inside: (call: () => unknown) => unknown
+  readonly clock: Clock
+}
+
+/** The database has rolled back and asks for another try. Under REPEATABLE READ a renewal of the lease is enough for that. */
+const CONFLICTS = new Set(['40001', '40P01', 'SQLITE_BUSY_SNAPSHOT'])
+const TRIES_MAX = 5
+
+/** Whether it resolves or rejects, only the store knows whether the transaction has committed. */
+export async function commitStep(parts: CommitParts): Promise<void> {
+  const { open, order } = parts
+  if (open === null) {
+    const remedy =
+      'give the worker `transaction: (work) => db.transaction(work)`, or export such a `transaction` from the module of a thread'
+    throw refuse(`'${order.name}' needs to know how your library opens one: ${remedy}`)
+  }
+  for (let tries = 1; ; tries += 1) {
+    const commit = new StepCommit(parts)
+    try {
+      await open((transaction) => commit.work(transaction) as never)
+      return
+    } catch (error) {
+      if (tries >= TRIES_MAX || !CONFLICTS.has(driverErrorOf(error).code)) throw error
+    } finally {
+      commit.hasEnded = true
+    }
+  }
+}
+
+class StepCommit {
+  /** What is written from now on would be outside of the transaction. */
+  hasEnded = false
+  readonly #parts: CommitParts
+  readonly #startedAt: number
+
+  constructor(parts: CommitParts) {
+    this.#parts = parts
+    this.#startedAt = parts.clock.monotonic()
+  }
+
+  work(transaction: unknown): Promise<void> | undefined {
+    const { order, run, inside } = this.#parts
+    const caller = recogniseTransaction(transaction)
+    requireDialect(caller, order.write.dialect)
+    this.#requireOpen(caller)
+    const call = (): unknown => inside(() => run(transaction as never))
+    if (caller.isSynchronous) {
+      this.#now(caller, call)
+      return undefined
+    }
+    const done = this.#later(caller, call)
+    // Who does not wait for it is told so by the missing record.
+    done.catch(() => undefined)
+    return done
+  }
+
+  #now(caller: SynchronousTransaction, call: () => unknown): void {
+    const { order, run } = this.#parts
+    const notAtOnce = `it is synchronous, and the function of '${order.name}' is not: await in a step before it`
+    if (order.number === null) throw refuse('on PostgreSQL a step needs one that is not synchronous')
+    if (types.isAsyncFunction(run)) throw refuse(notAtOnce)
+    const result = call()
+    if (types.isPromise(result)) result.catch(() => undefined)
+    if (hasMethods(result, 'then')) throw refuse(notAtOnce)
+    this.#requireOpen(caller)
+    runSteps(this.#write(order.number, this.#encode(result)), caller.execute)
+  }
+
+  async #later(caller: AsynchronousTransaction, call: () => unknown): Promise<void> {
+    const { order, askNumber } = this.#parts
+    await caller.probe()
+    const value = this.#encode(await call())
+    // The function may have rolled back: the record would commit alone.
+    await caller.probe()
+    this.#requireOpen(caller)
+    await awaitSteps(this.#write(order.number ?? (await askNumber()), value), caller.execute)
+  }
+
+  #requireOpen(caller: SynchronousTransaction | AsynchronousTransaction): void {
+    if (this.hasEnded) throw refuse('it has ended before its work')
+    caller.requireOpen()
+  }
+
+  #encode(result: unknown): Payload {
+    const { name, bytes, payloadBytesMax } = this.#parts.order
+    const value = encodeResult(name, result, payloadBytesMax)
+    requireRoom(name, bytes + sizeOf(value), payloadBytesMax)
+    return value
+  }
+
+  *#write(number: number, value: Payload): TransactionSteps<void> {
+    const { name, leaseEpoch, write } = this.#parts.order
+    const durationMs = Math.round(this.#parts.clock.monotonic() - this.#startedAt)
+    const head = headText({ name, kind: 'transaction', outcome: 'done', durationMs, leaseEpoch })
+    const own =
+      write.dialect === 'postgres'
+        ? { number: String(number), value: valueText(value) }
+        : { number, value: typeof value === 'string' ? value : Buffer.from(value), duration_ms: durationMs }
+    const values: Readonly<Record<string, TransactionValue | undefined>> = { ...write.values, ...own, head }
+    for (const { text, names } of write.statements) {
+      const rows = yield { text, values: names.map((each) => values[each] ?? null) }
+      if (rows.length === 0) throw new HoldfastError('LEASE_LOST', `'${name}' is rolled back: the job is not held`)
+    }
+  }
+}

@@ -1,0 +1,158 @@
+/** Steps in a transaction of the application. Assertion 159. */
+import { defineJob, handle, inThread, type JobContext, retry, type WorkerOptions } from 'holdfast'
+import { describe, expect, it } from 'vitest'
+import { hasTurn } from '../../scripts/slice.mjs'
+import { rejection, within } from '../support/event.ts'
+import type { SuiteContext } from './harness.ts'
+
+const MODULE = new URL('../support/handlers/books.mjs', import.meta.url)
+const books = await import(MODULE.href)
+const task = defineJob<unknown>('task', { retry: retry.immediate(3) })
+const LEASE_MS = 60_000
+
+/** Whether the transaction of the first run has committed. */
+const KILLS = [
+  ['killed in the function', false],
+  ['killed before the commit', false],
+  ['killed in the commit', true],
+  ['killed behind the commit', true],
+] as const
+/** The same, and how many attempts it takes. */
+const MISHAPS = [
+  ['function throws', false, 2],
+  ['commit refused', false, 2],
+  ['reply lost', true, 1],
+  ['handler throws', true, 2],
+] as const
+
+function booking(where: 'inline' | 'thread' | 'process'): WorkerOptions {
+  if (where !== 'inline') return { handlers: [inThread(task, MODULE, { isolation: where })], concurrency: 1 }
+  const context = {}
+  return { handlers: [handle(task, books.default)], context, transaction: (work) => books.transaction(work, context) }
+}
+
+export function stepTransactionSuite({ capabilities, harness }: SuiteContext): void {
+  describe('transactions of a handler', () => {
+    const open: WorkerOptions['transaction'] = (work) => harness().store.transact?.(work)
+    /** Gives what the handler has returned, and what is stored of its steps. */
+    const run = async (
+      handler: (context: JobContext) => unknown,
+      options: Partial<WorkerOptions> = { transaction: open },
+    ) => {
+      const hf = await harness().connect()
+      const job = await hf.enqueue(task, 1)
+      await hf.runUntilEmpty({ handlers: [handle(task, (_, context) => handler(context))], ...options })
+      return { output: await job.result(), steps: capabilities.steps ? await hf.steps(job.id) : [] }
+    }
+    const refusalOf = async (work: Promise<unknown>): Promise<string> => {
+      const { code, message } = await rejection(work)
+      return `${code} ${message}`
+    }
+
+    if (!capabilities.transactionalEnqueue) {
+      it('159 a store that has no transactions refuses them by name', async () => {
+        const { output } = await run((context) => refusalOf(context.transaction('book', () => 1)))
+        expect(output).toMatch(/^UNSUPPORTED .*has no ctx\.transaction/)
+      })
+      return
+    }
+
+    const rowsOf = async (id: string): Promise<number> =>
+      ((await books.bookings(harness().store.url)) as string[]).filter((each) => each === id).length
+
+    for (const where of ['inline', 'thread', 'process'] as const) {
+      it(`159 ${where}: the row is there once, whatever fails`, async () => {
+        const hf = await harness().connect()
+        await rowsOf('')
+        await harness().worker(hf, booking(where))
+        const kills = where === 'process' ? KILLS.filter((_, index) => hasTurn(index, 4)) : []
+        for (const [mishap, isFirst, runs = 2] of [...MISHAPS, ...kills]) {
+          const job = await hf.enqueue(task, { url: harness().store.url, mishap })
+          expect(await job.result(), mishap).toEqual({ isFirst, at: new Date(5) })
+          expect([await rowsOf(job.id), (await hf.attempts(job.id)).length], mishap).toEqual([1, runs])
+          expect(await hf.steps(job.id)).toMatchObject([{ name: 'run' }, { name: 'book', kind: 'transaction' }])
+        }
+      })
+    }
+
+    for (const [mishap, isFirst] of KILLS.filter((_, index) => hasTurn(index, 2))) {
+      it(`159 a worker ${mishap} leaves the row there once`, async () => {
+        const hf = await harness().connect()
+        await rowsOf('')
+        const job = await hf.enqueue(task, { url: harness().store.url, mishap })
+        const child = harness().spawn('booker.mjs', String(LEASE_MS))
+        await within(child.exited, 'the death of the worker', 25_000)
+        expect((await hf.get(job.id))?.state, child.errors).toBe('running')
+        await harness().advance(LEASE_MS)
+        await harness().worker(hf, { ...booking('inline'), reap: 40 })
+        expect(await job.result()).toMatchObject({ isFirst })
+        expect(await rowsOf(job.id)).toBe(1)
+      })
+    }
+
+    it('159 who has lost the lease commits nothing', async () => {
+      const hf = await harness().connect()
+      await rowsOf('')
+      const job = await hf.enqueue(task, { url: harness().store.url })
+      const options = booking('inline')
+      let refusal = ''
+      const transaction: WorkerOptions['transaction'] = async (work) => {
+        await harness().advance(2 * LEASE_MS)
+        // The next holder has the job, and is about to give the same number.
+        const next = booking('inline')
+        const stale = async (own: typeof work): Promise<unknown> => {
+          refusal = await refusalOf(Promise.resolve(options.transaction?.(work)))
+          return next.transaction?.(own)
+        }
+        await harness().worker(await harness().connect(), { ...next, transaction: stale, reap: 40 })
+        await job.result()
+      }
+      await harness().worker(hf, { ...options, transaction, concurrency: 1, prefetch: 0, lease: LEASE_MS })
+      expect(await job.result()).toMatchObject({ isFirst: false })
+      expect(refusal).toMatch(/^LEASE_LOST/)
+      expect(await rowsOf(job.id)).toBe(1)
+    })
+
+    it('159 one that the database rolls back for a conflict runs again, five times at most', async () => {
+      let calls = 0
+      const conflicts = (times: number) => (): number => {
+        calls += 1
+        if (calls <= times) throw Object.assign(new Error('could not serialize'), { code: '40001' })
+        return calls
+      }
+      const { output } = await run(async ({ transaction }) => [
+        await transaction('a', conflicts(2)),
+        await refusalOf(transaction('b', conflicts(100))),
+      ])
+      expect([output, calls]).toEqual([[3, '40001 could not serialize'], 8])
+    })
+
+    it('159 a race with a step has the same winner in every run', async () => {
+      const winners = new Set<string>()
+      await run(async ({ transaction, step, attempt }) => {
+        const both = [transaction('book', () => 'book'), step('mail', () => 'mail')]
+        winners.add(await Promise.race(both))
+        await Promise.all(both)
+        if (attempt < 3) throw new Error('once more')
+      })
+      expect(winners.size).toBe(1)
+    })
+
+    it('159 mistakes are refused with what to do, and nothing is stored', async () => {
+      const book = (context: JobContext) => refusalOf(context.transaction('book', () => 1))
+      const rollsBack: typeof open = (work) =>
+        harness()
+          .store.transact?.(async (tx) => Promise.reject(await work(tx)))
+          .catch(() => undefined)
+      const refused = (text: RegExp) => ({ output: expect.stringMatching(text), steps: [] })
+      expect(await run(book, {})).toEqual(refused(/^INVALID_ARGUMENT .*give the worker `transaction/))
+      expect(await run(book, { transaction: rollsBack })).toEqual(refused(/^INVALID_ARGUMENT .*was not committed/))
+      expect(await run(({ transaction }) => refusalOf(transaction('book', () => 'x'.repeat(2 ** 21))))).toEqual(
+        refused(/^BAD_OUTPUT/),
+      )
+      expect(await run(({ step, transaction }) => refusalOf(step('a', () => transaction('b', () => 1))))).toEqual(
+        refused(/^BAD_STEP 'b' is inside/),
+      )
+    })
+  })
+}

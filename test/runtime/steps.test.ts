@@ -1,0 +1,116 @@
+/** What steps do on every store alike: side by side in each kind of handler, at their limits, and over long times. */
+import { connect, defineJob, handle, inThread, type JobContext, retry } from 'holdfast'
+import { expect, onTestFinished, test } from 'vitest'
+import type { Backend } from '#dist/src/backends/backend.js'
+import { delay } from '#dist/src/core/clock.js'
+import { stepKey } from '#dist/src/steps/key.js'
+import { codeOf } from '../support/event.ts'
+import { silent } from '../support/silent.ts'
+import { settledAt, type VirtualClient, virtualClient } from '../support/virtual-client.ts'
+
+const task = defineJob<unknown>('task', { retry: retry.immediate(10) })
+const MODULE = new URL('../support/handlers/parallel-steps.mjs', import.meta.url)
+const DAY = 86_400_000
+
+test.each(['inline', 'thread', 'process'] as const)('steps side by side: %s', async (isolation) => {
+  const hf = await connect('memory:', { logger: silent })
+  onTestFinished(() => hf.close())
+  const handler =
+    isolation === 'inline' ? handle(task, (await import(MODULE.href)).default) : inThread(task, MODULE, { isolation })
+  await hf.worker({ handlers: [handler], concurrency: 1, killGrace: '20s', poll: 20 })
+  const jobs = await Promise.all(['race', 'beside', 'late'].map((scene) => hf.enqueue(task, scene)))
+  expect(await Promise.all(jobs.map((job) => job.result()))).toEqual(['b', 1, 'in time'])
+  expect((await hf.attempts(jobs[1]?.id ?? ''))[0]?.failure).toMatchObject({ message: 'at once', step: 'fails' })
+})
+
+test('the key of a step is the same in every release', () => {
+  expect(stepKey('default/1', 'charge')).toBe('w1K0943oUuAa2YRkvY9G23r51iqeuxDzqIx07tm1foE')
+})
+
+/** Runs one job for as long as it is ready. */
+async function played({ client, world }: VirtualClient, run: (ctx: JobContext) => unknown, known?: string) {
+  const play = async () => {
+    const id = known ?? (await client.enqueue(task, 1)).id
+    const runs = await client.runUntilEmpty({ handlers: [handle(task, (_, ctx) => run(ctx))] })
+    return { id, runs, job: await client.get(id), steps: await client.steps(id) }
+  }
+  const playing = play()
+  await settledAt(world, playing)
+  return playing
+}
+
+test('a sleep of 400 days ends no sooner', async () => {
+  const virtual = virtualClient(() => ({}))
+  const nap = (ctx: JobContext) => ctx.sleep('nap', '400d')
+  const { id } = await played(virtual, nap)
+  virtual.process.jumpWallClock(400 * DAY - 5_000)
+  expect(await played(virtual, nap, id)).toMatchObject({ runs: 0 })
+  virtual.process.jumpWallClock(5_000)
+  expect(await played(virtual, nap, id)).toMatchObject({ runs: 1, job: { state: 'completed' } })
+})
+
+test('a wait that nobody awaits yet does not put the job away', async () => {
+  const virtual = virtualClient(() => ({}))
+  let isThrough = false
+  const { job } = await played(virtual, async (ctx) => {
+    const answer = ctx.waitFor('answer', { timeout: '1d' })
+    await delay(30_000, virtual.process)
+    isThrough = !ctx.signal.aborted
+    return answer
+  })
+  expect([isThrough, job?.state]).toEqual([true, 'scheduled'])
+})
+
+test('a wait without time takes a signal that has come since the run last looked', async () => {
+  const virtual = virtualClient(() => ({}))
+  const { steps } = await played(virtual, async (ctx) => {
+    await ctx.waitFor('before', { signal: 'stop', timeout: 0 })
+    await ctx.step('work', () => virtual.client.signal(ctx.jobId, 'stop').then(() => delay(10, virtual.process)))
+    await ctx.waitFor('behind', { signal: 'stop', timeout: 0 })
+  })
+  expect(steps.map(({ outcome }) => outcome)).toEqual(['timed_out', 'done', 'done'])
+})
+
+test('a slow look for signals costs no record that is written meanwhile', async () => {
+  const virtual: VirtualClient = virtualClient((store) => ({
+    call: (async (type, request) => {
+      const way = () => delay(type === 'job.steps' ? 300 : 0, virtual.process)
+      await way()
+      return store.call(type, request).finally(way)
+    }) as Backend['call'],
+  }))
+  const { steps } = await played(virtual, async (ctx) => {
+    void ctx.waitFor('stop', { timeout: '1d' })
+    for (let n = 0; n < 40; n += 1) await ctx.step(`item:${n}`, () => delay(100, virtual.process))
+  })
+  expect(steps).toHaveLength(41)
+})
+
+test('record 10,001 is refused before its step is called, behind a warning', async () => {
+  const virtual = virtualClient(() => ({}))
+  let calls = 0
+  const { job, steps } = await played(virtual, async (ctx) => {
+    await Promise.all(Array.from({ length: 10_000 }, (_, n) => ctx.step(`item:${n}`, () => n)))
+    await ctx.step('one more', () => {
+      calls += 1
+    })
+  })
+  expect([steps.length, calls]).toEqual([10_000, 0])
+  expect(job).toMatchObject({ dlqCode: 'BAD_STEP', attempts: 1, lastFailure: { step: 'one more' } })
+  expect(virtual.warnings.filter(({ code }) => code === 'STEPS_NEAR_LIMIT')).toHaveLength(1)
+})
+
+test('too much in all records, too large a signal and signal 1,001 are refused by name', async () => {
+  const virtual = virtualClient(() => ({}), { payloadBytesMax: 2_000 })
+  const refusals: unknown[] = []
+  const { steps } = await played(virtual, async (ctx) => {
+    for (let n = 0; n < 17; n += 1)
+      await ctx.step(`item:${n}`, () => 'x'.repeat(1_990)).catch(({ details }) => refusals.push(details))
+    const send = (value: unknown) => virtual.client.signal(ctx.jobId, 'go', value)
+    refusals.push(await codeOf(send('x'.repeat(3_000))))
+    for (let n = 0; n < 1_000; n += 1) await send(n)
+    refusals.push(await codeOf(send(1)))
+  })
+  expect(refusals).toEqual([{ reason: 'too_large', step: 'item:16' }, 'PAYLOAD_TOO_LARGE', 'SIGNALS_FULL'])
+  expect(steps).toHaveLength(16)
+})

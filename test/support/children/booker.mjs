@@ -1,0 +1,14 @@
+// A worker whose inline handler books a row in a transaction, and kills the process where its input says.
+import books, { transaction } from '../handlers/books.mjs'
+import { args, connect, holdfast } from './store.mjs'
+
+const context = {}
+const handlers = [holdfast.handle(holdfast.defineJob('task'), books)]
+const hf = await connect()
+await hf.worker({
+  handlers,
+  context,
+  transaction: (work) => transaction(work, context),
+  lease: Number(args[0]),
+  poll: 20,
+})

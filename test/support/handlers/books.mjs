@@ -1,0 +1,62 @@
+// Books a row in `ctx.transaction`, on the database of the store. In its first run `input.mishap` happens to it.
+const die = () => process.kill(process.pid, 'SIGKILL')
+const isFile = (url) => url.startsWith('sqlite:')
+const TABLE = 'CREATE TABLE IF NOT EXISTS booking (job text)'
+
+async function connected(url) {
+  if (isFile(url)) return new (await import('better-sqlite3')).default(url.slice('sqlite:'.length).split('?')[0])
+  const client = new (await import('pg')).default.Client({ connectionString: url })
+  await client.connect()
+  return client
+}
+
+const execute = (db, text) => (db.exec ? db.exec(text) : db.query(text))
+const close = (db) => (db.exec ? db.close() : db.end())
+
+/** The ids of all jobs that have booked, once for each row. */
+export async function bookings(url) {
+  const db = await connected(url)
+  await execute(db, TABLE)
+  const all = 'SELECT job FROM booking'
+  const rows = isFile(url) ? db.prepare(all).all() : (await db.query(all)).rows
+  await close(db)
+  return rows.map(({ job }) => job)
+}
+
+export const setup = () => ({})
+
+export async function transaction(work, { url, mishap }) {
+  const db = await connected(url)
+  let committed
+  try {
+    await execute(db, isFile(url) ? 'BEGIN IMMEDIATE' : 'BEGIN')
+    await work(db)
+    if (mishap === 'killed before the commit') die()
+    if (mishap === 'commit refused') throw new Error(mishap)
+    // A server is still at it when the next lines run.
+    const isSlow = !isFile(url) && (mishap === 'killed in the commit' || mishap === 'reply lost')
+    committed = execute(db, isSlow ? 'SELECT pg_sleep(0.3); COMMIT' : 'COMMIT')
+    if (mishap === 'killed in the commit') die()
+    if (mishap === 'reply lost') throw new Error(mishap)
+    await committed
+    if (mishap === 'killed behind the commit') die()
+  } finally {
+    void Promise.resolve(committed).then(() => close(db))
+  }
+}
+
+export default async ({ url, mishap }, ctx) => {
+  const isFirst = (await ctx.step('run', () => ctx.leaseEpoch)) === ctx.leaseEpoch
+  Object.assign(ctx.context, { url, mishap: isFirst ? mishap : null })
+  const booked = () => {
+    if (isFirst && mishap === 'killed in the function') die()
+    if (isFirst && mishap === 'function throws') throw new Error(mishap)
+    return { isFirst, at: new Date(5) }
+  }
+  const result = await ctx.transaction('book', (db) => {
+    const inserted = execute(db, `INSERT INTO booking (job) VALUES ('${ctx.jobId}')`)
+    return isFile(url) ? booked() : inserted.then(booked)
+  })
+  if (isFirst && mishap === 'handler throws') throw new Error(mishap)
+  return result
+}

@@ -1,0 +1,50 @@
+// Steps side by side, in the order that its own promises force on them; the input says which scene.
+const gate = () => {
+  let open
+  const passed = new Promise((resolve) => {
+    open = resolve
+  })
+  return { passed, open }
+}
+const turns = async (count) => {
+  for (let turn = 0; turn < count; turn += 1) await new Promise(setImmediate)
+}
+
+const scenes = {
+  // The longer branch is stored first, and in later runs asks for its second step when the other has long asked.
+  async race(ctx) {
+    const long = ctx.step('a', () => 'a').then(() => ctx.step('b', () => 'b'))
+    const short = ctx.step('c', () => long.then(() => 'c'))
+    const winner = await Promise.race([short, long])
+    await short
+    if (winner === 'b' && ctx.attempt < 6) throw new Error('once more')
+    return winner
+  },
+
+  async beside(ctx) {
+    const fails = ctx.step('fails', () => (ctx.attempt === 1 ? Promise.reject(new Error('at once')) : null))
+    const slow = async () => {
+      await Promise.allSettled([fails])
+      await turns(20)
+      return ctx.attempt
+    }
+    return (await Promise.all([fails, ctx.step('slow', slow)]))[1]
+  },
+
+  // The first try ends when a later one has begun.
+  late(ctx) {
+    const again = gate()
+    const run = async ({ attempt }) => {
+      if (attempt === 1) return again.passed.then(() => 'late')
+      again.open()
+      await turns(3)
+      return 'in time'
+    }
+    return ctx.step('slow', run, {
+      timeout: 100,
+      retry: { kind: 'fixed', attempts: 50, baseMs: 1, capMs: 1, jitter: 0 },
+    })
+  },
+}
+
+export default (scene, ctx) => scenes[scene](ctx)
