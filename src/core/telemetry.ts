@@ -131,3 +131,5 @@ export function logAttempt(logger: Logger, fields: JobEventFields): void {
   if (isBad) logger.warn(line, 'attempt failed')
   else logger.debug(line, 'attempt ended')
 }
+
+export const silentLogger = (): Logger => pino({ level: 'silent' }, { write: () => undefined })

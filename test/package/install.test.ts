@@ -73,15 +73,18 @@ describe.each(NODES)('installed by %s', (node) => {
     expect(version).toMatch(/\d+\.\d+\.\d+/)
   })
 
-  it('shows its dashboard, with an adapter for each framework', async () => {
+  it('shows its dashboard, with an adapter for each framework, and rehearses', async () => {
     const names = ['express', 'fastify', 'hono', 'koa', 'nest', 'node']
     const source = [
       `import { createServer } from 'node:http'`,
-      `import { connect } from 'holdfast'`,
+      `import { connect, defineJob, handle } from 'holdfast'`,
+      `import { rehearse } from 'holdfast/testing'`,
       ...names.map((name) => `import { dashboard as ${name} } from 'holdfast/${name}'`),
       `const all: readonly { readonly name: string }[] = [${names.join(', ')}]`,
       `async function show(): Promise<void> {`,
       `  const hf = await connect('memory:')`,
+      `  const { runs } = await rehearse(handle(defineJob('nap'), (_, ctx) => ctx.sleep('nap', '1d')), 1)`,
+      `  if (runs !== 2) throw new Error('runs: ' + runs)`,
       `  const server = createServer(node(hf, { authorize: (_, { headers }) => (headers.cookie === 'a=1' ? 'act' : null) }))`,
       `  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))`,
       `  const address = server.address()`,

@@ -1,0 +1,191 @@
+/** One pass of a rehearsal: a job from its enqueue to its end, on a memory store of its own. A second pass is killed behind each record, and held to the first. */
+import { types } from 'node:util'
+import { isThenable } from '../actors/attempt/foreign-value.ts'
+import type { Backend } from '../backends/backend.ts'
+import { MemoryBackend } from '../backends/memory/backend.ts'
+import type { Request, Settlement } from '../backends/protocol/index.ts'
+import { connectWith, type Holdfast } from '../client/client.ts'
+import type { InlineHandler } from '../contract/contract.ts'
+import type { StepRecord } from '../contract/step.ts'
+import { HoldfastError, invalidArgument } from '../core/errors.ts'
+import { isTerminal, type JobId } from '../core/job.ts'
+import { systemRandom } from '../core/random.ts'
+import { RECORDS_MAX } from '../steps/book.ts'
+import { headOf } from '../steps/record.ts'
+import type { Rehearsal, RehearseOptions } from './rehearsal.ts'
+import { SkippingTime } from './skipping-time.ts'
+import { type RunWatcher, WatchedRun } from './watched-run.ts'
+import { silentLogger } from '../core/telemetry.ts'
+
+/** Of its own, so that what the handler enqueues does not run. */
+const LANE = 'rehearsal'
+const RUNS_MAX = 2 * RECORDS_MAX
+
+export const differs = (problem: string, step?: string): HoldfastError =>
+  new HoldfastError('BAD_STEP', `killed behind each record, ${problem}`, {
+    details: { reason: 'rehearsal', ...(step !== undefined && { step }) },
+  })
+
+export class Pass implements RunWatcher {
+  readonly time = new SkippingTime()
+  readonly lane: string
+  readonly names = new Set<string>()
+  readonly #handler: InlineHandler<unknown>
+  readonly #options: RehearseOptions<unknown>
+  readonly #first: Pass | null
+  readonly #store: Backend
+  readonly #made = new Map<string, number>()
+  /** The run in which the function of a step threw last. */
+  readonly #thrownIn = new Map<string, number>()
+  readonly #transactions = new Set<string>()
+  #records = new Map<string, StepRecord>()
+  #enqueued: Request<'job.enqueue'> | null = null
+  #run: WatchedRun | null = null
+  #runs = 0
+  #problem: HoldfastError | null = null
+
+  constructor(handler: InlineHandler<unknown>, options: RehearseOptions<unknown>, first: Pass | null) {
+    const { topic: _topic, key: _key, ...contract } = handler.contract
+    this.lane = contract.queue
+    this.#options = options
+    this.#first = first
+    this.#store = new MemoryBackend('', {
+      namespace: 'default',
+      clock: this.time,
+      random: systemRandom,
+      warn: () => undefined,
+      openDeadlineMs: 0,
+    })
+    this.#handler = {
+      kind: 'inline',
+      contract: { ...contract, queue: LANE, keepResultMs: null },
+      run: (input, context) => {
+        const run = new WatchedRun(context, this)
+        this.#run = run
+        this.#runs += 1
+        if (this.#runs > RUNS_MAX) this.#fail(invalidArgument('handler', `its job has not ended in ${RUNS_MAX} runs`))
+        return run.isKilled ? undefined : run.outcomeOf(() => handler.run(input, run.context))
+      },
+    }
+  }
+
+  async play(input: unknown): Promise<Rehearsal> {
+    const { time } = this
+    const call: Backend['call'] = (type, request) => this.#store.call(type, this.#sent(type, request) as never)
+    const backend: Backend = Object.assign(Object.create(this.#store), { call })
+    const hf = connectWith({ backend, clock: time, timers: time, random: systemRandom, options: { logger: silentLogger() } })
+    try {
+      const id = await this.#enqueue(hf, input)
+      await this.#work(hf, id)
+      const steps = (await hf.steps(id)).map(
+        (step): StepRecord => (this.#transactions.has(step.name) ? { ...step, kind: 'transaction' } : step),
+      )
+      this.#records = new Map(steps.map((step) => [step.name, step]))
+      return { output: await hf.result(id), steps, runs: this.#runs }
+    } finally {
+      await hf.close()
+    }
+  }
+
+  /** Both passes have the same job: its id and the keys of its steps may be in names and output. */
+  async #enqueue(hf: Holdfast, input: unknown): Promise<JobId> {
+    const { signals = {} } = this.#options
+    this.#enqueued = this.#first === null ? null : this.#first.#enqueued
+    if (this.#enqueued !== null) await this.#store.call('job.enqueue', this.#enqueued)
+    const { id } = this.#enqueued?.jobs[0] ?? (await hf.enqueue(this.#handler.contract, input))
+    for (const [name, value] of Array.isArray(signals) ? signals : Object.entries(signals))
+      await hf.signal(id, name, value)
+    return id
+  }
+
+  async #work(hf: Holdfast, id: JobId): Promise<void> {
+    for (;;) {
+      await hf.runUntilEmpty<unknown>({ handlers: [this.#handler], context: this.#options.context, concurrency: 1 })
+      if (this.#problem !== null) throw this.#problem
+      const job = await hf.get(id)
+      if (job === null || isTerminal(job.state)) return
+      this.time.skip(job.runAt - this.time.now())
+    }
+  }
+
+  /** What the store is sent in place of a request. Of a run that was killed it hears only that the job is free, which charges nothing. */
+  #sent(type: string, request: unknown): unknown {
+    if (type === 'job.enqueue') this.#enqueued ??= request as Request<'job.enqueue'>
+    if (type === 'job.note' && this.#first !== null) {
+      const steps = (request as Request<'job.note'>).notes.flatMap((note) => note.steps ?? [])
+      if (steps.some((step) => headOf(step).outcome !== 'open')) this.#run?.kill()
+    }
+    if (type !== 'job.turn' || this.#run?.isKilled !== true || this.#problem !== null) return request
+    const turn = request as Request<'job.turn'>
+    const released = ({ id, token, durationMs }: Settlement): Settlement => ({
+      kind: 'release',
+      id,
+      token,
+      durationMs,
+      keepMs: null,
+      started: true,
+    })
+    return { ...turn, settlements: turn.settlements.map(released) }
+  }
+
+  #fail(problem: HoldfastError): void {
+    this.#problem ??= problem
+    this.#run?.kill()
+  }
+
+  named(name: string, isTransaction: boolean): void {
+    this.names.add(name)
+    if (isTransaction) this.#transactions.add(name)
+    if (this.#first?.names.has(name) === false)
+      this.#fail(
+        differs(
+          `the handler asks for '${name}', which it did not before: names and branches must follow from the input and results of steps`,
+          name,
+        ),
+      )
+  }
+
+  async call(name: string, run: () => unknown): Promise<unknown> {
+    const { results = {} } = this.#options
+    const before = this.#first === null ? null : this.#first.#records.get(name)
+    const [number, watched] = [this.#runs, this.#run]
+    if (before === undefined && (this.#thrownIn.get(name) ?? number) < number)
+      this.#fail(
+        differs(
+          `the step '${name}' runs twice: its failure is caught and not stored; give it a \`retry\`, such as retry.none()`,
+          name,
+        ),
+      )
+    try {
+      const isGiven = Object.hasOwn(results, name)
+      if (isGiven && types.isNativeError(results[name])) throw results[name]
+      const value = isGiven ? results[name] : await run()
+      // Chance inside of a step is no difference.
+      return before?.outcome === 'done' ? before.value : value
+    } catch (error) {
+      if (watched?.context.signal.aborted === false && !watched.isKilled) this.#thrownIn.set(name, number)
+      throw error
+    }
+  }
+
+  async transact(name: string, run: (transaction: never) => unknown): Promise<unknown> {
+    const { transaction } = this.#options
+    if (transaction === undefined)
+      this.#fail(invalidArgument('transaction', `'${name}' needs this option, or an entry in \`results\``))
+    let result: unknown
+    await transaction?.((given) => {
+      result = run(given as never)
+      // The query of a builder runs each time that it is awaited.
+      if (isThenable(result)) result = Promise.resolve(result)
+      return result as never
+    })
+    return result
+  }
+
+  made(what: string): void {
+    const count = (this.#made.get(what) ?? 0) + 1
+    this.#made.set(what, count)
+    if (this.#first !== null && count > (this.#first.#made.get(what) ?? 0))
+      this.#fail(differs(`${what} more often than before: do that inside of a step`))
+  }
+}

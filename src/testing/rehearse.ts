@@ -1,0 +1,56 @@
+/** Runs a handler to its end without a store and without waiting, and finds what would go another way after a crash. */
+import { inspect, isDeepStrictEqual } from 'node:util'
+import type { AppContext, InlineHandler } from '../contract/contract.ts'
+import { refuseUnknown, show } from '../core/config.ts'
+import { invalidArgument, isHoldfastError } from '../core/errors.ts'
+import { parseOpenTransaction } from '../transactions/caller-transaction.ts'
+import { differs, Pass } from './pass.ts'
+import type { Rehearsal, RehearseOptions } from './rehearsal.ts'
+
+const OPTIONS = new Set(['results', 'signals', 'crash', 'context', 'transaction'])
+
+/** Sleeps, timeouts of waits and delays of retries take no time. Rejects with JOB_DEAD as `job.result()` does, and with BAD_STEP at a difference. */
+export async function rehearse<Context = AppContext>(
+  handler: InlineHandler<Context>,
+  input: unknown,
+  options: RehearseOptions<Context> = {},
+): Promise<Rehearsal> {
+  if (handler?.kind !== 'inline')
+    throw invalidArgument(
+      'handler',
+      'expected handle(contract, run); of a module for threads give its default export as `run`',
+    )
+  check(options)
+  const first = new Pass(handler as InlineHandler<unknown>, options, null)
+  const calm = await first.play(input)
+  const unused = Object.keys(options.results ?? {}).find((name) => !first.names.has(name))
+  if (unused !== undefined)
+    throw invalidArgument(
+      'results',
+      `the handler has asked for no step '${unused}', but for ${inspect([...first.names])}`,
+    )
+  if (options.crash === undefined) return calm
+  const second = new Pass(handler as InlineHandler<unknown>, options, first)
+  const killed = await second.play(input).catch((error: unknown) => {
+    throw isHoldfastError(error) && error.code === 'JOB_DEAD' ? differs(`the job fails: ${error.message}`) : error
+  })
+  const skipped = calm.steps.find(({ name }) => !second.names.has(name))?.name
+  const remedy = 'keep no state in variables outside of steps: return it from the step'
+  if (skipped !== undefined) throw differs(`the handler leaves out '${skipped}'; ${remedy}`, skipped)
+  if (!isDeepStrictEqual(killed.output, calm.output))
+    throw differs(`the output is ${inspect(killed.output)} and not ${inspect(calm.output)}; ${remedy}`)
+  return killed
+}
+
+function check(options: RehearseOptions<unknown>): void {
+  refuseUnknown(options, OPTIONS, 'options')
+  const { crash, results = {}, signals = {}, transaction } = options
+  if (crash !== undefined && crash !== 'everywhere')
+    throw invalidArgument('crash', `expected 'everywhere'; got ${show(crash)}`)
+  for (const [field, value] of Object.entries({ results, signals }))
+    if (typeof value !== 'object' || value === null)
+      throw invalidArgument(field, `expected values by name; got ${show(value)}`)
+  if (Array.isArray(signals) && !signals.every(Array.isArray))
+    throw invalidArgument('signals', 'expected values by name, or pairs [name, value]')
+  parseOpenTransaction(transaction)
+}

@@ -1,0 +1,68 @@
+/** Time that passes as usual, since steps may do real work, and can be skipped where nothing but waiting is left. */
+import { type Clock, systemClock, systemTimers, type TimerHandle, type Timers } from '../core/clock.ts'
+
+interface Timer {
+  readonly at: number
+  readonly run: () => void
+  readonly background: boolean
+}
+
+export class SkippingTime implements Clock, Timers {
+  readonly #begin = systemClock.now() - systemClock.monotonic()
+  readonly #timers = new Map<Timer, TimerHandle>()
+  #skippedMs = 0
+  #deferred = 0
+
+  now(): number {
+    return Math.floor(this.#begin + this.monotonic())
+  }
+
+  monotonic(): number {
+    return systemClock.monotonic() + this.#skippedMs
+  }
+
+  set(run: () => void, delayMs: number, background = false): TimerHandle {
+    const timer = { at: this.monotonic() + delayMs, run, background }
+    this.#arm(timer)
+    return timer
+  }
+
+  clear(timer: TimerHandle): void {
+    systemTimers.clear(this.#timers.get(timer as Timer))
+    this.#timers.delete(timer as Timer)
+  }
+
+  defer(run: () => void): void {
+    this.#deferred += 1
+    systemTimers.defer(() => {
+      this.#deferred -= 1
+      run()
+    })
+  }
+
+  skip(ms: number): void {
+    this.#skippedMs += Math.max(0, ms)
+    for (const timer of this.#timers.keys()) this.#arm(timer)
+  }
+
+  /** Fires the next timer now, unless there is work that takes no time. */
+  skipToNext(): void {
+    const [next] = [...this.#timers.keys()].sort((one, other) => one.at - other.at)
+    if (next === undefined || this.#deferred > 0) return
+    this.skip(next.at - this.monotonic())
+    this.#fire(next)
+  }
+
+  #arm(timer: Timer): void {
+    systemTimers.clear(this.#timers.get(timer))
+    this.#timers.set(
+      timer,
+      systemTimers.set(() => this.#fire(timer), timer.at - this.monotonic(), timer.background),
+    )
+  }
+
+  #fire(timer: Timer): void {
+    this.clear(timer)
+    timer.run()
+  }
+}
