@@ -10,12 +10,12 @@ import type { StepRecord } from '../contract/step.ts'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { isTerminal, type JobId } from '../core/job.ts'
 import { systemRandom } from '../core/random.ts'
+import { silentLogger } from '../core/telemetry.ts'
 import { RECORDS_MAX } from '../steps/book.ts'
 import { headOf } from '../steps/record.ts'
 import type { Rehearsal, RehearseOptions } from './rehearsal.ts'
 import { SkippingTime } from './skipping-time.ts'
 import { type RunWatcher, WatchedRun } from './watched-run.ts'
-import { silentLogger } from '../core/telemetry.ts'
 
 /** Of its own, so that what the handler enqueues does not run. */
 const LANE = 'rehearsal'
@@ -73,7 +73,13 @@ export class Pass implements RunWatcher {
     const { time } = this
     const call: Backend['call'] = (type, request) => this.#store.call(type, this.#sent(type, request) as never)
     const backend: Backend = Object.assign(Object.create(this.#store), { call })
-    const hf = connectWith({ backend, clock: time, timers: time, random: systemRandom, options: { logger: silentLogger() } })
+    const hf = connectWith({
+      backend,
+      clock: time,
+      timers: time,
+      random: systemRandom,
+      options: { logger: silentLogger() },
+    })
     try {
       const id = await this.#enqueue(hf, input)
       await this.#work(hf, id)

@@ -1,4 +1,4 @@
-/** Runs a handler to its end without a store and without waiting, and finds what would go another way after a crash. */
+/** `holdfast/testing`: runs a handler to its end without a store and without waiting, and finds what would go another way after a crash. */
 import { inspect, isDeepStrictEqual } from 'node:util'
 import type { AppContext, InlineHandler } from '../contract/contract.ts'
 import { refuseUnknown, show } from '../core/config.ts'
@@ -6,6 +6,8 @@ import { invalidArgument, isHoldfastError } from '../core/errors.ts'
 import { parseOpenTransaction } from '../transactions/caller-transaction.ts'
 import { differs, Pass } from './pass.ts'
 import type { Rehearsal, RehearseOptions } from './rehearsal.ts'
+
+export type { Rehearsal, RehearseOptions }
 
 const OPTIONS = new Set(['results', 'signals', 'crash', 'context', 'transaction'])
 

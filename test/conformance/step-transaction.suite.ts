@@ -1,8 +1,12 @@
 /** Steps in a transaction of the application. Assertion 159. */
 import { defineJob, handle, inThread, type JobContext, retry, type WorkerOptions } from 'holdfast'
 import { describe, expect, it } from 'vitest'
+import type { Backend } from '#dist/src/backends/backend.js'
+import type { LeaseRef, Request } from '#dist/src/backends/protocol/index.js'
 import { hasTurn } from '../../scripts/slice.mjs'
 import { rejection, within } from '../support/event.ts'
+import { over } from '../support/faulty-backend.ts'
+import { release, settle } from '../support/protocol.ts'
 import type { SuiteContext } from './harness.ts'
 
 const MODULE = new URL('../support/handlers/books.mjs', import.meta.url)
@@ -75,7 +79,7 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
       })
     }
 
-    for (const [mishap, isFirst] of KILLS.filter((_, index) => hasTurn(index, 2))) {
+    for (const [mishap, isFirst] of KILLS.filter((_, index) => hasTurn(index + 2, 4))) {
       it(`159 a worker ${mishap} leaves the row there once`, async () => {
         const hf = await harness().connect()
         await rowsOf('')
@@ -91,23 +95,31 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
     }
 
     it('159 who has lost the lease commits nothing', async () => {
-      const hf = await harness().connect()
+      const leases: LeaseRef[] = []
+      const wrap = (backend: Backend): Backend =>
+        over(backend, {
+          call: (type, request) => {
+            if (type === 'job.note') leases.push(...(request as Request<'job.note'>).notes)
+            return backend.call(type, request)
+          },
+        })
+      const hf = await harness().connect({ wrap })
       await rowsOf('')
       const job = await hf.enqueue(task, { url: harness().store.url })
       const options = booking('inline')
       let refusal = ''
       const transaction: WorkerOptions['transaction'] = async (work) => {
-        await harness().advance(2 * LEASE_MS)
+        await settle(await harness().raw(), release(leases[0] as LeaseRef))
         // The next holder has the job, and is about to give the same number.
         const next = booking('inline')
         const stale = async (own: typeof work): Promise<unknown> => {
           refusal = await refusalOf(Promise.resolve(options.transaction?.(work)))
           return next.transaction?.(own)
         }
-        await harness().worker(await harness().connect(), { ...next, transaction: stale, reap: 40 })
+        await harness().worker(await harness().connect(), { ...next, transaction: stale })
         await job.result()
       }
-      await harness().worker(hf, { ...options, transaction, concurrency: 1, prefetch: 0, lease: LEASE_MS })
+      await harness().worker(hf, { ...options, transaction, concurrency: 1, prefetch: 0, killGrace: '10s' })
       expect(await job.result()).toMatchObject({ isFirst: false })
       expect(refusal).toMatch(/^LEASE_LOST/)
       expect(await rowsOf(job.id)).toBe(1)

@@ -27,6 +27,7 @@ import {
 import type { SuiteContext } from './harness.ts'
 
 const HOUR = 3_600_000
+const RACES = Number(process.env.HOLDFAST_SIGNAL_RACES ?? 100)
 const NOTE = { progress: null, lines: [], keepLines: 0 }
 
 const entry = (number: number, more: Partial<StepEntry> = {}): StepEntry => ({
@@ -195,7 +196,7 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
     it('147 a signal that races with its job going to sleep is never slept through', async () => {
       const raw = await harness().raw()
       const other = await harness().raw()
-      for (let round = 0; round < 100; round += 1) {
+      for (let round = 0; round < RACES; round += 1) {
         const { id } = await put(raw)
         const job = await claimOne(raw)
         const sleeping = () => settle(raw, wait(job, { awaits: ['go'] }))

@@ -1,6 +1,9 @@
 /** Bugs planted in steps: what is stored of them, when a job is put away, and what wakes it. */
 
 const MEMORY = 'test/conformance/memory.test.ts'
+const POSTGRES = 'test/conformance/postgres.test.ts'
+const RUNTIME = 'test/runtime/steps.test.ts'
+const SIMULATION = 'test/simulation/steps.test.ts'
 
 /** @type {readonly import('./catalog.mjs').Mutant[]} */
 export const STEP_MUTANTS = [
@@ -67,5 +70,94 @@ export const STEP_MUTANTS = [
     replace: '',
     suites: [MEMORY],
     only: 'memory step',
+  },
+  {
+    name: 'wait-counts-from-its-call',
+    file: 'src/actors/attempt/step-run.js',
+    find: 'let awaitedAt = -1;',
+    replace: 'let awaitedAt = 0;',
+    suites: [RUNTIME],
+    only: 'nobody awaits yet',
+  },
+  {
+    name: 'step-results-handed-over-as-asked-for',
+    file: 'src/actors/attempt/step-memory.js',
+    find: 'await this.order.turnOf(step.number);',
+    replace: '',
+    suites: [SIMULATION],
+    only: 'seed 1$',
+  },
+  {
+    name: 'step-late-result-is-stored',
+    file: 'src/actors/attempt/step-call.js',
+    find: 'Promise.race([called, isLate])',
+    replace: 'Promise.race([called, isLate.catch(() => called)])',
+    suites: [RUNTIME],
+    only: 'past its timeout',
+  },
+  {
+    name: 'step-late-try-answers-for-the-next',
+    file: 'workers/thread-steps.js',
+    find: 'if (work !== latest)',
+    replace: 'if (false)',
+    suites: [RUNTIME],
+    only: 'side by side: thread',
+  },
+  {
+    name: 'step-beside-a-failure-is-lost-in-a-thread',
+    file: 'workers/module-runner.js',
+    find: 'scope.lastWords !== null &&',
+    replace: 'false &&',
+    suites: [RUNTIME],
+    only: 'side by side: thread',
+  },
+  {
+    name: 'step-numbers-set-back-by-a-look',
+    file: 'src/steps/book.js',
+    find: 'if (step.number <= this.#last)',
+    replace: 'if (false)',
+    suites: [RUNTIME],
+    only: 'a slow look',
+  },
+  {
+    name: 'signal-taken-when-read',
+    file: 'src/backends/memory/step-shelf.js',
+    find: 'signals: [...this.signals]',
+    replace: 'signals: this.signals.splice(0)',
+    suites: [SIMULATION],
+    only: 'seed 1$',
+  },
+  {
+    name: 'sqlite-trim-leaves-steps',
+    file: 'src/backends/sqlite/statement/archive_trim.sql',
+    find: 'FROM holdfast_job_step) IS NULL',
+    replace: 'FROM holdfast_job_step) IS NOT NULL',
+    suites: ['test/sqlite/steps.test.ts'],
+    only: 'one too many',
+  },
+  {
+    name: 'postgres-step-locks-for-key-share',
+    file: 'src/backends/postgres/statement/step_write.sql',
+    find: 'FOR NO KEY UPDATE',
+    replace: 'FOR KEY SHARE',
+    suites: ['test/transactional/postgres.test.ts'],
+    only: 'a transaction behind an open takeover',
+  },
+  {
+    name: 'transaction-does-not-wait-for-its-commit',
+    file: 'src/actors/attempt/step-memory.js',
+    find: 'await this.#patiently(() => env.steps.isHeld(job))',
+    replace: 'true',
+    suites: [POSTGRES],
+    only: '159 inline',
+  },
+  {
+    name: 'postgres-sleeps-unless-a-signal-exists',
+    file: 'src/backends/postgres/statement/job_wait.sql',
+    find: "coalesce(job.signals, 0) > input.seen THEN 'queued' ELSE 'scheduled' END,\n  run_at = clock.now + CASE WHEN input.is_awaiting = 1 AND coalesce(job.signals, 0) > input.seen",
+    replace:
+      "EXISTS (SELECT 1 FROM holdfast.job_signal AS s WHERE s.job_seq = job.seq AND s.number > input.seen) THEN 'queued' ELSE 'scheduled' END,\n  run_at = clock.now + CASE WHEN input.is_awaiting = 1 AND EXISTS (SELECT 1 FROM holdfast.job_signal AS s WHERE s.job_seq = job.seq AND s.number > input.seen)",
+    suites: ['test/transactional/postgres.test.ts'],
+    only: 'behind an open signal',
   },
 ]

@@ -49,6 +49,15 @@ test('a sleep of 400 days ends no sooner', async () => {
   expect(await played(virtual, nap, id)).toMatchObject({ runs: 1, job: { state: 'completed' } })
 })
 
+test('what a step gives past its timeout is not stored', async () => {
+  const virtual = virtualClient(() => ({}))
+  const { steps } = await played(virtual, async ({ step }) => {
+    const code = await step('slow', () => delay(200, virtual.process), { timeout: 100 }).catch((error) => error.code)
+    await step('next', () => delay(500, virtual.process).then(() => code))
+  })
+  expect(steps).toMatchObject([{ name: 'next', value: 'TIMEOUT' }])
+})
+
 test('a wait that nobody awaits yet does not put the job away', async () => {
   const virtual = virtualClient(() => ({}))
   let isThrough = false
@@ -76,7 +85,7 @@ test('a slow look for signals costs no record that is written meanwhile', async 
     call: (async (type, request) => {
       const way = () => delay(type === 'job.steps' ? 300 : 0, virtual.process)
       await way()
-      return store.call(type, request).finally(way)
+      return (await Promise.all([store.call(type, request), way()]))[0]
     }) as Backend['call'],
   }))
   const { steps } = await played(virtual, async (ctx) => {

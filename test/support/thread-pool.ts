@@ -32,6 +32,10 @@ export function recorder(overrides: Partial<ThreadServices> = {}): { services: T
     parents: async () => [],
     steps: {
       step: async () => ({ value: null }),
+      transaction: async () => ({ value: null }),
+      number: async () => 1,
+      turned: () => undefined,
+      lastWords: async () => undefined,
       stepped: () => undefined,
       wait: () => undefined,
       awaited: async () => null,

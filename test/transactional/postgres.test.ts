@@ -4,6 +4,7 @@ import { PostgresServer } from '../support/postgres-server.ts'
 import { describeLibraries } from './library.suite.ts'
 import { POSTGRES_LIBRARIES } from './postgres-libraries.ts'
 import { openDatabase } from './postgres-place.ts'
+import { describeSteps } from './postgres-step.suite.ts'
 
 let server: PostgresServer
 let database: Awaited<ReturnType<typeof openDatabase>>
@@ -19,3 +20,4 @@ afterAll(async () => {
 })
 
 describeLibraries('enqueueTx on PostgreSQL', POSTGRES_LIBRARIES, () => database.place())
+describeSteps(() => database.place())

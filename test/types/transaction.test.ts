@@ -3,7 +3,7 @@ import type Database from 'better-sqlite3'
 import type { BetterSQLite3Database } from 'drizzle-orm/better-sqlite3'
 import type { NodePgDatabase } from 'drizzle-orm/node-postgres'
 import type { PostgresJsDatabase } from 'drizzle-orm/postgres-js'
-import { defineJob, type Holdfast, type Transaction, type TransactionHandle } from 'holdfast'
+import { defineJob, type Holdfast, type OpenTransaction, type Transaction, type TransactionHandle } from 'holdfast'
 import type { Knex } from 'knex'
 import type { ControlledTransaction, Kysely, Transaction as KyselyTransaction } from 'kysely'
 import type { Client, Pool, PoolClient } from 'pg'
@@ -35,6 +35,18 @@ test('every transaction is taken', () => {
   expectTypeOf<First<Parameters<PrismaClient['$transaction']>[0]>>().toExtend<Transaction>()
   expectTypeOf<Database.Database>().toExtend<Transaction>()
   expectTypeOf<TransactionHandle>().toExtend<Transaction>()
+})
+
+test('every library opens one for a step as the manual says', () => {
+  const opens = <Library>(how: (library: Library) => OpenTransaction) => how
+  opens<Kysely<Tables>>((db) => (work) => db.transaction().execute(work))
+  opens<NodePgDatabase>((db) => (work) => db.transaction(work))
+  opens<BetterSQLite3Database>((db) => (work) => db.transaction(work))
+  opens<Knex>((db) => (work) => db.transaction(work))
+  opens<PrismaClient>((prisma) => (work) => prisma.$transaction(work))
+  opens<Sql>((sql) => (work) => sql.begin(work))
+  opens<Database.Database>((db) => (work) => db.transaction(work).immediate(db))
+  expectTypeOf<Pool>().not.toExtend<First<First<OpenTransaction>>>()
 })
 
 test('what is no transaction is not', () => {

@@ -77,7 +77,9 @@ export class StepRun implements StepsUnderWay {
       const transaction = new StepTransaction(this.#memory, name)
       this.#running.set(name, transaction)
       try {
-        return this.#memory.recall(await transaction.end(write, commit))
+        const { watch } = this.#owner.env.steps
+        const stored = await watch.call(this.#owner, { name, attempt: 1 }, () => transaction.end(write, commit))
+        return this.#memory.recall(stored)
       } catch (error) {
         this.#memory.book.free(name)
         throw error

@@ -1,0 +1,34 @@
+/** Each way in which a job with steps and signals goes, for a count of the rows that it leaves. */
+import { connect, defineJob, handle } from 'holdfast'
+import { expect, it, onTestFinished } from 'vitest'
+import type { Keep } from '#dist/src/contract/retention.js'
+import { eventually } from '../support/event.ts'
+import { silent } from '../support/silent.ts'
+
+const task = defineJob<boolean>('task')
+const WAYS: readonly (readonly [string, Keep])[] = [
+  ['never kept', 0],
+  ['too old', 1],
+  ['one too many', { count: 1 }],
+  ['removed', 'forever'],
+]
+
+/** `countRows`: of steps and signals. */
+export function stepRemovalTests(url: () => string, countRows: () => Promise<number>): void {
+  it.each(WAYS)('a job that is %s leaves no row of steps or signals', async (way, completed) => {
+    const hf = await connect(url(), { logger: silent, retention: { completed }, namespace: way.replaceAll(' ', '-') })
+    onTestFinished(() => hf.close())
+    const before = await countRows()
+    const { id } = await hf.enqueue(task, true)
+    await hf.signal(id, 'unread')
+    await hf.enqueue(task, false)
+    let during = 0
+    const handler = handle(task, async (hasSteps, { step }) => {
+      if (hasSteps) during = await step('a', () => 1).then(countRows)
+    })
+    await hf.runUntilEmpty({ handlers: [handler], concurrency: 1 })
+    if (way === 'removed') await hf.remove(id)
+    await eventually(async () => (await hf.maintain().then(() => hf.get(id))) === null, 'the job to go')
+    expect([during, await countRows()]).toEqual([before + 2, before])
+  })
+}

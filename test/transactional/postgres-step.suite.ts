@@ -1,0 +1,109 @@
+/** Steps against the locks and snapshots of PostgreSQL, through Kysely as the manual has it. */
+import { defineJob, handle, type JobContext } from 'holdfast'
+import { Kysely, PostgresDialect, sql } from 'kysely'
+import { Pool } from 'pg'
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { stepRemovalTests } from '../sql/step-removal.ts'
+import { eventually } from '../support/event.ts'
+import type { PostgresPlace } from './postgres-place.ts'
+
+type Shop = Kysely<{ orders: { id: number } }>
+const task = defineJob('task')
+const SIGNAL = `WITH counted AS (UPDATE holdfast.job SET signals = 1 WHERE id = $1 RETURNING seq)
+  INSERT INTO holdfast.job_signal (job_seq, at, number, key, name, value) SELECT seq, 0, 1, 'key', 'go', '1' FROM counted`
+const order = async (shop: Shop, id = 1): Promise<void> =>
+  void (await shop.insertInto('orders').values({ id }).execute())
+
+export function describeSteps(open: () => Promise<PostgresPlace>): void {
+  describe('steps on PostgreSQL', () => {
+    let place: PostgresPlace
+    beforeEach(async () => {
+      place = await open()
+    })
+    const count = async (from: string): Promise<number> =>
+      (await place.client.query(`SELECT 1 FROM ${from}`)).rows.length
+
+    async function stepsAfter(
+      level: 'read committed' | 'repeatable read',
+      run: (ctx: JobContext) => unknown,
+    ): Promise<string[]> {
+      const db: Shop = new Kysely({
+        dialect: new PostgresDialect({ pool: new Pool({ connectionString: place.location }) }),
+      })
+      const hf = await place.connect()
+      onTestFinished(() => hf.close().then(() => db.destroy()))
+      const { id } = await hf.enqueue(task, 1, { maxAttempts: 1 })
+      await hf.runUntilEmpty({
+        handlers: [handle(task, (_, ctx) => run(ctx))],
+        transaction: (work) => db.transaction().setIsolationLevel(level).execute(work),
+      })
+      return (await hf.steps(id)).map(({ name }) => name)
+    }
+
+    it.each(['step', 'transaction'])('a %s behind an open takeover waits for it and stores nothing', async (kind) => {
+      let code: unknown
+      const steps = await stepsAfter('read committed', async (ctx) => {
+        await ctx.step('before', () => 1)
+        await place.client.query('BEGIN')
+        await place.client.query("UPDATE holdfast.job SET token = '9:other:1' WHERE id = $1", [ctx.jobId])
+        const stale = kind === 'step' ? ctx.step('stale', () => 1) : ctx.transaction('stale', order)
+        const ended = stale
+          .then(
+            () => 'stored',
+            (error) => error.code,
+          )
+          .then((said) => {
+            code = said
+          })
+        await eventually(async () => code !== undefined || (await count('pg_locks WHERE NOT granted')) > 0, 'the write')
+        await place.client.query('COMMIT')
+        await ended
+      })
+      expect([code, steps, await place.orders()]).toEqual(['LEASE_LOST', ['before'], []])
+    })
+
+    it('a job that goes to sleep behind an open signal is woken by it', async () => {
+      let committed: Promise<unknown> | undefined
+      const steps = await stepsAfter('read committed', async (ctx) => {
+        const answer = ctx.waitFor('go', { timeout: '1d' })
+        // With it the begin of the wait is stored, so that nothing but the sleep itself waits for the row.
+        await ctx.step('before', () => 1)
+        if (committed === undefined) {
+          await place.client.query('BEGIN')
+          await place.client.query(SIGNAL, [ctx.jobId])
+          const blocked = eventually(async () => (await count('pg_locks WHERE NOT granted')) > 0, 'the sleep')
+          committed = blocked.then(() => place.client.query('COMMIT'))
+        }
+        await answer
+        await ctx.step('woken', () => 1)
+      })
+      await committed
+      expect(steps).toEqual(['before', 'go', 'woken'])
+    })
+
+    it('the rights that the manual names are enough', async () => {
+      await place.client.query(`CREATE ROLE shop; GRANT USAGE ON SCHEMA holdfast TO shop; GRANT SELECT ON holdfast.namespace TO shop;
+        GRANT SELECT, UPDATE ON holdfast.job TO shop; GRANT INSERT ON holdfast.job_step TO shop`)
+      const asShop = async (shop: Shop) => void (await sql`SET LOCAL ROLE shop`.execute(shop))
+      expect(await stepsAfter('read committed', (ctx) => ctx.transaction('book', asShop))).toEqual(['book'])
+    })
+
+    it('in REPEATABLE READ a change of the job makes the transaction run again', async () => {
+      let calls = 0
+      const steps = await stepsAfter('repeatable read', (ctx) =>
+        ctx.transaction('book', async (shop: Shop) => {
+          calls += 1
+          await order(shop, calls)
+          if (calls === 1) await ctx.progress(1)
+        }),
+      )
+      expect(calls).toBeGreaterThan(1)
+      expect([steps, await place.orders()]).toEqual([['book'], [calls]])
+    })
+
+    stepRemovalTests(
+      () => place.location,
+      () => count('holdfast.job_step UNION ALL SELECT 1 FROM holdfast.job_signal'),
+    )
+  })
+}
