@@ -137,6 +137,11 @@ export class PostgresServer {
     if (this.pid !== null) await this.admin.query('CHECKPOINT')
   }
 
+  /** What autovacuum does within a minute for a queue in use. A peer that is measured before that claims by a slower plan. */
+  async analyze() {
+    await this.admin.query(`ANALYZE ${(await this.tables()).map(({ name }) => name).join(', ')}`)
+  }
+
   /** Position in the write-ahead log, in bytes. */
   async walBytes() {
     const [{ bytes }] = await this.query(`SELECT pg_wal_lsn_diff(pg_current_wal_lsn(), '0/0') AS bytes`)

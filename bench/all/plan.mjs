@@ -1,5 +1,5 @@
 // The rows of --all. Each is one command of the benchmark: [name, options, sizes under --quick, more]. A name is the scenario, and after a
-// slash what tells it from other rows of that scenario. Under --quick a run of the slower side lasts one to four seconds on two cores.
+// slash what tells it from other rows of that scenario. Under --quick a run of the slower side lasts one to seven seconds on two cores.
 // More: `ratio` (to the other side) and `rate` are targets, as is `least` for further figures; `full` are sizes without --quick.
 
 const slots = (count, peer) => `--concurrency ${count}${peer === undefined ? '' : ` --peer ${peer}`}`
@@ -10,10 +10,10 @@ const HALF_OF_UNORDERED = { least: { ofUnordered: 0.5 } }
 
 const ROWS = {
   redis: [
-    ['process/100', slots(100, 'bullmq'), '--jobs 60000', { ratio: 6 }],
-    ['process/10', slots(10, 'bullmq'), '--jobs 30000', { ratio: 8 }],
-    ['process/1', slots(1, 'bullmq'), '--jobs 15000', { ratio: 10 }],
-    ['process/kept', `${slots(100)} --keep 7d`, '--jobs 60000'],
+    ['process/100', slots(100, 'bullmq'), '', { ratio: 6 }],
+    ['process/10', slots(10, 'bullmq'), '--jobs 40000', { ratio: 8 }],
+    ['process/1', slots(1, 'bullmq'), '', { ratio: 10 }],
+    ['process/kept', `${slots(100)} --keep 7d`, ''],
     ['processes', '', '--jobs 150000 --runs 1'],
     ['backlog', '', `--jobs 300000 ${ONCE}`],
     ['enqueue-one', '--peer bullmq', '--jobs 8000', { ratio: 1.5 }],
@@ -36,13 +36,13 @@ const ROWS = {
     ['lanes', '', '--jobs 5000 --seconds 2 --runs 1'],
   ],
   postgres: [
-    ['process/100', slots(100, GRAPHILE), '--jobs 30000', { ratio: 2.5 }],
-    ['process/10', slots(10, GRAPHILE), '--jobs 25000', { ratio: 2 }],
-    ['process/1', slots(1, GRAPHILE), '--jobs 15000'],
+    ['process/100', slots(100, GRAPHILE), '--jobs 50000', { ratio: 2.5 }],
+    ['process/10', slots(10, GRAPHILE), '--jobs 40000', { ratio: 2 }],
+    ['process/1', slots(1, GRAPHILE), '--jobs 25000'],
     ['process/kept', `${slots(100, 'pg-boss')} --keep 7d`, '--jobs 20000 --runs 1'],
     ['processes', '', '--jobs 40000 --runs 1'],
     ['enqueue-one', `--peer ${GRAPHILE}`, '--jobs 700'],
-    ['enqueue-concurrent', `--peer ${GRAPHILE}`, '--jobs 2500', { ratio: 30, full: '--jobs 5000' }],
+    ['enqueue-concurrent', `--peer ${GRAPHILE}`, '--jobs 4000', { ratio: 30, full: '--jobs 5000' }],
     ['enqueue-bulk', `--peer ${GRAPHILE}`, '--jobs 20000'],
     ['transactional', '--peer bare', '--jobs 700'],
     ['latency', `--peer ${GRAPHILE}`, '--jobs 300 --runs 1'],
@@ -62,7 +62,7 @@ const ROWS = {
     ['process/100', slots(100), '--jobs 30000'],
     ['process/10', slots(10), '--jobs 30000'],
     ['process/1', slots(1), '--jobs 30000'],
-    ['process/plainjob', slots(100, 'plainjob'), '--jobs 8000', { ratio: 20, full: '--jobs 30000' }],
+    ['process/plainjob', slots(100, 'plainjob'), '--jobs 12000', { ratio: 20, full: '--jobs 30000' }],
     ['process/kept', `${slots(100)} --keep 7d`, '--jobs 15000'],
     ['enqueue-one', '--peer bare', '--jobs 1500'],
     ['enqueue-concurrent', '', '--jobs 15000'],

@@ -14,7 +14,7 @@ import { filesOf, RESULT } from './page.mjs'
 import { argumentsOf, PLAN } from './plan.mjs'
 import { runRow } from './row.mjs'
 
-const ROW_SECONDS = { full: 900, quick: 75, tiny: 120 }
+const ROW_SECONDS = { full: 900, quick: 90, tiny: 120 }
 /** A quick run ends within a quarter of an hour on any machine. */
 const QUICK_SECONDS = 880
 

@@ -28,6 +28,7 @@ function completed(worker, count) {
 const scenarios = {
   async process(queue, options) {
     await fill(queue, options.jobs, options.payloadBytes)
+    await options.server?.analyze?.()
     let ended
     const extra = await measured(options, async () => {
       ended = await workUntil(queue, options.concurrency, options.jobs)

@@ -8,6 +8,7 @@ const SHORT_ROUNDS = 5
 
 async function rateOf(queue, options, { waiting, goal }) {
   await fill(queue, waiting, options.payloadBytes)
+  await options.server?.analyze?.()
   const { worker, fromFirst } = await workUntil(queue, options.concurrency, goal)
   if (goal === waiting) await settled(queue)
   await worker.stop()

@@ -5,6 +5,7 @@ import { fill, settled } from './work-until.mjs'
 
 async function rateOf(queue, module, options) {
   await fill(queue, options.jobs, options.payloadBytes)
+  await options.server?.analyze?.()
   const workers = await startWorkers(options.processes, module.name, options)
   const all = new Promise((resolve) => {
     onTotal(workers, ({ done, lastAt }) => {

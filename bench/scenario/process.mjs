@@ -18,6 +18,7 @@ function onRedis(concurrency) {
 export async function run(options) {
   const hf = await open(options)
   await fill(hf, options.jobs, options.payloadBytes)
+  await options.server?.analyze?.()
   let done = 0
   let elapsed = 0
   const count = handle(noop, async () => {
