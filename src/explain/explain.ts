@@ -265,7 +265,8 @@ function eventsOf(
 
 function summaryOf(job: JobRecord, { nowMs, steps }: ExplainContext, blockers: readonly Blocker[]): string {
   const tries = `attempt ${job.attempts} of ${job.maxAttempts}`
-  const error = job.lastFailure === null ? '' : `${job.lastFailure.code}: ${firstLine(job.lastFailure.message)}`
+  const where = job.lastFailure?.step === undefined ? '' : ` in step '${job.lastFailure.step}'`
+  const error = job.lastFailure === null ? '' : `${job.lastFailure.code}${where}: ${firstLine(job.lastFailure.message)}`
   const inTime = span(Math.max(0, job.runAt - nowMs))
   const first = blockers.find(({ kind }) => kind !== 'not_due')
   const why = first === undefined ? '' : `; ${first.text}`

@@ -46,3 +46,19 @@ it('running steps come through the text that stores keep of a worker', () => {
   const read = readWorker('w', JSON.stringify({ steps: [null, ...steps, { id: 1 }] }), 0)
   expect(read.flatMap((worker) => readWorker('w', writeWorker(worker), 0))).toMatchObject([{ steps }])
 })
+
+it('explain names the step whose failure was not stored', async () => {
+  const hf = await connect('memory:', { logger: silent })
+  onTestFinished(() => hf.close())
+  const pay = defineJob('pay')
+  const { id } = await hf.enqueue(pay, null, { maxAttempts: 1 })
+  const handler = handle(pay, async (_, ctx) => {
+    await ctx.step('look up', () => 1)
+    await ctx.step('charge', () => Promise.reject(new Error('the bank is away')))
+  })
+  await hf.runUntilEmpty({ handlers: [handler] })
+  expect(await hf.explain(id)).toMatchObject({
+    summary: expect.stringContaining("HANDLER_ERROR in step 'charge': the bank is away; 1 step done"),
+    suggestedAction: expect.stringContaining(`holdfast replay ${id} --resume`),
+  })
+})
