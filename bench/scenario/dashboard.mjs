@@ -14,7 +14,7 @@ const CLI = fileURLToPath(new URL('../../dist/src/cli/main.js', import.meta.url)
 const screensOf = (id) => ({
   overview: ['/', 'overview', '.figure'],
   lanes: ['/lanes', 'lanes', 'tbody tr'],
-  lane: ['/lanes/lane-3', 'lanes/lane-3', '.figure'],
+  lane: ['/lanes/lane-3', 'lanes/lane-3', '.facts'],
   jobs: ['/jobs', 'jobs', 'tbody tr'],
   completed: ['/jobs?state=completed', 'jobs', 'tbody tr'],
   job: [`/jobs/${id}`, `jobs/${id}`, '.why'],
@@ -35,6 +35,8 @@ export const extra = {
 }
 
 export async function run(options) {
+  // Each dead letter would be logged.
+  process.env.HOLDFAST_LOG ??= 'error'
   const hf = await open({ ...options, keepCompleted: '7d' })
   await fill(hf, options)
   const [{ id }] = (await hf.list({ limit: 1 })).jobs
@@ -42,7 +44,7 @@ export async function run(options) {
   return timeScreens(options.url, id)
 }
 
-export async function timeScreens(url, id) {
+async function timeScreens(url, id) {
   const browser = await chromium.launch({
     executablePath: execFileSync('which', ['chromium'], { encoding: 'utf8' }).trim(),
   })
