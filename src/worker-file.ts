@@ -32,3 +32,7 @@ export function workerFile(): string {
     { details: { dependency: 'holdfast/worker', path, outcome: 'refused' } },
   )
 }
+
+/** A thread inherits the options of Node, and does not start from a file with those of `node --input-type=module -e …`. */
+export const threadOptions = (): { readonly execArgv?: string[] } =>
+  process.execArgv.some((option) => option.startsWith('--input-type')) ? { execArgv: [] } : {}

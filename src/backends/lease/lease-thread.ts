@@ -7,7 +7,7 @@ import { Worker } from 'node:worker_threads'
 import { type Clock, sharedMonotonic, type TimerHandle, type Timers } from '../../core/clock.ts'
 import type { Random } from '../../core/random.ts'
 import type { Warn } from '../../core/telemetry.ts'
-import { type WorkerRole, workerFile } from '../../worker-file.ts'
+import { threadOptions, type WorkerRole, workerFile } from '../../worker-file.ts'
 import type { LeaseKeeping } from '../backend.ts'
 import type { ReadLogin } from '../login.ts'
 import { LeaseBoards } from './lease-boards.ts'
@@ -83,7 +83,11 @@ export class LeaseThread {
       boards: this.boards.list(),
       isAsking: login !== undefined,
     }
-    const worker = new Worker(workerFile(), { argv: ['lease-keeper' satisfies WorkerRole], workerData })
+    const worker = new Worker(workerFile(), {
+      ...threadOptions(),
+      argv: ['lease-keeper' satisfies WorkerRole],
+      workerData,
+    })
     worker.unref()
     this.worker = worker
     let why: unknown = null

@@ -4,7 +4,7 @@
  */
 import { Worker } from 'node:worker_threads'
 import { HoldfastError } from '../../core/errors.ts'
-import { type WorkerRole, workerFile } from '../../worker-file.ts'
+import { threadOptions, type WorkerRole, workerFile } from '../../worker-file.ts'
 import type { ToStandIn } from '../lease/lease-thread-messages.ts'
 import type { MessageType, Reply } from '../protocol/index.ts'
 import { fromWire } from './errors.ts'
@@ -47,7 +47,11 @@ export class StoreThread {
     })
     this.opened.catch(() => {}) // Those who wait for it are told; nobody may be waiting.
     this.opening = opening
-    this.worker = new Worker(workerFile(), { argv: ['sqlite-store' satisfies WorkerRole], workerData: data })
+    this.worker = new Worker(workerFile(), {
+      ...threadOptions(),
+      argv: ['sqlite-store' satisfies WorkerRole],
+      workerData: data,
+    })
     this.worker.on('message', (message: FromThread) => this.receive(message))
     this.worker.on('error', (error) => this.fail(this.died(error)))
     this.exited = new Promise((resolve) => {
