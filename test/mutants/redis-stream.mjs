@@ -47,6 +47,14 @@ export const REDIS_STREAM_MUTANTS = [
     only: 'after a failover',
   },
   {
+    name: 'redis-feed-carried-side-by-side',
+    file: 'src/backends/redis/feed.js',
+    find: 'const before = this.carrying.get(lane)',
+    replace: "const before = this.carrying.get('')",
+    suites: ['test/redis/feed.test.ts'],
+    only: 'sends an event once',
+  },
+  {
     name: 'redis-feed-carried-twice',
     file: `${SCRIPT}/feed_carry.lua`,
     find: 'ARGV[at] > last',

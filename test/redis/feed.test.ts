@@ -1,6 +1,6 @@
 /** What a lane tells of the ends of its jobs comes to the feed once, whoever carries it, and wherever one who does dies. */
 import { randomBytes } from 'node:crypto'
-import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
+import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest'
 import type { RedisServers } from '#dist/src/backends/redis/servers.js'
 import { RedisSession } from '#dist/src/backends/redis/session.js'
 import { RedisStore } from '#dist/src/backends/redis/store.js'
@@ -76,6 +76,24 @@ it('what was carried and not cut comes once; what was cut nowhere comes', async 
     const both = await Promise.all([keysIn(other), keysIn(one)])
     expect(both[0]).toEqual([...ids].sort())
   }
+})
+
+it('a process sends an event once, though it reads and looks at the same time', async () => {
+  const one = processOf({ name: '' })
+  await one.handlers['stream.look'](look)
+  const ended = job('1')
+  await one.handlers['job.enqueue']({ jobs: [ended] })
+  await one.handlers['job.cancel']({ ids: [ended.id], force: false, keepMs: 0 })
+  const run = vi.spyOn(real, 'run')
+  const command = real.command.bind(real)
+  // As on a busy server: the look has come to the lane before the read has cut it.
+  vi.spyOn(real, 'command').mockImplementation(async (name, key, args) => {
+    for (let trip = 0; name === 'XTRIM' && trip < 20; trip += 1) await command('TIME', key, [])
+    return command(name, key, args)
+  })
+  const reads = [{ stream: FEED, partition: 0, after: 0, limit: 1 }]
+  await Promise.all([one.handlers['stream.read']({ reads }), keysIn(one)])
+  expect(run.mock.calls.filter(([{ name }]) => name === 'feed_carry')).toHaveLength(1)
 })
 
 it('a lane that was dropped and comes again goes on telling', async () => {

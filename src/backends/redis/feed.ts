@@ -44,6 +44,8 @@ export class Feed {
   private readonly options: FeedOptions
   /** Lanes of which this process has ended jobs since they were carried. */
   private readonly dirty = new Set<string>()
+  /** By lane the last carrying that was asked for, and whether it has begun. */
+  private readonly carrying = new Map<string, { readonly done: Promise<void>; hasBegun: boolean }>()
   private isArmed = false
   private running: Promise<void> | null = null
   private next: Promise<void> | null = null
@@ -117,7 +119,22 @@ export class Feed {
     )
   }
 
-  private async carryLane(lane: string): Promise<void> {
+  /** One after the other: two at once would both send what neither has cut yet, and the more so the busier the server is. */
+  private carryLane(lane: string): Promise<void> {
+    const before = this.carrying.get(lane)
+    if (before?.hasBegun === false) return before.done
+    const begin = (): Promise<void> => {
+      own.hasBegun = true
+      return this.drain(lane).finally(() => {
+        if (this.carrying.get(lane) === own) this.carrying.delete(lane)
+      })
+    }
+    const own = { done: (before?.done ?? Promise.resolve()).then(begin, begin), hasBegun: false }
+    this.carrying.set(lane, own)
+    return own.done
+  }
+
+  private async drain(lane: string): Promise<void> {
     const { session } = this.options
     const key = session.keys(lane).key('feed')
     for (;;) {
