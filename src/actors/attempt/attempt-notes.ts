@@ -147,7 +147,8 @@ export class AttemptNotes {
     this.progress = null
     this.lines = []
     this.waiting = null
-    return { ...this.lease, progress, lines, keepLines: this.owner.keepLines, ...entriesOf(steps) }
+    const { id, token } = this.lease
+    return { id, token, progress, lines, keepLines: this.owner.keepLines, ...entriesOf(steps) }
   }
 
   private takeSteps(): readonly Recorded[] {

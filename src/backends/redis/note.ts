@@ -31,15 +31,16 @@ export function noteArguments(
   { local, token }: { readonly local: string; readonly token: string },
 ): readonly RedisArgument[] {
   const epoch = token.slice(0, token.indexOf(':'))
-  return [
+  const args: RedisArgument[] = [
     local,
     token,
     progress === null ? '' : valueArgument(progress),
     keepLines,
     steps.length === 0 ? lines.length : `${lines.length}+${steps.length}`,
     ...lines.map(({ number, text }) => `${epoch} ${number} ${text}`),
-    ...steps.flatMap(stepArguments),
   ]
+  for (const step of steps) args.push(...stepArguments(step))
+  return args
 }
 
 export const stepBytes = ({ head, value }: StepEntry): number => head.length + value.length
@@ -61,8 +62,10 @@ export async function note(session: RedisSession, { notes }: Request<'job.note'>
   const verdicts: Verdict[] = notes.map(() => 'gone')
   const calls = groupByLane(notes, ({ id }) => id).flatMap(({ lane, items }) =>
     chunksOf(items, BATCH.notes, ({ item }) => noteBytes(item)).map(async (chunk) => {
-      const args = chunk.flatMap(({ item, local }) => noteArguments(item, { local, token: item.token }))
-      const letters = textOf(await session.runNamed('job_note', lane, [chunk.length, ...args], hasGone))
+      // Every step comes this way, and flatMap is slow.
+      const args: RedisArgument[] = [chunk.length]
+      for (const { item, local } of chunk) args.push(...noteArguments(item, { local, token: item.token }))
+      const letters = textOf(await session.runNamed('job_note', lane, args, hasGone))
       chunk.forEach(({ index }, place) => {
         verdicts[index] = meaningOf(NOTED, letters[place])
       })
