@@ -21,6 +21,7 @@ const ALSO = {
   flow: { added: 'enqueued #', worked: 'worked off #', startMs: 'start # ms' },
   schedules: { p50: 'p50 # ms' },
   stream: { publishOfBare: 'published # × bare', consume: 'consumed #', consumeOfBare: 'consumed # × bare' },
+  feed: { endsOfOff: '# × without', allOfOff: 'all changes # ×' },
   notify: { ofPlainNotified: '# with them' },
   'held-xmin': { claimP99OfFirst: 'claim p99 # × the first' },
   lanes: { startMs: 'start # ms', idleCpu: 'idle # ms of CPU/s' },

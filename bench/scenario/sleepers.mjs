@@ -13,7 +13,7 @@ const ROOM_MS = 300
 const TRIES = 6
 
 /** The instant is named before the first job sleeps, and must not come before the last one does: each round learns from the last. */
-let msToSleep = 0.15
+let msToSleep = 0.3
 
 /** Null when the instant came too soon. */
 async function round(options) {
@@ -32,7 +32,7 @@ async function round(options) {
   await completed(worker, jobs, async () => {
     await fill(hf, jobs, payloadBytes)
     wereAsleep = await areAsleep(hf, jobs, dueAt)
-    msToSleep = ((wereAsleep ? 1 : 2) * (Date.now() - startedAt)) / jobs
+    msToSleep = ((wereAsleep ? 1 : 1.5) * (Date.now() - startedAt)) / jobs
   })
   const value = perSecond(jobs, Date.now() - dueAt)
   await close()
