@@ -11,6 +11,8 @@ local function settle_kept()
   for index = 1, count do ids[index] = ARGV[args_read + index * 4 - 3] end
   local texts = read('HMGET', run, ids)
   local done, runs, kept, order, until_, until_output = {}, {}, {}, {}, {}, {}
+  local keep_end = keep_ms ~= '' and string.format('%.0f', now + keep_ms)
+  local output_end = keep_output_ms ~= '' and string.format('%.0f', now + keep_output_ms)
   for index, id in ipairs(ids) do
     local at = args_read + index * 4
     local text, token, output = texts[index], ARGV[at - 2], ARGV[at]
@@ -26,9 +28,9 @@ local function settle_kept()
         order[pair - 1], order[pair] = string.sub(text, -56, -43), id
         if output ~= '' then
           add(kept, id, string.sub(output, 2))
-          if keep_output_ms ~= '' then add(until_output, string.format('%.0f', now + keep_output_ms), id) end
+          if keep_output_ms ~= '' then add(until_output, output_end, id) end
         end
-        if keep_ms ~= '' then until_[pair - 1], until_[pair] = string.format('%.0f', now + keep_ms), id end
+        if keep_ms ~= '' then until_[pair - 1], until_[pair] = keep_end, id end
       end
     else
       verdicts[#verdicts + 1] = missed(id, text, token, 'complete')
