@@ -28,6 +28,13 @@ test('C023 C028 handlers inline, in threads and in processes leave nothing that 
   expect(child.errors).toBe('')
 })
 
+test.each(['busy worker', 'busy consumer'])('a %s keeps its process, whatever its handler waits for', async (how) => {
+  const child = new Child('leaver.mjs', ['memory:', 'default', how])
+  children.push(child)
+  await within(child.exited, 'the process ends by itself')
+  expect(await child.line('closed')).toMatch(/^closed/)
+})
+
 test('C024 a producer ends by itself, and its job is there', async () => {
   const url = `sqlite:${join(folder, 'producer.db')}`
   const child = new Child('leaver.mjs', [url, 'default', 'producer'])

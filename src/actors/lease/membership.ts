@@ -137,7 +137,8 @@ export class Membership extends Actor<MembershipMessage> {
     timers.clear(this.timer)
     if (this.state !== 'active') return
     const waitMs = DEFAULTS.workerBeatMs * (1 + JITTER * (2 * random.next() - 1))
-    this.timer = timers.set(() => this.tell({ type: 'beat' }), waitMs, true)
+    // Keeps the process: a worker with all slots taken, or a consumer without a partition, may wait for nothing else.
+    this.timer = timers.set(() => this.tell({ type: 'beat' }), waitMs)
   }
 
   private worker(): WorkerBeat {

@@ -8,7 +8,32 @@ process.on('unhandledRejection', (error) => say('unhandled', error))
 process.on('uncaughtException', (error) => say('unhandled', error))
 
 const task = defineJob('task')
+/** Outlasts some polls, and keeps no process by itself. */
+const unseenWait = () =>
+  new Promise((resolve) => {
+    setTimeout(resolve, 300).unref()
+  })
+
+/** Closes when the handler that `start` is given has waited. */
+async function busy(start) {
+  const hf = await connect(url, { namespace })
+  await new Promise((resolve, reject) => {
+    start(hf, () => unseenWait().then(resolve)).catch(reject)
+  })
+  await hf.close()
+}
+
 const ways = {
+  'busy worker': () =>
+    busy(async (hf, handler) => {
+      await hf.enqueue(task, null)
+      await hf.worker({ handlers: [handle(task, handler)], concurrency: 1, poll: 20 })
+    }),
+  'busy consumer': () =>
+    busy(async (hf, handler) => {
+      await hf.stream('orders').publish('made', null)
+      await hf.stream('orders').consume('billing', handler, { from: 'start' })
+    }),
   /** Nobody listens there, or everybody does too late. */
   absent: () =>
     connect(url, { namespace, callDeadline: 700 }).then(
