@@ -11,6 +11,7 @@ type Shop = Kysely<{ orders: { id: number } }>
 const task = defineJob('task')
 const SIGNAL = `WITH counted AS (UPDATE holdfast.job SET signals = 1 WHERE id = $1 RETURNING seq)
   INSERT INTO holdfast.job_signal (job_seq, at, number, key, name, value) SELECT seq, 0, 1, 'key', 'go', '1' FROM counted`
+const STRAYS = 'holdfast.job_step WHERE job_seq NOT IN (SELECT seq FROM holdfast.job)'
 const order = async (shop: Shop, id = 1): Promise<void> =>
   void (await shop.insertInto('orders').values({ id }).execute())
 
@@ -79,6 +80,26 @@ export function describeSteps(open: () => Promise<PostgresPlace>): void {
       })
       await committed
       expect(steps).toEqual(['before', 'go', 'woken'])
+    })
+
+    it('a job that ends while its transaction commits takes the record along', async () => {
+      const hf = await place.connect()
+      const { id } = await hf.enqueue(task, 1)
+      let cancelled: Promise<unknown> | undefined
+      await hf.runUntilEmpty({
+        handlers: [handle(task, (_, ctx) => ctx.transaction('book', () => 1))],
+        transaction: async (work) => {
+          await place.client.query('BEGIN')
+          const result = await work(place.client)
+          cancelled = hf.cancel(id, { force: true })
+          await eventually(async () => (await count('pg_locks WHERE NOT granted')) > 0, 'the end of the job')
+          await place.client.query('COMMIT')
+          await cancelled
+          return result
+        },
+      })
+      expect(await cancelled).toBe('cancelled')
+      expect([(await hf.steps(id)).map(({ name }) => name), await count(STRAYS)]).toEqual([['book'], 0])
     })
 
     it('the rights that the manual names are enough', async () => {

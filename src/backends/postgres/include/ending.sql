@@ -36,10 +36,7 @@ kept AS (
     CASE WHEN left(output, 2) <> E'\\x' THEN output::json END,
     CASE WHEN left(output, 2) = E'\\x' THEN decode(substr(output, 3), 'hex') END,
     left_out, line, place, key_hash, CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END,
-    CASE WHEN recorded THEN (
-      SELECT json_agg(json_build_object('number', step.number, 'at', step.at, 'head', step.head, 'value', step.value) ORDER BY step.number)
-      FROM holdfast.job_step AS step WHERE step.job_seq = ended.seq
-    ) END
+    steps
   FROM ended WHERE keep_ms IS NULL OR keep_ms > 0
 ),
 counted AS (

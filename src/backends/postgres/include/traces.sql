@@ -4,10 +4,4 @@ past AS (
 ),
 said AS (
   DELETE FROM holdfast.job_log AS log USING ended WHERE ended.recorded AND log.job_seq = ANY (ARRAY[ended.seq])
-),
-done AS (
-  DELETE FROM holdfast.job_step AS step USING ended WHERE ended.recorded AND step.job_seq = ANY (ARRAY[ended.seq])
-),
-signalled AS (
-  DELETE FROM holdfast.job_signal AS signal USING ended WHERE ended.signals IS NOT NULL AND signal.job_seq = ANY (ARRAY[ended.seq])
 )

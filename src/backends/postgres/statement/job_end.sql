@@ -19,7 +19,9 @@ ended AS (
 --@include by_id
   RETURNING job.*, clock.now, input.i, input."to", input.keep_ms, input.outcome, input.attempt_failure, input.duration_ms,
     input.failure, input.failure_if_none, input.crashes AS new_crashes, input.dlq_code, input.output, input.keep_output_ms,
-    input.keeps_token
+    input.keeps_token, CASE WHEN job.recorded OR job.signals IS NOT NULL THEN
+      holdfast.step_take(job.seq, job.signals IS NOT NULL, input.keep_ms IS NULL OR input.keep_ms > 0)
+    END AS steps
 ),
 --@include traces,
 --@include fed,
