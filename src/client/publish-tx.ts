@@ -27,11 +27,14 @@ export const publishTx = (backend: BackendActor, transaction: unknown, take: () 
     later: (caller) => publishLater(backend, caller, take),
   })
 
-const eventsOf = ({ log, events }: Taken): readonly TransactionalEvent[] =>
-  events.map((event) => ({
+/** Those without a key stay together, and so in their order. */
+function eventsOf({ log, events }: Taken): readonly TransactionalEvent[] {
+  const turn = log.nextTurn()
+  return events.map((event) => ({
     ...{ ...event, stream: log.name },
-    hash: event.key === null ? log.nextTurn() : hashOfKey(event.key),
+    hash: event.key === null ? turn : hashOfKey(event.key),
   }))
+}
 
 function publishNow(backend: BackendActor, caller: SynchronousTransaction, taken: Taken): Placed {
   const store = storeOf(backend, caller)

@@ -299,6 +299,11 @@ export function streamClientSuite(context: SuiteContext): void {
       })
       const pages = [1, 1_001].map((after) => stream.read({ partition, after, limit: 1_000 }))
       expect((await Promise.all(pages)).flat().map(({ value }) => value)).toEqual(values)
+      await harness().store.transact?.(async (transaction) => {
+        const keyless = [1, 2, 3].map((value) => ({ type: 'noted', value }))
+        const places = await hf.publishManyTx(transaction, 'many', keyless)
+        expect(new Set(places.map((place) => place.partition)).size).toBe(1)
+      })
     })
 
   it('114 reading the past moves no group, and a limit is 1 to 1,000', async () => {
