@@ -35,6 +35,7 @@ export function verdictsOf(facts: Facts): readonly Verdict[] {
   const series = byLane(facts.minutes)
   const found = [
     ...facts.lanes.flatMap((row) => ofLane(row, { ...facts, minutes: series.get(row.lane) ?? [] })),
+    ...failingTogether(facts.lanes.map(({ lane }) => attemptsIn(series.get(lane) ?? [], facts.nowMs))),
     ...facts.workers.flatMap((worker) => ofWorker(worker, facts)),
     ...facts.topics.flatMap(ofTopic),
     ...facts.schedules.flatMap((schedule) => ofSchedule(schedule, facts)),
@@ -129,19 +130,37 @@ function withoutHandler({ lane, counts }: LaneRow, { workers, minutes }: Facts):
   ]
 }
 
+interface Attempts {
+  readonly all: number
+  readonly failed: number
+}
+
+function attemptsIn(minutes: readonly SeriesBucket[], nowMs: number): Attempts {
+  const sum = sumOf(minutes.filter(({ at }) => at >= nowMs - FAILING.withinMs))
+  return { all: endedIn(sum) + outcomeIn(sum, 'failed'), failed: failedIn(sum) }
+}
+
+const isFailing = ({ all, failed }: Attempts): boolean => failed >= FAILING.attempts && failed >= FAILING.share * all
+
+const failures = (subject: string, { all, failed }: Attempts, acts: Verdict['acts']): Found => ({
+  ...{ level: 'bad', kind: 'failing', subject, weight: failed, acts },
+  text: `${number(failed)} of ${number(all)} attempts failed within ${span(FAILING.withinMs)}`,
+})
+
 function failing({ lane }: LaneRow, { minutes, nowMs }: Facts): readonly Found[] {
-  const recent = minutes.filter(({ at }) => at >= nowMs - FAILING.withinMs)
-  const sum = sumOf(recent)
-  const all = endedIn(sum) + outcomeIn(sum, 'failed')
-  const failed = failedIn(sum)
-  if (failed < FAILING.attempts || failed < FAILING.share * all) return []
-  return [
-    {
-      ...{ level: 'bad', kind: 'failing', subject: lane, weight: failed },
-      text: `${number(failed)} of ${number(all)} attempts failed within ${span(FAILING.withinMs)}`,
-      acts: [open('Causes', `/dead?lane=${encodeURIComponent(lane)}`), laneAct(lane)],
-    },
-  ]
+  const attempts = attemptsIn(minutes, nowMs)
+  if (!isFailing(attempts)) return []
+  return [failures(lane, attempts, [open('Causes', `/dead?lane=${encodeURIComponent(lane)}`), laneAct(lane)])]
+}
+
+/** Failures that are spread so thin that no lane has enough of them. */
+function failingTogether(lanes: readonly Attempts[]): readonly Found[] {
+  const rest = lanes.filter((each) => each.all > 0 && !isFailing(each))
+  const total = (field: keyof Attempts): number => rest.reduce((sum, each) => sum + each[field], 0)
+  const attempts = { all: total('all'), failed: total('failed') }
+  return isFailing(attempts)
+    ? [failures(`Across ${number(rest.length)} lanes`, attempts, [open('Causes', '/dead')])]
+    : []
 }
 
 function ofWorker(worker: WorkerInfo, { workers, heldBy }: Facts): readonly Found[] {

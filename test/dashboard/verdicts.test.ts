@@ -189,3 +189,17 @@ test('the worst comes first', () => {
   )
   expect(kinds).toEqual(['head_stuck mails', 'head_stuck orders', 'paused mail'])
 })
+
+test.each([
+  [17, ['Across 29 lanes 17 of 29 attempts failed']],
+  [12, []],
+])('%i of 29 jobs die, each in a lane of its own', (dead, expected) => {
+  const points = Array.from({ length: 29 }).flatMap((_, n) =>
+    ended('send', n < dead ? { dlq: 1 } : { completed: 1 }).points.map((point) => ({ ...point, lane: `lane-${n}` })),
+  )
+  const known = { nowMs: NOW, workers: [], minutes: [{ at: NOW - 2 * MINUTE, points }] }
+  const stats = points.map(({ lane }) => ({ lane, paused: false, counts: NONE, oldestReadyMs: null }))
+  const lanes = laneRows({ ...known, lanes: stats, policies: [], growth: () => null })
+  const verdicts = verdictsOf({ ...known, lanes, heldBy: () => 0, topics: [], schedules: [] })
+  expect(verdicts.map(({ subject, text }) => `${subject} ${text.split(' within')[0]}`)).toEqual(expected)
+})
