@@ -40,6 +40,7 @@ it('streams and stream show events and groups, move a group and remove old event
     [['stream', 'read', 'orders', '--partition', '1'], /orders has no partition 1/],
     [['stream', 'reset', 'orders', 'biling', '--to', 'end'], /orders has no group biling; did you mean billing\?/],
     [['stream', 'reset', 'orders', 'billing', '--to', 'now'], /expected start, end or an offset/],
+    [['tail', '$jobs'], /feed: true/],
     [['tail', 'order'], /did you mean orders\?/],
   ] as const)
     expect(await run(...args)).toMatchObject({ code: 2, stderr: expect.stringMatching(problem) })

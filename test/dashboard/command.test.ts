@@ -27,6 +27,7 @@ async function start(): Promise<{ readonly dashboard: CliProcess; readonly link:
 test('lets in whoever has the link, by a cookie, and takes the key out of the address', async () => {
   const { dashboard, link } = await start()
   const { origin } = new URL(link)
+  expect(await (await fetch(origin, { headers: { accept: 'text/html' } })).text()).toMatch(/^Open the link .* printed/)
   expect((await fetch(`${origin}/api/session`)).status).toBe(403)
   expect((await fetch(`${origin}/?key=${'x'.repeat(32)}`)).status).toBe(403)
   const first = await fetch(link, { redirect: 'manual' })

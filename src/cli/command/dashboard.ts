@@ -17,6 +17,7 @@ const PORT = 3_003
 /** Without `--port` the next ones are tried. */
 const PORTS = 20
 const LOOPBACK = /^(?:localhost|127\.[\d.]+|::1)$/
+const NO_KEY = 'Open the link that holdfast dashboard has printed, with its ?key=. Each start prints a new one.\n'
 
 export const dashboardCommand: Command = {
   name: 'dashboard',
@@ -85,7 +86,12 @@ function withKey(
 ): DashboardHandler {
   return async (request, from) => {
     const url = new URL(request.url)
-    if (!isKey(url.searchParams.get('key'), key)) return dashboard(request, from)
+    if (!isKey(url.searchParams.get('key'), key)) {
+      const response = await dashboard(request, from)
+      // In a browser it would say to sign in to an application, and there is none.
+      const isShutOut = response.status === 403 && response.headers.get('content-type')?.startsWith('text/plain')
+      return isShutOut ? new Response(NO_KEY, response) : response
+    }
     url.searchParams.delete('key')
     const headers = {
       location: url.pathname.replace(/^\/+/, '/') + url.search,

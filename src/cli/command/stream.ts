@@ -128,6 +128,10 @@ export async function findStream(store: Holdfast, typed: string): Promise<Stream
   const streams = await store.streams()
   const found = streams.find(({ stream }) => stream === typed.trim())
   if (found !== undefined) return found
+  if (typed.trim() === '$jobs')
+    throw new UsageError(
+      'there is no stream $jobs, since the feed is off: say feed: true in the connect of one process',
+    )
   const near = nearest(
     typed,
     streams.map(({ stream }) => stream),
