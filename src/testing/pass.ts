@@ -1,5 +1,5 @@
-/** One pass of a rehearsal: a job from its enqueue to its end, on a memory store of its own. A second pass is killed behind each record, and held to the first. */
-import { types } from 'node:util'
+/** One pass of a rehearsal: a job from its enqueue to its end, on a memory store of its own. Later ones are held to the first, and with `crash` killed behind each record. */
+import { isDeepStrictEqual, types } from 'node:util'
 import { isThenable } from '../actors/attempt/foreign-value.ts'
 import type { Backend } from '../backends/backend.ts'
 import { MemoryBackend } from '../backends/memory/backend.ts'
@@ -30,6 +30,9 @@ export class Pass implements RunWatcher {
   readonly time = new SkippingTime()
   readonly lane: string
   readonly names = new Set<string>()
+  readonly signals = new Set<string>()
+  /** By step: what its function gave, where that is not what it gave in the first pass. */
+  readonly otherResults = new Map<string, unknown>()
   readonly #handler: InlineHandler<unknown>
   readonly #options: RehearseOptions<unknown>
   readonly #first: Pass | null
@@ -117,7 +120,7 @@ export class Pass implements RunWatcher {
   /** What the store is sent in place of a request. Of a run that was killed it hears only that the job is free, which charges nothing. */
   #sent(type: string, request: unknown): unknown {
     if (type === 'job.enqueue') this.#enqueued ??= request as Request<'job.enqueue'>
-    if (type === 'job.note' && this.#first !== null) {
+    if (type === 'job.note' && this.#first !== null && this.#options.crash !== undefined) {
       const steps = (request as Request<'job.note'>).notes.flatMap((note) => note.steps ?? [])
       if (steps.some((step) => headOf(step).outcome !== 'open')) this.#run?.kill()
     }
@@ -166,8 +169,10 @@ export class Pass implements RunWatcher {
       const isGiven = Object.hasOwn(results, name)
       if (isGiven && types.isNativeError(results[name])) throw results[name]
       const value = isGiven ? results[name] : await run()
-      // Chance inside of a step is no difference.
-      return before?.outcome === 'done' ? before.value : value
+      if (before?.outcome !== 'done') return value
+      if (!isDeepStrictEqual(value, before.value)) this.otherResults.set(name, value)
+      // It may be chance, which must not lead this pass another way.
+      return before.value
     } catch (error) {
       if (watched?.context.signal.aborted === false && !watched.isKilled) this.#thrownIn.set(name, number)
       throw error

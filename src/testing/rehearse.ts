@@ -31,6 +31,13 @@ export async function rehearse<Context = AppContext>(
       'results',
       `the handler has asked for no step '${unused}', but for ${inspect([...first.names])}`,
     )
+  const { signals = {} } = options
+  for (const [name] of Array.isArray(signals) ? signals : Object.entries(signals))
+    if (!first.signals.has(name))
+      throw invalidArgument(
+        'signals',
+        `the handler has waited for no signal '${name}', but for ${inspect([...first.signals])}`,
+      )
   if (options.crash === undefined) return calm
   const second = new Pass(handler as InlineHandler<unknown>, options, first)
   const killed = await second.play(input).catch((error: unknown) => {
@@ -41,7 +48,34 @@ export async function rehearse<Context = AppContext>(
   if (skipped !== undefined) throw differs(`the handler leaves out '${skipped}'; ${remedy}`, skipped)
   if (!isDeepStrictEqual(killed.output, calm.output))
     throw differs(`the output is ${inspect(killed.output)} and not ${inspect(calm.output)}; ${remedy}`)
-  return killed
+  const { crash: _crash, ...unharmed } = options
+  const again = (isKilled: boolean) => new Pass(handler as InlineHandler<unknown>, isKilled ? options : unharmed, first)
+  const changed = await changedByKills([...second.otherResults.keys()], again, input)
+  if (changed === undefined) return killed
+  const [is, was] = [second.otherResults.get(changed), calm.steps.find(({ name }) => name === changed)?.value]
+  throw differs(`the step '${changed}' gives ${inspect(is)} and not ${inspect(was)}; ${remedy}`, changed)
+}
+
+/** Passes that are calm and killed. So many that a coin follows them once in a million times, and in no rhythm that a counter has. */
+const CONTROLS = 'cckckkcckkkcckckkck'
+
+/** Tells lost state from chance: the first of these steps that has another result whenever the job is killed, and never else. */
+async function changedByKills(
+  steps: readonly string[],
+  again: (isKilled: boolean) => Pass,
+  input: unknown,
+): Promise<string | undefined> {
+  let suspects = steps
+  for (const control of CONTROLS) {
+    if (suspects.length === 0) break
+    const isKilled = control === 'k'
+    const pass = again(isKilled)
+    const [{ status }] = await Promise.allSettled([pass.play(input)])
+    // Steps that cannot be done so often prove nothing.
+    if (status === 'rejected') return undefined
+    suspects = suspects.filter((name) => pass.otherResults.has(name) === isKilled)
+  }
+  return suspects[0]
 }
 
 function check(options: RehearseOptions<unknown>): void {

@@ -8,6 +8,8 @@ import type { SkippingTime } from './skipping-time.ts'
 export interface RunWatcher {
   readonly time: SkippingTime
   readonly lane: string
+  /** Those that the handler has waited for. */
+  readonly signals: Set<string>
   named(name: string, isTransaction: boolean): void
   /** In place of the function of a step. */
   call(name: string, run: () => unknown): Promise<unknown>
@@ -63,7 +65,10 @@ export class WatchedRun {
         return this.#step(name, () => watcher.transact(name, run))
       },
       sleep: (name, until) => this.#ask(name, () => real.sleep(name, until)),
-      waitFor: (name, options) => this.#ask(name, () => real.waitFor(name, options)),
+      waitFor: (name, options) => {
+        watcher.signals.add(options?.signal ?? name)
+        return this.#ask(name, () => real.waitFor(name, options))
+      },
       enqueue: async (job, input, options) => {
         const made = await this.#alive(() => real.enqueue(job, input, options))
         if (!made.deduplicated) watcher.made(`a job '${typeof job === 'string' ? job : job.type}' was enqueued`)

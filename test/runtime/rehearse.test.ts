@@ -64,7 +64,22 @@ test('a sound handler passes: chance and real work in steps, races, children of 
   ] as const
   const { output, runs, steps } = await rehearse(handler, 1, { ...CRASH, signals, transaction: (work) => work('tx') })
   expect(output).toMatchObject({ winner: 'read', orders: [1, 2], booked: 'tx' })
-  expect([runs, finals, steps.at(-1)?.kind]).toEqual([7, 2, 'transaction'])
+  expect([runs, finals, steps.at(-1)?.kind]).toEqual([7, 3, 'transaction'])
+})
+
+test('a step whose result comes round again is not taken for lost state', async () => {
+  let calls = 0
+  const toss = (): number => {
+    calls += 1
+    return calls % 2
+  }
+  expect(
+    await rehearse(
+      handlerOf(({ step }) => step('toss', toss)),
+      1,
+      CRASH,
+    ),
+  ).toMatchObject({ output: 1 })
 })
 
 const withState =
@@ -81,6 +96,7 @@ test.each<[string, Run]>([
   ["the step 'pay' runs twice", ({ step }) => step('pay', fails).catch(() => step('refund', () => 1))],
   ['the output is 0 and not 1', withState((count) => count)],
   ["leaves out 'mail'", withState((count, ctx) => count > 0 && ctx.step('mail', () => false))],
+  ["'b' gives 'pay 0' and not 'pay 1'", withState((count, ctx) => ctx.step('b', () => `pay ${count}`))],
   ['the job fails', withState((count) => count > 0 || fails())],
 ])('a crash shows: %s', async (said, run) => {
   await rehearse(handlerOf(run), 1)
@@ -95,6 +111,7 @@ test.each([
   [{ result: {} }, 'result'],
   [{ signals: ['go'] }, 'pairs'],
   [{ results: { book: 1, boook: 1 } }, "no step 'boook'"],
+  [{ results: { book: 1 }, signals: { okk: 1 } }, "no signal 'okk'"],
   [{}, "'book' needs this option"],
 ])('%j is refused', async (options, said) => {
   const refused = rehearse(
