@@ -103,7 +103,7 @@ describe('imports', () => {
 
   test('of workers stay apart from the engine', () => {
     const allowed =
-      /^src\/core\/(awaited|errors|failure|config|instant|clock|retry-delay|crossing|returned|plain-data|log-fields|import-module)\.ts$/
+      /^src\/core\/(awaited|unawaited|step-misuse|errors|failure|config|instant|clock|retry-delay|crossing|returned|plain-data|log-fields|import-module)\.ts$/
     // Threads that host a part of a store are parts of the backends.
     const hosted: Readonly<Record<string, RegExp>> = {
       'workers/sqlite-store.ts': /^src\/(backends\/(sqlite\/|lease\/lease-stand-in)|core\/(clock|random))/,

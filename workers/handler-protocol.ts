@@ -161,6 +161,8 @@ export type ThreadMessage =
   | { readonly type: 'number'; readonly task: number; readonly call: number; readonly step: number }
   /** The handler has failed while steps of it run. */
   | { readonly type: 'lastWords'; readonly task: number; readonly call: number }
+  /** The handler has ended and never waited for that step. */
+  | { readonly type: 'unawaited'; readonly task: number; readonly name: string }
   | { readonly type: 'turned'; readonly task: number }
   /** The function of that step has ended; `failure` undefined: well. */
   | {
@@ -199,9 +201,10 @@ export type ThreadMessage =
       readonly message: string | undefined
     }
 
-/** A HoldfastError as data. */
+/** A HoldfastError, or the refusal of the result of a step, as data. */
 export interface ErrorMessage {
-  readonly code: ErrorCode
+  readonly code: ErrorCode | 'BAD_OUTPUT'
+  readonly permanent?: true
   readonly message: string
   readonly details: Readonly<Record<string, unknown>>
   /** Plain data; absent: none that matters to the handler. */

@@ -5,7 +5,7 @@
  */
 
 import { systemTimers } from '../src/core/clock.ts'
-import { HoldfastError } from '../src/core/errors.ts'
+import { HoldfastError, PermanentError } from '../src/core/errors.ts'
 import type { AbortReason, ErrorMessage, MainMessage, ThreadMessage } from './handler-protocol.ts'
 import { type Line, LogWindow } from './log-window.ts'
 
@@ -19,6 +19,8 @@ export class TaskScope {
   isEnded = false
   /** Sends what is still to be said. */
   onEnd: () => void = () => undefined
+  /** The same, of its steps. */
+  onStepsEnd: (() => void) | null = null
   /** Told that the job waits: whatever the handler still does, its attempt is over. */
   onLeave: (reason: HoldfastError) => void = () => undefined
   /** Told of the abort, before anybody can listen to the signal. */
@@ -73,7 +75,7 @@ interface Call {
   readonly task: number
   readonly told: ((order: StepOrder) => void) | undefined
   resolve(value: unknown): void
-  reject(error: HoldfastError): void
+  reject(error: Error): void
 }
 
 export class MainLink {
@@ -105,6 +107,7 @@ export class MainLink {
   conclude(scope: TaskScope): void {
     this.flush()
     scope.onEnd()
+    scope.onStepsEnd?.()
   }
 
   /** Sends the lines that are held. */
@@ -205,6 +208,7 @@ export class MainLink {
   }
 }
 
-function revive(error: ErrorMessage): HoldfastError {
-  return new HoldfastError(error.code, error.message, { details: error.details, cause: error.cause })
+function revive({ code, message, details, cause, permanent }: ErrorMessage): Error {
+  if (code === 'BAD_OUTPUT') return new PermanentError(message, { code })
+  return Object.assign(new HoldfastError(code, message, { details, cause }), permanent && { permanent })
 }

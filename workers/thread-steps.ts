@@ -2,14 +2,17 @@
  * The steps of one attempt in a thread: the main thread knows what is stored and says when a function is to be called, this side calls it. What a
  * function throws stays here, so that the handler gets the very same error.
  */
+
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type { StepContext, StepInfo, StepOptions, WaitForOptions } from '../src/contract/step.ts'
 import { Awaited } from '../src/core/awaited.ts'
 import { systemClock } from '../src/core/clock.ts'
 import { arrived } from '../src/core/crossing.ts'
-import { HoldfastError, invalidArgument } from '../src/core/errors.ts'
+import { HoldfastError } from '../src/core/errors.ts'
 import { ofStep, toFailure } from '../src/core/failure.ts'
 import { retryDelay } from '../src/core/retry-delay.ts'
+import { checked, requireFunction, unkeptResult } from '../src/core/step-misuse.ts'
+import { Unawaited } from '../src/core/unawaited.ts'
 import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
 import type { StepAnswer, ThreadStep } from './handler-protocol.ts'
@@ -38,11 +41,15 @@ export function childKey(): string | undefined {
 export class ThreadSteps {
   readonly #scope: TaskScope
   readonly #link: MainLink
+  readonly #unawaited = new Unawaited()
   #lastWait = 0
 
   constructor(scope: TaskScope, link: MainLink) {
     this.#scope = scope
     this.#link = link
+    scope.onStepsEnd = () => {
+      for (const name of this.#unawaited.names) link.tell(scope, { type: 'unawaited', task: scope.task, name })
+    }
     scope.lastWords = () => link.call(scope, (call) => ({ type: 'lastWords', task: scope.task, call }))
   }
 
@@ -54,7 +61,7 @@ export class ThreadSteps {
       late = new AbortController()
       return resultOf(run, new CalledStep(name, order, [this.#scope.signal, late.signal]))
     })
-    return ofStep(name, answer)
+    return this.#unawaited.step(name, ofStep(name, answer))
   }) as StepContext['step']
 
   transaction(name: string, run: (transaction: never) => unknown, open: OpenTransaction | null): Promise<unknown> {
@@ -72,7 +79,7 @@ export class ThreadSteps {
     const answer = this.#ask({ type: 'transaction', name, run }, (order) =>
       order.type === 'commit' ? commit(order) : null,
     )
-    return ofStep(name, answer)
+    return this.#unawaited.step(name, ofStep(name, answer))
   }
 
   readonly sleep = ((name: string, until: unknown): Promise<unknown> =>
@@ -86,9 +93,9 @@ export class ThreadSteps {
     { type, name, run, options }: Asked,
     obey: (order: StepOrder) => Promise<unknown> | null,
   ): Promise<unknown> {
-    if (typeof run !== 'function') throw invalidArgument('run', `'${String(name)}' needs a function`)
+    requireFunction(type, name, run)
     const { task } = this.#scope
-    const named = namedAs(name, options)
+    const named = checked(type, name, () => namedAs(name, options))
     let thrown: unknown
     let latest: Promise<unknown> | null = null
     const told = (order: StepOrder): void => {
@@ -131,17 +138,23 @@ export class ThreadSteps {
       answer(this.#link.call(this.#scope, (call) => ({ type: 'awaited', task, call, wait })).then(arrived))
     }
     try {
-      this.#link.tell(this.#scope, { type: 'wait', task, wait, isSleep, ...namedAs(name, options) })
+      const named = checked(isSleep ? 'sleep' : 'waitFor', name, () => namedAs(name, options))
+      this.#link.tell(this.#scope, { type: 'wait', task, wait, isSleep, ...named })
     } catch (error) {
       isAsked = true
       answer(Promise.reject(error))
     }
-    return Awaited.of(answered, ask)
+    return Awaited.of(ofStep(name, answered), ask)
   }
 }
 
 async function resultOf(run: StepFunction, info: StepInfo): Promise<unknown> {
-  return sendable(await inside.run({ name: info.name, key: info.key, enqueued: 0 }, run, info), 'result')
+  const result = await inside.run({ name: info.name, key: info.key, enqueued: 0 }, run, info)
+  try {
+    return sendable(result, 'result')
+  } catch (cause) {
+    throw unkeptResult(info.name, cause)
+  }
 }
 
 const namedAs = (name: unknown, options: unknown): Omit<ThreadStep, 'task'> => ({

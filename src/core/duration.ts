@@ -48,13 +48,20 @@ function readText(text: string): number {
  * where that may be given too.
  */
 export function parseDuration(value: unknown, field = 'duration', word?: string): number {
+  return parseSpan(value, field, LIMITS.durationMs, word)
+}
+
+const YEAR_MS = 365 * 86_400_000
+
+/** The same, for a field whose refusal names a lower limit, of whole years; whoever calls holds it to that. */
+export function parseSpan(value: unknown, field: string, limitMs: number, word?: string): number {
   const written = writtenForm(value)
   const ms = typeof written === 'string' ? readText(written) : written
   if (typeof ms === 'number' && ms >= 0 && ms <= LIMITS.durationMs) return Math.round(ms) || Math.ceil(ms)
   throw new HoldfastError(
     'INVALID_DURATION',
-    `${field}: expected milliseconds from 0 to 100 years, or text in weeks, days, hours, minutes, seconds or ms such as '30s', '5 minutes' or '1h30m'${word === undefined ? '' : `, or '${word}'`}; got ${show(written)}`,
-    { details: { field, limitMs: LIMITS.durationMs } },
+    `${field}: expected milliseconds from 0 to ${Math.floor(limitMs / YEAR_MS)} years, or text in weeks, days, hours, minutes, seconds or ms such as '30s', '5 minutes' or '1h30m'${word === undefined ? '' : `, or '${word}'`}; got ${show(written)}`,
+    { details: { field, limitMs } },
   )
 }
 

@@ -4,8 +4,8 @@ import { types } from 'node:util'
 import { parseRetryPolicy } from '../contract/contract.ts'
 import type { StepOptions, WaitForOptions } from '../contract/step.ts'
 import { refuseUnknown, show } from '../core/config.ts'
-import { parseDuration } from '../core/duration.ts'
-import { invalidArgument } from '../core/errors.ts'
+import { parseDuration, parseSpan } from '../core/duration.ts'
+import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { parseInstant } from '../core/instant.ts'
 import type { RetryPolicy } from '../core/job.ts'
 import { badStep } from './refusal.ts'
@@ -51,11 +51,17 @@ const longestDelay = ({ kind, attempts, baseMs, capMs }: RetryPolicy): number =>
 /** When a wait is over: so long after its begin, or at an instant of the store's clock. */
 export type WaitEnd = { readonly spanMs: number } | { readonly until: number }
 
-export function parseWaitEnd(value: unknown, field: string): WaitEnd {
+function parseWaitEnd(value: unknown, field: string): WaitEnd {
   if (types.isDate(value)) return { until: parseInstant(value, field) }
-  const spanMs = parseDuration(value, field)
+  const spanMs = parseSpan(value, field, WAIT_MS_MAX)
   if (spanMs > WAIT_MS_MAX) throw invalidArgument(field, `expected at most 10 years; got ${show(value)}`)
   return { spanMs }
+}
+
+export function parseSleep(until: unknown): WaitEnd {
+  if (until !== undefined && until !== null) return parseWaitEnd(until, 'until')
+  const problem = "until: a name comes first, then how long, up to 10 years: ctx.sleep('cool down', '1s')"
+  throw new HoldfastError('INVALID_DURATION', problem, { details: { field: 'until', limitMs: WAIT_MS_MAX } })
 }
 
 const WAIT_OPTIONS = new Set(['timeout', 'signal'])
@@ -64,9 +70,9 @@ export function parseWaitFor(
   name: string,
   options: WaitForOptions,
 ): { readonly end: WaitEnd; readonly signal: string } {
-  refuseUnknown(options, WAIT_OPTIONS, 'options')
-  if (options.timeout === undefined)
-    throw invalidArgument('timeout', `'${name}' needs one, such as '7d': a job must not wait for ever`)
+  refuseUnknown(options ?? {}, WAIT_OPTIONS, 'options')
+  if (options?.timeout === undefined)
+    throw invalidArgument('timeout', "it needs one, such as '7d': a job must not wait for ever")
   const signal = options.signal === undefined ? name : parseStepName(options.signal)
   return { end: parseWaitEnd(options.timeout, 'timeout'), signal }
 }

@@ -52,7 +52,7 @@ export function toRecords(steps: readonly StoredStep[]): readonly StepRecord[] {
     if (outcome === 'open') begins.set(name, at)
     // Behind all that was stored before its end.
     records.delete(name)
-    const tookMs = begunAt === undefined ? durationMs : at - begunAt
+    const tookMs = durationMs ?? (begunAt === undefined ? null : at - begunAt)
     records.set(name, {
       ...{ number, name, kind, outcome, at, leaseEpoch, failure },
       durationMs: outcome === 'open' ? null : tookMs,

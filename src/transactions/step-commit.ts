@@ -2,6 +2,7 @@
  * The half of `ctx.transaction` that runs where the handler does: opens a transaction of the application, calls the function, and writes the record of
  * the step behind it on the same connection, so that the row of the job is locked for the commit alone. Synchronous for as long as the library is.
  */
+
 import { types } from 'node:util'
 import { sizeOf } from '../backends/codec.ts'
 import { valueText } from '../backends/sql/row.ts'
@@ -16,6 +17,7 @@ import {
 import type { Clock } from '../core/clock.ts'
 import { HoldfastError } from '../core/errors.ts'
 import type { Payload } from '../core/job.ts'
+import { checked, misuse } from '../core/step-misuse.ts'
 import { requireRoom } from '../steps/book.ts'
 import { headText } from '../steps/record.ts'
 import { encodeResult } from '../steps/result.ts'
@@ -55,6 +57,8 @@ export interface CommitParts {
 /** The database has rolled back and asks for another try. Under REPEATABLE READ a renewal of the lease is enough for that. */
 const CONFLICTS = new Set(['40001', '40P01', 'SQLITE_BUSY_SNAPSHOT'])
 const TRIES_MAX = 5
+const LATE_WRITES =
+  'What it wrote before its first await is rolled back; what it writes after an await is outside of the transaction and stays: look for such rows before a replay'
 
 /** Whether it resolves or rejects, only the store knows whether the transaction has committed. */
 export async function commitStep(parts: CommitParts): Promise<void> {
@@ -62,7 +66,7 @@ export async function commitStep(parts: CommitParts): Promise<void> {
   if (open === null) {
     const remedy =
       'give the worker `transaction: (work) => db.transaction(work)`, or export such a `transaction` from the module of a thread'
-    throw refuse(`'${order.name}' needs to know how your library opens one: ${remedy}`)
+    throw misuse('transaction', order.name, refuse(`it is not known how your library opens one: ${remedy}`))
   }
   for (let tries = 1; ; tries += 1) {
     const commit = new StepCommit(parts)
@@ -90,8 +94,8 @@ class StepCommit {
 
   work(transaction: unknown): Promise<void> | undefined {
     const { order, run, inside } = this.#parts
-    const caller = recogniseTransaction(transaction)
-    requireDialect(caller, order.write.dialect)
+    const caller = checked('transaction', order.name, () => recogniseTransaction(transaction))
+    checked('transaction', order.name, () => requireDialect(caller, order.write.dialect))
     this.#requireOpen(caller)
     const call = (): unknown => inside(() => run(transaction as never))
     if (caller.isSynchronous) {
@@ -107,12 +111,14 @@ class StepCommit {
   #now(caller: SynchronousTransaction, call: () => unknown): void {
     const { order, run } = this.#parts
     const notAtOnce = `it is synchronous, and the function of '${order.name}' is not: await in a step before it`
-    if (order.number === null) throw refuse('on PostgreSQL a step needs one that is not synchronous')
-    if (types.isAsyncFunction(run)) throw refuse(notAtOnce)
+    const refused = (problem: string): HoldfastError => misuse('transaction', order.name, refuse(problem))
+    if (order.number === null) throw refused('on PostgreSQL a step needs one that is not synchronous')
+    if (types.isAsyncFunction(run)) throw refused(`${notAtOnce}. It was not called`)
     const result = call()
     if (types.isPromise(result)) result.catch(() => undefined)
-    if (hasMethods(result, 'then')) throw refuse(notAtOnce)
-    this.#requireOpen(caller)
+    if (hasMethods(result, 'then')) throw refused(`${notAtOnce}. ${LATE_WRITES}`)
+    // The function may have committed: a retry would write its rows again.
+    checked('transaction', order.name, () => this.#requireOpen(caller))
     runSteps(this.#write(order.number, this.#encode(result)), caller.execute)
   }
 

@@ -150,6 +150,13 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
       expect(winners.size).toBe(1)
     })
 
+    it('159 a worker without the option ends the job at once', async () => {
+      const { message } = await rejection(
+        run(({ transaction, attempt }) => transaction(`book:${attempt}`, () => 1), {}),
+      )
+      expect(message).toContain("INVALID_ARGUMENT: ctx.transaction('book:1')")
+    })
+
     it('159 mistakes are refused with what to do, and nothing is stored', async () => {
       const book = (context: JobContext) => refusalOf(context.transaction('book', () => 1))
       const rollsBack: typeof open = (work) =>

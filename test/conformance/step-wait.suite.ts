@@ -1,6 +1,6 @@
 /** Sleeps and waits for signals as handlers use them, and steps in threads and processes. Assertions 143–144, 146–150. */
 import { defineJob, type Holdfast, handle, inThread, type JobContext, retry } from 'holdfast'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { codeOf, eventually, within } from '../support/event.ts'
 import type { SuiteContext } from './harness.ts'
 
@@ -48,6 +48,32 @@ export function stepWaitSuite({ capabilities, harness }: SuiteContext): void {
       ])
     })
 
+    it('143 a job that sleeps leaves its slot and its place in `maxInFlight` to another', async () => {
+      const hf = await connect()
+      await hf.setPolicy('default', { maxInFlight: 1 })
+      const [sleeper, other] = [await hf.enqueue(task, 'sleeps'), await hf.enqueue(task, 'looks')]
+      const handler = handle(task, async (input, { sleep }) =>
+        input === 'sleeps' ? sleep('nap', '1h') : (await hf.get(sleeper.id))?.state,
+      )
+      await harness().worker(hf, { handlers: [handler], concurrency: 1 })
+      expect(await within(other.result(), 'the place of a sleeper')).toBe('scheduled')
+    })
+
+    it('143 a sleep of 400 days sets no timer that overflows, and ends no sooner', async () => {
+      const warned = vi.spyOn(process, 'emitWarning')
+      onTestFinished(() => warned.mockRestore())
+      const hf = await connect()
+      const job = await hf.enqueue(task, 1)
+      const states: unknown[] = []
+      for (const ms of [0, 400 * DAY - 60_000, 62_000]) {
+        await harness().advance(ms)
+        await runAll(hf, ({ sleep }) => sleep('nap', '400d'))
+        states.push((await hf.get(job.id))?.state)
+      }
+      expect(states).toEqual(['scheduled', 'scheduled', 'completed'])
+      expect(warned.mock.calls.flat()).not.toContain('TimeoutOverflowWarning')
+    })
+
     it('143 a wait that has lost a race does not put away a handler that goes on', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
@@ -81,23 +107,21 @@ export function stepWaitSuite({ capabilities, harness }: SuiteContext): void {
     it('146 a sleep makes the budget whole', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1, { maxAttempts: 2, retry: retry.immediate(2) })
-      let hasFailed = false
       let failures = 0
       const handler: Run = async (context) => {
-        for (let round = 0; round < 5; round += 1) {
+        for (let round = 0; round < 20; round += 1) {
           await context.sleep(`nap:${round}`, '1h')
           if (failures > round) continue
-          hasFailed = !hasFailed
           failures += 1
           throw new Error('a hiccup')
         }
         return failures
       }
-      for (let round = 0; round < 6; round += 1) {
+      for (let round = 0; round < 21; round += 1) {
         await runAll(hf, handler)
         await harness().advance(DAY / 24 + 2_000)
       }
-      expect(await job.result()).toBe(5)
+      expect(await job.result()).toBe(20)
     })
 
     it('147 a signal is received that was sent before the first run, while the job runs, and while it sleeps', async () => {

@@ -1,5 +1,7 @@
 /** What steps do on every store alike: side by side in each kind of handler, at their limits, and over long times. */
+
 import { connect, defineJob, handle, inThread, type JobContext, retry } from 'holdfast'
+import { pino } from 'pino'
 import { expect, onTestFinished, test } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import { delay } from '#dist/src/core/clock.js'
@@ -21,6 +23,44 @@ test.each(['inline', 'thread', 'process'] as const)('steps side by side: %s', as
   const jobs = await Promise.all(['race', 'beside', 'late'].map((scene) => hf.enqueue(task, scene)))
   expect(await Promise.all(jobs.map((job) => job.result()))).toEqual(['b', 1, 'in time'])
   expect((await hf.attempts(jobs[1]?.id ?? ''))[0]?.failure).toMatchObject({ message: 'at once', step: 'fails' })
+})
+
+test.each(['inline', 'thread', 'process'] as const)('mistakes are named, and not retried: %s', async (isolation) => {
+  const lines: { code?: string; steps: string[] }[] = []
+  const hf = await connect('memory:', {
+    logger: pino({ level: 'warn' }, { write: (line) => lines.push(JSON.parse(line)) }),
+  })
+  onTestFinished(() => hf.close())
+  const module = new URL('step-mistakes.mjs', MODULE)
+  const inline = handle(task, (await import(module.href)).default)
+  await hf.worker({
+    handlers: [isolation === 'inline' ? inline : inThread(task, module, { isolation })],
+    concurrency: 1,
+  })
+  for (const [mistake, dlqCode, said] of [
+    ['timeout', 'INVALID_ARGUMENT', "ctx.waitFor('a'): timeout"],
+    ['options', 'INVALID_ARGUMENT', "ctx.waitFor('a'): timeout"],
+    ['name', 'INVALID_DURATION', "ctx.sleep('1s'): until: a name comes first"],
+    ['span', 'INVALID_DURATION', 'to 10 years'],
+    ['retry', 'INVALID_ARGUMENT', "ctx.step('a'): retry"],
+    ['run', 'INVALID_ARGUMENT', "ctx.step('a'): run"],
+    ['store', 'UNSUPPORTED', "ctx.transaction('a'): "],
+    ['rows', 'BAD_OUTPUT', '`.rows`'],
+    ['large', 'BAD_OUTPUT', 'store it elsewhere'],
+  ] as const) {
+    const job = await hf.enqueue(task, mistake)
+    await codeOf(job.result())
+    expect(await hf.get(job.id), mistake).toMatchObject({
+      dlqCode,
+      attempts: 1,
+      lastFailure: { message: expect.stringContaining(said) },
+    })
+  }
+  await (await hf.enqueue(task, 'unawaited')).result()
+  const warned = lines.filter(({ code }) => code?.startsWith('STEPS_'))
+  expect(warned.map(({ code, steps }) => [code, ...steps.sort()])).toEqual([
+    ['STEPS_NOT_AWAITED', 'last', 'nap', 'throws'],
+  ])
 })
 
 test('the key of a step is the same in every release', () => {
@@ -47,6 +87,16 @@ test('a sleep of 400 days ends no sooner', async () => {
   expect(await played(virtual, nap, id)).toMatchObject({ runs: 0 })
   virtual.process.jumpWallClock(5_000)
   expect(await played(virtual, nap, id)).toMatchObject({ runs: 1, job: { state: 'completed' } })
+})
+
+test('a sleep that is sat out shows how long it took', async () => {
+  const { steps } = await played(
+    virtualClient(() => ({})),
+    async ({ sleep }) => {
+      for (const ms of [200, 900]) await sleep(`nap:${ms}`, ms)
+    },
+  )
+  expect(steps.map(({ durationMs }) => durationMs)).toEqual([200, 900])
 })
 
 test('what a step gives past its timeout is not stored', async () => {

@@ -35,6 +35,7 @@ export function recorder(overrides: Partial<ThreadServices> = {}): { services: T
       transaction: async () => ({ value: null }),
       number: async () => 1,
       turned: () => undefined,
+      unawaited: () => undefined,
       lastWords: async () => undefined,
       stepped: () => undefined,
       wait: () => undefined,

@@ -40,7 +40,7 @@ export interface StepsUnderWay {
   /** Resolves when they have ended, or their time is up; null: none runs. */
   lastWords(): Promise<void> | null
   /** The attempt is over, whether they are or not. */
-  left(): void
+  left(hasReturned: boolean): void
 }
 
 /** What a write took along. */
@@ -201,10 +201,10 @@ export class AttemptNotes {
    * The attempt is over: what the store may not have yet. What is on its way belongs to it: the settlement may arrive first, and
    * the store knows a line that comes twice.
    */
-  end(): Note | null {
+  end(hasReturned = false): Note | null {
     this.hasEnded = true
     this.owner.ended(this)
-    this.steps?.left()
+    this.steps?.left(hasReturned)
     this.waiting?.resolve()
     this.waiting = null
     if (this.lost !== null) return null

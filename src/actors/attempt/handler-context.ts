@@ -2,11 +2,12 @@
  * The `ctx` of an inline handler. Everything costly (the signal, the logger) is made when it is first touched, so that a
  * handler which needs none of it pays for none of it.
  */
+
 import { encodeValue } from '../../backends/codec.ts'
 import type { EnqueueOptions, InlineHandler, JobContext, JobContract, JobLogger } from '../../contract/contract.ts'
-import { invalidArgument } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
 import { originOf, ownMetadata } from '../../core/origin.ts'
+import { requireFunction } from '../../core/step-misuse.ts'
 import { commitStep } from '../../transactions/step-commit.ts'
 import { expectedAttempts, storedFrom } from './attempt.ts'
 import { type AttemptOwner, leaseEpochOf, leaseLost } from './attempt-owner.ts'
@@ -131,16 +132,20 @@ export class HandlerContext implements JobContext<unknown> {
   }
 
   get step(): JobContext<unknown>['step'] {
-    return (name, run, options) => this.#inSteps((steps) => steps.step(name, run, options)) as Promise<never>
+    return (name, run, options) =>
+      this.#inSteps((steps) => steps.unawaited.step(name, steps.step(name, run, options))) as Promise<never>
   }
 
   get transaction(): JobContext<unknown>['transaction'] {
     return (name, run) =>
       this.#inSteps((steps) => {
-        if (typeof run !== 'function') throw invalidArgument('run', `'${String(name)}' needs a function`)
+        requireFunction('transaction', name, run)
         const { transaction: open, clock } = this.#owner.env
         const inside = (call: () => unknown): unknown => insideOf(this.#owner, name, call)
-        return steps.transaction(name, (order, askNumber) => commitStep({ order, askNumber, open, run, inside, clock }))
+        const answer = steps.transaction(name, (order, askNumber) =>
+          commitStep({ order, askNumber, open, run, inside, clock }),
+        )
+        return steps.unawaited.step(name, answer)
       }) as Promise<never>
   }
 

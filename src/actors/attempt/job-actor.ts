@@ -341,7 +341,7 @@ export class JobActor implements AttemptOwner, Member {
     this.isOver = true
     this.ranMs = settlement?.durationMs ?? this.elapsed()
     this.env.timers.clear(this.timer)
-    this.hooks.onOver(this, withNote(settlement, this.said?.end() ?? null))
+    this.hooks.onOver(this, withNote(settlement, this.said?.end(settlement?.kind === 'complete') ?? null))
   }
 
   private elapsed(): number {

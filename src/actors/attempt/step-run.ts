@@ -5,10 +5,11 @@
 import type { StepKind, StepOptions, WaitForOptions } from '../../contract/step.ts'
 import { Awaited } from '../../core/awaited.ts'
 import type { TimerHandle, Timers } from '../../core/clock.ts'
-import { invalidArgument } from '../../core/errors.ts'
 import { ofStep } from '../../core/failure.ts'
+import { checked, requireFunction } from '../../core/step-misuse.ts'
+import { Unawaited } from '../../core/unawaited.ts'
 import type { Known } from '../../steps/book.ts'
-import { parseStepName, parseStepOptions, parseWaitEnd, parseWaitFor, type WaitEnd } from '../../steps/options.ts'
+import { parseSleep, parseStepName, parseStepOptions, parseWaitFor, type WaitEnd } from '../../steps/options.ts'
 import { endOf } from '../../steps/record.ts'
 import { abortReason } from './abort-reason.ts'
 import type { StepsUnderWay } from './attempt-notes.ts'
@@ -36,6 +37,7 @@ interface Wait {
 const forever = (): Promise<never> => new Promise(() => undefined)
 
 export class StepRun implements StepsUnderWay {
+  readonly unawaited = new Unawaited()
   readonly #owner: AttemptOwner
   readonly #memory: StepMemory
   readonly #waits: StepWaits
@@ -60,8 +62,8 @@ export class StepRun implements StepsUnderWay {
   step(name: string, run: StepFunction, options: StepOptions = {}): Promise<unknown> {
     const answer = this.#answer(async () => {
       parseStepName(name)
-      if (typeof run !== 'function') throw invalidArgument('run', `'${name}' needs a function`)
-      const terms = parseStepOptions(name, options)
+      requireFunction('step', name, run)
+      const terms = checked('step', name, () => parseStepOptions(name, options))
       const known = await this.#use(name, 'step', false)
       if (known !== null && known.end !== null) return this.#memory.recall(known.end)
       return this.#call(new StepCall({ owner: this.#owner, name, run, terms }), name)
@@ -71,7 +73,7 @@ export class StepRun implements StepsUnderWay {
 
   transaction(name: string, commit: Commit): Promise<unknown> {
     const answer = this.#answer(async () => {
-      const write = this.#owner.env.steps.recordWrite(this.#owner.job)
+      const write = checked('transaction', name, () => this.#owner.env.steps.recordWrite(this.#owner.job))
       const known = await this.#use(parseStepName(name), 'transaction', false)
       if (known !== null && known.end !== null) return this.#memory.recall(known.end)
       const transaction = new StepTransaction(this.#memory, name)
@@ -91,15 +93,15 @@ export class StepRun implements StepsUnderWay {
   }
 
   sleep(name: string, until: unknown): Promise<unknown> {
-    return this.#wait(() => ({
+    return this.#wait(name, () => ({
       ...{ name: parseStepName(name), kind: 'sleep', signal: null },
-      over: parseWaitEnd(until, 'until'),
+      over: checked('sleep', name, () => parseSleep(until)),
     }))
   }
 
   waitFor(name: string, options: WaitForOptions): Promise<unknown> {
-    return this.#wait(() => {
-      const { end: over, signal } = parseWaitFor(parseStepName(name), options)
+    return this.#wait(name, () => {
+      const { end: over, signal } = checked('waitFor', name, () => parseWaitFor(parseStepName(name), options))
       return { name, kind: 'signal', over, signal }
     })
   }
@@ -159,7 +161,7 @@ export class StepRun implements StepsUnderWay {
     for (const go of this.#idle.splice(0)) go()
   }
 
-  #wait(read: () => Wait): Promise<unknown> {
+  #wait(name: string, read: () => Wait): Promise<unknown> {
     let open: OpenWait | null = null
     let awaitedAt = -1
     const answer = this.#answer(async () => {
@@ -168,9 +170,11 @@ export class StepRun implements StepsUnderWay {
       const known = await this.#use(wait.name, wait.kind, isLoadNeeded)
       if (known !== null && known.end !== null) return this.#memory.recall(known.end)
       open = { signal: wait.signal, endsAt: this.#begin(wait, known), awaitedAt }
-      return this.#sitOut(wait, open)
+      return this.#sitOut(wait, open, known === null)
     })
-    return Awaited.of(answer, () => {
+    const forget = this.unawaited.add(name)
+    return Awaited.of(ofStep(name, answer), () => {
+      forget()
       awaitedAt = this.#answered
       if (open !== null) open.awaitedAt = awaitedAt
       this.#look()
@@ -187,14 +191,18 @@ export class StepRun implements StepsUnderWay {
     return 'until' in over ? time.monotonicAt(over.until) : now + over.spanMs
   }
 
-  async #sitOut({ name, kind }: Wait, open: OpenWait): Promise<unknown> {
+  async #sitOut({ name, kind }: Wait, open: OpenWait, isNew: boolean): Promise<unknown> {
+    const { clock } = this.#owner.env
+    const startedAt = clock.monotonic()
     const woken = this.#memory.takeWake(name)
     const ending = woken === null ? this.#waits.end(open) : Promise.resolve(null)
     this.#look()
     const signal = await ending.catch(() => null)
     await this.#requireGoing()
     const isOver = kind === 'signal' && signal === null
-    const head = { name, kind, outcome: isOver ? 'timed_out' : 'done', durationMs: null } as const
+    // Its begin was stored with some later write, so that the times of the two records do not tell.
+    const durationMs = isNew ? Math.round(clock.monotonic() - startedAt) : null
+    const head = { name, kind, outcome: isOver ? 'timed_out' : 'done', durationMs } as const
     return this.#memory.record(head, signal?.value ?? '', signal?.number ?? woken?.number)
   }
 
@@ -279,14 +287,21 @@ export class StepRun implements StepsUnderWay {
     })
   }
 
-  left(): void {
+  left(hasReturned: boolean): void {
     const { env, job, abortedBy } = this.#owner
     this.#waits.clear()
     env.timers.clear(this.#quiet)
+    const unawaited = hasReturned ? this.unawaited.names : []
+    if (unawaited.length > 0)
+      env.warn(
+        { code: 'STEPS_NOT_AWAITED', job_id: job.id, type: job.type, steps: unawaited },
+        'a handler returned without awaiting these steps or waits: its job is completed, though they failed or may not be over',
+      )
     if (this.#running.size === 0) return
-    const names = [...this.#running.keys()]
+    const names = [...this.#running.keys()].filter((name) => !unawaited.includes(name))
     const reason = abortedBy ?? abortReason('LEASE_LOST', 'the handler has ended without this step', job.id)
     for (const call of this.#running.values()) call.stop(reason)
+    if (names.length === 0) return
     env.warn(
       { code: 'STEPS_LEFT', job_id: job.id, type: job.type, steps: names.slice(0, 10) },
       'a handler ended while steps of it ran',

@@ -1,7 +1,9 @@
 /** The half of `ctx.transaction` on the main thread: gives the record its number, and asks the store what has become of it, whatever the library says. */
+
 import type { RecordWrite } from '../../backends/transactional.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
+import { misuse } from '../../core/step-misuse.ts'
 import type { Stored } from '../../steps/book.ts'
 import { refuse } from '../../transactions/caller-transaction.ts'
 import type { CommitOrder } from '../../transactions/step-commit.ts'
@@ -43,7 +45,7 @@ export class StepTransaction {
       throw refuse(`'${this.#name}' was not committed: call \`work\`, wait for it, commit, and let its errors pass`)
     // The store has just said that the job is held.
     if (this.#reserved !== null && toFailure(failed.error).code === 'LEASE_LOST')
-      throw refuse('its database is not that of the store')
+      throw misuse('transaction', this.#name, refuse('its database is not that of the store'))
     throw failed.error
   }
 

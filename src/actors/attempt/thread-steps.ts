@@ -86,6 +86,11 @@ export class ThreadSteps {
     return await askNumber()
   }
 
+  /** Whether a step is awaited is known only over there. */
+  unawaited(name: string): void {
+    this.#run.unawaited.add(name)
+  }
+
   async lastWords(): Promise<void> {
     await this.#run.lastWords()
   }
@@ -123,7 +128,7 @@ export class ThreadSteps {
 
   async awaited(wait: number): Promise<unknown> {
     const begun = this.#waits.get(wait)
-    return departing(await begun)
+    return await begun?.then(departing)
   }
 }
 

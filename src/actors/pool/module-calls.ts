@@ -4,7 +4,7 @@
  */
 import type { ErrorMessage, MainMessage, ThreadMessage } from '../../../workers/handler-protocol.ts'
 import { arrived } from '../../core/crossing.ts'
-import { isHoldfastError } from '../../core/errors.ts'
+import { isHoldfastError, PermanentError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { PoolRun } from './thread-run.ts'
 
@@ -20,6 +20,7 @@ export function isThreadMessage(value: unknown): value is ThreadMessage {
     return isText && LEVELS.has(fields.level) && typeof fields.fields === 'object' && fields.fields !== null
   }
   const isNamed = fields.outer === null || typeof fields.outer === 'string'
+  if (fields.type === 'unawaited') return typeof fields.name === 'string'
   if (fields.type === 'stepped') return typeof fields.step === 'number'
   if (fields.type === 'wait') return typeof fields.wait === 'number' && isNamed
   return typeof fields.call === 'number' && isCall(fields, isNamed)
@@ -41,8 +42,16 @@ function isCall(fields: Readonly<Record<string, unknown>>, isNamed: boolean): bo
 function toErrorMessage(error: unknown): ErrorMessage {
   if (isHoldfastError(error)) {
     const { code, message, details, cause } = error
-    return { code, message, details, ...(code === 'STEP_FAILED' && { cause }) }
+    return {
+      code,
+      message,
+      details,
+      ...(code === 'STEP_FAILED' && { cause }),
+      ...('permanent' in error && { permanent: true }),
+    }
   }
+  if (error instanceof PermanentError && error.code === 'BAD_OUTPUT')
+    return { code: error.code, message: error.message, details: {} }
   return { code: 'INTERNAL', message: toFailure(error).message, details: {} }
 }
 
@@ -55,6 +64,7 @@ export function serveMessage(run: PoolRun, message: ThreadMessage, post: Post): 
   else if (message.type === 'log') log(run, message)
   else if (message.type === 'stepped') run.parts.services.steps.stepped(message.step, message.value, message.failure)
   else if (message.type === 'wait') run.parts.services.steps.wait(message.wait, message, message.isSleep, post)
+  else if (message.type === 'unawaited') run.parts.services.steps.unawaited(message.name)
   else if (message.type === 'turned') run.parts.services.steps.turned()
   else answer(message.call, serve(run, message, post), post)
 }

@@ -53,6 +53,7 @@ export interface ThreadStepServices {
   /** Of the record that this transaction is about to write. */
   number(step: number): Promise<number>
   turned(): void
+  unawaited(name: string): void
   /** Resolves when no step runs any more, or their grace is over. */
   lastWords(): Promise<void>
   /** What that function gave. */
