@@ -1,5 +1,5 @@
 /** How turns overlap: what is in flight at once, what goes before what, and that nothing else has to wait for it. */
-import { connect, defineJob, handle } from 'holdfast'
+import { connect, defineJob, handle, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Reply, Request } from '#dist/src/backends/protocol/index.js'
 import { eventually, type Gate, gate } from '../support/event.ts'
@@ -133,4 +133,30 @@ it('a store that answers at once leaves room for everything else', async () => {
   const steps = [...seen, done].map((each, index) => each - (seen[index - 1] ?? 0))
   expect(Math.max(...steps)).toBeLessThan(600)
   await hf.close()
+})
+
+it('`runUntilEmpty` runs a retry that was settled beside a claim that found nothing', async () => {
+  let fail = (): void => undefined
+  const { client, world, process } = virtualClient((store) => ({
+    overlapsTurns: true,
+    subscribe: (lanes) => store.subscribe(lanes, () => undefined),
+    call: async (type, request) => {
+      const reply = await store.call(type, request)
+      if (type === 'job.turn') fail()
+      await new Promise<void>((resolve) => {
+        process.set(resolve, 5)
+      })
+      return reply
+    },
+  }))
+  const failsInTurn = () =>
+    new Promise((_, reject) => {
+      fail = () => reject(new Error('once more'))
+    })
+  const handlers = [handle(task, (_, { attempt }) => attempt > 1 || failsInTurn())]
+  const runs = client
+    .enqueue(task, 1, { retry: retry.immediate(2) })
+    .then(() => client.runUntilEmpty({ handlers, concurrency: 2, poll: 100 }))
+  await world.run(20_000)
+  expect(await runs).toBe(2)
 })

@@ -222,6 +222,8 @@ export class Dispatcher extends Actor<DispatcherMessage> {
 
   private granted(turn: SentTurn, grant: Grant | undefined): void {
     if (grant === undefined || turn.claim === null) {
+      // A claim beside this turn has not seen the jobs that it put back.
+      this.isClaimDue ||= turn.endings.some(({ settlement: { kind } }) => kind === 'retry' || kind === 'wait')
       this.fillSlots()
       if (this.isTurnDue) this.schedule()
       return
@@ -247,8 +249,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   private admit(jobs: readonly ClaimedJob[], claimedAt: number): void {
     const { env, keeper } = this.options
     const onOver: JobHooks['onOver'] = (actor, settlement) => this.tell({ type: 'over', actor, settlement })
-    const hooks: JobHooks = { claimedAt, onOver, keeper }
-    const now = env.clock.monotonic()
+    const [hooks, now] = [{ claimedAt, onOver, keeper }, env.clock.monotonic()]
     for (const job of jobs) {
       const actor = new JobActor(job, env, hooks)
       if (!this.isDraining && this.hold(actor, now)) keeper.hold(actor)
@@ -328,14 +329,13 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   }
 
   private notTurned(turn: SentTurn, error: HoldfastError): void {
-    const isFinal = !error.retryable
     if (turn.claim !== null) this.pulse.ended(error)
     const [only, another] = turn.endings
-    if (isFinal && only !== undefined && another === undefined) {
+    if (!error.retryable && only !== undefined && another === undefined) {
       this.options.keeper.drop(only.actor)
       this.options.onLost(only.actor)
-    } else this.queue.putBack(turn.endings, isFinal)
-    if (turn.claim !== null) this.queue.rememberClaim(isFinal ? null : turn.claim)
+    } else this.queue.putBack(turn.endings, !error.retryable)
+    if (turn.claim !== null) this.queue.rememberClaim(error.retryable ? turn.claim : null)
     this.isClaimDue = true
     if (error.code === 'CLOSED') return
     this.options.onError(error)
