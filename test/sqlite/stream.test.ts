@@ -18,6 +18,8 @@ it('an event of a transaction has its offset at once, which is free again after 
     const stop = backend.awaitEnds(streamHint('orders'), () => {
       hints += 1
     })
+    // The thread watches by the time that it answers.
+    await backend.call('stream.look', { changes: [], names: [] })
     const publish = (type: string, stream = 'orders'): TransactionalPublished | null => {
       const event = { stream, hash: 4_000_000_001, type, key: 'k', payload: '1' }
       const steps = backend.transactional?.publish([event])

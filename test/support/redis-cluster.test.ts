@@ -29,17 +29,6 @@ describe('a private Cluster', () => {
     expect((await rejection(other.command('GET', '{tag}1'))).message).toBe(`MOVED ${SLOT} 127.0.0.1:${master.port}`)
   })
 
-  it('stays in order when the clock of all its nodes moves', async () => {
-    const master = await cluster.masterOf(SLOT)
-    for (const shiftMs of [24 * HOUR, -HOUR, 0]) {
-      clock.set(shiftMs)
-      const [seconds] = (await master.command('TIME')) as [string]
-      expect(Math.abs(Number(seconds) * 1000 - clock.now())).toBeLessThan(2000)
-      await cluster.inOrder()
-    }
-    expect(await cluster.masterOf(SLOT)).toBe(master)
-  })
-
   it('moves a slot, with a stop half way', async () => {
     const from = await cluster.masterOf(SLOT)
     const to = await cluster.otherMaster(from)
@@ -65,4 +54,16 @@ describe('a private Cluster', () => {
     expect(await cluster.masterOf(SLOT)).toBe(promoted)
     expect(((await killed.command('ROLE')) as unknown[])[0]).toBe('slave')
   }, 60_000)
+
+  // Last: a node that heard of another while it was tomorrow does not miss it before then.
+  it('stays in order when the clock of all its nodes moves', async () => {
+    const master = await cluster.masterOf(SLOT)
+    for (const shiftMs of [24 * HOUR, -HOUR, 0]) {
+      clock.set(shiftMs)
+      const [seconds] = (await master.command('TIME')) as [string]
+      expect(Math.abs(Number(seconds) * 1000 - clock.now())).toBeLessThan(2000)
+      await cluster.inOrder()
+    }
+    expect(await cluster.masterOf(SLOT)).toBe(master)
+  })
 })
