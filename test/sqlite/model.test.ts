@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import type { SqliteStore } from '#dist/src/backends/sqlite/store.js'
 import { ALL_STATES, MODEL_OPTIONS, MODEL_TIMEOUT_MS, modelRun, play } from '../model/store-commands.ts'
 import { excuseSameTime, Pair, type Subject } from '../model/store-pair.ts'
+import { integrityOf } from './integrity.ts'
 import { ManualClock, openStore } from './support.ts'
 
 /** Attempts whose job is gone, or does not know of them. */
@@ -15,7 +16,7 @@ const DOUBLES = 'SELECT id FROM holdfast_job INTERSECT SELECT id FROM holdfast_a
 function checkTables(store: SqliteStore): void {
   const { database } = store.connection
   for (const query of [ORPHANS, DOUBLES]) expect(database.prepare(query).all(), query).toEqual([])
-  expect(database.pragma('integrity_check', { simple: true })).toBe('ok')
+  expect(integrityOf(database)).toBe('ok')
 }
 
 test(

@@ -4,6 +4,7 @@ import { dirname } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { expect, test } from 'vitest'
+import { integrityOf } from './integrity.ts'
 import { freshPath, job, openStore } from './support.ts'
 
 const script = fileURLToPath(new URL('./claimer.mjs', import.meta.url))
@@ -47,6 +48,6 @@ test('a process that is killed while it writes leaves a sound file and every job
   // The kill came in the middle: what it held is still its own until the lease runs out.
   expect((counts?.completed ?? 0) + (counts?.running ?? 0) + (counts?.queued ?? 0)).toBe(3_000)
   expect(counts?.queued).toBeGreaterThan(0)
-  expect(watcher.connection.database.pragma('integrity_check', { simple: true })).toBe('ok')
+  expect(integrityOf(watcher.connection.database)).toBe('ok')
   watcher.close()
 })

@@ -5,6 +5,7 @@ import { logBytes } from '#dist/src/backends/sqlite/connection.js'
 import { runGroup } from '#dist/src/backends/sqlite/group-commit.js'
 import type { SqliteStore } from '#dist/src/backends/sqlite/store.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
+import { integrityOf } from './integrity.ts'
 import { claim, freshPath, job, ManualClock, openStore } from './support.ts'
 
 const enqueueOf = (...ids: string[]) =>
@@ -198,7 +199,7 @@ test('a restart keeps jobs, leases, keys, attempts and pauses, and the file is s
     id: 'mail/1',
     state: 'retry_wait',
   })
-  expect(after.connection.database.pragma('integrity_check', { simple: true })).toBe('ok')
+  expect(integrityOf(after.connection.database)).toBe('ok')
   after.close()
 })
 
@@ -236,7 +237,6 @@ test('a damaged column is STORE_CORRUPT where it is read, and a claim puts the j
 test('a state that is none is STORE_CORRUPT and not a guess', () => {
   const store = openStore()
   store.call('job.enqueue', { jobs: [job('1')] })
-  store.connection.database.pragma('ignore_check_constraints = ON')
   store.connection.database.exec("UPDATE holdfast_job SET state = 'odd'")
   expect(codeOf(() => store.call('job.get', { ids: ['mail/1'] }))).toBe('STORE_CORRUPT')
   expect(codeOf(() => store.call('job.cancel', { ids: ['mail/1'], force: true, keepMs: null }))).toBe('STORE_CORRUPT')
@@ -355,7 +355,7 @@ test('a full store refuses with STORE_FULL, keeps what it has and takes what mak
   ])
   expect(stopped).toEqual({ reply: { outcomes: ['cancelled'] } })
   expect(isThere(store, 'big', '1')).toEqual([false, false])
-  expect(database.pragma('integrity_check', { simple: true })).toBe('ok')
+  expect(integrityOf(database)).toBe('ok')
   store.close()
 })
 

@@ -103,6 +103,9 @@ export class Connection {
     database.pragma('temp_store = MEMORY')
     database.pragma('trusted_schema = OFF')
     if (this.isReadonly) return
+    // The two checks, of `state`, are for others who write to the file: ours are constants. Each run of a statement would build a table of the states,
+    // a tenth of what a job costs. One statement for many jobs is no way out: with the statistics of a short queue it would read all of a long one.
+    database.pragma('ignore_check_constraints = ON')
     // Only takes effect before the first page is written.
     if (database.pragma('page_count', { simple: true }) === 0) database.pragma('auto_vacuum = INCREMENTAL')
     const mode = database.pragma('journal_mode = WAL', { simple: true })
