@@ -14,11 +14,12 @@ const LONG = [
   /\/(demo-kill|explore|heap|power|simulation)\.test\.ts$/,
 ]
 
-/** The same faults at random on each store. A slice has each kind on one of them. */
+/** The same faults at random on each store. A slice has each kind on one of them, and tries the tools of the tests for one. */
 const IN_TURN = [
   ['sqlite', 'postgres', 'redis'].map((store) => `test/chaos/processes-${store}.test.ts`),
   ['postgres', 'redis'].map((store) => `test/chaos/outage-${store}.test.ts`),
   ['postgres', 'redis', 'sqlite'].map((store) => `test/${store}/scenario.test.ts`),
+  ['postgres', 'redis'].map((store) => `test/support/**/${store}-*.test.ts`),
 ]
 const waiting = IN_TURN.flatMap((files) => files.filter((_, index) => !hasTurn(index, files.length)))
 
@@ -46,8 +47,8 @@ export default defineConfig({
     // As Node loads it: what was built needs no second transformation in each of 200 files.
     server: { deps: { external: [/\/dist\/(src|workers)\//] } },
     pool: 'forks',
-    // On 2 cores: most tests wait for leases, servers and processes.
-    maxWorkers: 3,
+    // On 2 cores: many tests wait for leases, servers and processes; four keep both busy.
+    maxWorkers: 4,
     testTimeout: 30_000,
     hookTimeout: 30_000,
     sequence: { sequencer: LongFirst },

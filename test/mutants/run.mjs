@@ -16,7 +16,7 @@ import { MUTANTS } from './catalog.mjs'
 import { editsOf, problemsOf } from './texts.mjs'
 import { mutantsInTurn } from './turn.mjs'
 
-const AT_ONCE = 3
+const AT_ONCE = 4
 const AFTER_SUITES = '--after-suites'
 /** Enough for each bug that only the simulation shows, and a quarter of what the quick suite runs; always the same runs. */
 const SAME_EVERY_TIME = {

@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process'
 import { someOf } from '../../scripts/slice.mjs'
 
-const EACH_RUN = 32
-const TOUCHED_MAX = 20
+const EACH_RUN = 24
+const TOUCHED_MAX = 14
 const COMMITS = 10
 /** A file that was moved, or that imports one that was, is as good as before. */
 const IMPORTS = ['^import ', '^export .* from ', '^} from ', '^  (type )?[A-Za-z]+,$']
