@@ -29,7 +29,7 @@ const ROWS = {
     ['schedules', '', '--seconds 4'],
     ['stream', '', '--jobs 30000', { rate: 100_000, least: { consume: 100_000, consumeOfBare: 0.7 } }],
     ['long-stream', '', '--jobs 300000'],
-    ['feed', '', '--jobs 30000 --runs 1'],
+    ['feed', '', '--jobs 30000 --runs 1', { least: { endsOfOff: 0.7 } }],
     ['steps', '', '--jobs 300', { rate: 20_000 }],
     ['steps-one', '', ''],
     ['resume', '', '--jobs 5'],
