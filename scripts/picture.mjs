@@ -1,9 +1,13 @@
-// Takes the pictures of the dashboard that README.md shows, in both themes: node scripts/picture.mjs
-import { writeFileSync } from 'node:fs'
+// Takes the pictures of the dashboard that README.md and docs/dashboard.md show, in both themes: node scripts/picture.mjs
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { runnerImport } from 'vite'
 import { toNodeHandler } from '../dist/src/adapters/node.js'
+import { connect } from '../dist/src/index.js'
 import { openShop } from './picture-shop.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
@@ -12,24 +16,46 @@ const WINDOW = { viewport: { width: 1120, height: 580 }, deviceScaleFactor: 1.5,
 
 const { module: support } = await runnerImport(`${root}test/support/chromium.ts`, { logLevel: 'error' })
 const browser = await support.launchChromium()
-const shop = await openShop()
-const server = createServer(toNodeHandler(shop.dashboard))
-await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve))
 try {
-  const page = await browser.newPage(WINDOW)
-  await page.goto(`http://127.0.0.1:${server.address().port}`)
-  await page.locator('.chart canvas').first().waitFor()
-  for (const colorScheme of ['light', 'dark']) {
-    await page.emulateMedia({ colorScheme })
-    const packed = await toWebp(await page.screenshot())
-    if (packed.length > BYTES_MAX) throw new Error(`the ${colorScheme} picture has ${packed.length} bytes`)
-    writeFileSync(`${root}docs/dashboard-${colorScheme}.webp`, packed)
-  }
+  await takePictures('demo', await openDemo())
+  await takePictures('dashboard', { ...(await openShop()), path: '/', drawn: '.chart canvas' })
 } finally {
   await browser.close()
-  server.closeAllConnections()
-  server.close()
-  await shop.close()
+}
+
+/** The job of the demo whose thread dies. */
+async function openDemo() {
+  const folder = mkdtempSync(join(tmpdir(), 'holdfast-picture-'))
+  const url = `sqlite:${join(folder, 'holdfast-demo.db')}`
+  execFileSync(process.execPath, [`${root}dist/src/cli/main.js`, 'demo', '--url', url], { stdio: 'ignore' })
+  const hf = await connect(url)
+  const { jobs } = await hf.list({ state: 'dlq' })
+  return {
+    path: `/jobs/${jobs.find(({ attempts }) => attempts > 0).id}`,
+    drawn: '.attempts',
+    dashboard: hf.dashboard({ authorize: () => 'act' }),
+    close: () => hf.close().finally(() => rmSync(folder, { recursive: true })),
+  }
+}
+
+async function takePictures(name, scene) {
+  const server = createServer(toNodeHandler(scene.dashboard))
+  await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve))
+  try {
+    const page = await browser.newPage(WINDOW)
+    await page.goto(`http://127.0.0.1:${server.address().port}${scene.path}`)
+    await page.locator(scene.drawn).first().waitFor()
+    for (const colorScheme of ['light', 'dark']) {
+      await page.emulateMedia({ colorScheme })
+      const packed = await toWebp(await page.screenshot())
+      if (packed.length > BYTES_MAX) throw new Error(`the ${colorScheme} picture has ${packed.length} bytes`)
+      writeFileSync(`${root}docs/${name}-${colorScheme}.webp`, packed)
+    }
+  } finally {
+    server.closeAllConnections()
+    server.close()
+    await scene.close()
+  }
 }
 
 /** The browser is the only program here that can write it. */
