@@ -81,7 +81,7 @@ export const SQL_MUTANTS = [
     find: 'SELECT * FROM pg_temp.holdfast_live',
     replace: 'SELECT * FROM pg_temp.holdfast_live WHERE token IS NULL',
     suites: ['test/postgres/sweep.test.ts'],
-    only: 'as it was',
+    only: 'as it was(?! given)',
   },
   {
     name: 'postgres-sweeps-what-is-alive',
