@@ -35,6 +35,7 @@ import { announce } from './announcement.ts'
 import { attemptFields } from './attempt-fields.ts'
 import { DEADLINE_PASSED, Deaths, UNKNOWN_TYPE } from './deaths.ts'
 import { type Engine, engineHere, type WorkerEngine, type WorkerSettings } from './engine.ts'
+import { untilEmpty } from './until-empty.ts'
 import { WorkerListeners } from './worker-events.ts'
 import { judgeWorker, type WorkerHealth } from './worker-health.ts'
 import { newPool } from './worker-pool.ts'
@@ -204,18 +205,13 @@ export class Runtime {
     return this.dispatcher.counts.started
   }
 
-  /** Resolves when nothing that could run now is left in the lanes, or the worker stops or gives up; true in the first case. */
+  /** Resolves when nothing that could run now is left in the lanes, or the worker stops or gives up; true in the first case. It claims no more. */
   async whenIdle(): Promise<boolean> {
     const isOver = (): boolean => this.stopping !== null || this.fatal !== null
     await this.shares.refresh()
     await this.scheduler.fireAll()
-    await this.dispatcher.until((dispatcher) => dispatcher.isIdle || isOver())
-    // What ended last may have released jobs that waited for it, or a tick.
-    while (!isOver() && ((await this.engine.linkNews.settle()) || (await this.scheduler.fireAll()))) {
-      const { answered } = this.dispatcher.counts
-      this.dispatcher.wake()
-      await this.dispatcher.until(({ isIdle, counts }) => (isIdle && counts.answered > answered) || isOver())
-    }
+    const release = async () => (await this.engine.linkNews.settle()) || this.scheduler.fireAll()
+    await untilEmpty({ dispatcher: this.dispatcher, release, isOver })
     return !isOver()
   }
 

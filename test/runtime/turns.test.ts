@@ -135,28 +135,79 @@ it('a store that answers at once leaves room for everything else', async () => {
   await hf.close()
 })
 
-it('`runUntilEmpty` runs a retry that was settled beside a claim that found nothing', async () => {
-  let fail = (): void => undefined
-  const { client, world, process } = virtualClient((store) => ({
+/** A store without hints whose answers take a while; `inTurn` resolves when it has done the next turn, and not answered yet. */
+function answeringLate() {
+  let turned = (): void => undefined
+  const virtual = virtualClient((store) => ({
     overlapsTurns: true,
     subscribe: (lanes) => store.subscribe(lanes, () => undefined),
     call: async (type, request) => {
       const reply = await store.call(type, request)
-      if (type === 'job.turn') fail()
+      if (type === 'job.turn') turned()
       await new Promise<void>((resolve) => {
-        process.set(resolve, 5)
+        virtual.process.set(resolve, 5)
       })
       return reply
     },
   }))
-  const failsInTurn = () =>
-    new Promise((_, reject) => {
-      fail = () => reject(new Error('once more'))
+  const inTurn = () =>
+    new Promise<void>((resolve) => {
+      turned = resolve
     })
+  return { ...virtual, inTurn }
+}
+
+it('`runUntilEmpty` runs a retry that was settled beside a claim that found nothing', async () => {
+  const { client, world, inTurn } = answeringLate()
+  const failsInTurn = () => inTurn().then(() => Promise.reject(new Error('once more')))
   const handlers = [handle(task, (_, { attempt }) => attempt > 1 || failsInTurn())]
   const runs = client
     .enqueue(task, 1, { retry: retry.immediate(2) })
     .then(() => client.runUntilEmpty({ handlers, concurrency: 2, poll: 100 }))
   await world.run(20_000)
   expect(await runs).toBe(2)
+})
+
+it('`runUntilEmpty` runs the next job of a key whose last was settled beside a claim that found nothing', async () => {
+  const { client, world, inTurn } = answeringLate()
+  const runs = client
+    .setPolicy('default', { maxPerKey: 1 })
+    .then(() => client.enqueueMany([1, 2].map((input) => ({ job: task, input, options: { concurrencyKey: 'one' } }))))
+    .then(() => client.runUntilEmpty({ handlers: [handle(task, inTurn)], concurrency: 2, poll: 100 }))
+  await world.run(20_000)
+  expect(await runs).toBe(2)
+})
+
+it('`runUntilEmpty` runs all that it claims, however soon after its last answer a hint comes', async () => {
+  const outcomes = new Set<string>()
+  for (let ticks = 0; ticks < 40; ticks += 1) {
+    let hint = (): void => undefined
+    const hintSoon = async (): Promise<void> => {
+      for (let tick = 0; tick < ticks; tick += 1) await null
+      hint()
+    }
+    let [turns, granted] = [0, 0]
+    const { client, world, process } = virtualClient((store) => ({
+      subscribe: (lanes, listener) => {
+        hint = () => listener('default')
+        return store.subscribe(lanes, () => undefined)
+      },
+      call: async (type, request) => {
+        const reply = await store.call(type, request)
+        if (!('grants' in reply)) return reply
+        granted += reply.grants.flatMap(({ jobs }) => jobs).length
+        turns += 1
+        if (turns === 1) void client.enqueue(task, 1)
+        await new Promise<void>((resolve) => {
+          process.set(resolve, 5)
+        })
+        if (turns === 1) void hintSoon()
+        return reply
+      },
+    }))
+    const runs = client.runUntilEmpty({ handlers: [handle(task, () => null)] })
+    await world.run(1_000)
+    outcomes.add(`${await runs} of ${granted}`)
+  }
+  expect([...outcomes]).toEqual(['1 of 1', '0 of 0'])
 })

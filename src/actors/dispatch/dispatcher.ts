@@ -222,8 +222,9 @@ export class Dispatcher extends Actor<DispatcherMessage> {
 
   private granted(turn: SentTurn, grant: Grant | undefined): void {
     if (grant === undefined || turn.claim === null) {
-      // A claim beside this turn has not seen the jobs that it put back.
-      this.isClaimDue ||= turn.endings.some(({ settlement: { kind } }) => kind === 'retry' || kind === 'wait')
+      // A claim beside this turn has not seen the jobs that it put back, nor those that waited behind what it ended.
+      this.isClaimDue ||=
+        this.emptyClaim || turn.endings.some(({ settlement: { kind } }) => kind === 'retry' || kind === 'wait')
       this.fillSlots()
       if (this.isTurnDue) this.schedule()
       return
