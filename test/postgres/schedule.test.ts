@@ -1,6 +1,8 @@
 /** Schedules on PostgreSQL under faults: a tick is fired whole or not at all, wherever the connection breaks, and nobody who fires waits in a circle. */
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { preparedName } from '#dist/src/backends/postgres/exchange.js'
+import { NOTIFY } from '#dist/src/backends/postgres/notifier.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { type Place, severAt } from '../scenario/sever.ts'
 import { failureOf } from '../support/failure-of.ts'
@@ -18,9 +20,13 @@ afterAll(() => server.stop())
 
 const nameOf = (): string => `schedule-${randomBytes(6).toString('hex')}`
 
+/** The notification of the tick before may come late, and plans are discarded when they are old. */
+const isOfTick = (piece: Buffer): boolean =>
+  isQuery(piece) && !piece.includes(preparedName(NOTIFY)) && !piece.includes('DISCARD PLANS')
+
 /** A tick has eight, the last of which commits. */
 const PLACES: readonly Place[] = [
-  ...[1, 2, 3, 4, 5, 6, 7].map((nth) => ({ nth, counts: isQuery })),
+  ...[1, 2, 3, 4, 5, 6, 7].map((nth) => ({ nth, counts: isOfTick })),
   { nth: 1, counts: isQueryOf('COMMIT\0') },
 ]
 

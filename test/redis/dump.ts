@@ -24,7 +24,8 @@ export class Dumper {
   async dump(namespace: string): Promise<Dump> {
     const found = await Promise.all([`hf:{${namespace}:*`, `hf:{${namespace}}:*`].map((match) => this.keys(match)))
     const names = [...new Set(found.flat())].sort()
-    return new Map(await Promise.all(names.map(async (name) => [name, await this.column(name)] as const)))
+    const columns = await Promise.all(names.map(async (name) => [name, await this.column(name)] as const))
+    return new Map(columns.flatMap(([name, column]) => (column === null ? [] : [[name, column]])))
   }
 
   close(): void {
@@ -42,9 +43,12 @@ export class Dumper {
     return names
   }
 
-  private async column(name: string): Promise<Column> {
+  /** Null: it has expired since the scan. */
+  private async column(name: string): Promise<Column | null> {
     const type = await this.client.type(name)
     switch (type) {
+      case 'none':
+        return null
       case 'string':
         return { type, value: (await this.client.get(name)) ?? '' }
       case 'list':
