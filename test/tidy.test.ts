@@ -282,5 +282,5 @@ describe('the protocol', () => {
 })
 
 test('every planted bug finds the text that it replaces', () => {
-  expect(problemsOf(MUTANTS, join(root, 'dist'))).toEqual([])
+  expect(problemsOf(MUTANTS, join(root, '.compiled'))).toEqual([])
 })

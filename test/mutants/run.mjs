@@ -1,5 +1,5 @@
 /**
- * Plants each bug of the catalogue in a copy of dist/ and demands that the suites named with it fail.
+ * Plants each bug of the catalogue in a copy of the compiled modules and demands that the suites named with it fail.
  * `node test/mutants/run.mjs [NAME …]` after a build, without names all of them or those of HOLDFAST_SLICE; `--second` before the names asks the second suites of each instead.
  * First it checks that every text to be replaced occurs exactly once, and that all suites pass on an unchanged copy; with `--after-suites`,
  * for a caller who has just run them all, only that a copy is as good as the original.
@@ -28,13 +28,13 @@ const SAME_EVERY_TIME = {
 }
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const work = join(root, '.mutants')
-const dist = join(root, 'dist')
+const compiled = join(root, '.compiled')
 
 function plant(mutant) {
   const { name } = mutant
   const folder = join(work, name, 'dist')
   mkdirSync(join(work, name), { recursive: true })
-  cpSync(dist, folder, { recursive: true, filter: (path) => !/\.(map|d\.ts)$/.test(path) })
+  cpSync(compiled, folder, { recursive: true, filter: (path) => !/\.(map|d\.ts)$/.test(path) })
   for (const { file, find, replace } of editsOf(mutant)) {
     writeBuilt(
       folder,
@@ -85,17 +85,21 @@ function runSuites(name, folder, { suites, only }) {
 }
 
 /**
- * Two unchanged copies: one for all files that the mutants are run with as a whole, one for those of which some tests are picked. The second
- * one alone shows that a copy works, and the first takes three minutes.
+ * Unchanged copies: one for all files that the mutants are run with as a whole, and one for each file of which some tests are picked, with the
+ * patterns that are meant for it. Those alone show that a copy works, and the first takes three minutes.
  */
 function controlsOf(mutants) {
   const isPicked = ({ only }) => only !== undefined
   const whole = { name: 'unchanged', suites: filesOf(mutants.filter((mutant) => !isPicked(mutant))) }
-  const picked = mutants.filter(isPicked)
-  const patterns = [...new Set(picked.map(({ only }) => `(?:${only})`))]
-  const part = { name: 'unchanged-part', suites: filesOf(picked), only: patterns.join('|') }
-  const controls = process.argv.includes(AFTER_SUITES) ? [part] : [whole, part]
-  return controls.filter(({ suites }) => suites.length > 0)
+  const patterns = new Map()
+  for (const { suites, only } of mutants.filter(isPicked))
+    patterns.set(suites.join(), [...(patterns.get(suites.join()) ?? []), `(?:${only})`])
+  const parts = [...patterns].map(([files, each], index) => ({
+    name: `unchanged-${index + 1}`,
+    suites: files.split(','),
+    only: each.join('|'),
+  }))
+  return process.argv.includes(AFTER_SUITES) || whole.suites.length === 0 ? parts : [whole, ...parts]
 }
 
 const filesOf = (mutants) => [...new Set(mutants.flatMap(({ suites }) => suites))]
@@ -144,7 +148,7 @@ function selected(names) {
 
 async function main() {
   const mutants = selected(process.argv.slice(2))
-  const problems = problemsOf(MUTANTS, dist)
+  const problems = problemsOf(MUTANTS, compiled)
   if (mutants.length === 0) problems.push('no mutant has that name')
   if (problems.length > 0) return problems
   rmSync(work, { recursive: true, force: true })

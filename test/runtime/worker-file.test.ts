@@ -12,7 +12,7 @@ it('is looked for until it was found, and no more', async () => {
   const dist = join(root, 'src')
   mkdirSync(dist, { recursive: true })
   writeFileSync(join(root, 'package.json'), '{"type":"module"}')
-  const built = process.env.HOLDFAST_DIST ?? fileURLToPath(new URL('../../dist', import.meta.url))
+  const built = process.env.HOLDFAST_DIST ?? fileURLToPath(new URL('../../.compiled', import.meta.url))
   for (const name of ['worker-file.js', 'core/errors.js']) cpSync(join(built, 'src', name), join(dist, name))
   const { workerFile } = (await import(
     pathToFileURL(join(dist, 'worker-file.js')).href
