@@ -2,12 +2,13 @@
  * What is looked at before a file is opened, so that a bad path or file is one clear error and leaves nothing behind: the folder, the
  * kind and the rights of the file, its first bytes.
  */
-import { closeSync, openSync, readSync, type Stats, statfsSync, statSync } from 'node:fs'
+import { accessSync, closeSync, constants, openSync, readSync, type Stats, statfsSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { type ErrorCode, HoldfastError } from '../../core/errors.ts'
 import { storeError } from './errors.ts'
 
 const HEADER = 'SQLite format 3\0'
+const PAGE_BYTES_MIN = 512
 
 function refuse(code: ErrorCode, path: string, problem: string): HoldfastError {
   return new HoldfastError(code, `the SQLite store ${path} ${problem}`, { details: { path, outcome: 'refused' } })
@@ -50,14 +51,26 @@ function checkFile(path: string, stats: Stats, isReadonly: boolean): void {
   if (process.platform !== 'win32' && (stats.mode & 0o444) === 0)
     throw refuse('STORE_READONLY', path, 'may not be read by anybody')
   if (!isReadonly && (stats.mode & 0o222) === 0) throw refuse('STORE_READONLY', path, 'may not be written by anybody')
-  const header = readHeader(path, isReadonly)
-  if (header !== '' && header !== HEADER) throw refuse('STORE_CORRUPT', path, 'is not a SQLite database')
+  checkAccess(path, isReadonly)
+  // To close a file ends all locks that the process has on it, those of its other connections too, and another program may then delete the log
+  // that they write to. So what is made of whole pages is left for SQLite to judge. https://www.sqlite.org/howtocorrupt.html, 2.2
+  if (stats.size % PAGE_BYTES_MIN === 0) return
+  if (readHeader(path) !== HEADER) throw refuse('STORE_CORRUPT', path, 'is not a SQLite database')
 }
 
-/** Also proves that the file can be opened in the way that it will be. */
-function readHeader(path: string, isReadonly: boolean): string {
+/** SQLite would open for reading, in silence, what it may not write. */
+function checkAccess(path: string, isReadonly: boolean): void {
   try {
-    const file = openSync(path, isReadonly ? 'r' : 'r+')
+    accessSync(path, isReadonly ? constants.R_OK : constants.R_OK | constants.W_OK)
+  } catch (error) {
+    // That was asked for the real user; after `seteuid` the process acts as another.
+    if (process.getuid?.() === process.geteuid?.()) throw storeError(error, path, 'open')
+  }
+}
+
+function readHeader(path: string): string {
+  try {
+    const file = openSync(path, 'r')
     try {
       const bytes = Buffer.alloc(HEADER.length)
       return bytes.subarray(0, readSync(file, bytes, 0, HEADER.length, 0)).toString('latin1')
