@@ -1,5 +1,6 @@
 /** A page of jobs that hardly fit anything ends when its time is over, and tells how many jobs were looked at, live and ended. */
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { Client } from 'pg'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import type { ListQuery } from '#dist/src/backends/protocol/index.js'
 import { PostgresServer } from '../support/postgres-server.ts'
@@ -59,4 +60,27 @@ test('each job that the query may mean is looked at once', async () => {
 test('jobs that run are found without a look at those that wait', async () => {
   const running = (await claim(backend, { lanes: ['lane0'], limit: 3 })).map(({ id }) => id)
   expect(await found({ states: ['running'] })).toEqual({ ids: running.toReversed(), looked: 3 })
+})
+
+test('a lane or state without a job is answered without a look at the others', async () => {
+  expect(await found({ lane: 'none' })).toEqual({ ids: [], looked: 0 })
+  expect(await found({ states: ['waiting'] })).toEqual({ ids: [], looked: 0 })
+})
+
+test('counts are the same lane by lane and in one pass', async () => {
+  const counts = async (atMost: number) =>
+    (await backend.call('queue.stats', { lanes: null, atMost })).lanes.map(
+      ({ counts }) => counts.queued + counts.running,
+    )
+  for (const atMost of [COUNT, 100_000]) expect(await counts(atMost)).toEqual([COUNT / 4, COUNT / 4])
+})
+
+test('a connection without our settings is told not to compile a count', async () => {
+  const pooled = await openBackend(server.urlOf({ parameters: { pooler: 'transaction' } }), 'list')
+  const sent = vi.spyOn(Client.prototype, 'query')
+  const { lanes } = await pooled.call('queue.stats', { lanes: ['lane1'] })
+  expect(lanes[0]?.counts.queued).toBe(COUNT / 4)
+  expect(JSON.stringify(sent.mock.calls)).toMatch(/BEGIN.*SET LOCAL jit = off.*one_pass.*COMMIT/)
+  sent.mockRestore()
+  await pooled.close()
 })

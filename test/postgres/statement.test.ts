@@ -29,7 +29,7 @@ const namespace = `test-${randomBytes(6).toString('hex')}`
 beforeAll(async () => {
   server = await PostgresServer.start()
   backend = await openBackend(server.url, namespace)
-  client = await server.connect()
+  client = await server.connect({ options: '-c jit=off' })
   const { rows } = await client.query<{ ns: number }>('SELECT ns FROM holdfast.namespace WHERE name = $1', [namespace])
   ns = rows[0]?.ns ?? -1
 })

@@ -75,3 +75,19 @@ test('jobs that run are found at once among those that wait', () => {
   ])
   store.close()
 })
+
+test('a lane or state with few jobs, or none, is answered without a look at the others', () => {
+  const store = filled()
+  store.connection.database.exec("UPDATE holdfast_job SET lane = 'small', parked = seq % 2 WHERE seq <= 2")
+  expect(pagesOf(store, { lane: 'small', budgetMs: 0 })).toEqual([{ ids: ['mail/1', 'mail/0'], looked: undefined }])
+  for (const query of [{ lane: 'none' }, { states: ['waiting'] }] as const)
+    expect(pagesOf(store, { ...query, budgetMs: 0 })).toEqual([{ ids: [], looked: undefined }])
+  store.close()
+})
+
+test('a gap in the numbers is crossed in one step', () => {
+  const store = filled()
+  store.connection.database.exec(`UPDATE holdfast_job SET seq = 1000000 WHERE seq = ${COUNT}`)
+  expect(pagesOf(store, { type: 'none', budgetMs: 0 }).map(({ looked }) => looked)).toEqual([1, 0, 5_000, 5_000, 1_999])
+  store.close()
+})

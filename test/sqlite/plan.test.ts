@@ -65,6 +65,8 @@ const LOOK_UPS: Partial<Record<StatementName, string>> = {
   archive_list_state:
     'SEARCH holdfast_archive USING INDEX holdfast_archive_unsuccessful (ns=? AND state=? AND rowid>? AND rowid<?)',
   job_list: 'SEARCH holdfast_job USING INTEGER PRIMARY KEY (rowid>? AND rowid<?)',
+  list_few: 'SEARCH job USING COVERING INDEX holdfast_job_timed (ns=? AND state=? AND lane>? AND lane<?)',
+  line_numbers: 'SEARCH job USING COVERING INDEX holdfast_job_line (ns=? AND lane=? AND line>?)',
   job_list_few: 'SEARCH holdfast_job USING INTEGER PRIMARY KEY (rowid=?)',
 }
 

@@ -168,6 +168,7 @@ export class PostgresBackend implements Backend {
   private run(type: PlannedType, request: unknown): Promise<unknown> {
     if (type === 'job.enqueue') return runEnqueue(this.parts.runner, request as Request<'job.enqueue'>)
     const plan = this.plans[type] as (request: unknown) => Plan<unknown>
+    if (type === 'queue.stats') return this.parts.runner.runCount(() => plan(request))
     return this.parts.runner.run(() => plan(request))
   }
 

@@ -2,7 +2,11 @@
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { AtomicStep, Plan, Row, Step, StepResult, Written } from '../sql/plan.ts'
 import type { Answer, Link } from './link.ts'
+import { hasOurPlans } from './own-pool.ts'
 import { type Statements, valuesFor } from './statement.ts'
+
+/** A count holds no lock on a row, so it may take as long as outside a transaction. */
+const FOR_COUNTS = { name: 'count', text: 'SET LOCAL jit = off; SET LOCAL statement_timeout TO DEFAULT', isOnce: true }
 
 export class Runner {
   private readonly link: Link
@@ -19,6 +23,16 @@ export class Runner {
   run<T>(plan: () => Plan<T>, isAtomic = false): Promise<T> {
     if (!isAtomic) return this.followAlone(plan())
     return this.link.transaction((query) => this.follow(plan(), query))
+  }
+
+  /** On a connection without our settings the server would compile a count of a large table, which takes it a second each time. */
+  runCount<T>(plan: () => Plan<T>): Promise<T> {
+    const { isPooled, planCacheMode } = this.link.facts
+    if (!isPooled && hasOurPlans(planCacheMode)) return this.run(plan)
+    return this.link.transaction(async (query) => {
+      await query(FOR_COUNTS, [])
+      return this.follow(plan(), query)
+    })
   }
 
   private async follow<T>(

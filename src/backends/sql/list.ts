@@ -3,7 +3,7 @@
  * and says how far it looked.
  */
 import type { Clock } from '../../core/clock.ts'
-import { isTerminal, type JobState, TERMINAL_STATES } from '../../core/job.ts'
+import { isTerminal, JOB_STATES, type JobState, TERMINAL_STATES } from '../../core/job.ts'
 import { sequenceBefore } from '../cursor.ts'
 import type { ListQuery, Reply, Request, StoredJob } from '../protocol/index.ts'
 import { type Plan, type Row, read } from './plan.ts'
@@ -37,25 +37,34 @@ interface Sieve {
   /** States of live jobs that are asked for; null: all. */
   readonly live: readonly JobState[] | null
   readonly ended: readonly JobState[]
-  /** So few jobs are in the live states that their indexes find them. */
-  readonly isFew: boolean
+  /** The numbers of the live jobs that may be meant; null: they are too many. */
+  readonly few: readonly number[] | null
 }
 
-const INDEXED: readonly JobState[] = ['running', 'scheduled', 'retry_wait']
+const LIVE_STATES = JOB_STATES.filter((state) => !isTerminal(state))
+/** The names of all lanes lie between these. */
+const ALL_LANES = { first: '', last: '~' } as const
 
 function* sieveOf(query: ListQuery): Plan<Sieve> {
-  const { states } = query
+  const { states, lane } = query
   const live = states?.filter((state) => !isTerminal(state)) ?? null
   const ended = TERMINAL_STATES.filter((state) => states === null || states.includes(state))
-  const isIndexed = live !== null && live.length > 0 && live.every((state) => INDEXED.includes(state))
-  if (!isIndexed) return { query, live, ended, isFew: false }
-  const [due] = yield* read<{ jobs: number }>('due_count', [{ states: JSON.stringify(live), limit: FEW }])
-  return { query, live, ended, isFew: (due?.jobs ?? 0) < FEW }
+  if (live?.length === 0) return { query, live, ended, few: [] }
+  if (live === null && lane === null) return { query, live, ended, few: null }
+  const lanes = lane === null ? ALL_LANES : { first: lane, last: lane }
+  const row = { ...lanes, states: JSON.stringify(live ?? LIVE_STATES), limit: FEW }
+  const [found] = yield* read<{ seqs: string | null }>('list_few', [row])
+  return { query, live, ended, few: JSON.parse(found?.seqs ?? 'null') as readonly number[] | null }
 }
 
 /** True when many jobs may have to be looked at for one that fits. */
-function isSlow({ query: { type, lane }, live, isFew }: Sieve): boolean {
-  return type !== null || (live?.length !== 0 && !isFew && (lane !== null || live !== null))
+function isSlow({ query: { type, lane }, live, few }: Sieve): boolean {
+  return type !== null || (few === null && (lane !== null || live !== null))
+}
+
+/** False when it is not slow whatever the store holds. */
+export function maySearch({ type, lane, states }: ListQuery): boolean {
+  return type !== null || (states?.some((state) => !isTerminal(state) && state !== 'running') ?? lane !== null)
 }
 
 interface Limits {
@@ -67,7 +76,7 @@ interface Limits {
 function* listWithin(sieve: Sieve, { before: first, endsAt, clock }: Limits): Plan<Reply<'job.list'>> {
   const { limit } = sieve.query
   const rows: JobRow[] = []
-  let before = sieve.query.cursor === null ? yield* behindNewest() : first
+  let before = sieve.query.cursor === null ? yield* behindNext(sieve, first) : first
   let reach = REACH
   let looked = 0
   do {
@@ -77,30 +86,38 @@ function* listWithin(sieve: Sieve, { before: first, endsAt, clock }: Limits): Pl
     const jobs = yield* countBetween(sieve, before, end)
     looked += jobs
     before = end
-    if (jobs < LOOKED.few) reach *= 4
+    // A look that grew across a gap would take in all that lies behind it.
+    if (jobs === 0) before = yield* behindNext(sieve, before)
+    else if (jobs < LOOKED.few) reach *= 4
     else if (jobs > LOOKED.many) reach = Math.ceil(reach / 2)
   } while (rows.length < limit && before > 1 && clock.monotonic() < endsAt)
   return { jobs: rows.map(readListed), cursor: before <= 1 ? null : String(before), looked }
 }
 
-const ALL: Sieve = {
-  query: { lane: null, states: null, type: null, limit: 1, cursor: null },
-  live: null,
-  ended: TERMINAL_STATES,
-  isFew: false,
+/** Whether it goes through all ended jobs, by no index. */
+const readsEvery = ({ query, ended }: Sieve): boolean => query.lane === null && ended.includes('completed')
+
+/** One more than the number of the next job that would be looked at. */
+function* behindNext(sieve: Sieve, before: number): Plan<number> {
+  const bounds = { before, floor: 0, limit: 1 }
+  const query = { ...sieve.query, type: null }
+  const rows = [
+    ...(yield* liveRows({ ...sieve, query: { ...query, lane: null }, live: null }, bounds)),
+    ...(yield* archivedRows({ ...sieve, query, ended: readsEvery(sieve) ? TERMINAL_STATES : sieve.ended }, bounds)),
+  ]
+  return Math.max(0, ...rows.map(({ seq }) => seq)) + 1
 }
 
-function* behindNewest(): Plan<number> {
-  const [newest] = yield* rowsOf(ALL, { before: Number.MAX_SAFE_INTEGER, floor: 0, limit: 1 })
-  return (newest?.seq ?? 0) + 1
-}
-
-function* countBetween({ query: { lane }, live, ended, isFew }: Sieve, before: number, floor: number): Plan<number> {
-  const every = lane === null && ended.includes('completed')
-  const row = { lane, before, floor, live: live?.length === 0 || isFew ? 0 : 1, every: every ? 1 : 0 }
+function* countBetween(sieve: Sieve, before: number, floor: number): Plan<number> {
+  const { query, ended, few } = sieve
+  const every = readsEvery(sieve)
+  const row = { lane: query.lane, before, floor, live: few === null ? 1 : 0, every: every ? 1 : 0 }
   const [looked] = yield* read<{ jobs: number }>('list_look', [{ ...row, states: JSON.stringify(every ? [] : ended) }])
-  return looked?.jobs ?? 0
+  return (looked?.jobs ?? 0) + between(few ?? [], { before, floor }).length
 }
+
+const between = (seqs: readonly number[], { before, floor }: Omit<Bounds, 'limit'>): readonly number[] =>
+  seqs.filter((seq) => seq < before && seq >= floor)
 
 interface Bounds {
   /** Numbers below this, down to `floor`. */
@@ -117,10 +134,11 @@ function* rowsOf(sieve: Sieve, bounds: Bounds): Plan<readonly JobRow[]> {
   return rows.sort((a, b) => b.seq - a.seq).slice(0, bounds.limit)
 }
 
-function* liveRows({ query: { lane, type }, live, isFew }: Sieve, bounds: Bounds): Plan<readonly JobRow[]> {
-  if (live?.length === 0) return []
+function* liveRows({ query: { lane, type }, live, few }: Sieve, bounds: Bounds): Plan<readonly JobRow[]> {
   const row = { ...bounds, lane, type, states: live === null ? null : JSON.stringify(live) }
-  return yield* read<JobRow>(isFew ? 'job_list_few' : 'job_list', [row])
+  if (few === null) return yield* read<JobRow>('job_list', [row])
+  const seqs = between(few, bounds)
+  return seqs.length === 0 ? [] : yield* read<JobRow>('job_list_few', [{ ...row, seqs: JSON.stringify(seqs) }])
 }
 
 /** Takes the index that fits the question; ended jobs may be millions. */

@@ -35,7 +35,7 @@ function* register({ topic: lane, partitions }: TopicChange): Plan<void> {
 function* repartition({ topic: lane, partitions }: TopicChange): Plan<void> {
   const topic = yield* find(lane)
   if (topic === null || topic.partitions === partitions) return
-  if ((yield* countLines(lane)).some(({ line }) => isOld(topic, line))) return
+  if ((yield* linesOf(lane)).some(({ line }) => isOld(topic, line))) return
   const next = { partitions_before: topic.partitions, first_line: nextLines(topic) }
   yield* change('topic_set', [{ lane, partitions, ...next }])
 }
@@ -46,11 +46,14 @@ interface LineRow {
 }
 
 const countLines = (lane: string): Plan<readonly LineRow[]> => read<LineRow>('line_list', [{ lane }])
+/** Those that have a job. */
+const linesOf = (lane: string) => read<Pick<LineRow, 'line'>>('line_numbers', [{ lane }])
 
 function* show(topic: TopicLines, isWanted: boolean): Plan<Topic> {
   const { lane, partitions, before } = topic
-  const counts = isWanted || before !== null ? yield* countLines(lane) : []
-  const isDraining = counts.some(({ line }) => isOld(topic, line))
+  const counts = isWanted ? yield* countLines(lane) : []
+  const held = isWanted || before === null ? counts : yield* linesOf(lane)
+  const isDraining = held.some(({ line }) => isOld(topic, line))
   const shown = { topic: lane, partitions, partitionsBefore: isDraining ? before : null }
   if (!isWanted) return shown
   const heads = yield* headsIn(
@@ -79,13 +82,13 @@ function lineOf(head: HeadRow, line: Pick<PartitionLine, 'isOld' | 'depth'>): Pa
 
 /** The heads of a topic that are ready. */
 export function* readyHeads(lane: string): Plan<readonly HeadRow[]> {
-  const lines = (yield* countLines(lane)).map(({ line }) => line)
+  const lines = (yield* linesOf(lane)).map(({ line }) => line)
   return (yield* headsIn(lane, lines)).filter(({ state }) => state === 'queued')
 }
 
 /** Jobs that a transaction had put into lines that are over when it ended go to those of now. On SQLite nobody else writes meanwhile. */
 export function* moveLate(topic: TopicLines): Plan<void> {
-  const late = (yield* countLines(topic.lane)).filter(({ line }) => isLate(topic, line))
+  const late = (yield* linesOf(topic.lane)).filter(({ line }) => isLate(topic, line))
   yield* change(
     'line_move',
     late.map(({ line }) => ({ lane: topic.lane, line })),

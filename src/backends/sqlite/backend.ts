@@ -22,6 +22,7 @@ import type { MessageType, Reply, Request } from '../protocol/index.ts'
 import { hintsOf } from '../sql/hint.ts'
 import { type ConnectionOptions, MEMORY_PATH } from './connection.ts'
 import type { Call } from './group-commit.ts'
+import { LongReads } from './long-reads.ts'
 import { StoreThread } from './thread.ts'
 import { SqliteTransactional } from './transactional.ts'
 
@@ -70,6 +71,7 @@ export class SqliteBackend implements Backend {
   private readonly cancelListeners = new Set<CancelListener>()
   private readonly ends = new EndListeners()
   private thread: StoreThread | null = null
+  private readonly longReads: LongReads | null
   private readonly boards = new LeaseBoards({
     post: (message) => this.thread?.tell(message),
     isReady: () => this.thread !== null,
@@ -82,6 +84,7 @@ export class SqliteBackend implements Backend {
     this.capabilities = isMemory ? SQLITE_MEMORY_CAPABILITIES : SQLITE_CAPABILITIES
     const { path, namespace, clock, readonly = false } = options
     this.transactional = isMemory ? null : new SqliteTransactional({ path, namespace, clock, readonly })
+    this.longReads = isMemory ? null : new LongReads({ path, namespace })
   }
 
   /** Opens the file, creating and migrating it where needed. Rejects with one error naming the path. */
@@ -95,11 +98,18 @@ export class SqliteBackend implements Backend {
     if (this.isClosed) throw new HoldfastError('CLOSED', 'the store was closed', { details: { outcome: 'refused' } })
     // The system's clock is read by the thread when it runs the message, which may be after a wait for the file.
     const nowMs = this.options.clock === systemClock ? null : this.options.clock.now()
-    const reply = (await this.running().call({ type, request, nowMs } as Call)) as Reply<T>
+    const reply = (await this.send({ type, request, nowMs } as Call)) as Reply<T>
     this.hintAfter(type, request, reply)
     // Nobody else says so in this process.
     if (this.ends.isAwaited) this.ends.tell(streamsWritten(type, request))
     return reply
+  }
+
+  /** What the second thread fails at, the first one answers, or says why nobody can. */
+  private send(call: Call): Promise<Reply<MessageType>> {
+    const read = this.longReads?.take(call) ?? null
+    if (read === null) return this.running().call(call)
+    return read.catch((error: unknown) => (this.isClosed ? Promise.reject(error) : this.running().call(call)))
   }
 
   private running(): StoreThread {
@@ -183,6 +193,8 @@ export class SqliteBackend implements Backend {
   /** Finishes what was sent, writes the log back, ends the thread. */
   async close(): Promise<void> {
     this.isClosed = true
+    // The last connection removes the log, which one that only reads cannot.
+    await this.longReads?.close()
     await this.thread?.close()
   }
 }

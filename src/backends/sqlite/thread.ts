@@ -35,6 +35,7 @@ export class StoreThread {
   private readonly opening: { resolve(): void; reject(error: Error): void }
   private readonly exited: Promise<void>
   private lastId = 0
+  private isClosing = false
   /** What calls that still wait are told when the thread ends. */
   private endError: HoldfastError | null = null
 
@@ -93,6 +94,7 @@ export class StoreThread {
 
   /** Ends the thread once all that was sent is done. */
   close(): Promise<void> {
+    this.isClosing = true
     this.worker.ref()
     this.post({ kind: 'close' })
     return this.exited
@@ -131,7 +133,7 @@ export class StoreThread {
   private take(id: number): Pending | undefined {
     const pending = this.pending.get(id)
     this.pending.delete(id)
-    if (this.pending.size === 0) this.worker.unref()
+    if (this.pending.size === 0 && !this.isClosing) this.worker.unref()
     return pending
   }
 

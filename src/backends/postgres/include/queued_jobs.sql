@@ -1,7 +1,6 @@
 -- Jobs that are ready, of `given` lanes or of all: from lane to lane in each index, and there no further than the limit. The jobs of a topic are parked
 -- without a key: most of them are not ready. What is counted has an order, so that no other index looks as good. The oldest job is the first of some
--- priority; behind a hundred of these it is looked for among the rest. All lanes without a limit are counted in one pass, in no order (`|| ''`): lane by
--- lane a page of the table that has not been vacuumed would be read once for each lane that it has a job of.
+-- priority; behind a hundred of these it is looked for among the rest.
 ready (lane) AS (
   (
     SELECT lane FROM given
@@ -37,16 +36,26 @@ level (lane, priority, number) AS (
   ) AS next
   WHERE level.number <= 100
 ),
+-- Lane by lane, a page of the table that has not been vacuumed is read once for each lane that it has a job of. So where the limits of all lanes
+-- come to ten jobs a page, all are counted in one pass, in no order (`|| ''`).
+way AS MATERIALIZED (
+  SELECT $2::text IS NULL AND count(lane) * $3::bigint::numeric >= greatest(100000, 10 * pg_relation_size('holdfast.job'::regclass) / 8192) AS is_one_pass
+  FROM ready
+),
+-- Apart, so that the server starts no parallel workers for it where it is not read.
+one_pass AS MATERIALIZED (
+  SELECT job.lane || '' AS lane, count(*) AS jobs FROM holdfast.job AS job
+  WHERE $2::text IS NULL AND job.ns = $1 AND job.state = 'queued' AND NOT job.parked GROUP BY 1
+),
 queued AS (
   SELECT ready.lane, found.jobs, NULL::bigint AS oldest_ms FROM ready CROSS JOIN LATERAL (
     SELECT count(*) AS jobs FROM (
       SELECT FROM holdfast.job AS job WHERE job.ns = $1 AND job.lane = ready.lane AND job.state = 'queued' AND NOT job.parked
       ORDER BY job.priority DESC, job.run_at, job.seq LIMIT $3::bigint
     ) AS part
-  ) AS found WHERE ready.lane IS NOT NULL AND ($2::text IS NOT NULL OR $3::bigint < 9007199254740991)
+  ) AS found WHERE ready.lane IS NOT NULL AND NOT (SELECT is_one_pass FROM way)
   UNION ALL
-  SELECT job.lane || '', count(*), NULL FROM holdfast.job AS job
-  WHERE $2::text IS NULL AND $3::bigint >= 9007199254740991 AND job.ns = $1 AND job.state = 'queued' AND NOT job.parked GROUP BY 1
+  SELECT lane, jobs, NULL FROM one_pass WHERE (SELECT is_one_pass FROM way)
   UNION ALL
   SELECT level.lane, 0, clock.now - CASE
     WHEN level.number <= 100 THEN (

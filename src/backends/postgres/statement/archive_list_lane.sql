@@ -1,6 +1,13 @@
+-- Jobs that did not succeed are looked for among the records of their lane or among those of their state, whichever are fewer by the counters.
+-- `|| ''` keeps the planner from the other index.
 --! rows: before bigint, type text, limit bigint, lane text, state text, floor bigint
+WITH kept AS MATERIALIZED (SELECT lane, state, sum(jobs) AS jobs FROM holdfast.counter WHERE ns = $1 GROUP BY lane, state)
 SELECT page.* FROM unnest($2::bigint[], $3::text[], $4::bigint[], $5::text[], $6::text[], $7::bigint[])
   AS input (before, type, "limit", lane, state, floor)
+CROSS JOIN LATERAL (
+  SELECT input.state <> 'completed' AND (SELECT coalesce(sum(jobs), 0) FROM kept WHERE kept.state = input.state)
+    < (SELECT coalesce(sum(jobs), 0) FROM kept WHERE kept.lane = input.lane) AS is_by_state OFFSET 0
+) AS way
 CROSS JOIN LATERAL (
 SELECT seq, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts, max_attempts,
   max_attempts_fixed::integer, crashes, max_crashes, retry::text, idempotency_key, concurrency_key, metadata::text, trace_id, replay_of,
@@ -8,8 +15,18 @@ SELECT seq, id, lane, state, type, priority, created_at, updated_at, run_at, dea
   CASE WHEN progress_bytes IS NULL THEN progress::text ELSE E'\\x' || encode(progress_bytes, 'hex') END AS progress,
   NULL::bigint AS lease_expires_at, finished_at, dlq_code,
   E'\\x' AS payload, NULL::text AS output
-FROM holdfast.archive AS archive
-WHERE archive.ns = $1 AND archive.lane = input.lane AND archive.state = input.state AND archive.seq < input.before AND archive.seq >= input.floor
-  AND (input.type IS NULL OR archive.type = input.type)
-ORDER BY archive.seq DESC LIMIT input."limit"
+FROM (
+  (
+    SELECT * FROM holdfast.archive AS archive
+    WHERE NOT way.is_by_state AND archive.ns = $1 AND archive.lane = input.lane AND archive.state = input.state
+      AND archive.seq < input.before AND archive.seq >= input.floor AND (input.type IS NULL OR archive.type = input.type)
+    ORDER BY archive.seq DESC LIMIT input."limit"
+  )
+  UNION ALL (
+    SELECT * FROM holdfast.archive AS archive
+    WHERE way.is_by_state AND archive.ns = $1 AND archive.lane || '' = input.lane AND archive.state = input.state AND archive.state <> 'completed'
+      AND archive.seq < input.before AND archive.seq >= input.floor AND (input.type IS NULL OR archive.type = input.type)
+    ORDER BY archive.seq DESC LIMIT input."limit"
+  )
+) AS archive
 ) AS page

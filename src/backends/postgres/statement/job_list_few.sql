@@ -1,5 +1,5 @@
--- As `job_list`, where the states are such that few jobs are in them: these are found by their indexes.
---! args: before bigint, type text, lane text, states text, limit bigint, floor bigint
+-- As `job_list`, among the numbers of `seqs`, a JSON list.
+--! args: seqs text, type text, lane text, states text, limit bigint
 SELECT seq, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts, max_attempts,
   max_attempts_fixed::integer, crashes, max_crashes, retry::text, idempotency_key, CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END AS concurrency_key,
   metadata::text, trace_id, replay_of,
@@ -8,13 +8,7 @@ SELECT seq, id, lane, state, type, priority, created_at, updated_at, run_at, dea
   lease_expires_at, NULL::bigint AS finished_at, NULL::text AS dlq_code,
   E'\\x' AS payload, NULL::text AS output
 FROM holdfast.job
-WHERE seq = ANY (ARRAY(
-  SELECT held.seq FROM holdfast.job AS held WHERE held.ns = $1 AND held.state = 'running'
-  UNION ALL
-  SELECT timed.seq FROM json_array_elements_text($5::text::json) AS kind (state) CROSS JOIN LATERAL (
-    SELECT job.seq FROM holdfast.job AS job
-    WHERE job.ns = $1 AND job.state = kind.state AND job.state IN ('scheduled', 'retry_wait')
-  ) AS timed
-)) AND seq < $2::bigint AND seq >= $7::bigint AND ns + 0 = $1 AND ($3::text IS NULL OR type = $3::text) AND ($4::text IS NULL OR lane = $4::text)
+WHERE seq = ANY (ARRAY(SELECT json_array_elements_text($2::text::json)::bigint))
+  AND ns + 0 = $1 AND ($3::text IS NULL OR type = $3::text) AND ($4::text IS NULL OR lane = $4::text)
   AND ($5::text IS NULL OR state IN (SELECT json_array_elements_text($5::text::json)))
 ORDER BY seq DESC LIMIT $6::bigint

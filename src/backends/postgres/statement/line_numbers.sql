@@ -1,0 +1,10 @@
+-- The lines that have a job. One look-up a line, however many stand in it.
+--! args: lane text
+WITH RECURSIVE lines (line) AS (
+  (SELECT line FROM holdfast.job WHERE ns = $1 AND lane = $2::text AND line IS NOT NULL ORDER BY line LIMIT 1)
+  UNION ALL
+  SELECT (
+    SELECT job.line FROM holdfast.job AS job WHERE job.ns = $1 AND job.lane = $2::text AND job.line > lines.line ORDER BY job.line LIMIT 1
+  ) FROM lines WHERE lines.line IS NOT NULL
+)
+SELECT line FROM lines WHERE line IS NOT NULL

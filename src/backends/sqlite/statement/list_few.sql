@@ -1,0 +1,25 @@
+-- The numbers of the live jobs in `states` and in the lanes from `first` to `last`, as a JSON list, by the indexes of these states. null: as many
+-- as the limit wait. Of running jobs there are never many.
+WITH wanted (state) AS (SELECT value FROM json_each(:states)),
+found (seq) AS MATERIALIZED (
+  SELECT seq FROM wanted CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_ready
+  WHERE wanted.state = 'queued' AND ns = :ns AND lane BETWEEN :first AND :last AND job.state = 'queued' AND parked = 0
+  UNION ALL
+  SELECT seq FROM wanted CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_parked
+  WHERE wanted.state = 'queued' AND ns = :ns AND lane BETWEEN :first AND :last AND job.state = 'queued' AND parked = 1
+  UNION ALL
+  SELECT seq FROM wanted CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_timed
+  WHERE ns = :ns AND lane BETWEEN :first AND :last AND job.state = wanted.state AND job.state IN ('scheduled', 'retry_wait')
+  UNION ALL
+  SELECT seq FROM wanted CROSS JOIN holdfast_child AS child INDEXED BY holdfast_child_lane CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_id
+  WHERE wanted.state = 'waiting' AND child.ns = :ns AND child.lane BETWEEN :first AND :last AND job.ns = :ns AND job.id = child.id
+  LIMIT :limit
+)
+SELECT CASE WHEN (SELECT count(*) FROM found) < :limit THEN (
+  SELECT json_group_array(seq) FROM (
+    SELECT seq FROM found
+    UNION ALL
+    SELECT seq FROM wanted CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_lease
+    WHERE wanted.state = 'running' AND ns = :ns AND job.state = 'running'
+  )
+) END AS seqs
