@@ -7,6 +7,7 @@ import type { MetricsRegistry } from '../observe/board.ts'
 import { Metrics } from '../observe/metrics.ts'
 import type { Runtime } from '../worker/runtime.ts'
 import { listWorkers } from '../worker/worker-list.ts'
+import { polledCounts } from './polled-counts.ts'
 import type { StreamOperations } from './stream-operations.ts'
 import type { TopicOperations } from './topic-operations.ts'
 
@@ -48,8 +49,7 @@ export function metricsOf({
     ended: () => ends.all(),
     ...{ namespace, clock, timers, store: backend.backend.name },
     ping: () => backend.ask('store.health', {}),
-    lanes: async ({ atMost }: { readonly atMost: number }) =>
-      (await backend.ask('queue.stats', { lanes: null, atMost })).lanes,
+    lanes: polledCounts(backend, clock),
     workers: () => listWorkers(backend),
     topics: async () => (backend.backend.capabilities.partitions ? topics.list() : []),
     streams: async () => (backend.backend.capabilities.streams ? streams.list() : []),

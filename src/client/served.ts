@@ -8,6 +8,7 @@ import type { Served, ServedCalls } from '../dashboard/served.ts'
 import { readHeads } from '../explain/step-heads.ts'
 import { toRecords } from '../steps/record.ts'
 import { withForeignCalls } from './foreign-calls.ts'
+import { polledCounts } from './polled-counts.ts'
 import { replayOnce } from './replay-once.ts'
 
 interface Engine {
@@ -28,7 +29,7 @@ export const served = (calls: ServedCalls, { backend, clock, payloadBytesMax }: 
   store: backend.backend.name,
   version: VERSION,
   now: () => clock.now(),
-  stats: async ({ atMost }) => (await backend.ask('queue.stats', { lanes: null, atMost })).lanes,
+  stats: polledCounts(backend, clock),
   usage: async (lane) => {
     if (!backend.backend.capabilities.rateLimits) return null
     return (await backend.ask('queue.policy', { changes: [], usage: [lane] })).usage[0] ?? null

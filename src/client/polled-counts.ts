@@ -1,0 +1,93 @@
+/**
+ * Counts for those who ask again and again. Where a store takes long to count job by job, it is asked for the first thousand of each lane and state,
+ * and what is deeper is told as it was last counted. That is counted anew meanwhile, for a twentieth of the time at most.
+ */
+import type { BackendActor } from '../actors/kernel/backend-actor.ts'
+import type { LaneStats } from '../backends/protocol/index.ts'
+import type { Clock } from '../core/clock.ts'
+import { JOB_STATES } from '../core/job.ts'
+
+const NEAR = 1_000
+/** A count is worth keeping when it took so long for so many jobs: a store that is far away is slow for few as well. */
+const SLOW = { ms: 20, jobs: 20_000 } as const
+const SHARE = 20
+/** An older count is told to nobody. */
+const KEPT_MS = 45_000
+/** Who asks for more wants them as they are now. */
+const POLLED_MAX = 1_000_000
+
+type Lanes = readonly LaneStats[]
+type Count = (atMost: number) => Promise<Lanes>
+
+export function polledCounts(
+  backend: Pick<BackendActor, 'ask'>,
+  clock: Pick<Clock, 'monotonic'>,
+): (options: { readonly atMost: number }) => Promise<Lanes> {
+  const count: Count = async (atMost) => (await backend.ask('queue.stats', { lanes: null, atMost })).lanes
+  const polls = new Map<number, Poll>()
+  return ({ atMost }) => {
+    if (atMost <= NEAR || atMost > POLLED_MAX) return count(atMost)
+    const poll = polls.get(atMost) ?? new Poll(count, atMost, clock)
+    polls.set(atMost, poll)
+    return poll.read()
+  }
+}
+
+/** Of one bound. */
+class Poll {
+  readonly #count: Count
+  readonly #atMost: number
+  readonly #clock: Pick<Clock, 'monotonic'>
+  #last: { readonly lanes: Lanes; readonly at: number; readonly tookMs: number } | null = null
+  #isRenewing = false
+
+  constructor(count: Count, atMost: number, clock: Pick<Clock, 'monotonic'>) {
+    this.#count = count
+    this.#atMost = atMost
+    this.#clock = clock
+  }
+
+  async read(): Promise<Lanes> {
+    const last = this.#last
+    if (last === null || last.tookMs < SLOW.ms) return this.#countDeep()
+    const ageMs = this.#clock.monotonic() - last.at
+    if (ageMs >= KEPT_MS) return this.#countDeep()
+    const near = await this.#count(NEAR)
+    if (!near.some(({ counts }) => Object.values(counts).includes(NEAR + 1))) return near
+    const lanes = filledIn(near, last.lanes)
+    if (lanes === null) return this.#countDeep()
+    if (ageMs >= SHARE * last.tookMs && !this.#isRenewing) void this.#renew()
+    return lanes
+  }
+
+  async #renew(): Promise<void> {
+    this.#isRenewing = true
+    // Whoever asks next then counts, and is told what is wrong.
+    await this.#countDeep().catch(() => {
+      this.#last = null
+    })
+    this.#isRenewing = false
+  }
+
+  async #countDeep(): Promise<Lanes> {
+    const at = this.#clock.monotonic()
+    const lanes = await this.#count(this.#atMost)
+    this.#last = { lanes, at, tookMs: this.#clock.monotonic() - at }
+    return lanes
+  }
+}
+
+/** null: something has become deep since, or all that is deep is soon counted. */
+function filledIn(near: Lanes, deep: Lanes): Lanes | null {
+  const known = new Map(deep.map(({ lane, counts }) => [lane, counts]))
+  const lanes = near.map((stats) => ({ ...stats, counts: { ...stats.counts } }))
+  let jobs = 0
+  for (const { lane, counts } of lanes) {
+    for (const state of JOB_STATES.filter((each) => counts[each] === NEAR + 1)) {
+      counts[state] = known.get(lane)?.[state] ?? 0
+      if (counts[state] <= NEAR) return null
+      jobs += counts[state]
+    }
+  }
+  return jobs < SLOW.jobs ? null : lanes
+}
