@@ -3,7 +3,7 @@ import { type Failure, isTerminal, type JobId } from '../../core/job.ts'
 import type { Roster } from '../../core/roster.ts'
 import type { NewSignal, RemoveOutcome, Reply, Request, SignalOutcome } from '../protocol/index.ts'
 import type { Lane } from './lane.ts'
-import type { JobRow } from './row.ts'
+import { type JobRow, record } from './row.ts'
 import { bury } from './settle.ts'
 import { StepShelf } from './step-shelf.ts'
 
@@ -47,11 +47,15 @@ function endNow(store: Controlled, row: JobRow, { now, keepMs, dead }: Ending): 
   if (dead === undefined) {
     row.move('cancel', now)
     if (wasRunning)
-      row.record('cancelled', now, null, { code: 'CANCELLED', message: 'cancelled by force while it ran' })
+      record(row, now, {
+        outcome: 'cancelled',
+        durationMs: null,
+        failure: { code: 'CANCELLED', message: 'cancelled by force while it ran' },
+      })
     row.run.finishedAt = now
     row.run.keepUntil = keepMs === null ? null : now + keepMs
   } else {
-    if (wasRunning) row.record('failed', now, null, dead)
+    if (wasRunning) record(row, now, { outcome: 'failed', durationMs: null, failure: dead })
     bury(row, dead, { now, keepMs })
     row.run.lastFailure = dead
   }
@@ -87,8 +91,8 @@ export function promote(store: Controlled, { ids }: Request<'job.promote'>, now:
 }
 
 function makeDue(store: Controlled, row: JobRow, now: number): void {
-  row.move('due', now)
   row.runAt = now
+  row.move('due', now)
   const lane = store.lane(row.definition.lane)
   lane.dropped()
   lane.add(row)

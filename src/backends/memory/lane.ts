@@ -2,6 +2,7 @@
 import type { JobDefinition } from '../../core/job.ts'
 import { bucketUnder, isLimited } from '../limits.ts'
 import type { LaneLimits, PauseNote } from '../protocol/index.ts'
+import { Ledger } from './ledger.ts'
 import { Limiter } from './limiter.ts'
 import type { JobRow } from './row.ts'
 import { byDeadline, byReadiness, byRunAt, isCurrent, RowQueue } from './row-queue.ts'
@@ -17,6 +18,7 @@ export class Lane {
   pause = null as Pause | null
   /** null: no limits. It stays after the last limit was taken away for as long as jobs are set aside. */
   limiter: Limiter | null = null
+  readonly ledger = new Ledger<JobRow>()
   readonly aside = new TypesAside()
   /** null: an ordinary lane. */
   topic: TopicLines | null = null

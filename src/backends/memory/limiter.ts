@@ -180,7 +180,7 @@ export class Limiter {
       tokens: rate === null ? null : tokensAt(rate, this.starts, now),
       enqueueTokens: enqueueRate === null ? null : tokensAt(enqueueRate, this.arrivals, now),
       fullKeys: full.sort().slice(0, FULL_KEYS_MAX),
-      parked: [...this.parked.values()].reduce((sum, queue) => sum + queue.rows().length, 0),
+      parked: [...this.parked.values()].reduce((sum, queue) => sum + queue.size, 0),
       throttles: [...this.counts.values()].sort((a, b) => (a.reason < b.reason ? -1 : 1)),
     }
   }

@@ -87,6 +87,12 @@ export class RowQueue {
     return entries.flatMap((entry) => (entry !== undefined && this.isLive(entry) ? [entry.row] : []))
   }
 
+  /** Of live rows. Looks at all of them. */
+  get size(): number {
+    const add = (sum: number, entry?: Entry): number => (entry !== undefined && this.isLive(entry) ? sum + 1 : sum)
+    return this.run.reduce(add, 0) + this.heap.data.reduce(add, 0)
+  }
+
   /** Told when a row leaves by another way than `pop`. */
   noteStale(): void {
     this.staleHint += 1
@@ -100,3 +106,21 @@ export class RowQueue {
 
 /** An entry that its row has not left. */
 export const isCurrent = (entry: Entry): boolean => entry.row.ticket === entry.ticket
+
+type Rows = Iterator<JobRow, undefined>
+
+/** The newest rows of lists that each begin with their newest. */
+export function newestOf(lists: readonly Rows[], count: number): readonly JobRow[] {
+  const fronts = new TinyQueue<{ row: JobRow; older: Rows }>([], (a, b) => b.row.sequence - a.row.sequence)
+  const readOn = (older: Rows): void => {
+    const row = older.next().value
+    if (row !== undefined) fronts.push({ row, older })
+  }
+  for (const list of lists) readOn(list)
+  const rows: JobRow[] = []
+  for (let front = fronts.pop(); front !== undefined && rows.length < count; front = fronts.pop()) {
+    rows.push(front.row)
+    readOn(front.older)
+  }
+  return rows
+}

@@ -18,6 +18,7 @@ import type { JobEventType } from '../../core/machine-shape.ts'
 import type { Member } from '../../core/roster.ts'
 import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../history.ts'
 import type { StoredLine } from '../protocol/index.ts'
+import type { Sheet } from './ledger.ts'
 import type { StepShelf } from './step-shelf.ts'
 
 /**
@@ -69,6 +70,7 @@ export class JobRow implements Member {
   /** The ticket with which it was set aside by a claim that found its key at the limit. */
   parkedTicket = -1
   place = -1
+  sheet: Sheet<this> | null = null
   private ran: Run | null = null
 
   constructor(definition: JobDefinition, sequence: number, now: number) {
@@ -99,6 +101,7 @@ export class JobRow implements Member {
     return this.ran ?? new Run(this.definition)
   }
 
+  /** A row that becomes queued has its `runAt` by then. */
   move(event: JobEventType, now: number): void {
     const next = nextState(this.state, event)
     if (next === null) {
@@ -106,7 +109,9 @@ export class JobRow implements Member {
         details: { id: this.definition.id },
       })
     }
+    this.sheet?.count(this, -1)
     this.state = next
+    this.sheet?.count(this, 1)
     this.updatedAt = now
     this.ticket += 1
   }
@@ -115,22 +120,24 @@ export class JobRow implements Member {
   isHeldBy(token: LeaseToken): boolean {
     return this.state === 'running' && this.run.token === token
   }
+}
 
-  record(outcome: AttemptRecord['outcome'], now: number, durationMs: number | null, failure: Failure | null): void {
-    const { run } = this
-    run.history ??= []
-    run.history.push({
-      attempt: this.run.attempts,
-      outcome,
-      workerId: this.run.workerId ?? '',
-      leaseEpoch: this.run.leaseEpoch,
-      startedAt: this.run.startedAt ?? now,
-      finishedAt: now,
-      durationMs,
-      failure,
-    })
-    if (run.history.length <= FIRST_ATTEMPTS + NEWEST_ATTEMPTS) return
-    run.history.splice(FIRST_ATTEMPTS, 1)
-    run.leftOut += 1
-  }
+type Ending = Pick<AttemptRecord, 'outcome' | 'durationMs' | 'failure'>
+
+/** Puts the attempt that ends now into the history. */
+export function record({ run }: JobRow, now: number, { outcome, durationMs, failure }: Ending): void {
+  run.history ??= []
+  run.history.push({
+    attempt: run.attempts,
+    outcome,
+    workerId: run.workerId ?? '',
+    leaseEpoch: run.leaseEpoch,
+    startedAt: run.startedAt ?? now,
+    finishedAt: now,
+    durationMs,
+    failure,
+  })
+  if (run.history.length <= FIRST_ATTEMPTS + NEWEST_ATTEMPTS) return
+  run.history.splice(FIRST_ATTEMPTS, 1)
+  run.leftOut += 1
 }

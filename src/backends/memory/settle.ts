@@ -2,7 +2,7 @@
 import type { Failure, JobId } from '../../core/job.ts'
 import type { Note, Reply, Request, Settlement, StepEntry, Verdict } from '../protocol/index.ts'
 import { STATES_AFTER } from '../rules.ts'
-import type { JobRow } from './row.ts'
+import { type JobRow, record } from './row.ts'
 import { StepShelf } from './step-shelf.ts'
 
 export function keepSteps({ run }: JobRow, steps: readonly StepEntry[], now: number): void {
@@ -60,13 +60,17 @@ export function settle(row: JobRow, settlement: Settlement, now: number): Verdic
 type Kind<K extends Settlement['kind']> = Extract<Settlement, { kind: K }>
 
 function release(row: JobRow, settlement: Kind<'release'>, now: number): void {
-  if (settlement.started) row.record('released', now, settlement.durationMs, null)
+  if (settlement.started) record(row, now, { outcome: 'released', durationMs: settlement.durationMs, failure: null })
   row.move('release', now)
   row.run.attempts -= 1
 }
 
 function putBack(row: JobRow, settlement: Kind<'retry'>, now: number): void {
-  row.record(settlement.failure.code === 'PANIC' ? 'crashed' : 'failed', now, settlement.durationMs, settlement.failure)
+  record(row, now, {
+    outcome: settlement.failure.code === 'PANIC' ? 'crashed' : 'failed',
+    durationMs: settlement.durationMs,
+    failure: settlement.failure,
+  })
   row.move('retry', now)
   row.runAt = now + settlement.delayMs
   row.run.lastFailure = settlement.failure
@@ -76,7 +80,7 @@ function putBack(row: JobRow, settlement: Kind<'retry'>, now: number): void {
 }
 
 function requeue(row: JobRow, settlement: Kind<'requeue'>, now: number): void {
-  row.record('crashed', now, null, settlement.failure)
+  record(row, now, { outcome: 'crashed', durationMs: null, failure: settlement.failure })
   row.move('expire', now)
   row.run.lastFailure = settlement.failure
   row.run.crashes = settlement.crashes
@@ -107,7 +111,11 @@ function end(row: JobRow, settlement: Kind<'complete' | 'dead' | 'cancel'>, now:
     const isDead = settlement.kind === 'dead'
     const { failure } = settlement
     const hasCrashed = failure.code === 'PANIC' || failure.code === 'LEASE_EXPIRED'
-    row.record(isDead ? (hasCrashed ? 'crashed' : 'failed') : 'cancelled', now, settlement.durationMs, failure)
+    record(row, now, {
+      outcome: isDead ? (hasCrashed ? 'crashed' : 'failed') : 'cancelled',
+      durationMs: settlement.durationMs,
+      failure,
+    })
     row.move(isDead ? 'die' : 'cancel', now)
     row.run.lastFailure = failure
     if (isDead) {

@@ -1,43 +1,19 @@
-/** Counts the jobs of the memory store by lane and state. Looks at every row: this store is for tests and small work. */
-import { JOB_STATES, type JobState } from '../../core/job.ts'
+/** Counts the jobs of the memory store by lane and state. */
 import type { LaneStats } from '../protocol/index.ts'
 import type { Lane } from './lane.ts'
-import type { JobRow } from './row.ts'
-
-interface Content {
-  readonly jobs: Iterable<JobRow>
-  readonly now: number
-}
+import { noJobs } from './ledger.ts'
 
 /** `wanted` null: all lanes. */
-export function statsOf(
-  wanted: readonly string[] | null,
-  lanes: ReadonlyMap<string, Lane>,
-  content: Content,
-): LaneStats[] {
-  const counts = new Map<string, Record<JobState, number>>()
-  for (const name of wanted ?? lanes.keys()) counts.set(name, noJobs())
-  const oldestAt = new Map<string, number>()
-  for (const row of content.jobs) {
-    const { definition, state, runAt } = row
-    const lane = counts.get(definition.lane)
-    if (lane === undefined) continue
-    lane[state] += 1
-    const isReady = state === 'queued' && lanes.get(definition.lane)?.topic?.isHead(row) !== false
-    if (isReady) oldestAt.set(definition.lane, Math.min(oldestAt.get(definition.lane) ?? runAt, runAt))
-  }
-  const stats = [...counts].map(([name, states]): LaneStats => {
-    const oldest = oldestAt.get(name)
+export function statsOf(wanted: readonly string[] | null, lanes: ReadonlyMap<string, Lane>, now: number): LaneStats[] {
+  return [...new Set(wanted ?? lanes.keys())].sort().map((name) => {
+    const lane = lanes.get(name)
+    if (lane === undefined) return { lane: name, paused: false, counts: noJobs(), oldestReadyMs: null }
+    const readyFrom = (lane.topic ?? lane.ledger).readyFrom()
     return {
       lane: name,
-      paused: (lanes.get(name)?.pause ?? null) !== null,
-      counts: states,
-      oldestReadyMs: oldest === undefined ? null : content.now - oldest,
+      paused: lane.pause !== null,
+      counts: lane.ledger.counts(),
+      oldestReadyMs: Number.isFinite(readyFrom) ? now - readyFrom : null,
     }
   })
-  return stats.sort((a, b) => (a.lane < b.lane ? -1 : 1))
-}
-
-function noJobs(): Record<JobState, number> {
-  return Object.fromEntries(JOB_STATES.map((state) => [state, 0])) as Record<JobState, number>
 }

@@ -94,13 +94,11 @@ export class MemoryStore {
       jobs: ids.map((id) => viewOf(this.jobs.get(id), (row) => this.links.view(row, childrenAfter)) ?? null),
     }),
     'job.ahead': ({ ids, limit }) => ({
-      ahead: ids.map((id) => aheadOf(this.jobs.get(id), this.jobs.values(), limit)),
+      ahead: ids.map((id) => aheadOf(this.jobs.get(id), this.lanes, limit)),
     }),
-    'job.list': (request) => listOf([...this.jobs.values()], request),
+    'job.list': (request) => listOf(this.lanes, request),
     'job.history': ({ ids }) => ({ attempts: ids.map((id) => viewOf(this.jobs.get(id), attemptsOf) ?? []) }),
-    'queue.stats': ({ lanes }) => ({
-      lanes: statsOf(lanes, this.lanes, { jobs: this.jobs.values(), now: this.clock.now() }),
-    }),
+    'queue.stats': ({ lanes }) => ({ lanes: statsOf(lanes, this.lanes, this.clock.now()) }),
     'queue.policy': (request) => this.policy(request),
     'queue.purge': (request) => {
       const now = this.clock.now()
@@ -159,6 +157,7 @@ export class MemoryStore {
           ? new JobRow(definition, this.sequence, now)
           : lane.topic.enter(definition, { sequence: this.sequence, now, jobs: this.jobs })
       this.jobs.set(definition.id, row)
+      lane.ledger.add(row)
       if (definition.steps !== undefined) keepSteps(row, definition.steps, now)
       if (key !== null) this.keys.set(key, row)
       lane.add(row)
@@ -201,6 +200,7 @@ export class MemoryStore {
   private forget(row: JobRow): void {
     const { id, lane, idempotencyKey } = row.definition
     this.jobs.delete(id)
+    this.lane(lane).ledger.remove(row)
     if (this.expiring.size > 0) this.expiring.delete(row)
     this.links.removed(id)
     row.forget()

@@ -59,7 +59,7 @@ class Line {
   }
 
   get depth(): number {
-    return this.rows.rows().length
+    return this.rows.size
   }
 }
 
@@ -109,8 +109,10 @@ export class TopicLines {
     return row
   }
 
-  isHead(row: JobRow): boolean {
-    return row instanceof TopicRow && row.line.head === row
+  /** The earliest `runAt` of the heads that are queued; infinite: there is none. */
+  readyFrom(): number {
+    const lines = [...this.oldLines, ...this.lines]
+    return Math.min(...lines.flatMap(({ head }) => (head?.state === 'queued' ? head.runAt : [])))
   }
 
   /** Told of a row that a claim was given. */

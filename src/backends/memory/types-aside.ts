@@ -62,7 +62,7 @@ export class TypesAside {
   }
 
   get size(): number {
-    return [...this.queues.values()].reduce((sum, queue) => sum + queue.rows().length, 0)
+    return [...this.queues.values()].reduce((sum, queue) => sum + queue.size, 0)
   }
 
   types(): readonly string[] {

@@ -13,7 +13,9 @@ import type {
   StoredJob,
   StoredLine,
 } from '../protocol/index.ts'
+import type { Lane } from './lane.ts'
 import type { JobRow } from './row.ts'
+import { newestOf } from './row-queue.ts'
 import { TopicRow } from './topic.ts'
 
 /** What is read is the reader's own, as from every other store. */
@@ -153,20 +155,14 @@ export function expiredOf({ definition, run }: JobRow, now: number): ExpiredLeas
   }
 }
 
-/** How many ready rows of its lane come first, up to `limit`; null: it is not ready, or goes by a key. Looks at every row: for tests and small work. */
-export function aheadOf(row: JobRow | undefined, rows: Iterable<JobRow>, limit: number): number | null {
+/** How many ready rows of its lane come first, up to `limit`; null: it is not ready, or goes by a key. */
+export function aheadOf(row: JobRow | undefined, lanes: ReadonlyMap<string, Lane>, limit: number): number | null {
   if (row?.state !== 'queued' || row.definition.concurrencyKey !== null || row.parkedTicket === row.ticket) return null
   if (row instanceof TopicRow) return null
   let count = 0
-  for (const other of rows) {
+  for (const other of lanes.get(row.definition.lane)?.ledger.queued() ?? []) {
     if (count >= limit) break
-    if (
-      other.state !== 'queued' ||
-      other.parkedTicket === other.ticket ||
-      other.definition.lane !== row.definition.lane
-    )
-      continue
-    if (isBefore(other, row)) count += 1
+    if (other.parkedTicket !== other.ticket && isBefore(other, row)) count += 1
   }
   return count
 }
@@ -177,19 +173,12 @@ function isBefore(a: JobRow, b: JobRow): boolean {
 }
 
 /** A page of those that are wanted, the newest first. */
-export function listOf(rows: readonly JobRow[], query: Request<'job.list'>): Reply<'job.list'> {
-  const before = sequenceBefore(query.cursor)
-  const isWanted = ({ sequence, definition, state }: JobRow): boolean =>
-    sequence < before &&
-    (query.lane === null || definition.lane === query.lane) &&
-    (query.type === null || definition.type === query.type) &&
-    (query.states === null || query.states.includes(state))
-  const wanted: JobRow[] = []
+export function listOf(lanes: ReadonlyMap<string, Lane>, query: Request<'job.list'>): Reply<'job.list'> {
+  const sought = { states: query.states, type: query.type, before: sequenceBefore(query.cursor) }
+  const meant = query.lane === null ? [...lanes.values()] : [lanes.get(query.lane)]
+  const lists = meant.flatMap((lane) => lane?.ledger.newest(sought) ?? [])
   // One more than asked for tells whether there is a next page.
-  for (let index = rows.length - 1; index >= 0 && wanted.length <= query.limit; index -= 1) {
-    const row = rows[index]
-    if (row !== undefined && isWanted(row)) wanted.push(row)
-  }
+  const wanted = newestOf(lists, query.limit + 1)
   const page = wanted.slice(0, query.limit)
   const last = page.at(-1)
   return {
