@@ -103,6 +103,8 @@ export interface Look extends Sieve {
   readonly count: number
   /** Not those that were made earlier. */
   readonly since: number
+  /** Many more may have to be looked at than are wanted. */
+  readonly isRare: boolean
 }
 
 /** Jobs that one call holds against a sieve: about two milliseconds of the server. */
@@ -112,7 +114,7 @@ const LOOKS_MAX = 1_000
 export async function readOn(session: RedisSession, front: Front, look: Look): Promise<number> {
   const { lane, before } = front
   const { count, since, sources, aside, type } = look
-  const looks = isSieve(look) ? LOOKS_MAX : Math.min(count, LOOKS_MAX)
+  const looks = look.isRare ? LOOKS_MAX : Math.min(count, LOOKS_MAX)
   const args = [before, since, count, looks, sources, aside, type]
   const isNothing = (reply: unknown): boolean =>
     numberOf(listOf(reply as never)[4]) === 0 && numberOf(listOf(reply as never)[6]) === 0

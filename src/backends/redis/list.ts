@@ -55,6 +55,7 @@ async function readPicked(
 /** With fewer looks in one round the next one reaches further back, with more it does less so. */
 const FEW_LOOKS = 2_000
 const MANY_LOOKS = 10_000
+const SHARE_MIN = 10
 
 /** The order over all lanes, as far as it is known. */
 class Merge {
@@ -97,7 +98,13 @@ class Merge {
     const [newest = 0, last = 0] = [ages[0], ages[count - 1]]
     const since = newest === Number.POSITIVE_INFINITY ? 0 : Math.max(0, newest - (newest - last + 1) * this.reach)
     const open = this.fronts.filter((front) => !isRead(front) && front.found.length === 0 && front.madeBy >= since)
-    const looks = await Promise.all(open.map((front) => readOn(this.session, front, { ...this.sieve, count, since })))
+    // Most of what is ready has never been aside, so that the first round counts on it to fit.
+    const { type, sources } = this.sieve
+    const isRare = isSieve(this.sieve) && (type !== '' || !sources.includes('f') || this.looked > 0)
+    // Twice its share of each lane: one that has more of the page is read on in the next round.
+    const share = Math.min(count, Math.max(SHARE_MIN, Math.ceil((2 * count) / open.length)))
+    const look = { ...this.sieve, count: isRare ? count : share, since, isRare }
+    const looks = await Promise.all(open.map((front) => readOn(this.session, front, look)))
     const looked = looks.reduce((sum, each) => sum + each, 0)
     this.looked += looked
     if (looked < FEW_LOOKS) this.reach *= 4
