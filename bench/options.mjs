@@ -16,13 +16,24 @@ const EVERYWHERE = [
 ]
 const STEPS = ['steps', 'steps-one', 'resume', 'sleepers', 'signal']
 /** Those that every store of ours has and most peers have not. */
-const OURS = [...EVERYWHERE, ...STEPS, 'ordered', 'schedules', 'stream', 'long-stream', 'feed', 'flow', 'lanes']
+const OURS = [
+  ...EVERYWHERE,
+  ...STEPS,
+  'ordered',
+  'schedules',
+  'stream',
+  'long-stream',
+  'feed',
+  'flow',
+  'lanes',
+  'dashboard',
+]
 
 export const STORES = {
   memory: OURS,
-  sqlite: [...OURS, 'transactional', 'dashboard'],
-  redis: [...OURS, 'idle', 'processes', 'dashboard'],
-  postgres: [...OURS, 'processes', 'transactional', 'steady', 'held-xmin', 'notify', 'dashboard'],
+  sqlite: [...OURS, 'transactional'],
+  redis: [...OURS, 'idle', 'processes'],
+  postgres: [...OURS, 'processes', 'transactional', 'steady', 'held-xmin', 'notify'],
 }
 
 const EMBEDDED = ['process', 'enqueue-one', 'enqueue-concurrent', 'enqueue-bulk']

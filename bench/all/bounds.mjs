@@ -37,7 +37,7 @@ export const BOUNDS = {
   'sqlite/ordered':
     'A partition gives one job a turn, so a commit carries 64 jobs where it carries up to 264 without an order.',
   'sqlite/dashboard':
-    'A browser with an empty cache, on the same two cores: the answer of the server is a quarter of the time.',
+    'A browser with an empty cache, on the same two cores: the server answers while the script loads.',
   'memory/process/100':
     'A fifth is `JSON.parse` of the input, a sixth finding and removing the job among all others; nothing else but the collector has over 4 %.',
   'memory/threads-noop':

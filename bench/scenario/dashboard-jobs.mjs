@@ -1,5 +1,5 @@
 // What `dashboard` looks at: `jobs` that have ended, one in a hundred as a dead letter, and as many that wait, in 20 lanes. The SQL stores are
-// given the first 2,000 of each kind by a client and the rest as copies of these rows, which takes a fraction of the time.
+// given the first 2,000 of each kind by a client and the rest as copies of these rows, and Redis one lane and copies of its keys, which takes a fraction of the time.
 import Database from 'better-sqlite3'
 import { defineJob, handle, retry } from '../holdfast.mjs'
 import { inputs, prove } from './shared.mjs'
@@ -8,10 +8,10 @@ const LANES = Array.from({ length: 20 }, (_, index) => `lane-${index}`)
 const TYPES = LANES.map((queue) => defineJob(`${queue}.task`, { queue, retry: retry.none() }))
 const BATCH = 2_000
 
-async function enqueue(hf, count, payloadBytes) {
+async function enqueue(hf, count, payloadBytes, types = TYPES) {
   for (let from = 0; from < count; from += BATCH) {
     const some = inputs(from, Math.min(BATCH, count - from), payloadBytes)
-    await hf.enqueueMany(some.map((input) => ({ job: TYPES[input.index % TYPES.length], input })))
+    await hf.enqueueMany(some.map((input) => ({ job: types[input.index % types.length], input })))
   }
 }
 
@@ -63,7 +63,18 @@ const COPY = {
   },
 }
 
-export async function fill(hf, options) {
+async function fillByLanes(hf, { server: { admin }, jobs, payloadBytes }) {
+  const [each, types] = [jobs / LANES.length, TYPES.slice(0, 1)]
+  await enqueue(hf, each, payloadBytes, types)
+  await work(hf, each)
+  await enqueue(hf, each, payloadBytes, types)
+  // Makes the other lanes known; the copies take the place of these jobs.
+  await enqueue(hf, LANES.length - 1, payloadBytes, TYPES.slice(1))
+  for (const key of await admin.keys(`*:${LANES[0]}}:*`))
+    for (const lane of LANES.slice(1)) await admin.copy(key, key.replace(LANES[0], lane), 'REPLACE')
+}
+
+async function fillByRows(hf, options) {
   const { store, jobs, payloadBytes } = options
   const copies = store in COPY && jobs % BATCH === 0 ? jobs / BATCH - 1 : 0
   const first = jobs / (copies + 1)
@@ -74,6 +85,11 @@ export async function fill(hf, options) {
     await COPY[store](options, 'archive', { copies, base: BATCH })
     await COPY[store](options, 'job', { copies, base: jobs })
   }
+}
+
+export async function fill(hf, options) {
+  const { store, jobs } = options
+  await (store === 'redis' && jobs % LANES.length === 0 ? fillByLanes : fillByRows)(hf, options)
   const { queued, completed, dlq } = (await hf.stats()).counts
   prove('waiting', queued, jobs)
   prove('ended', completed + dlq, jobs)

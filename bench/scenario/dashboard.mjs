@@ -1,24 +1,32 @@
 // How long each screen of the dashboard takes to its first data with --jobs waiting and as many ended, in the Chromium on PATH. For each screen
-// `holdfast dashboard` is started anew and the browser has nothing in its cache. The figure is the slowest screen, from the moment its address is opened.
+// `holdfast dashboard` is started anew and the browser has nothing in its cache. The figure is the slowest screen, from the moment its address is opened
+// until the frame with its data is painted. A memory store ends with its process: there each screen has a new client in this one.
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { createServer } from 'node:http'
+import { basename } from 'node:path'
 import { createInterface } from 'node:readline'
+import { setTimeout as pause } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { chromium } from 'playwright-core'
+import { dashboard } from '../../dist/src/adapters/node.js'
+import { causeOfJob } from '../../dist/src/dashboard/causes.js'
 import { fill } from './dashboard-jobs.mjs'
 import { open } from './shared.mjs'
 
 const CLI = fileURLToPath(new URL('../../dist/src/cli/main.js', import.meta.url))
 
 /** Where each is, the route that gives its data, and what is drawn of that. */
-const screensOf = (id) => ({
+const screensOf = ({ id, cause }) => ({
   overview: ['/', 'overview', '.figure'],
   lanes: ['/lanes', 'lanes', 'tbody tr'],
   lane: ['/lanes/lane-3', 'lanes/lane-3', '.facts'],
   jobs: ['/jobs', 'jobs', 'tbody tr'],
+  queued: ['/jobs?state=queued', 'jobs', 'tbody tr'],
   completed: ['/jobs?state=completed', 'jobs', 'tbody tr'],
   job: [`/jobs/${id}`, `jobs/${id}`, '.why'],
   dead: ['/dead', 'causes', 'tbody tr'],
+  cause: [`/dead/${cause}`, 'causes', '.one-cause'],
   ...Object.fromEntries(
     ['workers', 'schedules', 'topics', 'streams'].map((name) => [name, [`/${name}`, name, '.empty']]),
   ),
@@ -27,34 +35,35 @@ const screensOf = (id) => ({
 export const unit = { name: 'ms to the first data of the slowest screen', higherIsBetter: false }
 export const defaults = {
   ...{ concurrency: 1, runs: 1, warmUp: false },
-  jobs: { sqlite: 1_000_000, redis: 1_000_000, postgres: 1_000_000 },
+  jobs: 1_000_000,
 }
 export const extra = {
   answer: { name: 'ms from the request for its data to the answer, of the slowest screen', higherIsBetter: false },
-  ...Object.fromEntries(Object.keys(screensOf('')).map((name) => [name, { name: 'ms', higherIsBetter: false }])),
+  ...Object.fromEntries(Object.keys(screensOf({})).map((name) => [name, { name: 'ms', higherIsBetter: false }])),
 }
 
 export async function run(options) {
   // Each dead letter would be logged.
   process.env.HOLDFAST_LOG ??= 'error'
-  const hf = await open({ ...options, keepCompleted: '7d' })
+  const url = options.store === 'memory' ? `memory:${basename(options.folder).slice(1)}` : options.url
+  const hf = await open({ url, keepCompleted: '7d' })
   await fill(hf, options)
   const [{ id }] = (await hf.list({ limit: 1 })).jobs
+  const [dead] = (await hf.list({ state: 'dlq', limit: 1 })).jobs
   await hf.close()
-  return timeScreens(options.url, id)
+  return timeScreens(url, screensOf({ id, cause: causeOfJob(dead).id }))
 }
 
-async function timeScreens(url, id) {
+async function timeScreens(url, screens) {
   const browser = await chromium.launch({
     executablePath: execFileSync('which', ['chromium'], { encoding: 'utf8' }).trim(),
   })
   try {
-    const screens = Object.entries(screensOf(id))
     // The first page of a browser pays for its fonts and processes; this one is of no screen.
     await (await browser.newPage()).setContent('<p>Holdfast')
     const shown = {}
     let answer = 0
-    for (const [name, screen] of screens) {
+    for (const [name, screen] of Object.entries(screens)) {
       const { shownMs, answerMs } = await timeScreen(browser, url, screen)
       shown[name] = shownMs
       answer = Math.max(answer, answerMs)
@@ -65,24 +74,61 @@ async function timeScreens(url, id) {
   }
 }
 
-async function timeScreen(browser, url, [place, route, selector]) {
+async function startCommand(url) {
   const server = spawn(process.execPath, [CLI, 'dashboard', '--url', url, '--port', '0'], {
     stdio: ['ignore', 'pipe', 2],
   })
   const ended = once(server, 'exit')
+  const [link] = await Promise.race([once(createInterface(server.stdout), 'line'), ended])
+  if (typeof link !== 'string') throw new Error('holdfast dashboard printed no link')
+  return {
+    link,
+    stop() {
+      server.kill()
+      return ended
+    },
+  }
+}
+
+async function startHere(url) {
+  const hf = await open({ url, keepCompleted: '7d' })
+  const server = createServer(dashboard(hf)).listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  return {
+    link: `http://127.0.0.1:${server.address().port}/`,
+    stop() {
+      server.close().closeAllConnections()
+      return hf.close()
+    },
+  }
+}
+
+/** A new window draws its own controls for half a second of CPU, which is not the page's time. Waits 5 s at most. */
+async function untilAtRest(browser) {
+  const session = await browser.newBrowserCDPSession()
+  for (let looks = 0, before = 0; looks < 25; looks += 1) {
+    const { processInfo } = await session.send('SystemInfo.getProcessInfo')
+    const seconds = processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0)
+    if (Math.abs(seconds - before) < 0.025) break
+    before = seconds
+    await pause(200)
+  }
+  await session.detach()
+}
+
+async function timeScreen(browser, url, [place, route, selector]) {
   const page = await browser.newPage()
+  const { link, stop } = await (url.startsWith('memory:') ? startHere : startCommand)(url)
   try {
-    const [link] = await Promise.race([once(createInterface(server.stdout), 'line'), ended])
-    if (typeof link !== 'string') throw new Error('holdfast dashboard printed no link')
-    // Takes the cookie, which the command gives without the dashboard.
+    // Takes the cookie of the command. The store is asked nothing for it.
     await page.request.get(link, { maxRedirects: 0 })
     await page.addInitScript(watch, { selector, route })
+    await untilAtRest(browser)
     await page.goto(new URL(place, link).href, { waitUntil: 'commit' })
     return await page.evaluate('firstData')
   } finally {
     await page.close()
-    server.kill()
-    await ended
+    await stop()
   }
 }
 
@@ -90,8 +136,12 @@ async function timeScreen(browser, url, [place, route, selector]) {
 function watch({ selector, route }) {
   globalThis.firstData = new Promise((resolve, reject) => {
     setTimeout(() => reject(new Error(`no ${selector} at ${location.href}`)), 30_000)
-    new MutationObserver(() => {
+    new MutationObserver(async (_, observer) => {
       if (document.querySelector(`main ${selector}`) === null) return
+      observer.disconnect()
+      await new Promise(requestAnimationFrame)
+      // The first task after that frame's layout and paint.
+      await scheduler.postTask(() => {}, { priority: 'user-blocking' })
       const shownMs = performance.now()
       new PerformanceObserver((list) => {
         const asked = list.getEntries().find(({ name }) => new URL(name).pathname === `/api/${route}`)
