@@ -109,7 +109,7 @@ export interface Overview extends Answer {
   }
   /** When workers of another release were first seen. */
   readonly releases: readonly { readonly name: string; readonly at: number }[]
-  readonly causes: readonly CauseInfo[]
+  readonly causes: readonly (CauseInfo & Count)[]
   readonly slowest: readonly {
     readonly type: string
     readonly lane: string

@@ -3,8 +3,7 @@
  * most. It begins when somebody asks, rests when nobody does, and starts anew a while after it has seen all; what was seen is shown until then.
  */
 
-import { setTimeout as pause } from 'node:timers/promises'
-import type { JobPage } from '../contract/job-requests.ts'
+import { setImmediate as nextTurn, setTimeout as pause } from 'node:timers/promises'
 import { CauseCount, type CountedCause } from './cause-count.ts'
 import { causeOf, ownWords } from './causes.ts'
 import type { Asked } from './context.ts'
@@ -14,11 +13,13 @@ import { shownFailure } from './job-shown.ts'
 import type { Served } from './served.ts'
 
 const STEP = 200
+/** A blank page waits for the first step. Behind it the look makes way for that page, which is often drawn on this very machine. */
+const FIRST = { step: 50, restMs: 200 } as const
 /** So long it looks at a time, and so many steps at least: most stores have no more dead letters. */
 const SPELL_MS = 500
 const SPELL_STEPS = 12
-/** Whoever asks first is told what is known after this, and waits for the first step up to the longer time. */
-const ANSWER_MS = { some: 30, none: 150 } as const
+/** Whoever asks first waits so long for the first step. */
+const ANSWER_MS = 150
 /** Rest for each time that was spent. */
 const REST = 19
 const WANTED_MS = 30_000
@@ -37,9 +38,8 @@ class CauseLook {
   #wantedUntil = 0
   #lookedAt = 0
   #work: Promise<void> | null = null
-  #first: Promise<void> | null = null
-  /** The page that was asked for last. */
-  #step: Promise<JobPage> | null = null
+  /** The first step since it rested. */
+  #first: Promise<unknown> | null = null
 
   constructor(served: Served) {
     this.#served = served
@@ -55,7 +55,7 @@ class CauseLook {
     })
     // Who asks is told when the store does not answer; later looks are tried again by whoever asks next.
     this.#work.catch(() => {})
-    await Promise.race([this.#first, Promise.all([this.#step, rest(ANSWER_MS.some)]), rest(ANSWER_MS.none)])
+    await Promise.race([this.#first, rest(ANSWER_MS)])
     return { count: this.#shown, isOver: this.#isOver }
   }
 
@@ -67,12 +67,12 @@ class CauseLook {
   }
 
   async #go(): Promise<void> {
+    const first = this.#step(FIRST.step)
+    this.#first = first
+    await rest((await first) ? FRESH_MS : FIRST.restMs)
     while (performance.now() < this.#wantedUntil) {
       const startedAt = performance.now()
-      const spell = this.#spell(startedAt + SPELL_MS)
-      this.#first ??= spell.then(() => {})
-      const isEnd = await spell
-      this.#lookedAt = performance.now()
+      const isEnd = await this.#spell(startedAt + SPELL_MS)
       const spentMs = this.#lookedAt - startedAt
       await rest(Math.max(spentMs * REST, isEnd ? FRESH_MS + (this.#shown.looked / STEP) * FRESH_MS_EACH : 0))
     }
@@ -80,14 +80,20 @@ class CauseLook {
 
   /** Gives whether a round has ended. */
   async #spell(until: number): Promise<boolean> {
-    let steps = 0
-    do {
-      steps += 1
-      this.#step = this.#served.list({ state: 'dlq', limit: STEP, cursor: this.#cursor, within: SPELL_MS })
-      const page = await this.#step
-      for (const job of page.jobs) this.#round.add(job)
-      this.#cursor = page.cursor
-    } while (this.#cursor !== null && (steps < SPELL_STEPS || performance.now() < until))
+    for (let steps = 0; steps < SPELL_STEPS || performance.now() < until; steps += 1) {
+      if (await this.#step(STEP)) return true
+      // The memory store answers without a turn of the event loop: the process would stand still for the whole spell.
+      await nextTurn()
+    }
+    return false
+  }
+
+  /** Gives whether a round has ended. */
+  async #step(limit: number): Promise<boolean> {
+    const page = await this.#served.list({ state: 'dlq', limit, cursor: this.#cursor, within: SPELL_MS })
+    for (const job of page.jobs) this.#round.add(job)
+    this.#cursor = page.cursor
+    this.#lookedAt = performance.now()
     if (this.#cursor !== null) return false
     this.#shown = this.#round
     this.#isOver = true

@@ -5,6 +5,7 @@ import type { Overview } from './api.ts'
 import { type Board, RUNNING_MAX } from './board.ts'
 import { showCauses } from './cause-look.ts'
 import type { Asked, Routes } from './context.ts'
+import { HOURS } from './first-data.ts'
 import { rowOf, shownRecord } from './job-shown.ts'
 import { HOUR_MS, isShownTo, situationOf } from './lane-routes.ts'
 import { countsOf, isTaking, laneRows, PACE_MS } from './lane-rows.ts'
@@ -12,7 +13,6 @@ import { resumeOperations } from './operations.ts'
 import { chartsOf, failedIn, rounded, stepsUntil, sumOf, typesIn } from './series-sum.ts'
 import { verdictsOf } from './verdicts.ts'
 
-const HOURS = [1, 6, 24, 168]
 const VERDICTS = 50
 const SHORT_LIST = 5
 
@@ -24,8 +24,11 @@ function hoursIn(query: URLSearchParams): number {
 
 /** New ones first. Without them the rest is still worth seeing. */
 async function causesFor(asked: Asked): Promise<Overview['causes']> {
-  const { causes } = await showCauses(asked).catch(() => ({ causes: [] }))
-  return [...causes].sort((a, b) => Number(b.isNew) - Number(a.isNew)).slice(0, SHORT_LIST)
+  const { causes, isOver } = await showCauses(asked).catch(() => ({ causes: [], isOver: false }))
+  return [...causes]
+    .sort((a, b) => Number(b.isNew) - Number(a.isNew))
+    .slice(0, SHORT_LIST)
+    .map((cause) => ({ ...cause, isMore: !isOver }))
 }
 
 async function showOverview(board: Board, asked: Asked): Promise<Overview> {

@@ -1,5 +1,6 @@
-/** The page: one document for all of its addresses, and the files that the build made. */
+/** The page: its document, which says who looks and what to ask for first, and the files that the build made. */
 import { gunzipSync } from 'node:zlib'
+import type { Session } from './api.ts'
 import { ASSETS } from './assets.js'
 import { HEADERS } from './reply.ts'
 
@@ -23,13 +24,16 @@ const namesOf = (kind: string): string[] =>
 /** What the script imports, which a browser would ask for only when it has read that. */
 const SHARED = Object.keys(ASSETS).filter((name) => name.startsWith('chunk-'))
 
-/** `basePath` holds nothing that would need to be escaped. */
-export function pageAt(basePath: string): Response {
+const escaped = (text: string): string => text.replace(/[&"<>]/g, (sign) => `&#${sign.charCodeAt(0)};`)
+
+/** `basePath` holds nothing that would need to be escaped. `data`: a path of the data API. */
+export function pageAt(basePath: string, session: Session, data: string | null): Response {
   const links = [
     ...namesOf('.svg').map((name) => `<link rel="icon" type="image/svg+xml" href="assets/${name}">`),
     ...namesOf('.css').map((name) => `<link rel="stylesheet" href="assets/${name}">`),
     ...SHARED.map((name) => `<link rel="modulepreload" href="assets/${name}">`),
     ...namesOf('.js').map((name) => `<script type="module" src="assets/${name}"></script>`),
+    ...(data === null ? [] : [`<link rel="preload" as="fetch" crossorigin href="api/${escaped(data)}">`]),
   ]
   const text = `<!doctype html>
 <html lang="en">
@@ -39,6 +43,7 @@ export function pageAt(basePath: string): Response {
 <title>Holdfast</title>
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
+<meta name="holdfast-session" content="${escaped(JSON.stringify(session))}">
 ${links.join('\n')}
 </head>
 <body></body>

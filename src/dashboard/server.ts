@@ -8,6 +8,7 @@ import type { Logger } from '../core/telemetry.ts'
 import { accessOf, requireOwnPage } from './access.ts'
 import { boardOf } from './board.ts'
 import type { Access, Asked, Routes } from './context.ts'
+import { firstData } from './first-data.ts'
 import { JOB_ROUTES } from './job-routes.ts'
 import { laneRoutes } from './lane-routes.ts'
 import { Requests } from './once.ts'
@@ -18,7 +19,7 @@ import { refusal, refusalFor, reply } from './reply.ts'
 import { Router } from './router.ts'
 import { scheduleRoutes } from './schedule-routes.ts'
 import type { Served } from './served.ts'
-import { SESSION_ROUTES } from './session-routes.ts'
+import { SESSION_ROUTES, sessionOf } from './session-routes.ts'
 import { forgetPages } from './shared-pages.ts'
 import { streamRoutes } from './stream-routes.ts'
 
@@ -69,8 +70,10 @@ export class DashboardServer {
     if (access === null) return refusalFor(request, settings.authorize === null ? STRANGER : NOBODY)
     if (first === 'api') return this.#call(request, { settings, access, parts: rest })
     if (!isRead) return refusal(invalidArgument('method', `expected GET; got ${request.method}`), 405)
-    if (first !== 'assets') return pageAt(settings.basePath)
-    return fileOf(rest.join('/'), request) ?? refusal(invalidArgument('path', 'there is no such file'), 404)
+    if (first === 'assets')
+      return fileOf(rest.join('/'), request) ?? refusal(invalidArgument('path', 'there is no such file'), 404)
+    const session = sessionOf({ served: this.#served, access, traceUrl: settings.traceUrl })
+    return pageAt(settings.basePath, session, firstData(parts, new URL(request.url).searchParams))
   }
 
   /** Anybody may ask, as often as they like: the store is not asked for each. */

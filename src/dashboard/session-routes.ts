@@ -1,21 +1,21 @@
-/** What the page asks when it opens: what this store is, and what its user may do. */
+/** What the page is told when it opens: what this store is, and what its user may do. */
 import type { Session } from './api.ts'
-import type { Routes } from './context.ts'
+import type { Asked, Routes } from './context.ts'
 
-export const SESSION_ROUTES: Routes = {
-  'GET session': async ({ served, access, traceUrl }): Promise<Session> => {
-    const { capabilities, namespace, store, version } = served
-    const { name, can, inputs, lanes } = access
-    return {
-      ...{ namespace, store, version, name, inputs, lanes, traceUrl, can: [...can] },
-      has: {
-        schedules: capabilities.schedules,
-        topics: capabilities.partitions,
-        streams: capabilities.streams,
-        limits: capabilities.rateLimits,
-        graphs: capabilities.continuations,
-      },
-      nowMs: served.now(),
-    }
-  },
+export function sessionOf({ served, access, traceUrl }: Pick<Asked, 'served' | 'access' | 'traceUrl'>): Session {
+  const { capabilities, namespace, store, version } = served
+  const { name, can, inputs, lanes } = access
+  return {
+    ...{ namespace, store, version, name, inputs, lanes, traceUrl, can: [...can] },
+    has: {
+      schedules: capabilities.schedules,
+      topics: capabilities.partitions,
+      streams: capabilities.streams,
+      limits: capabilities.rateLimits,
+      graphs: capabilities.continuations,
+    },
+    nowMs: served.now(),
+  }
 }
+
+export const SESSION_ROUTES: Routes = { 'GET session': async (asked) => sessionOf(asked) }

@@ -1,10 +1,12 @@
 /** What somebody should do something about, said in a sentence each, worst first. Pure. */
+
 import type { SeriesBucket } from '../backends/protocol/index.ts'
 import { outcomeIn } from '../core/series.ts'
 import { span } from '../explain/blockers.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
 import type { LaneRow, Verdict } from './api.ts'
 import type { Schedules, Topics } from './board.ts'
+import { grouped as number } from './grouped.ts'
 import type { Count } from './job-api.ts'
 import { isTaking } from './lane-rows.ts'
 import { byLane, endedIn, failedIn, sumOf, typesIn } from './series-sum.ts'
@@ -46,7 +48,6 @@ export function verdictsOf(facts: Facts): readonly Verdict[] {
     .map(({ weight: _weight, ...verdict }) => verdict)
 }
 
-const number = (value: number): string => value.toLocaleString('en-US')
 const waiting = ({ count, isMore }: Count): string =>
   `${number(count)}${isMore ? '+' : ''} ${count === 1 ? 'waits' : 'wait'}`
 const open = (label: string, to: string) => ({ kind: 'open', label, to }) as const

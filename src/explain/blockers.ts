@@ -71,7 +71,7 @@ export type Blocker = Told &
         readonly workers: number
         readonly types: readonly string[]
       }
-    /** No job is held up so: programs may go on asking for it. */
+    /** Never given, since a worker claims only types that it knows. Here so that programs that name it compile. */
     | { readonly kind: 'mixed_handlers'; readonly type: string; readonly withHandler: number; readonly without: number }
     | { readonly kind: 'not_due'; readonly at: number; readonly inMs: number }
     /** The jobs that it still waits for; empty: they are not known. */

@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest'
 import { TRANSITIONS } from '#dist/src/core/job-machine.js'
+import { askedIn, filterIn, withParam } from '#dist/src/dashboard/job-address.js'
 import { drawFamily, familyOf } from '../../src/dashboard/page/job/family-graph.ts'
-import { askedIn, filterIn, withParam } from '../../src/dashboard/page/job/job-address.ts'
 import { linesFor, type Place } from '../../src/dashboard/page/job/lifecycle-lines.ts'
 import { piecesOf, plainly } from '../../src/dashboard/page/job/odd-characters.ts'
 import { waterfallOf } from '../../src/dashboard/page/job/waterfall.ts'

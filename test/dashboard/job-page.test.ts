@@ -8,6 +8,7 @@ import { toNodeHandler } from 'holdfast/node'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest'
 import { launchChromium, watchRequests } from '../support/chromium.ts'
+import { serve } from '../support/dashboard.ts'
 import { silent } from '../support/silent.ts'
 import { runOrders, stepped } from '../support/stepped.ts'
 
@@ -131,6 +132,38 @@ test('markup that users wrote is text on every screen', async () => {
     await page.getByRole('tabpanel').getByText('onerror').first().waitFor()
     await shown()
   }
+})
+
+test('the document asks for the data of its screen, and the script takes that answer', async () => {
+  const plain = ['/', '/?hours=6', '/lanes', '/lanes/mail', '/workers', '/schedules', '/topics', '/streams']
+  const ofJobs = ['/jobs?x=1&type=mail.send&state=dlq,completed', `/jobs/${oddId}`, `/operations/${oddId}`]
+  // Nothing is asked a second time while the clock stands.
+  await page.clock.pauseAt(Date.now() + 60_000)
+  const asked: string[] = []
+  const note = ({ url = '' }): void => {
+    if (url.startsWith('/api/')) asked.push(url.slice(1))
+  }
+  server.on('request', note)
+  for (const place of [...plain, ...ofJobs, `/dead?type=${encodeURIComponent(MARKUP)}`, '/dead/none']) {
+    await page.goto(`${base}${place}`)
+    await page.locator('main :is(.figure, tbody tr, .why, .empty, .trouble)').first().waitFor()
+    const named = await page.locator('link[as=fetch]').getAttribute('href')
+    // But for what a screen asks once it has that answer.
+    expect(
+      asked.splice(0).filter((path) => !/\/logs|limit=\d+$/.test(path)),
+      place,
+    ).toEqual([named])
+  }
+  server.off('request', note)
+})
+
+test('markup in the name of the viewer stays within the session of the document', async () => {
+  const name = `"> &amp; ${MARKUP}`
+  const own = await browser.newPage()
+  await own.goto(await serve(hf.dashboard({ authorize: () => ({ name }) })))
+  const session = await own.locator('meta[name=holdfast-session]').getAttribute('content')
+  expect([JSON.parse(session ?? '').name, await own.locator('.evil').count()]).toEqual([name, 0])
+  await own.close()
 })
 
 test('the address is the view: reload, Back and a copy of it show the same rows', async () => {

@@ -85,6 +85,34 @@ test('rows stay under the pointer, ticked, scrolled and selected, while hundreds
   await newer.waitFor({ state: 'detached' })
 })
 
+test('a type that is not found says how far was looked, and that there is none only at the end', async () => {
+  const STEP = 100_000
+  // As a store answers whose time is over after each tenth of a million.
+  await page.route('**/api/jobs?*', (route) => {
+    const seen = Number(new URL(route.request().url()).searchParams.get('cursor')) + STEP
+    const cursor = seen < 10 * STEP ? String(seen) : null
+    return route.fulfill({ json: { nowMs: Date.now(), jobs: [], looked: STEP, cursor, total: null } })
+  })
+  await page.goto(`${base}/jobs?type=rare`)
+  await page.getByText('None among the newest 600,000 jobs').waitFor()
+  expect(await page.locator('.empty').count()).toBe(0)
+  await page.getByRole('button', { name: 'Look further' }).click()
+  await page.getByText('No job matches').waitFor()
+})
+
+test('of an input with a long list only a part is drawn; a time is told whole to whoever points at it', async () => {
+  const { id } = await hf.enqueue('large', Array(50_000).fill(1), { queue: 'large' })
+  await page.goto(`${base}/jobs/${id}`)
+  await page.getByRole('tab', { name: 'Input' }).click()
+  await page.getByRole('button', { name: 'Show input' }).click()
+  await page.getByText('[50000]').click()
+  await page.getByRole('button', { name: '49900 more' }).waitFor()
+  expect(await page.locator('.leaf').count()).toBe(100)
+  const time = page.locator('main time').first()
+  await time.hover()
+  expect(await time.getAttribute('title')).toMatch(/\d{4}, \d\d:\d\d:\d\d \w+/)
+})
+
 test('each reason why a job does not run leads to its cure', async () => {
   const in5Min = { delay: '5m' } as const
   const handlers = [handle(hold, () => end.passed), handle(ship, () => end.passed)]

@@ -39,11 +39,13 @@ describe('the page', () => {
     expect(execFileSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' })).toBe('0 2\n')
   })
 
-  test('is the same document at each of its addresses, with the files of the build', async () => {
+  test('is the same document at each of its addresses, but for what it asks first, with the files of the build', async () => {
     const handler = hf.dashboard({ basePath: '/admin/jobs' })
     const page = await (await handler(at('/admin/jobs/lanes/mail'))).text()
     expect(page).toContain('<base href="/admin/jobs/">')
-    expect(await (await handler(at('/admin/jobs'))).text()).toBe(page)
+    const timeless = (text: string): string => text.replace(/\d{13}/, '')
+    const overview = await (await handler(at('/admin/jobs'))).text()
+    expect(timeless(overview)).toBe(timeless(page).replace('"api/lanes/mail"', '"api/overview?hours=1"'))
     const names = [...page.matchAll(/(?:href|src)="(assets\/[^"]+)"/g)].map(([, name]) => name)
     expect(names.length).toBeGreaterThan(1)
     for (const name of names) {

@@ -48,6 +48,8 @@ async function show(context: CommandContext, store: Holdfast, port: number | und
       authorize: ({ headers }) => (isKey(cookieOf(headers, cookie), key) ? { name, can: 'all' } : null),
     })
     server.on('request', toNodeHandler(withKey(dashboard, { key, cookie })))
+    // The first request loads the dashboard: whoever opens the link need not wait for that.
+    await dashboard(new Request('http://localhost/'))
     const url = `http://${host.includes(':') ? `[${host}]` : host}:${taken}/?key=${key}`
     if (!LOOPBACK.test(host))
       context.warn(`--host ${host}: others in the network can read what is sent; put a proxy with TLS before it`)

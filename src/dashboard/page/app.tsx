@@ -1,7 +1,9 @@
 /** The frame around every screen: who looks, where they are, how fresh the figures are, and what is said to them in between. */
 
 import { useEffect } from 'preact/hooks'
-import { ErrorBoundary, LocationProvider, Route, Router, useLocation } from 'preact-iso'
+// Its index imports what renders on a server, for which the build would make a second file of Preact.
+import { ErrorBoundary } from 'preact-iso/lazy'
+import { LocationProvider, Route, Router, useLocation } from 'preact-iso/router'
 import type { Session } from '../api.ts'
 import { BASE, session, useAnswer } from './ask.ts'
 import { Freshness } from './frame/freshness.tsx'

@@ -7,6 +7,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks'
 import type { Ability, Problem, Session } from '../api.ts'
 import type { Answer } from '../job-api.ts'
 import { keepTime } from './clock.ts'
+import { answered } from './opening.ts'
 
 /** Where the page is mounted, without a slash at the end: `` or `/holdfast`. */
 export const BASE = new URL(document.baseURI).pathname.replace(/\/+$/, '')
@@ -118,9 +119,17 @@ class Watched<T extends Answer> {
     } catch (error) {
       this.state.value = { data: this.state.peek().data, error: error instanceof AskError ? error : unreachable }
     }
+    answered()
     this.#isAsking = false
     this.#endedAt = performance.now()
     this.plan()
+  }
+
+  /** As if it had just been answered. */
+  take(data: T): void {
+    keepTime(data.nowMs)
+    this.state.value = { data, error: null }
+    this.#endedAt = performance.now()
   }
 
   #pauseMs(): number {
@@ -145,6 +154,9 @@ function lookAt<T extends Answer>(path: string): Watched<T> {
   return found as unknown as Watched<T>
 }
 
+/** An answer that came with the document. */
+export const told = (path: string, answer: Answer): void => lookAt(path).take(answer)
+
 const planAll = (): void => {
   for (const look of looks.values()) look.plan()
 }
@@ -161,17 +173,22 @@ export interface AnswerOptions<T> {
   readonly everyMs?: Pause<T>
   /** While another path of the same kind is asked for the first time, shows what the one before gave. */
   readonly keeps?: boolean
+  /** Asks nothing for now, and shows what others are answered. */
+  readonly waits?: boolean
 }
 
 /** What `GET BASE/api/PATH` answers, as long as the component is there. */
 export function useAnswer<T extends Answer>(
   path: string,
-  { everyMs = Infinity, keeps = false }: AnswerOptions<T> = {},
+  { everyMs = Infinity, keeps = false, waits = false }: AnswerOptions<T> = {},
 ): Look<T> {
   const look = lookAt<T>(path)
   const last = useRef<T | null>(null)
   // Not after the next frame is drawn, as an effect would.
-  useLayoutEffect(() => look.watch(everyMs), [look, typeof everyMs === 'number' ? everyMs : 'by what it is'])
+  useLayoutEffect(
+    () => (waits ? undefined : look.watch(everyMs)),
+    [look, waits, typeof everyMs === 'number' ? everyMs : 'by what it is'],
+  )
   const { data, error } = look.state.value
   last.current = data ?? (keeps ? last.current : null)
   return { data: last.current, error, again: () => void look.ask() }

@@ -2,9 +2,8 @@
 import './style.css'
 import { render } from 'preact'
 import { App } from './app.tsx'
-import { BASE } from './ask.ts'
-import { loadOthers } from './screens.ts'
+import { told } from './ask.ts'
 
-// While the session is asked for. The screen tells when it fails.
-if (location.pathname.length > BASE.length + 1) loadOthers().catch(() => {})
+const session = document.querySelector<HTMLMetaElement>('meta[name="holdfast-session"]')
+if (session !== null) told('session', JSON.parse(session.content))
 render(<App />, document.body)

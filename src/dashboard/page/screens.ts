@@ -1,9 +1,19 @@
-/** The screens of the page and where they are. All but the overview come in one file: a request, which `authorize` is asked for, costs more than their bytes. */
+/** The screens of the page and where they are. All come in one file: a request, which `authorize` is asked for, costs more than their bytes. */
 import type { FunctionComponent } from 'preact'
-import { lazy } from 'preact-iso'
 import type { IconName } from './parts/icon.tsx'
 import type { ScreenProps } from './place.ts'
+import { CauseScreen } from './screens/cause.tsx'
+import { DeadScreen } from './screens/dead.tsx'
+import { JobScreen } from './screens/job.tsx'
+import { JobsScreen } from './screens/jobs.tsx'
+import { LaneScreen } from './screens/lane.tsx'
+import { LanesScreen } from './screens/lanes.tsx'
+import { OperationScreen } from './screens/operation.tsx'
 import { OverviewScreen } from './screens/overview.tsx'
+import { SchedulesScreen } from './screens/schedules.tsx'
+import { StreamsScreen } from './screens/streams.tsx'
+import { TopicsScreen } from './screens/topics.tsx'
+import { WorkersScreen } from './screens/workers.tsx'
 
 export interface Screen {
   readonly path: string
@@ -12,53 +22,17 @@ export interface Screen {
   readonly nav?: { readonly name: string; readonly icon: IconName; readonly letter: string }
 }
 
-export const loadOthers = () => import('./screens/others.ts')
-
-const other = (name: keyof Awaited<ReturnType<typeof loadOthers>>): Screen['component'] =>
-  lazy<Screen['component']>(async () => (await loadOthers())[name])
-
 export const SCREENS: readonly Screen[] = [
   { path: '/', component: OverviewScreen, nav: { name: 'Overview', icon: 'overview', letter: 'o' } },
-  {
-    path: '/lanes',
-    component: other('LanesScreen'),
-    nav: { name: 'Lanes', icon: 'lanes', letter: 'l' },
-  },
-  { path: '/lanes/:lane', component: other('LaneScreen') },
-  {
-    path: '/jobs',
-    component: other('JobsScreen'),
-    nav: { name: 'Jobs', icon: 'jobs', letter: 'j' },
-  },
-  { path: '/jobs/:lane/:id', component: other('JobScreen') },
-  {
-    path: '/dead',
-    component: other('DeadScreen'),
-    nav: { name: 'Dead letters', icon: 'dead', letter: 'd' },
-  },
-  { path: '/dead/:cause', component: other('CauseScreen') },
-  {
-    path: '/operations/:lane/:id',
-    component: other('OperationScreen'),
-  },
-  {
-    path: '/schedules',
-    component: other('SchedulesScreen'),
-    nav: { name: 'Schedules', icon: 'schedules', letter: 's' },
-  },
-  {
-    path: '/topics',
-    component: other('TopicsScreen'),
-    nav: { name: 'Topics', icon: 'topics', letter: 't' },
-  },
-  {
-    path: '/streams',
-    component: other('StreamsScreen'),
-    nav: { name: 'Streams', icon: 'streams', letter: 'r' },
-  },
-  {
-    path: '/workers',
-    component: other('WorkersScreen'),
-    nav: { name: 'Workers', icon: 'workers', letter: 'w' },
-  },
+  { path: '/lanes', component: LanesScreen, nav: { name: 'Lanes', icon: 'lanes', letter: 'l' } },
+  { path: '/lanes/:lane', component: LaneScreen },
+  { path: '/jobs', component: JobsScreen, nav: { name: 'Jobs', icon: 'jobs', letter: 'j' } },
+  { path: '/jobs/:lane/:id', component: JobScreen },
+  { path: '/dead', component: DeadScreen, nav: { name: 'Dead letters', icon: 'dead', letter: 'd' } },
+  { path: '/dead/:cause', component: CauseScreen },
+  { path: '/operations/:lane/:id', component: OperationScreen },
+  { path: '/schedules', component: SchedulesScreen, nav: { name: 'Schedules', icon: 'schedules', letter: 's' } },
+  { path: '/topics', component: TopicsScreen, nav: { name: 'Topics', icon: 'topics', letter: 't' } },
+  { path: '/streams', component: StreamsScreen, nav: { name: 'Streams', icon: 'streams', letter: 'r' } },
+  { path: '/workers', component: WorkersScreen, nav: { name: 'Workers', icon: 'workers', letter: 'w' } },
 ]

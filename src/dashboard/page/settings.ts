@@ -1,7 +1,6 @@
 /** What a viewer has chosen for this browser: kept in cookies, which the server can read before the page is there. */
 import { effect, signal } from '@preact/signals'
 import { BASE } from './ask.ts'
-import type { Zone } from './parts/words.ts'
 
 const YEAR_S = 31_536_000
 
@@ -19,7 +18,7 @@ function stored<T extends string>(name: string, known: readonly T[]) {
 }
 
 export const theme = stored('theme', ['system', 'light', 'dark'])
-export const zone = stored<Zone>('zone', ['local', 'UTC'])
+export const zone = stored('zone', ['local', 'UTC'])
 /** Whether single letters do something. */
 export const letters = stored('keys', ['on', 'off'])
 

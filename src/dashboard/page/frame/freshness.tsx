@@ -2,6 +2,7 @@
 import type { Overview } from '../../api.ts'
 import { isLive, useAnswer } from '../ask.ts'
 import { second } from '../clock.ts'
+import { isOpening } from '../opening.ts'
 import { Icon } from '../parts/icon.tsx'
 import { Clock } from '../parts/time.tsx'
 import { age } from '../parts/words.ts'
@@ -11,7 +12,8 @@ const SUMMARY_EVERY_MS = 5_000
 const OLD_AFTER_MS = 10_000
 
 /** What the frame tells on every screen: the same look as that of the overview. */
-export const useSummary = () => useAnswer<Overview>('overview?hours=1', { everyMs: SUMMARY_EVERY_MS }).data
+export const useSummary = () =>
+  useAnswer<Overview>('overview?hours=1', { everyMs: SUMMARY_EVERY_MS, waits: isOpening.value }).data
 
 export function Freshness() {
   const summary = useSummary()

@@ -1,5 +1,5 @@
 /** The way from screen to screen: at the side, and on a phone at the bottom, where the less used ones are behind More. */
-import { useLocation } from 'preact-iso'
+import { useLocation } from 'preact-iso/router'
 import { BASE } from '../ask.ts'
 import { Icon } from '../parts/icon.tsx'
 import { Menu } from '../parts/menu.tsx'

@@ -21,8 +21,11 @@ export function Cause({ cause: { code, text, frame, isNew } }: { cause: CauseInf
   )
 }
 
-/** While they are still being counted the page asks sooner. */
-export const pauseAfterCauses = (causes: Causes | null): number => (causes?.isOver === false ? 1_000 : 5_000)
+/** While they are still being counted the page asks sooner, and soonest at the beginning. */
+export const pauseAfterCauses = (causes: Causes | null): number => {
+  if (causes?.isOver !== false) return 5_000
+  return causes.looked < 200 ? 300 : 1_000
+}
 
 /** On all of them, as they were when they were counted. */
 export const actOnCause = (

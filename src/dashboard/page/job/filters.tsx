@@ -2,6 +2,7 @@
 import { useSignal } from '@preact/signals'
 import { JOB_STATES, type JobState } from '../../../core/job.ts'
 import type { Counts, LaneDetail } from '../../api.ts'
+import { chosenIn, statesIn, withParam } from '../../job-address.ts'
 import { useAnswer } from '../ask.ts'
 import { useSummary } from '../frame/freshness.tsx'
 import { Icon } from '../parts/icon.tsx'
@@ -9,7 +10,6 @@ import { STATE_WORDS, StateSign } from '../parts/state.tsx'
 import { Text } from '../parts/text.tsx'
 import { count } from '../parts/words.ts'
 import { go, path } from '../place.ts'
-import { chosenIn, statesIn, withParam } from './job-address.ts'
 
 /** As people look for them; the store's order is that of the lifecycle. */
 const ORDER: readonly JobState[] = [

@@ -4,10 +4,10 @@
  */
 import { computed, signal } from '@preact/signals'
 import type { JobId } from '../../../core/job.ts'
+import { PAGE } from '../../first-data.ts'
 import type { JobRow, Jobs } from '../../job-api.ts'
 import { askOnce } from '../ask.ts'
 
-export const PAGE = 50
 /** Looks that follow each other by themselves while there is no whole page. */
 const LOOKS_MAX = 5
 

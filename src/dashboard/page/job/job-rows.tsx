@@ -1,13 +1,14 @@
 /** The rows of a list of jobs as they come and change, what can be done with them, and how far was looked. */
 import type { ComponentChildren } from 'preact'
 import { useEffect, useLayoutEffect } from 'preact/hooks'
+import { jobsData, PAGE } from '../../first-data.ts'
+import { askedIn } from '../../job-address.ts'
 import type { Jobs } from '../../job-api.ts'
 import { useAnswer } from '../ask.ts'
 import { Act } from '../parts/act.tsx'
 import { Loading, Trouble } from '../parts/notice.tsx'
 import { number } from '../parts/words.ts'
-import { askedIn } from './job-address.ts'
-import { type JobList, listOf, PAGE } from './job-list.ts'
+import { type JobList, listOf } from './job-list.ts'
 import { JobTable } from './job-table.tsx'
 import { listed } from './neighbours.tsx'
 import { Selection } from './selection.tsx'
@@ -21,9 +22,8 @@ const pauseAfter = (answer: Jobs | null): number =>
 
 /** The list that an address means, which goes on looking as long as it is on the screen. */
 export function useJobList(query: URLSearchParams) {
-  const asked = askedIn(query).toString()
-  const list = listOf(asked)
-  const look = useAnswer<Jobs>(`jobs?${asked}${asked === '' ? '' : '&'}limit=${PAGE}&watched`, { everyMs: pauseAfter })
+  const list = listOf(askedIn(query).toString())
+  const look = useAnswer<Jobs>(jobsData(query), { everyMs: pauseAfter })
   useLayoutEffect(() => {
     if (look.data !== null) list.take(look.data)
   }, [list, look.data])

@@ -1,12 +1,12 @@
 /** What can be done with the rows that are ticked, or with all that match as they were when they were seen. */
 import type { JobId, JobState } from '../../../core/job.ts'
+import { filterIn, statesIn } from '../../job-address.ts'
 import { may } from '../ask.ts'
 import { useKeys } from '../keys.ts'
 import { Act } from '../parts/act.tsx'
 import { Menu } from '../parts/menu.tsx'
 import { Clock } from '../parts/time.tsx'
 import { count, many } from '../parts/words.ts'
-import { filterIn, statesIn } from './job-address.ts'
 import type { JobList } from './job-list.ts'
 import { ACTION_WORDS, ACTIONS, type Action, actionsFor, askToOperate, suits } from './operation-dialog.tsx'
 

@@ -1,10 +1,10 @@
 /**
- * Lines over time, drawn by uPlot, which only this file knows. They begin at zero, are named at their end, break where nothing is known, and share
+ * Lines over time, drawn by uPlot. They begin at zero, are named at their end, break where nothing is known, and share
  * one cursor with all charts of the screen; a drag over a time gives it to `onSpan`. Loaded with the first chart.
  */
 import { useComputed, useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
-import uPlot from 'uplot'
+import type uPlot from 'uplot'
 import type { Chart as ChartData } from '../../api.ts'
 import { isSystemDark, theme, zone } from '../settings.ts'
 import { clockTime, dayTime } from './words.ts'
@@ -128,7 +128,7 @@ function optionsOf(names: readonly string[], says: ChartProps['says'], hooks: uP
   }
 }
 
-export function Chart({ title, data, says, marks, onSpan }: ChartProps) {
+export function Chart({ Plot, title, data, says, marks, onSpan }: ChartProps & { readonly Plot: typeof uPlot }) {
   const frame = useRef<HTMLDivElement>(null)
   const names = useRef<(HTMLElement | null)[]>([])
   const plot = useRef<uPlot | null>(null)
@@ -153,7 +153,7 @@ export function Chart({ title, data, says, marks, onSpan }: ChartProps) {
         },
       ],
     }
-    const drawn = new uPlot(optionsOf(key.split('\n'), says, hooks), dataOf(data), target)
+    const drawn = new Plot(optionsOf(key.split('\n'), says, hooks), dataOf(data), target)
     plot.current = drawn
     const sizes = new ResizeObserver(() => drawn.setSize({ width: target.clientWidth, height: HEIGHT }))
     sizes.observe(target)

@@ -1,25 +1,22 @@
-/** Charts for screens: their code comes when the first of them is drawn, and their room is kept until then. */
-import { useSignal } from '@preact/signals'
-import type { FunctionComponent } from 'preact'
+/** Charts for screens: their library comes when the first of them is drawn, and their room is kept until then. */
+import { signal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
+import type uPlot from 'uplot'
 import { go } from '../place.ts'
-import type { ChartProps } from './chart.tsx'
+import { Chart, type ChartProps } from './chart.tsx'
 
-let loaded: FunctionComponent<ChartProps> | null = null
+const loaded = signal<typeof uPlot | null>(null)
 
 /** A drag over a time shows the jobs that were enqueued in it. */
 const showJobs = (from: number, until: number): void => go(`/jobs?since=${Math.floor(from)}&until=${Math.ceil(until)}`)
 
 export function LazyChart(props: Omit<ChartProps, 'onSpan'>) {
-  const isLoaded = useSignal(loaded !== null)
   useEffect(() => {
-    if (loaded !== null) return
-    void import('./chart.tsx').then(({ Chart }) => {
-      loaded = Chart
-      isLoaded.value = true
+    void import('uplot').then((module) => {
+      loaded.value = module.default
     })
   }, [])
-  const Chart = loaded
+  const Plot = loaded.value
   if (props.data.lines.every(({ values }) => values.every((value) => value === null)))
     return (
       <figure class="chart is-unknown">
@@ -29,5 +26,5 @@ export function LazyChart(props: Omit<ChartProps, 'onSpan'>) {
         <p class="second">Nothing is known of this time. Workers tell what has ended while they are there.</p>
       </figure>
     )
-  return isLoaded.value && Chart !== null ? <Chart {...props} onSpan={showJobs} /> : <div class="chart is-empty" />
+  return Plot !== null ? <Chart {...props} Plot={Plot} onSpan={showJobs} /> : <div class="chart is-empty" />
 }

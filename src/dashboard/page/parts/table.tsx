@@ -4,6 +4,7 @@
  */
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren } from 'preact'
+import { isOpening } from '../opening.ts'
 import { go, to } from '../place.ts'
 import { Icon } from './icon.tsx'
 import { Text } from './text.tsx'
@@ -63,7 +64,13 @@ function openPlace({ ctrlKey, metaKey }: MouseEvent, place: string): void {
 const classOf = ({ isNumber, phone = 'below', isWide }: Column<never>): string =>
   [isNumber && 'is-number', isWide && 'is-wide', `phone-${phone}`].filter(Boolean).join(' ')
 
+/** No row is lower. */
+const ROW_PX = 40
+/** Read before anything is drawn, when it costs no layout. */
+const WINDOW_ROWS = Math.ceil(innerHeight / ROW_PX)
+
 export function Table<Row>({ name, columns, rows, isNarrow = false, ...row }: TableProps<Row>) {
+  const drawn = rows.length > WINDOW_ROWS && isOpening.value ? rows.slice(0, WINDOW_ROWS) : rows
   return (
     <table aria-label={name} class={isNarrow ? undefined : 'is-folding'}>
       <thead>
@@ -76,7 +83,7 @@ export function Table<Row>({ name, columns, rows, isNarrow = false, ...row }: Ta
         </tr>
       </thead>
       <tbody>
-        {rows.map((data) => (
+        {drawn.map((data) => (
           <TableRow key={row.keyOf(data)} data={data} columns={columns} {...row} />
         ))}
       </tbody>

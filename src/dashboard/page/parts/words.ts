@@ -1,10 +1,9 @@
 /** Numbers, spans and times as the page writes them everywhere. */
+import { grouped } from '../../grouped.ts'
 import type { Count } from '../../job-api.ts'
 
-const plain = new Intl.NumberFormat('en-US')
-
 /** `9,104` */
-export const number = (value: number): string => plain.format(value)
+export const number = grouped
 
 /** `9,104`, and `10,000+` where nobody counted further. */
 export const count = ({ count: value, isMore }: Count): string => `${number(value)}${isMore ? '+' : ''}`
@@ -51,8 +50,11 @@ function format(zone: Zone, options: Intl.DateTimeFormatOptions): Intl.DateTimeF
 const CLOCK = { hour: '2-digit', minute: '2-digit' } as const
 const DAY = { day: 'numeric', month: 'short' } as const
 
-/** `14:02:17` */
-export const clockTime = (at: number, zone: Zone): string => format(zone, { ...CLOCK, second: '2-digit' }).format(at)
+/** `14:02:17`. Every screen shows one, and would wait for the first use of `Intl`. */
+export function clockTime(at: number, zone: 'local' | 'UTC'): string {
+  const behindMs = zone === 'UTC' ? 0 : new Date(at).getTimezoneOffset() * 60_000
+  return new Date(at - behindMs).toISOString().slice(-13, -5)
+}
 
 /** `22 Dec, 14:02` */
 export const dayTime = (at: number, zone: Zone): string => format(zone, { ...DAY, ...CLOCK }).format(at)

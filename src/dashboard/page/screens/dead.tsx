@@ -1,5 +1,6 @@
 /** Dead letters by what they failed of: what broke, how much of it, since when, and one button to run it all again. */
-import { useLocation } from 'preact-iso'
+import { useLocation } from 'preact-iso/router'
+import { causeFilterIn, causesData } from '../../first-data.ts'
 import type { CauseInfo, Causes } from '../../job-api.ts'
 import { may, useAnswer } from '../ask.ts'
 import { actOnCause, Cause, pauseAfterCauses } from '../job/cause-parts.tsx'
@@ -20,8 +21,8 @@ const placeOf = ({ id }: CauseInfo): string => path('dead', id)
 export function DeadScreen() {
   const { url } = useLocation()
   const query = new URLSearchParams(url.split('?')[1] ?? '')
-  const asked = new URLSearchParams([...query].filter(([name]) => name === 'lane' || name === 'type'))
-  const look = useAnswer<Causes>(`causes${asked.size > 0 ? `?${asked}` : ''}`, { everyMs: pauseAfterCauses })
+  const asked = causeFilterIn(query)
+  const look = useAnswer<Causes>(causesData(query), { everyMs: pauseAfterCauses })
   const where = [...asked.values()].join(', ')
   return (
     <div class="one-line">

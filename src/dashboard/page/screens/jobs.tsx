@@ -1,7 +1,7 @@
 /** Jobs by what they are, where they are and how they do. The address is the whole view: who copies it shows the same rows. */
-import { useLocation } from 'preact-iso'
+import { useLocation } from 'preact-iso/router'
+import { askedIn } from '../../job-address.ts'
 import { Filters } from '../job/filters.tsx'
-import { askedIn } from '../job/job-address.ts'
 import { JobRows, Newer, useJobList } from '../job/job-rows.tsx'
 import { AllThatMatch } from '../job/selection.tsx'
 import { Head } from '../parts/head.tsx'

@@ -1,6 +1,6 @@
 /** What is wrong and what can be done about it; below that the figures of the chosen time that show it. */
 import type { Overview } from '../../api.ts'
-import type { CauseInfo, JobRow } from '../../job-api.ts'
+import type { JobRow } from '../../job-api.ts'
 import { useAnswer } from '../ask.ts'
 import { LazyChart } from '../parts/charts.tsx'
 import { Head } from '../parts/head.tsx'
@@ -142,7 +142,7 @@ function Broke({ overview: { causes, counts } }: { overview: Overview }) {
   )
 }
 
-const CAUSE_COLUMNS: readonly Column<CauseInfo>[] = [
+const CAUSE_COLUMNS: readonly Column<Overview['causes'][number]>[] = [
   {
     head: 'cause',
     isWide: true,
@@ -152,7 +152,7 @@ const CAUSE_COLUMNS: readonly Column<CauseInfo>[] = [
       </>
     ),
   },
-  { head: 'jobs', isNumber: true, cell: (cause) => number(cause.count) },
+  { head: 'jobs', isNumber: true, cell: count },
 ]
 
 const Slowest = ({ types }: { types: Overview['slowest'] }) => (

@@ -2,8 +2,8 @@
  * Which jobs an address shows: the parameters of the page's address are those of the data API, so that an address that is copied, reloaded or gone back
  * to shows the same rows. Pure.
  */
-import { JOB_STATES, type JobState } from '../../../core/job.ts'
-import type { JobFilter } from '../../job-api.ts'
+import { JOB_STATES, type JobState } from '../core/job.ts'
+import type { JobFilter } from './job-api.ts'
 
 /** One filter that can be taken away. */
 export interface Chosen {
