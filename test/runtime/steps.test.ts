@@ -173,3 +173,20 @@ test('too much in all records, too large a signal and signal 1,001 are refused b
   expect(refusals).toEqual([{ reason: 'too_large', step: 'item:16' }, 'PAYLOAD_TOO_LARGE', 'SIGNALS_FULL'])
   expect(steps).toHaveLength(16)
 })
+
+test('a sleep until a date does not end early where the store is slow to be reached', async () => {
+  const inMs = 500
+  const virtual: VirtualClient = virtualClient((store) => ({
+    call: (async (type, request) => {
+      if (type === 'job.steps' && virtual.world.time < inMs / 2) await delay(inMs / 2, virtual.process)
+      return store.call(type, request)
+    }) as Backend['call'],
+  }))
+  const until = virtual.process.now() + inMs
+  let wokeAt = 0
+  await played(virtual, async (ctx) => {
+    await ctx.sleep('until then', new Date(until))
+    wokeAt = virtual.process.now()
+  })
+  expect(wokeAt).toBeGreaterThanOrEqual(until)
+})

@@ -83,7 +83,7 @@ export class StepMemory {
     const at = env.clock.monotonic()
     const { found, nowMs } = await env.steps.read({ id: job.id, after: this.book.last })
     if (found === null) throw leaseLost(job, 'the job is not there any more')
-    this.time.seen(nowMs, at)
+    this.time.seen(nowMs, at, env.clock.monotonic())
     this.book.read(found.steps)
     this.#signals = found.signals
     this.signalled = found.signalled

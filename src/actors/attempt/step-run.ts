@@ -169,7 +169,7 @@ export class StepRun implements StepsUnderWay {
       const isLoadNeeded = wait.kind === 'signal' || 'until' in wait.over
       const known = await this.#use(wait.name, wait.kind, isLoadNeeded)
       if (known !== null && known.end !== null) return this.#memory.recall(known.end)
-      open = { signal: wait.signal, endsAt: this.#begin(wait, known), awaitedAt }
+      open = { signal: wait.signal, ...this.#begin(wait, known), awaitedAt }
       return this.#sitOut(wait, open, known === null)
     })
     const forget = this.unawaited.add(name)
@@ -181,14 +181,14 @@ export class StepRun implements StepsUnderWay {
     })
   }
 
-  /** When it is over by the monotonic clock; stored with the first run that gets here. */
-  #begin({ name, kind, over, signal }: Wait, known: Known | null): number {
-    const { time } = this.#memory
-    if (known !== null && known.begin !== null) return time.monotonicAt(endOf(known.begin.step, known.begin.head))
+  /** When it is over; stored with the first run that gets here. */
+  #begin({ name, kind, over, signal }: Wait, known: Known | null): Pick<OpenWait, 'endsAt' | 'until'> {
+    const at = (until: number) => ({ endsAt: this.#memory.time.monotonicAt(until), until })
+    if (known !== null && known.begin !== null) return at(endOf(known.begin.step, known.begin.head))
     const now = this.#owner.env.clock.monotonic()
     const named = signal === null || signal === name ? {} : { signal }
     this.#memory.begin({ name, kind, outcome: 'open', durationMs: null, ...over, ...named })
-    return 'until' in over ? time.monotonicAt(over.until) : now + over.spanMs
+    return 'until' in over ? at(over.until) : { endsAt: now + over.spanMs, until: null }
   }
 
   async #sitOut({ name, kind }: Wait, open: OpenWait, isNew: boolean): Promise<unknown> {

@@ -14,6 +14,8 @@ export interface OpenWait {
   readonly signal: string | null
   /** By the monotonic clock. */
   readonly endsAt: number
+  /** By the clock of the store; null: not known before its beginning is stored. */
+  readonly until: number | null
   /** How many results the handler had been given when it last began to wait for this one; -1: it does not. */
   awaitedAt: number
 }
@@ -48,7 +50,7 @@ export class StepWaits {
     const { timers, clock } = this.#memory.owner.env
     const found = this.#find(wait)
     const leftMs = wait.endsAt - clock.monotonic()
-    const isAllKnown = wait.signal === null || this.#memory.time.seenAt >= wait.endsAt
+    const isAllKnown = wait.signal === null || this.#memory.time.seenMs >= this.#untilOf(wait)
     if (found !== null || (leftMs <= 0 && isAllKnown)) return Promise.resolve(found)
     this.#listen()
     return new Promise((resolve, reject) => {
@@ -84,8 +86,12 @@ export class StepWaits {
     })
   }
 
-  #find({ signal, endsAt }: OpenWait): StoredSignal | null {
-    return signal === null ? null : this.#memory.takeSignal(signal, this.#memory.time.storeAt(endsAt))
+  #find(wait: OpenWait): StoredSignal | null {
+    return wait.signal === null ? null : this.#memory.takeSignal(wait.signal, this.#untilOf(wait))
+  }
+
+  #untilOf({ until, endsAt }: OpenWait): number {
+    return until ?? this.#memory.time.storeAt(endsAt)
   }
 
   /** The run is over: nobody is told any more. */
