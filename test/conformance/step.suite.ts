@@ -120,6 +120,26 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
       expect(await write(raw, next, entry(2, { value: '"mine"' }))).toBe('applied')
     })
 
+    it('155 of several jobs that are asked for at once each gets its own records and signals', async () => {
+      const { raw, job } = await claimed()
+      await put(raw)
+      const other = await claimOne(raw)
+      await write(raw, job, entry(1), entry(2), entry(3))
+      await write(raw, other, entry(1))
+      await signalTo(raw, other.id)
+      const queries = [other.id, 'default/none', job.id, job.id].map((id, index) => ({
+        id,
+        after: index === 3 ? 2 : 0,
+      }))
+      const { jobs } = await raw.call('job.steps', { queries })
+      expect(jobs.map((each) => each && `${numbersOf(each)}; ${each.signals.length}`)).toEqual([
+        '1; 1',
+        null,
+        '1,2,3; 0',
+        '3; 0',
+      ])
+    })
+
     it('160 many records come in pages', async () => {
       const { raw, job } = await claimed()
       const count = STEPS_PAGE + 5

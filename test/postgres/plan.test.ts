@@ -64,6 +64,8 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['job_find', found, undefined],
   ['job_find_key', (index) => ({ lane: index % 2 === 0 ? 'a' : 'c', key: `k${index + 1}` }), undefined],
   ['job_get', found, undefined],
+  ['step_job', found, undefined],
+  ['step_list', (index) => ({ ...found(index), query: index, seq: index, after: 0, bytes: 1, limit: 1 }), undefined],
   ['attempt_list', found, undefined],
   ['attempt_trim', held, { first: 10, newest: 50 }],
   ['attempt_last', found, undefined],

@@ -13,7 +13,6 @@ import {
   SIGNALS_MAX,
   type SignalOutcome,
   STEPS_PAGE,
-  type StepQuery,
 } from '../protocol/index.ts'
 import { atomically, byId, change, type Plan, type Row, read, write } from './plan.ts'
 import { type FoundRow, readObject, readPayload } from './row.ts'
@@ -35,12 +34,15 @@ export function* copySteps(jobs: readonly JobDefinition[]): Plan<void> {
 }
 
 interface StepJobRow {
+  readonly id: string
   readonly seq: number
   readonly signals: number
   readonly now: number
 }
 
 interface StepRow {
+  /** The place of the query that it answers. */
+  readonly query: number
   readonly number: number
   readonly at: number
   readonly head: string
@@ -50,31 +52,52 @@ interface StepRow {
 }
 
 interface SignalRow {
+  readonly query: number
   readonly number: number
   readonly at: number
   readonly name: string
   readonly value: unknown
 }
 
-/** Of records in one reply, about. */
+/** Of the records of one job in a reply, and of all; about, since each job gets one at least. */
 const PAGE_BYTES = 512 * 1024
+const REPLY_BYTES = 16 * PAGE_BYTES
 
+/** Three statements however many jobs are asked for: on PostgreSQL each is a round trip, and many that slept wake at once. */
 export function* steps({ queries }: Request<'job.steps'>): Plan<Reply<'job.steps'>> {
-  const jobs: (JobSteps | null)[] = []
-  let nowMs = 0
-  for (const query of queries) {
-    // The count comes first: a signal that is read beside it wakes the job once more at worst.
-    const [job] = yield* read<StepJobRow>('step_job', byId([query.id]), { id: query.id })
-    jobs.push(job === undefined ? null : yield* stepsOf(query, job))
-    nowMs = job?.now ?? nowMs
-  }
-  return { jobs, nowMs }
+  // The count comes first: a signal that is read beside it wakes the job once more at worst.
+  const found = yield* read<StepJobRow>('step_job', byId(queries.map(({ id }) => id)))
+  const known = new Map(found.map((job) => [job.id, job]))
+  const bytes = Math.min(PAGE_BYTES, Math.ceil(REPLY_BYTES / queries.length))
+  const pages = queries.flatMap(({ id, after }, query) => {
+    const job = known.get(id)
+    return job === undefined ? [] : { query, seq: job.seq, id, after, bytes, limit: STEPS_PAGE }
+  })
+  const records = byQuery(yield* read<StepRow>('step_list', pages))
+  const signalled = pages.filter(({ id }) => known.get(id)?.signals !== 0)
+  const signals = byQuery(yield* read<SignalRow>('signal_list', signalled))
+  const jobs = queries.map(({ id }, query) => {
+    const job = known.get(id)
+    return job === undefined ? null : stepsOf(job, records.get(query) ?? [], signals.get(query) ?? [])
+  })
+  return { jobs, nowMs: found[0]?.now ?? 0 }
 }
 
-function* stepsOf({ id, after }: StepQuery, { seq, signals: signalled }: StepJobRow): Plan<JobSteps> {
-  const page = { seq, id, after, bytes: PAGE_BYTES, limit: STEPS_PAGE }
-  const rows = yield* read<StepRow>('step_list', [page], page)
-  const signals = signalled === 0 ? [] : yield* read<SignalRow>('signal_list', [{ seq }], { seq })
+function byQuery<T extends { readonly query: number }>(rows: readonly T[]): ReadonlyMap<number, readonly T[]> {
+  const groups = new Map<number, T[]>()
+  for (const row of rows) {
+    const group = groups.get(row.query)
+    if (group === undefined) groups.set(row.query, [row])
+    else group.push(row)
+  }
+  return groups
+}
+
+function stepsOf(
+  { id, signals: signalled }: StepJobRow,
+  rows: readonly StepRow[],
+  signals: readonly SignalRow[],
+): JobSteps {
   const last = rows.at(-1)
   return {
     steps: rows.map(({ number, at, head, value }) => ({ number, at, head, value: readPayload(value, id, 'value') })),

@@ -1,6 +1,11 @@
---! args: id text
+--! rows: id text
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
-SELECT job.seq, coalesce(job.signals, 0) AS signals, clock.now FROM clock, holdfast.job AS job WHERE job.ns = $1 AND job.id = $2::text
-UNION ALL
-SELECT archive.seq, 0, clock.now FROM clock, holdfast.archive AS archive WHERE archive.ns + 0 = $1 AND archive.id = $2::text
-LIMIT 1
+SELECT input.id, found.seq, found.signals, clock.now
+FROM clock, unnest($2::text[]) WITH ORDINALITY AS input (id, i) CROSS JOIN LATERAL (
+  SELECT job.seq, coalesce(job.signals, 0) AS signals FROM holdfast.job AS job WHERE true
+--@include by_id
+  UNION ALL
+  SELECT archive.seq, 0 FROM holdfast.archive AS archive WHERE true
+--@include record_by_id
+  LIMIT 1
+) AS found

@@ -1,5 +1,5 @@
 -- Nothing crosses a network here, so that a page has no end by its bytes.
-SELECT seq & 16383 AS number, at, head, value,
+SELECT :query AS query, seq & 16383 AS number, at, head, value,
   (SELECT max(seq) & 16383 FROM holdfast_job_step WHERE seq > :seq << 14 AND seq < (:seq + 1) << 14) AS last
 FROM holdfast_job_step
 WHERE seq > (:seq << 14 | :after) AND seq < (:seq + 1) << 14
