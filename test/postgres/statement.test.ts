@@ -98,6 +98,7 @@ describe('statements of PostgreSQL', () => {
     const isThere = (name: string): boolean => !none.includes(name)
     expect(written('job_add').length).toBeGreaterThan(15)
     expect(written('job_add').toSorted()).toEqual(written('job_enqueue').filter(isThere).toSorted())
+    expect([...written('job_write'), 'idempotency_key'].toSorted()).toEqual(written('job_enqueue').toSorted())
     const names = (name: StatementName) => given(name).map((column) => `${column.name} ${column.type}`)
     expect(names('job_add').toSorted()).toEqual(
       names('job_enqueue')

@@ -113,7 +113,7 @@ export class PostgresTransactional implements TransactionalEnqueue {
   private *step(step: Step | AtomicStep): TransactionSteps<StepResult> {
     if (step.kind === 'atomic') return { value: yield* this.follow(step.plan()) }
     const { statements, mark } = this.options
-    const statement = statements.get(step.name)
+    const statement = statements.get(isOneWithoutKey(step) ? 'job_write' : step.name)
     const [, ...values] = valuesFor(statement, 0, step)
     const isRead = step.kind === 'read'
     const rows = yield { text: this.textOf(statement, isRead), values: [mark, ...values.map(toText)] }
@@ -144,6 +144,9 @@ export class PostgresTransactional implements TransactionalEnqueue {
     return verdictOf(Object.assign(new Error(message), { code, severity: 'ERROR' }), server, 'transaction').error
   }
 }
+
+const isOneWithoutKey = ({ name, rows }: Step): boolean =>
+  name === 'job_enqueue' && rows.length === 1 && rows[0]?.key === null
 
 const EVENTS_AT_ONCE = { count: 1_000, size: 4_194_304 }
 const SQL_STATE = /^[0-9A-Z]{5}$/

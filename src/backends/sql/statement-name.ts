@@ -177,6 +177,7 @@ export const POSTGRES_STATEMENTS = [
   'job_claim',
   'job_grant',
   'job_turn',
+  'job_write',
   'key_free',
   'lane_fence',
   'line_move',
