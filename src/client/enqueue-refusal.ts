@@ -17,7 +17,7 @@ export const misplaced = (lane: string, isTopic: boolean): HoldfastError =>
 
 /** The answer, unless it is a refusal: then that is thrown. */
 export function accepted(result: EnqueueResult): AcceptedResult {
-  requireAccepted([result])
+  if (result.outcome !== 'created') requireAccepted([result])
   return result as AcceptedResult
 }
 
@@ -27,7 +27,7 @@ export function accepted(result: EnqueueResult): AcceptedResult {
  */
 export function requireAccepted(results: readonly EnqueueResult[]): void {
   for (const result of results) if (result.outcome === 'misplaced') throw misplaced(laneOf(result.id), result.isTopic)
-  const waits = results.flatMap((result) => (result.outcome === 'refused' ? [result] : []))
+  const waits = results.filter((result) => result.outcome === 'refused')
   const [first] = waits
   if (first === undefined) return
   const lane = laneOf(first.id)

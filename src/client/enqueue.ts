@@ -19,6 +19,7 @@ import {
 } from '../core/config.ts'
 import { parseDuration, parseTimeout } from '../core/duration.ts'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
+import { extended } from '../core/extended.ts'
 import { toFailure } from '../core/failure.ts'
 import { parseInstant, parseRunAt } from '../core/instant.ts'
 import type { JobDefinition, RetryPolicy } from '../core/job.ts'
@@ -224,14 +225,14 @@ function toDefinition(
   const held = withAfter(definition, options, context)
   if (keyHash === undefined) return held
   context.requireTopics()
-  return { ...held, keyHash }
+  return extended(held, { keyHash })
 }
 
 function withAfter(job: JobDefinition, options: EnqueueOptions, context: DefinitionContext): JobDefinition {
   const after = parseAfter(options)
   if (after === null) return job
   context.requireContinuations()
-  return { ...job, after }
+  return extended(job, { after })
 }
 
 function parseJobRetry(value: unknown): RetryPolicy {
@@ -264,19 +265,17 @@ function asJson(this: object, key: string, value: unknown): unknown {
 const isBox = (value: unknown): boolean =>
   types.isMap(value) || types.isSet(value) || types.isAnyArrayBuffer(value) || ArrayBuffer.isView(value)
 
-const TRACE_KEYS = ['traceId', 'trace_id'] as const
+const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null
+
+function traceIdIn(place: unknown): string | null {
+  if (!isRecord(place)) return null
+  const { traceId, trace_id: other } = place
+  if (isText(traceId, LIMITS.nameChars)) return traceId
+  return isText(other, LIMITS.nameChars) ? other : null
+}
 
 /** The trace a job belongs to when none is given: looked up in its metadata, its input and its input's metadata. */
 function findTraceId(metadata: Readonly<Record<string, unknown>> | null, input: unknown): string | null {
-  const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-    typeof value === 'object' && value !== null
-  const places = [metadata, input, isRecord(input) ? input.metadata : null]
-  for (const place of places) {
-    if (!isRecord(place)) continue
-    for (const key of TRACE_KEYS) {
-      const value = place[key]
-      if (isText(value, LIMITS.nameChars)) return value
-    }
-  }
-  return null
+  return traceIdIn(metadata) ?? traceIdIn(input) ?? (isRecord(input) ? traceIdIn(input.metadata) : null)
 }

@@ -4,6 +4,7 @@
  */
 import { parseName } from '../core/config.ts'
 import { type HoldfastError, invalidArgument } from '../core/errors.ts'
+import { extended } from '../core/extended.ts'
 import type { JobDefinition, JobId } from '../core/job.ts'
 import { isJobId } from './job-id.ts'
 
@@ -43,7 +44,7 @@ export function toStages(entries: readonly GraphEntry[]): Stages {
     if (key !== null) stageAfter.set(key, stage)
     const stored = stages[stage] ?? []
     stages[stage] = stored
-    stored.push(own === undefined ? job : { ...job, children: [...(job.children ?? []), ...own] })
+    stored.push(own === undefined ? job : extended(job, { children: job.children?.concat(own) ?? own }))
   }
   return stages.filter((stage) => stage !== undefined)
 }

@@ -52,7 +52,7 @@ export class JobOperations {
     const definition = takeJob(target, input, options, this.#context.definition)
     const checking = checkTaken(target, definition)
     if (checking !== undefined) await checking
-    return this.#store(definition)
+    return await this.#store(definition)
   }
 
   #store(definition: JobDefinition): Promise<JobHandle> {

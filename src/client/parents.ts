@@ -67,8 +67,11 @@ const isOver = (standing: ParentStanding | null | undefined, onFailure: ParentPo
   isTerminal(standing.state) &&
   (standing.state === 'completed' || standing.isMadeGood || onFailure === 'run')
 
-export const linksOf = (jobs: readonly JobDefinition[]): readonly Link[] =>
-  jobs.flatMap(({ id, after }) => (after?.parents ?? []).map((parent) => ({ parent, child: id })))
+export function linksOf(jobs: readonly JobDefinition[]): readonly Link[] {
+  const links: Link[] = []
+  for (const { id, after } of jobs) for (const parent of after?.parents ?? []) links.push({ parent, child: id })
+  return links
+}
 
 function parentNotFound(missing: readonly JobId[], namespace: string): HoldfastError {
   const [first] = missing

@@ -98,7 +98,7 @@ export class BackendActor {
       sizeMax: limits.enqueueJobs,
       waitingMax: WAITING_JOBS_MAX,
       size: ({ jobs }) => weigh(jobs),
-      join: (requests) => ({ jobs: requests.flatMap(({ jobs }) => jobs), resend: false }),
+      join: joinEnqueues,
       split: splitEnqueued,
       call: (request, until) =>
         this.caller.call('job.enqueue', request, this.budgetMs(until), (same, mayBeDone) =>
@@ -238,6 +238,12 @@ export class BackendActor {
 }
 
 const isKeyed = ({ jobs }: Enqueue): boolean => jobs.some(({ idempotencyKey }) => idempotencyKey !== null)
+
+function joinEnqueues(requests: readonly Enqueue[]): Enqueue {
+  const jobs: JobDefinition[] = []
+  for (const request of requests) for (const job of request.jobs) jobs.push(job)
+  return { jobs, resend: false }
+}
 
 function splitEnqueued(reply: Enqueued, requests: readonly Enqueue[]): readonly Enqueued[] {
   let from = 0

@@ -61,6 +61,11 @@ export function* partsOf(items: Items): Generator<readonly Packed[]> {
       yield part.jobs
       part = new Part()
     }
+    if (places.size === 0) {
+      part.jobs.push(job)
+      part.bytes += bytes
+      continue
+    }
     // One that is too large for a call goes as it comes.
     if (!graph.hasRoom(1, bytes)) {
       if (graph.jobs.length > 0) yield graph.jobs

@@ -60,7 +60,7 @@ async function enqueueMany(context: EnqueueContext, { jobs }: Request<'job.enque
     return storing
   })
   await together(calls)
-  return { results: await answered(context, results, jobs) }
+  return { results: results.every(isAnswer) ? results : await answered(context, results, jobs) }
 }
 
 interface Storing {
@@ -90,7 +90,15 @@ async function send(
   return session.enqueueLinked(lane, [...args, ...links])
 }
 
-const jobsOf = ({ chunk, jobs }: Storing): readonly JobDefinition[] => chunk.flatMap(({ index }) => jobs[index] ?? [])
+const jobsOf = ({ chunk, jobs }: Storing): readonly JobDefinition[] =>
+  chunk.map(({ index }) => jobs[index] as JobDefinition)
+
+/** Not by `flatMap`, which took a tenth of a bulk enqueue. */
+function argumentsOf(chunk: readonly Packed[]): readonly RedisArgument[] {
+  const args: RedisArgument[] = []
+  for (const { local, spec, body } of chunk) args.push(local, spec, body)
+  return args
+}
 
 /** One script. What was there before is answered later, since its state must be read. */
 async function store(context: EnqueueContext, lane: string, storing: Storing): Promise<void> {
@@ -98,7 +106,7 @@ async function store(context: EnqueueContext, lane: string, storing: Storing): P
   if (session.isTopic(lane)) return misplace(context, storing, true)
   const noted = registry.note(lane)
   if (noted !== null) await noted
-  const args = storing.chunk.flatMap(({ local, spec, body }) => [local, spec, body])
+  const args = argumentsOf(storing.chunk)
   const stored = jobsOf(storing)
   const list = stored.some(hasLinks) ? null : lanes.listFor(lane)
   let reply: readonly RedisReply[]
@@ -126,7 +134,7 @@ async function storeInOrder(context: EnqueueContext, lane: string, all: Storing)
       const source = replayOf === null ? null : localId(replayOf)
       return [keyHash, source?.lane === lane ? source.local : '']
     })
-    const args = chunk.flatMap(({ local, spec, body }) => [local, spec, body])
+    const args = argumentsOf(chunk)
     const stored = jobsOf({ ...all, chunk })
     const reply = listOf(await send(context, lane, { jobs: stored, args: [...args, ...orders], further: null }))
     readStored(reply, lane, { chunk, jobs, results })
@@ -167,6 +175,9 @@ function readStored(reply: readonly RedisReply[], lane: string, { chunk, jobs, r
   })
 }
 
+const isAnswer = (result: EnqueueResult | null): result is EnqueueResult =>
+  result !== null && result.outcome !== 'deduplicated'
+
 /** Fills in the jobs that were there before. One that is gone by now has ended. */
 async function answered(
   { statesOf }: EnqueueContext,
@@ -178,7 +189,6 @@ async function answered(
     return result.outcome === 'deduplicated' ? { outcome: result.outcome, id: result.id } : null
   })
   const wanted = asked.flatMap((each) => each?.id ?? [])
-  if (wanted.length === 0) return results.flatMap((result) => result ?? [])
   const states = await statesOf(wanted)
   let next = 0
   return results.flatMap((result, index) => {

@@ -21,7 +21,8 @@ export interface ScriptCall {
 
 export function runScript(link: Link, call: ScriptCall): Promise<RedisReply> {
   const { script, keys, args } = call
-  const line: RedisArgument[] = [script.sha1, keys.length, ...keys, ...args]
+  const head: RedisArgument[] = [script.sha1, keys.length]
+  const line = head.concat(keys, args)
   return execute(link, 'EVALSHA', line, call).catch((error: unknown) => {
     if (replyWordOf(error) !== 'NOSCRIPT') throw error
     line[0] = script.source

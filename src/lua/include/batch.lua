@@ -2,8 +2,9 @@
 local CHUNK = 1000
 
 local function add(list, first, second)
-  list[#list + 1] = first
-  list[#list + 1] = second
+  local length = #list
+  list[length + 1] = first
+  list[length + 2] = second
 end
 
 local function write(command, key, list)

@@ -9,29 +9,30 @@
 --@include spec
 --@include admit
 --@include wake
-local last = string.sub(redis.call('LINDEX', fifo, -1) or '', 1, 13)
+--@include digits
+local ARGV, last = ARGV, string.sub(redis.call('LINDEX', fifo, -1) or '', 1, 13)
 local is_plain, ids, seen = now_text >= last, {}, {}
-for at = 1, #ARGV, 3 do ids[#ids + 1] = ARGV[at] end
+for index = 1, #ARGV / 3 do ids[index] = ARGV[index * 3 - 2] end
 local existing = read('HMGET', defs, ids)
 local specs, owners = read_specs(#ids, is_plain)
 --@include sequence
 local letters, deduplicated, first_at = {}, {}, nil
 local stored, fresh, prior, later, beside, limits, keys, names, shares = {}, {}, {}, {}, {}, {}, {}, {}, {}
-for index, id in ipairs(ids) do
-  local spec, body, number = specs[index], ARGV[index * 3], string.format('%014.0f', sequence + index)
+for index = 1, #ids do
+  local id, spec, body, tens, unit = ids[index], specs[index], ARGV[index * 3], digits_of(sequence + index)
   if existing[index] or seen[id] then
     letters[index] = 'e'
   elseif spec and owners[spec.name] then
     letters[index] = 'd'
     deduplicated[#deduplicated + 1] = owners[spec.name]
-  elseif not is_admitted(gate) then
+  elseif gate and not is_admitted(gate) then
     letters[index] = 'r'
   elseif not spec then
     letters[index], seen[id] = 'q', true
-    add(stored, id, now_text .. ' ' .. number .. ' 0  \n' .. body)
-    fresh[#fresh + 1] = now_text .. number .. id
+    add(stored, id, now_text .. ' ' .. tens .. unit .. ' 0  \n' .. body)
+    fresh[#fresh + 1] = now_text .. tens .. unit .. id
   else
-    local priority, deadline, name = spec.priority, spec.deadline, spec.name
+    local priority, deadline, name, number = spec.priority, spec.deadline, spec.name, tens .. unit
     local at = spec.run_at ~= '' and tonumber(spec.run_at) or now + (spec.delay ~= '' and spec.delay or 0)
     letters[index], seen[id] = at > now and 's' or 'q', true
     local at_text = string.format('%.0f', at)
