@@ -8,9 +8,12 @@ export class Awaited<T> extends Promise<T> {
   /** `onAwaited` is called each time. The promise may be left alone: then its rejection ends no process. */
   static of<T>(work: Promise<T>, onAwaited: () => void): Awaited<T> {
     const promise = new Awaited<T>((resolve, reject) => {
-      work.then(resolve, reject)
+      work.then(resolve, (error: unknown) => {
+        // Not by its own `then`, which would tell that somebody waits.
+        Promise.prototype.then.call(promise, undefined, () => undefined)
+        reject(error)
+      })
     })
-    promise.catch(() => undefined)
     promise.#onAwaited = onAwaited
     return promise
   }

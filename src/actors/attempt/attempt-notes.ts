@@ -20,10 +20,12 @@ function newWaiting(): Waiting {
   let reject = (_error: HoldfastError): void => {}
   const promise = new Promise<void>((resolved, rejected) => {
     resolve = resolved
-    reject = rejected
+    reject = (error) => {
+      // A handler may leave the promise alone.
+      promise.catch(() => undefined)
+      rejected(error)
+    }
   })
-  // A handler may leave the promise alone.
-  promise.catch(() => undefined)
   return { promise, resolve, reject }
 }
 

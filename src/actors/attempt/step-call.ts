@@ -118,9 +118,7 @@ export class StepCall {
     const late = new AbortController()
     const signals = (): AbortSignal => AbortSignal.any([owner.signal(), this.#own.signal, late.signal])
     const info = new CalledStep({ name, key: stepKey(owner.job.id, name), attempt }, signals)
-    const called = new Promise<unknown>((resolve) => {
-      resolve(inside.run({ owner, name, enqueued: 0 }, () => run(info)))
-    })
+    const called = promiseOf(() => inside.run({ owner, name, enqueued: 0 }, run, info))
     const { timeoutMs } = terms
     return timeoutMs === null ? called : this.#inTime(called, timeoutMs, late)
   }
@@ -139,6 +137,15 @@ export class StepCall {
       }, timeoutMs)
     })
     return Promise.race([called, isLate]).finally(() => timers.clear(timer))
+  }
+}
+
+/** The promise of an async function itself: each further one is a call of the hooks that carry the context. */
+function promiseOf(call: () => unknown): Promise<unknown> {
+  try {
+    return Promise.resolve(call())
+  } catch (error) {
+    return Promise.reject(error)
   }
 }
 

@@ -6,6 +6,7 @@ import { decodeValue } from '../../backends/codec.ts'
 import type { StoredSignal } from '../../backends/protocol/index.ts'
 import { delay, type Timers } from '../../core/clock.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
+import { extended } from '../../core/extended.ts'
 import type { Payload } from '../../core/job.ts'
 import { StepBook, type Stored } from '../../steps/book.ts'
 import { endOf, failedForGood, headOf, type StepHead } from '../../steps/record.ts'
@@ -37,12 +38,15 @@ export class StepMemory {
   #loading: Promise<void> | null = null
   /** Resolves when it is known of every number so far whether it is stored: notes and transactions may overtake each other. */
   #settled: Promise<unknown> = Promise.resolve()
+  #unsettled = 0
+  readonly #leaseEpoch: number
   #hasWarned = false
 
   /** `defer` calls when the handler has done what it does at once with the last result. */
   constructor(owner: AttemptOwner, defer: Timers['defer']) {
     const { payloadBytesMax } = owner.env
     this.owner = owner
+    this.#leaseEpoch = leaseEpochOf(owner.job)
     this.book = new StepBook(payloadBytesMax)
     this.order = new InOrder(defer)
   }
@@ -105,8 +109,8 @@ export class StepMemory {
 
   /** Stores a record of this run; resolves with its value, as every later run will get it, when it is the turn of that. */
   async record(head: Omit<StepHead, 'leaseEpoch'>, value: Payload, takes?: number): Promise<unknown> {
-    const { notes, job } = this.owner
-    const entry = this.book.write({ ...head, leaseEpoch: leaseEpochOf(job) }, value, takes)
+    const { notes } = this.owner
+    const entry = this.book.write(extended(head, { leaseEpoch: this.#leaseEpoch }), value, takes)
     await this.#inLine(notes.record(entry, true))
     await this.order.turnOf(entry.number)
     return answerOf(head, value)
@@ -115,9 +119,14 @@ export class StepMemory {
   /** Settles as the write does, and not before those of lower numbers. */
   #inLine<T>(write: Promise<T>): Promise<T> {
     this.#warnOfLimit()
-    write.catch(() => undefined)
-    const settled = this.#settled.then(() => write)
-    this.#settled = settled.catch(() => undefined)
+    const isFirst = this.#unsettled === 0
+    if (!isFirst) write.catch(() => undefined)
+    const settled = isFirst ? write : this.#settled.then(() => write)
+    const leave = (): void => {
+      this.#unsettled -= 1
+    }
+    this.#unsettled += 1
+    this.#settled = settled.then(leave, leave)
     return settled
   }
 
@@ -169,16 +178,16 @@ export class StepMemory {
     const step = found?.steps[0]
     if (step?.number !== number) return undefined
     const head = headOf(step)
-    if (head.leaseEpoch !== leaseEpochOf(job)) return undefined
+    if (head.leaseEpoch !== this.#leaseEpoch) return undefined
     this.book.count(step.value)
     return { step, head }
   }
 
   /** Stores the begin of a wait with whatever is written next. */
   begin(head: Omit<StepHead, 'leaseEpoch'>): void {
-    const { notes, job } = this.owner
+    const { notes } = this.owner
     // What becomes of it is seen at the end of the wait.
-    notes.record(this.book.write({ ...head, leaseEpoch: leaseEpochOf(job) }, ''), false).catch(() => undefined)
+    notes.record(this.book.write(extended(head, { leaseEpoch: this.#leaseEpoch }), ''), false).catch(() => undefined)
   }
 
   /** Hands over what an earlier run or a transaction has stored. */
