@@ -6,8 +6,6 @@ import { Notes } from './notes.ts'
 import type { JobRow } from './row.ts'
 import { storedOf } from './view.ts'
 
-const NOTHING: WithEndedParents = {}
-
 export class Links {
   private readonly notes: Notes
   private readonly held: HeldRows
@@ -56,7 +54,7 @@ export class Links {
   /** A reply that may have ended jobs, with what is to be told of that. */
   withNews<T extends object>(reply: T): T & WithEndedParents {
     const endedParents = this.notes.news()
-    return { ...reply, ...(endedParents.length === 0 ? NOTHING : { endedParents }) }
+    return endedParents.length === 0 ? reply : { ...reply, endedParents }
   }
 
   /** Whether `link.due` has something to name. */

@@ -60,7 +60,7 @@ export class Notes {
   ended({ definition, state }: JobRow): void {
     const { id, replayOf } = definition
     if (replayOf !== null && state === 'completed') this.makeGood(replayOf, definition)
-    const noted = this.notes.get(id)
+    const noted = this.notes.size === 0 ? undefined : this.notes.get(id)
     if (noted === undefined) return
     noted.ended = state as TerminalState
     if (noted.untold.size > 0) this.hasToTell(id)
@@ -104,16 +104,16 @@ export class Notes {
 
   /** Whether retention has to leave the job where it is; it is named as leaving then. */
   keeps(id: JobId, now: number): boolean {
-    if (!this.notes.has(id)) return false
+    if (this.notes.size === 0 || !this.notes.has(id)) return false
     this.leaving.add(id, now)
     return true
   }
 
   /** Told of every record that is removed. */
   removed(id: JobId): void {
-    this.madeGood.delete(id)
+    if (this.madeGood.size > 0) this.madeGood.delete(id)
     this.leaving.delete(id)
-    if (this.notes.get(id)?.untold.size === 0) this.notes.delete(id)
+    if (this.notes.size > 0 && this.notes.get(id)?.untold.size === 0) this.notes.delete(id)
   }
 
   isDue(now: number): boolean {

@@ -57,6 +57,15 @@ class Run {
   }
 }
 
+/**
+ * A text that was put together, as by `JSON.stringify`, is a tree of pieces until somebody reads it. Read while it is young, it is kept as one
+ * piece; later the collector would have to move the pieces first and their copy too.
+ */
+function flatten(text: Payload): void {
+  if (typeof text === 'string') ANYTHING.test(text)
+}
+const ANYTHING = /^/
+
 /** Mutable; held by the store's map and by the orders of its lane. */
 export class JobRow implements Member {
   readonly definition: JobDefinition
@@ -74,6 +83,8 @@ export class JobRow implements Member {
   private ran: Run | null = null
 
   constructor(definition: JobDefinition, sequence: number, now: number) {
+    flatten(definition.id)
+    flatten(definition.payload)
     this.definition = definition
     this.sequence = sequence
     this.createdAt = now
