@@ -69,6 +69,8 @@ export type RunMessage = readonly [
   /** By the clock that all threads and processes of a machine share: from then on the handler is not called. */
   startBefore: number | null,
   schedule: ScheduleTick | null,
+  /** `input` is the stored text. */
+  isEncoded: boolean,
 ]
 
 /** A task that was given up before it could be sent. */

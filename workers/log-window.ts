@@ -47,6 +47,7 @@ export class LogWindow {
 
   /** Sends all that is held, room or not: the attempt ends, or the thread. */
   flush(): void {
+    if (this.#timer === undefined && this.#held.length + this.#leftOut === 0) return
     clearTimeout(this.#timer)
     this.#timer = undefined
     this.#trim()

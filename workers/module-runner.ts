@@ -99,6 +99,19 @@ function outputOf(scope: TaskScope, output: unknown): unknown {
 /** Tells what a module failed with from what its handler throws. */
 class NotLoaded extends Error {}
 
+/** The same for an input that is damaged. */
+class NotDecoded extends HoldfastError {}
+
+/** Not by the codec, which every thread would have to load. */
+function inputOf(message: RunMessage): unknown {
+  if (!message[19]) return arrived(message[2])
+  try {
+    return JSON.parse(message[2] as string)
+  } catch (cause) {
+    throw new NotDecoded('STORE_CORRUPT', 'a stored value cannot be decoded', { cause })
+  }
+}
+
 /** The modules of one thread or process. */
 export class ModuleRunner {
   readonly #modules: readonly string[]
@@ -123,6 +136,7 @@ export class ModuleRunner {
     const scope = this.#link.begin(message[0], message[3])
     try {
       requireTime(scope, message[17])
+      const input = inputOf(message)
       const module = this.#loaded[message[1]] ?? (await this.#loadFor(scope, message))
       const context = createContext(scope, this.#link, {
         message,
@@ -130,7 +144,7 @@ export class ModuleRunner {
         transaction: module.transaction,
       })
       if (message[15]) this.#link.started(scope)
-      const outcome = readOutput(await outputOf(scope, module.handler(arrived(message[2]), context)))
+      const outcome = readOutput(await outputOf(scope, module.handler(input, context)))
       this.#link.conclude(scope)
       return [scope.sent, ...outcome]
     } catch (error) {
@@ -139,6 +153,7 @@ export class ModuleRunner {
         await Promise.allSettled([outputOf(scope, scope.lastWords())])
       this.#link.conclude(scope)
       if (error instanceof NotLoaded) return [scope.sent, undefined, toFailure(error.cause), undefined, true]
+      if (error instanceof NotDecoded) return [scope.sent, undefined, { ...toFailure(error), code: 'BAD_PAYLOAD' }]
       const failure = toFailure(error, (delay) => retryDelay(delay, systemClock))
       return [scope.sent, undefined, failure]
     } finally {

@@ -348,7 +348,7 @@ export const MUTANTS = [
   {
     name: 'held-jobs-kept',
     file: DISPATCHER,
-    find: 'this.prefetch.takeHeldSince(clock.monotonic() - HELD_MS)',
+    find: 'this.prefetch.takeHeldSince(this.options.env.clock.monotonic() - HELD_MS)',
     replace: '[]',
     suites: [PREFETCH],
   },

@@ -3,7 +3,7 @@
  */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import type { ThreadRun } from '#dist/src/actors/pool/thread-run.js'
-import { failure, output, recorder, TestPool } from '../support/thread-pool.ts'
+import { failure, output, recorder, TestPool, task } from '../support/thread-pool.ts'
 
 describe.each(['thread', 'process'] as const)('a %s', (isolation) => {
   let pool: TestPool
@@ -102,6 +102,17 @@ describe.each(['thread', 'process'] as const)('a %s', (isolation) => {
       expect(output(await pool.act('returnsFlip'))).toEqual({ flips: 'first' })
       const after = await Promise.all([pool.act('thread'), pool.act('thread')])
       expect(after.map(output)).toContain(before)
+    })
+
+    it('reads an input that comes as stored text, and fails with BAD_PAYLOAD when that is damaged', async () => {
+      const run = (text: string) =>
+        pool.actor.run(task(text, { isEncoded: true, isolation: pool.isolation }), recorder().services).outcome
+      expect(output(await run('{"act":"echo","value":[1]}'))).toEqual([1])
+      expect(failure(await run('{"act":'))).toMatchObject({
+        kind: 'failed',
+        code: 'BAD_PAYLOAD',
+        message: 'a stored value cannot be decoded',
+      })
     })
 
     it('fails with BAD_PAYLOAD when its input cannot be sent', async () => {

@@ -62,6 +62,23 @@ describe('how many', () => {
     expect(prefetchAfter([0.1, 0.1, 0.1, 60]).extra(10)).toBe(0)
   })
 
+  it('a turn waits for threads until its time is up, or half of what is worth holding has started', () => {
+    const due: (() => void)[] = []
+    const timers = { set: (run: () => void) => due.push(run), clear: () => undefined, defer: () => undefined }
+    const prefetch = prefetchAfter([0.1], 10)
+    for (let count = 0; count < 6; count += 1) prefetch.hold({} as JobActor, 0)
+    const told: boolean[] = []
+    const rest = (): void => prefetch.rest(timers, 2, () => told.push(prefetch.isResting))
+    rest()
+    expect(prefetch.isResting).toBe(true)
+    due.pop()?.()
+    expect(told).toEqual([false])
+    rest()
+    expect(prefetch.isResting).toBe(true)
+    prefetch.take()
+    expect(prefetch.isResting).toBe(false)
+  })
+
   it('gives out in order, and takes out what has waited too long', () => {
     const prefetch = new Prefetch(3)
     const actors = ['a', 'b', 'c'].map((id) => ({ job: { id } }) as JobActor)

@@ -30,7 +30,7 @@ import { callHandler } from './handler-context.ts'
 import { createLifecycle, type Lifecycle } from './lifecycle.ts'
 import { keepOutput, tellLeftOut } from './output.ts'
 import { AttemptServices } from './thread-services.ts'
-import { threadTask } from './thread-task.ts'
+import { crossesEncoded, threadTask } from './thread-task.ts'
 
 /** What a thread may take to start and to load its module before the timeout of an attempt counts anyway. */
 const THREAD_START_MS = 30_000
@@ -121,7 +121,7 @@ export class JobActor implements AttemptOwner, Member {
     if (this.isOver) return
     let input: unknown
     try {
-      input = decodeValue(this.job.payload)
+      input = crossesEncoded(handler, this.job) ? this.job.payload : decodeValue(this.job.payload)
     } catch (error) {
       this.fail({ ...failureOf(error, this.env.clock), code: 'BAD_PAYLOAD' })
       return

@@ -1,7 +1,7 @@
 /** What an attempt is to its pool: the job as its thread or process is told of it. Made by the job actor, once an attempt. */
 import type { ThreadJob } from '../../../workers/handler-protocol.ts'
 import type { ClaimedJob } from '../../backends/protocol/index.ts'
-import type { ThreadHandler } from '../../contract/contract.ts'
+import type { Handler, ThreadHandler } from '../../contract/contract.ts'
 import { sharedMonotonic } from '../../core/clock.ts'
 import { departing } from '../../core/crossing.ts'
 import { originOf, ownMetadata } from '../../core/origin.ts'
@@ -18,21 +18,27 @@ export interface TaskParts {
   readonly calls: { readonly onStart: (() => void) | null; readonly onUnbegun: () => void }
 }
 
+/** JSON that no schema has to see is read where the handler runs: the main thread neither parses nor clones it. */
+export const crossesEncoded = ({ kind, contract }: Handler<unknown>, { payload }: ClaimedJob): boolean =>
+  kind === 'thread' && contract.input === null && typeof payload === 'string' && payload !== ''
+
 export function threadTask(
   handler: ThreadHandler,
   input: unknown,
   { job, env, claimedAt, calls }: TaskParts,
 ): ThreadTask {
   env.spans.on?.begin(job)
-  const sinceClaimMs = env.clock.monotonic() - claimedAt
+  const isEncoded = crossesEncoded(handler, job)
   return {
     module: handler.module,
     isolation: handler.isolation,
-    // JSON is only plain data, unless a schema made something of it.
-    input: typeof job.payload === 'string' && handler.contract.input === null ? input : departing(input),
+    input: isEncoded ? input : departing(input),
+    isEncoded,
     logFrom: lowestWanted(env.logger, storedFrom(env)),
-    startBefore: job.deadlineInMs === null ? null : sharedMonotonic() + job.deadlineInMs - sinceClaimMs,
-    ...calls,
+    startBefore:
+      job.deadlineInMs === null ? null : sharedMonotonic() + job.deadlineInMs - (env.clock.monotonic() - claimedAt),
+    onStart: calls.onStart,
+    onUnbegun: calls.onUnbegun,
     job: threadJob(env, job),
   }
 }

@@ -152,14 +152,14 @@ export class Dispatcher extends Actor<DispatcherMessage> {
 
   /** Beside a claim only when nothing runs: what ended last would wait for it, and nothing that ends soon could go along. */
   private get mayTurn(): boolean {
-    if (this.inFlight.isNone) return true
+    if (this.inFlight.isNone) return !this.prefetch.isResting
     return this.overlaps && this.inFlight.isOnlyClaim && this.running + this.prefetch.size === 0 && this.queue.size > 0
   }
 
   private turn(): void {
     const { backend, env } = this.options
     const sentAt = env.clock.monotonic()
-    if (this.isCatchingUp(sentAt)) return
+    if (this.prefetch.isResting || this.isCatchingUp(sentAt)) return
     const endings = this.queue.take(backend.backend.limits.turnSettlements)
     const unanswered = this.queue.takeUnansweredClaim()
     // While draining, limit 0 asks only for what the lost answer may have granted.
@@ -174,6 +174,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     const turn = { endings, claim, sentAt }
     if (!this.inFlight.isClaiming) this.isClaimDue = false
     this.inFlight.sent(turn)
+    if (endings[0]?.actor.isInThread) this.prefetch.rest(env.timers, this.concurrency, () => this.schedule())
     if (claim !== null) this.pulse.sent()
     backend
       .ask('job.turn', {
@@ -207,10 +208,9 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     if (!this.isClaimDue && !isTurnAnyway) return null
     const extra = this.claims.isMoreWorthHolding ? this.prefetch.extra(this.concurrency) : 0
     const free = this.freeSlots + extra
-    if (free <= 0) return null
     // Half of what may be held with each turn, so that one half runs while the store works on the other.
     const most = this.overlaps && extra > 0 ? Math.ceil((this.concurrency + extra) / 2) : free
-    return this.claims.next(Math.min(free, most))
+    return free <= 0 ? null : this.claims.next(Math.min(free, most))
   }
 
   private settled(turn: SentTurn, verdicts: readonly Verdict[]): void {
@@ -291,12 +291,11 @@ export class Dispatcher extends Actor<DispatcherMessage> {
 
   /** What is still held when handlers have turned slow goes to whoever has a slot for it. */
   private heldTooLong(): void {
-    const { clock, timers } = this.options.env
-    const overdue = this.prefetch.takeHeldSince(clock.monotonic() - HELD_MS)
+    const overdue = this.prefetch.takeHeldSince(this.options.env.clock.monotonic() - HELD_MS)
     this.giveBack(overdue)
     // Or the next claim would take them again, for as long as the slow ones run.
     if (overdue.length > 0) this.prefetch.turnedSlow()
-    this.prefetch.watch(timers, () => this.tell({ type: 'heldTooLong' }))
+    this.prefetch.watch(this.options.env.timers, () => this.tell({ type: 'heldTooLong' }))
     this.schedule()
   }
 

@@ -13,6 +13,8 @@ export const HELD_MS = 50
 const DRAIN_MS = 10
 /** Handlers that take longer on average gain nothing from a round trip saved. */
 const SLOW_MS = 5
+/** Between two turns while threads have plenty to go on with. */
+const REST_MS = DRAIN_MS / 2
 /** Weight of the latest attempt in the average. */
 const WEIGHT = 0.1
 
@@ -28,6 +30,8 @@ export class Prefetch {
   private head = 0
   private averageMs: number | null = null
   private timer: TimerHandle = null
+  private restTimer: TimerHandle = null
+  private plenty = 0
 
   /** `limit` 0 turns it off. */
   constructor(limit: number) {
@@ -86,7 +90,27 @@ export class Prefetch {
     }, HELD_MS)
   }
 
+  /** True while the next turn is to wait. */
+  get isResting(): boolean {
+    return this.restTimer !== null && this.size > this.plenty
+  }
+
+  /**
+   * Threads end their jobs one by one, and a turn for each costs more than a short job. So the next turn waits for `REST_MS`, as long as over half
+   * of what is worth holding is there; then `rested` is called.
+   */
+  rest(timers: Timers, slots: number, rested: () => void): void {
+    this.plenty = Math.max(slots, this.extra(slots) / 2)
+    if (this.size <= slots || this.restTimer !== null) return
+    this.restTimer = timers.set(() => {
+      this.restTimer = null
+      rested()
+    }, REST_MS)
+  }
+
   unwatch(timers: Timers): void {
+    timers.clear(this.restTimer)
+    this.restTimer = null
     timers.clear(this.timer)
     this.timer = null
   }

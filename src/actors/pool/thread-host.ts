@@ -7,7 +7,7 @@
 import { createRequire } from 'node:module'
 import type { Worker } from 'node:worker_threads'
 import type { Piscina } from 'piscina'
-import type { LoadReply, RunReply, ThreadData } from '../../../workers/handler-protocol.ts'
+import type { LoadReply, RunMessage, RunReply, ThreadData } from '../../../workers/handler-protocol.ts'
 import type { Isolation } from '../../contract/isolation.ts'
 import { queueMicrotask, withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
@@ -110,8 +110,8 @@ export class ThreadHost extends ModuleHost {
   }
 
   protected send(run: PoolRun): void {
-    const message = runMessage(run)
-    Reflect.set(message, this.#queueOptions, run)
+    const message = runMessage(run) as RunMessage & Record<symbol, PoolRun>
+    message[this.#queueOptions] = run
     try {
       this.#piscina.run(message, { signal: run }).then(
         (reply: RunReply) => {

@@ -23,6 +23,8 @@ export interface ThreadTask {
   readonly module: URL
   readonly isolation: Isolation
   readonly input: unknown
+  /** `input` is the stored text instead. */
+  readonly isEncoded?: boolean
   readonly job: ThreadJob
   /** By the clock that all threads share: from then on the handler is not called. */
   readonly startBefore: number | null
@@ -182,6 +184,7 @@ export function runMessage(run: PoolRun): RunMessage {
     task.logFrom,
     task.startBefore,
     job.schedule ?? null,
+    task.isEncoded === true,
   ]
 }
 
