@@ -16,7 +16,7 @@ import { returnGrants } from './late-grants.ts'
 import { HELD_MS, Prefetch } from './prefetch.ts'
 import { Pulse } from './pulse.ts'
 import { isDangerous, Trial } from './trial.ts'
-import { givenBack, type SentTurn, TurnQueue } from './turn-queue.ts'
+import { givenBack, putsBack, type SentTurn, TurnQueue } from './turn-queue.ts'
 import { TurnsInFlight } from './turns-in-flight.ts'
 
 export class Dispatcher extends Actor<DispatcherMessage> {
@@ -223,8 +223,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   private granted(turn: SentTurn, grant: Grant | undefined): void {
     if (grant === undefined || turn.claim === null) {
       // A claim beside this turn has not seen the jobs that it put back, nor those that waited behind what it ended.
-      this.isClaimDue ||=
-        this.emptyClaim || turn.endings.some(({ settlement: { kind } }) => kind === 'retry' || kind === 'wait')
+      this.isClaimDue ||= this.emptyClaim || putsBack(turn)
       this.fillSlots()
       if (this.isTurnDue) this.schedule()
       return

@@ -77,3 +77,7 @@ export class TurnQueue {
     return claim
   }
 }
+
+/** Whether it settles a job that is to run again. */
+export const putsBack = ({ endings }: SentTurn): boolean =>
+  endings.some(({ settlement: { kind } }) => kind === 'retry' || kind === 'wait')
