@@ -54,7 +54,7 @@ export async function link(from, to, entries) {
     plugins: [withMaps],
     output: {
       dir: to,
-      // Beside its last module: one that is alone finds itself in its own folder.
+      // Named after its last module and beside it: one that is alone finds itself in its own folder.
       chunkFileNames: ({ moduleIds }) =>
         `${nameOf(moduleIds.findLast(isAbsolute) ?? join(from, 'src/helpers.js'))}.linked.js`,
       codeSplitting: { includeDependenciesRecursively: false, groups: [{ name, debugName: 'loaded together' }] },

@@ -285,6 +285,17 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       expect((await hf.enqueue(task, 'again', { idempotencyKey: 'key-59' })).deduplicated).toBe(true)
     })
 
+    it('127 one maintenance removes all that is too many, also more than one call does', async () => {
+      const hf = await harness().connect({ retention: { completed: { count: 3 } } })
+      const ids = (await hf.enqueueMany(Array.from({ length: 600 }, (_, n) => ({ job: task, input: n })))).map(
+        ({ id }) => id,
+      )
+      await hf.cancel(ids[1] ?? '')
+      await hf.runUntilEmpty({ handlers: [handle(task, () => {})], concurrency: 1 })
+      await hf.maintain()
+      expect((await hf.list()).jobs.map(({ id }) => ids.indexOf(id))).toEqual([599, 598, 597, 1])
+    })
+
     it('127 two that trim at once remove nothing that is to stay', async () => {
       const hf = await harness().connect({ retention: { completed: { count: 10 } } })
       const other = await harness().connect({ retention: { completed: { count: 10 } } })

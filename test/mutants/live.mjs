@@ -120,21 +120,9 @@ export const LIVE_MUTANTS = [
   },
   {
     name: 'sqlite-trim-one-too-many',
-    edits: [
-      {
-        file: 'src/backends/sqlite/statement/archive_trim.sql',
-        find: `ORDER BY seq DESC LIMIT 1 OFFSET :count
-  )
-  ORDER BY seq LIMIT :limit
-)
-`,
-        replace: `ORDER BY seq DESC LIMIT 1 OFFSET max(:count - 1, 0)
-  )
-  ORDER BY seq LIMIT :limit
-)
-`,
-      },
-    ],
+    file: 'src/backends/sqlite/statement/archive_surplus.sql',
+    find: 'OFFSET :count',
+    replace: 'OFFSET max(:count - 1, 0)',
     suites: [SQLITE],
     only: RETENTION,
   },

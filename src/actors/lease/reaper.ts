@@ -187,8 +187,12 @@ export async function maintainStore(options: Maintaining): Promise<MaintainResul
   const keepCounts = keepCountsOf(retention)
   const request = { limit: 500, ...keepDeadOf(retention), ...(keepCounts === undefined ? {} : { keepCounts }) }
   let types: TypeRoll | undefined
-  for (;;) {
-    const reply = await backend.ask('store.maintain', types === undefined ? request : { ...request, types })
+  for (let goesOn = false; ; goesOn = true) {
+    const reply = await backend.ask('store.maintain', {
+      ...request,
+      ...(goesOn && { goesOn }),
+      ...(types && { types }),
+    })
     const { aside = [], unknownDead = [], overdue = [] } = reply
     total = {
       pruned: total.pruned + reply.pruned,

@@ -150,7 +150,13 @@ export interface StoreProtocol {
   'queue.purge': { request: Purge; reply: { readonly removed: number; readonly cursor: string | null } }
   /** Removes up to `limit` terminal jobs and outputs whose time is over or that are too many; moves due jobs and passed deadlines of all lanes. */
   'store.maintain': {
-    request: KeepDead & { readonly limit: number; readonly keepCounts?: KeepCounts; readonly types?: TypeRoll }
+    request: KeepDead & {
+      readonly limit: number
+      readonly keepCounts?: KeepCounts
+      readonly types?: TypeRoll
+      /** It follows at once on another: what that one has found to be too many need not be looked for again. */
+      readonly goesOn?: boolean
+    }
     reply: {
       readonly pruned: number
       readonly outputsDropped: number

@@ -22,6 +22,7 @@ import { stats } from './stats.ts'
 import { signal, steps } from './step.ts'
 import { lookAtStreams, readEvents } from './stream.ts'
 import { lookAtTopics } from './topic.ts'
+import { Trim } from './trim.ts'
 import { maintain } from './upkeep.ts'
 import { beat, workers } from './worker.ts'
 
@@ -38,6 +39,7 @@ export interface Dialect {
 }
 
 export function plansOf({ turn, publish, fence, clock }: Dialect): Planned {
+  const trim = new Trim()
   return {
     'job.enqueue': (request) => enqueue(request),
     'job.turn': turn,
@@ -58,7 +60,7 @@ export function plansOf({ turn, publish, fence, clock }: Dialect): Planned {
     'queue.stats': stats,
     'queue.policy': (request) => policy(request, fence),
     'queue.purge': purge,
-    'store.maintain': maintain,
+    'store.maintain': (request) => maintain(request, trim),
     'topic.look': lookAtTopics,
     'schedule.change': changeSchedules,
     'schedule.list': listSchedules,

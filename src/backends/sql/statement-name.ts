@@ -12,6 +12,7 @@ export const SHARED_STATEMENTS = [
   'archive_prune',
   'archive_remove',
   'archive_scan',
+  'archive_surplus',
   'archive_trim',
   'attempt_last',
   'attempt_list',

@@ -1,14 +1,7 @@
 /** The upkeep of the store: what retention gives up, what time does to waiting jobs, and jobs of types that no live worker knows. */
-import { type JobId, TERMINAL_STATES } from '../../core/job.ts'
-import { countsIn, keepDeadIn } from '../kept.ts'
-import {
-  ASIDE_TYPES_MAX,
-  type KeepCounts,
-  type LaneType,
-  type Reply,
-  type Request,
-  type TypeRoll,
-} from '../protocol/index.ts'
+import type { JobId } from '../../core/job.ts'
+import { keepDeadIn } from '../kept.ts'
+import { ASIDE_TYPES_MAX, type LaneType, type Reply, type Request, type TypeRoll } from '../protocol/index.ts'
 import { unknownTypeFailure } from '../rules.ts'
 import { buryDeadlined, promoteDue } from './due.ts'
 import { ENDING } from './ending.ts'
@@ -18,15 +11,17 @@ import { end } from './parent.ts'
 import { change, type Plan, read } from './plan.ts'
 import type { LaneRow } from './policy-row.ts'
 import { listTopics, moveLate, readyHeads } from './topic.ts'
+import type { Trim } from './trim.ts'
 import { isLabel, labelOf, typeIn } from './type-label.ts'
 
 /** Each kind of work is done up to `limit`, so one call never holds the tables for long. */
-export function* maintain(request: Request<'store.maintain'>): Plan<Reply<'store.maintain'>> {
+export function* maintain(request: Request<'store.maintain'>, trim: Trim): Plan<Reply<'store.maintain'>> {
   const { limit, keepCounts } = request
+  if (request.goesOn !== true) trim.forget()
   let pruned = yield* change('archive_prune', [{ limit }])
   const outputsDropped = pruned < limit ? yield* change('output_drop', [{ limit: limit - pruned }]) : 0
   const room = limit - pruned - outputsDropped
-  if (keepCounts !== undefined && room > 0) pruned += yield* trim(keepCounts, room)
+  if (keepCounts !== undefined && room > 0) pruned += yield* trim.run(keepCounts, room)
   let promoted = 0
   for (const { lane } of yield* read<{ lane: string }>('due_lanes', [{}])) {
     if (promoted < limit) promoted += yield* promoteDue([lane], limit - promoted)
@@ -62,20 +57,6 @@ export function* maintain(request: Request<'store.maintain'>): Plan<Reply<'store
     ...(aside.length > 0 && { aside }),
     ...(unknownDead.length > 0 && { unknownDead }),
   }
-}
-
-/** Removes what is too many of its lane and state, those that came first; up to `limit` of all. */
-function* trim(counts: KeepCounts, limit: number): Plan<number> {
-  let trimmed = 0
-  for (const { lane } of yield* read<{ lane: string }>('archive_lanes', [{}])) {
-    const most = countsIn(counts, lane)
-    for (const state of TERMINAL_STATES) {
-      const count = most?.[state] ?? null
-      if (count !== null && trimmed < limit)
-        trimmed += yield* change('archive_trim', [{ lane, state, count, limit: limit - trimmed }])
-    }
-  }
-  return trimmed
 }
 
 /** Types whose jobs are parked under their label. Only lanes where claims look at what is set aside have any. */

@@ -1,17 +1,11 @@
--- The counters tell at once that nothing is too many. Of two at the same time each removes only what is older than all that stay.
---! args: lane text, state text, count bigint, limit bigint
-WITH last AS MATERIALIZED (
-  SELECT kept.seq FROM holdfast.archive AS kept
-  WHERE kept.ns = $1 AND kept.lane = $2::text AND kept.state = $3::text
-    AND (SELECT sum(jobs) FROM holdfast.counter WHERE ns = $1 AND lane = $2::text AND state = $3::text) > $4::bigint
-  ORDER BY kept.seq DESC LIMIT 1 OFFSET $4::bigint
-),
+-- Of two at the same time each removes only what is older than all that stay.
+--! args: lane text, state text, last bigint, limit bigint, after bigint
 -- Those that others wait for stay, and are looked at next.
-parent AS (
+WITH parent AS (
   UPDATE holdfast.parent AS parent SET keep_until = clock.now, look_at = clock.now
   FROM (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now) AS clock CROSS JOIN LATERAL (
     SELECT other.id FROM holdfast.parent AS other
-    WHERE other.ns = $1 AND other.lane = $2::text AND other.state = $3::text AND other.seq <= (SELECT seq FROM last)
+    WHERE other.ns = $1 AND other.lane = $2::text AND other.state = $3::text AND other.seq <= $4::bigint
       AND (other.keep_until IS NULL OR other.keep_until > clock.now)
     ORDER BY other.seq LIMIT $5::bigint
   ) AS input
@@ -20,7 +14,7 @@ parent AS (
 ),
 picked AS MATERIALIZED (
   SELECT old.ns, old.lane, old.seq FROM holdfast.archive AS old
-  WHERE old.ns = $1 AND old.lane = $2::text AND old.state = $3::text AND old.seq <= (SELECT seq FROM last)
+  WHERE old.ns = $1 AND old.lane = $2::text AND old.state = $3::text AND old.seq > $6::bigint AND old.seq <= $4::bigint
     AND (
       SELECT parent.seq FROM holdfast.parent AS parent
       WHERE parent.ns = $1 AND parent.lane = $2::text AND parent.state = $3::text AND parent.seq = old.seq LIMIT 1
@@ -30,7 +24,7 @@ picked AS MATERIALIZED (
 gone AS (
   DELETE FROM holdfast.archive AS archive USING picked
   WHERE archive.ns = ANY (ARRAY[picked.ns]) AND archive.lane = picked.lane AND archive.seq = picked.seq
-  RETURNING archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key
+  RETURNING archive.seq, archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key
 ),
 --@include forgetting
-SELECT 1 FROM gone
+SELECT seq FROM gone

@@ -1,10 +1,7 @@
 -- Those that others wait for stay, and are looked at next.
 UPDATE holdfast_parent SET keep_until = :now, look_at = :now WHERE ns = :ns AND id IN (
   SELECT id FROM holdfast_parent INDEXED BY holdfast_parent_record
-  WHERE ns = :ns AND lane = :lane AND state = :state AND (keep_until IS NULL OR keep_until > :now) AND seq <= (
-    SELECT seq FROM holdfast_archive INDEXED BY holdfast_archive_lane
-    WHERE ns = :ns AND lane = :lane AND state = :state ORDER BY seq DESC LIMIT 1 OFFSET :count
-  )
+  WHERE ns = :ns AND lane = :lane AND state = :state AND (keep_until IS NULL OR keep_until > :now) AND seq <= :last
   ORDER BY seq LIMIT :limit
 );
 
@@ -13,10 +10,7 @@ DELETE FROM holdfast_attempt WHERE job_seq IN (
   WHERE ns = :ns AND lane = :lane AND state = :state AND NOT EXISTS (
     SELECT 1 FROM holdfast_parent AS parent
     WHERE parent.ns = :ns AND parent.lane = :lane AND parent.state = :state AND parent.seq = holdfast_archive.seq
-  ) AND seq <= (
-    SELECT seq FROM holdfast_archive INDEXED BY holdfast_archive_lane
-    WHERE ns = :ns AND lane = :lane AND state = :state ORDER BY seq DESC LIMIT 1 OFFSET :count
-  )
+  ) AND seq <= :last
   ORDER BY seq LIMIT :limit
 );
 
@@ -25,10 +19,7 @@ DELETE FROM holdfast_job_log WHERE job_seq IN (
   WHERE ns = :ns AND lane = :lane AND state = :state AND NOT EXISTS (
     SELECT 1 FROM holdfast_parent AS parent
     WHERE parent.ns = :ns AND parent.lane = :lane AND parent.state = :state AND parent.seq = holdfast_archive.seq
-  ) AND seq <= (
-    SELECT seq FROM holdfast_archive INDEXED BY holdfast_archive_lane
-    WHERE ns = :ns AND lane = :lane AND state = :state ORDER BY seq DESC LIMIT 1 OFFSET :count
-  )
+  ) AND seq <= :last
   ORDER BY seq LIMIT :limit
 );
 
@@ -39,10 +30,7 @@ DELETE FROM holdfast_job_step WHERE seq IN (
     WHERE ns = :ns AND lane = :lane AND state = :state AND NOT EXISTS (
       SELECT 1 FROM holdfast_parent AS parent
       WHERE parent.ns = :ns AND parent.lane = :lane AND parent.state = :state AND parent.seq = holdfast_archive.seq
-    ) AND seq <= (
-      SELECT seq FROM holdfast_archive INDEXED BY holdfast_archive_lane
-      WHERE ns = :ns AND lane = :lane AND state = :state ORDER BY seq DESC LIMIT 1 OFFSET :count
-    )
+    ) AND seq <= :last
     ORDER BY seq LIMIT iif((SELECT max(seq) FROM holdfast_job_step) IS NULL, 0, :limit)
   ) AS old CROSS JOIN holdfast_job_step AS step ON step.seq > old.seq << 14 AND step.seq < (old.seq + 1) << 14
 );
@@ -52,10 +40,7 @@ DELETE FROM holdfast_job_signal WHERE job_seq IN (
   WHERE ns = :ns AND lane = :lane AND state = :state AND NOT EXISTS (
     SELECT 1 FROM holdfast_parent AS parent
     WHERE parent.ns = :ns AND parent.lane = :lane AND parent.state = :state AND parent.seq = holdfast_archive.seq
-  ) AND seq <= (
-    SELECT seq FROM holdfast_archive INDEXED BY holdfast_archive_lane
-    WHERE ns = :ns AND lane = :lane AND state = :state ORDER BY seq DESC LIMIT 1 OFFSET :count
-  )
+  ) AND seq <= :last
   ORDER BY seq LIMIT iif((SELECT max(job_seq) FROM holdfast_job_signal) IS NULL, 0, :limit)
 );
 
@@ -64,9 +49,7 @@ DELETE FROM holdfast_archive WHERE seq IN (
   WHERE ns = :ns AND lane = :lane AND state = :state AND NOT EXISTS (
     SELECT 1 FROM holdfast_parent AS parent
     WHERE parent.ns = :ns AND parent.lane = :lane AND parent.state = :state AND parent.seq = holdfast_archive.seq
-  ) AND seq <= (
-    SELECT seq FROM holdfast_archive INDEXED BY holdfast_archive_lane
-    WHERE ns = :ns AND lane = :lane AND state = :state ORDER BY seq DESC LIMIT 1 OFFSET :count
-  )
+  ) AND seq <= :last
   ORDER BY seq LIMIT :limit
 )
+RETURNING seq
