@@ -52,8 +52,8 @@ function* turnAtOnce(
   })
   yield* noteLast(completes)
   const rows = yield* read<TurnRow>('job_turn', completes.map(completionRow), claimArgs(claim, claim.limit, false))
-  for (const [kind, i] of rows) {
-    const settlement = kind === ENDED && i !== null ? completes[i - 1] : undefined
+  for (const place of listIn(rows.find(([kind]) => kind === ENDED)?.[3] ?? null)) {
+    const settlement = completes[Number(place) - 1]
     if (settlement !== undefined) verdicts.set(settlement, 'applied')
   }
   // Those that did not end are told why.
@@ -198,7 +198,7 @@ interface Seen {
   readonly grant: Grant
 }
 
-const lanesIn = (text: string | null): readonly string[] => (text ? text.split('/') : [])
+const listIn = (text: string | null): readonly string[] => (text ? text.split('/') : [])
 
 function* claimOnce(args: Row): Plan<Seen> {
   return yield* readGrant(yield* read<TurnRow>('job_claim', [args]))
@@ -219,8 +219,8 @@ export function* readGrant(rows: readonly TurnRow[]): Plan<Seen> {
       if (job !== null) jobs.push({ ordinal: i ?? 0, job })
     } else if (kind === SEEN) {
       const [, , , , , blocked, moreReady] = row
-      limited = lanesIn(row[1])
-      apart = lanesIn(row[2])
+      limited = listIn(row[1])
+      apart = listIn(row[2])
       mixed = row[3]
       isBlocked = blocked === 1
       more = moreReady === 1

@@ -76,5 +76,6 @@ granted AS (
   ) WITH ORDINALITY AS input (seq, i)
   WHERE job.state || '' = 'queued'
 --@include by_seq
-  RETURNING job.*, input.i - 1 + $8::bigint AS ordinal
+  RETURNING job.seq, id, type, lane, payload, payload_bytes, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes, retry, timeout_ms,
+    deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at, recorded, input.i - 1 + $8::bigint AS ordinal
 )

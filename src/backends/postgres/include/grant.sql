@@ -10,7 +10,8 @@ SELECT 2, NULL, NULL,
       SELECT 1 FROM lane CROSS JOIN LATERAL (
         SELECT job.seq FROM holdfast.job AS job WHERE job.ns = $1 AND job.lane = lane.lane AND job.state = 'queued'
           AND NOT job.parked
-        ORDER BY job.priority DESC, job.run_at, job.seq LIMIT (SELECT count(*) + 1 FROM granted)
+-- From the end, where the first one is an answer.
+        ORDER BY job.priority, job.run_at DESC, job.seq DESC LIMIT (SELECT count(*) + 1 FROM granted)
       ) AS ready
       WHERE ready.seq NOT IN (SELECT seq FROM granted)
     )

@@ -17,7 +17,8 @@ ended AS (
   WHERE job.state || '' = 'running' AND job.token = input.token AND NOT job.recorded
     AND job.linked IS NULL AND job.replay_of IS NULL AND NOT EXISTS (SELECT FROM feed)
 --@include by_id
-  RETURNING job.*, clock.now, input.i, 'completed'::text AS "to", input.keep_ms, NULL::text AS outcome,
+-- What each reader of these rows asks first stands first: a row is taken apart up to the column that is wanted.
+  RETURNING input.keep_ms, input.i, job.*, clock.now, 'completed'::text AS "to", NULL::text AS outcome,
     NULL::text AS attempt_failure, input.duration_ms, NULL::text AS failure, NULL::text AS failure_if_none,
     NULL::integer AS new_crashes, NULL::text AS dlq_code, input.output, input.keep_output_ms, 1 AS keeps_token, NULL::json AS steps
 ),
@@ -25,6 +26,7 @@ ended AS (
 --@include claim
 --@include grant
 UNION ALL
-SELECT 0, ended.i, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL,
-  NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, ended.now
+-- One row names the places of all that ended.
+SELECT 0, NULL, NULL, string_agg(ended.i::text, '/'), NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL,
+  NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL
 FROM ended
