@@ -42,7 +42,7 @@ export function tellStory(output: Output, story: Explanation): void {
   if (story.schedule !== null)
     output.line(`  Made by the schedule ${story.schedule.id} for ${new Date(story.schedule.at).toISOString()}`)
   for (const { kind, text } of story.blockers) output.line('  ', { text: `${kind}: `, style: 'yellow' }, text)
-  output.line(`  Next: ${nextOf(story, startedAt + totalMs)}`)
+  if (story.replayedAs === undefined) output.line(`  Next: ${nextOf(story, startedAt + totalMs)}`)
   if (story.suggestedAction !== null) output.line(`  Advice: ${story.suggestedAction}`)
 }
 

@@ -6,8 +6,9 @@ import type { EnqueueRequest, JobPage, ListOptions, ReplayOptions } from '../con
 import { type Retention, retentionOf } from '../contract/retention.ts'
 import type { Clock } from '../core/clock.ts'
 import { parseFlag, refuseUnknown } from '../core/config.ts'
-import { HoldfastError } from '../core/errors.ts'
+import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { type AttemptRecord, isTerminal, type JobDefinition, type JobDetail, type JobId } from '../core/job.ts'
+import { onceIdOf } from '../core/replay-id.ts'
 import { type Explanation, explainJob } from '../explain/explain.ts'
 import { contextOf } from '../explain/explain-context.ts'
 import { checkTaken, takeJob, toTarget } from './enqueue.ts'
@@ -37,7 +38,7 @@ export interface JobOperationsContext extends EnqueueManyContext {
 }
 
 const CANCEL_OPTIONS = new Set(['force'])
-const REPLAY_OPTIONS = new Set(['queue', 'runAt', 'input', 'children', 'fromStep', 'resume'])
+const REPLAY_OPTIONS = new Set(['queue', 'runAt', 'input', 'children', 'fromStep', 'resume', 'once'])
 
 export class JobOperations {
   readonly #context: JobOperationsContext
@@ -55,21 +56,21 @@ export class JobOperations {
     return await this.#store(definition)
   }
 
-  #store(definition: JobDefinition): Promise<JobHandle> {
+  #store(definition: JobDefinition, resend = false): Promise<JobHandle> {
     const { on } = this.#context.spans
-    if (on === null) return this.#storeOne(definition)
-    return on.enqueue([definition], ([job = definition]) => this.#storeOne(job))
+    if (on === null) return this.#storeOne(definition, resend)
+    return on.enqueue([definition], ([job = definition]) => this.#storeOne(job, resend))
   }
 
   /** One that waits for others is noted under them first, and asks once more how they stand when it is stored. */
-  async #storeOne(definition: JobDefinition): Promise<JobHandle> {
+  async #storeOne(definition: JobDefinition, resend: boolean): Promise<JobHandle> {
     const { backend, linkNews } = this.#context
     let jobs: readonly JobDefinition[] = [definition]
     if (definition.after !== undefined) {
       requireIds(definition)
       jobs = await noteUnderParents([withParents(definition)], this.#context)
     }
-    const { results } = await backend.ask('job.enqueue', { jobs, resend: false })
+    const { results } = await backend.ask('job.enqueue', { jobs, resend })
     if (definition.after !== undefined) linkNews.ask(linksOf(jobs))
     return this.#handle(results[0])
   }
@@ -172,6 +173,9 @@ export class JobOperations {
   async replay(id: JobId, options: ReplayOptions = {}): Promise<JobHandle> {
     refuseUnknown(options, REPLAY_OPTIONS, 'options')
     const withChildren = parseFlag(options.children, 'children')
+    const isOnce = parseFlag(options.once, 'once')
+    if (isOnce && (withChildren || options.queue !== undefined))
+      throw invalidArgument('once', 'does not go with queue or children')
     const source = await this.#existing(id)
     if (!isTerminal(source.state)) {
       throw new HoldfastError('INVALID_STATE', `the job is ${source.state}; only an ended job can be replayed`, {
@@ -181,8 +185,15 @@ export class JobOperations {
     const steps = await takenOver(id, options, this.#context.backend)
     const [replay, ...others] = await replaysFrom(source, { ...options, children: withChildren }, this.#context)
     const first = { ...replay, ...steps }
+    if (isOnce) return this.#storeOnce({ ...first, id: onceIdOf(source) })
     if (others.length === 0) return this.#store(first)
     return this.#handle((await storeJobs([first, ...others], this.#context))[0])
+  }
+
+  /** Of two who find nothing at the same moment the store takes one, by the id. */
+  async #storeOnce(job: JobDefinition): Promise<JobHandle> {
+    const [state = null] = (await this.#context.backend.ask('job.states', { ids: [job.id] })).states
+    return state === null ? this.#store(job, true) : this.#handle({ outcome: 'deduplicated', id: job.id, state })
   }
 
   /** Makes a scheduled or retrying job ready now. Rejects with JOB_NOT_FOUND or INVALID_STATE. */

@@ -2,13 +2,12 @@
  * Replays under ids that are made of a mark and their source: whoever sends the same again, after an answer that was lost or from another process,
  * finds the first and adds nothing. Of dead letters that many are replayed at once the mark is the same for everybody.
  */
-import { createHash } from 'node:crypto'
 import { type BackendActor, weightOf } from '../actors/kernel/backend-actor.ts'
 import type { StoredJob } from '../backends/protocol/index.ts'
 import { chunksOf } from '../core/chunks.ts'
 import type { Clock } from '../core/clock.ts'
 import { isTerminal, type JobDefinition, type JobId } from '../core/job.ts'
-import { ulidOf } from '../core/random.ts'
+import { FOR_ALL, replayUlid } from '../core/replay-id.ts'
 import type { ReplayedOnce, ReplayOnceOptions } from '../dashboard/served.ts'
 import { requireAccepted } from './enqueue-refusal.ts'
 import { isJobId } from './job-id.ts'
@@ -70,18 +69,14 @@ async function replayOf(
   if (source === undefined) return 'gone'
   if (!isTerminal(source.state)) return 'open'
   const isForAll = askedAt !== undefined && source.state === 'dlq'
-  const hash = createHash('sha256')
-    .update(JSON.stringify([isForAll ? 'dlq' : mark, source.id]))
-    .digest()
   const at = runAt?.(index) ?? null
   const [job] = await replaysFrom(
     source,
     { ...options, ...(at !== null && { runAt: at }) },
-    // A time that is the same whoever asks, and whenever.
     {
       backend,
       clock,
-      definition: { payloadBytesMax, ulid: () => ulidOf(source.finishedAt ?? source.createdAt, hash) },
+      definition: { payloadBytesMax, ulid: () => replayUlid(source, isForAll ? FOR_ALL : mark) },
     },
   )
   return { ...job, ...(await takenOver(source.id, options, backend)) }

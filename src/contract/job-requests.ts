@@ -69,4 +69,9 @@ export interface ReplayOptions {
   readonly fromStep?: string
   /** Takes over all steps that went well, and does only the others. Default false. */
   readonly resume?: boolean
+  /**
+   * While a replay that was made so, or by a replay of many dead letters, is kept, gives that one (`deduplicated`) and makes no other. Not with `queue` or
+   * `children`. Default false.
+   */
+  readonly once?: boolean
 }

@@ -1,6 +1,6 @@
 /**
  * Randomness as the engine sees it, handed in from outside so that a seed reproduces a run, and the ids made from it.
- * Only this file touches `node:crypto`.
+ * Only this file takes randomness from `node:crypto`.
  */
 import { randomBytes } from 'node:crypto'
 import type { Clock } from './clock.ts'

@@ -1,5 +1,5 @@
 /** What somebody does to one job. A request that comes twice, by a double click or after an answer that was lost, acts once. */
-import { refuseUnknown } from '../core/config.ts'
+import { parseFlag, refuseUnknown } from '../core/config.ts'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import type { JobId } from '../core/job.ts'
 import { reviveEdited, toJson } from '../core/json-value.ts'
@@ -10,7 +10,7 @@ import type { JobAct, JobActed } from './job-api.ts'
 import { Requests, requestIdOf } from './once.ts'
 import type { Served } from './served.ts'
 
-const KNOWN = new Set(['requestId', 'input', 'queue', 'runAt', 'force', 'fromStep', 'resume', 'name', 'value'])
+const KNOWN = new Set(['requestId', 'input', 'queue', 'runAt', 'force', 'fromStep', 'resume', 'once', 'name', 'value'])
 
 type Acted = Pick<JobActed, 'outcome' | 'id'>
 type Act = (asked: Asked, id: JobId, act: JobAct) => Promise<Acted>
@@ -39,14 +39,19 @@ async function replay(asked: Asked, id: JobId, { requestId, queue, runAt, ...act
   const { served, access } = asked
   if (queue !== undefined && access.lanes !== null && !access.lanes.includes(queue))
     throw invalidArgument('queue', 'expected one of the lanes that you may see')
-  const [made] = await served.replayOnce([id], {
-    mark: `request ${requestId}`,
+  const options = {
     ...(queue !== undefined && { queue }),
-    ...(runAt !== undefined && { runAt: () => runAt }),
     ...(act.fromStep !== undefined && { fromStep: act.fromStep }),
     ...(act.resume !== undefined && { resume: act.resume }),
     ...('input' in act && { input: await edited(asked, id, act.input) }),
-  })
+  }
+  const [made] = parseFlag(act.once, 'once')
+    ? [await served.replay(id, { ...options, once: true, ...(runAt !== undefined && { runAt }) })]
+    : await served.replayOnce([id], {
+        ...options,
+        mark: `request ${requestId}`,
+        ...(runAt !== undefined && { runAt: () => runAt }),
+      })
   if (made === 'open')
     throw new HoldfastError('INVALID_STATE', 'the job has not ended; only an ended job can be replayed', {
       details: { jobId: id },

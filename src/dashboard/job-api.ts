@@ -136,6 +136,7 @@ export interface JobAct {
   readonly runAt?: number
   readonly fromStep?: string
   readonly resume?: boolean
+  readonly once?: boolean
   /** Of `signal`. */
   readonly name?: string
   readonly value?: unknown

@@ -89,7 +89,7 @@ export interface ServedCalls {
 }
 
 /** Of a replay that is asked for more than once. */
-export interface ReplayOnceOptions extends Omit<ReplayOptions, 'children' | 'runAt'> {
+export interface ReplayOnceOptions extends Omit<ReplayOptions, 'children' | 'runAt' | 'once'> {
   /** The same for the same wish. */
   readonly mark: string
   /** A dead letter that was replayed with this before then, by whatever wish, gets no other job while that one is kept. */

@@ -37,6 +37,8 @@ export interface ExplainContext {
   readonly head?: Head
   /** What a job still waits for; absent: nothing, or it is not known. */
   readonly parents?: readonly JobRelative[]
+  /** Of a dead letter; absent: no replay is known. */
+  readonly replayedAs?: JobRelative
   /** It was enqueued behind others, whether or not they have ended. */
   readonly hasParents?: boolean
   /** How many jobs wait for this one, or did; absent: none. */

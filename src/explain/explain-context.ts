@@ -3,6 +3,7 @@ import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { StoredJob, Topic } from '../backends/protocol/index.ts'
 import { type AttemptRecord, isTerminal, type JobId, type JobRelative } from '../core/job.ts'
 import { originOf } from '../core/origin.ts'
+import { onceIdOf } from '../core/replay-id.ts'
 import { partitionsBefore } from '../partitions/partition.ts'
 import { infosOf, seenWorkers } from '../worker/worker-list.ts'
 import type { ExplainContext, Head } from './blockers.ts'
@@ -22,7 +23,9 @@ export async function contextOf(
   const { nowMs } = await backend.ask('store.health', {})
   const { openParents = [], children } = job
   const parents = openParents.length === 0 ? null : await known(standingOf(openParents, backend))
+  const replay = job.state === 'dlq' ? (await known(standingOf([onceIdOf(job)], backend)))?.[0] : undefined
   const relatives = {
+    ...(replay?.state != null && { replayedAs: replay }),
     ...(parents !== null && { parents }),
     hasParents: originOf(job.metadata)?.parents !== undefined,
     ...(children !== undefined && { children: children.count }),

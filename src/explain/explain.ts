@@ -10,6 +10,7 @@ import {
   isTerminal,
   type JobId,
   type JobRecord,
+  type JobRelative,
   type JobState,
 } from '../core/job.ts'
 import { type Blocker, blockersOf, type ExplainContext, span } from './blockers.ts'
@@ -66,6 +67,8 @@ export interface Explanation {
   readonly lastError: Failure | null
   readonly dlqCode: string | null
   readonly replayOf: JobId | null
+  /** Of a dead letter: its replay, where that was made with `once`, as dashboard and command line do, and is still kept. */
+  readonly replayedAs?: JobRelative
   /** The schedule that made it, and the tick that it is for; null: none did. */
   readonly schedule: { readonly id: string; readonly at: number } | null
   /** Somebody asked for its cancellation while it ran. */
@@ -108,7 +111,7 @@ const SUGGESTIONS: Readonly<Record<string, string>> = {
 }
 
 export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], context: ExplainContext): Explanation {
-  const { nowMs, steps } = context
+  const { nowMs, steps, replayedAs } = context
   const blockers = blockersOf(job, context)
   const processingMs = attempts.reduce(
     (sum, attempt) => sum + inHandlerMs(attempt, nowMs),
@@ -131,18 +134,24 @@ export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], c
     lastError: job.lastFailure,
     dlqCode: job.dlqCode,
     replayOf: job.replayOf,
+    ...(replayedAs !== undefined && { replayedAs }),
     schedule: scheduleOf(job),
     cancelRequested: job.cancelRequested,
     traceId: job.traceId,
     durations: { totalMs, processingMs, waitingMs: Math.max(0, totalMs - processingMs) },
     nextAction: nextActionOf(job, context),
     blockers,
-    suggestedAction: stepAdvice(job, steps, advice),
+    suggestedAction: replayedAs === undefined ? stepAdvice(job, steps, advice) : replayedText(replayedAs),
     children: context.children ?? 0,
     events: eventsOf(job, attempts, context),
     ...(steps !== undefined && { steps }),
     summary: `${summaryOf(job, context, blockers)}${stepsText(steps, nowMs)}${childrenText(job, context)}`,
   }
+}
+
+function replayedText({ id, state }: JobRelative): string {
+  if (state === 'completed') return `It was replayed as ${id}, which completed; this one can be removed.`
+  return `It was replayed as ${id}, which is ${state === 'dlq' ? 'a dead letter too' : state}; look at that one.`
 }
 
 const scheduleOf = ({ scheduleId: id, scheduledFor: at }: JobRecord): Explanation['schedule'] =>

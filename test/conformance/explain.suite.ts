@@ -135,6 +135,10 @@ export function explainSuite({ harness }: SuiteContext): void {
       expect(dead.suggestedAction).toMatch(/replay/)
       const replayed = await hf.replay(job.id)
       expect(await explainChecked(hf, replayed.id)).toMatchObject({ replayOf: job.id, attempts: 0, workers: [] })
+      const [one, same] = await Promise.all([hf.replay(job.id, { once: true }), hf.replay(job.id, { once: true })])
+      expect(same.id).toBe(one.id)
+      expect((await hf.list({ state: 'queued' })).jobs).toHaveLength(2)
+      expect((await hf.explain(job.id))?.replayedAs).toEqual({ id: one.id, state: 'queued' })
     })
 
     it('128 jobs that ended are explained', async () => {

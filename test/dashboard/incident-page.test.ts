@@ -99,6 +99,8 @@ test('by thumb a dead letter is found and replayed, once for a double press; its
   await replay.evaluate((button) => [button.click(), button.click()])
   await page.locator('h1 .state.is-queued').waitFor()
   expect((await hf.list({})).jobs.filter(({ replayOf }) => replayOf === ids.patient)).toHaveLength(1)
+  await page.goBack()
+  await page.getByRole('link', { name: 'Open the replay' }).waitFor()
 })
 
 test('a hidden page asks nothing, and goes on when it is seen again', async () => {

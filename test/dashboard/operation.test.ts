@@ -112,6 +112,28 @@ describe('POST operations', () => {
     expect([replays.get(id), replays.get(again.id)]).toEqual([1, 1])
   })
 
+  test('skips a dead letter that was replayed alone with once, whose explanation names the replay', async () => {
+    const { client } = here
+    const [id = '', other = ''] = await deadLetters(here, 2, 'alone')
+    const once = () => client.replay(id, { once: true })
+    const [first] = await Promise.all([once(), once()])
+    expect(await once()).toMatchObject({ id: first.id, deduplicated: true })
+    const asked = { params: { lane: 'alone', id: id.slice(-26) }, body: { requestId: 'alone', once: true } }
+    expect(await ask(here.served, 'POST jobs/:lane/:id/replay', asked)).toMatchObject({ id: first.id })
+    expect(await client.explain(id)).toMatchObject({
+      replayedAs: { id: first.id, state: 'queued' },
+      suggestedAction: expect.stringContaining(first.id),
+    })
+    expect(await client.explain(other)).not.toHaveProperty('replayedAs')
+    await passed(here)
+    const wish = { action: 'replay', filter: { lane: 'alone', states: ['dlq'] } }
+    expect(await ended(here, await operate(here, wish))).toMatchObject({ done: 1, skipped: 1 })
+    await Promise.all([client.replay(other), client.replay(other)])
+    const replays = await replaysIn(here)
+    expect([replays.get(id), replays.get(other)]).toEqual([1, 3])
+    expect(await failureOf(client.replay(id, { once: true, queue: 'x' }))).toMatchObject({ code: 'INVALID_ARGUMENT' })
+  })
+
   test('cancels, makes ready and removes by filter or by id', async () => {
     const wait = (type: string) => here.client.enqueue(type, null, { queue: 'later', delay: '1h' })
     const jobs = await Promise.all([wait('a'), wait('a'), wait('b')])

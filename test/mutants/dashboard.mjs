@@ -21,15 +21,15 @@ export const DASHBOARD_MUTANTS = [
   {
     name: 'dashboard-replays-again',
     file: 'src/client/replay-once.js',
-    find: "JSON.stringify([isForAll ? 'dlq' : mark, source.id])",
-    replace: "JSON.stringify([isForAll ? 'dlq' : mark, source.id, clock.monotonic()])",
+    find: 'isForAll ? FOR_ALL : mark',
+    replace: '(isForAll ? FOR_ALL : mark) + clock.monotonic()',
     suites: ['test/dashboard/job-acts.test.ts'],
     only: 'asked for twice',
   },
   {
     name: 'dashboard-replays-dead-letters-for-each-who-asks',
     file: 'src/client/replay-once.js',
-    find: "isForAll ? 'dlq' : mark",
+    find: 'isForAll ? FOR_ALL : mark',
     replace: 'mark',
     suites: ['test/dashboard/operation.test.ts'],
     only: 'replays no dead letter again',

@@ -53,7 +53,11 @@ export const replayCommand: Command = {
     const result = await withJob(context, async (store, replayOf) => {
       const replaced = input && { input: await inputInstead(store, replayOf, input.given) }
       await warnOfTwin(context, store, options.queue)
-      const { id } = await store.replay(replayOf, { ...options, ...replaced, children })
+      const { state, replayedAs } = (await store.explain(replayOf)) ?? {}
+      if (replayedAs !== undefined) context.warn(`it was replayed before, as ${replayedAs.id}; this is one more`)
+      // So that `dlq --replay` finds it.
+      const once = state === 'dlq' && replayedAs === undefined && !children && options.queue === undefined
+      const { id } = await store.replay(replayOf, { ...options, ...replaced, children, once })
       return { id, replayOf }
     })
     output.result(result, () => output.line({ text: result.id, style: 'id' }))

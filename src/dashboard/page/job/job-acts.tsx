@@ -15,7 +15,10 @@ import { go, jobPath } from '../place.ts'
 const apiOf = (id: JobId): string => jobPath(id).slice(1)
 
 export async function replay(id: JobId, options: Pick<JobAct, 'input' | 'fromStep' | 'resume'> = {}): Promise<void> {
-  const { id: replayId } = await act<JobActed>(`${apiOf(id)}/replay`, options)
+  // The first replay of a dead letter is the one that a replay of many finds; who asks for another means it.
+  const { state, replayedAs } = (await askOnce<Job>(apiOf(id))).explanation
+  const once = state === 'dlq' && replayedAs === undefined
+  const { id: replayId } = await act<JobActed>(`${apiOf(id)}/replay`, { ...options, once })
   if (replayId === null) return
   go(jobPath(replayId))
   tell('Replayed: this is the new job. The old one stays as it was.')
@@ -212,14 +215,14 @@ export function JobActs({ job: found }: { job: Job }) {
   }
   useKeys(keys)
   const more: Choice[] = can.remove ? [{ label: 'Remove…', does: () => askToRemove(id), isDangerous: true }] : []
-  const isDead = state === 'dlq'
+  const wantsReplay = state === 'dlq' && explanation.replayedAs === undefined
   return (
     <>
       {explanation.steps !== undefined && <StepActs job={found} />}
       {can.replay && (
         <Act
           label={done > 0 ? 'Replay all steps' : 'Replay'}
-          kind={isDead && done === 0 ? 'main' : 'plain'}
+          kind={wantsReplay && done === 0 ? 'main' : 'plain'}
           does={() => replay(id)}
         />
       )}

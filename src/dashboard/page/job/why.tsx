@@ -18,7 +18,7 @@ const COMMAND = /\s*\((?:holdfast|failHead|children)\b(?:\\'|'[^']*'|[^)'\\])*\)
 const UNTIL = /(?<= now and until )\d{4}-\d\d-\d\dT[\d:]{8}Z(?= at most)/
 
 export function Why({ job: { job, explanation, parents, cause } }: { job: Job }) {
-  const { summary, suggestedAction, steps } = explanation
+  const { summary, suggestedAction, steps, replayedAs } = explanation
   // Of one that waits in its handler the summary says when it is due.
   const isAsleep = job.state === 'scheduled' && steps?.waits[0] !== undefined
   const blockers = explanation.blockers.filter(({ kind }) => !isAsleep || kind !== 'not_due')
@@ -50,6 +50,7 @@ export function Why({ job: { job, explanation, parents, cause } }: { job: Job })
           <dt>Do</dt>
           <dd>
             {suggestedAction !== null && <Text>{suggestedAction.replace(COMMAND, '')}</Text>}{' '}
+            {replayedAs !== undefined && <>{link(jobPath(replayedAs.id), 'Open the replay')} </>}
             {jobLinks(failed.map(({ id }) => id))}
             {cause !== null && <a href={to(path('dead', cause))}>All that failed like it</a>}
           </dd>
