@@ -35,9 +35,12 @@ type Found = Verdict & { readonly weight: number }
 
 export function verdictsOf(facts: Facts): readonly Verdict[] {
   const series = byLane(facts.minutes)
+  const together = failingTogether(facts.lanes.map(({ lane }) => attemptsIn(series.get(lane) ?? [], facts.nowMs)))
   const found = [
     ...facts.lanes.flatMap((row) => ofLane(row, { ...facts, minutes: series.get(row.lane) ?? [] })),
-    ...failingTogether(facts.lanes.map(({ lane }) => attemptsIn(series.get(lane) ?? [], facts.nowMs))),
+    ...(together.length > 0
+      ? together
+      : facts.lanes.flatMap((row) => dying(row, series.get(row.lane) ?? [], facts.nowMs))),
     ...facts.workers.flatMap((worker) => ofWorker(worker, facts)),
     ...facts.topics.flatMap(ofTopic),
     ...facts.schedules.flatMap((schedule) => ofSchedule(schedule, facts)),
@@ -52,6 +55,7 @@ const waiting = ({ count, isMore }: Count): string =>
   `${number(count)}${isMore ? '+' : ''} ${count === 1 ? 'waits' : 'wait'}`
 const open = (label: string, to: string) => ({ kind: 'open', label, to }) as const
 const laneAct = (lane: string) => open('Open', `/lanes/${encodeURIComponent(lane)}`)
+const causeActs = (lane: string) => [open('Causes', `/dead?lane=${encodeURIComponent(lane)}`), laneAct(lane)]
 
 /** `minutes` are of this lane. Nothing else is said of one that cannot run at all. */
 function ofLane(row: LaneRow, facts: Facts): readonly Found[] {
@@ -136,8 +140,11 @@ interface Attempts {
   readonly failed: number
 }
 
+const recentIn = (minutes: readonly SeriesBucket[], nowMs: number) =>
+  sumOf(minutes.filter(({ at }) => at >= nowMs - FAILING.withinMs))
+
 function attemptsIn(minutes: readonly SeriesBucket[], nowMs: number): Attempts {
-  const sum = sumOf(minutes.filter(({ at }) => at >= nowMs - FAILING.withinMs))
+  const sum = recentIn(minutes, nowMs)
   return { all: endedIn(sum) + outcomeIn(sum, 'failed'), failed: failedIn(sum) }
 }
 
@@ -151,7 +158,17 @@ const failures = (subject: string, { all, failed }: Attempts, acts: Verdict['act
 function failing({ lane }: LaneRow, { minutes, nowMs }: Facts): readonly Found[] {
   const attempts = attemptsIn(minutes, nowMs)
   if (!isFailing(attempts)) return []
-  return [failures(lane, attempts, [open('Causes', `/dead?lane=${encodeURIComponent(lane)}`), laneAct(lane)])]
+  return [failures(lane, attempts, causeActs(lane))]
+}
+
+/** A quiet lane never has attempts enough to be failing. This ends when the dead letters are removed, or their replays complete. */
+function dying({ lane, counts }: LaneRow, minutes: readonly SeriesBucket[], nowMs: number): readonly Found[] {
+  if (counts.dlq.count === 0 || isFailing(attemptsIn(minutes, nowMs))) return []
+  const sum = recentIn(minutes, nowMs)
+  const [dead, all] = [outcomeIn(sum, 'dlq'), endedIn(sum)]
+  if (dead <= FAILING.share * all) return []
+  const text = `${dead} of ${all} ${all === 1 ? 'job' : 'jobs'} failed for good within ${span(FAILING.withinMs)}`
+  return [{ level: 'warn', kind: 'failing', subject: lane, weight: dead, text, acts: causeActs(lane) }]
 }
 
 /** Failures that are spread so thin that no lane has enough of them. */

@@ -28,6 +28,7 @@ const ended = (type: string, outcomes: Partial<Record<SeriesOutcome, number>>): 
 interface Given extends Partial<Pick<Facts, 'topics' | 'schedules' | 'workers' | 'minutes'>> {
   readonly queued?: number
   readonly retrying?: number
+  readonly dead?: number
   readonly held?: number
   readonly oldestMs?: number
   readonly policy?: Partial<Situation['policies'][number]>
@@ -50,7 +51,7 @@ function said(given: Given): readonly Verdict[] {
   const stats = {
     lane: 'mail',
     paused: false,
-    counts: { ...NONE, queued, retry_wait: retrying },
+    counts: { ...NONE, queued, retry_wait: retrying, dlq: given.dead ?? 0 },
     oldestReadyMs: queued > 0 ? oldestMs : null,
   }
   const lanes = laneRows({ nowMs: NOW, lanes: [stats], policies, workers, minutes, growth: () => growth })
@@ -138,6 +139,12 @@ test.each<[string, Given, string | null]>([
     { minutes: [ended('send', { completed: 10, failed: 20, dlq: 10 })] },
     'bad failing mail: 30 of 40 attempts failed within 10 min',
   ],
+  [
+    'all of a few jobs die',
+    { dead: 4, minutes: [ended('send', { dlq: 4 })] },
+    'warn failing mail: 4 of 4 jobs failed for good within 10 min',
+  ],
+  ['a few died, and their replays completed', { dead: 4, minutes: [ended('send', { dlq: 4, completed: 4 })] }, null],
   ['some attempts fail', { minutes: [ended('send', { completed: 30, failed: 10 })] }, null],
   [
     'a worker that died at work',

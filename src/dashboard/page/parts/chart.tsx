@@ -13,6 +13,8 @@ export interface ChartProps {
   readonly title: string
   readonly data: ChartData
   readonly says: (value: number) => string
+  /** Behind the value at the end of a line, where that could be taken for a count. */
+  readonly unit?: string
   /** Marked at their time, such as when a release was first seen. */
   readonly marks?: readonly { readonly name: string; readonly at: number }[]
   readonly onSpan?: (from: number, until: number) => void
@@ -128,7 +130,15 @@ function optionsOf(names: readonly string[], says: ChartProps['says'], hooks: uP
   }
 }
 
-export function Chart({ Plot, title, data, says, marks, onSpan }: ChartProps & { readonly Plot: typeof uPlot }) {
+export function Chart({
+  Plot,
+  title,
+  data,
+  says,
+  unit = '',
+  marks,
+  onSpan,
+}: ChartProps & { readonly Plot: typeof uPlot }) {
   const frame = useRef<HTMLDivElement>(null)
   const names = useRef<(HTMLElement | null)[]>([])
   const plot = useRef<uPlot | null>(null)
@@ -185,7 +195,8 @@ export function Chart({ Plot, title, data, says, marks, onSpan }: ChartProps & {
                 }}
                 style={{ color: `var(${colourOf(name, index)})` }}
               >
-                <span class="line-name">{name}</span> <b>{value === null || value === undefined ? '–' : says(value)}</b>
+                <span class="line-name">{name}</span>{' '}
+                <b>{value === null || value === undefined ? '–' : says(value) + unit}</b>
               </li>
             )
           })}

@@ -42,7 +42,7 @@ export function LaneScreen({ params }: ScreenProps) {
             <Story detail={detail} />
             <Counts lane={detail.lane} />
             <div class="charts">
-              <LazyChart title="Ended a second" data={detail.chart} says={rate} />
+              <LazyChart title="Ended a second" data={detail.chart} says={rate} unit="/s" />
             </div>
             <div class="columns is-two">
               <LaneLimits detail={detail} />

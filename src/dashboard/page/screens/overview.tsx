@@ -112,7 +112,7 @@ function Charts({ overview, hours }: { overview: Overview; hours: number }) {
           </a>
         ))}
       </nav>
-      <LazyChart title="Ended a second" data={charts.ended} says={rate} marks={releases} />
+      <LazyChart title="Ended a second" data={charts.ended} says={rate} unit="/s" marks={releases} />
       <LazyChart title="Wait for a start" data={charts.wait} says={span} marks={releases} />
       <LazyChart title="Ready, by lane" data={charts.ready} says={short} marks={releases} />
     </section>
