@@ -309,6 +309,17 @@ it.each(KINDS)('S17 what a handler in a %s writes is passed on up to a limit, an
   expect(stdout.length + stderr.length).toBeLessThan(66 * 1024)
 })
 
+it.each(KINDS)('a %s has source maps when its worker has', async (isolation) => {
+  const before = process.sourceMapsEnabled
+  process.setSourceMapsEnabled(true)
+  try {
+    const pool = await opened({ isolation })
+    expect(output(await pool.act('limits'))).toMatchObject({ flags: expect.arrayContaining(['--enable-source-maps']) })
+  } finally {
+    process.setSourceMapsEnabled(before)
+  }
+})
+
 it('S17 a thread has the limits that it was given', async () => {
   const pool = await opened({ maxHeapMb: 64, maxYoungHeapMb: 12, stackMb: 2 })
   const { threads, flags } = output(await pool.act('limits')) as { threads: object; flags: string[] }

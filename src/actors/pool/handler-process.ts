@@ -15,7 +15,7 @@ import { type WorkerRole, workerFile } from '../../worker-file.ts'
 import { isThreadMessage, serveMessage } from './module-calls.ts'
 import type { HostOptions } from './module-host.ts'
 import { OutputTap } from './output-tap.ts'
-import { handlerEnvironment } from './thread-environment.ts'
+import { handlerEnvironment, inheritedFlags } from './thread-environment.ts'
 import { type PoolRun, runMessage } from './thread-run.ts'
 
 /** Windows has no groups of processes, and would open a window. */
@@ -40,6 +40,7 @@ type ProcessOptions = Pick<HostOptions, 'isolation' | 'hrefs' | 'timers'>
 
 function nodeOptions({ maxHeapMb, maxYoungHeapMb, stackMb }: Isolation): string[] {
   return [
+    ...inheritedFlags(),
     ...(maxHeapMb === null ? [] : [`--max-old-space-size=${maxHeapMb}`]),
     // A young generation is three semi-spaces.
     ...(maxYoungHeapMb === null ? [] : [`--max-semi-space-size=${Math.max(1, Math.floor(maxYoungHeapMb / 3))}`]),

@@ -14,3 +14,6 @@ export function handlerEnvironment(environment: NodeJS.ProcessEnv): NodeJS.Proce
   )
   return Object.fromEntries(kept)
 }
+
+/** Of the flags of Node only this one is passed on: others would open a port again, or load what is meant for the main thread. */
+export const inheritedFlags = (): string[] => (process.sourceMapsEnabled ? ['--enable-source-maps'] : [])

@@ -21,7 +21,7 @@ import {
   STOP_DEADLINE_MS,
   unsendableInput,
 } from './module-host.ts'
-import { handlerEnvironment } from './thread-environment.ts'
+import { handlerEnvironment, inheritedFlags } from './thread-environment.ts'
 import { ThreadLinks } from './thread-link.ts'
 import { crashOf, PoolRun, runMessage, takenBack } from './thread-run.ts'
 
@@ -67,7 +67,7 @@ export class ThreadHost extends ModuleHost {
       atomics: 'disabled',
       idleTimeout: isolation.idleTimeoutMs ?? IDLE_MS,
       recordTiming: false,
-      execArgv: [],
+      execArgv: inheritedFlags(),
       env: handlerEnvironment(process.env),
       workerData: { modules: hrefs } satisfies ThreadData,
       loadBalancer: this.#choose,
