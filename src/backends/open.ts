@@ -1,7 +1,7 @@
 /** From a URL to a backend. A store's own code, and its driver, is loaded only when its URL is opened. */
 import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { HoldfastError, invalidArgument } from '../core/errors.ts'
+import { type HoldfastError, invalidArgument } from '../core/errors.ts'
 import type { Backend, BackendOptions } from './backend.ts'
 import { MemoryBackend } from './memory/backend.ts'
 import { withPg } from './package-advice.ts'
@@ -11,6 +11,7 @@ import { isPostgresUrl, parsePostgresUrl } from './postgres/url.ts'
 import type { ClientOptions } from './redis/client-options.ts'
 import type { RedisLocation } from './redis/location.ts'
 import { isRedisUrl, parseRedisUrl } from './redis/url.ts'
+import { refuseUrl } from './url-part.ts'
 
 export type StoreLocation =
   | { readonly kind: 'memory'; readonly name: string }
@@ -25,7 +26,7 @@ const SCHEMES =
   'memory:, sqlite:PATH, sqlite::memory:, postgres://HOST/DATABASE, redis://HOST:PORT, rediss:, redis+cluster://, redis+sentinel://'
 
 function refuse(problem: string): HoldfastError {
-  return new HoldfastError('INVALID_URL', `url: ${problem}; known are ${SCHEMES}`, { details: { field: 'url' } })
+  return refuseUrl(`${problem}; known are ${SCHEMES}`)
 }
 
 /** Reads a store URL. Throws INVALID_URL; the URL itself is never repeated in the message, since it may hold a password. */
@@ -35,7 +36,7 @@ export function parseStoreUrl(given: unknown): StoreLocation {
   if (url === 'memory' || url === 'in-memory') return { kind: 'memory', name: '' }
   if (isRedisUrl(url)) return { kind: 'redis', location: parseRedisUrl(url) }
   if (isPostgresUrl(url)) return { kind: 'postgres', location: parsePostgresUrl(url) }
-  const scheme = /^([a-z+]+):/i.exec(url)?.[1]?.toLowerCase()
+  const scheme = /^([a-z][a-z\d+-]*):/i.exec(url)?.[1]?.toLowerCase()
   if (scheme === undefined) throw refuse('no scheme')
   const rest = url.slice(scheme.length + 1)
   if (scheme === 'memory') return { kind: 'memory', name: rest.replace(/^\/\//, '') }
@@ -56,10 +57,11 @@ function parseSqlite(rest: string): StoreLocation {
   const path = location.replace(/^\/\//, '')
   const parameters = new URLSearchParams(query)
   const mode = parameters.get('mode') ?? 'rwc'
-  for (const name of parameters.keys()) if (name !== 'mode') throw refuse(`unknown parameter '${name}'`)
-  if (mode !== 'rwc' && mode !== 'rw' && mode !== 'ro') throw refuse("mode must be one of 'rwc', 'rw', 'ro'")
-  if (path === '') throw refuse('sqlite: needs a path, or sqlite::memory:')
-  if (path.includes('\0')) throw refuse('the path has a NUL character')
+  for (const name of parameters.keys())
+    if (name !== 'mode') throw refuseUrl(`unknown parameter '${name}'; sqlite: knows only mode`)
+  if (mode !== 'rwc' && mode !== 'rw' && mode !== 'ro') throw refuseUrl("mode must be one of 'rwc', 'rw', 'ro'")
+  if (path === '') throw refuseUrl('sqlite: needs a path, or sqlite::memory:')
+  if (path.includes('\0')) throw refuseUrl('the path has a NUL character')
   return { kind: 'sqlite', path, mode }
 }
 

@@ -119,6 +119,8 @@ describe('bad stores', () => {
   it.each<[string, RegExp]>([
     ['mysql://root:s3cret@host/db', /unknown scheme 'mysql:'/],
     ['jobs.db', /url: no scheme/],
+    ['sqlite3:x.db', /unknown scheme 'sqlite3:'/],
+    ['sqlite:x.db?bogus=1', /'bogus'; sqlite: knows only mode(?!;)/],
     ['sqlite:', /needs a path/],
     ['sqlite:x.db?mode=append', /mode must be one of/],
   ])('%s', (url, says) => expectRefusal(['jobs', '--url', url], says))

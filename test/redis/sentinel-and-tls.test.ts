@@ -123,6 +123,8 @@ describe('a server behind TLS', () => {
       expect(unencrypted.message).toContain('rediss://')
       const tooMuch = open(`rediss://localhost:${server.port}`, { openDeadlineMs: 300, callTimeoutMs: 200 })
       expect((await failureOf(tooMuch)).message).toContain('use redis://')
+      const beforeFirstTryEnds = open(`rediss://localhost:${server.port}`, { openDeadlineMs: 100 })
+      expect((await failureOf(beforeFirstTryEnds)).message).toContain('use redis://')
       expect(await failureOf(open(`rediss://h?ca=${folder}/none`))).toMatchObject({ code: 'INVALID_URL' })
     } finally {
       await server.stop()

@@ -4,7 +4,7 @@ import { systemTimers, type Timers, withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type { BackendOptions } from '../backend.ts'
 import { Cluster } from './cluster.ts'
-import { isFinal } from './errors.ts'
+import { isFinal, NO_TLS_HINT } from './errors.ts'
 import type { RedisLocation } from './location.ts'
 import type { ServerReport } from './server-facts.ts'
 import type { RedisServers } from './servers.ts'
@@ -42,7 +42,7 @@ export async function openServers(location: RedisLocation, options: ServersOptio
   const servers: Opening =
     trusted.topology === 'cluster' ? new Cluster(trusted, wiring) : new Standalone(trusted, wiring)
   try {
-    settings.atOpening(await untilConnected(servers, wiring, options.openDeadlineMs))
+    settings.atOpening(await untilConnected(servers, wiring, options.openDeadlineMs, trusted))
     return servers
   } catch (error) {
     await servers.close()
@@ -54,9 +54,10 @@ async function untilConnected(
   servers: Opening,
   { clock, timers }: Wiring,
   timeoutMs: number,
+  { driver }: RedisLocation,
 ): Promise<readonly ServerReport[]> {
   const untilMs = clock.monotonic() + timeoutMs
-  const late = new Error('the server did not answer')
+  const late = new Error(`the server did not answer${driver.tls === undefined ? '' : NO_TLS_HINT}`)
   let last: Error = late
   for (;;) {
     try {
