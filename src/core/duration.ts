@@ -34,10 +34,13 @@ const SPOKEN = new RegExp(String.raw`^\s*${PARTS.join('')}$`, 'i')
 const ISO = new RegExp(`^P(?:${COUNT}W)?(?:${COUNT}D)?(?:T(?:${COUNT}H)?(?:${COUNT}M)?(?:${COUNT}S)?)?$`, 'i')
 /** Some write months so. */
 const CAPITAL_M = /^[\d.\s]+M\s*$/
+/** Only between a unit and the next count: `1,5h` is no duration. */
+const JOINT = /(?<=[a-z])(?:,\s*(?:and\s+)?|\s+and\s+)(?=\.?\d)/gi
+const WITHOUT_UNIT = /^\d{1,16}(?:\.\d{1,16})?$/
 
 /** NaN: it is no duration. */
 function readText(text: string): number {
-  const match = CAPITAL_M.test(text) ? null : (ISO.exec(text) ?? SPOKEN.exec(text))
+  const match = CAPITAL_M.test(text) ? null : (ISO.exec(text) ?? SPOKEN.exec(text.replace(JOINT, ' ')))
   const counts = match?.slice(1) ?? []
   if (counts.every((count) => count === undefined)) return Number.NaN
   return counts.reduce((sum, count, index) => sum + Number(count ?? 0) * (UNITS[index]?.ms ?? 0), 0)
@@ -58,9 +61,13 @@ export function parseSpan(value: unknown, field: string, limitMs: number, word?:
   const written = writtenForm(value)
   const ms = typeof written === 'string' ? readText(written) : written
   if (typeof ms === 'number' && ms >= 0 && ms <= LIMITS.durationMs) return Math.round(ms) || Math.ceil(ms)
+  const count = typeof written === 'string' ? written.trim() : ''
+  const expected = WITHOUT_UNIT.test(count)
+    ? `a unit, such as '${count}s' or '${count}ms'`
+    : `milliseconds from 0 to ${Math.floor(limitMs / YEAR_MS)} years, or text in weeks, days, hours, minutes, seconds or ms such as '30s', '5 minutes' or '1h30m'`
   throw new HoldfastError(
     'INVALID_DURATION',
-    `${field}: expected milliseconds from 0 to ${Math.floor(limitMs / YEAR_MS)} years, or text in weeks, days, hours, minutes, seconds or ms such as '30s', '5 minutes' or '1h30m'${word === undefined ? '' : `, or '${word}'`}; got ${show(written)}`,
+    `${field}: expected ${expected}${word === undefined ? '' : `, or '${word}'`}; got ${show(written)}`,
     { details: { field, limitMs } },
   )
 }

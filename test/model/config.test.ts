@@ -35,6 +35,10 @@ function read<T>(parse: () => T, field = 'field'): T | string {
 }
 
 describe('durations', () => {
+  test('digits alone are asked for their unit', () => {
+    expect(() => parseDuration('30')).toThrow("expected a unit, such as '30s' or '30ms'")
+  })
+
   test('text of a number and a unit is that many milliseconds', () => {
     const unit = fc.constantFrom(...(Object.keys(UNITS) as (keyof typeof UNITS)[]))
     fc.assert(
@@ -53,6 +57,8 @@ describe('durations', () => {
       ' 5 Min ': 5 * minute,
       '1h30m': 90 * minute,
       '1 hour 30 minutes': 90 * minute,
+      '1 hour, 30 minutes': 90 * minute,
+      '1 hour and 30 minutes': 90 * minute,
       '1w': 7 * 1_440 * minute,
       '2 days 12h': 60 * 60 * minute,
       '.5s': 500,
@@ -90,6 +96,8 @@ describe('durations', () => {
     'P1Y',
     '-PT5M',
     '1s1s',
+    '1,5h',
+    '1h,',
     'Infinityms',
     '٣s',
     '1_000ms',
