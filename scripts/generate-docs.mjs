@@ -86,7 +86,9 @@ ${rows.join('\n')}
 ## Codes of failed attempts
 
 The code of a failure is, in this order: the \`code\` property of what the handler threw, \`PERMANENT_ERROR\` for a \`PermanentError\`, a
-prefix \`CODE: message\` (codes of this table in any letter case, others in capitals), else \`HANDLER_ERROR\`. A code that is not in the table is retryable.
+prefix \`CODE: message\` (codes of this table in any letter case, others in capitals), else \`HANDLER_ERROR\`. A code that is not in the table is retryable,
+unless the error is permanent: a \`PermanentError\`, or a wrong call of \`ctx.step\`, \`ctx.transaction\`, \`ctx.sleep\` or \`ctx.waitFor\`. So \`ctx.sleep('2s')\`, which lacks
+its name, makes a dead letter at once, with \`INVALID_DURATION\`.
 
 | code | class |
 |---|---|
