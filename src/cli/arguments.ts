@@ -168,6 +168,7 @@ export const readDuration = (text: string, field: string): number =>
 const DURATIONS = {
   delay: /^(.*)$/,
   over: /^(.*)$/,
+  'older-than': /^(.*)$/,
   timeout: /^(.*)$/,
   lease: /^(.*)$/,
   'stop-deadline': /^(.*)$/,
