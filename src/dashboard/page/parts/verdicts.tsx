@@ -1,4 +1,5 @@
 /** What is wrong and what can be done about it, worst first; or that all is well. */
+import { useSignal } from '@preact/signals'
 import type { Overview, Verdict, VerdictAct } from '../../api.ts'
 import { may } from '../ask.ts'
 import { to } from '../place.ts'
@@ -8,8 +9,12 @@ import { resumeLane } from './pause.tsx'
 import { Text } from './text.tsx'
 import { Clock } from './time.tsx'
 
+/** More would push the figures out of the window. */
+const SHOWN = 5
+
 export function Verdicts({ overview }: { overview: Overview }) {
   const { verdicts, lookedAt } = overview
+  const isWhole = useSignal(false)
   if (verdicts.length === 0)
     return (
       <section class="verdicts is-good">
@@ -26,9 +31,16 @@ export function Verdicts({ overview }: { overview: Overview }) {
     <section class="verdicts">
       <h1>{verdicts.length === 1 ? 'One thing needs you' : `${verdicts.length} things need you`}</h1>
       <ul>
-        {verdicts.map((verdict) => (
+        {(isWhole.value ? verdicts : verdicts.slice(0, SHOWN)).map((verdict) => (
           <Row key={`${verdict.kind} ${verdict.subject}`} {...verdict} />
         ))}
+        {verdicts.length > SHOWN && (
+          <li>
+            <button type="button" class="button is-plain" onClick={() => (isWhole.value = !isWhole.value)}>
+              {isWhole.value ? 'Show fewer' : `Show ${verdicts.length - SHOWN} more`}
+            </button>
+          </li>
+        )}
       </ul>
     </section>
   )
