@@ -21,6 +21,7 @@ const at = (path: string, headers: Readonly<Record<string, string>> = {}): Reque
 describe('the page', () => {
   test('is loaded by the first request and not before', () => {
     const script = `
+      import { readFileSync } from 'node:fs'
       import { Session } from 'node:inspector'
       import { connect } from '${import.meta.resolve('#dist/src/index.js')}'
       const loaded = []
@@ -28,7 +29,9 @@ describe('the page', () => {
       session.connect()
       session.on('Debugger.scriptParsed', ({ params }) => loaded.push(params.url))
       session.post('Debugger.enable')
-      const count = () => loaded.filter((url) => /dashboard.(assets|server).js$/.test(url)).length
+      const sources = () => loaded.filter((url) => /^file:.*js$/.test(url)).map((url) => readFileSync(new URL(url), 'utf8'))
+      const definitions = [/const ASSETS =/, /class DashboardServer|DashboardServer = class/]
+      const count = () => definitions.filter((each) => sources().some((source) => each.test(source))).length
       const hf = await connect('memory:')
       const dashboard = hf.dashboard()
       await hf.enqueue('greet', 1)
