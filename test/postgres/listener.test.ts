@@ -1,14 +1,16 @@
 /** Hints between processes: heard at once, not believed where nothing comes, and back by themselves after any loss. */
-import { Pool } from 'pg'
+import { Client, Pool } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { HintSubscription } from '#dist/src/backends/backend.js'
 import { locationOfPool } from '#dist/src/backends/postgres/caller-pool.js'
 import { channelOf } from '#dist/src/backends/postgres/channel.js'
-import type { LinkOptions } from '#dist/src/backends/postgres/connect.js'
+import { type LinkOptions, wiringOf } from '#dist/src/backends/postgres/connect.js'
+import { Listener } from '#dist/src/backends/postgres/listener.js'
 import type { PostgresLocation } from '#dist/src/backends/postgres/location.js'
 import { openWake } from '#dist/src/backends/postgres/open-wake.js'
 import { parsePostgresUrl } from '#dist/src/backends/postgres/url.js'
 import type { Wake } from '#dist/src/backends/postgres/wake.js'
+import { systemTimers, type TimerHandle, type Timers } from '#dist/src/core/clock.js'
 import { eventually } from '../support/event.ts'
 import { lookFor } from '../support/look.ts'
 import { TransactionPooler } from '../support/pooler.ts'
@@ -194,10 +196,7 @@ describe('a listener', () => {
   })
 
   it('that hears nothing more, though its socket stands, is replaced', async () => {
-    const { Listener } = await import('#dist/src/backends/postgres/listener.js')
-    const { wiringOf } = await import('#dist/src/backends/postgres/connect.js')
     const link = await open(server.url)
-    const { Client } = await import('pg')
     const channel = channelOf('holdfast', 'alive')
     const listener = new Listener({
       server: 'h',
@@ -217,6 +216,37 @@ describe('a listener', () => {
     await eventually(() => listener.isReliable, 'a listener that hears again')
     await listener.close()
     expect(listener.isReliable).toBe(false)
+  })
+
+  it('that is closed while it waits for its own word leaves no timer', async () => {
+    const standing = new Set<TimerHandle>()
+    const timers: Timers = {
+      ...systemTimers,
+      set: (run, delayMs) => {
+        const timer = systemTimers.set(run, delayMs)
+        standing.add(timer)
+        return timer
+      },
+      clear: (timer) => {
+        standing.delete(timer)
+        systemTimers.clear(timer)
+      },
+    }
+    const said: string[] = []
+    const listener = new Listener({
+      server: 'h',
+      channel: channelOf('holdfast', 'closed'),
+      wiring: wiringOf(optionsOf({ timers })),
+      makeClient: () => new Client(server.url),
+      say: async (payload) => said.push(payload),
+      onHint: () => {},
+      onCancelled: () => {},
+    })
+    listener.start()
+    await eventually(() => said.length > 0, 'the word')
+    expect(standing.size).toBe(1)
+    await listener.close()
+    expect(standing.size).toBe(0)
   })
 
   it('behind a transaction pooler is not believed, and that is warned of once', async () => {

@@ -152,12 +152,10 @@ export class Listener {
     const lost = ended.then((): never => {
       throw new Error('lost')
     })
-    const late = new Error('late')
-    const hearing = withDeadline(heard, wiring.limits.answerMs, wiring.timers, () => late).catch(() => false)
-    // Neither may be left without somebody who hears of its end.
-    lost.catch(() => {})
+    // The deadline ends with the connection, or it would keep a process alive that has closed its store.
+    const hearing = this.inTime(Promise.race([heard, lost]), wiring.limits.answerMs).catch(() => false)
     await Promise.race([say(probeOf(word)), lost])
-    return Promise.race([hearing, lost])
+    return Promise.race([lost, hearing])
   }
 
   private warnOfDeafness(): void {
