@@ -47,7 +47,7 @@ export default defineConfig({
     // As Node loads it: what was built needs no second transformation in each of 200 files.
     server: { deps: { external: [/\/dist\/(src|workers)\//] } },
     pool: 'forks',
-    // On 2 cores: many tests wait for leases, servers and processes; four keep both busy.
+    // On 2 cores: many tests wait for leases, servers and processes; four keep both busy, and six make the run longer.
     maxWorkers: 4,
     testTimeout: 30_000,
     hookTimeout: 30_000,

@@ -7,6 +7,7 @@ import { expect, test } from 'vitest'
 import { MemoryStore } from '#dist/src/backends/memory/store.js'
 import type { BackendMessage, Reply, Settlement } from '#dist/src/backends/protocol/index.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
+import { hasTurn } from '../../scripts/slice.mjs'
 import * as spec from './lease-spec.ts'
 
 interface Bounds {
@@ -320,15 +321,17 @@ function explore(bounds: Bounds): Exploration {
   return exploration
 }
 
-test(
-  'no stale write is accepted: one job, two grants, two messages on their way, all orders',
-  () => {
-    const { states, isCut } = explore({ jobs: 1, grants: 2, messages: 2, ticks: 4, states: 60_000 })
-    expect(isCut).toBe(false)
-    expect(states).toBeGreaterThan(40_000)
-  },
-  SLOW,
-)
+// Three times as long as the other two together.
+if (hasTurn(0, 4))
+  test(
+    'no stale write is accepted: one job, two grants, two messages on their way, all orders',
+    () => {
+      const { states, isCut } = explore({ jobs: 1, grants: 2, messages: 2, ticks: 4, states: 60_000 })
+      expect(isCut).toBe(false)
+      expect(states).toBeGreaterThan(40_000)
+    },
+    SLOW,
+  )
 
 test(
   'no stale write is accepted: one job, three grants, one message on its way',

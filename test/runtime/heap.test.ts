@@ -6,6 +6,7 @@ import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { connect, defineJob, type Holdfast, handle } from 'holdfast'
 import { expect, it, onTestFinished } from 'vitest'
+import { eventually } from '../support/event.ts'
 import { silent } from '../support/silent.ts'
 
 setFlagsFromString('--expose-gc')
@@ -19,9 +20,9 @@ async function run(hf: Holdfast, count: number, done: () => number): Promise<num
   const goal = done() + count
   for (let n = 0; n < count; n += BATCH) {
     await hf.enqueueMany(Array.from({ length: BATCH }, (_, index) => ({ job: task, input: n + index })))
-    while (done() < goal - count + n + BATCH - BATCH / 2) await new Promise((resolve) => setImmediate(resolve))
+    await eventually(() => done() >= goal - count + n + BATCH / 2, 'half of the batch')
   }
-  while (done() < goal) await new Promise((resolve) => setImmediate(resolve))
+  await eventually(() => done() >= goal, 'the last job')
   for (let turn = 0; turn < 3; turn += 1) {
     await new Promise((resolve) => setImmediate(resolve))
     collect()
