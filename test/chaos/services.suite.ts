@@ -103,11 +103,14 @@ async function play(place: Neighbourhood, folder: string): Promise<void> {
   const last = await hf.enqueue('image.resize', { endsThread: true }, { idempotencyKey: 'p3-0' })
   await outage()
   await Promise.all([first, second].map((child) => child.line('done')))
-  await lookFor('all jobs have ended', async () => {
-    const { counts, total } = await hf.stats()
-    if (counts.completed + counts.dlq === total && total === JOBS) return true
-    throw new Error(`${JSON.stringify(counts)}; the service with threads said ${resizer.errors}`)
-  })
+  // Tenth by tenth: a standstill fails, and a busy machine does not.
+  for (let tenths = 1; tenths <= 10; tenths += 1) {
+    await lookFor(`${tenths} tenths of the jobs have ended`, async () => {
+      const { counts, total } = await hf.stats()
+      if (counts.completed + counts.dlq >= (tenths * JOBS) / 10 && total === JOBS) return true
+      throw new Error(`${JSON.stringify(counts)}; the service with threads said ${resizer.errors}`)
+    })
+  }
   const found = readLedger(ledger)
   console.log(`${JOBS} jobs, ${duplicatesOf(found)} repeated runs`)
   expect(await hf.stats()).toMatchObject({ counts: { completed: JOBS, dlq: 0 } })

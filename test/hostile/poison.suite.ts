@@ -46,9 +46,11 @@ export function poisonSuite(context: SuiteContext): void {
     return { hf, deaths: starts - 1, good: idsOf([...first, ...rest]), bad: idsOf(bad) }
   }
 
-  const attemptsOf = async ({ hf, good }: Ended): Promise<number[]> => {
+  const attemptsOf = async ({ hf, good, bad }: Ended): Promise<number[]> => {
     const jobs = await Promise.all(good.map((id) => hf.get(id)))
-    expect(new Set(jobs.map((job) => job?.state))).toEqual(new Set(['completed']))
+    const suspects = [...bad, ...good.filter((_, index) => jobs[index]?.state !== 'completed')]
+    const histories = JSON.stringify(await Promise.all(suspects.map((id) => hf.attempts(id))))
+    expect(new Set(jobs.map((job) => job?.state)), histories).toEqual(new Set(['completed']))
     return jobs.map((job) => job?.attempts ?? 0)
   }
 
