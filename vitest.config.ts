@@ -21,7 +21,19 @@ const IN_TURN = [
   ['postgres', 'redis', 'sqlite'].map((store) => `test/${store}/scenario.test.ts`),
   ['postgres', 'redis'].map((store) => `test/support/**/${store}-*.test.ts`),
 ]
-const waiting = IN_TURN.flatMap((files) => files.filter((_, index) => !hasTurn(index, files.length)))
+/**
+ * Long runs of many processes under random faults, in rounds of about the same cost, of which a slice has one. Five, since stores take turns by
+ * two, three and four: so each run meets each store.
+ */
+const ROUNDS = [
+  ['chaos/soak', 'chaos/feed'],
+  ['chaos/outage-*', 'chaos/schedules'],
+  ['chaos/ordered', 'cli/demo-kill'],
+  ['chaos/services', 'chaos/streams'],
+  ['chaos/graph', 'chaos/steps'],
+].map((names) => names.map((name) => `test/${name}.test.ts`))
+const notInTurn = <T>(parts: T[]): T[] => parts.filter((_, index) => !hasTurn(index, parts.length))
+const waiting = [...IN_TURN.flatMap(notInTurn), ...notInTurn(ROUNDS).flat()]
 
 const rankOf = ({ moduleId }: TestSpecification): number => {
   const rank = LONG.findIndex((pattern) => pattern.test(moduleId))

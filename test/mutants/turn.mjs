@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { someOf } from '../../scripts/slice.mjs'
 
-const EACH_RUN = 24
+const EACH_RUN = 20
 const TOUCHED_MAX = 14
 const COMMITS = 10
 /** A file that was moved, or that imports one that was, is as good as before. */
