@@ -38,10 +38,12 @@ function stage(options: ConnectOptions = {}, overlapsTurns = false) {
   const claims: number[] = []
   const released: Gate[] = []
   let holdsReleases = false
+  let renewals: Gate | null = null
   const scene = virtualClient(
     (store) => ({
       overlapsTurns,
       call: async (type, request) => {
+        if (type === 'lease.renew' && renewals !== null) await renewals.passed
         if (type !== 'job.turn') return store.call(type, request)
         const { settlements, claims: asked } = request as Request<'job.turn'>
         if (asked.some(({ workerId }) => workerId !== 'dead')) claims.push(scene.world.time)
@@ -102,6 +104,9 @@ function stage(options: ConnectOptions = {}, overlapsTurns = false) {
     crashed,
     work,
     ordinary,
+    holdRenewals: () => {
+      renewals = gate()
+    },
     /** Until `go` the answer to whoever gives jobs back is awaited. */
     holdReleases: () => {
       holdsReleases = true
@@ -161,6 +166,17 @@ describe('dangerous jobs in one worker', () => {
     expect(claims.filter((at) => at > (first?.from ?? 0))).toEqual([])
     await world.run(world.time + 5_000)
     expect(runs).toHaveLength(4)
+  })
+
+  it('one whose lease could not be renewed is back, uncharged, before the next starts', async () => {
+    const { world, client, runs, crashed, work, holdRenewals } = stage()
+    await crashed(names(2))
+    holdRenewals()
+    await work('w', () => 2_000, { concurrency: 4, lease: 1_000 })
+    await world.run(world.time + 2_500)
+    expect(runs).toHaveLength(2)
+    expect((await client.list({ state: 'running' })).jobs).toMatchObject([{ attempts: 3 }])
+    expect((await client.list({ state: 'queued' })).jobs).toMatchObject([{ attempts: 2 }])
   })
 
   it('another worker takes what was given back', async () => {

@@ -306,10 +306,11 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     }
   }
 
-  private over(actor: JobActor, settlement: Settlement | null): void {
+  private over(actor: JobActor, decided: Settlement | null): void {
     this.running -= 1
     this.claims.lanes.hint(actor.job.lane)
     this.prefetch.record(actor.durationMs)
+    const settlement = decided ?? this.trial.releaseOfLost(actor)
     if (this.trial.ended(actor)) this.isClaimDue = true
     this.fillSlots()
     if (settlement === null) {

@@ -5,8 +5,9 @@
  * States: `free`; `held` (one was granted, and waits until the store knows of all that goes back); `running` (it runs, for less than
  * `TRIAL_MS`; after that it is no different from the others).
  */
-import type { ClaimedJob } from '../../backends/protocol/index.ts'
+import type { ClaimedJob, Settlement } from '../../backends/protocol/index.ts'
 import type { TimerHandle, Timers } from '../../core/clock.ts'
+import { settleRelease } from '../attempt/attempt.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 
 /** How long a dangerous job has to run before others of its kind may start beside it. */
@@ -67,6 +68,12 @@ export class Trial {
     }
     this.timer = this.timers.set(over, TRIAL_MS, true)
     return actor
+  }
+
+  /** A lease that was given up on trial may still stand in the store, where the death that the next one brings would be charged to it. */
+  releaseOfLost(actor: JobActor): Settlement | null {
+    const isLost = actor === this.running && actor.abortedBy?.code === 'LEASE_LOST'
+    return isLost ? settleRelease(actor.env, actor.job, actor.durationMs) : null
   }
 
   /** Told of each attempt that is over; true if that was on trial. */
