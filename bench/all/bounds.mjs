@@ -33,6 +33,11 @@ export const BOUNDS = {
     'As with 100 slots. Half of that statement is the update that leases: a new version of each row, and an entry in three indexes.',
   'postgres/enqueue-concurrent':
     'Node and the server take the same CPU a job; the callers share the statement of `enqueue-bulk`, of which indexes are 29 % here, and the commit adds an eighth.',
+  'postgres/steps':
+    'The main thread: Node takes 2.4 times the CPU of the server, most of it in the calls of a step and their promises, and a ninth of its work in sending.',
+  'sqlite/steps':
+    'The main thread, with the calls of a step and their promises, and the thread of the store, less than half of whose work on a write is its statements; each waits for the other a third of the time or more.',
+  'redis/processes': 'One worker and the server fill both cores, so a second worker has none.',
   'postgres/steps-one':
     'Each step waits for a commit of its own on both sides; it costs the server half of what one of DBOS does, and Node a little more.',
   'sqlite/process/plainjob':
