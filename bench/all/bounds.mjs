@@ -1,6 +1,9 @@
 // One sentence for a row of the plan, by its name, on what bounds it; a row below its target must have one.
 // `npm run bench -- --all --page` puts them into docs/performance.md, from where links start.
 export const BOUNDS = {
+  'redis/process/10':
+    'The main thread, with up to twice the CPU of the server; runs lie between 8 and 12 times BullMQ, the shortest lowest.',
+  'postgres/ordered': 'A partition gives one job a turn; runs lie between 0.5 and 0.6 of the unordered rate.',
   'redis/enqueue-one':
     'Both processes sleep between calls, and waking them costs more than the work: a script that does nothing takes over four fifths of the time.',
   'redis/latency':
@@ -37,7 +40,8 @@ export const BOUNDS = {
     'The main thread: Node takes 2.4 times the CPU of the server, most of it in the calls of a step and their promises, and a ninth of its work in sending.',
   'sqlite/steps':
     'The main thread, with the calls of a step and their promises, and the thread of the store, less than half of whose work on a write is its statements; each waits for the other a third of the time or more.',
-  'redis/processes': 'One worker and the server fill both cores, so a second worker has none.',
+  'redis/processes':
+    'One worker and the server fill both cores, so a second worker changes little: 0.8 to 1.2 times from run to run.',
   'postgres/steps-one':
     'Each step waits for a commit of its own on both sides; it costs the server half of what one of DBOS does, and Node a little more.',
   'sqlite/process/plainjob':
@@ -45,7 +49,7 @@ export const BOUNDS = {
   'sqlite/ordered':
     'The thread of the store, at 2.5 times the CPU of a job without an order: a quarter in reads, a quarter in writes, and a fifth in commits, which carry 64 jobs in place of up to 264.',
   'sqlite/dashboard':
-    'A browser with an empty cache, on the same two cores: the server answers while the script loads.',
+    'A browser with an empty cache, on the same two cores: the server answers while the script loads. The slowest of 13 single loads, it lies between 190 and 490 ms from run to run.',
   'memory/process/100':
     'An eighth of the main thread is `JSON.parse` of the input, an eighth finding and removing the job among all others, a sixth the dispatcher and 6 % the collector.',
   'memory/threads-noop':
