@@ -256,7 +256,9 @@ export class Runtime {
   }
 
   private settled({ actor, settlement }: Ending, verdict: Verdict): void {
-    if (verdict === 'leaseLost' || verdict === 'gone') {
+    // What lost its lease on trial is released, and is told as lost all the same.
+    const wasLost = settlement.kind === 'release' && settlement.started && actor.abortedBy?.code === 'LEASE_LOST'
+    if (verdict === 'leaseLost' || verdict === 'gone' || (wasLost && verdict === 'applied')) {
       this.lost(actor)
       return
     }

@@ -172,8 +172,11 @@ describe('dangerous jobs in one worker', () => {
     const { world, client, runs, crashed, work, holdRenewals } = stage()
     await crashed(names(2))
     holdRenewals()
-    await work('w', () => 2_000, { concurrency: 4, lease: 1_000 })
+    const worker = await work('w', () => 2_000, { concurrency: 4, lease: 1_000 })
+    const lost: number[] = []
+    worker.on('lost', ({ attempt }) => lost.push(attempt))
     await world.run(world.time + 2_500)
+    expect(lost).toEqual([3])
     expect(runs).toHaveLength(2)
     expect((await client.list({ state: 'running' })).jobs).toMatchObject([{ attempts: 3 }])
     expect((await client.list({ state: 'queued' })).jobs).toMatchObject([{ attempts: 2 }])
