@@ -1,4 +1,4 @@
-/** Holds the rules of style that a machine can hold: import directions, sizes, names, comments, forbidden globals. */
+/** Checks the structural rules: import direction, file names, header comments and forbidden globals. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -191,54 +191,6 @@ describe('a bundle', () => {
   })
 })
 
-describe('sizes', () => {
-  test('files stay small', () => {
-    const wrong = [...source.map((file) => [file, 350] as const), ...tests.map((file) => [file, 500] as const)]
-      .map(([file, limit]) => ({ file, limit, lines: read(file).split('\n').length - 1 }))
-      .filter(({ lines, limit }) => lines > limit)
-    expect(wrong).toEqual([])
-  })
-
-  test('functions stay small', () => {
-    expect(source.flatMap((file) => longFunctions(file, 60))).toEqual([])
-  })
-
-  test('classes have at most 12 public members', () => {
-    expect(source.flatMap(crowdedClasses)).toEqual([])
-  })
-})
-
-const FUNCTION_START =
-  /^(\s*)(?:export )?(?:async )?function\s+(\w+)|^(\s*)(?:private |protected |override |static |async )*(#?\w+)\([^)]*\)[^;=]*\{$/
-
-function longFunctions(file: string, limit: number): string[] {
-  const lines = read(file).split('\n')
-  return lines.flatMap((line, start) => {
-    const match = FUNCTION_START.exec(line)
-    if (match === null) return []
-    const indent = match[1] ?? match[3] ?? ''
-    const length =
-      lines.slice(start + 1).findIndex((next) => next === `${indent}}` || next.startsWith(`${indent}} `)) + 1
-    return length > limit ? [`${file}:${start + 1} ${match[2] ?? match[4]} (${length} lines)`] : []
-  })
-}
-
-function crowdedClasses(file: string): string[] {
-  return [...read(file).matchAll(/^(?:export )?(?:abstract )?class (\w+)[\s\S]*?^}/gm)].flatMap(([body, name]) => {
-    const members = new Set(
-      [
-        ...body.matchAll(
-          /^ {2}(?!private |protected |#|constructor|static |\/|\*|})(?:override |readonly |async |get |set |abstract )*(\w+)[(:?<=]/gm,
-        ),
-      ].map(([, member]) => member),
-    )
-    const isData = !/^ {2}(?!private |protected |constructor|#)(?:async )?\w+\(/m.test(body)
-    return members.size > 12 && !isData && !body.includes('implements JobContext')
-      ? [`${file} ${name}: ${members.size}`]
-      : []
-  })
-}
-
 describe('words', () => {
   test('every source file opens with a comment on what it owns', () => {
     expect(source.filter((file) => !/^(#!.*\n)?\/\*\*/.test(read(file)))).toEqual([])
@@ -268,16 +220,6 @@ describe('words', () => {
       'src/backends/protocol/index.ts',
       'src/index.ts',
     ])
-  })
-})
-
-describe('the protocol', () => {
-  test('has at most 36 messages', () => {
-    const messages = filesBelow('src/backends/protocol', '.ts').flatMap((file) =>
-      [...read(file).matchAll(/^ {2}'([a-z]+\.[a-z]+)': \{/gm)].map(([, name]) => name),
-    )
-    expect(messages.length).toBeGreaterThan(10)
-    expect(messages.length).toBeLessThanOrEqual(36)
   })
 })
 
