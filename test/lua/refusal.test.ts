@@ -116,7 +116,7 @@ describe('a right that was withdrawn', () => {
       await lane.redis.call('ACL', 'SETUSER', 'default', `+${command}`)
       if (failure === null) continue
       refusals += 1
-      expect(failure, command).toMatch(/user executing the script|NOPERM/)
+      expect(failure, command).toMatch(/user executing the script|ACL failure in script|NOPERM/)
       // A number that no job was given.
       await lane.redis.hset(lane.key('meta'), 'sequence', sequence ?? '')
       expect(await lane.digest(), command).toBe(before)

@@ -32,7 +32,7 @@ export const LUA_MUTANTS = [
   {
     name: 'lua-move-without-the-right-to',
     file: `${INCLUDE}/permit.lua`,
-    find: 'if not redis.acl_check_cmd(command, key) then',
+    find: 'if not redis.acl_check_cmd(command, key, key, key) then',
     replace: 'if false then',
     suites: [REFUSALS],
   },

@@ -10,7 +10,8 @@ local function permit(key, commands, count)
   has_asked = true
   for index = 1, count or #commands do
     local command = commands[index]
-    -- What the server says of a command that it refuses is said best by itself.
-    if not redis.acl_check_cmd(command, key) then redis.call(command, key, '0', '0') end
+    -- Redis 8.6 and later check the argument count, so every command passed here must accept three arguments.
+    -- The key is the padding because DEL treats each argument as a key. Sending a denied command raises the server's own error.
+    if not redis.acl_check_cmd(command, key, key, key) then redis.call(command, key, '0', '0') end
   end
 end

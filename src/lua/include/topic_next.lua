@@ -50,7 +50,8 @@ local function next_heads()
   if is_kept then redis.call('HLEN', outputs) end
   -- A small set is a list in the server, of which each command reads half: the shorter the better. A large one becomes that when it is emptied.
   local is_small = redis.call('ZCARD', leases) <= 128
-  for _, command in ipairs({ 'HSET', 'ZADD', 'ZREM' }) do if not redis.acl_check_cmd(command, meta) then return end end
+  -- Redis 8.6 and later check the argument count, hence the padding.
+  for _, command in ipairs({ 'HSET', 'ZADD', 'ZREM' }) do if not redis.acl_check_cmd(command, meta, '0', '0') then return end end
   if is_kept then keep_heads()
   else for _, column in ipairs({ defs, run, places }) do redis.call('HDEL', column, unpack(ids)) end end
   redis.call('ZREM', line, unpack(members))
