@@ -192,7 +192,8 @@ export async function connect(
   const warn = toWarn(parsed.logger, platform.clock)
   const tracing = await findTracing(platform.clock)
   const { namespace, callDeadlineMs: openDeadlineMs } = parsed
-  const backend = await openBackend(url, { ...platform, namespace, openDeadlineMs, warn }, options)
+  const open = () => openBackend(url, { ...platform, namespace, openDeadlineMs, warn }, options)
+  const backend = await (tracing === null ? open() : tracing.openBackend(open))
   return openClient({ ...platform, backend, warn, options, tracing })
 }
 

@@ -2,15 +2,17 @@
  * Spans of OpenTelemetry: one for each enqueue, attempt and call of a step, in one trace however many processes lie between. The context travels with
  * the job, beside where it comes from. The API is looked for only where a program has set a provider.
  */
-import type { Attributes, Span } from '@opentelemetry/api'
+import type { Attributes, Baggage, Context, Span } from '@opentelemetry/api'
 import type { Meter } from '../actors/kernel/meter.ts'
 import type { Spans, StepTry } from '../actors/kernel/spans.ts'
+import type { Backend } from '../backends/backend.ts'
 import type { ClaimedJob, Settlement } from '../backends/protocol/index.ts'
 import type { Clock } from '../core/clock.ts'
 import { toFailure } from '../core/failure.ts'
 import type { Failure, JobDefinition, JobState } from '../core/job.ts'
 import { originOf, withOrigin } from '../core/origin.ts'
 import { VERSION } from '../core/version.ts'
+import { openUntraced } from './untraced-backend.ts'
 
 type Api = typeof import('@opentelemetry/api')
 
@@ -20,7 +22,10 @@ const API = Symbol.for('opentelemetry.js.api.1')
 const hasProvider = (): boolean =>
   (Reflect.get(globalThis, API) as { trace?: unknown } | undefined)?.trace !== undefined
 
-export type Tracing = Spans & Meter
+export interface Tracing extends Spans, Meter {
+  /** Opens a backend whose polling, heartbeats and other background calls create no spans in the database driver. */
+  openBackend(open: () => Promise<Backend>): Promise<Backend>
+}
 
 /** null: the program traces nothing. */
 export async function findTracing(clock: Clock): Promise<Tracing | null> {
@@ -35,7 +40,12 @@ export async function findTracing(clock: Clock): Promise<Tracing | null> {
 interface Attempt {
   readonly span: Span
   readonly startedAt: number
+  /** The baggage that was active when the job was enqueued. */
+  readonly baggage: Baggage | undefined
 }
+
+/** Context key for the attempt whose handler is running. */
+const ATTEMPT = Symbol('holdfast.attempt')
 
 class OpenTelemetry implements Tracing {
   readonly #api: Api
@@ -50,6 +60,10 @@ class OpenTelemetry implements Tracing {
   /** Asked for each time: a program may replace its provider. */
   get #tracer() {
     return this.#api.trace.getTracer('holdfast', VERSION)
+  }
+
+  openBackend(open: () => Promise<Backend>): Promise<Backend> {
+    return openUntraced(this.#api, open)
   }
 
   enqueue<T>(jobs: readonly JobDefinition[], store: (jobs: readonly JobDefinition[]) => T): T {
@@ -67,9 +81,21 @@ class OpenTelemetry implements Tracing {
     const known = jobs.map((job) => ({
       ...job,
       traceId: job.traceId ?? traceId,
-      metadata: withOrigin(job.metadata, { trace: carrier }),
+      metadata: withOrigin(job.metadata, { trace: this.#replayCarrier(job, inSpan) ?? carrier }),
     }))
     return context.with(inSpan, () => this.#ending(span, () => store(known)))
+  }
+
+  /** A replayed job joins the caller's trace but keeps its original baggage. Returns null if the job has none. */
+  #replayCarrier(job: JobDefinition, active: Context): Record<string, string> | null {
+    const stored = originOf(job.metadata)?.trace
+    if (stored === undefined) return null
+    const { propagation, ROOT_CONTEXT } = this.#api
+    const baggage = propagation.getBaggage(propagation.extract(ROOT_CONTEXT, stored))
+    if (baggage === undefined) return null
+    const carrier: Record<string, string> = {}
+    propagation.inject(propagation.setBaggage(active, baggage), carrier)
+    return carrier
   }
 
   #ending<T>(span: Span, work: () => T): T {
@@ -104,13 +130,18 @@ class OpenTelemetry implements Tracing {
       'holdfast.job.attempt': job.attempt,
     }
     const options = { kind: SpanKind.CONSUMER, attributes, startTime: startedAt }
-    this.#attempts.set(job, { span: this.#tracer.startSpan(`process ${job.type}`, options, parent), startedAt })
+    const span = this.#tracer.startSpan(`process ${job.type}`, options, parent)
+    this.#attempts.set(job, { span, startedAt, baggage: propagation.getBaggage(parent) })
   }
 
   within<T>(job: ClaimedJob, call: () => T): T {
-    const { context, trace } = this.#api
+    const { context, propagation, trace } = this.#api
     const attempt = this.#attempts.get(job)
-    return attempt === undefined ? call() : context.with(trace.setSpan(context.active(), attempt.span), call)
+    if (attempt === undefined) return call()
+    const inSpan = trace.setSpan(context.active(), attempt.span)
+    // A step that an inline handler calls keeps any changes that the handler made to the baggage.
+    if (attempt.baggage === undefined || inSpan.getValue(ATTEMPT) === attempt) return context.with(inSpan, call)
+    return context.with(propagation.setBaggage(inSpan, attempt.baggage).setValue(ATTEMPT, attempt), call)
   }
 
   step<T>(job: ClaimedJob, { name, attempt }: StepTry, call: () => T): T {
