@@ -147,7 +147,7 @@ function series() {
     ([name, { type, labels, of, help }]) =>
       `| \`${name}\` | ${type} | ${of} | ${labels.map((label) => `\`${label}\``).join(' ')} | ${help} |`,
   )
-  return `| name | type | of the | labels, beside \`namespace\` | meaning |
+  return `| name | type | of the | labels, besides the namespace | meaning |
 |---|---|---|---|---|
 ${rows.join('\n')}
 

@@ -1,4 +1,7 @@
 # Alert rules for Prometheus. What each means and what to do first: docs/operations.md. The numbers are a beginning: set them to what your users may wait.
+#
+# `hf_namespace` is the Holdfast namespace. On Kubernetes, `namespace` is the namespace of the pod, and grouping by
+# it keeps environments apart. Elsewhere both labels have the same value.
 groups:
   - name: holdfast
     rules:
@@ -10,25 +13,25 @@ groups:
           summary: "Prometheus hears of no process with Holdfast"
 
       - alert: HoldfastStoreAway
-        expr: min by (namespace, store) (holdfast_store_up) == 0
+        expr: min by (namespace, hf_namespace, store) (holdfast_store_up) == 0
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: "The {{ $labels.store }} store of {{ $labels.namespace }} does not answer some process"
+          summary: "The {{ $labels.store }} store of {{ $labels.hf_namespace }} does not answer some process"
 
       - alert: HoldfastNoWorker
         expr: |
-          max by (namespace) (holdfast_workers{state="live"}) == 0
-          and on (namespace) sum by (namespace) (holdfast_lane_jobs{state="queued"}) > 0
+          max by (namespace, hf_namespace) (holdfast_workers{state="live"}) == 0
+          and on (namespace, hf_namespace) sum by (namespace, hf_namespace) (holdfast_lane_jobs{state="queued"}) > 0
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: "Jobs of {{ $labels.namespace }} wait, and no worker is there"
+          summary: "Jobs of {{ $labels.hf_namespace }} wait, and no worker is there"
 
       - alert: HoldfastJobsWait
         expr: |
-          max by (namespace, lane) (holdfast_lane_oldest_ready_seconds) > 300
-          unless on (namespace, lane) max by (namespace, lane) (holdfast_lane_paused) == 1
+          max by (namespace, hf_namespace, lane) (holdfast_lane_oldest_ready_seconds) > 300
+          unless on (namespace, hf_namespace, lane) max by (namespace, hf_namespace, lane) (holdfast_lane_paused) == 1
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -36,7 +39,7 @@ groups:
 
       - alert: HoldfastJobsStartLate
         expr: |
-          histogram_quantile(0.95, sum by (namespace, lane, le) (rate(holdfast_job_wait_duration_seconds_bucket[10m]))) > 60
+          histogram_quantile(0.95, sum by (namespace, hf_namespace, lane, le) (rate(holdfast_job_wait_duration_seconds_bucket[10m]))) > 60
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -44,9 +47,9 @@ groups:
 
       - alert: HoldfastBacklogGrows
         expr: |
-          max by (namespace, lane) (holdfast_lane_jobs{state="queued"}) > 1000
-          and max by (namespace, lane) (holdfast_lane_jobs{state="queued"})
-            > 1.2 * max by (namespace, lane) (holdfast_lane_jobs{state="queued"} offset 30m)
+          max by (namespace, hf_namespace, lane) (holdfast_lane_jobs{state="queued"}) > 1000
+          and max by (namespace, hf_namespace, lane) (holdfast_lane_jobs{state="queued"})
+            > 1.2 * max by (namespace, hf_namespace, lane) (holdfast_lane_jobs{state="queued"} offset 30m)
         for: 30m
         labels: { severity: warning }
         annotations:
@@ -54,10 +57,10 @@ groups:
 
       - alert: HoldfastDeadLetters
         expr: |
-          max by (namespace, lane) (holdfast_lane_jobs{state="dlq"})
+          max by (namespace, hf_namespace, lane) (holdfast_lane_jobs{state="dlq"})
           > (
-            max by (namespace, lane) (holdfast_lane_jobs{state="dlq"} offset 15m)
-            or 0 * max by (namespace, lane) (holdfast_lane_jobs{state="dlq"})
+            max by (namespace, hf_namespace, lane) (holdfast_lane_jobs{state="dlq"} offset 15m)
+            or 0 * max by (namespace, hf_namespace, lane) (holdfast_lane_jobs{state="dlq"})
           )
         labels: { severity: warning }
         annotations:
@@ -65,28 +68,28 @@ groups:
 
       - alert: HoldfastAttemptsFail
         expr: |
-          sum by (namespace, type) (rate(holdfast_attempts_total{outcome=~"failed|dlq"}[10m]))
-          / sum by (namespace, type) (rate(holdfast_attempts_total{outcome=~"completed|failed|dlq"}[10m])) > 0.2
+          sum by (namespace, hf_namespace, type) (rate(holdfast_attempts_total{outcome=~"failed|dlq"}[10m]))
+          / sum by (namespace, hf_namespace, type) (rate(holdfast_attempts_total{outcome=~"completed|failed|dlq"}[10m])) > 0.2
         for: 10m
         labels: { severity: warning }
         annotations:
           summary: "{{ $value | humanizePercentage }} of the attempts of {{ $labels.type }} fail"
 
       - alert: HoldfastLeasesExpire
-        expr: sum by (namespace, lane) (increase(holdfast_leases_expired_total[15m])) > 3
+        expr: sum by (namespace, hf_namespace, lane) (increase(holdfast_leases_expired_total[15m])) > 3
         labels: { severity: warning }
         annotations:
           summary: "Workers of {{ $labels.lane }} die or hang again and again"
 
       - alert: HoldfastSlotsLost
-        expr: sum by (namespace, instance) (holdfast_slots{state="lost"}) > 0
+        expr: sum by (namespace, hf_namespace, instance) (holdfast_slots{state="lost"}) > 0
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: "{{ $value }} handlers on {{ $labels.instance }} cannot be stopped"
 
       - alert: HoldfastLoopBlocked
-        expr: sum by (namespace, instance) (rate(holdfast_main_loop_blocked_seconds_total[10m])) > 0.1
+        expr: sum by (namespace, hf_namespace, instance) (rate(holdfast_main_loop_blocked_seconds_total[10m])) > 0.1
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -94,15 +97,15 @@ groups:
 
       - alert: HoldfastLanePaused
         expr: |
-          max by (namespace, lane) (holdfast_lane_paused) == 1
-          and on (namespace, lane) max by (namespace, lane) (holdfast_lane_jobs{state="queued"}) > 0
+          max by (namespace, hf_namespace, lane) (holdfast_lane_paused) == 1
+          and on (namespace, hf_namespace, lane) max by (namespace, hf_namespace, lane) (holdfast_lane_jobs{state="queued"}) > 0
         for: 1h
         labels: { severity: info }
         annotations:
           summary: "{{ $labels.lane }} has been paused for an hour, and jobs wait in it"
 
       - alert: HoldfastPartitionStands
-        expr: max by (namespace, topic) (holdfast_topic_oldest_head_seconds) > 3600
+        expr: max by (namespace, hf_namespace, topic) (holdfast_topic_oldest_head_seconds) > 3600
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -110,9 +113,9 @@ groups:
 
       - alert: HoldfastGroupFallsBehind
         expr: |
-          max by (namespace, stream, group) (holdfast_stream_lag) > 1000
-          and max by (namespace, stream, group) (holdfast_stream_lag)
-            > max by (namespace, stream, group) (holdfast_stream_lag offset 30m)
+          max by (namespace, hf_namespace, stream, group) (holdfast_stream_lag) > 1000
+          and max by (namespace, hf_namespace, stream, group) (holdfast_stream_lag)
+            > max by (namespace, hf_namespace, stream, group) (holdfast_stream_lag offset 30m)
         for: 30m
         labels: { severity: warning }
         annotations:

@@ -1,11 +1,16 @@
-/** Serves the metrics of a running command to a Prometheus on the same machine. */
+/** Serves the metrics of a running command to Prometheus. */
 import { createServer, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Holdfast } from '../index.ts'
-import { type FlagValues, numberFlag, UsageError } from './arguments.ts'
+import { type FlagValues, numberFlag, textFlag, UsageError } from './arguments.ts'
 import type { CommandContext } from './command.ts'
 
-const HOST = '127.0.0.1'
+const DEFAULT_HOST = '127.0.0.1'
+
+export interface MetricsAddress {
+  readonly host: string
+  readonly port: number
+}
 
 /** undefined: nobody wants metrics. 0: any port that is free. */
 export function portFlag(flags: FlagValues, name: string): number | undefined {
@@ -14,12 +19,26 @@ export function portFlag(flags: FlagValues, name: string): number | undefined {
   throw new UsageError(`--${name}: expected a port from 0 to 65535; got ${port}`)
 }
 
+/** Reads `--metrics-port` and `--metrics-host`. Returns null if metrics are not requested. */
+export function metricsAddress(flags: FlagValues): MetricsAddress | null {
+  const port = portFlag(flags, 'metrics-port')
+  const host = textFlag(flags, 'metrics-host')
+  // Node listens on every interface if the host is empty, as it is when a shell variable is not set.
+  if (host === '') throw new UsageError('--metrics-host: expected an address such as 0.0.0.0; got an empty string')
+  if (port !== undefined) return { host: host ?? DEFAULT_HOST, port }
+  if (host !== undefined) throw new UsageError('--metrics-host: pass --metrics-port as well')
+  return null
+}
+
+interface MetricsOptions {
+  readonly context: CommandContext
+  readonly store: Holdfast
+  readonly address: MetricsAddress | null
+}
+
 /** Does `work` while the metrics of `store` are served, and says where. */
-export async function withMetrics<T>(
-  { context, store, port }: { readonly context: CommandContext; readonly store: Holdfast; readonly port?: number },
-  work: () => Promise<T>,
-): Promise<T> {
-  if (port === undefined) return work()
+export async function withMetrics<T>({ context, store, address }: MetricsOptions, work: () => Promise<T>): Promise<T> {
+  if (address === null) return work()
   // Counts begin with the first call.
   await store.metrics()
   const server = createServer((request, response) => {
@@ -27,8 +46,9 @@ export async function withMetrics<T>(
     if (isAsked) void answer(response, store)
     else response.writeHead(404, { 'content-type': 'text/plain' }).end('metrics are at /metrics\n')
   })
-  await listen(server, port)
-  context.warn(`metrics: http://${HOST}:${(server.address() as AddressInfo).port}/metrics`)
+  await listen(server, address)
+  const host = address.host.includes(':') ? `[${address.host}]` : address.host
+  context.warn(`metrics: http://${host}:${(server.address() as AddressInfo).port}/metrics`)
   try {
     return await work()
   } finally {
@@ -37,10 +57,10 @@ export async function withMetrics<T>(
   }
 }
 
-const listen = (server: Server, port: number): Promise<void> =>
+const listen = (server: Server, { host, port }: MetricsAddress): Promise<void> =>
   new Promise((resolve, reject) => {
-    const refused = (error: Error): void => reject(new UsageError(`--metrics-port: ${error.message}`))
-    server.once('error', refused).listen(port, HOST, () => {
+    const refused = (error: Error): void => reject(new UsageError(`--metrics-port or --metrics-host: ${error.message}`))
+    server.once('error', refused).listen(port, host, () => {
       server.off('error', refused)
       resolve()
     })

@@ -5,6 +5,8 @@ import type { EndCount } from '../actors/lease/end-count.ts'
 import type { Clock, Timers } from '../core/clock.ts'
 import type { MetricsRegistry } from '../observe/board.ts'
 import { Metrics } from '../observe/metrics.ts'
+import type { QueueAndType } from '../observe/tally.ts'
+import type { WorkerSettings } from '../worker/engine.ts'
 import type { Runtime } from '../worker/runtime.ts'
 import { listWorkers } from '../worker/worker-list.ts'
 import { polledCounts } from './polled-counts.ts'
@@ -53,7 +55,17 @@ export function metricsOf({
     workers: () => listWorkers(backend),
     topics: async () => (backend.backend.capabilities.partitions ? topics.list() : []),
     streams: async () => (backend.backend.capabilities.streams ? streams.list() : []),
+    handled: () => [...runtimes].flatMap(({ settings }) => handledBy(settings)),
     slots: () => [...runtimes].map(({ present, lostSlots }) => ({ ...present, lostSlots })),
   }
   return new Metrics(source, meter, registry)
+}
+
+/** Each type is expected in the queue of its definition. A queue that no definition names can receive any type. */
+function handledBy({ lanes: queues, handlers }: WorkerSettings): readonly QueueAndType[] {
+  const definitions = [...handlers.values()].map(({ contract }) => contract)
+  return queues.flatMap((queue) => {
+    const own = definitions.filter((definition) => definition.queue === queue)
+    return (own.length > 0 ? own : definitions).map(({ type }) => ({ queue, type }))
+  })
 }

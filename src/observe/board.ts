@@ -86,10 +86,12 @@ class Joined {
   readonly #byName = new Map<MetricName, Map<string, Sample>>()
 
   add(samples: Samples, namespace: string): void {
+    // On Kubernetes, Prometheus overwrites `namespace` with the namespace of the pod.
+    const common = { namespace, hf_namespace: namespace }
     for (const [name, some] of samples) {
       const all = this.#byName.get(name) ?? new Map<string, Sample>()
       this.#byName.set(name, all)
-      for (const sample of some) put(all, { ...sample, labels: { namespace, ...sample.labels } }, METRICS[name].joined)
+      for (const sample of some) put(all, { ...sample, labels: { ...common, ...sample.labels } }, METRICS[name].joined)
     }
   }
 

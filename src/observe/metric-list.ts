@@ -5,7 +5,7 @@
 
 export interface MetricKind {
   readonly type: 'counter' | 'gauge' | 'histogram'
-  /** Beside `namespace`, which all have. */
+  /** In addition to `hf_namespace` and `namespace`, which every series has. */
   readonly labels: readonly string[]
   readonly help: string
   /** `process`: what this process did or has. `store`: what all processes on the store have. */

@@ -6,11 +6,14 @@ import { type Board, boardOf, type MetricsRegistry, type Reader } from './board.
 import type { Samples } from './metric-list.ts'
 import { Counts } from './series.ts'
 import { type Measured, StoreFigures } from './store-figures.ts'
+import type { QueueAndType } from './tally.ts'
 
 export interface MetricsSource extends Measured {
   readonly namespace: string
   /** What its workers have counted so far, as they do for charts. */
   ended(): readonly SeriesPoint[]
+  /** The job types that the workers of this client can run. */
+  handled(): readonly QueueAndType[]
   /** Of the workers of this client. */
   slots(): readonly { readonly running: number; readonly concurrency: number; readonly lostSlots: number }[]
 }
@@ -46,9 +49,14 @@ export class Metrics {
     const { namespace } = this.#source
     const board = boardOf(registry)
     const figures = new StoreFigures(this.#source)
-    const reader = { namespace, read: async () => new Map([...(await figures.read()), ...this.#slots()]) }
-    board.add(reader)
     const tally = board.tallyOf(namespace)
+    const read = async (): Promise<Samples> => {
+      // The tally has no such method if version 0.2.0 of this package used the registry first.
+      tally.declare?.(this.#source.handled())
+      return new Map([...(await figures.read()), ...this.#slots()])
+    }
+    const reader = { namespace, read }
+    board.add(reader)
     tally.begin(this.#source.ended())
     addMeter(this.#meter, tally)
     this.#shown = { registry, board, reader }

@@ -7,6 +7,8 @@ import { BUCKETS_S, type Labels, type Sample } from './metric-list.ts'
 const NAMES_MAX = 200
 /** More lanes whose types go together. */
 const MORE_LANES = 25
+/** Series that are only declared may use this many names, so that idle job types leave room for active ones. */
+const DECLARED_NAMES_MAX = 50
 export const OTHER = 'other'
 const OPEN = ['type', 'topic', 'lane', 'group', 'stream']
 
@@ -37,6 +39,12 @@ export class Series<Value> {
     const value = this.#create()
     this.#values.set(key, { labels, value })
     return value
+  }
+
+  /** Creates the series at zero, so that Prometheus sees its first increase. */
+  declare(...names: readonly string[]): void {
+    const open = this.#open.map((index) => names[index]).join('\n')
+    if (this.#names.has(open) || this.#names.size < DECLARED_NAMES_MAX) this.at(...names)
   }
 
   /** null: these names may have a series of their own. */
@@ -91,7 +99,9 @@ class Spans {
       count += more
       return { labels: { ...labels, le: String(BUCKETS_S[index] ?? '+Inf') }, value: count, part: '_bucket' }
     })
-    return [...buckets, { labels, value: this.#sum, part: '_sum' }, { labels, value: count, part: '_count' }]
+    // Rounded to microseconds, because floating-point noise would add up to 15 digits to the line.
+    const sum = Math.round(this.#sum * 1e6) / 1e6
+    return [...buckets, { labels, value: sum, part: '_sum' }, { labels, value: count, part: '_count' }]
   }
 }
 

@@ -2,7 +2,7 @@
 import type { Meter } from '../actors/kernel/meter.ts'
 import { laneOf } from '../backends/kept.ts'
 import type { ClaimedJob, MessageType, Reply, Request, SeriesPoint, Settlement } from '../backends/protocol/index.ts'
-import { isHoldfastError } from '../core/errors.ts'
+import { type ErrorCode, isHoldfastError } from '../core/errors.ts'
 import { FAILURE_CLASSES, type JobState } from '../core/job.ts'
 import { classesIn, outcomeIn, SERIES_OUTCOMES } from '../core/series.ts'
 import { METRICS, type MetricName, type Samples } from './metric-list.ts'
@@ -20,6 +20,20 @@ const OUTCOMES: Readonly<Partial<Record<JobState, string>>> = {
   cancelled: 'cancelled',
 }
 
+/** A job type, and a queue in which it can occur. */
+export interface QueueAndType {
+  readonly queue: string
+  readonly type: string
+}
+
+const ENQUEUE_OUTCOMES = ['created', 'deduplicated', 'refused']
+const ATTEMPT_OUTCOMES = [...SERIES_OUTCOMES, 'released', 'lost']
+/** Jobs that fail with any other code are retried or cancelled, so a dead letter never has that code. */
+const DEAD_LETTER_CODES = Object.entries(FAILURE_CLASSES)
+  .flatMap(([code, kind]) => (kind === 'permanent' || kind === 'deadline' || kind === 'panic' ? [code] : []))
+  .concat(OTHER)
+const OUTAGE_CODES = ['STORE_UNAVAILABLE', 'STORE_TIMEOUT', 'STORE_BUSY', 'STORE_FULL'] satisfies ErrorCode[]
+
 /** Codes that handlers make up are not told apart. */
 const known = (code: string): string => (Object.hasOwn(FAILURE_CLASSES, code) ? code : OTHER)
 
@@ -28,7 +42,10 @@ const READERS: { readonly [T in MessageType]?: (kept: Kept, request: Request<T>,
   'job.enqueue': (kept, { jobs }, { results }) => {
     jobs.forEach(({ lane, type }, index) => {
       const outcome = results[index]?.outcome
-      if (outcome !== undefined) kept.holdfast_jobs_enqueued_total.at(lane, type, outcome).value += 1
+      if (outcome === undefined) return
+      const count = kept.holdfast_jobs_enqueued_total.at(lane, type, outcome)
+      if (count.value === 0) declareEnqueues(kept, lane, type)
+      count.value += 1
     })
   },
   'job.turn': (kept, { claims, settlements }, { grants, verdicts }) => {
@@ -71,6 +88,10 @@ const READERS: { readonly [T in MessageType]?: (kept: Kept, request: Request<T>,
   },
 }
 
+function declareEnqueues(kept: Kept, queue: string, type: string): void {
+  for (const outcome of ENQUEUE_OUTCOMES) kept.holdfast_jobs_enqueued_total.declare(queue, type, outcome)
+}
+
 function dead(kept: Kept, id: string, code: string): void {
   kept.holdfast_dead_letters_total.at(laneOf(id), known(code)).value += 1
 }
@@ -82,11 +103,30 @@ export class Tally implements Meter {
       return [[name, type === 'histogram' ? new Histogram(labels) : new Counts(labels)]]
     }),
   ) as unknown as Kept
+  readonly #declaredCalls = new Set<MessageType>()
 
   constructor() {
     // What no label of others tells apart is there from the beginning.
     for (const outcome of ['granted', 'empty']) this.#kept.holdfast_claims_total.at(outcome)
     this.#kept.holdfast_main_loop_blocked_seconds_total.at()
+  }
+
+  /** Starts the counters for these job types at zero. `increase()` and `rate()` ignore the first value of a series. */
+  declare(jobs: readonly QueueAndType[]): void {
+    const kept = this.#kept
+    for (const { queue, type } of jobs) {
+      declareEnqueues(kept, queue, type)
+      for (const outcome of ATTEMPT_OUTCOMES) kept.holdfast_attempts_total.declare(queue, type, outcome)
+      for (const outcome of ['done', 'failed']) kept.holdfast_steps_total.declare(queue, type, outcome)
+      kept.holdfast_attempt_duration_seconds.declare(queue, type)
+      kept.holdfast_step_duration_seconds.declare(queue, type)
+      kept.holdfast_schedules_fired_total.declare(queue, type)
+    }
+    for (const queue of new Set(jobs.map((job) => job.queue))) {
+      for (const code of DEAD_LETTER_CODES) kept.holdfast_dead_letters_total.declare(queue, code)
+      kept.holdfast_job_wait_duration_seconds.declare(queue)
+      kept.holdfast_leases_expired_total.declare(queue)
+    }
   }
 
   /** Takes over what ended before anybody asked. Of spans only their classes are known, so their sums are estimates. */
@@ -129,6 +169,10 @@ export class Tally implements Meter {
   }
 
   asked<T extends MessageType>(type: T, request: Request<T>, answer: Promise<Reply<T>>): void {
+    if (!this.#declaredCalls.has(type)) {
+      this.#declaredCalls.add(type)
+      for (const code of OUTAGE_CODES) this.#kept.holdfast_store_errors_total.declare(type.replace('.', '_'), code)
+    }
     answer.then(
       (reply) => READERS[type]?.(this.#kept, request, reply),
       (error: unknown) => {

@@ -48,7 +48,7 @@ export class Runtime {
     this.engine.logger.error({ event, err: toFailure(error) }, 'a listener of the worker failed')
   })
   private readonly engine: WorkerEngine
-  private readonly settings: WorkerSettings
+  readonly settings: WorkerSettings
   private readonly supervisor: Supervisor
   private readonly dispatcher: Dispatcher
   readonly keeper: Keeper

@@ -37,7 +37,7 @@ describe('metrics', () => {
     await hf.runUntilEmpty({ handlers })
     const text = await hf.metrics()
     const mail = { lane: 'mail', type: 'mail.send' }
-    expect(valueIn(text, 'holdfast_jobs_enqueued_total', mail)).toBe(4)
+    expect(valueIn(text, 'holdfast_jobs_enqueued_total', { ...mail, outcome: 'created' })).toBe(4)
     expect(valueIn(text, 'holdfast_attempts_total', { ...mail, outcome: 'completed' })).toBe(3)
     expect(valueIn(text, 'holdfast_attempts_total', { type: 'crm.sync', outcome: 'dlq' })).toBe(1)
     expect(valueIn(text, 'holdfast_dead_letters_total', { lane: 'default', code: 'MAX_ATTEMPTS_EXCEEDED' })).toBe(1)
@@ -47,6 +47,31 @@ describe('metrics', () => {
     expect(valueIn(text, 'holdfast_lane_jobs', { lane: 'mail', state: 'scheduled' })).toBe(1)
     expect(valueIn(text, 'holdfast_lane_paused', { lane: 'reports' })).toBe(1)
     expect(valueIn(text, 'holdfast_store_up')).toBe(1)
+  })
+
+  it('export every counter at zero before its first increase', async () => {
+    const hf = await open()
+    const stepped = handle(defineJob('report', { queue: 'reports' }), (_, ctx) => ctx.step('load', () => 1))
+    await hf.worker({ handlers: [...handlers, stepped] })
+    const counters = async (): Promise<Map<string, number>> => {
+      const lines = linesOf(await hf.metrics()).filter(({ name }) => /_(total|count|sum|bucket)$/.test(name))
+      // These two count the calls of an idle worker.
+      const ofJobs = lines.filter(({ name }) => !/claims|main_loop/.test(name))
+      return new Map(ofJobs.map(({ name, labels, value }) => [`${name} ${Object.values(labels)}`, value]))
+    }
+    const before = await counters()
+    const jobs = [
+      await hf.enqueue(send, 1),
+      await hf.enqueue(fails, null),
+      await hf.enqueue('report', 1, { queue: 'reports' }),
+    ]
+    await Promise.allSettled(jobs.map(({ id }) => hf.result(id)))
+    const increased = [...(await counters())].filter(([, value]) => value > 0).map(([series]) => series)
+    expect(increased).toContain('holdfast_dead_letters_total default,default,default,MAX_ATTEMPTS_EXCEEDED')
+    expect(increased).toContain('holdfast_steps_total default,default,reports,report,done')
+    expect(increased.filter((series) => before.get(series) !== 0)).toEqual([])
+    expect(before.get('holdfast_leases_expired_total default,default,mail')).toBe(0)
+    expect(before.get('holdfast_store_errors_total default,default,store_health,STORE_TIMEOUT')).toBe(0)
   })
 
   it('say what streams keep, and how far each group is behind', async () => {
@@ -92,7 +117,7 @@ describe('metrics', () => {
     for (const { name, labels } of linesOf(text)) {
       const kind = METRICS[name.replace(/_(bucket|sum|count)$/, '') as keyof typeof METRICS]
       const own = Object.keys(labels).filter((label) => label !== 'le')
-      expect(own, name).toEqual(['namespace', ...kind.labels])
+      expect(own, name).toEqual(['namespace', 'hf_namespace', ...kind.labels])
     }
   })
 
@@ -141,8 +166,8 @@ describe('a registry', () => {
     await third.enqueue(send, 1)
     const text = await registry.metrics()
     expect(valueIn(text, 'logins_total')).toBe(7)
-    expect(valueIn(text, 'holdfast_jobs_enqueued_total', { namespace: 'default' })).toBe(2)
-    expect(valueIn(text, 'holdfast_jobs_enqueued_total', { namespace: 'b' })).toBe(1)
+    expect(valueIn(text, 'holdfast_jobs_enqueued_total', { namespace: 'default', outcome: 'created' })).toBe(2)
+    expect(valueIn(text, 'holdfast_jobs_enqueued_total', { hf_namespace: 'b', outcome: 'created' })).toBe(1)
     expect(await third.metrics()).toBe(text)
   })
 
@@ -180,7 +205,7 @@ describe('a scrape while the store is away', () => {
     expect((await settledAt(world, scrape)) - from).toBeLessThan(1_000)
     const text = await scrape
     expect(valueIn(text, 'holdfast_store_up')).toBe(0)
-    expect(valueIn(text, 'holdfast_jobs_enqueued_total')).toBe(1)
+    expect(valueIn(text, 'holdfast_jobs_enqueued_total', { outcome: 'created' })).toBe(1)
     expect(linesOf(text).filter(({ name }) => name.startsWith('holdfast_lane_'))).toEqual([])
   })
 
@@ -215,18 +240,29 @@ it('prom-client is loaded by the first call and not before', () => {
   expect(told).toBe('false true\n')
 })
 
-it('holdfast work --metrics-port serves them on the loopback address', async () => {
+it.each([
+  [['--metrics-host', '127.0.0.1'], 'pass --metrics-port as well'],
+  [['--metrics-host', '', '--metrics-port', '0'], 'got an empty string'],
+])('holdfast work rejects %j', async (flags, message) => {
+  const run = startCli(['work', './greet.mjs', ...flags], { env: { HOLDFAST_URL: 'memory:' } })
+  expect(await run.ended).toMatchObject({ code: 2, stderr: expect.stringContaining(message) })
+})
+
+it.each([
+  ['127.0.0.1', []],
+  ['localhost', ['--metrics-host', 'localhost']],
+])('holdfast work --metrics-port serves metrics on %s with %j', async (host, flags) => {
   const folder = temporaryFolder()
   const contract = `{ type: 'greet', queue: 'default', retry: null, timeoutMs: null, maxCrashes: 3, keepResultMs: null, input: null, output: null }`
   writeFileSync(join(folder, 'greet.mjs'), `export default [{ kind: 'inline', contract: ${contract}, run: () => 1 }]`)
   const env = { HOLDFAST_URL: `sqlite:${join(folder, 'jobs.db')}` }
-  const run = startCli(['work', './greet.mjs', '--metrics-port', '0'], { env, cwd: folder })
+  const run = startCli(['work', './greet.mjs', '--metrics-port', '0', ...flags], { env, cwd: folder })
   let told = ''
   run.child.stderr?.on('data', (text: string) => {
     told += text
   })
   await run.said('/metrics')
-  const url = await eventually(() => /http:\/\/127\.0\.0\.1:\d+\/metrics/.exec(told)?.[0], 'the address')
+  const url = await eventually(() => new RegExp(`http://${host}:\\d+/metrics`).exec(told)?.[0], 'the address')
   const text = await eventually(async () => {
     const answer = await (await fetch(url)).text()
     return valueIn(answer, 'holdfast_slots', { state: 'free' }) ? answer : null

@@ -15,7 +15,7 @@ const queries: readonly string[] = [
 ]
 
 /** Beside those of the list: what all series have, and what Prometheus adds. */
-const COMMON = ['namespace', 'instance', 'le']
+const COMMON = ['hf_namespace', 'instance', 'le']
 const VALUES: Readonly<Record<string, readonly string[]>> = {
   state: [...JOB_STATES, 'live', 'stopping', 'silent', 'busy', 'free', 'lost'],
   outcome: ['created', 'deduplicated', 'refused', 'completed', 'failed', 'dlq', 'cancelled', 'released', 'lost'],
@@ -37,6 +37,13 @@ it('name only series that exist, with labels and values that these have', () => 
         if (Object.hasOwn(VALUES, label)) expect(VALUES[label], whole).toContain(value)
     }
   }
+})
+
+it('never identifies a Holdfast namespace by the label that Kubernetes overwrites', () => {
+  const labelLists = queries.flatMap((text) => text.match(/\b(?:by|on) \([^)]*\)|label_values\([^)]*\)/g) ?? [])
+  const withNamespace = labelLists.filter((list) => /\bnamespace\b/.test(list))
+  expect(withNamespace.length).toBeGreaterThan(20)
+  expect(withNamespace.filter((list) => !list.includes('hf_namespace'))).toEqual([])
 })
 
 it('each alert has its paragraph in the operations page, and no other has one', () => {

@@ -8,14 +8,14 @@ import { defined, durationFlag, listFlag, numberFlag } from '../arguments.ts'
 import { type Command, type CommandContext, type ExitCode, withStore } from '../command.ts'
 import { findLane } from '../find-lane.ts'
 import { loadHandlers, type ModuleOptions } from '../handler-module.ts'
-import { portFlag, withMetrics } from '../metrics-server.ts'
+import { metricsAddress, withMetrics } from '../metrics-server.ts'
 import { catchSignals, endForCertain } from '../signals.ts'
 
 export const workCommand: Command = {
   name: 'work',
   runsHandlers: true,
   usage:
-    'work MODULE [--lanes A,B] [--concurrency N] [--lease 30s] [--stop-deadline 20s] [--until-empty] [--metrics-port N]',
+    'work MODULE [--lanes A,B] [--concurrency N] [--lease 30s] [--stop-deadline 20s] [--until-empty] [--metrics-port N] [--metrics-host HOST]',
   summary: "run the handlers that a module's default export holds",
   options: {
     lanes: {
@@ -27,14 +27,18 @@ export const workCommand: Command = {
     lease: { type: 'string', meaning: 'how long a job stays with a worker that says nothing of it' },
     'stop-deadline': { type: 'string', meaning: 'how long running jobs may go on after a signal; default 20s' },
     'until-empty': { type: 'boolean', meaning: 'end when nothing is left that can run now' },
-    'metrics-port': { type: 'string', meaning: 'serve metrics for Prometheus on this port of the loopback address' },
+    'metrics-port': { type: 'string', meaning: 'serve metrics for Prometheus on this port' },
+    'metrics-host': {
+      type: 'string',
+      meaning: 'the address to serve metrics on; default 127.0.0.1, use 0.0.0.0 in a container',
+    },
   },
   words: [1, 1],
   async run(context) {
     const { flags } = context
     // Read now, so that a wrong one is not found out by the signal.
     const deadline = durationFlag(flags, 'stop-deadline') ?? STOP_DEADLINE
-    const port = portFlag(flags, 'metrics-port')
+    const address = metricsAddress(flags)
     const options: ModuleOptions = {
       ...(await loadHandlers(context.words[0] ?? '')),
       ...defined({
@@ -48,7 +52,7 @@ export const workCommand: Command = {
     let isHeld = Array.isArray(options.handlers) && options.handlers.some(isThread)
     try {
       const run = (store: Holdfast): Promise<Ended> =>
-        withMetrics({ context, store, ...defined({ port }) }, () => work({ context, store, options, deadline }))
+        withMetrics({ context, store, address }, () => work({ context, store, options, deadline }))
       const ended = await withStore(context, run, { mayCreate: true })
       isHeld = ended.isHeld
       return ended.code
