@@ -1,4 +1,4 @@
-/** What a replay takes over of the steps of its source. */
+/** Selects the checkpoints and signals that a replay takes over from its source. */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import { readSteps } from '../actors/kernel/steps.ts'
 import { refuseWithout } from '../backends/capabilities.ts'
@@ -17,7 +17,7 @@ export async function takenOver(
   source: JobId,
   { fromStep, resume }: ReplayOptions,
   backend: BackendActor,
-): Promise<Pick<JobDefinition, 'steps'>> {
+): Promise<Pick<JobDefinition, 'steps' | 'signals'>> {
   const isResumed = parseFlag(resume, 'resume')
   if (fromStep === undefined && !isResumed) return {}
   if (fromStep !== undefined && isResumed) throw invalidArgument('resume', 'give either this or fromStep')
@@ -25,7 +25,21 @@ export async function takenOver(
   const stored = await readSteps(source, backend)
   const kept = fromStep === undefined ? goneWell(stored) : before(stored, fromStep)
   const marked = (step: StoredStep): string => headText({ ...headOf(step), leaseEpoch: TAKEN_OVER })
-  return { steps: kept.map((step) => ({ number: step.number, head: marked(step), value: step.value })) }
+  return {
+    steps: kept.map((step) => ({ number: step.number, head: marked(step), value: step.value })),
+    signals: await unconsumedSignals(source, stored.at(-1)?.number ?? 0, backend),
+  }
+}
+
+async function unconsumedSignals(
+  id: JobId,
+  lastStep: number,
+  backend: BackendActor,
+): Promise<NonNullable<JobDefinition['signals']>> {
+  const [job] = (await backend.ask('job.steps', { queries: [{ id, after: lastStep }] })).jobs
+  // A signal without a name is a `retryNow` for a wait of the source. The replay starts its waits again.
+  const named = (job?.signals ?? []).filter(({ name }) => name !== '')
+  return named.map(({ number, name, value }) => ({ name, key: `:inherited ${number}`, value }))
 }
 
 /** Without failures; a wait that is not over begins anew. */

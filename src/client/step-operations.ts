@@ -3,7 +3,7 @@ import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import { readSteps } from '../actors/kernel/steps.ts'
 import { refuseWithout } from '../backends/capabilities.ts'
 import { encodeValue } from '../backends/codec.ts'
-import { SIGNALS_MAX, type SignalOutcome } from '../backends/protocol/index.ts'
+import { type NewSignal, SIGNALS_MAX, type SignalOutcome } from '../backends/protocol/index.ts'
 import type { StepRecord } from '../contract/step.ts'
 import type { Clock } from '../core/clock.ts'
 import { LIMITS, parseText, refuseUnknown } from '../core/config.ts'
@@ -24,7 +24,8 @@ export interface SignalOptions {
 export interface StepClient {
   /**
    * Sends a value to a job that waits for it with `ctx.waitFor`, or will. `delivered`: the job slept until this came. `stored`: it is kept until the job
-   * takes it. Rejects with JOB_NOT_FOUND, SIGNALS_FULL, and UNSUPPORTED unless `capabilities.steps`.
+   * takes it. A signal to a finished job is forwarded to the replays that continue it (`resume` or `fromStep`).
+   * Rejects with JOB_NOT_FOUND, SIGNALS_FULL, and UNSUPPORTED unless `capabilities.steps`.
    */
   signal(
     id: JobId,
@@ -61,8 +62,7 @@ export function stepCalls(context: StepOperationsContext): StepClient {
         value: encodeValue(value ?? null, 'value', context.payloadBytesMax),
       }
       if (!isJobId(id)) throw notFound(String(id), context.namespace)
-      const { outcomes } = await backend.ask('job.signal', { signals: [signal] })
-      return sent(outcomes[0] ?? 'not_found', id, context.namespace)
+      return sent(await send(signal, backend), id, context.namespace)
     },
     steps: async (id) => {
       requireOffered()
@@ -71,9 +71,22 @@ export function stepCalls(context: StepOperationsContext): StepClient {
   }
 }
 
-function sent(outcome: SignalOutcome, id: JobId, namespace: string): 'delivered' | 'stored' | 'already_terminal' {
+type FinalOutcome = Extract<SignalOutcome, string>
+
+/** When several replays continue one job, the first of these that any of them reports is the result. */
+const REPORTED_FIRST: readonly FinalOutcome[] = ['full', 'delivered', 'stored']
+
+/** Sends a signal to a job. If the job has finished, forwards the signal to every replay that continues it. */
+async function send(signal: NewSignal, backend: BackendActor): Promise<FinalOutcome> {
+  const [outcome = 'not_found'] = (await backend.ask('job.signal', { signals: [signal] })).outcomes
+  if (typeof outcome === 'string') return outcome
+  const forwarded = await Promise.all(outcome.forwardTo.map((id) => send({ ...signal, id }, backend)))
+  return REPORTED_FIRST.find((each) => forwarded.includes(each)) ?? 'already_terminal'
+}
+
+function sent(outcome: FinalOutcome, id: JobId, namespace: string): 'delivered' | 'stored' | 'already_terminal' {
   if (outcome === 'not_found') throw notFound(id, namespace)
   if (outcome !== 'full') return outcome
-  const problem = `the job has ${SIGNALS_MAX} signals that it has not taken: does it wait for those names?`
+  const problem = `the job has reached the limit of unconsumed signals (${SIGNALS_MAX}, or 64 MiB on SQLite and PostgreSQL). Check that it waits for these signal names.`
   throw new HoldfastError('SIGNALS_FULL', problem, { details: { jobId: id, limit: SIGNALS_MAX } })
 }

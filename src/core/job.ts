@@ -165,8 +165,13 @@ export interface JobDefinition {
   readonly after?: { readonly parents: readonly JobId[]; readonly onFailure: ParentPolicy }
   /** Jobs that wait for this one and are stored after it, noted under it in the same step. Absent: none. */
   readonly children?: readonly JobId[]
-  /** Of a replay: what its source has done, and it need not do again. Absent: nothing. Only where the store has `steps`. */
+  /**
+   * The checkpoints that a replay copies from its source. Such a replay continues the source: the store records it under
+   * `replayOf`, so that later signals to the source can be forwarded.
+   */
   readonly steps?: readonly StepEntry[]
+  /** The signals that the source had not consumed, oldest first. Only used together with `steps`. */
+  readonly signals?: readonly { readonly name: string; readonly key: string; readonly value: Payload }[]
 }
 
 /** One record of what a job did or waits for. It may come twice: one whose number is known is stored already. */

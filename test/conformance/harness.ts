@@ -57,6 +57,7 @@ import { policySuite } from './policy.suite.ts'
 import { policyWorkerSuite } from './policy-worker.suite.ts'
 import { removeSuite } from './remove.suite.ts'
 import { restartSuite } from './restart.suite.ts'
+import { resumeSignalSuite } from './resume-signal.suite.ts'
 import { retrySuite } from './retry.suite.ts'
 import { retryPolicySuite } from './retry-policy.suite.ts'
 import { scheduleSuite } from './schedule.suite.ts'
@@ -118,6 +119,7 @@ const SUITES = [
   feedMovesSuite,
   stepSuite,
   stepWorkerSuite,
+  resumeSignalSuite,
   stepWaitSuite,
   stepTransactionSuite,
   scheduleSuite,

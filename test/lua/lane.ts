@@ -268,6 +268,9 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     job_remove: everyId,
     job_signal: [9, ...everyId.flatMap((id) => [id, 'other key', '"go"', 'j1'])],
     job_states: everyId,
+    signal_finished: ['r1', 'other key'],
+    signal_forward: ['r1', 'lane/n9'],
+    signal_inherit: ['n9', 'key', '"go"', 'j1'],
     job_steps: [9, 1000, ...everyId.flatMap((id) => [id, 0])],
     job_turn: [
       ...[5, WORKER, 'n3', 60_000, 0],

@@ -102,10 +102,22 @@ export function signal(store: Controlled, { signals }: Request<'job.signal'>, no
   return { outcomes: signals.map((each) => signalOne(store, each, now)) }
 }
 
+/** Gives a new replay the checkpoints and signals of its source, and records the replay under the source. */
+export function continueSource(store: Controlled, row: JobRow, now: number): void {
+  const { id, replayOf, steps = [], signals = [] } = row.definition
+  row.run.steps = new StepShelf()
+  row.run.steps.store(steps, now)
+  for (const signal of signals) row.run.steps.accept(signal, now)
+  const source = replayOf === null ? undefined : store.jobs.get(replayOf)
+  if (source === undefined || !isTerminal(source.state)) return
+  source.run.steps ??= new StepShelf()
+  source.run.steps.replays.push(id)
+}
+
 function signalOne(store: Controlled, signal: NewSignal, now: number): SignalOutcome {
   const row = store.jobs.get(signal.id)
   if (row === undefined) return 'not_found'
-  if (isTerminal(row.state)) return 'already_terminal'
+  if (isTerminal(row.state)) return row.view.steps?.outcomeWhenFinished(signal.key) ?? 'already_terminal'
   row.run.steps ??= new StepShelf()
   const { steps } = row.run
   const accepted = steps.accept(signal, now)

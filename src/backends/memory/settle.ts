@@ -5,7 +5,7 @@ import { STATES_AFTER } from '../rules.ts'
 import { type JobRow, record } from './row.ts'
 import { StepShelf } from './step-shelf.ts'
 
-export function keepSteps({ run }: JobRow, steps: readonly StepEntry[], now: number): void {
+function keepSteps({ run }: JobRow, steps: readonly StepEntry[], now: number): void {
   run.steps ??= new StepShelf()
   run.steps.store(steps, now)
 }

@@ -1,8 +1,11 @@
 /** What a job of the memory store has done, and the signals that were sent to it. Made with the first of either; gone with what its runs have made. */
+import type { JobId } from '../../core/job.ts'
 import {
   type JobSteps,
   type NewSignal,
+  outcomeWhenFinished,
   SIGNALS_MAX,
+  type SignalOutcome,
   STEPS_PAGE,
   type StepEntry,
   type StoredSignal,
@@ -14,6 +17,8 @@ export class StepShelf {
   awaits: readonly string[] | null = null
   /** How many signals it was ever sent. */
   signalled = 0
+  /** The replays that continue this finished job. */
+  readonly replays: JobId[] = []
   private readonly steps: StoredStep[] = []
   private signals: StoredSignal[] = []
   private readonly keys = new Set<string>()
@@ -32,6 +37,10 @@ export class StepShelf {
     this.keys.add(key)
     this.wake(at, name, value)
     return 'new'
+  }
+
+  outcomeWhenFinished(key: string): SignalOutcome {
+    return outcomeWhenFinished([...this.replays], this.keys.has(key))
   }
 
   /** Without a name it ends the wait that would have ended first. */

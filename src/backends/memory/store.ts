@@ -19,7 +19,7 @@ import type {
   Verdict,
 } from '../protocol/index.ts'
 import { DEADLINE_FAILURE, leaseToken, nextEpoch } from '../rules.ts'
-import { cancel, promote, remove, signal } from './control.ts'
+import { cancel, continueSource, promote, remove, signal } from './control.ts'
 import { Lane } from './lane.ts'
 import type { Limiter, Taken } from './limiter.ts'
 import { Links } from './links.ts'
@@ -28,7 +28,7 @@ import { purge } from './purge.ts'
 import { JobRow } from './row.ts'
 import { Schedules } from './schedules.ts'
 import { Series } from './series.ts'
-import { bury, keepSteps, note, settle } from './settle.ts'
+import { bury, note, settle } from './settle.ts'
 import { statsOf } from './stats.ts'
 import { Streams } from './streams.ts'
 import { lookAtTopics } from './topics.ts'
@@ -158,7 +158,7 @@ export class MemoryStore {
           : lane.topic.enter(definition, { sequence: this.sequence, now, jobs: this.jobs })
       this.jobs.set(definition.id, row)
       lane.ledger.add(row)
-      if (definition.steps !== undefined) keepSteps(row, definition.steps, now)
+      if (definition.steps !== undefined) continueSource(this.kept, row, now)
       if (key !== null) this.keys.set(key, row)
       lane.add(row)
       this.links.stored(row, now)

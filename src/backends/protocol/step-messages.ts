@@ -32,9 +32,16 @@ export interface StoredSignal {
 
 /**
  * `delivered`: the job slept until this signal, and is ready. `stored`: it is kept until the job takes it, or was known by its key. `full`: `SIGNALS_MAX`
- * wait to be taken, and it was not stored.
+ * wait to be taken, and it was not stored. `forwardTo`: the job has finished, and these replays continue it.
  */
-export type SignalOutcome = 'delivered' | 'stored' | 'full' | 'already_terminal' | 'not_found'
+export type SignalOutcome =
+  'delivered' | 'stored' | 'full' | 'already_terminal' | 'not_found' | { readonly forwardTo: readonly JobId[] }
+
+/** The outcome of a signal to a finished job. A key that the job has seen is a duplicate, and is not forwarded. */
+export function outcomeWhenFinished(replays: readonly JobId[], isDuplicate: boolean): SignalOutcome {
+  if (replays.length === 0) return 'already_terminal'
+  return isDuplicate ? 'stored' : { forwardTo: replays }
+}
 
 /** How many signals a job keeps that nobody has taken. */
 export const SIGNALS_MAX = 1_000

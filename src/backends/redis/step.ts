@@ -2,6 +2,8 @@
 import type { JobDefinition, Payload } from '../../core/job.ts'
 import {
   type JobSteps,
+  type NewSignal,
+  outcomeWhenFinished,
   type Reply,
   type Request,
   SIGNALS_MAX,
@@ -13,7 +15,7 @@ import { type EnqueueContext, enqueue } from './enqueue.ts'
 import { stepArguments, stepBytes, valueArgument } from './note.ts'
 import { parseJson } from './record.ts'
 import { bufferOf, hasMissing, hasNone, listOf, meaningOf, numberOf, storedValue, textOf } from './reply.ts'
-import type { RedisReply } from './servers.ts'
+import type { RedisArgument, RedisReply } from './servers.ts'
 import { BATCH, chunksOf, groupByLane, type RedisSession } from './session.ts'
 
 export async function steps(session: RedisSession, { queries }: Request<'job.steps'>): Promise<Reply<'job.steps'>> {
@@ -69,7 +71,7 @@ function entriesOf(pairs: readonly RedisReply[]): readonly Entry[] {
   })
 }
 
-const SIGNALLED: Readonly<Record<string, SignalOutcome | 'damaged'>> = {
+const SIGNALLED: Readonly<Record<string, Extract<SignalOutcome, string> | 'damaged'>> = {
   d: 'delivered',
   s: 'stored',
   f: 'full',
@@ -87,20 +89,28 @@ export async function signal(
   const outcomes: SignalOutcome[] = signals.map(() => 'not_found')
   for (const { lane, items } of groupByLane(signals, ({ id }) => id)) {
     for (const chunk of chunksOf(items, BATCH.moves, ({ item }) => item.value.length)) {
-      const args = chunk.flatMap(({ item, local }) => [
-        local,
-        item.key,
-        JSON.stringify(item.name),
-        valueArgument(item.value),
-      ])
+      const args = chunk.flatMap(({ item, local }) => [local, ...signalArguments(item)])
       const letters = textOf(await session.runNamed('job_signal', lane, [SIGNALS_MAX, ...args], hasMissing))
       if (letters.includes('d')) onReady(lane)
-      chunk.forEach(({ item, index }, place) => {
-        outcomes[index] = sound(meaningOf(SIGNALLED, letters[place]), item.id)
-      })
+      for (const [place, { item, local, index }] of chunk.entries()) {
+        const outcome = sound(meaningOf(SIGNALLED, letters[place]), item.id)
+        outcomes[index] =
+          outcome === 'already_terminal' ? await signalFinished(session, lane, local, item.key) : outcome
+      }
     }
   }
   return { outcomes }
+}
+
+const signalArguments = ({ key, name, value }: Omit<NewSignal, 'id'>): readonly RedisArgument[] => [
+  key,
+  JSON.stringify(name),
+  valueArgument(value),
+]
+
+async function signalFinished(session: RedisSession, lane: string, local: string, key: string): Promise<SignalOutcome> {
+  const [isDuplicate, ...replays] = listOf(await session.run('signal_finished', lane, [local, key]))
+  return outcomeWhenFinished(replays.map(textOf), isDuplicate === 1)
 }
 
 export const inheritsSteps = ({ steps }: JobDefinition): boolean => steps !== undefined
@@ -118,6 +128,13 @@ export async function enqueueWithSteps(
     if (!(await session.learnTopic(lane))) await registry.note(lane)
     for (const chunk of chunksOf(item.steps ?? [], STEPS_PAGE, stepBytes))
       await session.run('job_inherit', lane, [local, ...chunk.flatMap(stepArguments)])
+    for (const chunk of chunksOf(item.signals ?? [], BATCH.moves, ({ value }) => value.length))
+      await session.run('signal_inherit', lane, [local, ...chunk.flatMap(signalArguments)])
+    // Recorded first, so that no replay runs without receiving signals. A replay that is never stored is not found later.
+    for (const source of groupByLane(item.replayOf === null ? [] : [item.replayOf], (id) => id)) {
+      const args = [...source.items.map((each) => each.local), item.id]
+      await session.runNamed('signal_forward', source.lane, args, (reply) => reply === 0)
+    }
   }
   const reply = await enqueue(context, request)
   for (const { lane, local, index } of heirs) {

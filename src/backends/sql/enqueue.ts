@@ -8,7 +8,7 @@ import { ENDING, endRow } from './ending.ts'
 import { markRow } from './link.ts'
 import { atomically, byId, change, missed, type Plan, type Row, read, write } from './plan.ts'
 import { corrupt, readState, writeObject } from './row.ts'
-import { copySteps } from './step.ts'
+import { continueSources } from './step.ts'
 
 /** A key cannot change hands in every try. */
 const TRIES_MAX = 10
@@ -72,7 +72,7 @@ function* storeLinked(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan
   const stored = yield* storeAll(jobs, isAdmitted)
   const created = jobs.filter((job) => stored.created.has(job))
   yield* change('child_hold', created.filter(isWaiting).map(holdRow))
-  yield* copySteps(created)
+  yield* continueSources(created)
   const parents = created.filter(({ children = [] }) => children.length > 0)
   yield* write(
     'parent_mark',

@@ -123,6 +123,8 @@ export const SHARED_STATEMENTS = [
   'series_list',
   'signal_add',
   'signal_find',
+  'signal_finished',
+  'signal_forward',
   'signal_list',
   'signal_lock',
   'stats_count',

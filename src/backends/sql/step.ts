@@ -8,6 +8,7 @@ import {
   type LeaseRef,
   type NewSignal,
   type Note,
+  outcomeWhenFinished,
   type Reply,
   type Request,
   SIGNALS_MAX,
@@ -25,12 +26,20 @@ export function* addSteps(notes: readonly (LeaseRef & Note)[]): Plan<void> {
   yield* change('step_add', rows)
 }
 
-/** Of replays: what their sources have done. */
-export function* copySteps(jobs: readonly JobDefinition[]): Plan<void> {
+/** A signal row whose key has this prefix names a replay that continues the finished job. No other key starts with it. */
+const REPLAY_KEY = '>'
+
+/** Gives new replays the checkpoints and signals of their sources, and records each replay under its source. */
+export function* continueSources(jobs: readonly JobDefinition[]): Plan<void> {
   const rows = jobs.flatMap(({ id, steps = [] }) =>
     steps.map(({ number, head, value }): Row => ({ id, number, head, value })),
   )
   yield* change('step_copy', rows)
+  for (const { id, replayOf, steps, signals = [] } of jobs) {
+    for (const signal of signals) yield* signalOne({ id, ...signal })
+    if (steps !== undefined && replayOf !== null)
+      yield* change('signal_forward', [{ id: replayOf, key: REPLAY_KEY + id }])
+  }
 }
 
 interface StepJobRow {
@@ -125,18 +134,27 @@ export function* signal({ signals }: Request<'job.signal'>): Plan<Reply<'job.sig
   return { outcomes }
 }
 
+/** PostgreSQL archives the unconsumed signals of a job in one value, which must stay below the 256 MB limit of jsonb. */
+const SIGNAL_BYTES_MAX = 64 * 1024 * 1024
+
 function* signalOne({ id, name, key, value }: NewSignal): Plan<SignalOutcome> {
   const [job] = yield* read<LockedRow>('signal_lock', byId([id]))
-  if (job === undefined)
-    return (yield* read<FoundRow>('job_find', byId([id]))).length > 0 ? 'already_terminal' : 'not_found'
+  if (job === undefined) return yield* signalFinished(id, key)
   const sought = { seq: job.seq, key }
-  const [found] = yield* read<{ is_known: number; waiting: number }>('signal_find', [sought], sought)
+  const [found] = yield* read<{ is_known: number; waiting: number; bytes: number }>('signal_find', [sought], sought)
   if (found?.is_known === 1) return 'stored'
-  if ((found?.waiting ?? 0) >= SIGNALS_MAX) return 'full'
+  if ((found?.waiting ?? 0) >= SIGNALS_MAX || (found?.bytes ?? 0) >= SIGNAL_BYTES_MAX) return 'full'
   const awaits = readObject<readonly string[]>(job.awaits, id, 'awaits') ?? []
   const wakes = job.state === 'scheduled' && awaits.includes(name)
   yield* write('signal_add', [{ seq: job.seq, number: job.signals + 1, key, name, value, wakes: wakes ? 1 : 0 }])
   return wakes ? 'delivered' : 'stored'
+}
+
+function* signalFinished(id: JobId, key: string): Plan<SignalOutcome> {
+  if ((yield* read<FoundRow>('job_find', byId([id]))).length === 0) return 'not_found'
+  const keys = (yield* read<{ key: string }>('signal_finished', [{ id, key }])).map((row) => row.key)
+  const replays = keys.filter((each) => each.startsWith(REPLAY_KEY)).map((each) => each.slice(REPLAY_KEY.length))
+  return outcomeWhenFinished(replays, keys.includes(key))
 }
 
 /** Those that sleep get a signal without a name, which ends a wait of theirs; in the transaction that makes them due. */

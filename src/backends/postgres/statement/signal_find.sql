@@ -1,3 +1,4 @@
 --! args: seq bigint, key text
 SELECT EXISTS (SELECT FROM holdfast.job_signal WHERE job_seq = $2::bigint AND key = $3::text AND $1::integer IS NOT NULL)::integer AS is_known,
-  (SELECT count(*) FROM holdfast.job_signal WHERE job_seq = $2::bigint AND name IS NOT NULL) AS waiting
+  count(*) AS waiting, coalesce(sum(octet_length(value)), 0) AS bytes
+FROM holdfast.job_signal WHERE job_seq = $2::bigint AND name IS NOT NULL

@@ -1,4 +1,12 @@
---! rows: query integer, seq bigint
-SELECT input.query, sent.* FROM unnest($2::integer[], $3::bigint[]) AS input (query, seq) CROSS JOIN LATERAL (
-  SELECT number, at, name, value FROM holdfast.job_signal WHERE job_seq = input.seq AND name IS NOT NULL AND $1::integer IS NOT NULL ORDER BY number
+-- The unconsumed signals of a job. Those of a finished job are in its archive row.
+--! rows: query integer, seq bigint, id text
+SELECT input.query, sent.*
+FROM unnest($2::integer[], $3::bigint[], $4::text[]) AS input (query, seq, id) CROSS JOIN LATERAL (
+  SELECT number, at, name, value FROM holdfast.job_signal WHERE job_seq = input.seq AND name IS NOT NULL
+  UNION ALL
+  SELECT kept.signal, kept.at, kept.name, kept.value FROM holdfast.archive AS archive
+  CROSS JOIN LATERAL json_to_recordset(archive.steps) AS kept (signal integer, at bigint, name text, value text)
+  WHERE kept.name IS NOT NULL
+--@include record_by_id
+  ORDER BY number
 ) AS sent

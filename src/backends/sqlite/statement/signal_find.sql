@@ -1,2 +1,3 @@
 SELECT EXISTS (SELECT 1 FROM holdfast_job_signal WHERE job_seq = :seq AND key = :key) AS is_known,
-  (SELECT count(*) FROM holdfast_job_signal WHERE job_seq = :seq AND name IS NOT NULL) AS waiting
+  count(*) AS waiting, coalesce(sum(octet_length(value)), 0) AS bytes
+FROM holdfast_job_signal WHERE job_seq = :seq AND name IS NOT NULL
