@@ -118,7 +118,10 @@ export class MainLink {
   end(scope: TaskScope): void {
     scope.isEnded = true
     this.#current = null
-    if (scope.isLeft) for (const [id, { task }] of this.#calls) if (task === scope.task) this.#calls.delete(id)
+    // Steps and waits that outlive their attempt may never be answered, and would count against CALLS_MAX forever.
+    // They are dropped one attempt later, because a step that still runs must first receive its abort.
+    for (const [id, { task, told }] of this.#calls)
+      if (task === scope.task ? scope.isLeft : told !== undefined) this.#calls.delete(id)
   }
 
   /** `told` hears what is said of the call before it is answered. */

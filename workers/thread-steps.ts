@@ -38,6 +38,9 @@ export function childKey(): string | undefined {
   return `${step.key}:${step.enqueued}`
 }
 
+/** Marks the call of a wait as a step call, which the link drops after the attempt. */
+const NO_ORDERS = (): void => undefined
+
 export class ThreadSteps {
   readonly #scope: TaskScope
   readonly #link: MainLink
@@ -135,7 +138,7 @@ export class ThreadSteps {
     const ask = (): void => {
       if (isAsked) return
       isAsked = true
-      answer(this.#link.call(this.#scope, (call) => ({ type: 'awaited', task, call, wait })).then(arrived))
+      answer(this.#link.call(this.#scope, (call) => ({ type: 'awaited', task, call, wait }), NO_ORDERS).then(arrived))
     }
     try {
       const named = checked(isSleep ? 'sleep' : 'waitFor', name, () => namedAs(name, options))

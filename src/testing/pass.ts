@@ -124,6 +124,7 @@ export class Pass implements RunWatcher {
       const steps = (request as Request<'job.note'>).notes.flatMap((note) => note.steps ?? [])
       if (steps.some((step) => headOf(step).outcome !== 'open')) this.#run?.kill()
     }
+    if (type === 'job.turn' && (request as Request<'job.turn'>).settlements.length > 0) this.#run?.end()
     if (type !== 'job.turn' || this.#run?.isKilled !== true || this.#problem !== null) return request
     const turn = request as Request<'job.turn'>
     const released = ({ id, token, durationMs }: Settlement): Settlement => ({

@@ -44,9 +44,15 @@ export class WatchedRun {
     return new Promise((resolve, reject) => {
       this.#die = () => resolve(undefined)
       Promise.resolve(handler()).then(resolve, reject)
-    }).finally(() => {
-      this.#isOver = true
+    }).then((output) => {
+      this.end()
+      return output
     })
+  }
+
+  /** Stops skipping time. After a failure the pass calls this, because the handler's other steps finish first. */
+  end(): void {
+    this.#isOver = true
   }
 
   /** As with a process that died, no `catch` and no `finally` of the handler runs. */

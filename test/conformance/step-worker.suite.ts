@@ -249,7 +249,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       for (const each of winners) expect([each.length, new Set(each).size]).toEqual([3, 1])
     })
 
-    it('140 what runs beside a step that fails is kept when it ends within the grace', async () => {
+    it('140 what runs beside a step that fails is kept', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
       const calls = new Calls()

@@ -43,6 +43,16 @@ test('retries take no time, and a job that dies rejects with its failure', async
   await expect(dying).rejects.toMatchObject({ code: 'JOB_DEAD', details: { failure: { message: 'no', step: 'pay' } } })
 })
 
+test('retry delays of a step next to a failed one take no time', async () => {
+  const handler = handlerOf(({ step, attempt }) =>
+    Promise.all([
+      step('patient', (info) => (info.attempt < 3 ? fails() : attempt), { retry: retry.fixed(3, '1m') }),
+      step('flaky', () => (attempt === 1 ? fails() : attempt)),
+    ]),
+  )
+  expect(await rehearse(handler, 1)).toMatchObject({ output: [1, 2], runs: 2 })
+})
+
 test('a sound handler passes: chance and real work in steps, races, children of its own type, transactions', async () => {
   let finals = 0
   const handler = handlerOf(async (ctx) => {

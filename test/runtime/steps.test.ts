@@ -19,7 +19,7 @@ test.each(['inline', 'thread', 'process'] as const)('steps side by side: %s', as
   onTestFinished(() => hf.close())
   const handler =
     isolation === 'inline' ? handle(task, (await import(MODULE.href)).default) : inThread(task, MODULE, { isolation })
-  await hf.worker({ handlers: [handler], concurrency: 1, killGrace: '20s', poll: 20 })
+  await hf.worker({ handlers: [handler], concurrency: 1, killGrace: 0, poll: 20 })
   const jobs = await Promise.all(['race', 'beside', 'late'].map((scene) => hf.enqueue(task, scene)))
   expect(await Promise.all(jobs.map((job) => job.result()))).toEqual(['b', 1, 'in time'])
   expect((await hf.attempts(jobs[1]?.id ?? ''))[0]?.failure).toMatchObject({ message: 'at once', step: 'fails' })
@@ -75,9 +75,37 @@ async function played({ client, world }: VirtualClient, run: (ctx: JobContext) =
     return { id, runs, job: await client.get(id), steps: await client.steps(id) }
   }
   const playing = play()
-  await settledAt(world, playing)
+  await settledAt(world, playing, 700_000)
   return playing
 }
+
+test('a slow step next to a failed one finishes once, and no further step starts', async () => {
+  const virtual = virtualClient(() => ({}))
+  const calls: string[] = []
+  const { job } = await played(virtual, (ctx) => {
+    const step = (name: string, ms: number) =>
+      ctx.step(name, async () => {
+        calls.push(`${name} ${ctx.attempt}`)
+        await delay(ms, virtual.process)
+        if (name === 'fails' && ctx.attempt === 1) throw new Error('503')
+      })
+    return Promise.all([step('fails', 20), step('slow', 60_000), step('first', 100).then(() => step('second', 1))])
+  })
+  expect(calls).toEqual(['fails 1', 'slow 1', 'first 1', 'fails 2', 'second 2'])
+  expect(job).toMatchObject({ state: 'completed', attempts: 2 })
+})
+
+test('a step that never finishes delays the failure of its handler by 10 minutes', async () => {
+  const virtual = virtualClient(() => ({}))
+  const { id } = await played(virtual, (ctx) => {
+    if (ctx.attempt > 1) return null
+    const hangs = ctx.step('hangs', () => new Promise(() => undefined))
+    return Promise.all([hangs, ctx.step('fails', () => Promise.reject(new Error('503')))])
+  })
+  const attempts = virtual.client.attempts(id)
+  await settledAt(virtual.world, attempts)
+  expect((await attempts)[0]).toMatchObject({ durationMs: 600_000, failure: { message: '503' } })
+})
 
 test('a sleep of 400 days ends no sooner', async () => {
   const virtual = virtualClient(() => ({}))

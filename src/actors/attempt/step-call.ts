@@ -61,6 +61,10 @@ export class StepCall {
     this.#parts = parts
   }
 
+  get hasTimeout(): boolean {
+    return this.#parts.terms.timeoutMs !== null
+  }
+
   /** The attempt is over or ends: the function is told, and not called again. */
   stop(reason: HoldfastError): void {
     this.#own.abort(reason)

@@ -26,6 +26,8 @@ const SAT_OUT_MS = 1_000
  * for it when nothing was heard of the handler for so long.
  */
 const QUIET_MS = 10_000
+/** How long a failed handler's steps may keep running when no timeout bounds them. A step may depend on the one that failed and never finish. */
+const DRAIN_MS = 600_000
 
 interface Wait {
   readonly name: string
@@ -51,6 +53,9 @@ export class StepRun implements StepsUnderWay {
   #quiet: TimerHandle = null
   /** Who waits until no step runs. */
   #idle: (() => void)[] = []
+  /** The handler has thrown. Running steps may finish, but nothing new starts and the job is not suspended. */
+  #hasFailed = false
+  #drainTimer: TimerHandle = null
 
   constructor(owner: AttemptOwner, defer: Timers['defer'] = (run) => owner.env.timers.defer(run)) {
     this.#owner = owner
@@ -129,6 +134,7 @@ export class StepRun implements StepsUnderWay {
   /** Throws why nothing more may begin. A worker that stops takes no handler by surprise: the job is given back, and the handler left where it is. */
   async #requireGoing(): Promise<void> {
     const { abortedBy, isOver, env } = this.#owner
+    if (this.#hasFailed) await forever()
     const isStopping = abortedBy === null ? env.steps.isStopping() : abortedBy.code === 'SHUTTING_DOWN'
     if (isStopping && !isOver) await this.#giveBack()
     this.#memory.requireHeld()
@@ -240,6 +246,7 @@ export class StepRun implements StepsUnderWay {
   }
 
   #putAway(): void {
+    if (this.#hasFailed) return
     const { isOver, abortedBy, env, job } = this.#owner
     const waits = this.#waits.list
     const awaited = waits.filter(({ awaitedAt }) => awaitedAt >= 0)
@@ -276,14 +283,14 @@ export class StepRun implements StepsUnderWay {
   }
 
   lastWords(): Promise<void> | null {
+    this.#hasFailed = true
     if (this.#running.size === 0) return null
-    const { timers, killGraceMs } = this.#owner.env
+    const { env, job } = this.#owner
+    const running = [...this.#running.values()]
+    const isBounded = Boolean(job.timeoutMs) || running.every((call) => call instanceof StepCall && call.hasTimeout)
     return new Promise((resolve) => {
-      const timer = timers.set(resolve, killGraceMs)
-      this.#idle.push(() => {
-        timers.clear(timer)
-        resolve()
-      })
+      if (!isBounded) this.#drainTimer = env.timers.set(resolve, DRAIN_MS)
+      this.#idle.push(resolve)
     })
   }
 
@@ -291,6 +298,7 @@ export class StepRun implements StepsUnderWay {
     const { env, job, abortedBy } = this.#owner
     this.#waits.clear()
     env.timers.clear(this.#quiet)
+    env.timers.clear(this.#drainTimer)
     const unawaited = hasReturned ? this.unawaited.names : []
     if (unawaited.length > 0)
       env.warn(
