@@ -18,7 +18,7 @@ import { sendable } from './clonable.ts'
 import type { LogLevel, RunMessage, ThreadContract, ThreadEnqueue } from './handler-protocol.ts'
 import type { MainLink, TaskScope } from './main-link.ts'
 import { ThreadProgress } from './thread-progress.ts'
-import { childKey, ThreadSteps } from './thread-steps.ts'
+import { currentStepCall, ThreadSteps } from './thread-steps.ts'
 
 type Enqueued = Awaited<ReturnType<JobContext['enqueue']>>
 
@@ -84,12 +84,12 @@ function withKey({ job, input, options }: EnqueueCall): EnqueueOptions | undefin
 async function enqueue(scope: TaskScope, link: MainLink, call: EnqueueCall): Promise<Enqueued> {
   const contract = typeof call.job === 'string' ? null : call.job
   const jobType = typeof call.job === 'string' ? call.job : call.job.type
-  const idempotencyKey = call.options?.idempotencyKey === undefined ? childKey() : undefined
-  const keyed = idempotencyKey === undefined ? call : { ...call, options: { ...call.options, idempotencyKey } }
+  const step = currentStepCall()
   // Taken now: a schema may answer when the handler has gone on with the same objects.
   const options: ThreadEnqueue = {
     contract: contract === null ? null : plainContract(contract),
-    options: (sendable(withTimesWritten(withKey(keyed)), 'options') as EnqueueOptions | undefined) ?? null,
+    options: (sendable(withTimesWritten(withKey(call)), 'options') as EnqueueOptions | undefined) ?? null,
+    ...(step !== undefined && { step }),
   }
   const input = sendable(call.input, 'input')
   const result = contract?.input?.['~standard'].validate(arrived(input))

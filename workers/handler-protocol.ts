@@ -131,6 +131,14 @@ export interface ThreadContract {
 export interface ThreadEnqueue {
   readonly contract: ThreadContract | null
   readonly options: EnqueueOptions | null
+  /** Absent outside of steps. */
+  readonly step?: StepCallRef
+}
+
+/** One call of a step's function. Each retry has a new `id`. */
+export interface StepCallRef {
+  readonly id: number
+  readonly name: string
 }
 
 export type LogLevel = 'trace' | 'debug' | 'info' | 'warn' | 'error' | 'fatal'
@@ -219,7 +227,7 @@ export type MainMessage =
   | { readonly type: 'forget'; readonly task: number }
   | { readonly type: 'step'; readonly call: number; readonly key: string; readonly attempt: number }
   /** Run that transaction; answered by `stepped`. */
-  | { readonly type: 'commit'; readonly call: number; readonly key: string; readonly order: CommitOrder }
+  | { readonly type: 'commit'; readonly call: number; readonly order: CommitOrder }
   /** Answered by `turned`, when the handler has done what it does at once with all that came before. */
   | { readonly type: 'turn'; readonly task: number }
   | { readonly type: 'late'; readonly call: number; readonly reason: AbortReason }

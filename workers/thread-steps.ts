@@ -15,7 +15,7 @@ import { checked, requireFunction, unkeptResult } from '../src/core/step-misuse.
 import { Unawaited } from '../src/core/unawaited.ts'
 import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
-import type { StepAnswer, ThreadStep } from './handler-protocol.ts'
+import type { StepAnswer, StepCallRef, ThreadStep } from './handler-protocol.ts'
 import type { MainLink, StepOrder, TaskScope } from './main-link.ts'
 
 type StepFunction = (step: StepInfo) => unknown
@@ -28,14 +28,14 @@ interface Asked {
 }
 
 /** The step that code runs in. */
-const inside = new AsyncLocalStorage<{ readonly name: string; readonly key: string; enqueued: number }>()
+const inside = new AsyncLocalStorage<StepCallRef>()
+let lastCallId = 0
 
-/** The idempotency key of the next job that is enqueued in a step, the same when that runs again; undefined: this is in none. */
-export function childKey(): string | undefined {
-  const step = inside.getStore()
-  if (step === undefined) return undefined
-  step.enqueued += 1
-  return `${step.key}:${step.enqueued}`
+export const currentStepCall = (): StepCallRef | undefined => inside.getStore()
+
+function inNewCall<T>(name: string, call: () => T): T {
+  lastCallId += 1
+  return inside.run({ id: lastCallId, name }, call)
 }
 
 /** Marks the call of a wait as a step call, which the link drops after the attempt. */
@@ -69,14 +69,14 @@ export class ThreadSteps {
 
   transaction(name: string, run: (transaction: never) => unknown, open: OpenTransaction | null): Promise<unknown> {
     const { task } = this.#scope
-    const commit = async ({ call: step, key, order }: Extract<StepOrder, { type: 'commit' }>): Promise<void> => {
+    const commit = async ({ call: step, order }: Extract<StepOrder, { type: 'commit' }>): Promise<void> => {
       // Only now: it brings the codec and the adapters, which no other thread needs.
       const { commitStep } = await import('../src/transactions/step-commit.ts')
       await commitStep({
         ...{ order, open, run, clock: systemClock },
         askNumber: () =>
           this.#link.call(this.#scope, (call) => ({ type: 'number', task, call, step })) as Promise<number>,
-        inside: (call) => inside.run({ name, key, enqueued: 0 }, call),
+        inside: (call) => inNewCall(name, call),
       })
     }
     const answer = this.#ask({ type: 'transaction', name, run }, (order) =>
@@ -152,7 +152,7 @@ export class ThreadSteps {
 }
 
 async function resultOf(run: StepFunction, info: StepInfo): Promise<unknown> {
-  const result = await inside.run({ name: info.name, key: info.key, enqueued: 0 }, run, info)
+  const result = await inNewCall(info.name, () => run(info))
   try {
     return sendable(result, 'result')
   } catch (cause) {

@@ -158,6 +158,22 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect(ids).toHaveLength(2)
     })
 
+    it('a retried step that enqueues a different list loses no job', async () => {
+      const hf = await connect()
+      await hf.enqueue(task, 1)
+      const child = defineJob<string>('child', { queue: 'children' })
+      await runAll(hf, (context) =>
+        context.step('fan out', async () => {
+          for (const item of context.attempt === 1 ? 'aabc' : 'dcaaa') await context.enqueue(child, item)
+          await context.enqueue(child, 'e', { concurrencyKey: `tenant ${context.attempt}` })
+          if (context.attempt === 1) throw new Error('once more')
+        }),
+      )
+      const items: string[] = []
+      await hf.runUntilEmpty({ handlers: [handle(child, (item) => items.push(item))] })
+      expect(items.sort().join('')).toBe('aaabcdee')
+    })
+
     it('135 a name that has a result is refused, and the job is dead at once', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)

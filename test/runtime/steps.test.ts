@@ -20,8 +20,8 @@ test.each(['inline', 'thread', 'process'] as const)('steps side by side: %s', as
   const handler =
     isolation === 'inline' ? handle(task, (await import(MODULE.href)).default) : inThread(task, MODULE, { isolation })
   await hf.worker({ handlers: [handler], concurrency: 1, killGrace: 0, poll: 20 })
-  const jobs = await Promise.all(['race', 'beside', 'late'].map((scene) => hf.enqueue(task, scene)))
-  expect(await Promise.all(jobs.map((job) => job.result()))).toEqual(['b', 1, 'in time'])
+  const jobs = await Promise.all(['race', 'beside', 'late', 'fanOut'].map((scene) => hf.enqueue(task, scene)))
+  expect(await Promise.all(jobs.map((job) => job.result()))).toEqual(['b', 1, 'in time', [false, true, false]])
   expect((await hf.attempts(jobs[1]?.id ?? ''))[0]?.failure).toMatchObject({ message: 'at once', step: 'fails' })
 })
 

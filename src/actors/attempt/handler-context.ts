@@ -13,7 +13,7 @@ import { expectedAttempts, storedFrom } from './attempt.ts'
 import { type AttemptOwner, leaseEpochOf, leaseLost } from './attempt-owner.ts'
 import { createJobLog } from './job-log.ts'
 import { lineText } from './log-line.ts'
-import { childKey, insideOf } from './step-call.ts'
+import { enqueueFrom, insideOf } from './step-call.ts'
 import { StepRun } from './step-run.ts'
 
 export class HandlerContext implements JobContext<unknown> {
@@ -114,10 +114,9 @@ export class HandlerContext implements JobContext<unknown> {
 
   get enqueue(): JobContext<unknown>['enqueue'] {
     return (contract, input, options: EnqueueOptions = {}) =>
-      this.#withLease(async ({ env }) => {
-        const idempotencyKey = options?.idempotencyKey === undefined ? childKey(this.#owner) : null
-        const own = idempotencyKey === null ? options : { ...options, idempotencyKey }
-        const { id, deduplicated } = await env.enqueue(contract as JobContract | string, input, own)
+      this.#withLease(async (owner) => {
+        const job = contract as JobContract | string
+        const { id, deduplicated } = await enqueueFrom(owner, { job, input, options: options ?? {} })
         // Plain data, as in a thread: a handler may return it.
         return { id, deduplicated }
       })

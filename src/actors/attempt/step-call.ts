@@ -5,6 +5,7 @@ import type { StepInfo } from '../../contract/step.ts'
 import type { TimerHandle } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { type Failure, failureClass, type Payload } from '../../core/job.ts'
+import { EnqueueKeys, type StepEnqueue } from '../../steps/enqueue-key.ts'
 import { stepKey } from '../../steps/key.ts'
 import { RETRY_DELAY_MS_MAX, type StepTerms } from '../../steps/options.ts'
 import { nested } from '../../steps/refusal.ts'
@@ -14,8 +15,15 @@ import { failureOf } from './foreign-value.ts'
 
 export type StepFunction = (step: StepInfo) => unknown
 
-/** The step that code runs in, and of which attempt: a handler may run others. */
-const inside = new AsyncLocalStorage<{ readonly owner: AttemptOwner; readonly name: string; enqueued: number }>()
+/** One call of a step's function. It names its attempt, because a handler may run other jobs. */
+export interface StepScope {
+  readonly owner: AttemptOwner
+  readonly name: string
+  /** Created by the first enqueue. */
+  keys?: EnqueueKeys
+}
+
+const inside = new AsyncLocalStorage<StepScope>()
 
 /** Throws BAD_STEP inside of another step of the same attempt. */
 export function requireFlat(owner: AttemptOwner, name: string): void {
@@ -23,16 +31,23 @@ export function requireFlat(owner: AttemptOwner, name: string): void {
   if (outer?.owner === owner) throw nested(name, outer.name)
 }
 
+export const inScope = <T>(scope: StepScope, call: () => T): T => inside.run(scope, call)
+
 /** Calls as if in the step of that name; null: in none. */
 export const insideOf = <T>(owner: AttemptOwner, name: string | null, call: () => T): T =>
-  name === null ? call() : inside.run({ owner, name, enqueued: 0 }, call)
+  name === null ? call() : inScope({ owner, name }, call)
 
-/** The idempotency key of the next job that is enqueued in a step of this attempt, the same when that runs again; null: this is in none. */
-export function childKey(owner: AttemptOwner): string | null {
-  const step = inside.getStore()
-  if (step?.owner !== owner) return null
-  step.enqueued += 1
-  return `${stepKey(owner.job.id, step.name)}:${step.enqueued}`
+/** Enqueues a job for a handler. Inside a step, the job is deduplicated against earlier calls of that step. */
+export function enqueueFrom(owner: AttemptOwner, enqueue: StepEnqueue): ReturnType<AttemptOwner['env']['enqueue']> {
+  const { job, input, options } = enqueue
+  const { env } = owner
+  const scope = inside.getStore()
+  if (scope?.owner !== owner || options?.idempotencyKey === null) return env.enqueue(job, input, options)
+  scope.keys ??= new EnqueueKeys()
+  const ownKey = scope.keys.next(enqueue, env.payloadBytesMax)
+  if (ownKey === null) return env.enqueue(job, input, options)
+  const key = `${stepKey(owner.job.id, scope.name)}:${ownKey}`
+  return env.enqueue(job, input, { ...options, idempotencyKey: options.idempotencyKey ?? key })
 }
 
 export interface StepCallParts {
@@ -122,7 +137,7 @@ export class StepCall {
     const late = new AbortController()
     const signals = (): AbortSignal => AbortSignal.any([owner.signal(), this.#own.signal, late.signal])
     const info = new CalledStep({ name, key: stepKey(owner.job.id, name), attempt }, signals)
-    const called = promiseOf(() => inside.run({ owner, name, enqueued: 0 }, run, info))
+    const called = promiseOf(() => inside.run({ owner, name }, run, info))
     const { timeoutMs } = terms
     return timeoutMs === null ? called : this.#inTime(called, timeoutMs, late)
   }

@@ -34,12 +34,13 @@ export class AttemptServices implements ThreadServices {
   }
 
   enqueue(type: string, input: unknown, request: unknown): Promise<{ id: string; deduplicated: boolean }> {
-    const { contract, options: sent } = request as ThreadEnqueue
+    const { contract, options: sent, step } = request as ThreadEnqueue
     const options = arrived(sent) as EnqueueOptions | null
     // The input has passed the contract's schema in the thread; schemas themselves do not cross, and the lease is the matter of a worker.
     const bare = { type, input: null, output: null, leaseMs: null }
     const target: JobContract | string = contract === null ? type : { ...bare, ...contract }
-    const call = () => this.#ctx.enqueue(target as JobContract, input, options ?? {})
+    const enqueue = () => this.#ctx.enqueue(target as JobContract, input, options ?? {})
+    const call = step === undefined ? enqueue : () => this.steps.inCall(step, enqueue)
     const { env, job } = this.#owner
     return env.spans.on === null ? call() : env.spans.on.within(job, call)
   }

@@ -1,12 +1,17 @@
 /** The steps of a handler in a thread or process, by the same book as an inline one: a step calls its function over there. */
-import type { AbortReason, MainMessage, StepAnswer, ThreadStep } from '../../../workers/handler-protocol.ts'
+import type {
+  AbortReason,
+  MainMessage,
+  StepAnswer,
+  StepCallRef,
+  ThreadStep,
+} from '../../../workers/handler-protocol.ts'
 import type { StepInfo, StepOptions, WaitForOptions } from '../../contract/step.ts'
 import { arrived, departing } from '../../core/crossing.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { Failure } from '../../core/job.ts'
-import { stepKey } from '../../steps/key.ts'
 import { type AttemptOwner, leaseLost } from './attempt-owner.ts'
-import { insideOf } from './step-call.ts'
+import { inScope, insideOf, type StepScope } from './step-call.ts'
 import { StepRun } from './step-run.ts'
 import type { Commit } from './step-transaction.ts'
 
@@ -40,6 +45,7 @@ export class ThreadSteps {
   readonly #run: StepRun
   readonly #running = new Map<number, Running>()
   readonly #waits = new Map<number, Promise<unknown>>()
+  readonly #scopes = new Map<number, StepScope>()
   #askTurn: () => void = () => undefined
   #afterTurn: (() => void) | null = null
 
@@ -74,7 +80,7 @@ export class ThreadSteps {
     const commit: Commit = (order, askNumber) =>
       new Promise((resolve, reject) => {
         this.#running.set(call, { resolve, reject, askNumber })
-        post({ type: 'commit', call, key: stepKey(this.#owner.job.id, order.name), order })
+        post({ type: 'commit', call, order })
       })
     const begun = this.#begin(step, post, (name) => this.#run.transaction(name, commit))
     return this.#answer(call, begun)
@@ -84,6 +90,13 @@ export class ThreadSteps {
     const askNumber = this.#running.get(step)?.askNumber
     if (askNumber === undefined) throw leaseLost(this.#owner.job, 'this transaction is over')
     return await askNumber()
+  }
+
+  /** Runs `work` in the scope of a step function that the thread has called. */
+  inCall<T>({ id, name }: StepCallRef, work: () => T): T {
+    const scope = this.#scopes.get(id) ?? { owner: this.#owner, name }
+    this.#scopes.set(id, scope)
+    return inScope(scope, work)
   }
 
   /** Whether a step is awaited is known only over there. */

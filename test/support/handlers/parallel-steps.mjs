@@ -31,6 +31,17 @@ const scenes = {
     return (await Promise.all([fails, ctx.step('slow', slow)]))[1]
   },
 
+  // Each try enqueues another list. The result says which jobs of the last try were duplicates.
+  fanOut(ctx) {
+    const run = async ({ attempt }) => {
+      const items = attempt === 1 ? ['a', 'b'] : ['c', 'a', 'a']
+      const jobs = await Promise.all(items.map((item) => ctx.enqueue('child', item, { queue: 'children' })))
+      if (attempt === 1) throw new Error('once more')
+      return jobs.map(({ deduplicated }) => deduplicated)
+    }
+    return ctx.step('fan out', run, { retry: { kind: 'fixed', attempts: 2, baseMs: 1, capMs: 1, jitter: 0 } })
+  },
+
   // The first try ends when a later one has begun.
   late(ctx) {
     const again = gate()

@@ -1,0 +1,46 @@
+/**
+ * Identifies the jobs that one call of a step enqueues. A retried step may enqueue other jobs, or the same jobs in another order, so a job is
+ * identified by its content and by how many equal jobs came before it. A position would match a different job and drop it.
+ */
+import { createHash } from 'node:crypto'
+import { encodeValue, sizeOf } from '../backends/codec.ts'
+import { parseAfter } from '../contract/after.ts'
+import type { EnqueueOptions, JobContract } from '../contract/contract.ts'
+
+export interface StepEnqueue {
+  readonly job: JobContract | string
+  readonly input: unknown
+  readonly options: EnqueueOptions
+}
+
+/** 132 bits in base64url. */
+const DIGEST_CHARS = 22
+
+export class EnqueueKeys {
+  readonly #occurrences = new Map<string, number>()
+
+  /** Returns a key that is unique within this call of the step, or null if the job is invalid. The enqueue then reports why. */
+  next(enqueue: StepEnqueue, payloadBytesMax: number): string | null {
+    let digest: string
+    try {
+      digest = digestOf(enqueue, payloadBytesMax)
+    } catch {
+      return null
+    }
+    const occurrence = (this.#occurrences.get(digest) ?? 0) + 1
+    this.#occurrences.set(digest, occurrence)
+    return `${digest}:${occurrence}`
+  }
+}
+
+/** Times such as `runAt` are left out: they are often computed from the clock, and would differ in every retry. */
+function digestOf({ job, input, options }: StepEnqueue, payloadBytesMax: number): string {
+  const { queue, topic, key, concurrencyKey, idempotencyKey, metadata } = options
+  const [type, defaultQueue] = typeof job === 'string' ? [job] : [job.type, job.queue]
+  const target = [type, queue ?? defaultQueue, topic, key, concurrencyKey, idempotencyKey, parseAfter(options)?.parents]
+  const parts = [encodeValue(target, 'options'), encodeValue(metadata, 'metadata')]
+  const hash = createHash('sha256')
+  for (const part of [...parts, encodeValue(input, 'input', payloadBytesMax)])
+    hash.update(`${sizeOf(part)}:`).update(part)
+  return hash.digest('base64url').slice(0, DIGEST_CHARS)
+}
