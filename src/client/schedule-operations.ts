@@ -1,14 +1,18 @@
 /** What a client does with schedules: makes, changes, shows, pauses, runs and removes them. Workers fire them. */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import { fireDue } from '../actors/schedule/firing.ts'
+import { type Found, readSchedule } from '../actors/schedule/read-schedule.ts'
 import { refuseWithout } from '../backends/capabilities.ts'
 import type { Reply, Request } from '../backends/protocol/index.ts'
 import type { JobContract } from '../contract/contract.ts'
 import { LIMITS, parseInteger, parseText, refuseUnknown } from '../core/config.ts'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
+import { toFailure } from '../core/failure.ts'
 import type { JobDefinition } from '../core/job.ts'
 import { nonce, type Random } from '../core/random.ts'
 import type { Logger, Warn } from '../core/telemetry.ts'
+import { parseCron } from '../schedules/cron.ts'
+import { cronText, cronWarning } from '../schedules/cron-dialect.ts'
 import { fired } from '../schedules/look.ts'
 import { occurrenceOf } from '../schedules/occurrence.ts'
 import { checkNames, jobOptionsOf, parseHabits, parseTiming, type ScheduleOptions } from '../schedules/options.ts'
@@ -54,11 +58,6 @@ export interface ScheduleOperationsContext {
   readonly onChanged: (inMs: number) => void
 }
 
-interface Found {
-  readonly revision: string
-  readonly schedule: Schedule
-}
-
 /** What becomes of a schedule: `to` null removes it, absent leaves it as it is. */
 interface Verdict<T> {
   readonly to?: Schedule | null
@@ -85,10 +84,11 @@ export class ScheduleOperations {
     const name = parseId(id)
     this.#requireSchedules()
     checkNames(options, ENQUEUE_OPTIONS)
-    const habits = parseHabits(options, parseTiming(options, 0))
+    const cron = options.cron === undefined ? undefined : await this.#parseCron(name, options.cron)
+    const habits = parseHabits(options, parseTiming(options, 0, cron))
     const template = await this.#template(job, input, options)
     const { answer } = await this.#change<Scheduled>(name, (found, now) => {
-      const plan = { ...timingFrom(found, parseTiming(options, now)), ...habits, job: template }
+      const plan = { ...timingFrom(found, parseTiming(options, now, cron)), ...habits, job: template }
       const { outcome, schedule } = registered(found, plan, now)
       return {
         ...(outcome !== 'unchanged' && { to: schedule }),
@@ -98,6 +98,24 @@ export class ScheduleOperations {
     if (answer.outcome === 'changed')
       this.#context.logger.info({ schedule_id: name, next_at: answer.nextAt }, 'a schedule was changed by this process')
     return answer
+  }
+
+  /** An ambiguous expression that an earlier release stored for this schedule stays valid, so that an upgraded application still starts. */
+  async #parseCron(id: string, value: unknown): Promise<string> {
+    const warn = (message: string): void =>
+      this.#context.logger.warn({ code: 'SCHEDULE_CRON_AMBIGUOUS', schedule_id: id }, message)
+    try {
+      const cron = parseCron(value)
+      const warning = cronWarning(value)
+      if (warning !== null) warn(warning)
+      return cron
+    } catch (error) {
+      const { found } = await readSchedule(this.#context.backend, id)
+      const rule = found?.schedule.plan.rule
+      if (rule === undefined || !('cron' in rule) || rule.cron !== cronText(value)) throw error
+      warn(toFailure(error).message)
+      return rule.cron
+    }
   }
 
   async #template(job: JobContract | string, input: unknown, options: ScheduleOptions): Promise<JobTemplate> {
@@ -194,10 +212,7 @@ export class ScheduleOperations {
     this.#requireSchedules()
     const { backend, random, onChanged } = this.#context
     for (let tries = 0; tries < TRIES_MAX; tries += 1) {
-      const query = { ids: [id], due: false, after: null, limit: 1 }
-      const { schedules, nowMs } = await backend.ask('schedule.list', query)
-      const [stored] = schedules
-      const found = stored === undefined ? null : { revision: stored.revision, schedule: readRecord(stored) }
+      const { found, nowMs } = await readSchedule(backend, id)
       const verdict = decide(found, nowMs)
       const { to, jobs = [] } = verdict
       if (to === undefined) return { ...verdict, isRefused: false }

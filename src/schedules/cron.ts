@@ -1,49 +1,37 @@
 /**
- * Cron expressions: which ones there are, and the ticks of one in a time zone, reckoned by croner. The only file that knows it. Times are epoch
+ * Cron expressions: which ones there are, and the ticks of one in a time zone, computed by croner. Times are epoch
  * milliseconds; no clock is read.
  */
 import { Cron, CronDate } from 'croner'
 import { show } from '../core/config.ts'
 import { invalidArgument } from '../core/errors.ts'
+import { normalizeCron } from './cron-dialect.ts'
 
 export interface CronRule {
   readonly cron: string
   readonly timeZone: string
 }
 
-const NICKNAME = /^@(yearly|annually|monthly|weekly|daily|midnight|hourly)$/i
 /** With these many fields the last is a year. */
 const WITH_YEAR = 7
 /** All dates that ever come come within this time: a leap day falls on each day of the week once in 28 years. */
 const YEARS = { first: 2_000, last: 2_030 }
 
-const EXPECTED =
-  "expected minute, hour, day of month, month and day of week, such as '0 3 * * *', with seconds first '30 0 3 * * *', or '@daily'"
-
-/** The expression with single spaces between its fields. Throws INVALID_ARGUMENT, also when no date ever matches. */
+/** Returns the expression as it is stored. Throws INVALID_ARGUMENT, also when no date ever matches. */
 export function parseCron(value: unknown): string {
-  const text = typeof value === 'string' ? value.trim().replace(/\s+/g, ' ') : ''
-  const count = text.split(' ').length
-  if (!NICKNAME.test(text) && (count < 5 || count > WITH_YEAR))
-    throw invalidArgument('cron', `${EXPECTED}; got ${show(value)}`)
-  if (!ticksEver(text, count)) throw invalidArgument('cron', `no date ever matches ${show(text)}`)
+  const text = normalizeCron(value)
+  if (!ticksEver(text)) throw invalidArgument('cron', `no date ever matches ${show(text)}`)
   return text
 }
 
-function ticksEver(text: string, count: number): boolean {
-  try {
-    if (NICKNAME.test(text)) return true
-    // A search without an end in sight takes a tenth of a second (2026-12-22).
-    const bounded = `${count === 5 ? '0 ' : ''}${text} ${YEARS.first}-${YEARS.last}`
-    const cron = new Cron(count === WITH_YEAR ? text : bounded, { utcOffset: 0 })
-    return cron.nextRun(new Date(Date.UTC(YEARS.first - 1, 11, 31))) !== null
-  } catch (cause) {
-    throw invalidArgument('cron', `${EXPECTED}; ${problemOf(cause)}`)
-  }
+function ticksEver(text: string): boolean {
+  if (text.startsWith('@')) return true
+  const count = text.split(' ').length
+  // A search without an end in sight takes a tenth of a second (2026-12-22).
+  const bounded = `${count === 5 ? '0 ' : ''}${text} ${YEARS.first}-${YEARS.last}`
+  const cron = new Cron(count === WITH_YEAR ? text : bounded, { utcOffset: 0 })
+  return cron.nextRun(new Date(Date.UTC(YEARS.first - 1, 11, 31))) !== null
 }
-
-const problemOf = (cause: unknown): string =>
-  (cause instanceof Error ? cause.message : String(cause)).replace(/^\w+: /, '')
 
 /** A zone of the IANA database, such as `Europe/Berlin`. Throws INVALID_ARGUMENT. */
 export function parseTimeZone(value: unknown): string {

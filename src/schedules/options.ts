@@ -16,7 +16,10 @@ export interface ScheduleOptions extends Omit<EnqueueOptions, 'runAt' | 'deadlin
   readonly timeZone?: string
   /** In place of `cron`: the time between two ticks, at least a second. Counts from `startAt`, else from the first registration. */
   readonly every?: Duration
-  /** No tick before this instant; with `every` the first one is here. */
+  /**
+   * No tick comes before this instant. With `every`, the first tick is at this instant. Passing the current time again at a later
+   * registration does not restart the schedule.
+   */
   readonly startAt?: Instant | LibraryInstant
   /** No tick after this instant. */
   readonly endAt?: Instant | LibraryInstant
@@ -68,8 +71,9 @@ export function jobOptionsOf(options: ScheduleOptions): EnqueueOptions {
   return Object.fromEntries(Object.entries(options).filter(([name]) => !TIMING_OPTIONS.includes(name)))
 }
 
-/** `now`: from where `every` counts, unless `startAt` is given. */
-export function parseTiming({ cron, timeZone, every, startAt, endAt }: ScheduleOptions, now: number): Timing {
+/** `every` counts from `now` unless `startAt` is given. `parsedCron` replaces the `cron` option if the caller has already parsed it. */
+export function parseTiming(options: ScheduleOptions, now: number, parsedCron?: string): Timing {
+  const { cron, timeZone, every, startAt, endAt } = options
   if ((cron === undefined) === (every === undefined)) throw invalidArgument('cron', 'give either cron or every')
   const first = startAt === undefined ? null : parseInstant(startAt, 'startAt')
   const last = endAt === undefined ? null : parseInstant(endAt, 'endAt')
@@ -77,7 +81,7 @@ export function parseTiming({ cron, timeZone, every, startAt, endAt }: ScheduleO
   const bounds = { startAt: first, endAt: last }
   if (cron !== undefined) {
     const zone = timeZone === undefined ? 'UTC' : parseTimeZone(timeZone)
-    return { rule: { cron: parseCron(cron), timeZone: zone }, ...bounds }
+    return { rule: { cron: parsedCron ?? parseCron(cron), timeZone: zone }, ...bounds }
   }
   if (timeZone !== undefined) throw invalidArgument('timeZone', 'belongs to cron; every counts the time that passes')
   const everyMs = parseDuration(every, 'every')

@@ -80,7 +80,7 @@ describe('a cron expression', () => {
     '60 * * * *',
     '@reboot',
     '2030-01-01T00:00:00',
-    '5/5 * * * *',
+    '/5 * * * *',
     null,
     7,
   ])('%j is refused', (cron) => {

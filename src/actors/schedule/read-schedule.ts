@@ -1,0 +1,18 @@
+/** Reads one schedule, with the revision that a change to it must name. */
+import { readRecord, type Schedule } from '../../schedules/schedule.ts'
+import type { BackendActor } from '../kernel/backend-actor.ts'
+
+export interface Found {
+  readonly revision: string
+  readonly schedule: Schedule
+}
+
+/** `nowMs` is the store's time. Throws UNSUPPORTED if a later release wrote the schedule. */
+export async function readSchedule(
+  backend: BackendActor,
+  id: string,
+): Promise<{ readonly found: Found | null; readonly nowMs: number }> {
+  const { schedules, nowMs } = await backend.ask('schedule.list', { ids: [id], due: false, after: null, limit: 1 })
+  const [stored] = schedules
+  return { found: stored === undefined ? null : { revision: stored.revision, schedule: readRecord(stored) }, nowMs }
+}
