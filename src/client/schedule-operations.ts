@@ -72,6 +72,8 @@ const NEXT_MAX = 100
 const TRIES_MAX = 20
 /** As long as a call to the store may take. */
 const JUST_NOW_MS = 10_000
+/** An application may read the clock when it starts and register its schedules this much later. */
+const STARTUP_MS = 300_000
 
 export class ScheduleOperations {
   readonly #context: ScheduleOperationsContext
@@ -88,7 +90,8 @@ export class ScheduleOperations {
     const habits = parseHabits(options, parseTiming(options, 0, cron))
     const template = await this.#template(job, input, options)
     const { answer } = await this.#change<Scheduled>(name, (found, now) => {
-      const plan = { ...timingFrom(found, parseTiming(options, now, cron)), ...habits, job: template }
+      const timing = timingFrom(found, parseTiming(options, now, cron), [now, this.#context.definition.now()])
+      const plan = { ...timing, ...habits, job: template }
       const { outcome, schedule } = registered(found, plan, now)
       return {
         ...(outcome !== 'unchanged' && { to: schedule }),
@@ -236,13 +239,27 @@ function existing(found: Found | null, id: string): Schedule {
 
 const nextOf = ({ progress }: Schedule): number | null => (progress.isPaused ? null : progress.nextAt)
 
-/** Where `every` counts from the first registration, it goes on doing so. */
-function timingFrom(found: Found | null, timing: Timing): Timing {
-  const before = found?.schedule.plan.rule
-  const { rule, startAt } = timing
-  if (startAt !== null || before === undefined || !('everyMs' in rule) || !('everyMs' in before)) return timing
-  return rule.everyMs === before.everyMs && found?.schedule.plan.startAt === null ? { ...timing, rule: before } : timing
+/**
+ * Keeps the stored start of a running schedule if the caller passes the same rule with no start, or with the current time as its
+ * start. Otherwise each registration would postpone the next tick, and frequent restarts would stop the schedule.
+ *
+ * `clocks` has the current time of the store and of this process, which can differ.
+ */
+function timingFrom(found: Found | null, timing: Timing, clocks: readonly number[]): Timing {
+  if (found === null) return timing
+  const { plan: before, progress } = found.schedule
+  const { startAt } = timing
+  const continues =
+    startAt === null
+      ? before.startAt === null
+      : clocks.some((now) => startAt <= now && now - startAt < STARTUP_MS) &&
+        (before.startAt ?? 0) <= Math.max(...clocks) &&
+        progress.nextAt !== null
+  const isSameRule = isSamePart(withoutStart(timing.rule), withoutStart(before.rule))
+  return continues && isSameRule ? { ...timing, rule: before.rule, startAt: before.startAt } : timing
 }
+
+const withoutStart = (rule: Timing['rule']): unknown => ('cron' in rule ? rule : rule.everyMs)
 
 /** A `startAt` of this moment has passed when the store is asked, and is meant all the same. */
 function firstTick(plan: Plan, now: number): number | null {
@@ -264,6 +281,8 @@ function registered(
     isSamePart([plan.rule, plan.startAt], [before.rule, before.startAt]) &&
     progress.nextAt !== null &&
     progress.nextAt <= (plan.endAt ?? progress.nextAt)
-  const next = goesOn ? progress : { ...progress, nextAt: tickAfter(plan, now), isHeld: false, caughtUp: 0 }
-  return { outcome: 'changed', schedule: { plan, progress: next } }
+  if (goesOn) return { outcome: 'changed', schedule: { plan, progress } }
+  const hasStarted = before.startAt === null || before.startAt <= now
+  const nextAt = hasStarted ? tickAfter(plan, now) : firstTick(plan, now)
+  return { outcome: 'changed', schedule: { plan, progress: { ...progress, nextAt, isHeld: false, caughtUp: 0 } } }
 }

@@ -141,6 +141,39 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       expect((await hf.stats()).total).toBe(0)
     })
 
+    it('keeps its ticks when each registration passes the current time as startAt', async () => {
+      const hf = await harness().connect()
+      const start = harness().now()
+      await hf.schedule('a', report, input, { ...hourly, startAt: start })
+      const seen = [...(await runs(hf))]
+      for (const startupMs of [0, MINUTE, 0, 0, MINUTE]) {
+        await harness().advance(25 * MINUTE)
+        const { outcome } = await hf.schedule('a', report, input, { ...hourly, startAt: harness().now() - startupMs })
+        expect(outcome).toBe('unchanged')
+        seen.push(...(await runs(hf)))
+      }
+      expect(ticksOf(seen, start)).toEqual([0, 1, 2])
+      const moved = await hf.schedule('a', report, input, { ...hourly, startAt: start + 30 * MINUTE })
+      expect(moved).toEqual({ id: 'a', outcome: 'changed', nextAt: start + 2.5 * HOUR })
+    })
+
+    it('catches up on a missed cron tick after a restart that passes the current time as startAt', async () => {
+      const hf = await harness().connect()
+      const register = () => hf.schedule('a', report, input, { cron: '@daily', startAt: harness().now() })
+      const { nextAt } = await register()
+      await harness().advance((nextAt ?? 0) - harness().now() + HOUR)
+      await register()
+      expect((await runs(hf)).map(({ at }) => at)).toEqual([nextAt])
+    })
+
+    it('starts now when a future startAt is changed to the current time', async () => {
+      const hf = await harness().connect()
+      const startAt = harness().now() - SECOND
+      await hf.schedule('a', report, input, { ...hourly, startAt: startAt + 5.5 * HOUR })
+      await hf.schedule('a', report, input, { ...hourly, startAt })
+      expect(ticksOf(await runs(hf), startAt)).toEqual([0])
+    })
+
     it('89 of many processes that look at once each tick has one job, and schedules do not get in each other’s way', async () => {
       const clients = await Promise.all([1, 2, 3, 4].map(() => harness().connect()))
       const [hf] = clients as [Holdfast]

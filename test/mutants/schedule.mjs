@@ -61,8 +61,8 @@ export const SCHEDULE_MUTANTS = [
   {
     name: 'schedule-interval-counts-from-each-start',
     file: 'src/client/schedule-operations.js',
-    find: '? { ...timing, rule: before }',
-    replace: '? timing',
+    find: 'continues && isSameRule',
+    replace: 'false',
     suites: [MEMORY],
     only: 'schedules',
   },

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import type { MessageType } from '#dist/src/backends/protocol/index.js'
 import { defineJob, handle } from '#dist/src/contract/contract.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
+import type { ScheduleOptions } from '#dist/src/schedules/options.js'
 import { codeOf } from '../support/event.ts'
 import { settledAt, type VirtualClient, virtualClient } from '../support/virtual-client.ts'
 
@@ -70,6 +71,28 @@ it('an interval that starts now has its first run now, and no other one when a p
   expect(virtual.ticks).toHaveLength(1)
 })
 
+it('warns about an ambiguous cron expression that is already stored, and keeps running it', async () => {
+  const virtual = working()
+  const cron = '*/20 * * * ? *'
+  const register = (id: string) => done(virtual, virtual.client.schedule(id, task, 1, { cron }))
+  const body = String(await elsewhere({ cron: '*/20 * * * * *' })).replace('*/20 * * * * *', cron)
+  const to = { revision: 'r', lookAt: virtual.world.startMs, body }
+  await virtual.store.call('schedule.change', { changes: [{ id: 'a', from: null, to }] })
+  expect((await register('a')).outcome).toBe('unchanged')
+  expect(virtual.warnings).toMatchObject([
+    { code: 'SCHEDULE_CRON_AMBIGUOUS', msg: expect.stringContaining('EventBridge') },
+  ])
+  expect(await codeOf(register('b'))).toBe('INVALID_ARGUMENT')
+  await virtual.world.run(81_000)
+  expect(virtual.ticks).toHaveLength(3)
+})
+
+it('warns about a weekday number that Quartz reads as another day', async () => {
+  const virtual = working()
+  await done(virtual, virtual.client.schedule('a', task, 1, { cron: '0 0 9 ? * 2' }))
+  expect(virtual.warnings).toMatchObject([{ code: 'SCHEDULE_CRON_AMBIGUOUS', schedule_id: 'a' }])
+})
+
 it('a schedule that another process made is known with the next beat', async () => {
   const virtual = working()
   await virtual.world.run(20_000)
@@ -81,7 +104,7 @@ it('a schedule that another process made is known with the next beat', async () 
 })
 
 /** The record of a schedule as another process writes it, 20 s after the world began. */
-async function elsewhere(options: { readonly every: '7s' }) {
+async function elsewhere(options: ScheduleOptions) {
   const virtual = virtualClient(() => ({}))
   await virtual.world.run(20_000)
   await done(virtual, virtual.client.schedule('a', task, 1, options))
