@@ -7,7 +7,7 @@ import type { Clock } from '../core/clock.ts'
 import { parseName } from '../core/config.ts'
 import { parseRunAt } from '../core/instant.ts'
 import { isCancelledWithParent, type JobDefinition, type JobId } from '../core/job.ts'
-import { originOf } from '../core/origin.ts'
+import { originOf, replayMetadata } from '../core/origin.ts'
 import { BatchRoom } from './batch.ts'
 import type { EnqueueManyContext } from './enqueue-many.ts'
 import { readJobs } from './relatives.ts'
@@ -104,7 +104,7 @@ function replayed(source: StoredJob, options: ReplayOptions, { definition, clock
     maxCrashes: source.maxCrashes,
     idempotencyKey: null,
     concurrencyKey: source.concurrencyKey,
-    metadata: source.metadata,
+    metadata: replayMetadata(source.metadata, clock.now()),
     traceId: source.traceId,
     keepResultMs: source.keepResultMs,
     replayOf: source.id,

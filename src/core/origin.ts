@@ -6,8 +6,15 @@ import { invalidArgument } from './errors.ts'
 import type { JobId } from './job.ts'
 
 export interface JobOrigin {
-  /** `at`: the tick, in epoch milliseconds. `isAwaited`: the next tick waits for its end. */
-  readonly schedule?: { readonly id: string; readonly at: number; readonly isAwaited?: true }
+  readonly schedule?: {
+    readonly id: string
+    /** The tick, in epoch milliseconds. */
+    readonly at: number
+    /** The next tick waits until this job has finished. */
+    readonly isAwaited?: true
+    /** Set on a replay, which the schedule did not enqueue itself. Epoch milliseconds. */
+    readonly replayedAt?: number
+  }
   /** The span that enqueued it, as the propagators of OpenTelemetry write it. */
   readonly trace?: Readonly<Record<string, string>>
   /** In the order in which the caller named them. */
@@ -25,6 +32,12 @@ export const withOrigin = (metadata: Metadata | null, origin: JobOrigin): Metada
 
 export const originOf = (metadata: Metadata | null): JobOrigin | null =>
   metadata !== null && Object.hasOwn(metadata, KEY) ? (metadata[KEY] as JobOrigin) : null
+
+/** Returns the metadata for a replay of a job. */
+export function replayMetadata(metadata: Metadata | null, replayedAt: number): Metadata | null {
+  const schedule = originOf(metadata)?.schedule
+  return schedule === undefined ? metadata : withOrigin(metadata, { schedule: { ...schedule, replayedAt } })
+}
 
 /** What the user gave. */
 export function ownMetadata(metadata: Metadata | null): Metadata | null {
