@@ -7,7 +7,7 @@ import type { ReplayOptions } from '../contract/job-requests.ts'
 import { parseFlag, show } from '../core/config.ts'
 import { invalidArgument } from '../core/errors.ts'
 import type { JobDefinition, JobId } from '../core/job.ts'
-import { headOf, headText } from '../steps/record.ts'
+import { headOf, headText, isReceipts } from '../steps/record.ts'
 import { TAKEN_OVER } from '../steps/waterfall.ts'
 
 /** How many names an error lists. */
@@ -22,7 +22,8 @@ export async function takenOver(
   if (fromStep === undefined && !isResumed) return {}
   if (fromStep !== undefined && isResumed) throw invalidArgument('resume', 'give either this or fromStep')
   refuseWithout('steps', backend.backend, 'steps')
-  const stored = await readSteps(source, backend)
+  // Receipts are keyed by the id of the source, so they are of no use to the replay.
+  const stored = (await readSteps(source, backend)).filter((step) => !isReceipts(headOf(step)))
   const kept = fromStep === undefined ? goneWell(stored) : before(stored, fromStep)
   const marked = (step: StoredStep): string => headText({ ...headOf(step), leaseEpoch: TAKEN_OVER })
   return {

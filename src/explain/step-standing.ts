@@ -1,7 +1,7 @@
 /** How far a job has come with its steps, from its records, its signals and what its worker said last. Pure. */
 import type { SeenWorker, StoredStep } from '../backends/protocol/index.ts'
 import { type AttemptRecord, isTerminal, type JobRecord } from '../core/job.ts'
-import { endOf, failedForGood, headOf, type StepHead } from '../steps/record.ts'
+import { endOf, failedForGood, headOf, isReceipts, type StepHead } from '../steps/record.ts'
 import { isWait, TAKEN_OVER } from '../steps/waterfall.ts'
 import type { StepHeads } from './step-heads.ts'
 
@@ -42,7 +42,7 @@ export interface Runs {
 export function stepStanding(job: Job, heads: StepHeads, { running, attempts }: Runs): StepStanding | null {
   const { steps, signals } = heads
   if (steps.length + signals.length + running.length === 0) return null
-  const read = steps.map((step) => ({ step, head: headOf(step) }))
+  const read = steps.map((step) => ({ step, head: headOf(step) })).filter(({ head }) => !isReceipts(head))
   const latest = new Map(read.map((record) => [record.head.name, record]))
   const open = isTerminal(job.state) ? [] : [...latest.values()].filter(({ head }) => head.outcome === 'open')
   const waits = open.map(({ step, head }) => {

@@ -2,16 +2,19 @@
  * What one run knows of the steps of its job: which names have a record, which were used in this run, and the number of the next record. Found by name
  * and never by position, so that code may change while jobs run. Pure; made with the first call of a handler that needs it.
  */
-import { sizeOf } from '../backends/codec.ts'
+import { decodeValue, sizeOf } from '../backends/codec.ts'
 import type { StepEntry, StoredStep } from '../backends/protocol/index.ts'
 import type { StepKind } from '../contract/step.ts'
-import type { Payload } from '../core/job.ts'
-import { headOf, headText, type StepHead } from './record.ts'
+import type { JobId, Payload } from '../core/job.ts'
+import { headOf, headText, isReceipts, type StepHead } from './record.ts'
 import { badStep, nameTaken, otherKind } from './refusal.ts'
 
 export const RECORDS_MAX = 10_000
 /** All records of a job together, in payloads of the largest size. */
 const PAYLOADS_MAX = 16
+/** Limits for the records that Holdfast adds for itself. With RECORDS_MAX they must stay below 2^14, the largest number that SQLite can store. */
+const BOOKKEEPING_RECORDS_MAX = 5_000
+const BOOKKEEPING_BYTES_MAX = 32 * 1024 * 1024
 
 export interface Stored {
   readonly step: StoredStep
@@ -28,6 +31,8 @@ export interface Known {
 }
 
 export class StepBook {
+  /** The jobs that steps have enqueued, by key. */
+  readonly receipts = new Map<string, JobId>()
   readonly #payloadBytesMax: number
   readonly #known = new Map<string, Known>()
   readonly #used = new Set<string>()
@@ -35,6 +40,8 @@ export class StepBook {
   #unread = 0
   #last = 0
   #bytes = 0
+  /** Bookkeeping does not count against the limits of the handler. */
+  readonly #bookkeeping = { records: 0, bytes: 0 }
 
   constructor(payloadBytesMax: number) {
     this.#payloadBytesMax = payloadBytesMax
@@ -60,12 +67,17 @@ export class StepBook {
       // A look for signals may bring what this run has written meanwhile, which has given later numbers since.
       if (step.number <= this.#last) continue
       const head = headOf(step)
+      this.#last = step.number
+      if (isReceipts(head)) {
+        for (const [key, id] of decodeValue(step.value) as [string, JobId][]) this.receipts.set(key, id)
+        this.#countBookkeeping(step.value)
+        continue
+      }
       const { name, kind, outcome } = head
       const isOpen = outcome === 'open'
       const begin = isOpen ? { step, head } : (this.#known.get(name)?.begin ?? null)
       this.#known.set(name, { kind, begin, end: isOpen ? null : { step, head } })
       if (!isOpen) this.#unread += 1
-      this.#last = step.number
       this.#bytes += sizeOf(step.value)
     }
   }
@@ -75,7 +87,7 @@ export class StepBook {
     if (this.#used.has(name)) throw nameTaken(name)
     const known = this.#known.get(name) ?? null
     if (known !== null && known.kind !== kind) throw otherKind(name, known.kind, kind)
-    if (known?.end == null && this.#last >= RECORDS_MAX) throw tooMany(name)
+    if (known?.end == null && this.#records >= RECORDS_MAX) throw tooMany(name)
     this.#used.add(name)
     if (known !== null && known.end !== null) this.#unread -= 1
     return known
@@ -99,8 +111,31 @@ export class StepBook {
     return { number, head: headText(head), value, ...(takes !== undefined && { takes }) }
   }
 
+  /** Returns the next record for Holdfast's own use, or null if there is no room. A job never fails for lack of it. */
+  writeBookkeeping(head: StepHead, value: Payload): StepEntry | null {
+    if (this.bookkeepingFullness >= 1 || this.#records > RECORDS_MAX) return null
+    this.#last += 1
+    this.#countBookkeeping(value)
+    return { number: this.#last, head: headText(head), value }
+  }
+
+  #countBookkeeping(value: Payload): void {
+    this.#bookkeeping.records += 1
+    this.#bookkeeping.bytes += sizeOf(value)
+  }
+
+  /** From 0 to 1. */
+  get bookkeepingFullness(): number {
+    const { records, bytes } = this.#bookkeeping
+    return Math.max(records / BOOKKEEPING_RECORDS_MAX, bytes / BOOKKEEPING_BYTES_MAX)
+  }
+
+  get #records(): number {
+    return this.#last - this.#bookkeeping.records
+  }
+
   nextNumber(name: string): number {
-    if (this.#last >= RECORDS_MAX) throw tooMany(name)
+    if (this.#records >= RECORDS_MAX) throw tooMany(name)
     this.#last += 1
     return this.#last
   }
@@ -111,7 +146,7 @@ export class StepBook {
 
   /** How much is used of the limit that is nearer, from 0 to 1. */
   get fullness(): number {
-    return Math.max(this.#last / RECORDS_MAX, this.#bytes / (PAYLOADS_MAX * this.#payloadBytesMax))
+    return Math.max(this.#records / RECORDS_MAX, this.#bytes / (PAYLOADS_MAX * this.#payloadBytesMax))
   }
 }
 

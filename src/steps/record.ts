@@ -24,6 +24,11 @@ export interface StepHead {
   readonly signal?: string
 }
 
+/** Head of a record that lists jobs enqueued by unfinished steps. No step can have an empty name, so 0.2.0 workers never ask for it. */
+export const RECEIPTS_HEAD = { name: '', kind: 'step', outcome: 'done', durationMs: 0 } as const
+
+export const isReceipts = ({ name }: StepHead): boolean => name === RECEIPTS_HEAD.name
+
 /** How the message of STEP_FAILED begins; by it the step is found that a job died of. */
 export const failedForGood = (name: string): string => `the step '${name}' failed for good: `
 
@@ -59,5 +64,6 @@ export function toRecords(steps: readonly StoredStep[]): readonly StepRecord[] {
       value: decodeValue(step.value),
     })
   }
+  records.delete(RECEIPTS_HEAD.name)
   return [...records.values()]
 }

@@ -12,7 +12,7 @@ import { isTerminal, type JobId } from '../core/job.ts'
 import { systemRandom } from '../core/random.ts'
 import { silentLogger } from '../core/telemetry.ts'
 import { RECORDS_MAX } from '../steps/book.ts'
-import { headOf } from '../steps/record.ts'
+import { headOf, isReceipts } from '../steps/record.ts'
 import type { Rehearsal, RehearseOptions } from './rehearsal.ts'
 import { SkippingTime } from './skipping-time.ts'
 import { type RunWatcher, WatchedRun } from './watched-run.ts'
@@ -122,7 +122,7 @@ export class Pass implements RunWatcher {
     if (type === 'job.enqueue') this.#enqueued ??= request as Request<'job.enqueue'>
     if (type === 'job.note' && this.#first !== null && this.#options.crash !== undefined) {
       const steps = (request as Request<'job.note'>).notes.flatMap((note) => note.steps ?? [])
-      if (steps.some((step) => headOf(step).outcome !== 'open')) this.#run?.kill()
+      if (steps.map(headOf).some((head) => head.outcome !== 'open' && !isReceipts(head))) this.#run?.kill()
     }
     if (type === 'job.turn' && (request as Request<'job.turn'>).settlements.length > 0) this.#run?.end()
     if (type !== 'job.turn' || this.#run?.isKilled !== true || this.#problem !== null) return request

@@ -184,6 +184,30 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect((await hf.get(job.id))?.lastFailure?.message).toContain('its own name')
     })
 
+    it('a retried step does not enqueue a job again that retention has removed', async () => {
+      const hf = await harness().connect({ keepCompleted: 0 })
+      const job = await hf.enqueue(task, 1)
+      const child = defineJob<string>('child', { queue: 'children' })
+      const runs: string[] = []
+      const ids = new Set<string>()
+      const seen: unknown[] = []
+      await runAll(hf, async (context) => {
+        const fanOut = async (): Promise<void> => {
+          ids.add((await context.enqueue(child, 'derived key')).id)
+          ids.add((await context.enqueue(child, 'own key', { idempotencyKey: 'mine' })).id)
+          await hf.runUntilEmpty({ handlers: [handle(child, (input) => runs.push(input))] })
+          if (context.attempt < 3) throw new Error('once more')
+        }
+        await context.step('fan out', fanOut).catch(() => context.step('fan out', fanOut))
+        seen.push(
+          (await hf.steps(job.id)).map(({ name }) => name),
+          (await hf.explain(job.id))?.steps?.done,
+        )
+      })
+      expect(runs.sort()).toEqual(['derived key', 'own key'])
+      expect([ids.size, ...seen]).toEqual([2, ['fan out'], 1])
+    })
+
     it('136 the name of a step that failed may be used again in the same run', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)

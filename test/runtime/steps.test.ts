@@ -4,6 +4,7 @@ import { connect, defineJob, handle, inThread, type JobContext, retry } from 'ho
 import { pino } from 'pino'
 import { expect, onTestFinished, test } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
+import type { Request } from '#dist/src/backends/protocol/index.js'
 import { delay } from '#dist/src/core/clock.js'
 import { stepKey } from '#dist/src/steps/key.js'
 import { codeOf } from '../support/event.ts'
@@ -115,6 +116,23 @@ test('a sleep of 400 days ends no sooner', async () => {
   expect(await played(virtual, nap, id)).toMatchObject({ runs: 0 })
   virtual.process.jumpWallClock(5_000)
   expect(await played(virtual, nap, id)).toMatchObject({ runs: 1, job: { state: 'completed' } })
+})
+
+test('receipts are written while a step runs, and not for a step that finishes quickly', async () => {
+  const heads: string[] = []
+  const virtual = virtualClient((store) => ({
+    call: ((type, request) => {
+      const { notes = [] } = request as Partial<Request<'job.note'>>
+      for (const { head } of notes.flatMap(({ steps = [] }) => steps)) heads.push(JSON.parse(head).name)
+      return store.call(type, request)
+    }) as Backend['call'],
+  }))
+  await played(virtual, async (ctx) => {
+    const enqueue = () => ctx.enqueue('child', 1, { queue: 'children' })
+    await ctx.step('quick', enqueue)
+    await ctx.step('slow', () => enqueue().then(() => delay(200, virtual.process)))
+  })
+  expect(heads).toEqual(['quick', '', 'slow'])
 })
 
 test('a sleep that is sat out shows how long it took', async () => {

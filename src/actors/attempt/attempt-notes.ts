@@ -6,7 +6,12 @@
  */
 import type { LeaseRef, Note, NoteLine, StepEntry } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
-import type { Payload } from '../../core/job.ts'
+import type { JobId, Payload } from '../../core/job.ts'
+
+export interface Enqueued {
+  readonly id: JobId
+  readonly deduplicated: boolean
+}
 
 /** Who waits for the next write. One for all that come until then, so that a handler which never awaits costs one promise a write. */
 interface Waiting {
@@ -39,8 +44,10 @@ interface Recorded {
 
 /** Steps of the attempt that run. */
 export interface StepsUnderWay {
+  /** Calls `enqueue` unless an earlier call of that step has enqueued a job with this key. */
+  enqueueOnce(step: string, key: string, enqueue: () => Promise<Enqueued>): Promise<Enqueued>
   /** Resolves when they have ended, or their time is up; null: none runs. */
-  lastWords(): Promise<void> | null
+  lastWords(): Promise<unknown> | null
   /** The attempt is over, whether they are or not. */
   left(hasReturned: boolean): void
 }
@@ -204,9 +211,10 @@ export class AttemptNotes {
    * the store knows a line that comes twice.
    */
   end(hasReturned = false): Note | null {
+    // First, because the steps may add their last records.
+    this.steps?.left(hasReturned)
     this.hasEnded = true
     this.owner.ended(this)
-    this.steps?.left(hasReturned)
     this.waiting?.resolve()
     this.waiting = null
     if (this.lost !== null) return null

@@ -47,7 +47,8 @@ export function enqueueFrom(owner: AttemptOwner, enqueue: StepEnqueue): ReturnTy
   const ownKey = scope.keys.next(enqueue, env.payloadBytesMax)
   if (ownKey === null) return env.enqueue(job, input, options)
   const key = `${stepKey(owner.job.id, scope.name)}:${ownKey}`
-  return env.enqueue(job, input, { ...options, idempotencyKey: options.idempotencyKey ?? key })
+  const send = () => env.enqueue(job, input, { ...options, idempotencyKey: options.idempotencyKey ?? key })
+  return owner.notes.steps?.enqueueOnce(scope.name, key, send) ?? send()
 }
 
 export interface StepCallParts {

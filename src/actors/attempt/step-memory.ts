@@ -190,6 +190,12 @@ export class StepMemory {
     notes.record(this.book.write(extended(head, { leaseEpoch: this.#leaseEpoch }), ''), false).catch(() => undefined)
   }
 
+  /** Stores a bookkeeping record, if there is room. Nothing waits for the write. */
+  note(head: Omit<StepHead, 'leaseEpoch'>, value: Payload): void {
+    const entry = this.book.writeBookkeeping(extended(head, { leaseEpoch: this.#leaseEpoch }), value)
+    if (entry !== null) this.owner.notes.record(entry, true).catch(() => undefined)
+  }
+
   /** Hands over what an earlier run or a transaction has stored. */
   async recall({ step, head }: Stored): Promise<unknown> {
     await this.order.turnOf(step.number)

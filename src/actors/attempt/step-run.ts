@@ -12,10 +12,11 @@ import type { Known } from '../../steps/book.ts'
 import { parseSleep, parseStepName, parseStepOptions, parseWaitFor, type WaitEnd } from '../../steps/options.ts'
 import { endOf } from '../../steps/record.ts'
 import { abortReason } from './abort-reason.ts'
-import type { StepsUnderWay } from './attempt-notes.ts'
+import type { Enqueued, StepsUnderWay } from './attempt-notes.ts'
 import type { AttemptOwner } from './attempt-owner.ts'
 import { requireFlat, StepCall, type StepFunction } from './step-call.ts'
 import { StepMemory } from './step-memory.ts'
+import { StepReceipts } from './step-receipts.ts'
 import { type Commit, StepTransaction } from './step-transaction.ts'
 import { type OpenWait, StepWaits } from './step-waits.ts'
 
@@ -42,6 +43,7 @@ export class StepRun implements StepsUnderWay {
   readonly unawaited = new Unawaited()
   readonly #owner: AttemptOwner
   readonly #memory: StepMemory
+  readonly #receipts: StepReceipts
   readonly #waits: StepWaits
   readonly #running = new Map<string, StepCall | StepTransaction>()
   /** Calls that the handler has no answer to. */
@@ -61,7 +63,12 @@ export class StepRun implements StepsUnderWay {
     this.#owner = owner
     this.#memory = new StepMemory(owner, defer)
     this.#waits = new StepWaits(this.#memory)
+    this.#receipts = new StepReceipts(this.#memory)
     owner.notes.steps = this
+  }
+
+  enqueueOnce(step: string, key: string, enqueue: () => Promise<Enqueued>): Promise<Enqueued> {
+    return this.#receipts.once(step, key, enqueue)
   }
 
   step(name: string, run: StepFunction, options: StepOptions = {}): Promise<unknown> {
@@ -86,6 +93,7 @@ export class StepRun implements StepsUnderWay {
       try {
         const { watch } = this.#owner.env.steps
         const stored = await watch.call(this.#owner, { name, attempt: 1 }, () => transaction.end(write, commit))
+        this.#receipts.discard(name)
         return this.#memory.recall(stored)
       } catch (error) {
         this.#memory.book.free(name)
@@ -150,6 +158,7 @@ export class StepRun implements StepsUnderWay {
       const outcome = failure === null ? 'done' : 'failed'
       const head = { name, kind: 'step', outcome, durationMs, ...(failure !== null && { failure, tries }) } as const
       const answer = this.#memory.record(head, value)
+      this.#receipts.discard(name)
       this.#ended(name)
       return await answer
     } catch (error) {
@@ -282,8 +291,13 @@ export class StepRun implements StepsUnderWay {
     return forever()
   }
 
-  lastWords(): Promise<void> | null {
+  lastWords(): Promise<unknown> | null {
     this.#hasFailed = true
+    const enqueues = () => this.#receipts.settled()
+    return this.#drain()?.then(enqueues) ?? enqueues()
+  }
+
+  #drain(): Promise<void> | null {
     if (this.#running.size === 0) return null
     const { env, job } = this.#owner
     const running = [...this.#running.values()]
@@ -296,6 +310,8 @@ export class StepRun implements StepsUnderWay {
 
   left(hasReturned: boolean): void {
     const { env, job, abortedBy } = this.#owner
+    if (hasReturned) this.#receipts.clear()
+    else this.#receipts.flush()
     this.#waits.clear()
     env.timers.clear(this.#quiet)
     env.timers.clear(this.#drainTimer)
