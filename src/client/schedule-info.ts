@@ -29,13 +29,15 @@ export interface ScheduleInfo {
   readonly lastJobId: JobId | null
   /** Ticks passed over because a job of the schedule had not ended. */
   readonly skipped: number
+  /** The last tick that was skipped, or null. */
+  readonly lastSkippedAt: number | null
   /** Ticks that nobody fired in time, and no job was made for. */
   readonly missed: number
 }
 
 export function infoOf(id: string, { plan, progress }: Schedule, count: number): ScheduleInfo {
   const { rule, startAt, endAt, overlap, catchUp, jitterMs, job } = plan
-  const { isPaused, lastAt, lastJobId, skipped, missed } = progress
+  const { isPaused, lastAt, lastJobId, skipped, lastSkippedAt = null, missed } = progress
   const nextAt = isPaused ? null : progress.nextAt
   const next: number[] = []
   for (let at = nextAt; at !== null && next.length < count; at = next.length < count ? tickAfter(plan, at) : null)
@@ -44,5 +46,6 @@ export function infoOf(id: string, { plan, progress }: Schedule, count: number):
     ...{ id, type: job.type, lane: job.lane, input: decodeValue(job.payload) },
     ...('cron' in rule ? { ...rule, everyMs: null } : { cron: null, timeZone: null, everyMs: rule.everyMs }),
     ...{ startAt, endAt, overlap, catchUp, jitterMs, isPaused, nextAt, next, lastAt, lastJobId, skipped, missed },
+    lastSkippedAt,
   }
 }

@@ -1,6 +1,7 @@
 /** What a client does with schedules: makes, changes, shows, pauses, runs and removes them. Workers fire them. */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import { fireDue } from '../actors/schedule/firing.ts'
+import { searchLiving } from '../actors/schedule/living.ts'
 import { type Found, readSchedule } from '../actors/schedule/read-schedule.ts'
 import { refuseWithout } from '../backends/capabilities.ts'
 import type { Reply, Request } from '../backends/protocol/index.ts'
@@ -89,18 +90,26 @@ export class ScheduleOperations {
     const cron = options.cron === undefined ? undefined : await this.#parseCron(name, options.cron)
     const habits = parseHabits(options, parseTiming(options, 0, cron))
     const template = await this.#template(job, input, options)
-    const { answer } = await this.#change<Scheduled>(name, (found, now) => {
+    const { answer } = await this.#change<Scheduled>(name, async (found, now) => {
       const timing = timingFrom(found, parseTiming(options, now, cron), [now, this.#context.definition.now()])
       const plan = { ...timing, ...habits, job: template }
       const { outcome, schedule } = registered(found, plan, now)
       return {
-        ...(outcome !== 'unchanged' && { to: schedule }),
+        ...(outcome !== 'unchanged' && { to: await this.#withUntrackedJobs(name, found, schedule) }),
         answer: { id: name, outcome, nextAt: nextOf(schedule) },
       }
     })
     if (answer.outcome === 'changed')
       this.#context.logger.info({ schedule_id: name, next_at: answer.nextAt }, 'a schedule was changed by this process')
     return answer
+  }
+
+  /** Jobs from before overlap was forbidden, or from a removed schedule with this id, also have to finish before the next tick. */
+  async #withUntrackedJobs(id: string, found: Found | null, schedule: Schedule): Promise<Schedule> {
+    const { plan, progress } = schedule
+    if (plan.overlap === 'allow' || (found !== null && found.schedule.plan.overlap !== 'allow')) return schedule
+    const running = await searchLiving(this.#context.backend, id, found?.schedule ?? schedule)
+    return { plan, progress: { ...progress, running } }
   }
 
   /** An ambiguous expression that an earlier release stored for this schedule stays valid, so that an upgraded application still starts. */
@@ -210,13 +219,13 @@ export class ScheduleOperations {
   /** Decides anew whenever somebody else was faster. */
   async #change<T>(
     id: string,
-    decide: (found: Found | null, now: number) => Verdict<T>,
+    decide: (found: Found | null, now: number) => Verdict<T> | Promise<Verdict<T>>,
   ): Promise<Verdict<T> & { readonly isRefused: boolean }> {
     this.#requireSchedules()
     const { backend, random, onChanged } = this.#context
     for (let tries = 0; tries < TRIES_MAX; tries += 1) {
       const { found, nowMs } = await readSchedule(backend, id)
-      const verdict = decide(found, nowMs)
+      const verdict = await decide(found, nowMs)
       const { to, jobs = [] } = verdict
       if (to === undefined) return { ...verdict, isRefused: false }
       const record = to === null ? null : toRecord(to, nonce(random), nowMs)

@@ -69,9 +69,11 @@ function isMissedAt(plan: Plan, first: number, now: number): boolean {
 }
 
 function passOver({ plan, progress, first, now }: Due, counter: 'skipped' | 'missed'): Step {
-  const count = countTicks(plan, [first, tickUntil(plan, now, first)], COUNT_MAX)
+  const last = tickUntil(plan, now, first)
+  const count = countTicks(plan, [first, last], COUNT_MAX)
   const nextAt = tickAfter(plan, now)
-  return { ticks: [], progress: { ...progress, nextAt, caughtUp: 0, [counter]: progress[counter] + count } }
+  const counted = { [counter]: progress[counter] + count, ...(counter === 'skipped' && { lastSkippedAt: last }) }
+  return { ticks: [], progress: { ...progress, nextAt, caughtUp: 0, ...counted } }
 }
 
 function fireLast(due: Due): Step {

@@ -35,6 +35,8 @@ export interface Progress {
   readonly running: readonly JobId[]
   /** Ticks passed over because a run lived. */
   readonly skipped: number
+  /** The last tick that was skipped. Absent if there is none, or if an earlier release skipped it. */
+  readonly lastSkippedAt?: number
   /** Ticks given up since nobody could fire them in time. */
   readonly missed: number
   /** Ticks in a row that were fired late. */

@@ -239,6 +239,35 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       }
     })
 
+    it('skips ticks for jobs from before overlap was forbidden', async () => {
+      const hf = await harness().connect()
+      const start = await begin(hf)
+      for (const _ of [1, 2]) {
+        await harness().advance(HOUR)
+        await hf.maintain()
+      }
+      // Only the older of the two jobs is still unfinished.
+      await hf.cancel((await hf.schedules())[0]?.lastJobId ?? '')
+      await hf.schedule('a', report, input, { ...hourly, overlap: 'skip' })
+      await harness().advance(2 * HOUR)
+      expect((await hf.maintain()).fired).toBe(0)
+      expect((await hf.schedules())[0]).toMatchObject({ skipped: 2, lastSkippedAt: start + 4 * HOUR })
+      expect(ticksOf(await runs(hf), start)).toEqual([1])
+      await harness().advance(HOUR)
+      expect(ticksOf(await runs(hf), start)).toEqual([5])
+    })
+
+    it('skips ticks for a job of a removed schedule with the same id, but not for jobs of other schedules', async () => {
+      const hf = await harness().connect()
+      await begin(hf)
+      await hf.runSchedule('a')
+      await hf.unschedule('a')
+      for (const id of ['a', 'b']) await begin(hf, { ...hourly, overlap: 'skip' }, id)
+      await harness().advance(HOUR)
+      await hf.maintain()
+      expect((await hf.schedules()).map(({ skipped }) => skipped)).toEqual([1, 0])
+    })
+
     if (capabilities.continuations) {
       it('86 what a run has chained runs before the next tick', async () => {
         const hf = await harness().connect()

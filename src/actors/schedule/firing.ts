@@ -135,5 +135,7 @@ function changeOf({ random, warn }: FiringContext, due: Due, moment: Moment): re
   const last = step.ticks.at(-1)
   const ids: readonly JobId[] = jobs.map((job) => job.id)
   const progress = last === undefined ? step.progress : fired(plan, step.progress, { at: last, ids })
-  return [{ id, from, to: toRecord({ plan, progress }, nonce(random), nowMs), jobs }]
+  const to = toRecord({ plan, progress }, nonce(random), nowMs)
+  const skipped = { queue: plan.job.lane, type: plan.job.type, count: progress.skipped - due.progress.skipped }
+  return [{ id, from, to, jobs, ...(plan.overlap === 'skip' && { skipped }) }]
 }

@@ -27,6 +27,8 @@ export interface ScheduleChange {
    * by the very same jobs, which stand then.
    */
   readonly jobs?: readonly JobDefinition[]
+  /** The ticks that this change skips, for a schedule with `overlap: 'skip'`. Only metrics read it; stores ignore it. */
+  readonly skipped?: { readonly queue: string; readonly type: string; readonly count: number }
 }
 
 /**
