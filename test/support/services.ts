@@ -52,7 +52,10 @@ interface Need {
 const OLDEST_REDIS = 7
 const OLDEST_POSTGRES = 13
 
-const NEEDS: Readonly<Record<keyof Services, Need>> = {
+/** PgBouncer is needed only by `npm run test:servers`. */
+type ServiceName = keyof Services | 'pgbouncer'
+
+const NEEDS: Readonly<Record<ServiceName, Need>> = {
   redis: {
     what: 'a Redis server of version 7 or later',
     programs: ['redis-server', 'valkey-server'],
@@ -96,10 +99,17 @@ const NEEDS: Readonly<Record<keyof Services, Need>> = {
     image: null,
     packages: ['chromium'],
   },
+  pgbouncer: {
+    what: 'PgBouncer',
+    programs: ['pgbouncer', '/usr/sbin/pgbouncer'],
+    problem: () => null,
+    image: null,
+    packages: ['pgbouncer'],
+  },
 }
 
 /** The first way that works; throws an error that says for each why it does not. */
-export async function findService(name: keyof Services, surroundings: Surroundings): Promise<Place> {
+export async function findService(name: ServiceName, surroundings: Surroundings = thisMachine): Promise<Place> {
   const need = NEEDS[name]
   const local = await findLocal(need, surroundings)
   if (typeof local !== 'string') return local
