@@ -58,7 +58,10 @@ describe('a URL', () => {
     ['postgres://h?sslmode=require&channel_binding=require', { tls: { ...NO_TLS, mode: 'require' } }],
     ['postgres://h?sslmode=no-verify', { tls: { ...NO_TLS, mode: 'require' } }],
     ['postgres://h?ssl=true', { tls: { ...NO_TLS, mode: 'verify-full' } }],
-    ['postgres://h?ssl=false&connect_timeout=10&supa=base-pooler.x&options=endpoint%3Dep-a-1', {}],
+    ['postgres://h?ssl=false&connect_timeout=10&supa=base-pooler.x&options=', {}],
+    ['postgres://h?options=endpoint%3Dep-a-1', { options: 'endpoint=ep-a-1' }],
+    ['postgres://h?options=-c%20search_path%3Dx', { options: '-c search_path=x' }],
+    ['postgres://h?options=-c+a=1%2B1&application_name=a+b', { options: '-c a=1+1', applicationName: 'a+b' }],
     ['postgres://h?sslmode=require', { tls: { ...NO_TLS, mode: 'require' } }],
     ['postgres://h?sslmode=require&sslrootcert=/c', { tls: { ...NO_TLS, mode: 'verify-ca', rootFile: '/c' } }],
     ['postgres://h?sslmode=verify-full&sslrootcert=system', { tls: { ...NO_TLS, mode: 'verify-full' } }],
@@ -103,6 +106,14 @@ describe('a URL', () => {
     expect(listen('postgres://direct?sslmode=disable')).toEqual(direct)
   })
 
+  test('the listen URL inherits options, except the words that route to the first host', () => {
+    const first = 'postgres://pooler?options=endpoint%3Dep-a-pooler%20-c%20role%3Dapp&listen='
+    const optionsOf = (url: string) => parsePostgresUrl(first + encodeURIComponent(url)).listen?.options
+    expect(optionsOf('postgres://direct')).toBe('-c role=app')
+    expect(optionsOf('postgres://direct?options=endpoint%3Dep-a')).toBe('endpoint=ep-a')
+    expect(optionsOf('postgres://direct?options=')).toBeUndefined()
+  })
+
   test.each([
     'postgres://',
     'postgres:///db',
@@ -145,7 +156,7 @@ describe('a URL', () => {
     'postgres://h?sslmode=prefer',
     'postgres://h?sslmode=yes',
     'postgres://h?ssl=maybe',
-    'postgres://h?options=-c%20search_path%3Dx',
+    'postgres://h?options=-c%20a%3D%00',
     'postgres://h?connection_limit=none',
     'postgres://h?sslrootcert=/c',
     'postgres://h?sslmode=require&sslcert=/c',

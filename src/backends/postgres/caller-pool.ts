@@ -68,9 +68,12 @@ export interface PoolTarget {
 export function targetOfPool({ options }: Pool): PoolTarget | null {
   const { connectionString, host, port, user, password, database, ssl, stream, Client, application_name } = options
   if (stream !== undefined || Client !== undefined) return null
+  const startup = options.options ? { options: options.options } : {}
   if (connectionString !== undefined) {
     const isPlain = ssl === undefined && isPostgresUrl(connectionString)
-    return isPlain ? targetOfUrl(connectionString) : null
+    const found = isPlain ? targetOfUrl(connectionString) : null
+    // As in the driver, the connection string overrides the pool's own fields.
+    return found && { ...found, target: { ...startup, ...found.target } }
   }
   // Then the driver would ask the environment how to encrypt.
   if (ssl === undefined && process.env.PGSSLMODE !== undefined) return null
@@ -81,6 +84,7 @@ export function targetOfPool({ options }: Pool): PoolTarget | null {
     ...{ database, user, password: typeof password === 'function' ? undefined : password },
     tls: { mode: 'disable', ...NO_FILES },
     applicationName: application_name ?? 'holdfast',
+    ...startup,
   } as const
   return { target, tls }
 }

@@ -289,6 +289,14 @@ export function isFinal(error: unknown): error is HoldfastError {
   return isHoldfastError(error) && !error.retryable
 }
 
+/** The error for a server or pooler that rejects the `options` of the URL, or null if `error` has another cause. */
+export function optionsRejected(error: unknown, server: string): HoldfastError | null {
+  // 42601: not a valid command-line argument. 55P02: the setting cannot be changed for one session.
+  if (!isServerError(error) || !(isStartupRefused(error) || ['42601', '55P02'].includes(error.code))) return null
+  const message = `PostgreSQL at ${server} rejected the URL parameter 'options' (${error.message}). Correct or remove it. If a pooler does not accept options, use ALTER ROLE … SET instead.`
+  return new HoldfastError('INVALID_URL', message, { details: { outcome: 'refused', server, sqlState: error.code } })
+}
+
 /** A pooler, or a server too old for them, refuses settings in the first packet: 08P01, 0A000, 42704, 22023. */
 export function isStartupRefused(error: unknown): boolean {
   if (!isServerError(error)) return false

@@ -38,8 +38,11 @@ const SSL: Readonly<Record<string, string>> = {
   'no-verify': 'no-verify',
 }
 
-/** Neon and Supabase tell the project here to clients that send no server name; ours sends it. */
-const PROJECT = /^(?:endpoint|project|reference)=[\w-]+$/
+/** Words in `options` by which the proxies of Neon and Supabase route a connection. */
+const ROUTING = /(?:^|\s)(?:endpoint|project|reference)=[\w-]+(?=\s|$)/g
+
+/** The part of `options` that also applies to another host of the same database. */
+export const withoutRouting = (options: string): string => options.replace(ROUTING, '').trim()
 
 const CONNECTIONS_MAX = 100
 
@@ -67,9 +70,6 @@ export function ofHost(name: string, value: string): readonly [string, string] |
       return value === 'true' ? ['pooler', 'transaction'] : null
     case 'connection_limit':
       return ['connections', /^\d+$/.test(value) ? String(Math.min(Number(value), CONNECTIONS_MAX)) : value]
-    case 'options':
-      if (PROJECT.test(value)) return null
-      throw refuseUrl('options is not taken: set what it says for the role or the database, as ALTER ROLE … SET does')
     default:
       return undefined
   }

@@ -31,6 +31,8 @@ export interface Target {
   readonly password: string | (() => Promise<string>) | undefined
   readonly tls: Tls
   readonly applicationName: string
+  /** The libpq `options` startup parameter, such as `-c search_path=app`. It is sent on every connection. */
+  readonly options?: string
   /** Behind a pooler that keeps one connection for each client and passes over the settings in its first packet: they are sent after it. */
   readonly isSessionPooled?: boolean
 }

@@ -6,7 +6,7 @@ import { Client, type ClientConfig, Pool, type PoolClient } from 'pg'
 import type { Timers } from '../../core/clock.ts'
 import type { Deadlines } from '../../core/deadlines.ts'
 import { Borrowing, type ClientSource, release } from './client-source.ts'
-import { isStartupRefused, verdictOf } from './errors.ts'
+import { isStartupRefused, optionsRejected, verdictOf } from './errors.ts'
 import { type Endpoint, serverOf, type Target } from './location.ts'
 import type { DriverTls } from './tls.ts'
 import type { Limits, Wiring } from './wiring.ts'
@@ -34,7 +34,7 @@ export interface OwnPoolOptions {
 
 /** What a connection is made with. */
 export function clientConfig(target: Target, endpoint: Endpoint, tls: DriverTls): ClientConfig {
-  const { user, password, database, applicationName } = target
+  const { user, password, database, applicationName, options } = target
   return {
     host: endpoint.host,
     port: endpoint.port,
@@ -44,6 +44,7 @@ export function clientConfig(target: Target, endpoint: Endpoint, tls: DriverTls)
     // A copy: the driver changes what it is given.
     ssl: typeof tls === 'object' ? { ...tls } : tls,
     application_name: applicationName,
+    ...(options === undefined ? {} : { options }),
     keepAlive: true,
     keepAliveInitialDelayMillis: KEEP_ALIVE_MS,
   }
@@ -55,10 +56,10 @@ const timeouts = ({ statementMs, lockMs, idleMs }: Limits) => ({
   idle_in_transaction_session_timeout: idleMs,
 })
 
-/** Settings in the first packet of a connection of its own. */
-export function sessionSettings(limits: Limits): ClientConfig {
+/** Settings in the first packet of a connection of its own. They follow the URL's `options`, so they win a conflict. */
+export function sessionSettings(limits: Limits, urlOptions?: string): ClientConfig {
   const options = Object.entries(OPTIONS).map(([name, value]) => `-c ${name}=${value.replace(' ', '\\ ')}`)
-  return { ...timeouts(limits), options: options.join(' ') }
+  return { ...timeouts(limits), options: [...(urlOptions === undefined ? [] : [urlOptions]), ...options].join(' ') }
 }
 
 /** The same as a command. */
@@ -133,6 +134,8 @@ export class OwnPool implements ClientSource {
           left += 1
           continue
         }
+        const rejected = this.options.target.options === undefined ? null : optionsRejected(error, this.server)
+        if (rejected !== null) throw rejected
         const isWaiting = error instanceof Error && error.message.includes('timeout exceeded when trying to connect')
         if (isWaiting || left <= 1 || !verdictOf(error, this.server, 'connect').error.retryable) throw error
         this.moveFrom(at)
@@ -182,6 +185,9 @@ export class OwnPool implements ClientSource {
   private config(): ClientConfig {
     const { target, tls } = this.options
     const endpoint = target.endpoints[this.at] ?? { host: 'localhost', port: 5432 }
-    return { ...clientConfig(target, endpoint, tls), ...(this.isBare ? {} : sessionSettings(this.limits)) }
+    return {
+      ...clientConfig(target, endpoint, tls),
+      ...(this.isBare ? {} : sessionSettings(this.limits, target.options)),
+    }
   }
 }

@@ -3,7 +3,7 @@
  * Throws INVALID_URL; the URL itself is never repeated in the message, since it may hold a password.
  */
 import { decodeUrlPart, refuseUrl, splitUrl } from '../url-part.ts'
-import { ofHost, type PoolerMode, poolerAt } from './host-parameter.ts'
+import { ofHost, type PoolerMode, poolerAt, withoutRouting } from './host-parameter.ts'
 import {
   DEFAULT_PORT,
   DEFAULT_SCHEMA,
@@ -27,6 +27,7 @@ const PRISMA_SCHEMA = 'public'
 const TARGET_PARAMETERS = [
   'application_name',
   'host',
+  'options',
   'port',
   'sslcert',
   'sslkey',
@@ -83,13 +84,15 @@ function parse(url: string, known: readonly string[]): { readonly target: Target
     throw refuseUrl(`application_name must have 1 to ${APPLICATION_NAME_BYTES_MAX} bytes`)
   const database = decodeUrlPart(path, 'the database')
   if (path.includes('/')) throw refuseUrl("the database is one word after the host; write a '/' in it %2F")
-  refuseNul({ database, applicationName })
+  const options = parameters.get('options') ?? ''
+  refuseNul({ database, applicationName, options })
   const target = {
     endpoints,
     ...readUserinfo(userinfo),
     database: database === '' ? undefined : database,
     tls: readTls(parameters, endpoints),
     applicationName,
+    ...(options !== '' && { options }),
   }
   return { target, parameters }
 }
@@ -113,7 +116,9 @@ function readUserinfo(userinfo: string | undefined): Pick<Target, 'user' | 'pass
 function readQuery(query: string, known: readonly string[]): Parameters {
   const parameters = new Map<string, string>()
   const ours = new Map<string, string>()
-  for (const [name, value] of new URLSearchParams(query.replaceAll('+', '%2B'))) {
+  // A '+' is literal, as in libpq. In `options` it is a space, as in the pg driver, because URLSearchParams writes `-c+name=value`.
+  const spaced = query.replace(/(?:^|&)options=[^&]*/g, (parameter) => parameter.replaceAll('+', '%20'))
+  for (const [name, value] of new URLSearchParams(spaced.replaceAll('+', '%2B'))) {
     const translated = known.includes(name) || query.includes('@') ? undefined : ofHost(name, value)
     if (translated !== undefined) {
       if (translated !== null && known.includes(translated[0])) ours.set(...translated)
@@ -150,14 +155,17 @@ function readConnections(text: string | undefined): number {
 }
 
 /** What the URL for LISTEN leaves out is as in the first one. */
-function readListen(text: string | undefined, { user, password, database, tls }: Target): Target | null | undefined {
+function readListen(text: string | undefined, first: Target): Target | null | undefined {
+  const { user, password, database, tls } = first
   if (text === undefined) return undefined
   if (text === 'off') return null
   if (!SCHEME.test(text)) throw refuseUrl('listen must be off or an encoded postgres:// URL')
   const { target, parameters } = parse(text, TARGET_PARAMETERS)
   const isSameUser = target.user === undefined || target.user === user
+  const options = parameters.get('options') ?? withoutRouting(first.options ?? '')
   return {
     ...target,
+    ...(options !== '' && { options }),
     user: target.user ?? user,
     password: target.password ?? (isSameUser ? password : undefined),
     database: target.database ?? database,
