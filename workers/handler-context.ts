@@ -13,6 +13,7 @@ import { HoldfastError } from '../src/core/errors.ts'
 import { writtenForm } from '../src/core/instant.ts'
 import type { RetryPolicy } from '../src/core/job.ts'
 import { loggedLine } from '../src/core/log-fields.ts'
+import { race } from '../src/core/race.ts'
 import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
 import type { LogLevel, RunMessage, ThreadContract, ThreadEnqueue } from './handler-protocol.ts'
@@ -156,6 +157,7 @@ class ThreadContext implements JobContext<unknown> {
   readonly transaction: JobContext['transaction']
   readonly sleep: JobContext['sleep']
   readonly waitFor: JobContext['waitFor']
+  readonly race: JobContext['race'] = race
   readonly #scope: TaskScope
 
   constructor(scope: TaskScope, link: MainLink, setup: ContextSetup) {

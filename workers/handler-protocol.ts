@@ -6,6 +6,7 @@
  */
 import type { MessagePort } from 'node:worker_threads'
 import type { EnqueueOptions } from '../src/contract/contract.ts'
+import type { Interest } from '../src/core/awaited.ts'
 import type { ErrorCode } from '../src/core/errors.ts'
 import type { Failure, JobId, RetryPolicy } from '../src/core/job.ts'
 import type { LeftOut } from '../src/core/returned.ts'
@@ -169,8 +170,8 @@ export type ThreadMessage =
   | ({ readonly type: 'transaction'; readonly call: number } & ThreadStep)
   /** That transaction is about to write its record. */
   | { readonly type: 'number'; readonly task: number; readonly call: number; readonly step: number }
-  /** The handler has failed while steps of it run. */
-  | { readonly type: 'lastWords'; readonly task: number; readonly call: number }
+  /** The handler has failed while steps of it run. `lost` names the steps that have lost a race. */
+  | { readonly type: 'lastWords'; readonly task: number; readonly call: number; readonly lost: readonly string[] }
   /** The handler has ended and never waited for that step. */
   | { readonly type: 'unawaited'; readonly task: number; readonly name: string }
   | { readonly type: 'turned'; readonly task: number }
@@ -185,6 +186,14 @@ export type ThreadMessage =
   /** A sleep or a wait for a signal begins. It is answered to `awaited`. */
   | ({ readonly type: 'wait'; readonly wait: number; readonly isSleep: boolean } & ThreadStep)
   | { readonly type: 'awaited'; readonly task: number; readonly call: number; readonly wait: number }
+  /** The handler has started to await that wait, or the wait has lost a race. */
+  | {
+      readonly type: 'interest'
+      readonly task: number
+      readonly wait: number
+      readonly interest: Interest
+      readonly isNew: boolean
+    }
   | {
       readonly type: 'publish'
       readonly task: number

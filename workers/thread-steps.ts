@@ -53,7 +53,10 @@ export class ThreadSteps {
     scope.onStepsEnd = () => {
       for (const name of this.#unawaited.names) link.tell(scope, { type: 'unawaited', task: scope.task, name })
     }
-    scope.lastWords = () => link.call(scope, (call) => ({ type: 'lastWords', task: scope.task, call }))
+    scope.lastWords = () => {
+      const lost = [...this.#unawaited.lost].filter((name) => typeof name === 'string')
+      return link.call(scope, (call) => ({ type: 'lastWords', task: scope.task, call, lost }))
+    }
   }
 
   readonly step = ((name: string, run: StepFunction, options?: StepOptions): Promise<unknown> => {
@@ -147,7 +150,10 @@ export class ThreadSteps {
       isAsked = true
       answer(Promise.reject(error))
     }
-    return Awaited.of(ofStep(name, answered), ask)
+    return Awaited.of(ofStep(name, answered), (interest, isNew) => {
+      ask()
+      this.#link.tell(this.#scope, { type: 'interest', task, wait, interest, isNew })
+    })
   }
 }
 

@@ -13,6 +13,7 @@ const STYLES: Readonly<Record<StepRecord['outcome'], Style>> = {
   failed: 'red',
   timed_out: 'yellow',
   open: 'yellow',
+  lost: 'dim',
 }
 
 export interface JobSteps extends Pick<StepStanding, 'waits' | 'running' | 'unawaited'> {

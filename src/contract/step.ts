@@ -43,12 +43,19 @@ export interface StepContext {
   sleep(name: string, until: Duration | Date): Promise<void>
   /** Waits for a signal in the same way and gives its value; `undefined` when the time is over. */
   waitFor<T = unknown>(name: string, options: WaitForOptions): Promise<T | undefined>
+  /**
+   * Calls all functions and settles like the first one that settles. Waits in the other functions then take no signal and do not wake the job.
+   * Use it in place of `Promise.race` when a wait is inside an async function or a `Promise.all`. Steps in the losing functions keep running.
+   */
+  race<const Branches extends readonly (() => unknown)[]>(
+    branches: Branches,
+  ): Promise<Awaited<ReturnType<Branches[number]>>>
 }
 
 export type StepKind = 'step' | 'transaction' | 'sleep' | 'signal'
 
-/** `open`: a wait that is not over. */
-export type StepOutcome = 'done' | 'failed' | 'timed_out' | 'open'
+/** `open`: a wait that is not over. `lost`: a wait that lost a race and has not been awaited since. */
+export type StepOutcome = 'done' | 'failed' | 'timed_out' | 'open' | 'lost'
 
 /** What is stored of a step or a wait. */
 export interface StepRecord {

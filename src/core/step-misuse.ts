@@ -2,7 +2,7 @@
 import { HoldfastError, invalidArgument, isHoldfastError, PermanentError } from './errors.ts'
 import { toFailure } from './failure.ts'
 
-export type StepCallName = 'step' | 'transaction' | 'sleep' | 'waitFor'
+export type StepCallName = 'step' | 'transaction' | 'sleep' | 'waitFor' | 'race'
 
 /** A refusal whose code is worth a retry elsewhere: here it names the call, and uncaught it ends the job. */
 export function misuse(call: StepCallName, name: unknown, { code, message, details }: HoldfastError): HoldfastError {

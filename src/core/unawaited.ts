@@ -4,6 +4,8 @@ import { Awaited } from './awaited.ts'
 const NAMES_MAX = 10
 
 export class Unawaited {
+  /** Names of the steps that have lost a race. */
+  readonly lost = new Set<unknown>()
   readonly #calls = new Set<{ readonly name: string }>()
 
   get names(): readonly string[] {
@@ -21,6 +23,10 @@ export class Unawaited {
   step<T>(name: unknown, answer: Promise<T>): Promise<T> {
     const forget = this.add(name)
     answer.then(forget, () => undefined)
-    return Awaited.of(answer, forget)
+    return Awaited.of(answer, (interest) => {
+      forget()
+      if (interest === 'lost') this.lost.add(name)
+      else this.lost.delete(name)
+    })
   }
 }

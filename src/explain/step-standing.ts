@@ -44,7 +44,10 @@ export function stepStanding(job: Job, heads: StepHeads, { running, attempts }: 
   if (steps.length + signals.length + running.length === 0) return null
   const read = steps.map((step) => ({ step, head: headOf(step) })).filter(({ head }) => !isReceipts(head))
   const latest = new Map(read.map((record) => [record.head.name, record]))
-  const open = isTerminal(job.state) ? [] : [...latest.values()].filter(({ head }) => head.outcome === 'open')
+  const isOpen = (name: string): boolean => isWaiting(latest.get(name)?.head)
+  const open = isTerminal(job.state)
+    ? []
+    : read.filter(({ head }) => head.outcome === 'open' && head.lost === undefined && isOpen(head.name))
   const waits = open.map(({ step, head }) => {
     const { name, kind, signal = name } = head
     return { name, signal: kind === 'sleep' ? null : signal, since: step.at, until: endOf(step, head) }
@@ -66,6 +69,8 @@ export function stepStanding(job: Job, heads: StepHeads, { running, attempts }: 
   }
 }
 
+const isWaiting = (head: StepHead | undefined): boolean => head?.outcome === 'open' && head.lost !== true
+
 function suspendedOf(
   records: readonly { readonly step: StoredStep; readonly head: StepHead }[],
   attempts: readonly AttemptRecord[],
@@ -73,7 +78,7 @@ function suspendedOf(
   const open = new Set<string>()
   const runs = new Map<number, { readonly from: number; readonly to: number; readonly isWaiting: boolean }>()
   for (const { step, head } of records) {
-    if (head.outcome === 'open') open.add(head.name)
+    if (isWaiting(head)) open.add(head.name)
     else open.delete(head.name)
     const from = Math.min(runs.get(head.leaseEpoch)?.from ?? step.at, step.at - (head.durationMs ?? 0))
     runs.set(head.leaseEpoch, { from, to: step.at, isWaiting: open.size > 0 })

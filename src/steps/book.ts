@@ -28,6 +28,8 @@ export interface Known {
   readonly begin: Stored | null
   /** null: the wait is not over. */
   readonly end: Stored | null
+  /** The wait was last recorded as the loser of a race. */
+  readonly isLost?: boolean
 }
 
 export class StepBook {
@@ -74,8 +76,14 @@ export class StepBook {
         continue
       }
       const { name, kind, outcome } = head
+      const known = this.#known.get(name)
+      if (known !== undefined && head.lost !== undefined) {
+        this.#known.set(name, { ...known, isLost: head.lost })
+        this.#countBookkeeping(step.value)
+        continue
+      }
       const isOpen = outcome === 'open'
-      const begin = isOpen ? { step, head } : (this.#known.get(name)?.begin ?? null)
+      const begin = isOpen ? { step, head } : (known?.begin ?? null)
       this.#known.set(name, { kind, begin, end: isOpen ? null : { step, head } })
       if (!isOpen) this.#unread += 1
       this.#bytes += sizeOf(step.value)
@@ -96,11 +104,6 @@ export class StepBook {
   /** What was called under this name has failed, and nothing was stored. */
   free(name: string): void {
     this.#used.delete(name)
-  }
-
-  /** The waits that earlier runs began and that are not over. */
-  get open(): readonly Stored[] {
-    return [...this.#known.values()].flatMap(({ begin, end }) => (begin !== null && end === null ? [begin] : []))
   }
 
   /** The next record. Throws BAD_STEP when the job has too many, or too much in them. */

@@ -22,6 +22,8 @@ export interface StepHead {
   readonly spanMs?: number
   /** The signal that it waits for, where that has another name. */
   readonly signal?: string
+  /** Only in a record that repeats the begin of a wait: true if the wait has lost a race, false if it is awaited again. */
+  readonly lost?: boolean
 }
 
 /** Head of a record that lists jobs enqueued by unfinished steps. No step can have an empty name, so 0.2.0 workers never ask for it. */
@@ -51,9 +53,11 @@ export function toRecords(steps: readonly StoredStep[]): readonly StepRecord[] {
   const begins = new Map<string, number>()
   const records = new Map<string, StepRecord>()
   for (const step of steps) {
-    const { name, kind, outcome, leaseEpoch, durationMs, failure = null } = headOf(step)
-    const { number, at } = step
+    const { name, kind, outcome: stored, lost, leaseEpoch, durationMs, failure = null } = headOf(step)
+    const outcome = lost === true ? 'lost' : stored
     const begunAt = begins.get(name)
+    const { number } = step
+    const at = lost === false ? (begunAt ?? step.at) : step.at
     if (outcome === 'open') begins.set(name, at)
     // Behind all that was stored before its end.
     records.delete(name)

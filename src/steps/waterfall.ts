@@ -76,6 +76,7 @@ export function withRuns<Step extends Timed>(steps: readonly Step[]): readonly (
 export function outcomeWord({ kind, outcome }: Pick<StepRecord, 'kind' | 'outcome'>, hasJobEnded: boolean): string {
   if (outcome === 'failed') return 'failed'
   if (outcome === 'timed_out') return 'timed out'
+  if (outcome === 'lost') return 'lost race'
   if (outcome === 'open' && hasJobEnded) return 'left open'
   const [open, done] = WORDS[kind] ?? ['running', 'done']
   return outcome === 'open' ? open : done

@@ -1,7 +1,7 @@
 /** One run of a handler in a rehearsal. It stands between the handler and its `ctx`, so that it knows when only time has to pass, and can die. */
 import type { JobContext } from '../contract/contract.ts'
 import type { StepInfo, StepOptions } from '../contract/step.ts'
-import { Awaited } from '../core/awaited.ts'
+import { Awaited, outcomeOf } from '../core/awaited.ts'
 import { systemTimers } from '../core/clock.ts'
 import type { SkippingTime } from './skipping-time.ts'
 
@@ -109,18 +109,17 @@ export class WatchedRun {
   #ask(name: string, call: () => Promise<unknown>): Promise<never> {
     if (!this.isKilled) this.#watcher.named(name, false)
     const asked = this.#alive(call)
-    // Past the `then` of a wait, which would count.
-    const quiet = Promise.prototype.then.call(asked, (value) => value)
     let isAnswered = false
-    const answer = quiet.finally(() => {
+    const answer = outcomeOf(asked).finally(() => {
       isAnswered = true
       this.#awaited.delete(asked)
       return this.isKilled ? forever() : undefined
     })
-    return Awaited.of(answer as Promise<never>, () => {
+    return Awaited.of(answer as Promise<never>, (interest, isNew) => {
       if (isAnswered) return
-      asked.catch(() => undefined)
-      this.#awaited.add(asked)
+      Awaited.relay(asked, interest, isNew)
+      if (interest === 'awaited' || interest === 'racing') this.#awaited.add(asked)
+      else this.#awaited.delete(asked)
       this.#skip()
     })
   }

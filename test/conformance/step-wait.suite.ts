@@ -87,6 +87,27 @@ export function stepWaitSuite({ capabilities, harness }: SuiteContext): void {
       expect((await hf.get(job.id))?.attempts).toBe(1)
     })
 
+    it('a wait that has lost a race leaves the next signal to the next round', async () => {
+      const hf = await connect()
+      const job = await hf.enqueue(task, 1)
+      const dunning: Run = async ({ waitFor, sleep }) => {
+        for (const round of [1, 2]) {
+          const paid = waitFor(`paid:${round}`, { signal: 'paid', timeout: '30d' })
+          if ((await Promise.race([paid, sleep(`pause:${round}`, '1h')])) === true) return round
+        }
+        return 'account closed'
+      }
+      await runAll(hf, dunning)
+      await harness().advance(DAY / 24 + 2_000)
+      await runAll(hf, dunning)
+      expect((await hf.explain(job.id))?.steps?.waits.map(({ name }) => name)).toEqual(['pause:2', 'paid:2'])
+      expect(await hf.signal(job.id, 'paid', true)).toBe('delivered')
+      await runAll(hf, dunning)
+      expect((await hf.get(job.id))?.state).toBe('completed')
+      expect(await job.result()).toBe(2)
+      expect((await hf.steps(job.id)).find(({ name }) => name === 'paid:1')?.outcome).toBe('lost')
+    })
+
     it('144 `retryNow` ends the wait that would have ended first', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)

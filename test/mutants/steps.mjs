@@ -74,8 +74,8 @@ export const STEP_MUTANTS = [
   {
     name: 'wait-counts-from-its-call',
     file: 'src/actors/attempt/step-run.js',
-    find: 'let awaitedAt = -1;',
-    replace: 'let awaitedAt = 0;',
+    find: "interest: 'none', awaitedAt: -1",
+    replace: "interest: 'awaited', awaitedAt: 0",
     suites: [RUNTIME],
     only: 'nobody awaits yet',
   },

@@ -40,6 +40,7 @@ export function recorder(overrides: Partial<ThreadServices> = {}): { services: T
       stepped: () => undefined,
       wait: () => undefined,
       awaited: async () => null,
+      interest: () => undefined,
     },
     log(level, fields, message) {
       seen.logs.push({ level, fields, message })

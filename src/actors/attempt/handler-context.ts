@@ -7,6 +7,7 @@ import { encodeValue } from '../../backends/codec.ts'
 import type { EnqueueOptions, InlineHandler, JobContext, JobContract, JobLogger } from '../../contract/contract.ts'
 import type { JobId } from '../../core/job.ts'
 import { originOf, ownMetadata } from '../../core/origin.ts'
+import { race } from '../../core/race.ts'
 import { requireFunction } from '../../core/step-misuse.ts'
 import { commitStep } from '../../transactions/step-commit.ts'
 import { expectedAttempts, storedFrom } from './attempt.ts'
@@ -154,6 +155,10 @@ export class HandlerContext implements JobContext<unknown> {
 
   get waitFor(): JobContext<unknown>['waitFor'] {
     return (name, options) => this.#inSteps((steps) => steps.waitFor(name, options)) as Promise<never>
+  }
+
+  get race(): JobContext<unknown>['race'] {
+    return race
   }
 
   #inSteps(call: (steps: StepRun) => Promise<unknown>): Promise<unknown> {

@@ -9,7 +9,7 @@ import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import { extended } from '../../core/extended.ts'
 import type { Payload } from '../../core/job.ts'
 import { StepBook, type Stored } from '../../steps/book.ts'
-import { endOf, failedForGood, headOf, type StepHead } from '../../steps/record.ts'
+import { failedForGood, headOf, type StepHead } from '../../steps/record.ts'
 import { StoreTime } from '../../steps/store-time.ts'
 import { type AttemptOwner, leaseEpochOf, leaseLost } from './attempt-owner.ts'
 import { InOrder } from './in-order.ts'
@@ -33,6 +33,8 @@ export class StepMemory {
   readonly time = new StoreTime()
   /** How many signals the job was ever sent, as far as this run knows. */
   signalled = 0
+  /** Set while a wait is about to end. Steps await it before they take a record number, or a loop of fast steps would starve the wait. */
+  gate: Promise<void> | null = null
   #signals: readonly StoredSignal[] = []
   readonly #taken = new Set<number>()
   #loading: Promise<void> | null = null
@@ -94,17 +96,28 @@ export class StepMemory {
     return found.more
   }
 
-  /** Takes the oldest signal of a name that came until then, by the store's clock; null: there is none. */
-  takeSignal(name: string, until = Number.POSITIVE_INFINITY): StoredSignal | null {
-    const found = this.#signals.find((each) => each.name === name && each.at <= until && !this.#taken.has(each.number))
-    if (found !== undefined) this.#taken.add(found.number)
-    return found ?? null
+  /** The oldest untaken signal of a name that arrived by then, by the store's clock. */
+  findSignal(name: string, until = Number.POSITIVE_INFINITY): StoredSignal | null {
+    return this.#signals.find((each) => each.name === name && each.at <= until && !this.#taken.has(each.number)) ?? null
   }
 
-  /** Somebody made the job due while it slept: that ends the wait which would have ended first. null: not this one, or nobody has. */
-  takeWake(name: string): StoredSignal | null {
-    const [first] = [...this.book.open].sort((one, other) => endOf(one.step, one.head) - endOf(other.step, other.head))
-    return first?.head.name === name ? this.takeSignal('') : null
+  takeSignal({ number }: StoredSignal): void {
+    this.#taken.add(number)
+  }
+
+  /** Calls `decide` once the handler has received every result recorded so far and has reacted to it. Steps wait for `gate` meanwhile. */
+  async afterResults(decide: () => void): Promise<void> {
+    let open = (): void => undefined
+    this.gate = new Promise((resolve) => {
+      open = resolve
+    })
+    do {
+      await this.#settled
+      await this.order.whenEmpty()
+    } while (this.#unsettled > 0 || !this.order.isEmpty)
+    this.gate = null
+    decide()
+    open()
   }
 
   /** Stores a record of this run; resolves with its value, as every later run will get it, when it is the turn of that. */

@@ -18,12 +18,12 @@ import { requireFlat, StepCall, type StepFunction } from './step-call.ts'
 import { StepMemory } from './step-memory.ts'
 import { StepReceipts } from './step-receipts.ts'
 import { type Commit, StepTransaction } from './step-transaction.ts'
-import { type OpenWait, StepWaits } from './step-waits.ts'
+import { isActive, type OpenWait, StepWaits, type WaitUse } from './step-waits.ts'
 
 /** A wait that is over sooner is sat out. */
 const SAT_OUT_MS = 1_000
 /**
- * A wait that was there before the last result may be the loser of a race, and the handler busy with something that is no step: the run is put away
+ * A wait that was there before the last result may have lost a race against a promise that Holdfast cannot see, and the handler busy with something that is no step: the run is put away
  * for it when nothing was heard of the handler for so long.
  */
 const QUIET_MS = 10_000
@@ -52,17 +52,19 @@ export class StepRun implements StepsUnderWay {
   #answered = 0
   #heardAt = 0
   #isLooking = false
+  #hasChanged = false
   #quiet: TimerHandle = null
   /** Who waits until no step runs. */
   #idle: (() => void)[] = []
   /** The handler has thrown. Running steps may finish, but nothing new starts and the job is not suspended. */
   #hasFailed = false
   #drainTimer: TimerHandle = null
+  #onStepEnd: (() => void) | null = null
 
   constructor(owner: AttemptOwner, defer: Timers['defer'] = (run) => owner.env.timers.defer(run)) {
     this.#owner = owner
     this.#memory = new StepMemory(owner, defer)
-    this.#waits = new StepWaits(this.#memory)
+    this.#waits = new StepWaits(this.#memory, () => this.#look())
     this.#receipts = new StepReceipts(this.#memory)
     owner.notes.steps = this
   }
@@ -88,6 +90,7 @@ export class StepRun implements StepsUnderWay {
       const write = checked('transaction', name, () => this.#owner.env.steps.recordWrite(this.#owner.job))
       const known = await this.#use(parseStepName(name), 'transaction', false)
       if (known !== null && known.end !== null) return this.#memory.recall(known.end)
+      if (this.#waits.size > 0) await this.#yieldToWaits()
       const transaction = new StepTransaction(this.#memory, name)
       this.#running.set(name, transaction)
       try {
@@ -130,13 +133,21 @@ export class StepRun implements StepsUnderWay {
     const known = book.use(name, kind)
     if (known !== null && known.end !== null) return known
     try {
-      if (book.isReplaying || !order.isEmpty) await order.whenEmpty()
+      // A wait of an earlier run opens at once, so that its loss is recorded. It cannot end before the results are handed over.
+      if (known === null && (book.isReplaying || !order.isEmpty)) await order.whenEmpty()
       await this.#requireGoing()
     } catch (error) {
       book.free(name)
       throw error
     }
     return known
+  }
+
+  /** On SQLite a transaction takes its record number when it starts, so a wait that is over must end before that. */
+  async #yieldToWaits(): Promise<void> {
+    await this.#memory.order.whenEmpty()
+    await this.#memory.gate
+    await this.#requireGoing()
   }
 
   /** Throws why nothing more may begin. A worker that stops takes no handler by surprise: the job is given back, and the handler left where it is. */
@@ -155,6 +166,7 @@ export class StepRun implements StepsUnderWay {
     try {
       const { value, failure, tries = 1 } = await call.end()
       const durationMs = Math.round(clock.monotonic() - startedAt)
+      if (this.#memory.gate !== null) await this.#memory.gate
       const outcome = failure === null ? 'done' : 'failed'
       const head = { name, kind: 'step', outcome, durationMs, ...(failure !== null && { failure, tries }) } as const
       const answer = this.#memory.record(head, value)
@@ -172,27 +184,29 @@ export class StepRun implements StepsUnderWay {
 
   #ended(name: string): void {
     this.#running.delete(name)
-    if (this.#running.size > 0) return
-    for (const go of this.#idle.splice(0)) go()
+    if (this.#running.size === 0) for (const go of this.#idle.splice(0)) go()
+    else if (!this.#owner.isOver) this.#onStepEnd?.()
   }
 
   #wait(name: string, read: () => Wait): Promise<unknown> {
     let open: OpenWait | null = null
-    let awaitedAt = -1
+    const use: WaitUse = { interest: 'none', awaitedAt: -1, isReused: false }
     const answer = this.#answer(async () => {
       const wait = read()
       const isLoadNeeded = wait.kind === 'signal' || 'until' in wait.over
       const known = await this.#use(wait.name, wait.kind, isLoadNeeded)
       if (known !== null && known.end !== null) return this.#memory.recall(known.end)
-      open = { signal: wait.signal, ...this.#begin(wait, known), awaitedAt }
-      return this.#sitOut(wait, open, known === null)
+      const stored = { isResumed: known !== null, isStoredAsLost: known?.isLost === true }
+      open = { name: wait.name, signal: wait.signal, ...this.#begin(wait, known), ...stored, use }
+      return this.#sitOut(wait, open)
     })
     const forget = this.unawaited.add(name)
-    return Awaited.of(ofStep(name, answer), () => {
+    return Awaited.of(ofStep(name, answer), (interest, isNew) => {
       forget()
-      awaitedAt = this.#answered
-      if (open !== null) open.awaitedAt = awaitedAt
-      this.#look()
+      use.isReused ||= use.interest === 'lost' && interest !== 'lost'
+      use.interest = interest
+      if (isNew) use.awaitedAt = this.#answered
+      if (open !== null) this.#waits.changed(open)
     })
   }
 
@@ -206,19 +220,18 @@ export class StepRun implements StepsUnderWay {
     return 'until' in over ? at(over.until) : { endsAt: now + over.spanMs, until: null }
   }
 
-  async #sitOut({ name, kind }: Wait, open: OpenWait, isNew: boolean): Promise<unknown> {
-    const { clock } = this.#owner.env
+  #sitOut({ name, kind }: Wait, open: OpenWait): Promise<unknown> {
+    const { clock, steps } = this.#owner.env
     const startedAt = clock.monotonic()
-    const woken = this.#memory.takeWake(name)
-    const ending = woken === null ? this.#waits.end(open) : Promise.resolve(null)
-    this.#look()
-    const signal = await ending.catch(() => null)
-    await this.#requireGoing()
-    const isOver = kind === 'signal' && signal === null
-    // Its begin was stored with some later write, so that the times of the two records do not tell.
-    const durationMs = isNew ? Math.round(clock.monotonic() - startedAt) : null
-    const head = { name, kind, outcome: isOver ? 'timed_out' : 'done', durationMs } as const
-    return this.#memory.record(head, signal?.value ?? '', signal?.number ?? woken?.number)
+    return this.#waits.open(open, async (signal) => {
+      const { abortedBy, isOver } = this.#owner
+      if (this.#hasFailed || abortedBy !== null || isOver || steps.isStopping()) await this.#requireGoing()
+      const isTimedOut = kind === 'signal' && signal?.name !== open.signal
+      // Its begin was stored with some later write, so that the times of the two records do not tell.
+      const durationMs = open.isResumed ? null : Math.round(clock.monotonic() - startedAt)
+      const head = { name, kind, outcome: isTimedOut ? 'timed_out' : 'done', durationMs } as const
+      return this.#memory.record(head, signal?.value ?? '', signal?.number)
+    })
   }
 
   /** Counts a call until it is answered. What is left of a handler that was put away waits for ever. */
@@ -244,26 +257,30 @@ export class StepRun implements StepsUnderWay {
     this.#heardAt = this.#owner.env.clock.monotonic()
   }
 
-  /** Looks a turn later whether anything but waits is left. */
+  /** Checks whether only waits are left, after a turn of the handler's event loop in which nothing has changed. */
   #look(): void {
+    this.#hasChanged = true
     if (this.#isLooking || this.#waits.size === 0) return
     this.#isLooking = true
-    this.#owner.env.timers.defer(() => {
+    this.#hasChanged = false
+    void this.#memory.order.whenEmpty().then(() => {
       this.#isLooking = false
-      this.#putAway()
+      this.#waits.storeLosses(false)
+      if (this.#hasChanged) this.#look()
+      else this.#putAway()
     })
   }
 
   #putAway(): void {
     if (this.#hasFailed) return
     const { isOver, abortedBy, env, job } = this.#owner
-    const waits = this.#waits.list
-    const awaited = waits.filter(({ awaitedAt }) => awaitedAt >= 0)
-    if (isOver || abortedBy !== null || awaited.length === 0 || this.#unanswered > waits.length) return
+    if (isOver || abortedBy !== null || this.#waits.isDeciding || this.#unanswered > this.#waits.size) return
+    const waits = this.#waits.list.filter(isActive)
+    if (waits.length === 0) return
     const now = env.clock.monotonic()
     const delayMs = Math.min(...waits.map(({ endsAt }) => endsAt)) - now
     if (delayMs <= SAT_OUT_MS) return
-    const quietMs = awaited.some(({ awaitedAt }) => awaitedAt === this.#answered) ? 0 : QUIET_MS
+    const quietMs = waits.some(({ use }) => use.awaitedAt === this.#answered) ? 0 : QUIET_MS
     if (now - this.#heardAt < quietMs) {
       this.#lookAgainIn(this.#heardAt + quietMs - now)
       return
@@ -300,15 +317,23 @@ export class StepRun implements StepsUnderWay {
   #drain(): Promise<void> | null {
     if (this.#running.size === 0) return null
     const { env, job } = this.#owner
-    const running = [...this.#running.values()]
+    const running = [...this.#running].flatMap(([name, call]) => (this.unawaited.lost.has(name) ? [] : call))
     const isBounded = Boolean(job.timeoutMs) || running.every((call) => call instanceof StepCall && call.hasTimeout)
     return new Promise((resolve) => {
       if (!isBounded) this.#drainTimer = env.timers.set(resolve, DRAIN_MS)
       this.#idle.push(resolve)
+      // The handler has given up on the losers of a race, so they get only the usual grace period.
+      this.#onStepEnd = () => {
+        if (![...this.#running.keys()].every((name) => this.unawaited.lost.has(name))) return
+        env.timers.clear(this.#drainTimer)
+        this.#drainTimer = env.timers.set(resolve, env.killGraceMs)
+      }
+      this.#onStepEnd()
     })
   }
 
   left(hasReturned: boolean): void {
+    this.#waits.storeLosses(true)
     const { env, job, abortedBy } = this.#owner
     if (hasReturned) this.#receipts.clear()
     else this.#receipts.flush()

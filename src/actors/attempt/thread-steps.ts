@@ -7,6 +7,7 @@ import type {
   ThreadStep,
 } from '../../../workers/handler-protocol.ts'
 import type { StepInfo, StepOptions, WaitForOptions } from '../../contract/step.ts'
+import { Awaited, type Interest, outcomeOf } from '../../core/awaited.ts'
 import { arrived, departing } from '../../core/crossing.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { Failure } from '../../core/job.ts'
@@ -104,7 +105,8 @@ export class ThreadSteps {
     this.#run.unawaited.add(name)
   }
 
-  async lastWords(): Promise<void> {
+  async lastWords(lost: readonly unknown[]): Promise<void> {
+    for (const name of lost) this.#run.unawaited.lost.add(name)
     await this.#run.lastWords()
   }
 
@@ -130,7 +132,7 @@ export class ThreadSteps {
     else running?.reject(new ThrownThere(failure))
   }
 
-  /** It counts as awaited when `awaited` is called, and is answered then. */
+  /** The thread asks for the result with `awaited`, and reports with `interest` whether the handler is waiting for it. */
   wait(wait: number, step: ThreadStep, isSleep: boolean, post: Post): void {
     const given = arrived(step.options)
     const begun = this.#begin(step, post, (name) =>
@@ -141,7 +143,12 @@ export class ThreadSteps {
 
   async awaited(wait: number): Promise<unknown> {
     const begun = this.#waits.get(wait)
-    return await begun?.then(departing)
+    return begun === undefined ? undefined : departing(await outcomeOf(begun))
+  }
+
+  interest(wait: number, interest: Interest, isNew: boolean): void {
+    const begun = this.#waits.get(wait)
+    if (begun !== undefined) Awaited.relay(begun, interest, isNew)
   }
 }
 

@@ -3,6 +3,7 @@
  * a message counts, and whoever receives it has made sure that it is of the run it names. Shared by both hosts of modules.
  */
 import type { ErrorMessage, MainMessage, ThreadMessage } from '../../../workers/handler-protocol.ts'
+import { INTERESTS } from '../../core/awaited.ts'
 import { arrived } from '../../core/crossing.ts'
 import { isHoldfastError, PermanentError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
@@ -22,6 +23,8 @@ export function isThreadMessage(value: unknown): value is ThreadMessage {
   const isNamed = fields.outer === null || typeof fields.outer === 'string'
   if (fields.type === 'unawaited') return typeof fields.name === 'string'
   if (fields.type === 'stepped') return typeof fields.step === 'number'
+  if (fields.type === 'interest')
+    return typeof fields.wait === 'number' && INTERESTS.some((each) => each === fields.interest)
   if (fields.type === 'wait') return typeof fields.wait === 'number' && isNamed
   return typeof fields.call === 'number' && isCall(fields, isNamed)
 }
@@ -30,7 +33,7 @@ function isCall(fields: Readonly<Record<string, unknown>>, isNamed: boolean): bo
   return (
     fields.type === 'progress' ||
     fields.type === 'parents' ||
-    fields.type === 'lastWords' ||
+    (fields.type === 'lastWords' && Array.isArray(fields.lost)) ||
     ((fields.type === 'step' || fields.type === 'transaction') && isNamed) ||
     (fields.type === 'number' && typeof fields.step === 'number') ||
     (fields.type === 'awaited' && typeof fields.wait === 'number') ||
@@ -64,6 +67,7 @@ export function serveMessage(run: PoolRun, message: ThreadMessage, post: Post): 
   else if (message.type === 'log') log(run, message)
   else if (message.type === 'stepped') run.parts.services.steps.stepped(message.step, message.value, message.failure)
   else if (message.type === 'wait') run.parts.services.steps.wait(message.wait, message, message.isSleep, post)
+  else if (message.type === 'interest') run.parts.services.steps.interest(message.wait, message.interest, message.isNew)
   else if (message.type === 'unawaited') run.parts.services.steps.unawaited(message.name)
   else if (message.type === 'turned') run.parts.services.steps.turned()
   else answer(message.call, serve(run, message, post), post)
@@ -81,7 +85,7 @@ async function serve(run: PoolRun, message: Extract<ThreadMessage, { call: numbe
   if (message.type === 'step') return run.parts.services.steps.step(message.call, message, post)
   if (message.type === 'transaction') return run.parts.services.steps.transaction(message.call, message, post)
   if (message.type === 'number') return run.parts.services.steps.number(message.step)
-  if (message.type === 'lastWords') return run.parts.services.steps.lastWords()
+  if (message.type === 'lastWords') return run.parts.services.steps.lastWords(message.lost)
   if (message.type === 'awaited') return run.parts.services.steps.awaited(message.wait)
   if (message.type === 'progress') return run.parts.services.progress(arrived(message.value))
   if (message.type === 'parents') return run.parts.services.parents()

@@ -14,6 +14,7 @@ import type {
   ThreadStep,
 } from '../../../workers/handler-protocol.ts'
 import type { Isolation } from '../../contract/isolation.ts'
+import type { Interest } from '../../core/awaited.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { Failure } from '../../core/job.ts'
 import type { LeftOut } from '../../core/returned.ts'
@@ -57,11 +58,12 @@ export interface ThreadStepServices {
   turned(): void
   unawaited(name: string): void
   /** Resolves when no step runs any more, or their grace is over. */
-  lastWords(): Promise<void>
+  lastWords(lost: readonly string[]): Promise<void>
   /** What that function gave. */
   stepped(step: number, value: unknown, failure: Failure | undefined): void
   wait(wait: number, step: ThreadStep, isSleep: boolean, post: (message: MainMessage) => void): void
   awaited(wait: number): Promise<unknown>
+  interest(wait: number, interest: Interest, isNew: boolean): void
 }
 
 /** `failed`: the handler ended badly, or could not be started. `crashed`: its thread died under it; the code is PANIC. `unloaded`: its module did not load, twice. */

@@ -18,7 +18,7 @@ import { askToReplayFrom, askToSignal } from './job-acts.tsx'
 /** The state whose sign and colour it has. */
 function lookOf({ kind, outcome }: StepRow): JobState {
   if (outcome === 'open') return isWait(kind) ? 'scheduled' : 'running'
-  return ({ done: 'completed', failed: 'dlq', timed_out: 'cancelled' } as const)[outcome]
+  return ({ done: 'completed', failed: 'dlq', timed_out: 'cancelled', lost: 'cancelled' } as const)[outcome]
 }
 
 export function Step({ job, bar, onOpen }: { job: Job; bar: StepBar<StepRow>; onOpen: () => void }) {
