@@ -132,7 +132,7 @@ test('every statement on jobs names the namespace or the number of a row it foun
     for (const text of textsOf(name)) {
       if (!/holdfast_(job|archive|lane)\b/.test(text)) continue
       expect(text, name).toMatch(
-        /\bns = (:ns|\?|\(SELECT ns FROM hf_namespace WHERE name = :namespace\))|WHERE seq = (\?|:seq)|VALUES \(\s*:ns/,
+        /\bns = (:ns|\?|\(SELECT ns FROM holdfast_namespace WHERE name = :namespace\))|WHERE seq = (\?|:seq)|VALUES \(\s*:ns/,
       )
     }
   }

@@ -27,7 +27,7 @@ const note = (child: string) =>
 /** As a release ends a job that knows of nobody who waits. */
 function endUnseen(ending: Pick<Ending, 'id' | 'from' | 'to' | 'keepMs'>): void {
   const { connection } = store
-  const ns = connection.database.prepare('SELECT ns FROM hf_namespace').pluck().get() as number
+  const ns = connection.database.prepare('SELECT ns FROM holdfast_namespace').pluck().get() as number
   const plan = write('job_end', [endRow({ ...ENDING, token: null, ...ending }, true)])
   expect(connection.write(() => connection.sql.run(plan, { ns, now: clock.now() })).written).toEqual([true])
 }

@@ -1,6 +1,6 @@
 -- Live jobs in a small hot table, ended jobs in an archive that the claim never reads, attempts that did not succeed
 -- apart from both. Every key starts with the namespace. All times in epoch milliseconds.
-CREATE TABLE hf_namespace (
+CREATE TABLE holdfast_namespace (
   ns INTEGER PRIMARY KEY,
   name TEXT NOT NULL UNIQUE
 ) STRICT;

@@ -1,1 +1,1 @@
-INSERT INTO hf_namespace (name) VALUES (:name) ON CONFLICT DO NOTHING
+INSERT INTO holdfast_namespace (name) VALUES (:name) ON CONFLICT DO NOTHING

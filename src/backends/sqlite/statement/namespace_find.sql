@@ -1,1 +1,1 @@
-SELECT ns FROM hf_namespace WHERE name = :name
+SELECT ns FROM holdfast_namespace WHERE name = :name
