@@ -1,4 +1,5 @@
 /** What a client does with lanes and the store as a whole: policies, counts, health, maintenance. */
+import { recallJobs } from '../actors/dispatch/recall.ts'
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { Keeper } from '../actors/lease/lease-keepers.ts'
 import type { LinkNews } from '../actors/lease/link-news.ts'
@@ -112,9 +113,11 @@ export class StoreOperations {
     this.#context = context
   }
 
-  /** Nothing of the lane is claimed from the moment this resolves; what runs goes on. */
+  /** After this resolves, no worker claims a job of the queue and no job of it starts in this process. */
   async pause(lane: string, options: PauseOptions = {}): Promise<void> {
-    await this.#context.backend.ask('queue.policy', { changes: [parsePause(lane, options)] })
+    const change = parsePause(lane, options)
+    await this.#context.backend.ask('queue.policy', { changes: [change] })
+    recallJobs(this.#context.clock, change.lane, 'paused')
   }
 
   async resume(lane: string): Promise<void> {
@@ -125,6 +128,7 @@ export class StoreOperations {
     const change = parsePolicy(lane, options)
     this.#requireLimits()
     await this.#context.backend.ask('queue.policy', { changes: [change] })
+    recallJobs(this.#context.clock, change.lane, 'limited')
   }
 
   #requireLimits(): void {

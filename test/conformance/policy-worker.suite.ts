@@ -1,5 +1,5 @@
 /** Limits of lanes with real workers: what is free again is taken up, what crashed is given back, policies are checked. Assertion 120. */
-import { defineJob, handle } from 'holdfast'
+import { defineJob, type Holdfast, HoldfastError, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { Request } from '#dist/src/backends/protocol/index.js'
@@ -206,6 +206,83 @@ export function policyWorkerSuite(context: SuiteContext): void {
       expect(await codeOf(hf.enqueue('task', 1, { concurrencyKey: 'ü'.repeat(129) }))).toBe('INVALID_ARGUMENT')
       await hf.setPolicy('mail', { maxInFlight: null, maxPerKey: null })
       expect(await hf.policies()).toEqual([])
+    })
+  })
+
+  describe('pause with running workers', () => {
+    const numbers = (count: number): readonly number[] => Array.from({ length: count }, (_, n) => n)
+    const enqueue = (hf: Holdfast, count: number) =>
+      hf.enqueueMany(numbers(count).map((input) => ({ job: task, input })))
+    const nothingRuns = (hf: Holdfast) =>
+      eventually(async () => (await hf.stats()).counts.running === 0, 'every job is finished or released')
+
+    /** Starts a worker that prefetches, and pauses its queue under load. Returns how many jobs started after the pause. */
+    async function pauseUnderLoad(hf: Holdfast, pause: () => Promise<unknown>): Promise<number> {
+      const started: number[] = []
+      const attempts = new Set<number>()
+      const isWarm = gate()
+      const handler = handle(task, async (input, ctx) => {
+        attempts.add(ctx.attempt)
+        if (started.push(input) === 30) isWarm.open()
+        await new Promise((resolve) => setTimeout(resolve, 1))
+        return input
+      })
+      await enqueue(hf, 300)
+      const worker = await harness().worker(hf, { handlers: [handler], concurrency: 4, prefetch: 20 })
+      await isWarm.passed
+      await pause()
+      const before = started.length
+      await nothingRuns(hf)
+      const late = started.length - before
+      await worker.stop()
+      const finished = new Set(started.splice(0))
+      await hf.resume('default')
+      await hf.runUntilEmpty({ handlers: [handler], concurrency: 50, prefetch: 0 })
+      expect(started).toEqual(numbers(300).filter((n) => !finished.has(n)))
+      expect([...attempts]).toEqual([1])
+      return late
+    }
+
+    it('starts no prefetched job in this process, and keeps the order and attempts of released jobs', async () => {
+      const [hf, other] = [await harness().connect(), await harness().connect()]
+      expect(await pauseUnderLoad(hf, () => other.pause('default'))).toBe(0)
+    })
+
+    it('starts at most concurrency + prefetch jobs per worker after a pause from another process', async () => {
+      const [hf, raw] = [await harness().connect(), await harness().raw()]
+      const pause = () => raw.call('queue.policy', { changes: [{ lane: 'default', paused: true }] })
+      expect(await pauseUnderLoad(hf, pause)).toBeLessThanOrEqual(4 + 20)
+    })
+
+    it.each(['arrives late', 'is lost'])('releases the jobs of an earlier claim whose reply %s', async (fate) => {
+      const [claimed, paused] = [gate(), gate()]
+      let isFirst = true
+      const wrap = (backend: Backend): Backend =>
+        over(backend, {
+          call: async (type, request) => {
+            const reply = await backend.call(type, request)
+            if (type !== 'job.turn' || !isFirst) return reply
+            isFirst = false
+            claimed.open()
+            await paused.passed
+            if (fate === 'arrives late') return reply
+            throw new HoldfastError('STORE_TIMEOUT', 'the reply was lost', { details: { outcome: 'unknown' } })
+          },
+        })
+      const hf = await harness().connect({ wrap })
+      await enqueue(hf, 3)
+      await hf.enqueue(task, 100, { queue: 'other' })
+      const started: number[] = []
+      const handlers = [handle(task, (input) => started.push(input))]
+      await harness().worker(hf, { handlers, lanes: ['default', 'other'], concurrency: 4 })
+      await claimed.passed
+      await hf.pause('default')
+      paused.open()
+      await nothingRuns(hf)
+      expect(started).toEqual([100])
+      await hf.resume('default')
+      await eventually(() => started.length === 4, 'the released jobs')
+      expect(started).toEqual([100, 0, 1, 2])
     })
   })
 }

@@ -131,6 +131,11 @@ export class JobActor implements AttemptOwner, Member {
     else this.validate(schema, handler, input)
   }
 
+  /** Releases the job without using an attempt if its input is still being validated, so that its handler is not called. */
+  releaseIfValidating(): void {
+    if (this.phase === 'checking' && !this.isOver) this.end(settleRelease(this.env, this.job, null))
+  }
+
   signal(): AbortSignal {
     if (this.controller === null) {
       this.controller = new AbortController()

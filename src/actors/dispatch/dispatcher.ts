@@ -15,6 +15,7 @@ import { IdleWait } from './idle-wait.ts'
 import { returnGrants } from './late-grants.ts'
 import { HELD_MS, Prefetch } from './prefetch.ts'
 import { Pulse } from './pulse.ts'
+import { localDispatchers, type RecallReason } from './recall.ts'
 import { isDangerous, Trial } from './trial.ts'
 import { givenBack, putsBack, type SentTurn, TurnQueue } from './turn-queue.ts'
 import { TurnsInFlight } from './turns-in-flight.ts'
@@ -35,6 +36,8 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   private readonly wait: IdleWait
   private readonly watch = new Watch<Dispatcher>(this)
   private emptyClaim = false
+  /** Queues that were recalled while a claim was unanswered. Their jobs in its reply are released. */
+  private readonly recalled = new Set<string>()
   readonly pulse: Pulse
   readonly trial: Trial
   /** Handlers that were started, and turns that were answered, so far. */
@@ -94,11 +97,28 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.schedule()
   }
 
+  /** Releases the jobs of `queue` that were claimed before it was paused or limited and have not started. */
+  recall(queue: string, reason: RecallReason): void {
+    const { lanes, env, keeper } = this.options
+    if (!lanes.includes(queue)) return
+    const isRecalled = ({ job }: JobActor): boolean => job.lane === queue
+    const claim = this.inFlight.claim ?? this.queue.unansweredClaim
+    // A new limit recalls only claims that prefetch. Other claims may have spent rate limit tokens, which a release does not refund.
+    if (claim !== null && (reason === 'paused' || claim.limit > this.freeSlots)) this.recalled.add(queue)
+    env.inContext(() => {
+      this.giveBack([...this.prefetch.takeMatching(isRecalled), ...this.trial.takeHeld(isRecalled)])
+      if (reason === 'paused') for (const actor of keeper.actors.filter(isRecalled)) actor.releaseIfValidating()
+      this.schedule()
+    })
+  }
+
   protected override onStart(): void {
+    localDispatchers(this.options.env.clock).add(this)
     this.schedule()
   }
 
   protected override onStop(): void {
+    localDispatchers(this.options.env.clock).delete(this)
     this.drain()
   }
 
@@ -252,9 +272,10 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     const [hooks, now] = [{ claimedAt, onOver, keeper }, env.clock.monotonic()]
     for (const job of jobs) {
       const actor = new JobActor(job, env, hooks)
-      if (!this.isDraining && this.hold(actor, now)) keeper.hold(actor)
+      if (!this.isDraining && !this.recalled.has(job.lane) && this.hold(actor, now)) keeper.hold(actor)
       else this.giveBack([actor])
     }
+    if (this.recalled.size > 0) this.recalled.clear()
     if (jobs.length > 0) keeper.doubt(claimedAt)
   }
 

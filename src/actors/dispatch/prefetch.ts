@@ -117,10 +117,14 @@ export class Prefetch {
 
   /** Takes out all that were held since `since` or before. */
   takeHeldSince(since: number): readonly JobActor[] {
+    return this.takeMatching((_actor, heldAt) => heldAt <= since)
+  }
+
+  /** Removes and returns the prefetched jobs that match, in claim order. */
+  takeMatching(matches: (actor: JobActor, heldAt: number) => boolean): readonly JobActor[] {
     const held = this.held.filter((each) => each !== undefined)
-    const overdue = held.filter((each) => each.since <= since)
-    this.held = held.filter((each) => each.since > since)
+    this.held = held.filter(({ actor, since }) => !matches(actor, since))
     this.head = 0
-    return overdue.map(({ actor }) => actor)
+    return held.filter(({ actor, since }) => matches(actor, since)).map(({ actor }) => actor)
   }
 }

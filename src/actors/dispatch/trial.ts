@@ -84,10 +84,11 @@ export class Trial {
     return true
   }
 
-  /** Takes out the one that is held, if any. */
-  takeHeld(): readonly JobActor[] {
-    const actors = this.held === null ? [] : [this.held]
+  /** Removes and returns the job that waits for its start, if there is one and it matches. */
+  takeHeld(matches: (actor: JobActor) => boolean = () => true): readonly JobActor[] {
+    const actor = this.held
+    if (actor === null || !matches(actor)) return []
     this.held = null
-    return actors
+    return [actor]
   }
 }

@@ -39,6 +39,10 @@ export class TurnQueue {
     return this.endings.length === 0 && this.unanswered === null
   }
 
+  get unansweredClaim(): Claim | null {
+    return this.unanswered
+  }
+
   get hasSuspects(): boolean {
     return this.suspects > 0
   }

@@ -1,0 +1,28 @@
+/**
+ * Lets a client recall jobs that workers in this process have claimed but not started, after it paused or limited their queue.
+ *
+ * Workers are matched by queue name only, because two URLs or pools can lead to the same store. A worker on another store or
+ * namespace releases its jobs needlessly and claims them again, which uses no attempt.
+ */
+import type { Clock } from '../../core/clock.ts'
+
+export type RecallReason = 'paused' | 'limited'
+
+export interface Recallable {
+  recall(queue: string, reason: RecallReason): void
+}
+
+/** All clients of a process share one clock. Keying by clock keeps simulated processes apart. */
+const dispatchersByClock = new WeakMap<Clock, Set<Recallable>>()
+
+/** The running dispatchers of the process that uses `clock`. */
+export function localDispatchers(clock: Clock): Set<Recallable> {
+  const dispatchers = dispatchersByClock.get(clock) ?? new Set()
+  dispatchersByClock.set(clock, dispatchers)
+  return dispatchers
+}
+
+/** Call this after the store has applied the change, so that every later claim sees it. */
+export function recallJobs(clock: Clock, queue: string, reason: RecallReason): void {
+  for (const dispatcher of localDispatchers(clock)) dispatcher.recall(queue, reason)
+}
