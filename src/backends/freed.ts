@@ -40,17 +40,35 @@ export function lanesLeftBy({ workers }: Request<'worker.beat'>): ReadonlySet<st
   return leaving.length === 0 ? NONE : new Set(leaving.flatMap(({ lanes }) => lanes))
 }
 
+/**
+ * Shared topics in which a turn acknowledged more jobs than it claimed. The next job of a partition may then belong to another
+ * worker or need another worker's handler, so idle workers are woken. A turn without acknowledgements wakes nobody, which
+ * prevents workers from waking each other forever over a job that none of them can run.
+ */
+export function topicsToHandOver(
+  { settlements, claims }: Request<'job.turn'>,
+  { grants }: Reply<'job.turn'>,
+): readonly string[] {
+  if (settlements.length === 0 || claims.every(({ sharedTopics }) => sharedTopics === undefined)) return []
+  const claimed = grants.flatMap(({ jobs }) => jobs)
+  const countIn = (topic: string, jobs: readonly { readonly id: JobId }[]): number =>
+    jobs.filter(({ id }) => laneOf(id) === topic).length
+  const shared = new Set(claims.flatMap(({ sharedTopics = [] }) => sharedTopics))
+  return [...shared].filter((topic) => countIn(topic, settlements) > countIn(topic, claimed))
+}
+
 /** The lanes under limits that the claims of this process have met. */
 export class LimitedLanes {
   private readonly lanes = new Set<string>()
 
   /** Takes note of a turn; then gives the lanes in which somebody may wait for what a message has ended. */
   freedBy<T extends MessageType>(type: T, request: Request<T>, reply: Reply<T>): readonly string[] {
-    if (type === 'job.turn') this.note(request as Request<'job.turn'>, reply as Reply<'job.turn'>)
     // Nobody else tells of what was taken by force or reaped, and both are rare.
-    const isAnyLane = type !== 'job.turn'
-    if (!isAnyLane && this.lanes.size === 0) return []
-    return [...freedLanes(type, request, reply)].filter((lane) => isAnyLane || this.lanes.has(lane))
+    if (type !== 'job.turn') return [...freedLanes(type, request, reply)]
+    this.note(request as Request<'job.turn'>, reply as Reply<'job.turn'>)
+    const topics = topicsToHandOver(request as Request<'job.turn'>, reply as Reply<'job.turn'>)
+    if (this.lanes.size === 0) return topics
+    return [...topics, ...[...freedLanes(type, request, reply)].filter((lane) => this.lanes.has(lane))]
   }
 
   private note({ claims }: Request<'job.turn'>, { grants }: Reply<'job.turn'>): void {

@@ -1,12 +1,23 @@
 /** Topics: strict order by key, in partitions. Assertions 79, 96–102, 105–107. */
-import { defineJob, type Holdfast, handle, type JobId, retry } from 'holdfast'
+import { defineJob, type Holdfast, handle, type JobId, retry, type WorkerOptions } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { Claim, ClaimedJob } from '#dist/src/backends/protocol/index.js'
 import { hashOfKey, partitionOf } from '#dist/src/partitions/partition.js'
-import { codeOf, nextEvent } from '../support/event.ts'
-import { claim, claimOne, complete, progress, release, requeue, SETTLEMENTS, settle } from '../support/protocol.ts'
-import type { SuiteContext } from './harness.ts'
+import { codeOf, eventually, gate, nextEvent } from '../support/event.ts'
+import {
+  announce,
+  beatOf,
+  claim,
+  claimOne,
+  complete,
+  progress,
+  release,
+  requeue,
+  SETTLEMENTS,
+  settle,
+} from '../support/protocol.ts'
+import type { Harness, SuiteContext } from './harness.ts'
 
 interface Order {
   readonly customer: string
@@ -45,6 +56,18 @@ async function starts(hf: Holdfast, run: (input: Order) => unknown = () => 'done
   })
   await hf.runUntilEmpty({ handlers: [handler] })
   return started
+}
+
+const KEYS = [0, 1, 2, 3].map((partition) => keyIn(partition))
+
+/** Registers the workers first, so that they share the topic from their first claim. They never poll during a test. */
+async function sharedTopic(harness: Harness, ids: readonly string[]) {
+  const hf = await harness.connect({ topics })
+  const beats = ids.map((id) => beatOf(id, { lanes: ['orders'], topics: ['orders'], concurrency: 6 }))
+  await announce(await harness.raw(), beats)
+  const join = async (options: WorkerOptions) =>
+    harness.worker(await harness.connect({ topics }), { poll: '1m', ...options })
+  return { hf, join }
 }
 
 export function topicSuite({ capabilities, harness }: SuiteContext): void {
@@ -307,6 +330,43 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       }
       for (const customer of customers)
         expect(started.filter((each) => each.customer === customer).map(({ n }) => n)).toEqual(ns)
+    })
+
+    it('hands a partition between workers with different handlers without waiting for a poll', async () => {
+      const refund = defineJob<Order, string>('refund', { topic: 'orders', key: ({ customer }) => customer })
+      const started: Order[] = []
+      const run = (input: Order): string => String(started.push(input))
+      const { hf, join } = await sharedTopic(harness(), ['orders-service', 'refunds-service'])
+      await join({ id: 'orders-service', handlers: [handle(order, run)] })
+      await join({ id: 'refunds-service', handlers: [handle(refund, run)] })
+      const ns = [0, 1, 2, 3, 4, 5]
+      await hf.enqueueMany(
+        ns.flatMap((n) => KEYS.map((customer) => ({ job: n % 2 === 0 ? order : refund, input: { customer, n } }))),
+      )
+      await eventually(() => started.length === ns.length * PARTITIONS, 'all jobs')
+      for (const key of KEYS) expect(started.filter(({ customer }) => customer === key).map(({ n }) => n)).toEqual(ns)
+    })
+
+    it('runs the partitions of a worker without a free slot on an idle worker, in order', async () => {
+      const slow = defineJob('slow')
+      const [blocked, unblock] = [gate(), gate()]
+      const started: Order[] = []
+      const handler = handle(order, (input) => String(started.push(input)))
+      const block = handle(slow, () => {
+        blocked.open()
+        return unblock.passed
+      })
+      const { hf, join } = await sharedTopic(harness(), ['busy', 'idle'])
+      await hf.enqueue(slow, undefined)
+      await join({ id: 'busy', handlers: [handler, block], concurrency: 1 })
+      await blocked.passed
+      await join({ id: 'idle', handlers: [handler] })
+      expect((await hf.topics())[0]?.partitions.map(({ owner }) => owner)).toContain('busy')
+      for (const key of KEYS) await put(hf, key, 5)
+      await eventually(() => started.length === 5 * PARTITIONS, 'all jobs')
+      unblock.open()
+      for (const key of KEYS)
+        expect(started.filter(({ customer }) => customer === key).map(({ n }) => n)).toEqual([1, 2, 3, 4, 5])
     })
 
     it('106 who lost the head can write nothing, and the head stays where it is', async () => {

@@ -10,6 +10,7 @@ import { ClaimLoad } from './claim-load.ts'
 import type { DispatcherOptions } from './dispatcher-options.ts'
 import { LaneOrder } from './lane-order.ts'
 import { isDangerous } from './trial.ts'
+import { WorkStealing } from './work-stealing.ts'
 
 export class ClaimRequests {
   private readonly options: Pick<DispatcherOptions, 'backend' | 'env' | 'leaseMs' | 'partitions'>
@@ -17,6 +18,7 @@ export class ClaimRequests {
   private readonly keepDead: KeepDead
   private readonly types: readonly string[]
   readonly lanes: LaneOrder
+  private readonly stealing: WorkStealing
   private othersInMs: number | null = null
   /** Claims yet to be answered that ask for nothing beyond the free slots. */
   private bareClaims = 0
@@ -26,6 +28,7 @@ export class ClaimRequests {
   constructor(options: DispatcherOptions) {
     this.options = options
     this.lanes = new LaneOrder(options, options.env.clock)
+    this.stealing = new WorkStealing(options.env.clock, options.lanes.length)
     this.load = new ClaimLoad(options.leaseMs)
     this.keepDead = keepDeadOf(options.env.retention)
     this.types = [...options.env.handlers.keys()]
@@ -35,6 +38,7 @@ export class ClaimRequests {
   answered(grant: Grant, tookMs: number): void {
     const { jobs, more, limited } = grant
     this.othersInMs = this.lanes.answered(grant)
+    this.stealing.answered(grant)
     this.load.answered(jobs, tookMs)
     if (this.load.tooHeavy !== null) this.options.env.warn({ code: 'INPUT_TOO_HEAVY' }, this.load.tooHeavy)
     this.bareClaims = jobs.some(isDangerous) ? this.lanes.length : Math.max(0, this.bareClaims - 1)
@@ -45,22 +49,24 @@ export class ClaimRequests {
   /** For as many jobs as wanted, as far as the store gives them in one go. */
   next(wanted: number): Claim {
     const { backend, env, leaseMs } = this.options
-    const partitions = this.options.partitions?.()
+    const topics = this.stealing.next(this.options.partitions?.())
     return {
       workerId: env.workerId,
       nonce: nonce(env.random),
-      lanes: this.lanes.next(this.isMoreWorthHolding, partitions !== undefined),
+      lanes: this.lanes.next(this.isMoreWorthHolding, topics !== undefined),
       ...this.load.next(Math.min(wanted, backend.backend.limits.claimJobs)),
       leaseMs,
       types: env.pool?.trouble.startable(this.types) ?? this.types,
       ...this.keepDead,
-      ...(partitions !== undefined && { partitions }),
+      ...topics,
     }
   }
 
-  /** When a job is due, a rate permits the next start, or lanes that were left out are to be looked at, whichever comes first. */
+  /** When a job is due, a rate permits the next start, work stealing is due, or lanes that were left out are to be looked at, whichever comes first. */
   nextChanceInMs({ dueInMs, throttled = [] }: Grant): number | null {
-    const times = [dueInMs, this.othersInMs, ...throttled.map(({ inMs }) => inMs)].filter((inMs) => inMs !== null)
+    const times = [dueInMs, this.othersInMs, this.stealing.dueInMs, ...throttled.map(({ inMs }) => inMs)].filter(
+      (inMs) => inMs !== null,
+    )
     return times.length === 0 ? null : Math.min(...times)
   }
 }

@@ -1,10 +1,11 @@
 /** What a dispatcher works with, whom it tells of what becomes of the jobs, and what it is told. */
-import type { Claim, Reply, Settlement, Verdict } from '../../backends/protocol/index.ts'
+import type { Reply, Settlement, Verdict } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { AttemptEnvironment } from '../attempt/attempt.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 import type { Keeper } from '../lease/lease-keepers.ts'
+import type { TopicPartitions } from '../lease/topic-shares.ts'
 import type { WakeUps } from './notifier.ts'
 import type { Ending, SentTurn } from './turn-queue.ts'
 
@@ -16,8 +17,8 @@ export interface DispatcherOptions {
   readonly lanes: readonly string[]
   /** Every claim names all lanes, however many: then an empty answer says that nothing is left. */
   readonly namesAllLanes?: boolean
-  /** The partitions that the next claim asks for; absent, or undefined: none of its lanes is a topic. */
-  readonly partitions?: () => Claim['partitions']
+  /** The partitions that the next claim can ask for. Absent or undefined if none of the queues is a topic. */
+  readonly partitions?: () => TopicPartitions | undefined
   readonly concurrency: number
   readonly leaseMs: number
   /** Most jobs held beyond the free slots; 0: none. */

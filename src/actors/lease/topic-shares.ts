@@ -1,6 +1,7 @@
 /**
  * Which partitions of its topics a worker asks for: those that it wins among the live workers, looked at after each of its beats, and soon
- * after a hint, which may be that of a worker that leaves. Order never depends on it. So that no difference of opinion leaves a partition standing, one claim in a while asks for all.
+ * after a hint, which may be that of a worker that leaves. Order never depends on it.
+ * Ownership is only a preference: see `WorkStealing`.
  */
 import type { Claim, SeenWorker, Topic } from '../../backends/protocol/index.ts'
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
@@ -28,8 +29,15 @@ export interface TopicSharesOptions {
 
 type Partitions = NonNullable<Claim['partitions']>
 
-/** How often a claim asks for all partitions. */
-const SWEEP_MS = DEFAULTS.workerLiveMs
+/** The partitions of a worker's topics, by topic. */
+export interface TopicPartitions {
+  readonly all: Partitions
+  /** The partitions that this worker owns. */
+  readonly own: Partitions
+  /** Topics that have other live workers. */
+  readonly shared: readonly string[]
+}
+
 /** Most hints are of jobs: however many come, the list of workers is read once in this time, and the more there are the rarer. */
 const LOOK_MS = 1_000
 const LOOK_MS_A_WORKER = 50
@@ -39,9 +47,7 @@ export class TopicShares {
   private readonly winners = new Map<string, Winners>()
   private choose: Choose | null = null
   private topics: readonly string[]
-  private all: Partitions | null = null
-  private won: Partitions | null = null
-  private sweptAt: number
+  private partitions: TopicPartitions | undefined
   private lookedAt = Number.NEGATIVE_INFINITY
   private workers = 0
   private timer: TimerHandle = null
@@ -51,7 +57,6 @@ export class TopicShares {
   constructor(options: TopicSharesOptions) {
     this.options = options
     this.topics = options.declared
-    this.sweptAt = options.clock.monotonic()
   }
 
   /** Whether others may win partitions when this worker leaves. */
@@ -77,14 +82,9 @@ export class TopicShares {
     this.timer = timers.set(look, Math.max(0, this.lookedAt + pauseMs - clock.monotonic()), true)
   }
 
-  /** What the next claim asks for; undefined: nothing of a topic. */
-  next(): Partitions | undefined {
-    const { all, won } = this
-    if (all === null || won === null) return undefined
-    const now = this.options.clock.monotonic()
-    if (!this.options.takesAll && now - this.sweptAt < SWEEP_MS) return won
-    this.sweptAt = now
-    return all
+  /** The partitions that the next claim can ask for. Undefined if the worker has no topics. */
+  next(): TopicPartitions | undefined {
+    return this.partitions
   }
 
   /** Looks at topics and workers, unless it has none. Never rejects: what was known stays. */
@@ -110,10 +110,12 @@ export class TopicShares {
     this.topics = [...new Set([...this.options.declared, ...own.map(({ topic }) => topic)])]
     if (own.length === 0) return
     const all = Object.fromEntries(own.map((topic) => [topic.topic, numbersOf(topic)]))
-    const won = takesAll ? all : await this.winAmong(own, await this.others())
-    const isSame = JSON.stringify([all, won]) === JSON.stringify([this.all, this.won])
-    this.all = all
-    this.won = won
+    const workers = takesAll ? [] : await this.others()
+    const { id } = this.options.look()
+    const shared = Object.keys(all).filter((topic) => membersOf(topic, workers).some((member) => member.id !== id))
+    const partitions = { all, own: takesAll ? all : await this.winAmong(own, workers), shared }
+    const isSame = JSON.stringify(partitions) === JSON.stringify(this.partitions)
+    this.partitions = partitions
     if (!isSame) onChange()
   }
 

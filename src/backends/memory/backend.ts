@@ -5,7 +5,7 @@
 import type { Backend, BackendOptions, CancelListener, HintListener, HintSubscription } from '../backend.ts'
 import type { Capabilities } from '../capabilities.ts'
 import { EndListeners, lanesEnded } from '../end-listeners.ts'
-import { freedLanes } from '../freed.ts'
+import { freedLanes, topicsToHandOver } from '../freed.ts'
 import { everyHint, keepsNoLeases, neverChanges } from '../local.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
 import { MemoryStore } from './store.ts'
@@ -88,6 +88,9 @@ export class MemoryBackend implements Backend {
         for (const lane of freedLanes(type, request, reply))
           if (this.shared.store.isLimited(lane) || (isTaken && this.shared.store.isTopic(lane))) this.hint(lane)
       }
+      if (type === 'job.turn')
+        for (const topic of topicsToHandOver(request as Request<'job.turn'>, reply as Reply<'job.turn'>))
+          this.hint(topic)
       if (type === 'job.cancel') for (const listener of this.shared.cancelListeners) listener()
       return Promise.resolve(reply)
     } catch (error) {

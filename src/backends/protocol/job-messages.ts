@@ -153,6 +153,8 @@ export interface Claim extends KeepDead {
    * partition at most its head is granted, and only while it is not running; one of another type than `types` stays the head.
    */
   readonly partitions?: Readonly<Record<string, readonly number[]>>
+  /** Topics that other workers also claim from. This affects only wake-up hints, see `topicsToHandOver`. */
+  readonly sharedTopics?: readonly string[]
 }
 
 /** A job with a fresh lease. Times are the store's. */

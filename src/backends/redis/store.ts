@@ -1,7 +1,7 @@
 /** The Redis store as the table of messages: each is one or a few atomic scripts, in the slot of its lane. */
 
 import type { Clock, Timers } from '../../core/clock.ts'
-import { lanesLeftBy } from '../freed.ts'
+import { lanesLeftBy, topicsToHandOver } from '../freed.ts'
 import type { BackendHandlers } from '../protocol/index.ts'
 import { ahead } from './ahead.ts'
 import { cancel, health, maintain, promote } from './control.ts'
@@ -77,7 +77,9 @@ export class RedisStore {
     'job.turn': async (request) => {
       // After a change of server what is held is renewed before anything is claimed.
       if (request.claims.length > 0) await this.session.servers.settled()
-      return new Turn(this.session, request, this.turns).take()
+      const reply = await new Turn(this.session, request, this.turns).take()
+      for (const topic of topicsToHandOver(request, reply)) this.onReady(topic)
+      return reply
     },
     'lease.renew': (request) => renew(this.session, request),
     'lease.reap': (request) => reap(this.context, request),
