@@ -257,6 +257,68 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       expect(ticksOf(await runs(hf), start)).toEqual([5])
     })
 
+    /** Registers the schedule, lets its first job fail, and returns the id of the dead letter. */
+    const failFirstRun = async (hf: Holdfast, options: ScheduleOptions, job = report): Promise<string> => {
+      await hf.schedule('a', job, input, { ...hourly, maxAttempts: 1, ...options })
+      await harness().advance(HOUR)
+      await hf.runUntilEmpty({ handlers: [handle(job, () => Promise.reject(new Error('not today')))] })
+      return (await hf.list({ state: 'dlq' })).jobs[0]?.id ?? ''
+    }
+
+    it.each(['skip', 'queue'] as const)('runs replays and ticks one at a time with overlap %s', async (overlap) => {
+      const hf = await harness().connect({ keepCompleted: 0 })
+      const dead = await failFirstRun(hf, { overlap })
+      const started: string[] = []
+      const handler = handle(report, async (_, ctx) => {
+        if (!started.includes(ctx.jobId)) started.push(ctx.jobId)
+        await ctx.sleep('work', '50m')
+        return 'done'
+      })
+      const runAfter = async (ms: number): Promise<readonly string[]> => {
+        await harness().advance(ms)
+        await hf.runUntilEmpty({ handlers: [handler] })
+        return [...started]
+      }
+      const [tick] = await runAfter(HOUR)
+      const first = await hf.replay(dead)
+      expect(await runAfter(0)).toEqual([tick])
+      const second = await hf.replay(dead)
+      expect(await runAfter(0)).toEqual([tick])
+      // The replay may be checked just before the tick's job finishes, and then starts at its next check.
+      await runAfter(51 * MINUTE)
+      expect(await runAfter(MINUTE)).toEqual([tick, first.id])
+      // The next tick is due while the first replay runs.
+      expect(await runAfter(20 * MINUTE)).toEqual([tick, first.id])
+      expect((await hf.schedules())[0]?.skipped).toBe(overlap === 'skip' ? 1 : 0)
+      await runAfter(31 * MINUTE)
+      expect(await runAfter(MINUTE)).toEqual([tick, first.id, second.id])
+      await runAfter(51 * MINUTE)
+      expect(await runAfter(30 * MINUTE)).toHaveLength(4)
+    })
+
+    if (capabilities.continuations) {
+      it('starts a replay that a chained job of the same schedule waits for', async () => {
+        const hf = await harness().connect()
+        const dead = await failFirstRun(hf, { overlap: 'skip' })
+        const child = await hf.enqueue(report, input, { after: dead, onParentFailure: 'wait' })
+        const replay = await hf.replay(dead)
+        expect((await runs(hf)).map(({ id }) => id).sort()).toEqual([child.id, replay.id].sort())
+      })
+    }
+
+    if (capabilities.partitions) {
+      it('starts a replay that is ahead of a tick in the same partition', async () => {
+        const hf = await harness().connect({ topics: { reports: { partitions: 1 } } })
+        const job = defineJob<{ readonly to: string }, string>('report', { topic: 'reports', key: ({ to }) => to })
+        const dead = await failFirstRun(hf, { overlap: 'skip' }, job)
+        const manual = await hf.runSchedule('a')
+        const replay = await hf.replay(dead)
+        const ids: string[] = []
+        await hf.runUntilEmpty({ handlers: [handle(job, (_, ctx) => String(ids.push(ctx.jobId)))] })
+        expect(ids).toEqual([replay.id, manual.id])
+      })
+    }
+
     it('skips ticks for a job of a removed schedule with the same id, but not for jobs of other schedules', async () => {
       const hf = await harness().connect()
       await begin(hf)

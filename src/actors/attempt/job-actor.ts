@@ -41,6 +41,8 @@ export type OverListener = (actor: JobActor, settlement: Settlement | null) => v
 export interface JobHooks {
   readonly claimedAt: number
   readonly onOver: OverListener
+  /** Resolves to the time for which the job must be suspended instead of started, or to 0. Returns null if it needs no check. */
+  readonly startDelay: (job: ClaimedJob) => Promise<number> | null
   /** Told the monotonic time at which the attempt's own time is over, grace included; asked before a handler begins late. */
   readonly keeper: {
     limit(actor: JobActor, untilMs: number): void
@@ -117,6 +119,20 @@ export class JobActor implements AttemptOwner, Member {
       this.fail({ code: 'UNKNOWN_JOB_TYPE', message })
       return
     }
+    const delay = this.hooks.startDelay(this.job)
+    if (delay === null) this.prepare(handler)
+    else void delay.then((delayMs) => this.prepareOrSuspend(handler, delayMs))
+  }
+
+  private async prepareOrSuspend(handler: Handler<unknown>, delayMs: number): Promise<void> {
+    // The event loop may have been blocked during the check, so the lease may need a renewal.
+    await this.hooks.keeper.afterGap()
+    if (this.isOver) return
+    if (delayMs === 0) this.prepare(handler)
+    else this.end(settleLeaving(this.env, this.job, { kind: 'wait', delayMs, awaits: [], seen: 0 }, this.elapsed()))
+  }
+
+  private prepare(handler: Handler<unknown>): void {
     this.armTimeout(handler.kind === 'thread' ? THREAD_START_MS : 0)
     if (this.isOver) return
     let input: unknown

@@ -4,11 +4,13 @@
  * nothing runs any more. Where turns overlap, while handlers are fast, the next claim is sent before the last one's jobs are started.
  * States: `active` (claims), `draining` (claims nothing, waits for what runs), `stopped`.
  */
+
 import type { Claim, ClaimedJob, Grant, Settlement, Verdict } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { JobActor, type JobHooks } from '../attempt/job-actor.ts'
 import { Actor } from '../kernel/actor.ts'
 import { Watch } from '../kernel/watch.ts'
+import { replayDelay } from '../schedule/replay-delay.ts'
 import { ClaimRequests } from './claim-request.ts'
 import type { DispatcherMessage, DispatcherOptions } from './dispatcher-options.ts'
 import { IdleWait } from './idle-wait.ts'
@@ -267,9 +269,10 @@ export class Dispatcher extends Actor<DispatcherMessage> {
 
   /** Jobs that were granted wait for their slots among the held ones, if only for a moment. */
   private admit(jobs: readonly ClaimedJob[], claimedAt: number): void {
-    const { env, keeper } = this.options
+    const { backend, env, keeper } = this.options
     const onOver: JobHooks['onOver'] = (actor, settlement) => this.tell({ type: 'over', actor, settlement })
-    const [hooks, now] = [{ claimedAt, onOver, keeper }, env.clock.monotonic()]
+    const startDelay: JobHooks['startDelay'] = (job) => replayDelay(backend, env, job)
+    const [hooks, now] = [{ claimedAt, onOver, keeper, startDelay }, env.clock.monotonic()]
     for (const job of jobs) {
       const actor = new JobActor(job, env, hooks)
       if (!this.isDraining && !this.recalled.has(job.lane) && this.hold(actor, now)) keeper.hold(actor)
