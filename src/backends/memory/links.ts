@@ -27,6 +27,11 @@ export class Links {
   ended(row: JobRow): void {
     if (row.definition.after !== undefined) this.held.delete(row.definition.id)
     this.notes.ended(row)
+    // With keepResult: 0 the output is stored only for children to read.
+    if (row.run.outputUntil === row.updatedAt && !this.keeps(row, row.updatedAt)) {
+      row.run.output = null
+      row.run.outputUntil = null
+    }
   }
 
   /** Whether retention has to leave the job where it is; it is named as leaving then. */

@@ -2,6 +2,7 @@
  * The turn on PostgreSQL: one statement ends what completed and grants what is ready. What ended otherwise is settled before, and
  * where a job is due or past its deadline, the lanes are brought up to the store's time before anything of them is granted.
  */
+
 import { isHoldfastError } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
 import { Load } from '../load.ts'
@@ -9,6 +10,7 @@ import type { Claim, ClaimedJob, Grant, Reply, Request, Settlement, Throttle, Ve
 import { naming } from '../sql/child.ts'
 import { buryDamaged } from '../sql/damage.ts'
 import { buryDeadlined, MOVED_PER_CLAIM_MAX, promoteDue } from '../sql/due.ts'
+import { retainedOutput } from '../sql/ending.ts'
 import { heldBy } from '../sql/held.ts'
 import { type Candidate, claimLimited, claimMixed, type LaneClaim } from '../sql/limited.ts'
 import { noteLast } from '../sql/note.ts'
@@ -79,7 +81,7 @@ const completionRow = ({ id, token, keepMs, durationMs, output, keepOutputMs }: 
   token,
   keep_ms: keepMs,
   duration_ms: durationMs,
-  output,
+  output: retainedOutput({ output, keepMs, keepOutputMs }),
   keep_output_ms: keepOutputMs,
 })
 

@@ -121,7 +121,7 @@ export class SettlementSections {
         local,
         token,
         durationMs,
-        outputArgument(output),
+        outputArgument(keepOutputMs === 0 && !this.hasLinks ? null : output),
       ]),
     ])
     return [...this.notes, ...this.forgotten, ...kept, ...this.others]

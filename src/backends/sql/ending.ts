@@ -46,6 +46,10 @@ export const ENDING = {
   ifExpired: false,
 } as const satisfies Partial<Ending>
 
+/** The output to write. A job with children is ended without retention times (`parent.ts`), so its output is written. */
+export const retainedOutput = (ending: Pick<Ending, 'output' | 'keepMs' | 'keepOutputMs'>): Payload | null =>
+  ending.keepMs === 0 || ending.keepOutputMs === 0 ? null : ending.output
+
 /** What `job_end` is given for an ending. `isLinked`: also of a job whose end concerns others, see `parent.ts`. */
 export function endRow({ attempt, ...ending }: Ending, isLinked = false): Row {
   const isKept = ending.keepMs === null || ending.keepMs > 0
@@ -64,7 +68,7 @@ export function endRow({ attempt, ...ending }: Ending, isLinked = false): Row {
     failure_if_none: writeObject(ending.failureIfNone),
     crashes: ending.crashes,
     dlq_code: ending.dlqCode,
-    output: ending.output,
+    output: retainedOutput(ending),
     keep_output_ms: ending.keepOutputMs,
     keeps_token: ending.keepsToken ? 1 : 0,
     if_expired: ending.ifExpired ? 1 : 0,

@@ -39,7 +39,10 @@ settle_kept = function()
   for index = 1, tonumber(ARGV[args_read + 3]) do asked[index] = ARGV[args_read + index * 4] end
   for index, text in ipairs(read('HMGET', parents, asked)) do
     texts[asked[index]] = text
-    unkept[asked[index]] = not is_kept and not string.find(text or '', '^.%l*n')
+    local has_children = string.find(text or '', '^.%l*n')
+    unkept[asked[index]] = not is_kept and not has_children
+    -- With keepResult: 0 the output is stored only for children to read.
+    if not has_children and ARGV[args_read + 2] == '0' then ARGV[args_read + 3 + index * 4] = '' end
   end
   if not is_kept then ARGV[args_read + 1] = '' end
   settle_records()
