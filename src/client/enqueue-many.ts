@@ -50,13 +50,13 @@ function storeAll(
   )
 }
 
-/** Stores jobs that may wait for each other by their ids. */
+/** Stores jobs that may wait for each other by their ids. A job whose id is already stored is skipped. */
 export const storeJobs = (
   definitions: readonly JobDefinition[],
   context: EnqueueManyContext,
 ): Promise<readonly EnqueueResult[]> =>
   traced(context.spans, definitions, (jobs) =>
-    storeGraph(toStages(jobs.map((job) => ({ job, name: null }))), context, jobs),
+    storeGraph(toStages(jobs.map((job) => ({ job, name: null }))), { ...context, resend: true }, jobs),
   )
 
 async function takeAll(
@@ -93,9 +93,12 @@ async function store(
   return all
 }
 
+/** `resend`: some of the ids may be stored already. */
+type GraphContext = EnqueueManyContext & { readonly resend?: boolean }
+
 async function storeGraph(
   stages: Stages,
-  context: EnqueueManyContext,
+  context: GraphContext,
   definitions: readonly JobDefinition[],
 ): Promise<readonly EnqueueResult[]> {
   const isOwn = new Set(definitions.map(({ id }) => id))
@@ -145,12 +148,12 @@ async function behindKept(
 async function storeStage(
   jobs: readonly JobDefinition[],
   before: ReadonlyMap<JobId, EnqueueResult>,
-  context: EnqueueManyContext,
+  context: GraphContext,
 ): Promise<readonly (readonly [JobId, EnqueueResult])[]> {
   const all: EnqueueResult[] = []
   const size = context.backend.backend.limits.enqueueJobs
   for (const some of chunksOf(jobs, weightOf, { size })) {
-    const { results } = await context.backend.ask('job.enqueue', { jobs: some, resend: false })
+    const { results } = await context.backend.ask('job.enqueue', { jobs: some, resend: context.resend ?? false })
     all.push(...results)
     if (results.some(({ outcome }) => outcome === 'refused')) await takeBack([...before.values(), ...all], context)
     requireAccepted(results)

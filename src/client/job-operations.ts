@@ -12,7 +12,7 @@ import { onceIdOf } from '../core/replay-id.ts'
 import { type Explanation, explainJob } from '../explain/explain.ts'
 import { contextOf } from '../explain/explain-context.ts'
 import { checkTaken, takeJob, toTarget } from './enqueue.ts'
-import { type EnqueueManyContext, enqueueMany, storeJobs } from './enqueue-many.ts'
+import { type EnqueueManyContext, enqueueMany } from './enqueue-many.ts'
 import { accepted } from './enqueue-refusal.ts'
 import { type EnqueueTxRequest, enqueueTx } from './enqueue-tx.ts'
 import { createHandle, type JobHandle, parseResultTimeout, type ResultOptions } from './job-handle.ts'
@@ -23,7 +23,8 @@ import { toDetail, toRecord } from './job-record.ts'
 import { linksOf, noteUnderParents, requireIds, withParents } from './parents.ts'
 import type { ProgressFeeds } from './progress-feed.ts'
 import { relativesOf } from './relatives.ts'
-import { replaysFrom } from './replay.ts'
+import { replayOf } from './replay.ts'
+import { replayWithChildren } from './replay-children.ts'
 import { takenOver } from './replay-steps.ts'
 import { notFound } from './result-outcome.ts'
 import type { ResultWaiters } from './result-waiters.ts'
@@ -174,8 +175,8 @@ export class JobOperations {
     refuseUnknown(options, REPLAY_OPTIONS, 'options')
     const withChildren = parseFlag(options.children, 'children')
     const isOnce = parseFlag(options.once, 'once')
-    if (isOnce && (withChildren || options.queue !== undefined))
-      throw invalidArgument('once', 'does not go with queue or children')
+    if (isOnce && options.queue !== undefined)
+      throw invalidArgument('once', 'cannot be combined with queue; omit one of them')
     const source = await this.#existing(id)
     if (!isTerminal(source.state)) {
       throw new HoldfastError('INVALID_STATE', `the job is ${source.state}; only an ended job can be replayed`, {
@@ -183,11 +184,10 @@ export class JobOperations {
       })
     }
     const steps = await takenOver(id, options, this.#context.backend)
-    const [replay, ...others] = await replaysFrom(source, { ...options, children: withChildren }, this.#context)
-    const first = { ...replay, ...steps }
-    if (isOnce) return this.#storeOnce({ ...first, id: onceIdOf(source) })
-    if (others.length === 0) return this.#store(first)
-    return this.#handle((await storeJobs([first, ...others], this.#context))[0])
+    const replay = await replayOf(source, options, this.#context)
+    const first = { ...replay, ...steps, ...(isOnce && { id: onceIdOf(source) }) }
+    if (withChildren) return this.#handle(await replayWithChildren(source, first, this.#context))
+    return isOnce ? this.#storeOnce(first) : this.#store(first)
   }
 
   /** Of two who find nothing at the same moment the store takes one, by the id. */

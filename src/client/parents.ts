@@ -44,13 +44,22 @@ export async function noteUnderParents(
 ): Promise<readonly JobDefinition[]> {
   const links = linksOf(jobs).filter(({ parent }) => isWanted(parent))
   if (links.length === 0) return jobs
-  const standings: (ParentStanding | null)[] = []
-  for (const some of chunksOf(links, () => 1, { size: LINKS_AT_ONCE }))
-    standings.push(...(await backend.ask('link.make', { links: some })).parents)
+  const standings = await makeLinks(links, backend)
   const missing = links.flatMap(({ parent }, index) => ((standings[index] ?? null) === null ? [parent] : []))
   if (missing.length > 0) throw parentNotFound([...new Set(missing)], namespace)
   const standingOf = new Map(links.map(({ parent }, index) => [parent, standings[index] ?? null]))
   return jobs.map((job) => withOpenParents(job, standingOf))
+}
+
+/** Links each child to its parent and returns the status of the parents. A parent that does not exist is null. */
+export async function makeLinks(
+  links: readonly Link[],
+  backend: BackendActor,
+): Promise<readonly (ParentStanding | null)[]> {
+  const standings: (ParentStanding | null)[] = []
+  for (const some of chunksOf(links, () => 1, { size: LINKS_AT_ONCE }))
+    standings.push(...(await backend.ask('link.make', { links: some })).parents)
+  return standings
 }
 
 function withOpenParents(job: JobDefinition, standingOf: ReadonlyMap<JobId, ParentStanding | null>): JobDefinition {

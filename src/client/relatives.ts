@@ -3,19 +3,32 @@ import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import { decodeValue } from '../backends/codec.ts'
 import type { StoredJob } from '../backends/protocol/index.ts'
 import type { ParentJob } from '../contract/after.ts'
-import { chunksOf } from '../core/chunks.ts'
 import type { JobDetail, JobId, JobRelative } from '../core/job.ts'
 import { originOf } from '../core/origin.ts'
 
-/** Their inputs and outputs come along. */
-const READ_AT_ONCE = 20
+/** Records include inputs and outputs, so the size of a batch follows the size of the records read so far. */
+const READ = { firstJobs: 4, mostJobs: 20, bytes: 2 * 1024 * 1024 } as const
 
 type Child = Pick<StoredJob, 'id' | 'metadata'>
 
+/** Yields the jobs that exist, in order, and holds only one batch of them in memory. */
+export async function* eachJob(ids: readonly JobId[], backend: BackendActor): AsyncGenerator<StoredJob> {
+  let largest = 1
+  for (let from = 0, size: number = READ.firstJobs; from < ids.length; ) {
+    const { jobs } = await backend.ask('job.get', { ids: ids.slice(from, from + size) })
+    for (const job of jobs) {
+      if (job === null) continue
+      largest = Math.max(largest, job.payload.length + (job.output?.length ?? 0))
+      yield job
+    }
+    from += size
+    size = Math.min(READ.mostJobs, Math.ceil(READ.bytes / largest))
+  }
+}
+
 export async function readJobs(ids: readonly JobId[], backend: BackendActor): Promise<ReadonlyMap<JobId, StoredJob>> {
   const found = new Map<JobId, StoredJob>()
-  for (const some of chunksOf(ids, () => 1, { size: READ_AT_ONCE }))
-    for (const job of (await backend.ask('job.get', { ids: some })).jobs) if (job !== null) found.set(job.id, job)
+  for await (const job of eachJob(ids, backend)) found.set(job.id, job)
   return found
 }
 
@@ -24,8 +37,10 @@ export async function parentsOf(child: Child, backend: BackendActor): Promise<re
   const ids = originOf(child.metadata)?.parents ?? []
   const found = await readJobs(ids, backend)
   const replays = await replaysOf(child, [...found.values()], backend)
-  return ids.map((id) => {
-    const job = found.get(id)
+  const awaitsReplays = originOf(child.metadata)?.awaitsReplays === true
+  return ids.map((original) => {
+    const job = (awaitsReplays ? replays.get(original) : undefined) ?? found.get(original)
+    const id = job?.id ?? original
     if (job === undefined) return { id, type: null, state: null, output: undefined, failure: null }
     const output = (replays.get(id) ?? job).output
     const failure = job.state === 'completed' ? null : job.lastFailure

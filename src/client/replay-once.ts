@@ -12,7 +12,7 @@ import type { ReplayedOnce, ReplayOnceOptions } from '../dashboard/served.ts'
 import { requireAccepted } from './enqueue-refusal.ts'
 import { isJobId } from './job-id.ts'
 import { readJobs } from './relatives.ts'
-import { replaysFrom } from './replay.ts'
+import { replayOf } from './replay.ts'
 import { takenOver } from './replay-steps.ts'
 
 interface Context {
@@ -33,7 +33,7 @@ export async function replayOnce(
   for (const some of chunksOf(ids, () => 1, { size: SOURCES_AT_ONCE })) {
     const found = await readJobs(some.filter(isJobId), context.backend)
     const wanted = await Promise.all(
-      some.map((id, index) => replayOf(found.get(id), { ...options, index: replayed.length + index }, context)),
+      some.map((id, index) => wantedFor(found.get(id), { ...options, index: replayed.length + index }, context)),
     )
     const made = await withoutOlder(wanted, options.askedAt, context.backend)
     await store(
@@ -61,7 +61,7 @@ async function withoutOlder(
   )
 }
 
-async function replayOf(
+async function wantedFor(
   source: StoredJob | undefined,
   { mark, askedAt, runAt, index, ...options }: ReplayOnceOptions & { readonly index: number },
   { backend, clock, payloadBytesMax }: Context,
@@ -70,7 +70,7 @@ async function replayOf(
   if (!isTerminal(source.state)) return 'open'
   const isForAll = askedAt !== undefined && source.state === 'dlq'
   const at = runAt?.(index) ?? null
-  const [job] = await replaysFrom(
+  const job = await replayOf(
     source,
     { ...options, ...(at !== null && { runAt: at }) },
     {

@@ -63,15 +63,15 @@ export interface ReplayOptions {
   readonly runAt?: Instant | LibraryInstant
   /** In place of the source's input. */
   readonly input?: unknown
-  /** Also replays the jobs that were cancelled because this one failed, all the way down: they wait for its replay. Default false. */
+  /** Also replays the jobs that were cancelled because this one failed, all the way down: they wait for its replay. A job with several failed parents is replayed once, and waits until each has been replayed. Default false. */
   readonly children?: boolean
   /** Goes on from this step: what was stored before it is taken over, it and all that came later is done again. */
   readonly fromStep?: string
   /** Takes over all steps that went well, and does only the others. Default false. */
   readonly resume?: boolean
   /**
-   * While a replay that was made so, or by a replay of many dead letters, is kept, gives that one (`deduplicated`) and makes no other. Not with `queue` or
-   * `children`. Default false.
+   * While a replay that was made so, or by a replay of many dead letters, is kept, gives that one (`deduplicated`) and makes no other. Not with `queue`.
+   * Default false.
    */
   readonly once?: boolean
 }

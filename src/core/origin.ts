@@ -19,6 +19,8 @@ export interface JobOrigin {
   readonly trace?: Readonly<Record<string, string>>
   /** In the order in which the caller named them. */
   readonly parents?: readonly JobId[]
+  /** Set on a replayed join that waits for replays of its failed parents. `ctx.parents()` then returns those replays. */
+  readonly awaitsReplays?: boolean
 }
 
 type Metadata = Readonly<Record<string, unknown>>

@@ -20,6 +20,7 @@ import { type Failure, isTerminal, type JobId, type JobState } from '../../core/
 import type { Warn } from '../../core/telemetry.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 import { childrenAfter } from '../kernel/children.ts'
+import { readStates } from '../kernel/job-states.ts'
 
 export interface LinkNewsOptions {
   readonly backend: BackendActor
@@ -74,6 +75,11 @@ export class LinkNews {
   note(links: readonly Link[]): void {
     this.#unnoted.push(...links)
     void this.#start()
+  }
+
+  /** Notifies these children now of the parents that have finished. Rejects if the store fails. */
+  deliver(links: readonly Link[]): Promise<void> {
+    return this.#check(links)
   }
 
   /** Tells what was left over; resolves when that is done. */
@@ -174,7 +180,10 @@ export class LinkNews {
 
   /** Nearly all parents live on: then their states are all that is read. */
   async #check(links: readonly Link[]): Promise<void> {
-    const states = await this.#statesOf(links.map(({ parent }) => parent))
+    const states = await readStates(
+      links.map(({ parent }) => parent),
+      this.#options.backend,
+    )
     const isOver = ({ parent }: Link): boolean => {
       const state = states.get(parent) ?? null
       return state === null || isTerminal(state)
@@ -198,22 +207,13 @@ export class LinkNews {
 
   /** Those whose children have all ended. */
   async #withoutChildren(leaving: readonly Leaving[]): Promise<readonly JobId[]> {
-    const states = await this.#statesOf(leaving.flatMap(({ children }) => children))
+    const states = await readStates(
+      leaving.flatMap(({ children }) => children),
+      this.#options.backend,
+    )
     const free: JobId[] = []
     for (const each of leaving) if (await this.#isFree(each, states)) free.push(each.parent)
     return free
-  }
-
-  /** Most parents have a few children: those of all are asked for together. */
-  async #statesOf(ids: readonly JobId[]): Promise<ReadonlyMap<JobId, JobState | null>> {
-    const found = new Map<JobId, JobState | null>()
-    for (const some of chunksOf([...new Set(ids)], () => 1, { size: AT_ONCE })) {
-      const { states } = await this.#options.backend.ask('job.states', { ids: some })
-      some.forEach((id, index) => {
-        found.set(id, states[index] ?? null)
-      })
-    }
-    return found
   }
 
   async #isFree(
@@ -227,7 +227,7 @@ export class LinkNews {
       if (!page.every((id) => hasEnded(states.get(id) ?? null))) return false
       if (page.length < CHILDREN_MAX) return true
       page = await childrenAfter(parent, page.at(-1) ?? '', this.#options.backend)
-      states = await this.#statesOf(page)
+      states = await readStates(page, this.#options.backend)
     }
     return true
   }

@@ -29,14 +29,15 @@ end
 
 local function enter_links(text, answer, sequence)
   local at, only = string.match(text, '^(%d+)|(.+)$')
-  if at and is_stored[own[at * 3 - 2]] and is_stored[only] then
+  -- One call can carry the same id twice, from concurrent replays. Only the entry that was stored has links.
+  if not string.find(answer, '^[qs]', tonumber(string.match(text, '^%d+'))) then return end
+  if at and is_stored[only] then
     is_near[own[at * 3 - 2]] = true
     return add(records, own[at * 3 - 2], '-n 0  ' .. only)
   end
   if at then text = at .. ' - 0 0 - ||' .. only end
   local place, policy, priority, delay, run_at, replayed, ahead, behind = string.match(text, LINKS)
   local id = own[place * 3 - 2]
-  if not is_stored[id] then return end
   if ahead ~= '' then
     local waiting, count = '0 ' .. policy .. ' - ' .. priority .. ' ' .. delay .. ' ' .. run_at, count_known(ahead, is_stored)
     if count then
