@@ -34,7 +34,7 @@ export async function replayAll(
   { bar }: CommandContext,
   store: Holdfast,
   { metadata: meta, since, until, ...filter }: ListOptions,
-  overMs: number,
+  options: { readonly overMs: number; readonly children: boolean },
 ): Promise<Replayed> {
   const ask = asking(store)
   const { nowMs } = await ask<{ nowMs: number }>('session')
@@ -42,7 +42,7 @@ export async function replayAll(
     ...(since !== undefined && { since: epochOf(since) }),
     ...(until !== undefined && { until: epochOf(until) }),
   }
-  const wish = { action: 'replay', filter: { ...filter, ...times, states: ['dlq'], ...(meta && { meta }) }, overMs }
+  const wish = { action: 'replay', filter: { ...filter, ...times, states: ['dlq'], ...(meta && { meta }) }, ...options }
   // What died in this very moment was seen too.
   let now = await ask<Standing>('operations', { ...wish, asOf: nowMs + 1, requestId: randomUUID() })
   while (now.state === 'waiting' || now.state === 'running') {

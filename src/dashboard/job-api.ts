@@ -188,6 +188,8 @@ export interface OperationWish {
   readonly expect: number | null
   /** Spreads replays over so long; 0: at once. */
   readonly overMs: number
+  /** Also replays the jobs that were cancelled because these dead letters failed. */
+  readonly children?: boolean
 }
 
 /** `GET operations/:id`; `DELETE` stops it. The reply to `POST operations` is the same. */

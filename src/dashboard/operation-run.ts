@@ -4,6 +4,7 @@
  */
 import { setTimeout as pause } from 'node:timers/promises'
 import type { JobContext } from '../contract/contract.ts'
+import type { ReplayOptions } from '../contract/job-requests.ts'
 import { chunksOf } from '../core/chunks.ts'
 import { HoldfastError, isHoldfastError, PermanentError } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
@@ -124,8 +125,10 @@ export class OperationRun {
     const { overMs, askedAt } = this.#task
     const first = at.done + at.skipped + at.failed
     const timeOf = (index: number): number => askedAt + (overMs * (first + index)) / Math.max(1, at.total ?? STEP)
-    const runAt = overMs === 0 ? {} : { runAt: (index: number) => Math.round(timeOf(index)) }
+    const runAt: { runAt?: (index: number) => number } =
+      overMs === 0 ? {} : { runAt: (index: number) => Math.round(timeOf(index)) }
     try {
+      if (this.#task.children === true) return await this.#replayWithChildren(ids, how, runAt.runAt)
       const made = await this.#served.replayOnce(ids, { mark, askedAt, ...runAt })
       const done = made.filter((each) => typeof each === 'object').length
       return { done: at.done + done, skipped: at.skipped + made.length - done, failed: at.failed }
@@ -140,6 +143,32 @@ export class OperationRun {
       const half = Math.ceil(ids.length / 2)
       const tally = await this.#replay(ids.slice(0, half), how)
       return this.#replay(ids.slice(half), { ...how, at: { ...at, ...tally } })
+    }
+  }
+
+  /** One at a time, because the dead letters of one graph share descendants. */
+  async #replayWithChildren(
+    ids: readonly JobId[],
+    { signal, at }: { signal: AbortSignal; at: Standing },
+    runAt?: (index: number) => number,
+  ): Promise<Tally> {
+    const tally = { done: at.done, skipped: at.skipped, failed: at.failed }
+    for (const [index, id] of ids.entries()) {
+      const options = { once: true, children: true, ...(runAt !== undefined && { runAt: runAt(index) }) }
+      tally[await this.#replayOne(id, options, signal)] += 1
+    }
+    return tally
+  }
+
+  async #replayOne(id: JobId, options: ReplayOptions, signal: AbortSignal): Promise<keyof Tally> {
+    for (;;) {
+      signal.throwIfAborted()
+      try {
+        return (await this.#served.replay(id, options)).deduplicated ? 'skipped' : 'done'
+      } catch (error) {
+        if (!isHoldfastError(error) || error.code !== 'ENQUEUE_RATE_EXCEEDED') return outcomeOf(error)
+        await pause(Number(error.details.retryAfterMs), undefined, { signal })
+      }
     }
   }
 }

@@ -1,5 +1,5 @@
 /** What `POST operations` asks for, checked; and which jobs it means: those that were so at the moment when somebody saw them. Pure. */
-import { parseInteger, refuseUnknown, show } from '../core/config.ts'
+import { parseFlag, parseInteger, refuseUnknown, show } from '../core/config.ts'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { isTerminal, JOB_STATES, type JobId, type JobRecord, type JobState } from '../core/job.ts'
 import type { Access, Asked } from './context.ts'
@@ -19,7 +19,7 @@ export interface Task extends Omit<OperationWish, 'requestId'> {
   readonly total: number | null
 }
 
-const KNOWN = new Set(['requestId', 'action', 'filter', 'ids', 'asOf', 'expect', 'overMs'])
+const KNOWN = new Set(['requestId', 'action', 'filter', 'ids', 'asOf', 'expect', 'overMs', 'children'])
 const FILTER = new Set(['states', 'lane', 'type', 'key', 'cause', 'worker', 'text', 'meta', 'since', 'until'])
 const IDS_MAX = 1_000
 const TIME_MAX = 8.64e15
@@ -41,9 +41,20 @@ export function taskOf({ body, access, served }: Asked): Task {
   if (typeof action !== 'string' || !Object.hasOwn(STATES, action))
     throw invalidArgument('action', `expected one of ${Object.keys(STATES).join(', ')}; got ${show(action)}`)
   const some = ids === undefined ? undefined : idsOf(ids)
+  const filter = readFilter(wish.filter ?? {}, askedAt)
+  const children = parseFlag(wish.children, 'children')
+  if (children && (action !== 'replay' || filter.states?.join() !== 'dlq'))
+    throw invalidArgument(
+      'children',
+      "applies only to a replay of dead letters; set action: 'replay' and filter.states: ['dlq']",
+    )
+  // Children can be in any queue.
+  if (children && access.lanes !== null)
+    throw new HoldfastError('FORBIDDEN', 'replaying with children requires access to all queues')
   return {
     action: action as Action,
-    filter: readFilter(wish.filter ?? {}, askedAt),
+    filter,
+    ...(children && { children }),
     ...(some !== undefined && { ids: some }),
     asOf: parseInteger(wish.asOf, 'asOf', 0, TIME_MAX),
     expect: expect === null ? null : parseInteger(expect, 'expect', 0, Number.MAX_SAFE_INTEGER),

@@ -65,7 +65,7 @@ export interface ServedCalls {
   logs(id: JobId, options?: { readonly after?: string | null; readonly limit?: number }): Promise<readonly ServedLine[]>
   cancel(id: JobId, options?: { readonly force?: boolean }): Promise<string>
   remove(id: JobId): Promise<void>
-  replay(id: JobId, options?: ReplayOptions): Promise<{ readonly id: JobId }>
+  replay(id: JobId, options?: ReplayOptions): Promise<{ readonly id: JobId; readonly deduplicated: boolean }>
   retryNow(id: JobId): Promise<void>
   signal(id: JobId, name: string, value?: unknown, options?: { readonly key?: string }): Promise<string>
   steps(id: JobId): Promise<readonly StepRecord[]>

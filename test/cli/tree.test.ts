@@ -38,6 +38,28 @@ it('shows what a job waits for and what waits for it, and replays a family', asy
   await hf.close()
 })
 
+it('dlq --replay --children runs a join of several dead letters once', async () => {
+  const own = 'memory:join'
+  const hf = await connect(own, { logger: silent })
+  const part = defineJob<string, void>('part', { queue: 'parts' })
+  const names = ['a', 'b', 'c']
+  await hf.enqueueMany([
+    ...names.map((as) => ({ job: part, input: as, as, options: { maxAttempts: 1 } })),
+    { job: part, input: 'join', options: { after: names } },
+  ])
+  await hf.runUntilEmpty({ handlers: [handle(part, () => Promise.reject(new Error('unavailable')))] })
+  const replay = async () =>
+    JSON.parse((await runInProcess(['dlq', '--replay', '--children', '--json'], { HOLDFAST_URL: own })).stdout)
+  expect(await replay()).toMatchObject({ replayed: 3, skipped: 0, failed: 0 })
+  const runs: string[] = []
+  await hf.runUntilEmpty({ handlers: [handle(part, (name) => void runs.push(name))] })
+  expect(runs.toSorted()).toEqual([...names, 'join'])
+  expect(await replay()).toMatchObject({ replayed: 0, skipped: 3 })
+  expect((await hf.stats('parts')).counts).toMatchObject({ completed: 4, queued: 0, waiting: 0 })
+  expect(await holdfast('dlq', '--children')).toMatchObject({ code: 2, stdout: '' })
+  await hf.close()
+})
+
 it('says how the last run of a schedule ended, and replays each dead letter once', async () => {
   const hf = await connect(url, { logger: silent })
   const report = defineJob('report', { queue: 'reports' })

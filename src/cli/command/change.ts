@@ -56,7 +56,7 @@ export const replayCommand: Command = {
       const { state, replayedAs } = (await store.explain(replayOf)) ?? {}
       if (replayedAs !== undefined) context.warn(`it was replayed before, as ${replayedAs.id}; this is one more`)
       // So that `dlq --replay` finds it.
-      const once = state === 'dlq' && replayedAs === undefined && !children && options.queue === undefined
+      const once = state === 'dlq' && replayedAs === undefined && options.queue === undefined
       const { id } = await store.replay(replayOf, { ...options, ...replaced, children, once })
       return { id, replayOf }
     })

@@ -51,17 +51,22 @@ export const jobsCommand: Command = {
 
 export const dlqCommand: Command = {
   name: 'dlq',
-  usage: `dlq ${USAGE} [--replay [--over 10m]]`,
+  usage: `dlq ${USAGE} [--replay [--over 10m] [--children]]`,
   summary: 'list the dead letters, newest first; --replay makes new jobs of them all',
   options: {
     ...FLAGS,
     replay: { type: 'boolean', meaning: 'replay all that these flags choose, each once however often you do it' },
     over: { type: 'string', meaning: 'with --replay: spread their starts over this time' },
+    children: {
+      type: 'boolean',
+      meaning: 'with --replay: also replay the jobs that were cancelled because these failed',
+    },
   },
   words: [0, 0],
   async run(context) {
     if (context.flags.replay === true) return replay(context)
     if (context.flags.over !== undefined) throw new UsageError('--over: only with --replay')
+    if (context.flags.children === true) throw new UsageError('--children: only with --replay')
     showPage(context, await readPage(context, ['dlq']))
     return 0
   },
@@ -75,7 +80,10 @@ async function replay(context: CommandContext): Promise<ExitCode> {
   const result = await withStore(context, async (store) => {
     const { jobs } = await store.list({ ...chosen, state: 'dlq', limit: 1 })
     if (jobs.length === 0 && chosen.lane !== undefined) await findLane(context, store, chosen.lane)
-    return replayAll(context, store, chosen, durationFlag(flags, 'over') ?? 0)
+    return replayAll(context, store, chosen, {
+      overMs: durationFlag(flags, 'over') ?? 0,
+      children: flags.children === true,
+    })
   })
   const { replayed, skipped, failed } = result
   output.result(result, () => {

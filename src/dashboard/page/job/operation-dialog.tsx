@@ -28,7 +28,7 @@ export const suits = (action: Action, state: JobState): boolean =>
 
 const WHAT: Readonly<Record<Action, string>> = {
   replay:
-    'Each gets a new job with the same input. A dead letter that was replayed here or by the command line is skipped while that replay is kept. It runs again if it was replayed into another lane, with its children, or by a program without “once”. The old ones stay until somebody removes them.',
+    'Each gets a new job with the same input. A dead letter that was replayed here or by the command line is skipped while that replay is kept. It runs again if it was replayed into another lane, or by a program without “once”. The old ones stay until somebody removes them.',
   retry: 'They do not wait for their time any more, and run as soon as workers are free.',
   cancel:
     'Those that wait will not run. Workers are asked to stop those that run; what has been done already is not undone.',
@@ -40,6 +40,7 @@ const SPREADS = { 0: 'At once', 60000: 'Over 1 minute', 600000: 'Over 10 minutes
 const TYPED_FROM = 100
 
 const overMs = signal(0)
+const withChildren = signal(false)
 
 export interface Wish {
   readonly action: Action
@@ -59,6 +60,7 @@ export function askToOperate({ action, filter, ids, total, asOf, whose = 'jobs' 
   const number = total === null ? 'all that match' : total.isMore ? count(total) : many(total.count, 'job')
   const isDangerous = action === 'cancel' || action === 'remove'
   overMs.value = 0
+  withChildren.value = false
   openDialog({
     title: `${verb} ${number}?`,
     body: (
@@ -69,6 +71,7 @@ export function askToOperate({ action, filter, ids, total, asOf, whose = 'jobs' 
           {WHAT[action]}
         </p>
         {action === 'replay' && <Spread />}
+        {action === 'replay' && filter.states?.join() === 'dlq' && <Children />}
       </>
     ),
     label: `${verb} ${total === null ? 'all' : count(total)}`,
@@ -78,6 +81,7 @@ export function askToOperate({ action, filter, ids, total, asOf, whose = 'jobs' 
       const wish: Omit<OperationWish, 'requestId'> = {
         ...{ action, filter, asOf, overMs: action === 'replay' ? overMs.value : 0 },
         ...(ids !== undefined && { ids }),
+        ...(withChildren.value && { children: true }),
         expect: total === null || total.isMore ? null : total.count,
       }
       const { id } = await act<Operation>('operations', wish)
@@ -96,6 +100,17 @@ const Spread = () => (
         </option>
       ))}
     </select>
+  </label>
+)
+
+const Children = () => (
+  <label class="tick">
+    <input
+      type="checkbox"
+      checked={withChildren.value}
+      onChange={(event) => (withChildren.value = event.currentTarget.checked)}
+    />
+    Also replay the jobs that were cancelled because these failed
   </label>
 )
 
