@@ -25,6 +25,7 @@ import type { ProgressFeeds } from './progress-feed.ts'
 import { relativesOf } from './relatives.ts'
 import { replayOf } from './replay.ts'
 import { replayWithChildren } from './replay-children.ts'
+import { retainParents } from './replay-parents.ts'
 import { takenOver } from './replay-steps.ts'
 import { notFound } from './result-outcome.ts'
 import type { ResultWaiters } from './result-waiters.ts'
@@ -39,7 +40,16 @@ export interface JobOperationsContext extends EnqueueManyContext {
 }
 
 const CANCEL_OPTIONS = new Set(['force'])
-const REPLAY_OPTIONS = new Set(['queue', 'runAt', 'input', 'children', 'fromStep', 'resume', 'once'])
+const REPLAY_OPTIONS = new Set([
+  'queue',
+  'runAt',
+  'input',
+  'children',
+  'fromStep',
+  'resume',
+  'once',
+  'allowMissingParents',
+])
 
 export class JobOperations {
   readonly #context: JobOperationsContext
@@ -174,6 +184,7 @@ export class JobOperations {
   async replay(id: JobId, options: ReplayOptions = {}): Promise<JobHandle> {
     refuseUnknown(options, REPLAY_OPTIONS, 'options')
     const withChildren = parseFlag(options.children, 'children')
+    const allowMissing = parseFlag(options.allowMissingParents, 'allowMissingParents')
     const isOnce = parseFlag(options.once, 'once')
     if (isOnce && options.queue !== undefined)
       throw invalidArgument('once', 'cannot be combined with queue; omit one of them')
@@ -186,14 +197,21 @@ export class JobOperations {
     const steps = await takenOver(id, options, this.#context.backend)
     const replay = await replayOf(source, options, this.#context)
     const first = { ...replay, ...steps, ...(isOnce && { id: onceIdOf(source) }) }
-    if (withChildren) return this.#handle(await replayWithChildren(source, first, this.#context))
-    return isOnce ? this.#storeOnce(first) : this.#store(first)
+    if (withChildren) return this.#handle(await replayWithChildren(source, first, this.#context, allowMissing))
+    return isOnce ? this.#storeOnce(first, allowMissing) : this.#storeReplay(first, allowMissing)
+  }
+
+  async #storeReplay(replay: JobDefinition, allowMissing: boolean, resend = false): Promise<JobHandle> {
+    const [job = replay] = await retainParents([replay], this.#context.backend, allowMissing)
+    return this.#store(job, resend)
   }
 
   /** Of two who find nothing at the same moment the store takes one, by the id. */
-  async #storeOnce(job: JobDefinition): Promise<JobHandle> {
+  async #storeOnce(job: JobDefinition, allowMissing: boolean): Promise<JobHandle> {
     const [state = null] = (await this.#context.backend.ask('job.states', { ids: [job.id] })).states
-    return state === null ? this.#store(job, true) : this.#handle({ outcome: 'deduplicated', id: job.id, state })
+    return state === null
+      ? this.#storeReplay(job, allowMissing, true)
+      : this.#handle({ outcome: 'deduplicated', id: job.id, state })
   }
 
   /** Makes a scheduled or retrying job ready now. Rejects with JOB_NOT_FOUND or INVALID_STATE. */

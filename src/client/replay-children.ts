@@ -21,6 +21,7 @@ import { type EnqueueManyContext, storeJobs } from './enqueue-many.ts'
 import { makeLinks } from './parents.ts'
 import { eachJob } from './relatives.ts'
 import { type ReplayContext, replayed } from './replay.ts'
+import { retainParents } from './replay-parents.ts'
 
 type Context = EnqueueManyContext & ReplayContext
 
@@ -38,17 +39,20 @@ export async function replayWithChildren(
   source: StoredJob,
   replay: JobDefinition,
   context: Context,
+  allowMissingParents: boolean,
 ): Promise<EnqueueResult | undefined> {
   const state = (await readStates([replay.id], context.backend)).get(replay.id) ?? null
   const existing = state === null ? undefined : ({ outcome: 'deduplicated', id: replay.id, state } as const)
   // Children of a failed replay would be cancelled at once. They are replayed together with that replay.
   if (isFailed(state)) return existing
+  const store = async (jobs: readonly JobDefinition[]): Promise<readonly EnqueueResult[]> =>
+    storeJobs(await retainParents(jobs, context.backend, allowMissingParents), context)
   let plan = new ReplayPlan(source, replay, context)
   const jobs = await plan.build()
-  const [result] = await storeJobs(existing === undefined ? jobs : jobs.slice(1), context)
+  const [result] = await store(existing === undefined ? jobs : jobs.slice(1))
   for (let round = 1; round < ROUNDS_MAX && (await plan.isOutdated()); round += 1) {
     plan = new ReplayPlan(source, replay, context)
-    await storeJobs((await plan.build()).slice(1), context)
+    await store((await plan.build()).slice(1))
   }
   return existing ?? result
 }

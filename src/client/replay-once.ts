@@ -13,6 +13,7 @@ import { requireAccepted } from './enqueue-refusal.ts'
 import { isJobId } from './job-id.ts'
 import { readJobs } from './relatives.ts'
 import { replayOf } from './replay.ts'
+import { retainParents } from './replay-parents.ts'
 import { takenOver } from './replay-steps.ts'
 
 interface Context {
@@ -36,10 +37,8 @@ export async function replayOnce(
       some.map((id, index) => wantedFor(found.get(id), { ...options, index: replayed.length + index }, context)),
     )
     const made = await withoutOlder(wanted, options.askedAt, context.backend)
-    await store(
-      made.flatMap((job) => (typeof job === 'string' ? [] : [job])),
-      context.backend,
-    )
+    const jobs = made.flatMap((job) => (typeof job === 'string' ? [] : [job]))
+    await store(await retainParents(jobs, context.backend), context.backend)
     replayed.push(...made.map((job): ReplayedOnce => (typeof job === 'string' ? job : { id: job.id })))
   }
   return replayed

@@ -61,6 +61,8 @@ export interface ReplayOptions {
   readonly queue?: string
   /** Default: now. */
   readonly runAt?: Instant | LibraryInstant
+  /** Replays a job whose parents or their outputs are no longer stored. Default false: the replay is rejected with RESULT_NOT_KEPT. */
+  readonly allowMissingParents?: boolean
   /** In place of the source's input. */
   readonly input?: unknown
   /** Also replays the jobs that were cancelled because this one failed, all the way down: they wait for its replay. A job with several failed parents is replayed once, and waits until each has been replayed. Default false. */

@@ -6,6 +6,8 @@ import { invalidArgument } from './errors.ts'
 import type { JobId } from './job.ts'
 
 export interface JobOrigin {
+  /** Set on a replay with `allowMissingParents`. */
+  readonly allowsMissingParents?: true
   readonly schedule?: {
     readonly id: string
     /** The tick, in epoch milliseconds. */

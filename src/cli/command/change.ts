@@ -39,6 +39,10 @@ export const replayCommand: Command = {
     'run-at': { type: 'string', meaning: 'not before this instant, or span from now' },
     input: { type: 'string', meaning: 'another input, as JSON; - reads standard input, @FILE a file' },
     children: { type: 'boolean', meaning: 'also replay the jobs that were cancelled because it failed' },
+    'allow-missing-parents': {
+      type: 'boolean',
+      meaning: 'replay it even if its parents or their outputs have expired',
+    },
   },
   words: [1, 1],
   wordFlag: 'id',
@@ -57,7 +61,8 @@ export const replayCommand: Command = {
       if (replayedAs !== undefined) context.warn(`it was replayed before, as ${replayedAs.id}; this is one more`)
       // So that `dlq --replay` finds it.
       const once = state === 'dlq' && replayedAs === undefined && options.queue === undefined
-      const { id } = await store.replay(replayOf, { ...options, ...replaced, children, once })
+      const allowMissingParents = flags['allow-missing-parents'] === true
+      const { id } = await store.replay(replayOf, { ...options, ...replaced, children, once, allowMissingParents })
       return { id, replayOf }
     })
     output.result(result, () => output.line({ text: result.id, style: 'id' }))
