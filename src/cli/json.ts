@@ -110,10 +110,16 @@ export function putDates(value: unknown, paths: unknown): void {
  */
 export function reviveBeside(value: unknown, source: unknown, path: Path = []): unknown {
   if (path.length > DEPTH_MAX) return value
+  // Only an existing array item is printed as null when it is `undefined`. Any other null was typed by the user.
+  if (value === null) return null
   if (isDeepStrictEqual(value, JSON.parse(maskUrls(toJson(source))))) return source
   if (source instanceof Date) return toDate(value)
   if (Array.isArray(value) && Array.isArray(source))
-    return value.map((item, index) => reviveBeside(item, source[index], [...path, index]))
+    return value.map((item, index) =>
+      item === null && index < source.length && source[index] === undefined
+        ? undefined
+        : reviveBeside(item, source[index], [...path, index]),
+    )
   if (!isPlain(value) || !isPlain(source)) return revive(value, refuseMasked, path)
   const entries = Object.entries(value)
   if (entries.length === 1 && entries[0]?.[0].startsWith('$')) return revive(value, refuseMasked, path)

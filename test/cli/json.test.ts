@@ -67,6 +67,21 @@ describe('values that JSON lacks', () => {
       /^input\.copy\[0\]: holds \*\*\*/,
     )
   })
+
+  it.each([
+    [null, undefined, null],
+    [{ a: 1, added: null }, { a: 1 }, { a: 1, added: null }],
+    [{ a: null }, { a: undefined }, { a: null }],
+    [{ deep: { added: null } }, { deep: {} }, { deep: { added: null } }],
+    [[1, null], [1], [1, null]],
+    [
+      [null, 2],
+      [undefined, 1],
+      [undefined, 2],
+    ],
+  ])('keep a null that the user typed: %j in place of %j', (typed, source, expected) => {
+    expect(reviveBeside(typed, source)).toStrictEqual(expected)
+  })
 })
 
 describe('standard input', () => {
