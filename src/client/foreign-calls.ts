@@ -9,12 +9,15 @@ const MANY = 'hf.enqueueMany([{ job, input }])'
 const WORKER = 'hf.worker({ handlers: [handle(job, handler)] })'
 const BY_CLOCK = 'hf.schedule(id, job, input, { cron })'
 
+const REPLAY = 'hf.replay(id), which creates a new job with a new id'
+
 const MEANT = {
-  ...{ add: ENQUEUE, addJob: ENQUEUE, send: ENQUEUE, publish: ENQUEUE, push: ENQUEUE, insert: ENQUEUE, addBulk: MANY },
+  ...{ add: ENQUEUE, addJob: ENQUEUE, send: ENQUEUE, push: ENQUEUE, insert: ENQUEUE, addBulk: MANY },
   ...{ process: WORKER, work: WORKER, consume: WORKER, every: BY_CLOCK, upsertJobScheduler: BY_CLOCK },
   ...{ getJob: 'hf.get(id)', getJobs: 'hf.list({ state })', getJobCounts: 'hf.stats()' },
-  ...{ drain: 'hf.purge(lane, { state })', clean: 'hf.purge(lane, { state, olderThan })' },
-  ...{ obliterate: 'hf.purge(lane, { state })', retry: 'hf.replay(id)', retryJobs: 'hf.replay(id)' },
+  ...{ drain: 'hf.purge(queue, { state })', clean: 'hf.purge(queue, { state, olderThan })' },
+  obliterate: 'hf.purge(queue, { state }), which removes no running job, limit or schedule',
+  ...{ retry: REPLAY, retryJobs: REPLAY },
 } as const
 
 const refusing = (name: string, meant: string) => () => {

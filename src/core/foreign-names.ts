@@ -1,55 +1,126 @@
 /**
- * What names of other job libraries are called here, and where those that are no option of this call belong: for the error that refuses them. Pure.
+ * Hints for option names from other job libraries. Where the Holdfast option behaves differently, the hint states the
+ * difference: a bare "did you mean" would lead to a silently different result.
  */
 import { nearest } from './nearest.ts'
 
+interface Equivalent {
+  /** Option names in Holdfast. The hint uses the first one that the call accepts. */
+  readonly names: readonly string[]
+  readonly difference?: string
+}
+
 const ATTEMPTS = ['maxAttempts', 'retry']
-const ONE_JOB = ['idempotencyKey']
-const LANE = ['queue', 'lanes']
-const PARENTS = ['after']
-const NOT_BEFORE = ['runAt', 'startAt']
-const ZONE = ['timeZone']
+const START = ['runAt', 'startAt']
+const IN_MILLISECONDS = "A number is milliseconds; write seconds as a duration such as '30s'"
+const IDEMPOTENCY =
+  'It drops every later job with the same key for as long as the first job is retained, even after that job has finished (by default 7 days, and forever for a dead letter)'
 
-/** The first that the call knows is meant. */
-const MEANT: ReadonlyMap<string, readonly string[]> = new Map(
-  Object.entries({
-    ...{ attempts: ATTEMPTS, maxRetries: ATTEMPTS, retries: ATTEMPTS, retryLimit: ATTEMPTS, tries: ATTEMPTS },
-    ...{ backoff: ['retry'], retryDelay: ['retry'], retryBackoff: ['retry'] },
-    ...{ jobId: ONE_JOB, jobKey: ONE_JOB, singletonKey: ONE_JOB, deduplication: ONE_JOB, unique: ONE_JOB },
-    ...{ lane: LANE, queueName: LANE },
-    ...{ parent: PARENTS, parents: PARENTS, dependsOn: PARENTS, children: PARENTS },
-    ...{ startAfter: NOT_BEFORE, scheduledAt: NOT_BEFORE, startDate: ['startAt'], endDate: ['endAt'] },
-    ...{ pattern: ['cron'], tz: ZONE, timezone: ZONE, group: ['concurrencyKey'] },
-    ...{ lockDuration: ['lease'], visibilityTimeout: ['lease'], stalledInterval: ['reap'], prefix: ['namespace'] },
-    ...{ processor: ['handlers'], expireInSeconds: ['timeout'], ttl: ['timeout'] },
-    ...{ name: ['job'], data: ['input'], payload: ['input'], opts: ['options'] },
-  }),
-)
+const GROUPS: readonly (readonly [foreign: readonly string[], equivalent: Equivalent])[] = [
+  [['attempts', 'tries'], { names: ATTEMPTS }],
+  [
+    ['maxRetries', 'retries', 'retryLimit'],
+    { names: ATTEMPTS, difference: 'It counts the first attempt too, so add 1' },
+  ],
+  [['backoff', 'retryBackoff'], { names: ['retry'] }],
+  [['retryDelay'], { names: ['retry'], difference: "It takes a policy such as retry.fixed(3, '5s')" }],
+  [['jobId'], { names: ['idempotencyKey'], difference: `${IDEMPOTENCY}. Holdfast always generates the job id` }],
+  [['lane'], { names: ['queue', 'lanes'] }],
+  [
+    ['queueName'],
+    {
+      names: ['queue', 'lanes'],
+      difference: 'The jobs of a queue run concurrently; to run them one at a time in order, use a topic',
+    },
+  ],
+  [['dependsOn', 'children'], { names: ['after'], difference: 'It names the jobs that must finish before this one' }],
+  [
+    ['parent', 'parents'],
+    {
+      names: ['after'],
+      difference:
+        'It names the jobs that must finish before this one. A BullMQ parent runs last, so set after on the parent',
+    },
+  ],
+  [['scheduledAt'], { names: START }],
+  [['startAfter'], { names: START, difference: "It is a point in time; for a number of seconds use delay: '30s'" }],
+  [['startDate'], { names: ['startAt'] }],
+  [['endDate'], { names: ['endAt'] }],
+  [['pattern'], { names: ['cron'] }],
+  [['tz', 'timezone'], { names: ['timeZone'] }],
+  [
+    ['group'],
+    {
+      names: ['concurrencyKey'],
+      difference:
+        'It only limits concurrency, once hf.setPolicy(queue, { maxPerKey }) is set; for strict order per key, use a topic',
+    },
+  ],
+  [['lockDuration'], { names: ['lease'] }],
+  [
+    ['visibilityTimeout'],
+    {
+      names: ['lease'],
+      difference: `The worker renews a lease automatically, so only timeout limits the run time. ${IN_MILLISECONDS}`,
+    },
+  ],
+  [['stalledInterval'], { names: ['reap'] }],
+  [['prefix'], { names: ['namespace'] }],
+  [['processor'], { names: ['handlers'] }],
+  [['expireInSeconds'], { names: ['timeout'], difference: IN_MILLISECONDS }],
+  [
+    ['ttl'],
+    { names: ['timeout'], difference: 'It limits each attempt; to expire a job that is still waiting, use deadline' },
+  ],
+  [['name'], { names: ['job'] }],
+  [['data', 'payload'], { names: ['input'] }],
+  [['opts'], { names: ['options'] }],
+]
 
-const BY_CLOCK = 'jobs by the clock are made with hf.schedule(id, job, input, { cron })'
-const ON_WORKER = 'handlers are given to a worker: hf.worker({ handlers: [handle(job, handler)] })'
-const ON_LANE = 'limits are of a lane: hf.setPolicy(lane, { rate })'
-const ON_CONTRACT = 'what all jobs of a type have in common is said in defineJob(name, options)'
+/** Advice for options that have no equivalent in the call that was given them. */
+const ADVICE_GROUPS: readonly (readonly [foreign: readonly string[], advice: string])[] = [
+  [
+    ['deduplication', 'debounce', 'jobKey', 'singletonKey', 'unique'],
+    `Holdfast has no option for "one unfinished job per key", and idempotencyKey is not a substitute. ${IDEMPOTENCY}`,
+  ],
+  [
+    ['repeat', 'cron', 'pattern', 'every', 'schedule'],
+    'create recurring jobs with hf.schedule(id, job, input, { cron })',
+  ],
+  [['handler', 'processor', 'run'], 'pass handlers to a worker: hf.worker({ handlers: [handle(job, handler)] })'],
+  [
+    ['limiter', 'rateLimit'],
+    'set a rate limit on the queue, for all workers together: hf.setPolicy(queue, { rate: { limit, per } })',
+  ],
+  [
+    ['removeOnComplete'],
+    'set retention in connect(url, { keepCompleted }). A number is milliseconds; to keep a number of jobs, pass { count }',
+  ],
+  [
+    ['removeOnFail'],
+    'set retention in connect(url, { keepDead }). A number is milliseconds; to keep a number of jobs, pass { count }',
+  ],
+  [['lifo'], 'Holdfast has no last-in, first-out order. A job with a higher priority runs first'],
+  [['defaultJobOptions'], 'set the defaults of a job type in defineJob(name, options)'],
+  [
+    ['concurrency'],
+    'set concurrency per worker with hf.worker({ concurrency }), or for all workers with hf.setPolicy(queue, { maxInFlight })',
+  ],
+]
 
-/** Of what this call has no option for. */
-const ELSEWHERE: ReadonlyMap<string, string> = new Map(
-  Object.entries({
-    ...{ repeat: BY_CLOCK, cron: BY_CLOCK, pattern: BY_CLOCK, every: BY_CLOCK, schedule: BY_CLOCK },
-    ...{ handler: ON_WORKER, processor: ON_WORKER, run: ON_WORKER, limiter: ON_LANE, rateLimit: ON_LANE },
-    removeOnComplete: 'how long jobs are kept is said once for all: connect(url, { keepCompleted })',
-    removeOnFail: 'how long dead letters are kept is said once for all: connect(url, { keepDead })',
-    lifo: 'what should run first has a higher priority',
-    defaultJobOptions: ON_CONTRACT,
-    concurrency: 'how many run at once is said by hf.worker({ concurrency }), and for all workers by hf.setPolicy',
-  }),
-)
+const byName = <T>(groups: readonly (readonly [readonly string[], T])[]): ReadonlyMap<string, T> =>
+  new Map(groups.flatMap(([names, value]) => names.map((name) => [name, value] as const)))
 
-/** What to write in place of `name`, to stand before the names that are known; empty when nobody can tell. */
+const EQUIVALENTS = byName(GROUPS)
+const ADVICE = byName(ADVICE_GROUPS)
+
+/** The hint that precedes the list of known options in an error message. Empty if there is none. */
 export function insteadOf(name: string, known: ReadonlySet<string>): string {
-  const meant = MEANT.get(name)?.find((each) => known.has(each))
-  if (meant !== undefined) return `did you mean ${meant}? `
-  const elsewhere = ELSEWHERE.get(name)
-  if (elsewhere !== undefined) return `${elsewhere}; `
+  const { names = [], difference } = EQUIVALENTS.get(name) ?? {}
+  const meant = names.find((each) => known.has(each))
+  if (meant !== undefined) return `did you mean ${meant}? ${difference === undefined ? '' : `${difference}; `}`
+  const advice = ADVICE.get(name)
+  if (advice !== undefined) return `${advice}; `
   const near = nearest(name, [...known])
   return near === null ? '' : `did you mean ${near}? `
 }

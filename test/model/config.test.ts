@@ -275,6 +275,23 @@ describe('numbers and options', () => {
     expect(refusal('xyz', job)).toThrow('unknown option; known are')
   })
 
+  test.each([
+    ['deduplication', 'idempotencyKey', /idempotencyKey is not a substitute.*even after that job has finished/],
+    ['jobKey', 'idempotencyKey', /idempotencyKey is not a substitute.*7 days, and forever for a dead letter/],
+    ['singletonKey', 'idempotencyKey', /idempotencyKey is not a substitute/],
+    ['unique', 'idempotencyKey', /idempotencyKey is not a substitute/],
+    ['jobId', 'idempotencyKey', /for as long as the first job is retained/],
+    ['retryLimit', 'maxAttempts', /counts the first attempt too, so add 1/],
+    ['expireInSeconds', 'timeout', /A number is milliseconds/],
+    ['startAfter', 'runAt', /for a number of seconds use delay/],
+    ['queueName', 'queue', /run concurrently.*use a topic/],
+    ['parent', 'after', /A BullMQ parent runs last/],
+    ['group', 'concurrencyKey', /maxPerKey/],
+    ['removeOnComplete', 'queue', /pass \{ count \}/],
+  ])('the hint for %s states how Holdfast differs', (name, known, difference) => {
+    expect(() => refuseUnknown({ [name]: 1 }, new Set([known]), 'options')).toThrow(difference)
+  })
+
   test('a call of another library names the one that is meant, and shows in no list of what a client has', () => {
     const client = withForeignCalls({ enqueue: () => {} })
     expect(() => Reflect.get(client, 'add')('greet', {})).toThrow(
