@@ -8,7 +8,7 @@ import { LIMITS } from '../core/config.ts'
 import { HoldfastError } from '../core/errors.ts'
 import { errorData, toFailure } from '../core/failure.ts'
 import type { Payload } from '../core/job.ts'
-import { Inspection, VALUE_DEPTH_MAX } from './value/inspection.ts'
+import { Inspection, limitOption, VALUE_DEPTH_MAX } from './value/inspection.ts'
 import { FORM, MARK } from './value/kind.ts'
 import { packValue } from './value/pack.ts'
 import { Reader } from './value/reader.ts'
@@ -47,9 +47,13 @@ export function encodeValue(value: unknown, root: string, limitBytes: number = L
   const isSurelySmall = typeof payload === 'string' && payload.length * 3 <= limitBytes
   const bytes = isSurelySmall ? 0 : sizeOf(payload)
   if (bytes > limitBytes) {
-    throw new HoldfastError('PAYLOAD_TOO_LARGE', `${root}: ${bytes} bytes encoded; the limit is ${limitBytes}`, {
-      details: { field: root, bytes, limit: limitBytes },
-    })
+    throw new HoldfastError(
+      'PAYLOAD_TOO_LARGE',
+      `${root}: ${bytes} bytes encoded; the limit is ${limitBytes}${limitOption(root)}`,
+      {
+        details: { field: root, bytes, limit: limitBytes },
+      },
+    )
   }
   return payload
 }

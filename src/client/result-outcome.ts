@@ -10,7 +10,7 @@ export function outcomeOf(job: StoredJob): unknown {
   const { id: jobId, state, lastFailure: failure } = job
   switch (state) {
     case 'completed':
-      if (job.output === null) throw resultLost(jobId)
+      if (job.output === null) throw outputMissing(job)
       return decodeValue(job.output)
     case 'cancelled':
       throw new HoldfastError('JOB_CANCELLED', `the job was cancelled${reasonOf(failure)}`, {
@@ -34,10 +34,25 @@ export const notFound = (id: string, namespace: string): HoldfastError =>
     details: { jobId: id, namespace },
   })
 
+/** The record does not say why an output is missing, so the message names every cause that the job's options allow. */
+function outputMissing({ id: jobId, keepResultMs }: StoredJob): HoldfastError {
+  const dropped =
+    'is larger than payloadBytesMax or cannot be serialized. The job log has the reason. Raise payloadBytesMax in connect(), or store the output elsewhere and return its location'
+  const cause =
+    keepResultMs === null
+      ? `Its output ${dropped}`
+      : keepResultMs === 0
+        ? 'The job has keepResult: 0'
+        : `Its output has expired (keepResult is ${keepResultMs} ms), or it ${dropped}`
+  return new HoldfastError('RESULT_NOT_KEPT', `the job completed, but its result was not kept. ${cause}.`, {
+    details: { jobId },
+  })
+}
+
 export const resultLost = (jobId: JobId): HoldfastError =>
   new HoldfastError(
     'RESULT_NOT_KEPT',
-    'the job has ended or was removed, and its result was not kept; see keepResult, and for how long ended jobs are kept',
+    'the job has finished or was removed, and its result was not kept. Set keepCompleted in connect() to retain finished jobs.',
     {
       details: { jobId },
     },

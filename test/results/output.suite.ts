@@ -3,7 +3,7 @@ import { defineJob, handle, inThread, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
 import type { SuiteContext } from '../conformance/harness.ts'
-import { codeOf, rejection, within } from '../support/event.ts'
+import { rejection, within } from '../support/event.ts'
 import oddOutput from '../support/handlers/odd-output.mjs'
 import { silent } from '../support/silent.ts'
 
@@ -24,7 +24,7 @@ const KEPT: readonly [name: string, output: unknown, missing: string | null][] =
 const LEFT_OUT: readonly [name: string, why: string][] = [
   ['function', 'output: a function'],
   ['sparse', 'output: more than'],
-  ['large', 'output: 1200004 bytes encoded; the limit is 1048576'],
+  ['large', 'output: 1200004 bytes encoded; the limit is 1048576 (payloadBytesMax)'],
 ]
 
 export function outputSuite({ harness }: SuiteContext): void {
@@ -51,7 +51,9 @@ export function outputSuite({ harness }: SuiteContext): void {
         }
         for (const [name, why] of LEFT_OUT) {
           const job = await hf.enqueue(odd, name)
-          expect(await within(codeOf(job.result()), 'the job ends')).toBe('RESULT_NOT_KEPT')
+          const error = await within(rejection(job.result()), 'the job ends')
+          expect(error).toMatchObject({ code: 'RESULT_NOT_KEPT', message: expect.stringContaining('payloadBytesMax') })
+          expect(String(error)).not.toContain('keepResult')
           expect(await hf.get(job.id)).toMatchObject({ state: 'completed', attempts: 1, hasOutput: false })
           expect(await hf.logs(job.id)).toMatchObject([
             { level: 'warn', fields: { why: expect.stringContaining(why) } },

@@ -82,9 +82,13 @@ export class Inspection {
 
   private refuseSize(): never {
     const { root, limitBytes } = this
-    throw new HoldfastError('PAYLOAD_TOO_LARGE', `${root}: more than ${limitBytes} bytes encoded, which is the limit`, {
-      details: { field: root, limit: limitBytes },
-    })
+    throw new HoldfastError(
+      'PAYLOAD_TOO_LARGE',
+      `${root}: more than ${limitBytes} bytes encoded, which is the limit${limitOption(root)}`,
+      {
+        details: { field: root, limit: limitBytes },
+      },
+    )
   }
 
   private lookInto(value: object, path: string, depth: number): void {
@@ -186,3 +190,6 @@ function nameOf(value: object): string {
   const made: unknown = Reflect.get(value, 'constructor')
   return typeof made === 'function' && made.name !== '' ? made.name : 'an unnamed class'
 }
+
+/** Names the option that raises the size limit of a value. The limit of metadata is fixed. */
+export const limitOption = (root: string): string => (root === 'metadata' ? '' : ' (payloadBytesMax)')
