@@ -72,7 +72,7 @@ async function takeAll(
       if (target.input !== null) checked.set(index, target)
       return takeJob(target, request.input, request.options ?? {}, context)
     })
-    room.take(definition.payload)
+    room.takeJob(definition, request.as !== undefined)
     return definition
   })
   if (checked.size > 0) await checkAll(checked, definitions)

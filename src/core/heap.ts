@@ -5,3 +5,13 @@ import { getHeapStatistics } from 'node:v8'
 const SHARE_OF_HEAP = 4
 
 export const UNSENT_BYTES_MAX = Math.floor(getHeapStatistics().heap_size_limit / SHARE_OF_HEAP)
+
+/** `heap_size_limit` includes the young generation (48 to 192 MB), which overstates what a small heap can retain. */
+function oldSpaceBytes(): number {
+  const flags = [process.env.NODE_OPTIONS, ...process.execArgv].join(' ')
+  const megabytes = Number([...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1)?.[1])
+  return Math.min(megabytes * 2 ** 20 || Number.POSITIVE_INFINITY, getHeapStatistics().heap_size_limit)
+}
+
+/** The payloads of one bulk call and its bookkeeping together. The rest of the heap is left for the caller's own data. */
+export const BULK_CALL_BYTES_MAX = Math.floor(oldSpaceBytes() * 0.6)

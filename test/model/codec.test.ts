@@ -192,6 +192,11 @@ describe('refusal', () => {
       await refused(hf.enqueue('x', { text: 'x'.repeat(2e8) }))
       const entry = { job: 'x', input: 'x'.repeat(1e5) }
       await refused(hf.enqueueMany(Array.from({ length: 10_000 }, () => entry)))
+      const chain = (length) =>
+        Array.from({ length }, (_, n) => ({ job: 'x', input: n, as: 'n' + n, options: n ? { after: 'n' + (n - 1) } : {} }))
+      await refused(hf.enqueueMany(chain(50_000)))
+      const tagged = { job: 'x', input: 1, options: { metadata: { text: 'x'.repeat(10_000) } } }
+      await refused(hf.enqueueMany(Array.from({ length: 50_000 }, () => tagged)))
       const overloaded = new Promise((resolve) => {
         for (let n = 0; n < 10_000; n += 1) hf.enqueue('x', entry.input).catch(({ code }) => resolve(code))
       })
@@ -200,7 +205,7 @@ describe('refusal', () => {
       process.exit()`
     const args = ['--max-old-space-size=64', '--input-type=module', '--eval', program]
     const { stdout } = await promisify(execFile)(process.execPath, args)
-    expect(stdout.trim()).toBe('PAYLOAD_TOO_LARGE input,PAYLOAD_TOO_LARGE requests,OVERLOADED')
+    expect(stdout.trim()).toBe(`PAYLOAD_TOO_LARGE input,${'PAYLOAD_TOO_LARGE requests,'.repeat(3)}OVERLOADED`)
   })
 
   test('the limit counts bytes as stored, not characters', () => {
