@@ -6,6 +6,7 @@ import Database from 'better-sqlite3'
 import * as holdfast from 'holdfast'
 import { expect, test } from 'vitest'
 import { runInProcess, temporaryFolder } from '../support/cli.ts'
+import { runProgram as runSecondProgram } from './a62bca5/program.ts'
 import { runProgram } from './c943da8/program.ts'
 import { publicNames } from './names.mjs'
 
@@ -46,6 +47,24 @@ test('the program of c943da8 runs as it did', async () => {
     transaction: [2, ['done at 1', 'done at 1']],
     names: ['render', 'program', true, 'handler', false, 'string'],
     machine: ['job', 'due', true, true],
+  })
+})
+
+test('the program of a62bca5 runs as it did', async () => {
+  const path = join(folder, 'second-program.db')
+  expect(await runSecondProgram(`sqlite:${path}`, () => new Database(path))).toEqual({
+    outputs: [['shop', 3, 'ada'], [1, 2], 1, 5],
+    steps: ['step price', 'sleep cool down', 'signal approval'],
+    rehearsed: ['shop', 4, 'bob'],
+    lanes: [['ledger', 'shop'], [['ledger', 'shop']], ['ledger', 'shop'], ['ledger']],
+    schedules: ['created', [['nightly', 'shop']], true],
+    topics: [['ledger', 2]],
+    stream: [['a', 'b'], 2, ['ledger', 'shop']],
+    policy: ['shop', true],
+    routes: [200, 200, 200, 200, false],
+    metrics: [true, true],
+    purged: 1,
+    duration: 60_000,
   })
 })
 

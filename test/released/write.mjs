@@ -23,8 +23,8 @@ const DAY = '2025-06-01T12:00:00Z'
 
 const load = async (path) => (await runnerImport(join(here, '../support', path), { logLevel: 'error' })).module
 
-function scene(url, env) {
-  return execFileSync(process.execPath, [join(here, 'scene.mjs'), resolve(build), url], {
+function run(program, url, env) {
+  return execFileSync(process.execPath, [join(here, program), resolve(build), url], {
     env: { ...process.env, ...env, HOLDFAST_LOG: 'error' },
     stdio: ['ignore', 'pipe', 'inherit'],
     encoding: 'utf8',
@@ -34,10 +34,15 @@ function scene(url, env) {
 
 const save = (file, text) => writeFileSync(join(folder, file), text)
 
+function fill(store, url, env) {
+  save(`${store}.jsonl`, run('scene.mjs', url, env))
+  save(`${store}-workflows.jsonl`, run('workflow-scene.mjs', url, env))
+}
+
 function writeSqlite(env) {
   const place = mkdtempSync(join(tmpdir(), 'holdfast-released-'))
   const path = join(place, 'sqlite.file')
-  save('sqlite.jsonl', scene(`sqlite:${path}`, env))
+  fill('sqlite', `sqlite:${path}`, env)
   if (existsSync(`${path}-wal`)) throw new Error('the store was not closed in order')
   execFileSync('cp', [path, join(folder, 'sqlite.file')])
   rmSync(place, { recursive: true })
@@ -45,7 +50,13 @@ function writeSqlite(env) {
 
 const text = (bytes) => bytes.toString('latin1')
 
-/** The command that makes a key, its bytes as Latin-1. */
+/** The commands that recreate a key, with bytes as Latin-1. */
+async function commandsOf(client, key) {
+  if ((await client.type(key)) !== 'stream') return [await commandOf(client, key)]
+  const entries = await client.callBuffer('XRANGE', key, '-', '+')
+  return entries.map(([id, fields]) => ['XADD', key, text(id), ...fields.map(text)])
+}
+
 async function commandOf(client, key) {
   const type = await client.type(key)
   const ask = async (...command) => (await client.callBuffer(...command)).map(text)
@@ -54,6 +65,8 @@ async function commandOf(client, key) {
       return ['SET', key, text(await client.getBuffer(key))]
     case 'hash':
       return ['HSET', key, ...(await ask('HGETALL', key))]
+    case 'set':
+      return ['SADD', key, ...(await ask('SMEMBERS', key))]
     case 'list':
       return ['RPUSH', key, ...(await ask('LRANGE', key, 0, -1))]
     case 'zset': {
@@ -68,12 +81,13 @@ async function commandOf(client, key) {
 async function writeRedis(clock) {
   const { RedisServer } = await load('redis-server.ts')
   const server = await RedisServer.start({ env: clock.env })
-  save('redis.jsonl', scene(server.url, clock.env))
+  fill('redis', server.url, clock.env)
   const client = new Redis(server.port, '127.0.0.1', { protocol: 2, replyMapping: 'legacy' })
   const commands = []
   for (const key of (await client.keys('*')).sort()) {
     // What goes by itself after a while is gone when somebody opens this.
-    if ((await client.pttl(key)) === -1) commands.push(JSON.stringify(await commandOf(client, key)))
+    if ((await client.pttl(key)) === -1)
+      commands.push(...(await commandsOf(client, key)).map((each) => JSON.stringify(each)))
   }
   client.disconnect()
   save('redis-commands.jsonl', `${commands.join('\n')}\n`)
@@ -83,7 +97,7 @@ async function writeRedis(clock) {
 async function writePostgres(clock) {
   const { PostgresServer } = await load('postgres-server.ts')
   const server = await PostgresServer.start({ env: clock.env })
-  save('postgres.jsonl', scene(server.url, clock.env))
+  fill('postgres', server.url, clock.env)
   const options = ['--schema=holdfast', '--no-owner', '--inserts', '--rows-per-insert=100', `--dbname=${server.url}`]
   const dump = execFileSync('pg_dump', options, { encoding: 'utf8', maxBuffer: 2 ** 28 })
   // Comments, and commands that only psql understands.
