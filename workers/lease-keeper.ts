@@ -58,6 +58,7 @@ function run(port: MessagePort, { place, originMs, boards, isAsking }: KeeperDat
     clock,
     timers: systemTimers,
     renew: async (request, scope) => (await opening).renew(request, scope),
+    renewPartitions: async (request, scope) => (await opening).renewPartitions(request, scope),
   })
   for (const { id, terms, pages, scope } of boards) standIn.add(id, terms, pages, scope)
   const close = async (): Promise<void> => {

@@ -39,7 +39,8 @@ class StoreWorker {
     this.standIn = new LeaseStandIn({
       clock: { monotonic: () => sharedMonotonic() - originMs },
       timers: systemTimers,
-      renew: async (request) => this.host.renew(request),
+      renew: async (request) => this.host.renew('lease.renew', request),
+      renewPartitions: async (request) => this.host.renew('stream.group', request),
     })
     for (const { id, terms, pages } of boards) this.standIn.add(id, terms, pages)
   }

@@ -8,6 +8,7 @@ export interface StoredPosition {
   readonly holder: string | null
   /** On the store's clock. */
   readonly until: number
+  readonly crashRecord: string | null
 }
 
 interface Surroundings {
@@ -60,7 +61,7 @@ const placeOf = (from: number | GroupStart, { first, end }: StreamPartition): nu
   typeof from === 'number' ? from : from === 'end' ? end : first - 1
 
 const joined = (from: GroupStart, { partitions }: Surroundings): readonly StoredPosition[] =>
-  partitions.map((part) => ({ offset: placeOf(from, part), epoch: 0, holder: null, until: 0 }))
+  partitions.map((part) => ({ offset: placeOf(from, part), epoch: 0, holder: null, until: 0, crashRecord: null }))
 
 const isHeld = ({ holder, until }: StoredPosition, now: number): boolean => holder !== null && until > now
 
@@ -78,10 +79,12 @@ function move(
       return hold(position, change, now)
     case 'free':
       return epoch === change.epoch ? { ...position, holder: null } : 'lost'
+    case 'record':
+      return epoch === change.epoch ? { ...position, crashRecord: change.text } : 'lost'
     case 'seek': {
       const offset = placeOf(change.offset, part)
       if (offset < 0 || offset > part.end) return 'beyond'
-      return { ...position, offset, epoch: nextEpoch(epoch, now), holder: null }
+      return { ...position, offset, epoch: nextEpoch(epoch, now), holder: null, crashRecord: null }
     }
     case 'ack':
       if (change.epoch !== null && change.epoch !== epoch) return 'lost'
@@ -105,7 +108,8 @@ function hold(
 }
 
 export function positionOf(position: StoredPosition, now: number): GroupPosition {
-  const { offset, epoch, holder, until } = position
+  const { offset, epoch, holder, until, crashRecord } = position
   const held = isHeld(position, now)
-  return { offset, epoch, holder: held ? holder : null, heldMs: held ? until - now : null }
+  const shown = { offset, epoch, holder: held ? holder : null, heldMs: held ? until - now : null }
+  return crashRecord === null ? shown : { ...shown, crashRecord }
 }

@@ -263,7 +263,7 @@ function build(platform: Platform): Built {
     ...{ backend, clock, retention, unknownTypeMs, onEnded, linkNews, fireSchedules: () => schedules.fireDue() },
     workers: () => [...runtimes],
   })
-  const streams = new StreamOperations({ backend, clock, random, warn, payloadBytesMax })
+  const streams = new StreamOperations({ backend, clock, random, warn, spans, payloadBytesMax })
   const engine: Engine = {
     ...{ backend, clock, timers, random, retention, unknownTypeMs, payloadBytesMax, onEnded, linkNews },
     ...{ warn, schedulers, logger: options.logger, release: options.release, meter, spans, ends },

@@ -27,12 +27,14 @@ export interface DeadEventsContext {
 }
 
 /** What those of a group are. Throws INVALID_ARGUMENT where the names are too long for one. */
-export function deadEventContract(stream: string, group: string, { retry }: ConsumeSettings): JobContract {
+export function deadEventContract(stream: string, group: string, settings: ConsumeSettings): JobContract {
   // Each would be an event itself, which the same consumer is given.
   if (stream === FEED)
     throw invalidArgument('onPoison', `'skip' makes jobs of events, and the end of each job is one of ${FEED}`)
   const queue = `${stream}.${group}`
-  if (queue.length <= LIMITS.nameChars) return defineJob(`${stream}/${group}`, { queue, retry })
+  const { retry, timeoutMs, maxCrashes } = settings
+  if (queue.length <= LIMITS.nameChars)
+    return defineJob(`${stream}/${group}`, { queue, retry, timeout: timeoutMs ?? 0, maxCrashes })
   const problem = `with 'skip' the names of stream and group have at most ${LIMITS.nameChars - 1} characters together`
   throw invalidArgument('onPoison', problem)
 }
@@ -72,6 +74,7 @@ export function replayWorker(
   return {
     ...{ id: `${id}.replays`, handlers: [run as InlineHandler<unknown>], concurrency: 1, prefetch: 0 },
     killGrace: settings.killGraceMs,
+    maxBlocked: settings.maxBlockedMs,
   }
 }
 

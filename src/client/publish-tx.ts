@@ -23,9 +23,12 @@ type Placed = readonly TransactionalPublished[]
 /** Rejects; inside an open synchronous transaction it throws. `take` checks what the caller has given, before anything is written. */
 export const publishTx = (backend: BackendActor, transaction: unknown, take: () => Taken): Promise<Placed> =>
   throughTransaction(backend, transaction, {
-    now: (caller) => publishNow(backend, caller, take()),
-    later: (caller) => publishLater(backend, caller, take),
+    now: (caller) => traced(take(), (taken) => publishNow(backend, caller, taken)),
+    later: async (caller) => traced(take(), (taken) => publishLater(backend, caller, taken)),
   })
+
+const traced = <T>({ log, events }: Taken, store: (taken: Taken) => T): T =>
+  log.traced(events, (withTrace) => store({ log, events: withTrace }))
 
 /** Those without a key stay together, and so in their order. */
 function eventsOf({ log, events }: Taken): readonly TransactionalEvent[] {
@@ -51,13 +54,8 @@ function publishNow(backend: BackendActor, caller: SynchronousTransaction, taken
   }
 }
 
-async function publishLater(
-  backend: BackendActor,
-  caller: AsynchronousTransaction,
-  take: () => Taken,
-): Promise<Placed> {
+async function publishLater(backend: BackendActor, caller: AsynchronousTransaction, taken: Taken): Promise<Placed> {
   const store = storeOf(backend, caller)
-  const taken = take()
   const events = eventsOf(taken)
   const [event] = events
   if (event === undefined) return []

@@ -1,5 +1,6 @@
 /** The consumers that a client has made: started here, told of each other, and stopped with it. */
 import { closed } from '../actors/kernel/store-call.ts'
+import { Quarantine } from '../actors/stream/quarantine.ts'
 import { type ConsumeHandler, type ConsumeOptions, type LoopOptions, parseConsume } from '../contract/consume.ts'
 import { parseName, refuseUnknown, show } from '../core/config.ts'
 import { invalidArgument } from '../core/errors.ts'
@@ -28,15 +29,17 @@ interface Started {
   readonly consumer: Consumer
 }
 
-const LOOP_OPTIONS = new Set(['from', 'lease', 'poll', 'id'])
+const LOOP_OPTIONS = new Set(['from', 'lease', 'maxBlocked', 'maxCrashes', 'poll', 'id', 'signal'])
 
 export class StreamConsumers {
   readonly #context: StreamConsumersContext
   readonly #runtimes = new Set<ConsumerRuntime>()
+  readonly #quarantine: Quarantine
   #isClosed = false
 
   constructor(context: StreamConsumersContext) {
     this.#context = context
+    this.#quarantine = new Quarantine(context.engine.timers)
   }
 
   async consume(log: StreamLog, request: ConsumeRequest): Promise<Consumer> {
@@ -56,6 +59,7 @@ export class StreamConsumers {
       throw invalidArgument('id', `another consumer of the group ${group} is called ${id}; two must not share an id`)
     const runtime = new ConsumerRuntime(engine, {
       ...{ id, stream: log.name, group, partitions, settings, handler },
+      quarantine: this.#quarantine,
       bury: async (event, failure) => (contract === null ? '' : buryEvent(contract, { event, failure }, this.#context)),
       onProgress: () => log.keepUp(),
       onMembers: () => this.#membersChanged(runtime),
@@ -82,8 +86,11 @@ export class StreamConsumers {
   /** A loop over the events of a group. It ends with its consumer, whoever stops that. */
   loop(log: StreamLog, group: string, options: LoopOptions): StreamLoop {
     refuseUnknown(options, LOOP_OPTIONS, 'options')
-    return new StreamLoop(async (handler, onStopped) => {
-      const own = { ...options, concurrency: 1, killGrace: 0 }
+    const { signal, ...consumeOptions } = options
+    if (signal !== undefined && !(signal instanceof AbortSignal))
+      throw invalidArgument('signal', `expected an AbortSignal; got ${show(signal)}`)
+    return new StreamLoop(signal ?? null, async (handler, onStopped) => {
+      const own = { ...consumeOptions, concurrency: 1, killGrace: 0 }
       const { runtime, consumer } = await this.#start(log, { group, handler, options: own })
       void runtime.ended.then(onStopped)
       return consumer

@@ -3,6 +3,7 @@
  * minute at most by whoever publishes or consumes.
  */
 import { type BackendActor, weightOf } from '../actors/kernel/backend-actor.ts'
+import type { SpanSwitch } from '../actors/kernel/spans.ts'
 import { FEED, type NewEvent, type Request, type Stream } from '../backends/protocol/index.ts'
 import type { EventPlace, ParsedStream, UnplacedEvent } from '../contract/stream.ts'
 import { chunksOf } from '../core/chunks.ts'
@@ -17,6 +18,7 @@ export interface StreamContext {
   readonly clock: Clock
   readonly random: Random
   readonly warn: Warn
+  readonly spans: SpanSwitch
   readonly payloadBytesMax: number
 }
 
@@ -92,8 +94,19 @@ export class StreamLog {
     return this.#turn
   }
 
+  /** If the application traces, calls `store` in a producer span, with events that carry its context. */
+  traced<T>(events: readonly UnplacedEvent[], store: (events: readonly UnplacedEvent[]) => T): T {
+    const { on } = this.#context.spans
+    if (on === null || events.length === 0) return store(events)
+    return on.publish(this.name, events.length, (trace) => store(events.map((event) => ({ ...event, trace }))))
+  }
+
+  publish(events: readonly UnplacedEvent[]): Promise<readonly EventPlace[]> {
+    return this.traced(events, (traced) => this.#publish(traced))
+  }
+
   /** More than the store takes in one call are written in several steps. */
-  async publish(events: readonly UnplacedEvent[]): Promise<readonly EventPlace[]> {
+  async #publish(events: readonly UnplacedEvent[]): Promise<readonly EventPlace[]> {
     const turn = this.nextTurn()
     const count = await this.open()
     const placed = events.map((event) => ({

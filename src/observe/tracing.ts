@@ -4,9 +4,9 @@
  */
 import type { Attributes, Baggage, Context, Span } from '@opentelemetry/api'
 import type { Meter } from '../actors/kernel/meter.ts'
-import type { Spans, StepTry } from '../actors/kernel/spans.ts'
+import type { ConsumeAttempt, Spans, StepTry } from '../actors/kernel/spans.ts'
 import type { Backend } from '../backends/backend.ts'
-import type { ClaimedJob, Settlement } from '../backends/protocol/index.ts'
+import type { ClaimedJob, Settlement, StoredEvent } from '../backends/protocol/index.ts'
 import type { Clock } from '../core/clock.ts'
 import { toFailure } from '../core/failure.ts'
 import type { Failure, JobDefinition, JobState } from '../core/job.ts'
@@ -154,6 +154,42 @@ class OpenTelemetry implements Tracing {
     })
   }
 
+  publish<T>(stream: string, count: number, store: (trace: string) => T): T {
+    const { context, propagation, SpanKind, trace } = this.#api
+    const attributes = {
+      ...messagingAttributes(stream, 'publish', 'send'),
+      ...(count > 1 && { 'messaging.batch.message_count': count }),
+    }
+    const span = this.#tracer.startSpan(`publish ${stream}`, { kind: SpanKind.PRODUCER, attributes })
+    const inSpan = trace.setSpan(context.active(), span)
+    const carrier: Record<string, string> = {}
+    propagation.inject(inSpan, carrier)
+    return context.with(inSpan, () => this.#ending(span, () => store(JSON.stringify(carrier))))
+  }
+
+  /** A span has only one parent, so a batch from several publish calls starts a new trace with a link to each call. */
+  consume<T>(events: readonly StoredEvent[], { stream, group, partition, attempt }: ConsumeAttempt, call: () => T): T {
+    const { context, propagation, ROOT_CONTEXT, SpanKind, trace } = this.#api
+    const stored = [...new Set(events.map((event) => event.trace))]
+    const origins = stored.map((text) => propagation.extract(ROOT_CONTEXT, parseCarrier(text)))
+    const [parent = ROOT_CONTEXT] = origins.length === 1 ? origins : []
+    const linked = origins.length === 1 ? [] : origins.flatMap((origin) => trace.getSpanContext(origin) ?? [])
+    const attributes = {
+      ...messagingAttributes(stream, 'process', 'process'),
+      'messaging.consumer.group.name': group,
+      'messaging.destination.partition.id': String(partition),
+      ...(events.length > 1 && { 'messaging.batch.message_count': events.length }),
+      'holdfast.event.offset': events[0]?.offset,
+      'holdfast.event.attempt': attempt,
+    }
+    const options = { kind: SpanKind.CONSUMER, attributes, links: linked.map((each) => ({ context: each })) }
+    const span = this.#tracer.startSpan(`process ${stream}`, options, parent)
+    const inSpan = trace.setSpan(context.active(), span)
+    const baggage = propagation.getBaggage(parent)
+    const active = baggage === undefined ? inSpan : propagation.setBaggage(inSpan, baggage)
+    return context.with(active, () => this.#ending(span, call))
+  }
+
   ended(job: ClaimedJob, settlement: Settlement, state: JobState): void {
     const attempt = this.#attempts.get(job)
     if (attempt === undefined) return
@@ -175,11 +211,24 @@ class OpenTelemetry implements Tracing {
   asked(): void {}
 }
 
+/** A damaged trace context must not make the event fail. */
+function parseCarrier(text = '{}'): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return {}
+  }
+}
+
 /** By the conventions for messaging. */
-const attributesOf = ({ lane, type }: { lane: string; type: string }, name: string, kind: string): Attributes => ({
+const messagingAttributes = (destination: string, name: string, kind: string): Attributes => ({
   'messaging.system': 'holdfast',
   'messaging.operation.name': name,
   'messaging.operation.type': kind,
-  'messaging.destination.name': lane,
+  'messaging.destination.name': destination,
+})
+
+const attributesOf = ({ lane, type }: { lane: string; type: string }, name: string, kind: string): Attributes => ({
+  ...messagingAttributes(lane, name, kind),
   'holdfast.job.type': type,
 })

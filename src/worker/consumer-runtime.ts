@@ -7,7 +7,9 @@ import type { Membership } from '../actors/lease/membership.ts'
 import type { BatchFailure } from '../actors/stream/batch-run.ts'
 import { GroupLink } from '../actors/stream/group-link.ts'
 import { GroupShares } from '../actors/stream/group-shares.ts'
+import { LeaseGuard } from '../actors/stream/lease-guard.ts'
 import { type PartitionEnvironment, PartitionRun } from '../actors/stream/partition-run.ts'
+import type { Quarantine } from '../actors/stream/quarantine.ts'
 import { Slots } from '../actors/stream/slots.ts'
 import { type StoredEvent, streamHint } from '../backends/protocol/index.ts'
 import type { ConsumeHandler, ConsumeSettings } from '../contract/consume.ts'
@@ -31,6 +33,8 @@ export interface Consuming {
   readonly partitions: number
   readonly settings: ConsumeSettings
   readonly handler: ConsumeHandler
+  /** Shared by all consumers of the client. */
+  readonly quarantine: Quarantine
   /** Makes a dead letter of an event; gives its id. */
   readonly bury: (event: StoredEvent, failure: BatchFailure) => Promise<string>
   /** Events were read, so that old ones may go. */
@@ -87,8 +91,10 @@ export class ConsumerRuntime {
       { look: () => this.present, onBeat: () => this.heard() },
     )
     this.env = {
-      ...{ stream, group, clock, random, logger, inContext, settings, timers },
+      ...{ stream, group, clock, random, logger, inContext, settings, timers, spans: engine.spans },
       ...{ consumer: id, link: this.link, slots: this.slots, handler: consuming.handler },
+      guard: new LeaseGuard(clock, timers),
+      quarantine: consuming.quarantine,
       ...this.tellings(),
     }
   }
@@ -121,6 +127,8 @@ export class ConsumerRuntime {
         logger.warn({ ...names, partition, events }, 'events were removed before they were consumed')
         this.events.emit('missed', { partition, events })
       },
+      onCrashed: (partition: number, offset: number): void =>
+        logger.warn({ ...names, partition, offset }, 'the previous consumer of a partition crashed or lost its lease'),
       onDropped: (): void => this.dropped(),
       onLost: (partition: number): void => this.events.emit('lost', { partition }),
       onError: (error: HoldfastError): void => {
@@ -157,7 +165,9 @@ export class ConsumerRuntime {
   /** Resolves when the group is there. Its work begins when the caller has had a moment to listen to its events. */
   async start(): Promise<void> {
     const { backend, inContext } = this.engine
-    const { stream, settings } = this.consuming
+    const { stream, group, settings } = this.consuming
+    const { leaseMs, maxBlockedMs } = settings
+    this.env.guard.start(backend.backend, { leaseMs, paceMs: leaseMs, maxBlockedMs, group: { stream, group } })
     await this.link.change([{ kind: 'join', from: settings.from }])
     this.stopHints = backend.backend.awaitEnds(streamHint(stream), () =>
       inContext(() => {
@@ -224,7 +234,7 @@ export class ConsumerRuntime {
       for (const [index, lease] of leases.entries()) lease.renewed(outcomes[index], sentAt)
     } catch (error) {
       this.env.onError(error as HoldfastError)
-      for (const lease of leases) if (lease.isOverAt(clock.monotonic())) lease.lose()
+      for (const lease of leases) if (lease.hasExpiredAt(clock.monotonic())) lease.lose()
     }
   }
 
@@ -256,6 +266,7 @@ export class ConsumerRuntime {
     await withDeadline(Promise.all(runs.map(({ over }) => over)), GIVE_BACK_MS, timers, late).catch(() => {})
     this.hasEnded = true
     this.stopHints()
+    this.env.guard.stop()
     for (const timer of [this.renewing, this.givingUp]) timers.clear(timer)
     await this.supervisor.stop()
     this.consuming.onMembers()

@@ -54,7 +54,15 @@ async function staged(make: () => Promise<Field>): Promise<void> {
 /** Those with an id have the partitions of the process before at once; what others leave behind goes to whoever lives. */
 function consumer(name: string, { url, namespace, ledger }: Place): Member {
   const own = IS_LONG && name > 'c2' ? {} : { id: name }
-  const options = JSON.stringify({ stream: STREAM, groups: GROUPS, lease: LEASE_MS, poll: 100, ...own })
+  // Random kills are not the fault of an event, so none may count as poison.
+  const options = JSON.stringify({
+    stream: STREAM,
+    groups: GROUPS,
+    lease: LEASE_MS,
+    poll: 100,
+    maxCrashes: 1_000,
+    ...own,
+  })
   return new Member(name, () => new Child('stream-consumer.mjs', [url, namespace, ledger, options]))
 }
 

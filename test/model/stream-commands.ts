@@ -34,13 +34,17 @@ const stream = fc.constantFrom('s', 's', 's', 'u')
 const partition = fc.constantFrom(0, 0, 0, 1, 1, PARTITIONS)
 const offset = fc.nat(20)
 
-const event: fc.Arbitrary<NewEvent> = fc.record({
-  partition: fc.constantFrom(0, 0, 0, 0, 1, 1, 1, 1, 1, PARTITIONS),
-  type: fc.constantFrom('made', 'ü b'),
-  key: fc.constantFrom(null, 'k', 'ü\nb'),
-  // Reads are bounded in bytes, which the memory store takes letters for.
-  payload: fc.constantFrom<(string | Uint8Array)[]>('', '{"n":1}', new Uint8Array([0, 255, 7])),
-})
+const event: fc.Arbitrary<NewEvent> = fc.record(
+  {
+    partition: fc.constantFrom(0, 0, 0, 0, 1, 1, 1, 1, 1, PARTITIONS),
+    type: fc.constantFrom('made', 'ü b'),
+    key: fc.constantFrom(null, 'k', 'ü\nb'),
+    // Reads are bounded in bytes, which the memory store takes letters for.
+    payload: fc.constantFrom<(string | Uint8Array)[]>('', '{"n":1}', new Uint8Array([0, 255, 7])),
+    trace: fc.constantFrom('{"traceparent":"a"}', '{"baggage":"ü"}'),
+  },
+  { requiredKeys: ['partition', 'type', 'key', 'payload'] },
+)
 
 const publish = fc.record({ stream, events: fc.array(event, { minLength: 1, maxLength: 5 }), again: fc.nat(12) }).map(
   ({ again, ...request }): Command =>
@@ -97,6 +101,12 @@ const change = fc.oneof(
     }),
   ),
   fc.record({ kind: fc.constant('free' as const), partition, epoch: fc.constantFrom(0, 1) }),
+  fc.record({
+    kind: fc.constant('record' as const),
+    partition,
+    epoch: fc.constantFrom(0, 0, 1),
+    text: fc.constantFrom(null, '{}', '1 ü'),
+  }),
   ...Array.from({ length: 3 }, () => fc.record({ kind: fc.constant('ack' as const), partition, offset, epoch })),
   fc.record({ kind: fc.constant('seek' as const), partition, offset: fc.oneof(offset, from) }),
 )

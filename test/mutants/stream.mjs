@@ -69,8 +69,8 @@ export const STREAM_MUTANTS = [
   {
     name: 'stream-consumer-begins-what-waited-through-a-standstill',
     file: 'src/actors/stream/batch-run.js',
-    find: '(await this.batch.isStillHeld())',
-    replace: '!this.batch.isOver()',
+    find: '(await isStillHeld())',
+    replace: '(!this.batch.isOver())',
     suites: [CONSUMERS],
     only: 'after they stood still',
   },

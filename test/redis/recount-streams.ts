@@ -48,6 +48,7 @@ function partitionFaults(columns: ReadonlyMap<string, Column>, { joins, groups }
   const expected = ids.map((_, index) => `${end + 1 - ids.length + index}-0`)
   if (ids.join() !== expected.join()) faults.push(`events are ${ids.at(0)} to ${ids.at(-1)}, the end is ${end}`)
   for (const [group, place] of fieldsOf(columns.get('positions'))) {
+    if (group.endsWith('\ncrashes')) continue
     const [join, offset] = place.split(' ').map(Number)
     if (!groups.some((line) => line.startsWith(`${join} `) && line.endsWith(` ${group}`)))
       faults.push(`${group} has a place and is not in the list`)

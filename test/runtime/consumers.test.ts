@@ -55,6 +55,108 @@ class Scene {
   }
 }
 
+describe('events that crash their consumer', () => {
+  beforeAll(() => loadRendezvous().then(() => undefined))
+
+  /** Restarts the consumer after each crash, as a supervisor would, until it survives for two minutes. */
+  async function supervise(scene: Scene, options: ConsumeOptions, isFatal: (value: unknown) => boolean) {
+    const handled: unknown[] = []
+    const poisoned: unknown[] = []
+    for (let crashes = 0; crashes < 20; crashes += 1) {
+      let hasCrashed = false
+      const shop: Shop = await scene.join(
+        `c${scene.world.time}`,
+        async (events) => {
+          await new Promise<void>((resolve) => shop.process.set(resolve, 10))
+          if (!events.some(({ value }) => isFatal(value))) return void handled.push(...events.map(({ value }) => value))
+          hasCrashed = true
+          shop.process.kill()
+          await new Promise(() => {})
+        },
+        options,
+      )
+      shop.consumer.on('skipped', ({ failure }) => poisoned.push(failure.code))
+      shop.consumer.on('stopped', ({ first, failure }) => poisoned.push(`${failure.code} ${first}`))
+      await scene.pass(120_000)
+      if (!hasCrashed) return { shop, crashes, handled, poisoned }
+    }
+    throw new Error('the consumer keeps crashing')
+  }
+
+  async function sceneWith(partitions: number, count: number) {
+    const scene = new Scene(partitions)
+    const { orders } = scene.client('p')
+    const values = Array.from({ length: count }, (_, index) => index + 1)
+    await scene.is(orders.publishMany(values.map((value) => ({ type: 'created', value, key: `k${value}` }))))
+    return { scene, orders, values }
+  }
+
+  it('skips only those events, although other partitions run in the same process', async () => {
+    const { scene, orders, values } = await sceneWith(4, 100)
+    const fatal = [7, 8, 60]
+    const options = { batch: 5, onPoison: 'skip' } as const
+    const { handled, poisoned } = await supervise(scene, options, (value) => fatal.includes(value as number))
+    expect(poisoned).toEqual(fatal.map(() => 'CRASH_LOOP'))
+    expect(new Set(handled)).toEqual(new Set(values.filter((value) => !fatal.includes(value))))
+    expect(await scene.is(orders.lag('billing'))).toBe(0)
+  })
+
+  it('stops the partition after maxCrashes, and keeps it stopped across restarts until a seek', async () => {
+    const { scene, orders } = await sceneWith(1, 5)
+    const options = { batch: 5, maxCrashes: 4 }
+    const first = await supervise(scene, options, (value) => value === 3)
+    expect(first).toMatchObject({ crashes: 4, handled: [1, 2], poisoned: ['CRASH_LOOP 3'] })
+    expect(await scene.is(orders.groups())).toMatchObject([{ partitions: [{ offset: 2, isStopped: true }] }])
+    await scene.is(first.shop.consumer.stop())
+    const fixed = await supervise(scene, options, () => false)
+    expect(fixed).toMatchObject({ handled: [], poisoned: ['CRASH_LOOP 3'] })
+    await scene.is(orders.seek('billing', { partition: 0, offset: 2 }))
+    await scene.pass(10_000)
+    expect(fixed.handled).toEqual([3, 4, 5])
+  })
+
+  it('runs no other handler of the client next to a quarantined event', async () => {
+    const { scene } = await sceneWith(1, 2)
+    for (const id of ['a', 'b']) {
+      const { process } = await scene.join(id, () => new Promise(() => {}))
+      await scene.pass(60_000)
+      process.kill()
+    }
+    await scene.pass(60_000)
+    const { process, orders } = scene.client('c')
+    const log: string[] = []
+    const handler: ConsumeHandler = async ([event], { group }) => {
+      log.push(`start ${group} ${event?.offset}`)
+      await new Promise<void>((resolve) => process.set(resolve, 3_000))
+      log.push(`end ${group} ${event?.offset}`)
+    }
+    await scene.is(orders.consume('mail', handler))
+    await scene.pass(1_000)
+    await scene.is(orders.consume('billing', handler))
+    await scene.pass(20_000)
+    expect(log.slice(0, 4)).toEqual(['start mail 1', 'end mail 1', 'start billing 1', 'end billing 1'])
+    expect(log.slice(4, 6).sort()).toEqual(['start billing 2', 'start mail 2'])
+  })
+
+  it('does not count a graceful stop, or a crash while the partition is idle', async () => {
+    const { scene, orders } = await sceneWith(1, 3)
+    for (const id of ['a', 'b', 'c', 'd']) {
+      const { consumer } = await scene.join(id, () => new Promise(() => {}))
+      await scene.pass(1_000)
+      await scene.is(consumer.stop({ deadline: 0 }))
+    }
+    const sizes: number[] = []
+    for (const id of ['e', 'f', 'g', 'h']) {
+      const { process } = await scene.join(id, ({ length }) => sizes.push(length), { batch: 3 })
+      await scene.pass(60_000)
+      await scene.is(orders.publishMany([1, 2, 3].map((value) => ({ type: 'created', value }))))
+      await scene.pass(2_000)
+      process.kill()
+    }
+    expect(sizes).toEqual([3, 3, 3, 3, 3])
+  })
+})
+
 describe('consumers of one group', () => {
   // Or the world would go on while the module loads.
   beforeAll(() => loadRendezvous().then(() => undefined))

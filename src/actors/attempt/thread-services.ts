@@ -40,13 +40,18 @@ export class AttemptServices implements ThreadServices {
     const bare = { type, input: null, output: null, leaseMs: null }
     const target: JobContract | string = contract === null ? type : { ...bare, ...contract }
     const enqueue = () => this.#ctx.enqueue(target as JobContract, input, options ?? {})
-    const call = step === undefined ? enqueue : () => this.steps.inCall(step, enqueue)
+    return this.#inSpan(step === undefined ? enqueue : () => this.steps.inCall(step, enqueue))
+  }
+
+  #inSpan<T>(call: () => T): T {
     const { env, job } = this.#owner
     return env.spans.on === null ? call() : env.spans.on.within(job, call)
   }
 
   publish(stream: string, type: string, value: unknown, options: unknown): Promise<unknown> {
-    return this.#ctx.publish(stream, type, value, (arrived(options) as PublishOptions | null) ?? undefined)
+    return this.#inSpan(() =>
+      this.#ctx.publish(stream, type, value, (arrived(options) as PublishOptions | null) ?? undefined),
+    )
   }
 
   async parents(): Promise<unknown> {

@@ -4,14 +4,16 @@ import { decideFailure } from '../../backends/rules.ts'
 import type { ConsumeContext, ConsumeHandler, ConsumeSettings } from '../../contract/consume.ts'
 import type { JobLogger } from '../../contract/contract.ts'
 import { toStreamEvent } from '../../contract/stream.ts'
-import type { Clock } from '../../core/clock.ts'
+import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
 import type { InContext } from '../../core/context.ts'
-import type { HoldfastError } from '../../core/errors.ts'
+import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { Failure } from '../../core/job.ts'
 import type { Random } from '../../core/random.ts'
 import { retryDelay } from '../../core/retry-delay.ts'
 import type { Logger } from '../../core/telemetry.ts'
+import type { SpanSwitch } from '../kernel/spans.ts'
+import type { Quarantine } from './quarantine.ts'
 import type { Slots } from './slots.ts'
 
 /** What a consumer tells of events that failed. */
@@ -31,11 +33,14 @@ export interface BatchEnvironment {
   readonly stream: string
   readonly group: string
   readonly clock: Clock
+  readonly timers: Timers
   readonly random: Random
   readonly logger: Logger
   readonly inContext: InContext
   readonly settings: ConsumeSettings
+  readonly spans: SpanSwitch
   readonly slots: Slots
+  readonly quarantine: Quarantine
   readonly handler: ConsumeHandler
   readonly onFailed: (failure: BatchFailure) => void
 }
@@ -51,6 +56,10 @@ export interface Batch {
   readonly isOver: () => boolean
   /** The same, and the store is asked where the process may have stood still for longer than the lease. */
   readonly isStillHeld: () => Promise<boolean>
+  /** Sets the monotonic time after which the lease thread stops renewing the lease. */
+  readonly limitLease: (until: number) => void
+  /** Stores whether the quarantined event is running; null: the batch is not in quarantine. */
+  readonly recordRunning: ((isRunning: boolean) => Promise<void>) | null
 }
 
 /** A failure: the last one. `interrupted`: what came of it does not count. */
@@ -110,6 +119,7 @@ export class BatchRun {
   private readonly abandoned = new Promise<void>((resolve) => {
     this.abandon = resolve
   })
+  private stopWaiting: () => void = () => {}
 
   constructor(env: BatchEnvironment, batch: Batch) {
     this.env = env
@@ -120,6 +130,12 @@ export class BatchRun {
   abort(reason: HoldfastError): void {
     this.isAborted = true
     this.context?.abort(reason)
+    this.cancel()
+  }
+
+  /** Stops waiting for the quarantine. A handler that has started is not affected. */
+  cancel(): void {
+    this.stopWaiting()
   }
 
   /** Nobody waits for the handler any more. */
@@ -145,13 +161,37 @@ export class BatchRun {
   }
 
   private async once(attempt: number): Promise<Attempted> {
-    const { slots } = this.env
+    const { slots, quarantine } = this.env
+    const { isStillHeld, recordRunning } = this.batch
     await slots.take()
+    const isAlone = recordRunning !== null
+    const leave = (isAlone ? null : quarantine.tryEnter()) ?? (await quarantine.enter(isAlone, this.cancelled()))
     try {
       // Not before the wait for a slot, which may be long.
-      return (await this.batch.isStillHeld()) ? await this.call(attempt) : 'interrupted'
+      if (leave === null || !(await isStillHeld())) return 'interrupted'
+      return await (recordRunning === null ? this.call(attempt) : this.callAsSuspect(attempt, recordRunning))
     } finally {
+      leave?.()
       slots.release()
+    }
+  }
+
+  private cancelled(): Promise<void> {
+    return new Promise((resolve) => {
+      this.stopWaiting = resolve
+      if (this.batch.isOver()) resolve()
+    })
+  }
+
+  private async callAsSuspect(
+    attempt: number,
+    recordRunning: (isRunning: boolean) => Promise<void>,
+  ): Promise<Attempted> {
+    try {
+      await recordRunning(true)
+      return this.batch.isOver() ? 'interrupted' : await this.call(attempt)
+    } finally {
+      await recordRunning(false)
     }
   }
 
@@ -161,13 +201,52 @@ export class BatchRun {
       const context = new BatchContext(env, batch, attempt)
       this.context = context
       const events = batch.events.map(toStreamEvent)
-      const work = Promise.resolve(env.inContext(() => env.handler(events, context))).then(() => null)
-      return await Promise.race([work, this.abandoned.then(() => 'interrupted' as const)])
+      const start = (): unknown => env.handler(events, context)
+      const { timeoutMs } = env.settings
+      const run = timeoutMs === null ? start : () => this.withTimeout(start, context, timeoutMs)
+      const work = () =>
+        Promise.race([Promise.resolve(run()).then(() => null), this.abandoned.then(() => 'interrupted' as const)])
+      const { on } = env.spans
+      return await env.inContext(on === null ? work : () => on.consume(batch.events, context, work))
     } catch (error) {
       return { error }
     } finally {
       this.context = null
     }
+  }
+
+  /** Rejects with TIMEOUT once the limit has passed, whatever the handler returns later. Jobs follow the same rule. */
+  private async withTimeout(start: () => unknown, context: BatchContext, timeoutMs: number): Promise<void> {
+    const { clock, timers, settings } = this.env
+    const { partition, limitLease } = this.batch
+    const deadline = clock.monotonic() + timeoutMs
+    let hasTimedOut = false
+    const timeOut = (): HoldfastError => {
+      const message = `the handler ran longer than its timeout of ${timeoutMs} ms`
+      const reason = new HoldfastError('TIMEOUT', message, { details: { partition, timeoutMs } })
+      hasTimedOut = true
+      context.abort(reason)
+      return reason
+    }
+    let timer: TimerHandle = null
+    const graceOver = new Promise<void>((resolve) => {
+      timer = timers.set(() => {
+        timer = timers.set(resolve, settings.killGraceMs)
+        timeOut()
+      }, timeoutMs)
+    })
+    // A handler that blocks the event loop finishes before the timer can fire, so the clock is checked too.
+    const isLate = (): boolean => hasTimedOut || clock.monotonic() >= deadline
+    limitLease(deadline + settings.killGraceMs)
+    try {
+      await Promise.race([start(), graceOver, this.abandoned.then(() => Promise.reject(context.signal.reason))])
+    } catch (error) {
+      if (!isLate()) throw error
+    } finally {
+      timers.clear(timer)
+      limitLease(Number.POSITIVE_INFINITY)
+    }
+    if (isLate()) throw timeOut()
   }
 
   private failed(thrown: unknown, attempt: number): BatchFailure {

@@ -11,7 +11,7 @@ interface Read {
 }
 
 /** Of one partition in one read. */
-const EVENTS_MAX = 1_000
+export const EVENTS_MAX = 1_000
 const BYTES_MAX = 1024 * 1024
 const CALLS_MAX = 1_000
 

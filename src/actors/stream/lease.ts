@@ -2,6 +2,8 @@
  * A partition in the hands of one consumer: under which epoch, until when as far as this process knows, and what is acknowledged of it. Acknowledgements that wait while one is under way
  * go with the next.
  */
+import type { LeaseBoard } from '../../backends/lease/lease-board.ts'
+import { toLeaseRef } from '../../backends/lease/partition-leases.ts'
 import type { GroupOutcome } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { GroupLink } from './group-link.ts'
@@ -20,6 +22,8 @@ export interface Grant {
 
 interface LeaseOptions {
   readonly link: GroupLink
+  /** Shared with the lease thread; null: there is none. */
+  readonly board: LeaseBoard | null
   readonly onLost: (lease: Lease) => void
   readonly onError: (error: HoldfastError) => void
 }
@@ -28,6 +32,8 @@ export class Lease {
   readonly grant: Grant
   isLost = false
   private until: number
+  /** The slot on the board; -1: the lease is not on it. */
+  private slot: number
   private acknowledged: number
   private done: number
   private underWay: Promise<void> | null = null
@@ -39,6 +45,7 @@ export class Lease {
     this.acknowledged = grant.offset
     this.done = grant.offset
     this.options = options
+    this.slot = options.board?.put(toLeaseRef(grant), grant.until - grant.leaseMs) ?? -1
   }
 
   /** Events that are done, and of which the store has not said that it knows. */
@@ -50,6 +57,23 @@ export class Lease {
     return now >= this.until
   }
 
+  /** Like `isOverAt`, but also counts renewals by the lease thread. */
+  hasExpiredAt(now: number): boolean {
+    const renewedAt = this.options.board?.renewedAt(this.slot) ?? Number.NEGATIVE_INFINITY
+    return this.isOverAt(now) && now >= renewedAt + this.grant.leaseMs
+  }
+
+  /** The lease thread does not renew the lease after this monotonic time. */
+  limit(until: number): void {
+    this.options.board?.limit(this.slot, until)
+  }
+
+  /** Stops renewals by the lease thread. */
+  unguard(): void {
+    this.options.board?.clear(this.slot)
+    this.slot = -1
+  }
+
   /** What keeps it. */
   get renewal() {
     const { partition, holder, leaseMs, epoch } = this.grant
@@ -58,13 +82,16 @@ export class Lease {
 
   /** The store was asked at `sentAt`. */
   renewed(outcome: GroupOutcome | undefined, sentAt: number): void {
-    if (outcome === 'done') this.until = sentAt + this.grant.leaseMs
-    else this.lose()
+    if (outcome === 'done') {
+      this.until = sentAt + this.grant.leaseMs
+      this.options.board?.confirm(this.slot, sentAt)
+    } else this.lose()
   }
 
   lose(): void {
     if (this.isLost) return
     this.isLost = true
+    this.unguard()
     this.options.onLost(this)
   }
 

@@ -3,12 +3,22 @@
  * when there are none; stands still where events could not be got past, until somebody moves the group; and gives the partition back. A lease that is lost takes it to the beginning.
  */
 import type { EventsRead, StoredEvent } from '../../backends/protocol/index.ts'
-import type { Timers } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
-import { type BatchEnvironment, type BatchFailure, BatchRun } from './batch-run.ts'
-import type { GroupLink } from './group-link.ts'
+import { type BatchEnvironment, type BatchFailure, BatchRun, type Verdict } from './batch-run.ts'
+import {
+  afterCrash,
+  type CrashRecord,
+  crashesOf,
+  isQuarantined,
+  mayHaveCrashed,
+  NO_CRASHES,
+  parseCrashRecord,
+  withSuspect,
+} from './crash-record.ts'
+import { EVENTS_MAX, type GroupLink } from './group-link.ts'
 import { stoppedHolder } from './holder.ts'
 import { Lease } from './lease.ts'
+import type { LeaseGuard } from './lease-guard.ts'
 import { Pause } from './pause.ts'
 
 /** So that not more comes again after a crash, or what was read at once beside, where the store is slow to acknowledge. */
@@ -17,11 +27,13 @@ const UNACKNOWLEDGED_MAX = 1_000
 export interface PartitionEnvironment extends BatchEnvironment {
   readonly consumer: string
   readonly link: GroupLink
-  readonly timers: Timers
+  readonly guard: LeaseGuard
   /** Makes a dead letter of an event; rejects where it could not. */
   readonly bury: (event: StoredEvent, failure: BatchFailure) => Promise<void>
   readonly onStopped: (failure: BatchFailure) => void
   readonly onMissed: (partition: number, events: number) => void
+  /** The previous consumer of the partition crashed or lost its lease, with the events after `offset` unacknowledged. */
+  readonly onCrashed: (partition: number, offset: number) => void
   readonly onLost: (partition: number) => void
   /** Somebody has dropped the group, which must not begin anew by itself. */
   readonly onDropped: () => void
@@ -46,6 +58,9 @@ export class PartitionRun {
   private missed = 0
   private batch: BatchRun | null = null
   private isEnding = false
+  private crashes: CrashRecord = NO_CRASHES
+  /** The crash record that came with the lease; null: this run has replaced it with its own. */
+  private inherited: CrashRecord | null = null
 
   constructor(partition: number, env: PartitionEnvironment) {
     this.partition = partition
@@ -63,6 +78,7 @@ export class PartitionRun {
   /** Begins nothing more, and gives the partition back when its handler has ended. */
   end(): void {
     this.isEnding = true
+    this.batch?.cancel()
     this.pause.end()
   }
 
@@ -94,9 +110,37 @@ export class PartitionRun {
       if (!this.isEnding) await this.pause.take(pollMs)
       return
     }
+    await this.countCrash(lease)
     if (this.buffer.length === 0) await this.fill(lease)
-    if (this.buffer.length > 0) await this.deliver(lease, this.buffer.slice(0, batch))
+    const [next] = this.buffer
+    if (next !== undefined)
+      await this.deliver(lease, this.buffer.slice(0, isQuarantined(this.crashes, next.offset) ? 1 : batch))
     else if (!this.isOver(lease)) await this.pause.take(pollMs, true)
+  }
+
+  /** Runs once for each lease, before the first event: counts a crash of the previous holder, and records the new one. */
+  private async countCrash(lease: Lease): Promise<void> {
+    const { inherited, partition } = this
+    if (inherited === null) return
+    let record = inherited
+    // A run that finds its own record has only lost its lease for a while.
+    if (inherited.heldBy !== null && inherited.heldBy !== this.crashes.heldBy) {
+      const { link, settings, onCrashed } = this.env
+      const { first = 1, end = 0 } = (await link.read({ partition, after: Number.MAX_SAFE_INTEGER - 1 })) ?? {}
+      const offset = Math.max(lease.grant.offset, first - 1)
+      const aheadMax = UNACKNOWLEDGED_MAX + EVENTS_MAX
+      record = afterCrash(inherited, { offset, end, batchSize: settings.batch, aheadMax })
+      if (offset < end) onCrashed(partition, offset)
+    } else if (record.suspect !== null) record = withSuspect(record, record.suspect.offset, false)
+    await this.record(lease, { ...record, heldBy: lease.grant.epoch })
+    this.inherited = null
+  }
+
+  private async record(lease: Lease, record: CrashRecord): Promise<void> {
+    const { partition, epoch } = lease.grant
+    const outcome = await this.env.link.changeOne({ kind: 'record', partition, epoch, text: JSON.stringify(record) })
+    if (outcome === 'done') this.crashes = record
+    else lease.lose()
   }
 
   private isOver(lease: Lease): boolean {
@@ -114,7 +158,7 @@ export class PartitionRun {
 
   /** null: another consumer has it. */
   private async hold(holder: string): Promise<Lease | null> {
-    const { link, settings, clock, onError } = this.env
+    const { link, settings, clock, guard, onError } = this.env
     const { partition } = this
     const { leaseMs, from } = settings
     const until = clock.monotonic() + leaseMs
@@ -122,7 +166,8 @@ export class PartitionRun {
     const before = this.lease === null ? [] : [{ kind: 'free', partition, epoch: this.lease.grant.epoch } as const]
     const changes = [...before, { kind: 'hold', partition, holder, leaseMs, epoch: null, from } as const]
     const { outcomes, positions } = await link.change(changes)
-    const { offset, epoch } = positions[partition] ?? {}
+    this.lease?.unguard()
+    const { offset, epoch, crashRecord } = positions[partition] ?? {}
     const isHeld = outcomes.at(-1) === 'done' && offset !== undefined && epoch !== undefined
     if (!isHeld && outcomes.at(-1) !== 'held')
       throw new HoldfastError('INVALID_STATE', `the stream ${link.stream} is not there any more`)
@@ -134,8 +179,9 @@ export class PartitionRun {
     this.readTo = offset
     this.ahead = null
     this.missed = 0
+    this.inherited = parseCrashRecord(crashRecord)
     const grant = { partition, epoch, holder, leaseMs, until, offset }
-    this.lease = new Lease(grant, { link, onError, onLost: (lease) => this.lost(lease) })
+    this.lease = new Lease(grant, { link, board: guard.board, onError, onLost: (lease) => this.lost(lease) })
     return this.lease
   }
 
@@ -190,7 +236,8 @@ export class PartitionRun {
 
   /** All of these are done with, one way or the other, or the lease or this run is over. */
   private async deliver(lease: Lease, events: readonly StoredEvent[]): Promise<void> {
-    const verdict = await this.handle(lease, events)
+    const first = events[0]?.offset ?? 0
+    const verdict = this.crashLoopAt(first) ?? (await this.handle(lease, events))
     if (lease.isLost || verdict === 'interrupted') return
     if (verdict !== 'done') {
       if (!this.env.settings.skipsPoison) return this.standStill(verdict)
@@ -203,15 +250,31 @@ export class PartitionRun {
     this.buffer.splice(0, events.length)
     this.missed = 0
     lease.acknowledge(events.at(-1)?.offset ?? 0)
+    // The stored offset then shows which batch was running, should the process crash again.
+    if (mayHaveCrashed(this.crashes, first)) await lease.flush()
   }
 
-  private async handle(lease: Lease, events: readonly StoredEvent[]) {
+  /** The final failure of an event that has reached `maxCrashes`; null: the event may run. */
+  private crashLoopAt(offset: number): BatchFailure | null {
+    const attempt = crashesOf(this.crashes, offset)
+    if (attempt < this.env.settings.maxCrashes) return null
+    const message = `the consumer crashed or lost its lease ${attempt} times at this event, the last time while no other event ran`
+    const failure = { code: 'CRASH_LOOP', message }
+    return { partition: this.partition, first: offset, last: offset, attempt, failure, retryInMs: null }
+  }
+
+  private async handle(lease: Lease, events: readonly StoredEvent[]): Promise<Verdict> {
     const { partition, missed } = this
+    const offset = events[0]?.offset ?? 0
+    const recordRunning = (isRunning: boolean): Promise<void> =>
+      this.record(lease, withSuspect(this.crashes, offset, isRunning))
     this.batch = new BatchRun(this.env, {
       ...{ events, partition, missed, epoch: lease.grant.epoch },
       pause: (ms) => this.pause.take(ms),
       isOver: () => this.isOver(lease),
       isStillHeld: () => this.isStillHeld(lease),
+      limitLease: (until) => lease.limit(until),
+      recordRunning: isQuarantined(this.crashes, offset) ? recordRunning : null,
     })
     try {
       return await this.batch.run()
@@ -223,6 +286,8 @@ export class PartitionRun {
   /** A process that stood still for longer than its lease asks before it begins anything. */
   private async isStillHeld(lease: Lease): Promise<boolean> {
     const now = this.env.clock.monotonic()
+    // Synchronous handlers can follow each other without a timer firing in between. `maxBlocked` applies to each.
+    this.env.guard.board?.beat(now)
     if (lease.isOverAt(now) && !lease.isLost) lease.renewed(await this.env.link.changeOne(lease.renewal), now)
     return !this.isOver(lease)
   }
@@ -233,6 +298,9 @@ export class PartitionRun {
     if (this.lease === null) return
     const stopped = await this.hold(stoppedHolder(this.env.consumer))
     if (stopped === null) return
+    // Nothing runs here from now on, so the end of this process does not count against the partition.
+    await this.record(stopped, { ...(this.inherited ?? NO_CRASHES), heldBy: null })
+    this.inherited = null
     this.env.onStopped(failure)
     while (!this.isOver(stopped)) await this.pause.take(this.env.settings.leaseMs)
   }
@@ -240,8 +308,13 @@ export class PartitionRun {
   private async giveBack(): Promise<void> {
     const { lease, partition } = this
     if (lease === null) return
+    const { epoch } = lease.grant
     await lease.flush()
-    await this.env.link.changeOne({ kind: 'free', partition, epoch: lease.grant.epoch })
+    lease.unguard()
+    const text = this.crashes.crashes === 0 ? null : JSON.stringify({ ...this.crashes, heldBy: null })
+    // An inherited record stays as it is, so that the next consumer counts the crash.
+    const released = this.inherited === null ? [{ kind: 'record', partition, epoch, text } as const] : []
+    await this.env.link.change([...released, { kind: 'free', partition, epoch }])
     this.lease = null
   }
 }

@@ -14,6 +14,8 @@ export interface LeaseTerms {
   readonly paceMs: number
   /** How long the main loop may stand still before its leases are given up; 0: nobody stands in for it. */
   readonly maxBlockedMs: number
+  /** Set if the leases are on stream partitions of this consumer group. Absent for job leases. */
+  readonly group?: { readonly stream: string; readonly group: string }
 }
 
 /** Renewals by the main loop in the life of a lease. */

@@ -4,15 +4,18 @@
  * After a gap in its own time (a stopped process, a suspended machine) it looks first, whatever else waits.
  */
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
-import type { Reply, Request } from '../protocol/index.ts'
+import type { LeaseRef, Reply, Request } from '../protocol/index.ts'
 import { LeasePage, type NotedLease } from './lease-board.ts'
 import { isAfterGap, isGivenUp, type LeaseTerms, lookEveryMs, needsStandIn, retryAfterMs } from './lease-policy.ts'
+import { type RenewPartitions, toRenewal } from './partition-leases.ts'
 
 export interface StandInOptions {
   readonly clock: Pick<Clock, 'monotonic'>
   readonly timers: Timers
   /** Rejects when it is not known to be done; it is tried again. */
   readonly renew: (request: Request<'lease.renew'>, scope: number) => Promise<Reply<'lease.renew'>>
+  /** The same for the partitions of consumers. A host without it renews job leases only. */
+  readonly renewPartitions?: RenewPartitions
 }
 
 interface Watched {
@@ -84,20 +87,18 @@ export class LeaseStandIn {
   }
 
   private look(watched: Watched): void {
-    const { clock, renew } = this.options
-    const now = clock.monotonic()
+    const now = this.options.clock.monotonic()
     watched.lookedAt = now
     const due = dueOf(watched, now)
     if (watched.isRenewing || due.length === 0) return
     watched.isRenewing = true
     const leases = due.map(({ lease: { id, token } }) => ({ id, token }))
-    renew({ leases, leaseMs: watched.terms.leaseMs }, watched.scope).then(
-      ({ outcomes }) => {
+    this.renew(leases, watched).then(
+      (renewed) => {
         watched.isRenewing = false
         due.forEach((each, index) => {
-          const outcome = outcomes[index]
           // What the main loop has to know of it, its own renewal will tell it.
-          if (outcome === 'renewed' || outcome === 'cancelRequested') each.page.noteRenewed(each.lease, now)
+          if (renewed[index] === true) each.page.noteRenewed(each.lease, now)
           else watched.refused.set(each.place, each.lease.mark)
         })
         watched.pages[0]?.countStandIn()
@@ -107,6 +108,18 @@ export class LeaseStandIn {
         if (this.isWatched(watched)) this.arm(watched, retryAfterMs(watched.terms))
       },
     )
+  }
+
+  /** Returns for each lease whether the store renewed it. */
+  private async renew(leases: readonly LeaseRef[], { terms, scope }: Watched): Promise<readonly boolean[]> {
+    const { renew, renewPartitions } = this.options
+    const { leaseMs, group } = terms
+    if (group === undefined) {
+      const { outcomes } = await renew({ leases, leaseMs }, scope)
+      return outcomes.map((outcome) => outcome === 'renewed' || outcome === 'cancelRequested')
+    }
+    const reply = await renewPartitions?.({ ...group, changes: leases.map((each) => toRenewal(each, leaseMs)) }, scope)
+    return reply?.outcomes.map((outcome) => outcome === 'done') ?? []
   }
 
   private isWatched(watched: Watched): boolean {

@@ -3,10 +3,12 @@ import type { Clock, Timers } from '../../core/clock.ts'
 import type { Random } from '../../core/random.ts'
 import type { ReadLogin } from '../login.ts'
 import type { Reply, Request } from '../protocol/index.ts'
+import type { RenewPartitions } from './partition-leases.ts'
 
 export interface Renewer {
   /** `scope`: as the board of the leases says. */
   renew(request: Request<'lease.renew'>, scope: number): Promise<Reply<'lease.renew'>>
+  readonly renewPartitions: RenewPartitions
   close(): Promise<void>
 }
 

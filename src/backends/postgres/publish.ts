@@ -64,9 +64,9 @@ function* publishNow({ stream, nonce, events }: Publish): Plan<Published> {
 /** Each with its number among those of its partition. */
 function rowsOf(events: readonly NewEvent[]) {
   const counts = new Map<number, number>()
-  return events.map(({ partition, type, key, payload }) => {
+  return events.map(({ partition, type, key, payload, trace = null }) => {
     const nth = (counts.get(partition) ?? 0) + 1
     counts.set(partition, nth)
-    return { partition, nth, type, key, payload }
+    return { partition, nth, type, key, payload, trace }
   })
 }

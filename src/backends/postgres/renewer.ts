@@ -1,6 +1,7 @@
 /** Renews leases of a PostgreSQL store on one connection of its own: what the lease keeper's thread needs of the store. */
 import { Deadlines } from '../../core/deadlines.ts'
 import { RENEWER_OPEN_MS, type Renewer, type RenewerOptions } from '../lease/renewer.ts'
+import { changeGroups } from '../sql/group.ts'
 import { renew } from '../sql/lease.ts'
 import { targetOfPool } from './caller-pool.ts'
 import { linkOver, wiringOf } from './connect.ts'
@@ -37,7 +38,11 @@ export async function openPostgresRenewer(place: PostgresPlace, options: Renewer
   const statements = new Statements(schema)
   // The scope is the number of a namespace.
   const runnerOf = (ns: number): Runner => new Runner(link, statements, ns)
-  return { renew: (request, scope) => runnerOf(scope).run(() => renew(request)), close: () => link.close() }
+  return {
+    renew: (request, scope) => runnerOf(scope).run(() => renew(request)),
+    renewPartitions: (request, scope) => runnerOf(scope).run(() => changeGroups(request)),
+    close: () => link.close(),
+  }
 }
 
 /** null: what leads to the server cannot be said in plain data, or is the caller's pool alone to know. */

@@ -10,6 +10,8 @@ export interface NewEvent {
   /** Events of one key are in one partition; null: whoever published it chose one. */
   readonly key: string | null
   readonly payload: Payload
+  /** The publisher's trace context, as JSON. Absent when the publisher does not trace. */
+  readonly trace?: string
 }
 
 export interface StoredEvent extends NewEvent {
@@ -54,6 +56,8 @@ export interface GroupPosition {
   readonly holder: string | null
   /** For how long, on the store's clock. */
   readonly heldMs: number | null
+  /** The text of the last `record` change. Consumers use it to count crashes; the store does not interpret it. */
+  readonly crashRecord?: string
 }
 
 export interface StreamGroup {
@@ -94,6 +98,7 @@ export type GroupStart = 'start' | 'end'
  * `free`: gives it back, if `epoch` is still the last one.
  * `ack`: all up to `offset` is done. Never moves back. With `epoch` only if that is the last one, whether its time is over or not; with null only while nobody holds the partition.
  * `seek`: moves the group, also back, and takes the partition from whoever holds it: its epoch is not the last one any more.
+ * `record`: stores the crash record, or deletes it if `text` is null. It applies only if `epoch` is the last one. `seek` deletes the record too.
  * `drop`: forgets the group, and whatever its consumers do after that is refused.
  */
 export type GroupChange =
@@ -109,6 +114,7 @@ export type GroupChange =
   | { readonly kind: 'free'; readonly partition: number; readonly epoch: number }
   | { readonly kind: 'ack'; readonly partition: number; readonly offset: number; readonly epoch: number | null }
   | { readonly kind: 'seek'; readonly partition: number; readonly offset: number | GroupStart }
+  | { readonly kind: 'record'; readonly partition: number; readonly epoch: number; readonly text: string | null }
   | { readonly kind: 'drop' }
 
 /**

@@ -1,9 +1,12 @@
 /** Renews leases of a Redis store on connections of its own: what the lease keeper's thread needs of the store. */
 import { RENEWER_OPEN_MS, type Renewer, type RenewerOptions } from '../lease/renewer.ts'
 import { openServers } from './connect.ts'
+import { HeldEpochs } from './held-epochs.ts'
 import { renew } from './lease.ts'
 import type { RedisLocation } from './location.ts'
 import { RedisSession } from './session.ts'
+import { GroupCall } from './stream-group.ts'
+import { StreamRecords } from './stream-record.ts'
 
 /** Plain data. */
 export interface RedisPlace {
@@ -21,5 +24,16 @@ export async function openRedisRenewer(place: RedisPlace, options: RenewerOption
   const opening = { ...options, namespace, warn, openDeadlineMs: RENEWER_OPEN_MS, purpose: 'leases' }
   const servers = await openServers(location, opening)
   const session = new RedisSession(servers, namespace)
-  return { renew: (request) => renew(session, request), close: () => servers.close() }
+  const groups = {
+    session,
+    records: new StreamRecords(session),
+    epochs: new HeldEpochs(),
+    seen: new Map(),
+    timers: options.timers,
+  }
+  return {
+    renew: (request) => renew(session, request),
+    renewPartitions: (request) => new GroupCall(groups, request).take(),
+    close: () => servers.close(),
+  }
 }

@@ -171,7 +171,7 @@ export class GroupCall {
         continue
       }
       const view: PartitionView = readView(reply)
-      const position = positionOf(member, view, view.places[0])
+      const position = positionOf(member, view, view.places)
       const letters = textOf(reply[4]).slice(isAnew ? 1 : 0)
       for (const [at, { change, index }] of sent.entries()) {
         const outcome = meaningOf(OUTCOMES, letters[at])
@@ -202,6 +202,8 @@ function argumentsOf(change: PlacedChange): readonly RedisArgument[] {
       return ['free', change.epoch, '', '']
     case 'ack':
       return ['ack', change.epoch ?? '', change.offset, '']
+    case 'record':
+      return ['record', change.epoch, '', change.text ?? '']
     case 'seek':
       return ['seek', '', change.offset, '']
   }

@@ -27,16 +27,25 @@ export const packEvent = ({ type, key, payload }: NewEvent): readonly RedisArgum
   valueArgument(payload),
 ]
 
+/** The arguments of `stream_publish`. A trace context is sent once for each run of events that share it. */
+export const packEvents = (events: readonly NewEvent[]): readonly RedisArgument[] =>
+  events.flatMap((event, index) =>
+    event.trace === events[index - 1]?.trace ? packEvent(event) : ['', event.trace ?? '', ...packEvent(event)],
+  )
+
+/** The fields of a group in the `positions` hash: its position and its crash record. */
+export const fieldsOf = (group: string): readonly string[] => [group, `${group}\ncrashes`]
+
 /** Digits of a time, in front of what is said of an event. */
 const TIME_LENGTH = 13
 const NEWLINE = 10
 
 function readEvent(entry: RedisReply, partition: number): StoredEvent {
   const [id, fields] = listOf(entry)
-  const [said, value] = listOf(fields)
+  const [said, value, , trace] = listOf(fields)
   const about = bufferOf(said)
   const line = about.indexOf(NEWLINE)
-  return {
+  const event = {
     partition,
     type: about.toString('utf8', TIME_LENGTH + 1, line === -1 ? about.length : line),
     key: line === -1 ? null : about.toString('utf8', line + 1),
@@ -44,6 +53,7 @@ function readEvent(entry: RedisReply, partition: number): StoredEvent {
     offset: Number.parseInt(bufferOf(id).toString('latin1'), 10),
     at: Number(about.toString('latin1', 0, TIME_LENGTH)),
   }
+  return trace === undefined ? event : { ...event, trace: bufferOf(trace).toString() }
 }
 
 export async function eventsAfter(
@@ -78,7 +88,7 @@ export const lookAt = async (session: RedisSession, place: string, groups: reado
 export function positionOf(
   { join, from }: Member,
   { nowMs, first, end }: PartitionView,
-  place: string | null | undefined,
+  [place, record]: readonly (string | null)[],
 ): GroupPosition {
   const [, joined, offset, epoch, until, holder = ''] = /^(\d+) (\d+) (\d+) (\d+) (.*)$/s.exec(place ?? '') ?? []
   if (!(Number(joined) >= join))
@@ -90,6 +100,8 @@ export function positionOf(
     epoch: Number(epoch),
     holder: isHeld ? holder : null,
     heldMs: isHeld ? heldMs : null,
+    // Release 0.2.0 leaves the record behind when it drops a group, so the record names the join that it belongs to.
+    ...(record?.startsWith(`${joined} `) === true && { crashRecord: record.slice(`${joined} `.length) }),
   }
 }
 

@@ -16,7 +16,7 @@ import type { LaneRegistry } from './lane-registry.ts'
 import { listOf, numberOf } from './reply.ts'
 import { type RedisSession, serverTimeMs } from './session.ts'
 import { GroupCall } from './stream-group.ts'
-import { lookAt, packEvent, placeOf, positionOf, readPartition } from './stream-partition.ts'
+import { fieldsOf, lookAt, packEvents, placeOf, positionOf, readPartition } from './stream-partition.ts'
 import { prune } from './stream-prune.ts'
 import { type StreamRecord, StreamRecords } from './stream-record.ts'
 import { together } from './together.ts'
@@ -66,13 +66,13 @@ export class Streams {
 
   private async viewOf(stream: string, record: StreamRecord): Promise<Stream> {
     const { keep, members } = record
-    const names = members.map(({ group }) => group)
+    const names = members.flatMap(({ group }) => fieldsOf(group))
     const views = await Promise.all(
       partitionsOf(record).map((partition) => lookAt(this.session, placeOf(stream, partition), names)),
     )
     const groups = members.map((member, index) => ({
       group: member.group,
-      positions: views.map((view) => positionOf(member, view, view.places[index])),
+      positions: views.map((view) => positionOf(member, view, view.places.slice(2 * index, 2 * index + 2))),
     }))
     return {
       ...{ stream, keep },
@@ -106,7 +106,7 @@ export class Streams {
     { stream, nonce, resend }: Request<'stream.publish'>,
     [partition, events]: readonly [number, readonly NewEvent[]],
   ): Promise<readonly [partition: number, first: number]> {
-    const args = [nonce, resend ? 1 : 0, ...events.flatMap(packEvent)]
+    const args = [nonce, resend ? 1 : 0, ...packEvents(events)]
     const [first, isWaited] = listOf(await this.session.run('stream_publish', placeOf(stream, partition), args))
     if (numberOf(isWaited) === 1) this.onPublished(streamHint(stream))
     return [partition, numberOf(first)]

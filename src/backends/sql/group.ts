@@ -13,10 +13,11 @@ interface GroupRow {
   readonly epoch: number
   readonly holder: string | null
   readonly held_until: number
+  readonly crash_record: string | null
 }
 
-const storedOf = ({ place, epoch, holder, held_until }: GroupRow): StoredPosition => ({
-  ...{ offset: place, epoch, holder, until: held_until },
+const storedOf = ({ place, epoch, holder, held_until, crash_record }: GroupRow): StoredPosition => ({
+  ...{ offset: place, epoch, holder, until: held_until, crashRecord: crash_record },
 })
 
 interface FoundGroup {
@@ -116,9 +117,9 @@ function* changeHeld({ stream, group: name, changes }: GroupRequest): Plan<Group
   return { outcomes, positions: (positions ?? []).map((position) => positionOf(position, now)) }
 }
 
-const rowOf = ({ offset, epoch, holder, until }: StoredPosition, place: Row): Row => ({
+const rowOf = ({ offset, epoch, holder, until, crashRecord }: StoredPosition, place: Row): Row => ({
   ...place,
-  ...{ place: offset, epoch, holder, held_until: until },
+  ...{ place: offset, epoch, holder, held_until: until, crash_record: crashRecord },
 })
 
 export function* prune(request: Request<'stream.prune'>): Plan<Reply<'stream.prune'>> {

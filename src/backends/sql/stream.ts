@@ -69,6 +69,7 @@ type EventRow = readonly [
   first: number,
   last: number,
   waiting: number,
+  trace: string | null,
 ]
 
 export function* readEvents({ reads }: Request<'stream.read'>): Plan<Reply<'stream.read'>> {
@@ -84,12 +85,12 @@ export function* readEvents({ reads }: Request<'stream.read'>): Plan<Reply<'stre
 
 function gather(reads: readonly EventRead[], rows: readonly EventRow[]): readonly (EventsRead | null)[] {
   const parts: ((EventsRead & { readonly events: StoredEvent[] }) | null)[] = reads.map(() => null)
-  for (const [i, offset, at, type, key, payload, first, last] of rows) {
+  for (const [i, offset, at, type, key, payload, first, last, , trace] of rows) {
     if (offset === null) parts[i] = { events: [], first, end: last }
     else {
       const partition = reads[i]?.partition ?? 0
       const event = { partition, type, key, payload: readPayload(payload, `${type} ${offset}`, 'payload'), offset, at }
-      parts[i]?.events.push(event)
+      parts[i]?.events.push(trace === null ? event : { ...event, trace })
     }
   }
   return parts

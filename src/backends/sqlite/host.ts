@@ -70,9 +70,9 @@ export class StoreHost {
   }
 
   /** For the leases of a main loop that cannot ask. Throws while there is no store; the next call opens it. */
-  renew(request: Request<'lease.renew'>): Reply<'lease.renew'> {
+  renew<Type extends 'lease.renew' | 'stream.group'>(type: Type, request: Request<Type>): Reply<Type> {
     if (this.store === null) throw new Error('the store is not open')
-    return this.store.call('lease.renew', request)
+    return this.store.call(type, request)
   }
 
   /** Says so when another connection has committed since the last look. */

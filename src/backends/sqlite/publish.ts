@@ -26,7 +26,14 @@ export function* append(stream_id: number, events: readonly NewEvent[]): Plan<Fi
     firsts.set(partition, before + 1)
     yield* change(
       'event_add',
-      some.map(({ type, key, payload }, index) => ({ part, place: before + 1 + index, type, key, payload })),
+      some.map(({ type, key, payload, trace = null }, index) => ({
+        part,
+        place: before + 1 + index,
+        type,
+        key,
+        payload,
+        trace,
+      })),
     )
   }
   return firsts

@@ -60,7 +60,7 @@ export class SqliteTransactional implements TransactionalEnqueue {
     const scope = yield* this.scope()
     const placed: TransactionalPublished[] = []
     for (const event of events) {
-      const place = firstValue(yield* run('event_write', { ...event, ...scope }))
+      const place = firstValue(yield* run('event_write', { trace: null, ...event, ...scope }))
       if (place === undefined) return null
       placed.push(readPlaced(String(place)))
     }

@@ -1,15 +1,18 @@
 --! keys: meta events positions
 --! args: group join seen from ...4
 --! flags: allow-oom
---! returns: now, last and first offset as stream_look, where the group is, a letter for each change: d done, h held, l lost, b beyond; or the join alone that is there in place of this one
+--! returns: now, last and first offset as stream_look, where the group is and its crash record, a letter for each change: d done, h held, l lost, b beyond; or the join alone that is there in place of this one
 -- Changes where a group is in a partition, in order: kind, epoch, number and holder. Where it is: `join offset epoch until holder`.
 -- With `from` a group that is not there yet joins before that, and takes over the place of a later join if the caller has `seen` that and found it nowhere else:
 -- the namespace has lost it. It is never behind the end, should events have been lost.
+-- The crash record is a field of its own, `join text`, so that release 0.2.0 neither reads nor overwrites it.
 --@include now
 local state = redis.call('HMGET', meta, 'end', 'joins')
 local last = tonumber(state[1] or 0)
 local start = last - redis.call('XLEN', events)
-local text = redis.call('HGET', positions, group)
+local record_field = group .. '\ncrashes'
+local text, stored_record = unpack(redis.call('HMGET', positions, group, record_field))
+local record = stored_record
 local joined, offset, epoch, held_until, holder = string.match(text or '', '^(%d+) (%d+) (%d+) (%d+) (.*)$')
 if joined ~= join then
   local is_later = tonumber(joined or 0) > tonumber(join)
@@ -32,7 +35,7 @@ end
 local function seek(to)
   to = to == 'start' and start or to == 'end' and last or tonumber(to)
   if to < 0 or to > last then return 'b' end
-  offset, epoch, holder = to, next_epoch(), ''
+  offset, epoch, holder, record = to, next_epoch(), '', false
   return 'd'
 end
 
@@ -42,6 +45,10 @@ local function change(kind, known, number, who)
   if known ~= '' and tonumber(known) ~= epoch then return 'l' end
   if kind == 'free' then
     holder = ''
+    return 'd'
+  end
+  if kind == 'record' then
+    record = who ~= '' and join .. ' ' .. who
     return 'd'
   end
   if known == '' and holder ~= '' and held_until > now then return 'h' end
@@ -54,5 +61,7 @@ local letters = ''
 for at = args_read + 1, #ARGV, 4 do letters = letters .. change(unpack(ARGV, at, at + 3)) end
 local where = string.format('%s %.0f %.0f %.0f %s', join, offset, epoch, held_until, holder)
 if where ~= text then redis.call('HSET', positions, group, where) end
+if record and record ~= stored_record then redis.call('HSET', positions, record_field, record) end
+if stored_record and not record then redis.call('HDEL', positions, record_field) end
 if tonumber(join) > tonumber(state[2] or 0) then redis.call('HSET', meta, 'joins', join) end
-return { now_text, last, start + 1, { where }, letters }
+return { now_text, last, start + 1, { where, record }, letters }

@@ -5,4 +5,4 @@
 -- Forgets where a group is in a partition, unless it has joined again after `join`.
 local joined = string.match(redis.call('HGET', positions, group) or '', '^%d+')
 if not joined or tonumber(joined) > tonumber(join) then return 0 end
-return redis.call('HDEL', positions, group)
+return math.min(1, redis.call('HDEL', positions, group, group .. '\ncrashes'))

@@ -3,6 +3,7 @@
 --! returns: offset of the first event, 1 while somebody waits for events
 -- Appends events to a partition, each with what is said of it and its payload. What was sent before by this nonce is told and not stored again.
 -- Nonces of a minute are together, in one of two hashes in turn.
+-- A pair whose first argument is empty is not an event: it sets the trace context of the events that follow.
 --@include now
 --@include permit
 local minute = math.floor(now / 60000)
@@ -18,10 +19,19 @@ local is_waited = tonumber(state[3] or 0) > now
 permit(meta, { 'HSET', 'PEXPIRE', 'UNLINK' }, is_first and 3 or 1)
 if not is_first then redis.call('HLEN', hash) end
 
-local offset = first - 1
+local offset, trace = first - 1, ''
 for at = args_read + 1, #ARGV, 2 do
-  offset = offset + 1
-  redis.call('XADD', events, offset .. '-0', now_text .. ' ' .. ARGV[at], ARGV[at + 1])
+  if ARGV[at] == '' then
+    trace = ARGV[at + 1]
+  else
+    offset = offset + 1
+    local id, about = offset .. '-0', now_text .. ' ' .. ARGV[at]
+    if trace == '' then
+      redis.call('XADD', events, id, about, ARGV[at + 1])
+    else
+      redis.call('XADD', events, id, about, ARGV[at + 1], 'trace', trace)
+    end
+  end
 end
 redis.call('HSET', meta, 'end', offset, 'minute', minute)
 if is_first then redis.call('UNLINK', hash) end

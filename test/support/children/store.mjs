@@ -33,6 +33,24 @@ export const connect = async (onCall) => {
   return connectWith({ ...platform, timers: systemTimers, backend, options: { namespace, ...more } })
 }
 
+/** Connects, and also returns a function that resolves once the lease thread has opened its connection. */
+export async function connectWithLeaseThread() {
+  const backend = await openRaw()
+  const { keepLeases } = backend
+  let keeping = null
+  backend.keepLeases = (terms) => {
+    keeping = keepLeases.call(backend, terms)
+    return keeping
+  }
+  const threadReady = async () => {
+    while (keeping?.isReady === false) await new Promise((resolve) => setTimeout(resolve, 10))
+  }
+  return {
+    hf: connectWith({ ...platform, timers: systemTimers, backend, options: { namespace, ...more } }),
+    threadReady,
+  }
+}
+
 export const say = (...words) => process.stdout.write(`${words.join(' ')}\n`)
 
 const heard = new Set()

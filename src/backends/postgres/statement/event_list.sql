@@ -10,11 +10,13 @@ WITH part AS MATERIALIZED (
 --@include stream_by_name
 --@include part_of_stream
 )
-SELECT i, NULL::bigint AS place, NULL::bigint AS at, NULL::text AS type, NULL::text AS key, NULL::text AS payload, first, last, waiting FROM part
+SELECT i, NULL::bigint AS place, NULL::bigint AS at, NULL::text AS type, NULL::text AS key, NULL::text AS payload, first, last, waiting,
+  NULL::text AS trace
+FROM part
 UNION ALL
 SELECT part.i, event.place, event.at, event.type, event.key,
   CASE WHEN event.payload_bytes IS NULL THEN event.payload ELSE E'\\x' || encode(event.payload_bytes, 'hex') END,
-  NULL::bigint, NULL::bigint, NULL::integer
+  NULL::bigint, NULL::bigint, NULL::integer, event.trace
 FROM part CROSS JOIN LATERAL (
   SELECT kept.*, sum(kept.size) OVER (ORDER BY kept.place ROWS UNBOUNDED PRECEDING) AS load
   FROM (

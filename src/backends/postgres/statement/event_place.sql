@@ -18,8 +18,8 @@ gone AS (
   DELETE FROM holdfast.event_waiting AS waiting USING numbered WHERE waiting.part = ANY (ARRAY[numbered.part]) AND waiting.seq = numbered.seq
 ),
 added AS (
-  INSERT INTO holdfast.event (place, at, part, type, key, payload, payload_bytes)
-  SELECT last + nth, at, part, type, key, payload, payload_bytes FROM numbered
+  INSERT INTO holdfast.event (place, at, part, type, key, payload, payload_bytes, trace)
+  SELECT last + nth, at, part, type, key, payload, payload_bytes, trace FROM numbered
 ),
 moved AS (
   UPDATE holdfast.part AS part SET last = part.last + counts.events FROM counts WHERE part.part = ANY (ARRAY[counts.part])

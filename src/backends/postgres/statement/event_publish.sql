@@ -1,9 +1,10 @@
 -- Tells the last offset before those that were given in each partition. Nothing is written where one of them is not there, nor, unless it is forced,
 -- where something waits for an offset that was committed before. The counters are locked in one order, and the time is read after that.
 --! args: stream text, nonce text, force integer
---! rows: partition integer, nth integer, type text, key text, payload value
+--! rows: partition integer, nth integer, type text, key text, payload value, trace text
 WITH input AS MATERIALIZED (
-  SELECT * FROM unnest($5::integer[], $6::integer[], $7::text[], $8::text[], $9::text[]) AS input (partition, nth, type, key, payload)
+  SELECT * FROM unnest($5::integer[], $6::integer[], $7::text[], $8::text[], $9::text[], $10::text[])
+    AS input (partition, nth, type, key, payload, trace)
 ),
 wanted AS MATERIALIZED (
   SELECT part.part, part.partition, part.stream_id, counts.events,
@@ -26,10 +27,10 @@ taken AS (
     floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS at
 ),
 added AS (
-  INSERT INTO holdfast.event (place, at, part, type, key, payload, payload_bytes)
+  INSERT INTO holdfast.event (place, at, part, type, key, payload, payload_bytes, trace)
   SELECT taken.before + input.nth, taken.at, taken.part, input.type, input.key,
     CASE WHEN left(input.payload, 2) <> E'\\x' THEN input.payload END,
-    CASE WHEN left(input.payload, 2) = E'\\x' THEN decode(substr(input.payload, 3), 'hex') END
+    CASE WHEN left(input.payload, 2) = E'\\x' THEN decode(substr(input.payload, 3), 'hex') END, input.trace
   FROM input JOIN taken ON taken.partition = input.partition
 ),
 noted AS (

@@ -1,5 +1,5 @@
 --! rows: stream text, name text
-SELECT place.stream_id, place.name, place.partition, place.place, place.epoch, place.holder, place.held_until,
+SELECT place.stream_id, place.name, place.partition, place.place, place.epoch, place.holder, place.held_until, place.crash_record,
   floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
 FROM unnest($2::text[], $3::text[]) AS input (stream, name)
 --@include stream_by_name

@@ -1,2 +1,2 @@
---! bind: part, place, now, type, key, payload
-INSERT INTO holdfast_event (seq, at, type, key, payload) VALUES ((? << 40) | ?, ?, ?, ?, ?)
+--! bind: part, place, now, type, key, payload, trace
+INSERT INTO holdfast_event (seq, at, type, key, payload, trace) VALUES ((? << 40) | ?, ?, ?, ?, ?, ?)

@@ -6,10 +6,10 @@ WITH part AS MATERIALIZED (
   FROM holdfast_stream AS stream JOIN holdfast_part AS part ON part.stream_id = stream.stream_id
   WHERE stream.ns = :ns AND stream.stream = :stream AND part.partition = :partition
 )
-SELECT :i AS i, NULL AS place, NULL AS at, NULL AS type, NULL AS key, NULL AS payload, first, last, 0 AS waiting FROM part
+SELECT :i AS i, NULL AS place, NULL AS at, NULL AS type, NULL AS key, NULL AS payload, first, last, 0 AS waiting, NULL AS trace FROM part
 UNION ALL
 SELECT * FROM (
-  SELECT :i, seq & 1099511627775, at, type, key, payload, NULL, NULL, NULL FROM holdfast_event
+  SELECT :i, seq & 1099511627775, at, type, key, payload, NULL, NULL, NULL, trace FROM holdfast_event
   WHERE seq > (SELECT seq FROM part) AND seq <= (SELECT base | last FROM part) AND (:bytes IS NULL OR (
     SELECT total(octet_length(payload)) FROM (
       SELECT payload FROM holdfast_event

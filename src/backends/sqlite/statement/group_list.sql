@@ -1,1 +1,1 @@
-SELECT stream_id, name, partition, place, epoch, holder, held_until FROM holdfast_stream_group WHERE stream_id = :stream_id ORDER BY name, partition
+SELECT stream_id, name, partition, place, epoch, holder, held_until, crash_record FROM holdfast_stream_group WHERE stream_id = :stream_id ORDER BY name, partition
