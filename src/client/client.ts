@@ -133,7 +133,7 @@ export interface Holdfast
   replay(id: JobId, options?: ReplayOptions): Promise<JobHandle>
   /** Makes a scheduled or retrying job ready now. Rejects with JOB_NOT_FOUND or INVALID_STATE. */
   retryNow(id: JobId): Promise<void>
-  /** Nothing is claimed from the lane until `resume`; what runs goes on. Who looks at the lane is told `by` whom and for which `reason`. */
+  /** Pauses a queue until `resume`. Running jobs continue. No further job starts in this process; other processes may start jobs that they had already claimed. */
   pause(lane: string, options?: PauseOptions): Promise<void>
   /** Ends a pause. */
   resume(lane: string): Promise<void>

@@ -20,7 +20,7 @@ export interface PartitionInfo {
   readonly depth: number
   /** The job that runs, or is the next to run; null: there is none. */
   readonly head: { readonly id: JobId; readonly state: JobState; readonly ageMs: number } | null
-  /** Who was granted the head, else the worker that will be; null: no live worker takes the topic. */
+  /** The worker that claimed the head, or else the worker that gets the first chance to. Null if the topic has no live worker. */
   readonly owner: string | null
   /** Of the lease of the head; null: nobody was granted it yet. */
   readonly epoch: number | null
