@@ -56,6 +56,7 @@ export class StepWaits {
   readonly #open = new Map<OpenWait, Entry>()
   #looking: TimerHandle = null
   #isListening = false
+  #signalsChecked = 0
 
   constructor(memory: StepMemory, onChange: () => void) {
     this.#memory = memory
@@ -108,6 +109,9 @@ export class StepWaits {
   async #read(): Promise<void> {
     // If the attempt is over, or the store will not answer, the next call reports it.
     await this.#memory.look().catch(() => undefined)
+    // Thousands of waits may expire together, and each of them reads. Only a new signal can end the others.
+    if (this.#memory.signalled === this.#signalsChecked) return
+    this.#signalsChecked = this.#memory.signalled
     if (this.list.some((wait) => this.#canEnd(wait))) void this.#decide()
   }
 
