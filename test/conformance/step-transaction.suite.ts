@@ -61,6 +61,18 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
       return
     }
 
+    it('a signal that is already stored wins a race against the next transaction', async () => {
+      const hf = await harness().connect()
+      const { output } = await run(async (context) => {
+        await hf.signal(context.jobId, 'stop', 'stopped')
+        const stop = context.waitFor('stop', { timeout: '1d' })
+        await context.step('prepare', () => 1)
+        const booking = context.transaction('book', () => 'booked')
+        return [await Promise.race([booking, stop]), await booking]
+      })
+      expect(output).toEqual(['stopped', 'booked'])
+    })
+
     const rowsOf = async (id: string): Promise<number> =>
       ((await books.bookings(harness().store.url)) as string[]).filter((each) => each === id).length
 

@@ -47,3 +47,20 @@ it('forgets such an abort when told to', async () => {
   await received()
   expect(link.begin(5, null).signal.aborted).toBe(false)
 })
+
+it('does not count waits of finished attempts against the limit of open calls', async () => {
+  const silent = new MainLink({ postMessage: () => undefined, on: () => undefined, unref: () => undefined }, null)
+  const errors: unknown[] = []
+  for (let task = 0; task <= 10_000; task += 1) {
+    const scope = silent.begin(task, null)
+    const wait = silent.call(
+      scope,
+      (call) => ({ type: 'awaited', task, call, wait: 1 }),
+      () => undefined,
+    )
+    wait.catch((error) => errors.push(error))
+    silent.end(scope)
+  }
+  await new Promise(setImmediate)
+  expect(errors).toEqual([])
+})
