@@ -3,6 +3,8 @@
  * is waiting for it. Otherwise the signal would be consumed and never read.
  */
 import { AsyncLocalStorage } from 'node:async_hooks'
+import { invalidArgument } from './errors.ts'
+import { misuse } from './step-misuse.ts'
 
 /** `none`: not awaited yet. `racing`: awaited only in races that are undecided. `lost`: awaited only in races that are decided. */
 export const INTERESTS = ['none', 'lost', 'racing', 'awaited'] as const
@@ -201,7 +203,7 @@ export class Awaited<T> extends Promise<T> {
 }
 
 /** Settles like the first branch that settles. Whatever the other branches await, now or later, counts as lost. */
-export function raceBranches(runs: readonly (() => unknown)[]): Promise<unknown> {
+function raceBranches(runs: readonly (() => unknown)[]): Promise<unknown> {
   const outer = branches.getStore() ?? []
   const contests: Contest[] = []
   const outcomes = runs.map((run) => {
@@ -214,4 +216,18 @@ export function raceBranches(runs: readonly (() => unknown)[]): Promise<unknown>
       })
   })
   return Promise.race(outcomes)
+}
+
+const RACE_EXAMPLE = "ctx.race([() => ctx.waitFor('paid', { timeout: '7d' }), () => ctx.sleep('pause', '1d')])"
+
+/** `ctx.race`. It keeps no state of its own, so inline handlers and threads share it. */
+export function race(runs: unknown): Promise<never> {
+  const isValid = Array.isArray(runs) && runs.length > 0 && [...runs].every((run) => typeof run === 'function')
+  const problem = `expected an array of one or more functions, such as ${RACE_EXAMPLE}`
+  const outcome = isValid
+    ? raceBranches(runs)
+    : Promise.reject(misuse('race', null, invalidArgument('branches', problem)))
+  // As with the other calls of `ctx`, a forgotten `await` must not end the process.
+  outcome.catch(() => undefined)
+  return outcome as Promise<never>
 }

@@ -5,9 +5,9 @@
 
 import { encodeValue } from '../../backends/codec.ts'
 import type { EnqueueOptions, InlineHandler, JobContext, JobContract, JobLogger } from '../../contract/contract.ts'
+import { race } from '../../core/awaited.ts'
 import type { JobId } from '../../core/job.ts'
 import { originOf, ownMetadata } from '../../core/origin.ts'
-import { race } from '../../core/race.ts'
 import { requireFunction } from '../../core/step-misuse.ts'
 import { commitStep } from '../../transactions/step-commit.ts'
 import { expectedAttempts, storedFrom } from './attempt.ts'
