@@ -3,6 +3,7 @@
  * and what is deeper is told as it was last counted. That is counted anew meanwhile, for a twentieth of the time at most.
  */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
+import { dueCount } from '../backends/due-counts.ts'
 import type { LaneStats } from '../backends/protocol/index.ts'
 import type { Clock } from '../core/clock.ts'
 import { JOB_STATES } from '../core/job.ts'
@@ -53,7 +54,7 @@ class Poll {
     const ageMs = this.#clock.monotonic() - last.at
     if (ageMs >= KEPT_MS) return this.#countDeep()
     const near = await this.#count(NEAR)
-    if (!near.some(({ counts }) => Object.values(counts).includes(NEAR + 1))) return near
+    if (!near.some((stats) => [...Object.values(stats.counts), dueCount(stats)].includes(NEAR + 1))) return near
     const lanes = filledIn(near, last.lanes)
     if (lanes === null) return this.#countDeep()
     if (ageMs >= SHARE * last.tookMs && !this.#isRenewing) void this.#renew()
@@ -79,12 +80,18 @@ class Poll {
 
 /** null: something has become deep since, or all that is deep is soon counted. */
 function filledIn(near: Lanes, deep: Lanes): Lanes | null {
-  const known = new Map(deep.map(({ lane, counts }) => [lane, counts]))
+  const known = new Map(deep.map((stats) => [stats.lane, stats]))
   const lanes = near.map((stats) => ({ ...stats, counts: { ...stats.counts } }))
   let jobs = 0
-  for (const { lane, counts } of lanes) {
+  for (const stats of lanes) {
+    const { lane, counts } = stats
+    if (dueCount(stats) === NEAR + 1) {
+      const due = known.get(lane)?.due
+      if (due === undefined || dueCount({ due }) <= NEAR) return null
+      stats.due = due
+    }
     for (const state of JOB_STATES.filter((each) => counts[each] === NEAR + 1)) {
-      counts[state] = known.get(lane)?.[state] ?? 0
+      counts[state] = known.get(lane)?.counts[state] ?? 0
       if (counts[state] <= NEAR) return null
       jobs += counts[state]
     }

@@ -1,10 +1,12 @@
 /** What a client does with lanes and the store as a whole: policies, counts, health, maintenance. */
 import { recallJobs } from '../actors/dispatch/recall.ts'
+
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { Keeper } from '../actors/lease/lease-keepers.ts'
 import type { LinkNews } from '../actors/lease/link-news.ts'
 import { type MaintainResult, maintainStore, reapExpired } from '../actors/lease/reaper.ts'
 import type { Capabilities } from '../backends/capabilities.ts'
+import { dueCount } from '../backends/due-counts.ts'
 import { NO_LIMITS } from '../backends/limits.ts'
 import type { LanePolicy, LaneStats } from '../backends/protocol/index.ts'
 import {
@@ -28,7 +30,7 @@ export interface Stats {
   readonly counts: Readonly<Record<JobState, number>>
   /** Jobs in all states that are kept. */
   readonly total: number
-  /** Jobs that could run now and wait. */
+  /** Jobs that could run now: queued jobs, plus delayed jobs and retries that are due. */
   readonly ready: number
   readonly oldestReadyMs: number | null
   readonly lanes: readonly LaneStats[]
@@ -162,7 +164,7 @@ export class StoreOperations {
     return {
       counts,
       total: JOB_STATES.reduce((sum, state) => sum + counts[state], 0),
-      ready: counts.queued,
+      ready: reply.lanes.reduce((sum, each) => sum + dueCount(each), counts.queued),
       oldestReadyMs: ages.length === 0 ? null : Math.max(...ages),
       lanes: reply.lanes,
     }

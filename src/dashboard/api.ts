@@ -122,6 +122,8 @@ export interface Overview extends Answer {
 export interface LaneRow {
   readonly lane: string
   readonly counts: Counts
+  /** Queued jobs, plus delayed jobs and retries that are due. */
+  readonly ready: Count
   readonly oldestReadyMs: LaneStats['oldestReadyMs']
   readonly policy: LanePolicy
   /** Live workers that take its jobs, and their slots. */

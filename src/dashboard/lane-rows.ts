@@ -1,4 +1,5 @@
 /** What is known of each lane, put together from the looks of the board. Pure. */
+import { dueCount } from '../backends/due-counts.ts'
 import { NO_LIMITS } from '../backends/limits.ts'
 import type { LanePolicy, LaneStats, SeriesBucket } from '../backends/protocol/index.ts'
 import { JOB_STATES } from '../core/job.ts'
@@ -63,8 +64,10 @@ function rowOf(stats: CountedLane, situation: Situation, own: readonly SeriesBuc
   const policy = policyOf(policies, stats)
   const growth = growthOf(lane)
   const counts = countsOf([stats])
+  const due = countOf(dueCount(stats), stats.atMost)
+  const ready = { count: counts.queued.count + due.count, isMore: counts.queued.isMore || due.isMore }
   return {
-    ...{ lane, counts, oldestReadyMs, policy, perSecond },
+    ...{ lane, counts, ready, oldestReadyMs, policy, perSecond },
     workers: taking.length,
     slots: taking.reduce((sum, { concurrency }) => sum + concurrency, 0),
     isCrowdedOut:
@@ -72,7 +75,7 @@ function rowOf(stats: CountedLane, situation: Situation, own: readonly SeriesBuc
       (oldestReadyMs ?? 0) >= CROWDED_MS &&
       counts.running.count === 0 &&
       taking.every(({ running, concurrency }) => running >= concurrency),
-    doneInMs: policy.paused ? null : doneIn(counts.queued, growth, perSecond),
+    doneInMs: policy.paused ? null : doneIn(ready, growth, perSecond),
     growth: growth === null ? null : rounded(growth),
     lastHour: endedAt({
       buckets: own,
@@ -89,8 +92,8 @@ function doneIn({ count, isMore }: Count, growth: number | null, perSecond: numb
   return isMore || pace === null || pace <= 0 ? null : Math.round((count * 1_000) / pace)
 }
 
-function needOf({ counts, policy, workers, growth }: LaneRow): number {
-  if (counts.queued.count === 0) return 3
+function needOf({ ready, policy, workers, growth }: LaneRow): number {
+  if (ready.count === 0) return 3
   if (policy.paused) return 0
   if (workers === 0) return 1
   return growth !== null && growth > 0 ? 2 : 3

@@ -61,7 +61,8 @@ async function showOverview(board: Board, asked: Asked): Promise<Overview> {
     chartsOf({ buckets: all, steps, knownFrom: all[0]?.at ?? null, isMeant: isShown }, nowMs),
   )
   return {
-    ...{ nowMs, lookedAt, counts, ready: counts.queued.count, verdicts: verdicts.slice(0, VERDICTS) },
+    ...{ nowMs, lookedAt, counts, verdicts: verdicts.slice(0, VERDICTS) },
+    ready: rows.reduce((sum, { ready }) => sum + ready.count, 0),
     slots: {
       used: taking.reduce((sum, worker) => sum + worker.running, 0),
       all: taking.reduce((sum, worker) => sum + worker.concurrency, 0),

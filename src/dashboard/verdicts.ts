@@ -59,42 +59,41 @@ const causeActs = (lane: string) => [open('Causes', `/dead?lane=${encodeURICompo
 
 /** `minutes` are of this lane. Nothing else is said of one that cannot run at all. */
 function ofLane(row: LaneRow, facts: Facts): readonly Found[] {
-  const { lane, counts, policy, oldestReadyMs, workers } = row
-  const waits = counts.queued.count > 0
+  const { lane, counts, ready, policy, oldestReadyMs, workers } = row
+  const waits = ready.count > 0
   const oldest = oldestReadyMs ?? 0
   if (waits && policy.paused) return [paused(row, facts.nowMs)]
   if (waits && workers === 0) return oldest < NO_WORKER_MS ? [] : [noWorker(row, facts.workers)]
   if (!waits && workers === 0 && counts.retry_wait.count > 0 && !policy.paused) return retrying(row, facts.workers)
   if (waits && row.isCrowdedOut) return [crowdedOut(row)]
-  const isGrowing =
-    (row.growth ?? 0) >= GROWING.aSecond && counts.queued.count >= GROWING.jobs && oldest >= GROWING.oldestMs
+  const isGrowing = (row.growth ?? 0) >= GROWING.aSecond && ready.count >= GROWING.jobs && oldest >= GROWING.oldestMs
   const growing: Found = {
-    ...{ level: 'warn', kind: 'growing', subject: lane, weight: counts.queued.count },
-    text: `grows by ${number(Number((row.growth ?? 0).toPrecision(2)))} a second${limitOf(row)}; ${waiting(counts.queued)}, the oldest for ${span(oldest)}`,
+    ...{ level: 'warn', kind: 'growing', subject: lane, weight: ready.count },
+    text: `grows by ${number(Number((row.growth ?? 0).toPrecision(2)))} a second${limitOf(row)}; ${waiting(ready)}, the oldest for ${span(oldest)}`,
     acts: [laneAct(lane)],
   }
   return [...(isGrowing ? [growing] : []), ...(waits ? withoutHandler(row, facts) : []), ...failing(row, facts)]
 }
 
-function paused({ lane, policy: { pause }, counts, oldestReadyMs }: LaneRow, nowMs: number): Found {
+function paused({ lane, policy: { pause }, ready, oldestReadyMs }: LaneRow, nowMs: number): Found {
   const oldest = oldestReadyMs ?? 0
   const since = pause === undefined ? '' : ` for ${span(nowMs - pause.since)}`
   const by = pause?.by ? ` by ${pause.by}` : ''
   const reason = pause?.reason ? `: “${pause.reason}”` : ''
   return {
-    ...{ level: oldest >= PAUSED_LONG_MS ? 'bad' : 'warn', kind: 'paused', subject: lane, weight: counts.queued.count },
-    text: `paused${since}${by}${reason}; ${waiting(counts.queued)}, the oldest for ${span(oldest)}`,
+    ...{ level: oldest >= PAUSED_LONG_MS ? 'bad' : 'warn', kind: 'paused', subject: lane, weight: ready.count },
+    text: `paused${since}${by}${reason}; ${waiting(ready)}, the oldest for ${span(oldest)}`,
     acts: [{ kind: 'resume', lane }, laneAct(lane)],
   }
 }
 
-const crowdedOut = ({ lane, counts, slots, oldestReadyMs }: LaneRow): Found => ({
-  ...{ level: 'warn', kind: 'crowded_out', subject: lane, weight: counts.queued.count },
-  text: `jobs of other lanes hold all ${slots} slots of its workers; ${waiting(counts.queued)}, the oldest for ${span(oldestReadyMs ?? 0)}`,
+const crowdedOut = ({ lane, ready, slots, oldestReadyMs }: LaneRow): Found => ({
+  ...{ level: 'warn', kind: 'crowded_out', subject: lane, weight: ready.count },
+  text: `jobs of other lanes hold all ${slots} slots of its workers; ${waiting(ready)}, the oldest for ${span(oldestReadyMs ?? 0)}`,
   acts: [open('Workers', '/workers'), laneAct(lane)],
 })
 
-/** Without a worker nobody makes them ready when their time has come, and nothing would be said to wait. */
+/** Warns before the retries are due. Once they are due, they count as ready. */
 function retrying(row: LaneRow, workers: readonly WorkerInfo[]): readonly Found[] {
   const { retry_wait: failed } = row.counts
   const last = workers.find((worker) => worker.lanes.includes(row.lane))
@@ -102,14 +101,14 @@ function retrying(row: LaneRow, workers: readonly WorkerInfo[]): readonly Found[
   return [{ ...noWorker(row, workers, `${waiting(failed)} for another attempt`), level: 'warn', weight: failed.count }]
 }
 
-function noWorker({ lane, counts }: LaneRow, workers: readonly WorkerInfo[], what = waiting(counts.queued)): Found {
+function noWorker({ lane, ready }: LaneRow, workers: readonly WorkerInfo[], what = waiting(ready)): Found {
   const last = workers.find((worker) => worker.lanes.includes(lane))
   const gone =
     last === undefined
       ? ''
       : `; ${last.id} ${last.isAlive ? 'is stopping' : `was last heard of ${span(last.lastBeatMs)} ago`}`
   return {
-    ...{ level: 'bad', kind: 'no_worker', subject: lane, weight: counts.queued.count },
+    ...{ level: 'bad', kind: 'no_worker', subject: lane, weight: ready.count },
     text: `no live worker${gone}; ${what}`,
     acts: [open('Workers', '/workers'), laneAct(lane)],
   }
@@ -119,7 +118,7 @@ const limitOf = ({ policy: { maxInFlight }, counts }: LaneRow): string =>
   maxInFlight !== null && counts.running.count >= maxInFlight ? `, at its limit of ${maxInFlight} at once` : ''
 
 /** Types that ran here within the hour, and that nobody takes any more: most often a release that lacks them. */
-function withoutHandler({ lane, counts }: LaneRow, { workers, minutes }: Facts): readonly Found[] {
+function withoutHandler({ lane, ready }: LaneRow, { workers, minutes }: Facts): readonly Found[] {
   const taking = workers.filter((worker) => isTaking(worker) && worker.lanes.includes(lane))
   if (taking.some(({ moreTypes }) => moreTypes > 0)) return []
   const lost = typesIn(minutes)
@@ -128,8 +127,8 @@ function withoutHandler({ lane, counts }: LaneRow, { workers, minutes }: Facts):
   if (lost.length === 0) return []
   return [
     {
-      ...{ level: 'bad', kind: 'no_handler', subject: lane, weight: counts.queued.count },
-      text: `no live worker has a handler for ${lost.slice(0, 3).join(', ')}${lost.length > 3 ? ` and ${lost.length - 3} more` : ''}, which ran here within the hour; ${waiting(counts.queued)}`,
+      ...{ level: 'bad', kind: 'no_handler', subject: lane, weight: ready.count },
+      text: `no live worker has a handler for ${lost.slice(0, 3).join(', ')}${lost.length > 3 ? ` and ${lost.length - 3} more` : ''}, which ran here within the hour; ${waiting(ready)}`,
       acts: [open('Workers', '/workers'), laneAct(lane)],
     },
   ]

@@ -104,8 +104,14 @@ function ofLanes(lanes: readonly LaneStats[]): Named {
   const jobs = new Counts(['lane', 'state'])
   const oldest = new Counts(['lane'])
   const paused = new Counts(['lane'])
-  for (const { lane, counts, oldestReadyMs, paused: isPaused } of lanes) {
+  for (const { lane, counts, due, oldestReadyMs, paused: isPaused } of lanes) {
     for (const state of JOB_STATES) jobs.at(lane, state).value += counts[state]
+    // Without a worker, nothing moves due jobs to `queued`. Alerts and autoscalers must see them anyway.
+    for (const state of ['scheduled', 'retry_wait'] as const) {
+      const count = Math.min(due?.[state] ?? 0, counts[state])
+      jobs.at(lane, state).value -= count
+      jobs.at(lane, 'queued').value += count
+    }
     oldest.at(lane).raise((oldestReadyMs ?? 0) / 1_000)
     paused.at(lane).raise(isPaused ? 1 : 0)
   }

@@ -8,12 +8,14 @@ import type { Backend } from '#dist/src/backends/backend.js'
 import type { PolicyChange, SeriesBucket, SeriesPoint } from '#dist/src/backends/protocol/index.js'
 import { SERIES_BUCKETS } from '#dist/src/backends/protocol/index.js'
 import { addNumbers, outcomeIn, quantileIn, SERIES_OUTCOMES } from '#dist/src/core/series.js'
+import { valueIn } from '../observe/exposition.ts'
 import { codeOf, eventually } from '../support/event.ts'
 import { beatOf, claimOne, definition, put, release, settle } from '../support/protocol.ts'
 import type { SeeingPart, SuiteContext } from './harness.ts'
 
 const task = defineJob<unknown>('task')
 const LANE = 'default'
+const DELAY_MS = 400
 const [MINUTES, TENS] = SERIES_BUCKETS
 
 async function policyOf(raw: Backend, ...changes: readonly Omit<PolicyChange, 'lane'>[]): Promise<LanePolicy | null> {
@@ -197,6 +199,43 @@ export function seeingSuite(context: SuiteContext): void {
         old: undefined,
       })
       expect(await codeOf(harness().connect({ release: '' }))).toBe('INVALID_ARGUMENT')
+    })
+
+    it('counts delayed jobs and retries as ready once they are due, without a worker', async () => {
+      const hf = await harness().connect()
+      const raw = await harness().raw()
+      const flaky = defineJob('flaky', { queue: 'retries', retry: retry.fixed(2, DELAY_MS) })
+      await hf.enqueue(flaky, null)
+      await hf.runUntilEmpty({ handlers: [handle(flaky, () => Promise.reject(new Error('unavailable')))] })
+      for (const delay of ['1h', DELAY_MS, '2h', DELAY_MS] as const) await hf.enqueue(task, null, { delay })
+      await hf.enqueue(task, null, { queue: 'later', delay: '1h' })
+      await harness().advance(DELAY_MS + 50)
+
+      const { lanes } = await raw.call('queue.stats', { lanes: null })
+      expect(
+        lanes.map(({ lane, due, oldestReadyMs }) => [lane, due, oldestReadyMs !== null && oldestReadyMs > 0]),
+      ).toEqual([
+        [LANE, { scheduled: 2, retry_wait: 0 }, true],
+        ['later', undefined, false],
+        ['retries', { scheduled: 0, retry_wait: 1 }, true],
+      ])
+      expect(await hf.stats()).toMatchObject({ ready: 3, counts: { queued: 0, scheduled: 5, retry_wait: 1 } })
+      const text = await hf.metrics()
+      const jobs = (lane: string, state: string) => valueIn(text, 'holdfast_lane_jobs', { lane, state })
+      expect([jobs(LANE, 'queued'), jobs(LANE, 'scheduled'), jobs('retries', 'queued')]).toEqual([2, 2, 1])
+      const overview = await hf.dashboard()(new Request('http://localhost/api/overview'))
+      expect(await overview.json()).toMatchObject({ ready: 3 })
+    })
+
+    it('takes the age of a due job in a topic only if the job is the head of its partition', async () => {
+      const hf = await harness().connect({ topics: { blocked: { partitions: 1 }, open: { partitions: 1 } } })
+      const enqueue = (topic: string, delay: number) => hf.enqueue(task, null, { topic, key: 'k', delay })
+      await enqueue('blocked', 3_600_000)
+      await enqueue('blocked', DELAY_MS)
+      await enqueue('open', DELAY_MS)
+      await harness().advance(DELAY_MS + 50)
+      expect((await hf.stats('blocked')).oldestReadyMs).toBeNull()
+      expect((await hf.stats('open')).oldestReadyMs).toBeGreaterThan(0)
     })
 
     it('128 counts may end behind a number, and never below it', async () => {

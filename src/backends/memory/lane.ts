@@ -75,6 +75,11 @@ export class Lane {
     return count
   }
 
+  /** The rows that `promoteDue` would move. */
+  dueRows(now: number): Iterable<JobRow> {
+    return this.due.dueBy(now)
+  }
+
   nextDueAt(): number | null {
     return this.due.peek()?.runAt ?? null
   }

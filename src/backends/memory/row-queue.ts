@@ -87,6 +87,22 @@ export class RowQueue {
     return entries.flatMap((entry) => (entry !== undefined && this.isLive(entry) ? [entry.row] : []))
   }
 
+  /** Live rows with a `runAt` up to `time`, in no order. The queue must be ordered by `runAt`. Later rows are not visited. */
+  *dueBy(time: number): Generator<JobRow, undefined> {
+    for (let index = this.head; index < this.run.length; index += 1) {
+      const entry = this.run[index]
+      if (entry === undefined || entry.runAt > time) break
+      if (this.isLive(entry)) yield entry.row
+    }
+    const pending = [0]
+    for (let index = pending.pop(); index !== undefined; index = pending.pop()) {
+      const entry = this.heap.data[index]
+      if (entry === undefined || entry.runAt > time) continue
+      if (this.isLive(entry)) yield entry.row
+      pending.push(2 * index + 1, 2 * index + 2)
+    }
+  }
+
   /** Of live rows. Looks at all of them. */
   get size(): number {
     const add = (sum: number, entry?: Entry): number => (entry !== undefined && this.isLive(entry) ? sum + 1 : sum)

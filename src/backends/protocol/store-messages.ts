@@ -1,11 +1,21 @@
 /** The messages about lanes and the store as a whole: counts, policies, maintenance, health. */
 import type { JobId, JobState, TerminalState } from '../../core/job.ts'
 
+export interface DueCounts {
+  readonly scheduled: number
+  readonly retry_wait: number
+}
+
 export interface LaneStats {
   readonly lane: string
   readonly paused: boolean
   readonly counts: Readonly<Record<JobState, number>>
-  /** Age of the oldest job that could run now; null: none. */
+  /**
+   * How many of the `scheduled` and `retry_wait` jobs in `counts` are due. They are ready to run, but their state changes
+   * to `queued` only when a worker or maintenance moves them. Absent if no job is due.
+   */
+  readonly due?: DueCounts
+  /** Age of the oldest job that could run now, including jobs that are due; null: none. */
   readonly oldestReadyMs: number | null
 }
 

@@ -1,4 +1,5 @@
 /** Counts of lanes: the sizes of their sets, of many lanes in one call where one server has them. */
+import { dueField } from '../due-counts.ts'
 import type { LaneStats, Reply, Request } from '../protocol/index.ts'
 import type { LaneRegistry } from './lane-registry.ts'
 import { listOf, numberOf, optionalNumber } from './reply.ts'
@@ -27,7 +28,7 @@ const COUNTED = [
   ...['completed', 'cancelled', 'dlq', 'parked', 'waits'],
 ] as const
 const LANES_A_CALL = 100
-const NUMBERS = 12
+const NUMBERS = 14
 
 async function statsOf(session: RedisSession, lanes: readonly string[]): Promise<readonly LaneStats[]> {
   const { servers, scripts } = session
@@ -54,6 +55,7 @@ const topicStats = async (session: RedisSession, topic: string): Promise<LaneSta
 
 function statsFrom(lane: string, reply: readonly RedisReply[]): LaneStats {
   const [paused, , queued, scheduled, retryWait, running, completed, cancelled, dlq, oldest, now, waiting] = reply
+  const [dueScheduled, dueRetryWait] = reply.slice(-2)
   const oldestAt = optionalNumber(oldest)
   return {
     lane,
@@ -68,6 +70,7 @@ function statsFrom(lane: string, reply: readonly RedisReply[]): LaneStats {
       cancelled: numberOf(cancelled),
       dlq: numberOf(dlq),
     },
+    ...dueField({ scheduled: numberOf(dueScheduled), retry_wait: numberOf(dueRetryWait) }),
     oldestReadyMs: oldestAt === null ? null : numberOf(now) - oldestAt,
   }
 }

@@ -80,10 +80,15 @@ function lineOf(head: HeadRow, line: Pick<PartitionLine, 'isOld' | 'depth'>): Pa
   }
 }
 
+/** The head of each partition of a topic that has jobs. */
+export function* allHeads(lane: string): Plan<readonly HeadRow[]> {
+  const lines = (yield* linesOf(lane)).map(({ line }) => line)
+  return yield* headsIn(lane, lines)
+}
+
 /** The heads of a topic that are ready. */
 export function* readyHeads(lane: string): Plan<readonly HeadRow[]> {
-  const lines = (yield* linesOf(lane)).map(({ line }) => line)
-  return (yield* headsIn(lane, lines)).filter(({ state }) => state === 'queued')
+  return (yield* allHeads(lane)).filter(({ state }) => state === 'queued')
 }
 
 /** Jobs that a transaction had put into lines that are over when it ended go to those of now. On SQLite nobody else writes meanwhile. */

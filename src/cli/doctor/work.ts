@@ -48,20 +48,25 @@ function checkVersions(workers: readonly WorkerInfo[]): Check {
 
 /** A lane that is paused waits because somebody wants it to. */
 function checkLanes(all: readonly LaneStats[], workers: readonly WorkerInfo[]): Check {
-  const lanes = all.filter(({ lane }) => lane !== TRIAL_LANE)
+  const lanes = all
+    .filter(({ lane }) => lane !== TRIAL_LANE)
+    .map((stats) => ({
+      ...stats,
+      ready: stats.counts.queued + (stats.due?.scheduled ?? 0) + (stats.due?.retry_wait ?? 0),
+    }))
   const live = workers.filter(({ isAlive, isStopping }) => isAlive && !isStopping)
   const isServed = (lane: string): boolean => live.some((each) => each.lanes.includes(lane) || each.moreLanes > 0)
-  const waiting = lanes.filter(({ paused, counts }) => !paused && counts.queued > 0)
+  const waiting = lanes.filter(({ paused, ready }) => !paused && ready > 0)
   const lonely = waiting.filter(({ lane }) => !isServed(lane))
-  const paused = lanes.filter((lane) => lane.paused && lane.counts.queued > 0)
+  const paused = lanes.filter((lane) => lane.paused && lane.ready > 0)
   if (lonely.length > 0) {
-    const text = `no live worker for ${names(lonely.map(({ lane, counts }) => `${lane} (${showNumber(counts.queued)} ready)`))}`
+    const text = `no live worker for ${names(lonely.map(({ lane, ready }) => `${lane} (${showNumber(ready)} ready)`))}`
     const oldestMs = Math.max(...lonely.map(({ oldestReadyMs }) => oldestReadyMs ?? 0))
     const make = oldestMs > WAITED_LONG_MS ? wrong : note
     return make('lanes', `${text}, the oldest since ${showSpan(oldestMs)}`, 'start workers for these lanes')
   }
   if (paused.length === 0) return ok('lanes', `${showNumber(lanes.length)}, none with ready jobs and no worker`)
-  const text = `paused with ready jobs: ${names(paused.map(({ lane, counts }) => `${lane} (${showNumber(counts.queued)})`))}`
+  const text = `paused with ready jobs: ${names(paused.map(({ lane, ready }) => `${lane} (${showNumber(ready)})`))}`
   return note('lanes', text, 'holdfast resume LANE when what they were paused for is over')
 }
 

@@ -14,8 +14,8 @@ export interface LaneState {
 const GROWTH_MIN = 0.05
 
 export function laneState(lane: LaneRow, nowMs: number): LaneState {
-  const { policy, counts, workers, growth } = lane
-  const waits = counts.queued.count > 0
+  const { policy, counts, ready, workers, growth } = lane
+  const waits = ready.count > 0
   const grows = growth !== null && growth > GROWTH_MIN
   if (policy.paused) {
     const since = policy.pause === undefined ? '' : ` for ${age(nowMs - policy.pause.since)}`
@@ -33,7 +33,7 @@ export function laneState(lane: LaneRow, nowMs: number): LaneState {
 
 /** When nothing will be ready any more, as far as that can be told. */
 export function doneIn(lane: LaneRow, { kind }: LaneState): string {
-  if (lane.counts.queued.count === 0) return '–'
+  if (lane.ready.count === 0) return '–'
   if (kind === 'paused' || kind === 'no-worker') return 'never'
   if (lane.doneInMs !== null) return lane.doneInMs < 1_000 ? 'at once' : span(lane.doneInMs)
   return lane.growth !== null && lane.growth > GROWTH_MIN ? 'grows' : 'not known'
@@ -41,10 +41,10 @@ export function doneIn(lane: LaneRow, { kind }: LaneState): string {
 
 /** Sentences for the page of a lane: what it does, why, and what helps. */
 export function laneStory(lane: LaneRow, nowMs: number): string {
-  const { policy, counts, oldestReadyMs } = lane
+  const { policy, ready, oldestReadyMs } = lane
   const state = laneState(lane, nowMs)
   const oldest = oldestReadyMs === null ? '' : `, the oldest for ${span(oldestReadyMs)}`
-  const waiting = counts.queued.count === 0 ? 'Nothing waits.' : `${count(counts.queued)} jobs are ready${oldest}.`
+  const waiting = ready.count === 0 ? 'Nothing waits.' : `${count(ready)} jobs are ready${oldest}.`
   switch (state.kind) {
     case 'paused': {
       const by = policy.pause?.by ? ` by ${policy.pause.by}` : ''
@@ -60,7 +60,7 @@ export function laneStory(lane: LaneRow, nowMs: number): string {
     case 'growing':
       return `More comes than its workers get done: it ${state.text}. ${waiting} More workers or slots help.`
     case 'works':
-      if (counts.queued.count === 0) return 'Jobs start as they come, and none waits.'
+      if (ready.count === 0) return 'Jobs start as they come, and none waits.'
       return lane.doneInMs === null ? waiting : `${waiting} At this pace they have started in ${span(lane.doneInMs)}.`
     case 'idle':
       return 'Nothing is ready and nothing runs.'

@@ -1,9 +1,23 @@
---! keys: meta scheduled retrying aside leases completed cancelled dlq heads waits
+--! keys: meta scheduled retrying aside leases completed cancelled dlq heads waits line places
 --! args:
 --! flags: no-writes
 --! returns: as lane_stats
 -- Counts a topic by the sizes of its sets. Of what is ready only the heads can be the oldest.
 --@include now
+--@include topic_first
+local time = string.format('%.0f', now)
+
+-- The time of the first due job in `set` that is the head of its partition. Checks the first 1,000 due jobs.
+local function first_due_head(set)
+  local due, head_of = redis.call('ZRANGEBYSCORE', set, '-inf', time, 'WITHSCORES', 'LIMIT', 0, 1000), {}
+  for index = 1, #due, 2 do
+    local id = string.sub(due[index], 17)
+    local partition = string.sub(redis.call('HGET', places, id) or '', 1, 3)
+    head_of[partition] = head_of[partition] or string.sub(first_of(partition) or '', 32)
+    if head_of[partition] == id then return due[index + 1] end
+  end
+end
+
 local state = redis.call('HMGET', meta, 'paused', 'orphans')
 local waiting = redis.call('ZCARD', aside) - redis.call('ZCARD', scheduled) - redis.call('ZCARD', retrying)
 local counts = { state[1] and 1 or 0, tonumber(state[2] or 0) or 0, waiting }
@@ -11,7 +25,13 @@ for _, set in ipairs({ scheduled, retrying, leases, completed, cancelled, dlq })
   counts[#counts + 1] = redis.call('ZCARD', set)
 end
 local oldest = redis.call('ZRANGE', heads, 0, 0, 'WITHSCORES')[2]
+for _, set in ipairs({ scheduled, retrying }) do
+  local due_at = first_due_head(set)
+  if due_at and (not oldest or tonumber(due_at) < tonumber(oldest)) then oldest = due_at end
+end
 counts[#counts + 1] = oldest or ''
-counts[#counts + 1] = string.format('%.0f', now)
+counts[#counts + 1] = time
 counts[#counts + 1] = redis.call('HLEN', waits)
+counts[#counts + 1] = redis.call('ZCOUNT', scheduled, '-inf', time)
+counts[#counts + 1] = redis.call('ZCOUNT', retrying, '-inf', time)
 return counts

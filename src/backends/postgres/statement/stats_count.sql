@@ -1,4 +1,5 @@
 -- Of `wanted` (a JSON list) or of all. Several rows may be of one state. Of running jobs there are never many, and of the archive there are counters.
+-- `due` counts the delayed jobs whose time has come. In a topic they have no age here, because only a head can start.
 --! args: wanted text, limit bigint
 WITH RECURSIVE clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 given AS MATERIALIZED (SELECT value COLLATE "C" AS lane FROM json_array_elements_text($2::text::json) AS each (value)),
@@ -25,9 +26,9 @@ held (lane) AS (
   ) FROM held WHERE $2::text IS NULL AND held.lane IS NOT NULL
 ),
 --@include queued_jobs
-SELECT lane, 'queued' AS state, jobs, oldest_ms FROM queued
+SELECT lane, 'queued' AS state, jobs, oldest_ms, 0::bigint AS due FROM queued
 UNION ALL
-SELECT timed.lane, kind.state, found.jobs, NULL
+SELECT timed.lane, kind.state, found.jobs, NULL, 0
 FROM timed CROSS JOIN unnest(ARRAY['scheduled', 'retry_wait']) AS kind (state) CROSS JOIN LATERAL (
   SELECT count(*) AS jobs FROM (
     SELECT FROM holdfast.job AS job
@@ -35,14 +36,22 @@ FROM timed CROSS JOIN unnest(ARRAY['scheduled', 'retry_wait']) AS kind (state) C
   ) AS part
 ) AS found WHERE timed.lane IS NOT NULL
 UNION ALL
-SELECT held.lane, 'waiting', found.jobs, NULL FROM held CROSS JOIN LATERAL (
+SELECT timed.lane, found.state, 0, found.oldest_ms, found.due FROM clock CROSS JOIN timed CROSS JOIN LATERAL (
+  SELECT part.state, count(*) AS due, clock.now - min(part.run_at) FILTER (WHERE part.line IS NULL) AS oldest_ms FROM (
+    SELECT job.state, job.run_at, job.line FROM holdfast.job AS job
+    WHERE job.ns = $1 AND job.lane = timed.lane AND job.state IN ('scheduled', 'retry_wait') AND job.run_at <= clock.now
+    ORDER BY job.run_at LIMIT $3::bigint
+  ) AS part GROUP BY part.state
+) AS found WHERE timed.lane IS NOT NULL
+UNION ALL
+SELECT held.lane, 'waiting', found.jobs, NULL, 0 FROM held CROSS JOIN LATERAL (
   SELECT count(*) AS jobs FROM (
     SELECT FROM holdfast.child AS child WHERE child.ns = $1 AND child.lane = held.lane LIMIT $3::bigint
   ) AS part
 ) AS found WHERE held.lane IS NOT NULL
 UNION ALL
-SELECT lane, state, count(*), NULL FROM holdfast.job
+SELECT lane, state, count(*), NULL, 0 FROM holdfast.job
 WHERE ns = $1 AND state = 'running' AND ($2::text IS NULL OR lane IN (SELECT lane FROM given)) GROUP BY lane, state
 UNION ALL
-SELECT lane, state, sum(jobs)::bigint, NULL FROM holdfast.counter
+SELECT lane, state, sum(jobs)::bigint, NULL, 0 FROM holdfast.counter
 WHERE ns = $1 AND ($2::text IS NULL OR lane IN (SELECT lane FROM given)) GROUP BY lane, state HAVING sum(jobs) <> 0

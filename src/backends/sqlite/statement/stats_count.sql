@@ -1,6 +1,7 @@
 -- Of `wanted` (a JSON list) or of all: from lane to lane in each index, and there no further than the limit. Of running jobs there are never many. Several
 -- rows may be of one state. The jobs of a topic are parked without a key: most of them are not ready. The oldest job that is ready is the first of some
 -- priority. Behind a hundred of these it is looked for among the rest. What may be millions is counted without a subquery where there is no limit: a third less.
+-- `due` counts the delayed jobs whose time has come. In a topic they have no age here, because only a head can start.
 WITH RECURSIVE ready (lane) AS (
   SELECT value FROM json_each(:wanted)
   UNION ALL
@@ -69,7 +70,7 @@ SELECT lane, 'queued' AS state, CASE WHEN :limit >= 9007199254740991 THEN (
     SELECT 1 FROM holdfast_job INDEXED BY holdfast_job_ready
     WHERE ns = :ns AND lane = ready.lane AND state = 'queued' AND parked = 0 LIMIT :limit
   )
-) END AS jobs, NULL AS oldest_ms FROM ready WHERE lane IS NOT NULL
+) END AS jobs, NULL AS oldest_ms, 0 AS due FROM ready WHERE lane IS NOT NULL
 UNION ALL
 SELECT lane, 'queued', 0, :now - CASE
   WHEN number <= 100 THEN (
@@ -82,7 +83,7 @@ SELECT lane, 'queued', 0, :now - CASE
       WHERE ns = :ns AND lane = level.lane AND state = 'queued' AND parked = 0 AND priority <= level.priority LIMIT :limit
     )
   )
-END FROM level WHERE priority IS NOT NULL
+END, 0 FROM level WHERE priority IS NOT NULL
 UNION ALL
 SELECT lane, 'queued', (
   SELECT count(*) FROM (
@@ -93,18 +94,26 @@ SELECT lane, 'queued', (
     SELECT run_at FROM holdfast_job INDEXED BY holdfast_job_parked
     WHERE ns = :ns AND lane = aside.lane AND state = 'queued' AND parked = 1 AND concurrency_key >= '' LIMIT :limit
   )
-) FROM aside WHERE lane IS NOT NULL
+), 0 FROM aside WHERE lane IS NOT NULL
 UNION ALL
 SELECT lane, kind.value, (
   SELECT count(*) FROM (
     SELECT 1 FROM holdfast_job INDEXED BY holdfast_job_timed
     WHERE ns = :ns AND lane = timed.lane AND state IN ('scheduled', 'retry_wait') AND state = kind.value LIMIT :limit
   )
-), NULL FROM timed CROSS JOIN json_each('["scheduled", "retry_wait"]') AS kind WHERE lane IS NOT NULL
+), (
+  SELECT CASE WHEN line IS NULL THEN :now - run_at END FROM holdfast_job INDEXED BY holdfast_job_due
+  WHERE ns = :ns AND lane = timed.lane AND state IN ('scheduled', 'retry_wait') AND run_at <= :now ORDER BY run_at LIMIT 1
+), (
+  SELECT count(*) FROM (
+    SELECT state FROM holdfast_job INDEXED BY holdfast_job_due
+    WHERE ns = :ns AND lane = timed.lane AND state IN ('scheduled', 'retry_wait') AND run_at <= :now ORDER BY run_at LIMIT :limit
+  ) WHERE state = kind.value
+) FROM timed CROSS JOIN json_each('["scheduled", "retry_wait"]') AS kind WHERE lane IS NOT NULL
 UNION ALL
 SELECT lane, 'waiting', (
   SELECT count(*) FROM (SELECT 1 FROM holdfast_child INDEXED BY holdfast_child_lane WHERE ns = :ns AND lane = held.lane LIMIT :limit)
-), NULL FROM held WHERE lane IS NOT NULL
+), NULL, 0 FROM held WHERE lane IS NOT NULL
 UNION ALL
 SELECT lane, kind.value, CASE WHEN :limit >= 9007199254740991 THEN (
   SELECT count(*) FROM holdfast_archive INDEXED BY holdfast_archive_lane WHERE ns = :ns AND lane = ended.lane AND state = kind.value
@@ -112,7 +121,7 @@ SELECT lane, kind.value, CASE WHEN :limit >= 9007199254740991 THEN (
   SELECT count(*) FROM (
     SELECT 1 FROM holdfast_archive INDEXED BY holdfast_archive_lane WHERE ns = :ns AND lane = ended.lane AND state = kind.value LIMIT :limit
   )
-) END, NULL FROM ended CROSS JOIN json_each('["completed", "cancelled", "dlq"]') AS kind WHERE lane IS NOT NULL
+) END, NULL, 0 FROM ended CROSS JOIN json_each('["completed", "cancelled", "dlq"]') AS kind WHERE lane IS NOT NULL
 UNION ALL
-SELECT lane, state, count(*), NULL FROM holdfast_job INDEXED BY holdfast_job_lease
+SELECT lane, state, count(*), NULL, 0 FROM holdfast_job INDEXED BY holdfast_job_lease
 WHERE ns = :ns AND state = 'running' AND (:wanted IS NULL OR lane IN (SELECT value FROM json_each(:wanted))) GROUP BY lane, state

@@ -97,7 +97,7 @@ const COLUMNS: readonly Column<Row>[] = [
     phone: 'above',
     cell: ({ state }) => <span class={`lane-state is-${state.level}`}>{state.text}</span>,
   },
-  { head: 'ready', isNumber: true, cell: ({ counts }) => orNone(counts.queued) },
+  { head: 'ready', isNumber: true, cell: ({ ready }) => orNone(ready) },
   {
     head: 'oldest',
     isNumber: true,

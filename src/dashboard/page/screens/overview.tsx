@@ -62,7 +62,8 @@ const Unused = () => (
 
 function Tiles({ overview }: { overview: Overview }) {
   const { perSecond, waitP95Ms, ready, slots, counts } = overview
-  const later = counts.scheduled.count + counts.retry_wait.count + counts.waiting.count
+  const due = ready - counts.queued.count
+  const later = Math.max(0, counts.scheduled.count + counts.retry_wait.count - due) + counts.waiting.count
   return (
     <dl class="tiles">
       <div>
