@@ -1,7 +1,8 @@
 /** `holdfast/fastify`: `app.register(dashboard(hf, { authorize }), { prefix: '/jobs' })`, behind the hooks that the application has around it. */
-import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { IncomingMessage, OutgoingHttpHeader, ServerResponse } from 'node:http'
+import { Readable } from 'node:stream'
+import { callHandler, disconnectSignal, headersOf } from './http-exchange.ts'
 import { type HasDashboard, type MountOptions, mount, originOf } from './mount.ts'
-import { toNodeHandler } from './node-handler.ts'
 
 export type { MountOptions } from './mount.ts'
 
@@ -17,7 +18,10 @@ export interface FastifyIncoming {
 
 interface FastifyOutgoing {
   readonly raw: ServerResponse
-  hijack(): unknown
+  code(status: number): unknown
+  getHeader(name: string): OutgoingHttpHeader | undefined
+  headers(headers: Record<string, string | string[]>): unknown
+  send(payload?: unknown): unknown
 }
 
 /** Of a `FastifyInstance`. */
@@ -25,7 +29,7 @@ interface Scope<Incoming> {
   readonly prefix: string
   removeAllContentTypeParsers(): unknown
   addContentTypeParser(type: string, options: object, parser: (...given: never) => Promise<null>): unknown
-  all(path: string, handler: (request: Incoming, reply: FastifyOutgoing) => void): unknown
+  all(path: string, handler: (request: Incoming, reply: FastifyOutgoing) => Promise<unknown>): unknown
 }
 
 /** The dashboard has its own limit, which is not higher. */
@@ -41,10 +45,16 @@ export function dashboard<Incoming extends FastifyIncoming = FastifyIncoming>(
     scope.removeAllContentTypeParsers()
     scope.addContentTypeParser('*', { bodyLimit: BODY_BYTES_MAX }, async () => null)
     for (const path of ['/', '/*'])
-      scope.all(path, (incoming, reply) => {
+      scope.all(path, async (incoming, reply) => {
         const origin = originOf(`${incoming.protocol}://${incoming.host}`)
-        reply.hijack()
-        toNodeHandler(at({ incoming, basePath: scope.prefix, origin }))(incoming.raw, reply.raw)
+        const handler = at({ incoming, basePath: scope.prefix, origin })
+        const response = await callHandler(handler, incoming.raw, { signal: disconnectSignal(reply.raw) })
+        // Unread body bytes would block the next request on this connection.
+        incoming.raw.resume()
+        // Sending through `reply` keeps the headers that hooks have set, and runs `onSend` hooks.
+        reply.code(response.status)
+        reply.headers(headersOf(response, reply.getHeader('vary')))
+        return reply.send(response.body === null ? undefined : Readable.fromWeb(response.body))
       })
   }
 }

@@ -1,5 +1,5 @@
 /** `holdfast/hono`: `app.all('/jobs/*', dashboard(hf, { authorize: (_, c) => (c.get('user')?.isAdmin ? 'act' : null) }))`. */
-import { type HasDashboard, type MountOptions, mount } from './mount.ts'
+import { beforeWildcard, type HasDashboard, type MountOptions, mount } from './mount.ts'
 
 export type { MountOptions } from './mount.ts'
 
@@ -24,10 +24,12 @@ export function dashboard<Context extends HonoContext = HonoContext>(
   const at = mount(hf, options)
   return async (context) => {
     const { raw, path, routePath } = context.req
-    const depth = routePath.replace(/\/?\*.*$/, '').split('/').length
-    const basePath = path.split('/').slice(0, depth).join('/')
+    const basePath = beforeWildcard(path, routePath)
     const request = raw.bodyUsed ? await readAgain(context.req) : raw
-    return at({ incoming: context, basePath })(request, { address: addressIn(context.env) })
+    return at({ incoming: context, basePath })(request, {
+      address: addressIn(context.env),
+      compress: writesToSocket(context.env),
+    })
   }
 }
 
@@ -41,4 +43,10 @@ async function readAgain(request: HonoContext['req']): Promise<Request> {
 function addressIn(env: unknown): string | undefined {
   const { incoming } = (env ?? {}) as { incoming?: { socket?: { remoteAddress?: string } } }
   return incoming?.socket?.remoteAddress
+}
+
+/** True under `@hono/node-server` and `toNodeHandler`. Elsewhere, such as in Next.js, Content-Encoding may be dropped. */
+function writesToSocket(env: unknown): boolean {
+  const { outgoing, compress } = (env ?? {}) as { outgoing?: unknown; compress?: unknown }
+  return outgoing !== undefined || compress === true
 }

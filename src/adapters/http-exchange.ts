@@ -1,9 +1,38 @@
 /** Requests and responses of `node:http` as those of the web, and back. */
 import { once } from 'node:events'
-import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { IncomingMessage, OutgoingHttpHeader, ServerResponse } from 'node:http'
+
+export type WebHandler = (
+  request: Request,
+  from: { readonly address: string | undefined; readonly compress?: boolean },
+) => Promise<Response>
+
+/** Returns a signal that fires if the client disconnects before the response is complete. */
+export function disconnectSignal(outgoing: ServerResponse): AbortSignal {
+  const controller = new AbortController()
+  outgoing.once('close', () => {
+    if (!outgoing.writableFinished) controller.abort()
+  })
+  return controller.signal
+}
+
+/** Calls `handler`. Returns a 400 response if the URL or a header is invalid, or a parsed body is too deep to serialize. */
+export async function callHandler(
+  handler: WebHandler,
+  incoming: IncomingMessage,
+  { signal, passed }: { readonly signal: AbortSignal; readonly passed?: Passed },
+): Promise<Response> {
+  let request: Request
+  try {
+    request = toRequest(incoming, signal, passed)
+  } catch {
+    return new Response(null, { status: 400 })
+  }
+  return handler(request, { address: incoming.socket.remoteAddress, compress: true })
+}
 
 /** The signal fires when whoever asked has gone. Throws a TypeError where the address or a header is none. */
-export function toRequest(incoming: IncomingMessage & Passed, signal: AbortSignal, passed: Passed = incoming): Request {
+function toRequest(incoming: IncomingMessage & Passed, signal: AbortSignal, passed: Passed = incoming): Request {
   const { method = 'GET', headers, socket } = incoming
   const { originalUrl: url = incoming.url ?? '/', body: parsed } = passed
   const scheme = 'encrypted' in socket && socket.encrypted === true ? 'https' : 'http'
@@ -48,14 +77,17 @@ function bodyOf(incoming: IncomingMessage): ReadableStream<Uint8Array> {
   })
 }
 
+/** The headers of `response`. `vary` is the value that the application has set already, for example for CORS. */
+export function headersOf(response: Response, vary: OutgoingHttpHeader | undefined): Record<string, string | string[]> {
+  const headers: Record<string, string | string[]> = Object.fromEntries(response.headers)
+  if (headers['set-cookie'] !== undefined) headers['set-cookie'] = response.headers.getSetCookie()
+  if (headers.vary !== undefined && vary !== undefined) headers.vary = [vary, headers.vary].flat().join(', ')
+  return headers
+}
+
 /** Writes as fast as the other side reads, and ends early when it has gone. */
 export async function send(response: Response, outgoing: ServerResponse, gone: AbortSignal): Promise<void> {
-  const cookies = response.headers.getSetCookie()
-  const headers = [...response.headers].filter(([name]) => name !== 'set-cookie')
-  outgoing.writeHead(response.status, {
-    ...Object.fromEntries(headers),
-    ...(cookies.length > 0 && { 'set-cookie': cookies }),
-  })
+  outgoing.writeHead(response.status, headersOf(response, outgoing.getHeader('vary')))
   for await (const chunk of response.body ?? []) {
     if (gone.aborted) return
     if (!outgoing.write(chunk)) await once(outgoing, 'drain', { signal: gone })

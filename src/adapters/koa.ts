@@ -1,6 +1,6 @@
 /** `holdfast/koa`: `app.use(dashboard(hf, { basePath: '/jobs', authorize }))`; other paths go on to what follows. Below `koa-mount` it finds its path itself. */
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { send, toRequest } from './http-exchange.ts'
+import { callHandler, disconnectSignal, send } from './http-exchange.ts'
 import { type HasDashboard, type MountOptions, mount, originOf } from './mount.ts'
 
 export type { MountOptions } from './mount.ts'
@@ -10,7 +10,8 @@ export interface KoaContext {
   readonly req: IncomingMessage
   readonly res: ServerResponse
   readonly originalUrl: string
-  readonly origin: string
+  readonly protocol: string
+  readonly host: string
   readonly request: object
   /** Where the login of the application leaves who asks. */
   readonly state: Readonly<Record<string, unknown>>
@@ -24,25 +25,22 @@ export function dashboard<Context extends KoaContext = KoaContext>(
 ): (context: Context, next: () => Promise<unknown>) => Promise<void> {
   const at = mount(hf, options)
   return async (context, next) => {
-    const { req, res, originalUrl, origin } = context
+    const { req, res, originalUrl, protocol, host } = context
     const mountPath: unknown = Reflect.get(context, 'mountPath')
     const basePath = options.basePath ?? (typeof mountPath === 'string' ? mountPath : '')
     if (!isBelow(originalUrl, basePath)) {
       await next()
       return
     }
-    const gone = new AbortController()
-    res.once('close', () => {
-      if (!res.writableFinished) gone.abort()
-    })
+    const signal = disconnectSignal(res)
     const body: unknown = Reflect.get(context.request, 'body')
-    const request = toRequest(req, gone.signal, { originalUrl, body })
-    const handler = at({ incoming: context, basePath, origin: originOf(origin) })
-    const response = await handler(request, { address: req.socket.remoteAddress })
+    // Do not use `context.origin`: in Koa 3 it is the Origin header of the request, which would match itself.
+    const handler = at({ incoming: context, basePath, origin: originOf(`${protocol}://${host}`) })
+    const response = await callHandler(handler, req, { signal, passed: { originalUrl, body } })
     // Koa would log whoever closes the page; what stands around this sees the status.
     context.respond = false
     context.status = response.status
-    await send(response, res, gone.signal).catch(() => res.destroy())
+    await send(response, res, signal).catch(() => res.destroy())
     req.resume()
   }
 }

@@ -32,11 +32,18 @@ export function mount<Incoming>(
     ...(basePath !== undefined && { basePath }),
     ...(origin !== undefined && { origin }),
     ...others,
+    ...(basePath !== undefined && isPrefixed(basePath, others.basePath) && { basePath }),
     ...(authorize !== undefined && { authorize: (request) => authorize(request, incoming as Incoming) }),
   })
   if (authorize !== undefined && typeof authorize !== 'function') hf.dashboard({ authorize })
   hf.dashboard(toOptions({}))
   return (asked) => hf.dashboard(toOptions(asked))
+}
+
+/** True if the framework has put a prefix before the configured path, as `setGlobalPrefix` does in Nest. */
+function isPrefixed(mounted: string, configured = ''): boolean {
+  const path = configured.replace(/\/$/, '')
+  return path !== '' && mounted.endsWith(path) && !mounted.startsWith(`${path}/`)
 }
 
 /** A request as Connect, Express and what follows them pass it on: `url` begins where the handler was mounted. */
@@ -56,17 +63,49 @@ export function connectStyle<Incoming extends MountedRequest>(
 ): (incoming: Incoming, outgoing: ServerResponse) => void {
   const at = mount(hf, options)
   return (incoming, outgoing) => {
-    const { protocol, host } = incoming
+    const { protocol } = incoming
+    const host = hostOf(incoming)
     const origin = protocol === undefined || host === undefined ? undefined : originOf(`${protocol}://${host}`)
-    const handler = at({ incoming, basePath: mountedAt(incoming), origin })
+    // `req.route` can be left over from an earlier handler, so it is used only to extend a configured `basePath`.
+    const routed = options.basePath === undefined ? undefined : routedAt(incoming)
+    const handler = at({ incoming, basePath: routed ?? mountedAt(incoming), origin })
     toNodeHandler(handler)(incoming, outgoing)
   }
+}
+
+/** The fields that Express adds to a request. They are not in `MountedRequest`, so that any version of its types fits. */
+interface ExpressFields {
+  readonly app?: { get?(setting: string): unknown }
+  readonly baseUrl?: string
+  readonly route?: { readonly path?: unknown }
+}
+
+/** Computes `req.host` as Express 5 does. In Express 4 that property lacks the port and prints a deprecation warning. */
+function hostOf(incoming: MountedRequest): string | undefined {
+  const { app, headers, socket } = incoming as MountedRequest & ExpressFields
+  const trusts = app?.get?.('trust proxy fn')
+  if (typeof trusts !== 'function') return incoming.host
+  const forwarded = headers['x-forwarded-host']
+  const isTrusted = typeof forwarded === 'string' && forwarded !== '' && trusts(socket.remoteAddress, 0)
+  return isTrusted ? forwarded.split(',', 1)[0]?.trim() : headers.host
+}
+
+/** The part of `path` that matched the segments before the wildcard of `route`, such as `/jobs/*` or `/jobs{/*rest}`. */
+export function beforeWildcard(path: string, route: string): string {
+  const depth = route.replace(/\{?\/?\{?\*.*$|\/$/, '').split('/').length
+  return path.split('/').slice(0, depth).join('/')
 }
 
 /** undefined: it is none. */
 export const originOf = (url: string): string | undefined => (URL.canParse(url) ? new URL(url).origin : undefined)
 
 const pathOf = (url: string): string => url.replace(/[?#].*$/s, '')
+
+/** The path of the Express route that matched, such as that of a Nest controller. */
+function routedAt(incoming: MountedRequest): string | undefined {
+  const { url = '/', baseUrl = '', route } = incoming as MountedRequest & ExpressFields
+  return typeof route?.path === 'string' ? baseUrl + beforeWildcard(pathOf(url), route.path) : undefined
+}
 
 function mountedAt({ originalUrl, url = '/' }: MountedRequest): string {
   const whole = pathOf(originalUrl ?? url)

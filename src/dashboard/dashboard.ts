@@ -9,7 +9,7 @@ import type { DashboardServer } from './server.ts'
 
 /**
  * Answers a request of the dashboard. It never rejects. `from.address` is the address of whoever asks, where the server knows it; what frameworks
- * give beside a request does no harm.
+ * give beside a request does no harm. Responses are not compressed unless `from.compress` is true, as it is in the adapters.
  */
 export type DashboardHandler = (request: Request, from?: unknown) => Promise<Response>
 
@@ -27,7 +27,9 @@ export function dashboards(served: Served, logger: Logger): DashboardClient['das
     const settings = parseDashboardOptions(options)
     return async (request, from) => {
       server ??= import('./server.ts').then((module) => new module.DashboardServer(served, logger))
-      return (await server).answer(request, { settings, address: addressIn(from) })
+      // Some frameworks, such as Next.js, drop the Content-Encoding header of a response and keep its bytes.
+      const compress = typeof from === 'object' && from !== null && 'compress' in from && from.compress === true
+      return (await server).answer(request, { settings, address: addressIn(from), compress })
     }
   }
 }

@@ -3,6 +3,7 @@ import { parseFlag, parseText, refuseUnknown } from '../core/config.ts'
 import { invalidArgument } from '../core/errors.ts'
 import type { Ability } from './api.ts'
 import type { ShownPart } from './context.ts'
+import { isPlainPath } from './public-path.ts'
 
 /** `read`: sees all but inputs and outputs. `act`: sees and may do everything. null: nobody who is let in. */
 export type DashboardAccess = 'read' | 'act' | null | DashboardPerson
@@ -35,6 +36,11 @@ export interface DashboardAction {
 export interface DashboardOptions {
   /** The path that it is mounted at, such as `/admin/jobs`. Default: the root. */
   readonly basePath?: string
+  /**
+   * The path at which browsers reach the dashboard, such as `/billing/jobs`, if a proxy strips a prefix. Default: the
+   * `X-Forwarded-Prefix` header, if any, followed by `basePath`.
+   */
+  readonly publicPath?: string
   /** Who may see and do what, asked for each request. Without it only this machine is answered, and may do everything. */
   readonly authorize?: (request: Request) => DashboardAccess | Promise<DashboardAccess>
   /** `false`: nobody sees inputs and outputs, whatever `authorize` says. `true`: also who may only look. */
@@ -49,13 +55,22 @@ export interface DashboardOptions {
   readonly onAction?: (action: DashboardAction) => void
 }
 
-const OPTIONS = new Set(['basePath', 'authorize', 'showInputs', 'redact', 'traceUrl', 'origin', 'onAction'])
-const BASE_PATH = /^(?:\/[\w.~%-]+)*\/?$/
+const OPTIONS = new Set([
+  'basePath',
+  'publicPath',
+  'authorize',
+  'showInputs',
+  'redact',
+  'traceUrl',
+  'origin',
+  'onAction',
+])
 const URL_CHARS = 2_000
 
 export interface DashboardSettings {
   /** Without a slash at its end; empty: the root. */
   readonly basePath: string
+  readonly publicPath: string | null
   readonly authorize: NonNullable<DashboardOptions['authorize']> | null
   readonly showInputs: boolean | null
   readonly redact: NonNullable<DashboardOptions['redact']> | null
@@ -67,11 +82,10 @@ export interface DashboardSettings {
 /** Throws INVALID_ARGUMENT naming the option. */
 export function parseDashboardOptions(options: DashboardOptions): DashboardSettings {
   refuseUnknown(options, OPTIONS, 'options')
-  const { basePath = '', showInputs, traceUrl, origin } = options
-  if (typeof basePath !== 'string' || !BASE_PATH.test(basePath))
-    throw invalidArgument('basePath', "expected a path that begins with a slash, such as '/admin/jobs'")
+  const { basePath = '', publicPath, showInputs, traceUrl, origin } = options
   return {
-    basePath: basePath.replace(/\/$/, ''),
+    basePath: parsePath(basePath, 'basePath'),
+    publicPath: publicPath === undefined ? null : parsePath(publicPath, 'publicPath'),
     authorize: parseFunction(options.authorize, 'authorize'),
     showInputs: showInputs === undefined ? null : parseFlag(showInputs, 'showInputs'),
     redact: parseFunction(options.redact, 'redact'),
@@ -79,6 +93,12 @@ export function parseDashboardOptions(options: DashboardOptions): DashboardSetti
     origin: origin === undefined ? null : parseOrigin(origin),
     onAction: parseFunction(options.onAction, 'onAction'),
   }
+}
+
+function parsePath(value: string, field: string): string {
+  if (typeof value !== 'string' || !isPlainPath(value))
+    throw invalidArgument(field, "expected a path that begins with a slash, such as '/admin/jobs'")
+  return value.replace(/\/$/, '')
 }
 
 function parseFunction<T>(value: T | undefined, field: string): T | null {

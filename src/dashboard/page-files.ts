@@ -54,18 +54,17 @@ ${links.join('\n')}
 }
 
 /** null: there is none of this name. Its name changes with what is in it, so it is kept for a year. */
-export function fileOf(name: string, request: Request): Response | null {
+export function fileOf(name: string, { gzip }: { readonly gzip: boolean }): Response | null {
   const file = Object.hasOwn(ASSETS, name) ? ASSETS[name] : undefined
   if (file === undefined) return null
   const packed = Buffer.from(file.gzip, 'base64')
-  const takesGzip = /\bgzip\b/.test(request.headers.get('accept-encoding') ?? '')
   const headers = {
     ...HEADERS,
     'cache-control': 'private, max-age=31536000, immutable',
     'content-type': `${file.type}; charset=utf-8`,
     vary: 'accept-encoding',
   }
-  return takesGzip
+  return gzip
     ? new Response(packed, { headers: { ...headers, 'content-encoding': 'gzip' } })
     : new Response(gunzipSync(packed), { headers })
 }

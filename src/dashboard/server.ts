@@ -15,6 +15,7 @@ import { Requests } from './once.ts'
 import type { DashboardSettings } from './options.ts'
 import { overviewRoutes } from './overview.ts'
 import { fileOf, pageAt } from './page-files.ts'
+import { isUnder, publicPathOf } from './public-path.ts'
 import { refusal, refusalFor, reply } from './reply.ts'
 import { Router } from './router.ts'
 import { scheduleRoutes } from './schedule-routes.ts'
@@ -27,10 +28,14 @@ export interface Mounted {
   readonly settings: DashboardSettings
   /** Of whoever asks; null: not known. */
   readonly address: string | null
+  /** The caller sends the response as it is, so the body may be compressed. */
+  readonly compress: boolean
 }
 
 /** An input may have 1 MiB, unless the client says otherwise, and grows a little in JSON. */
 const BODY_BYTES_MAX = 16 * 1024 * 1024
+/** A job input has at most 64 levels, and a Map takes three levels in JSON. */
+const BODY_DEPTH_MAX = 256
 const HEALTH_EVERY_MS = 1_000
 
 export class DashboardServer {
@@ -57,7 +62,7 @@ export class DashboardServer {
     }
   }
 
-  async #answer(request: Request, { settings, address }: Mounted): Promise<Response> {
+  async #answer(request: Request, { settings, address, compress }: Mounted): Promise<Response> {
     const parts = partsOf(request.url, settings.basePath)
     const [first, ...rest] = parts
     const isRead = request.method === 'GET' || request.method === 'HEAD'
@@ -70,10 +75,13 @@ export class DashboardServer {
     if (access === null) return refusalFor(request, settings.authorize === null ? STRANGER : NOBODY)
     if (first === 'api') return this.#call(request, { settings, access, parts: rest })
     if (!isRead) return refusal(invalidArgument('method', `expected GET; got ${request.method}`), 405)
-    if (first === 'assets')
-      return fileOf(rest.join('/'), request) ?? refusal(invalidArgument('path', 'there is no such file'), 404)
+    if (first === 'assets') {
+      const gzip = compress && /\bgzip\b/.test(request.headers.get('accept-encoding') ?? '')
+      return fileOf(rest.join('/'), { gzip }) ?? refusal(invalidArgument('path', 'there is no such file'), 404)
+    }
     const session = sessionOf({ served: this.#served, access, traceUrl: settings.traceUrl })
-    return pageAt(settings.basePath, session, firstData(parts, new URL(request.url).searchParams))
+    const publicPath = settings.publicPath ?? publicPathOf(request, settings.basePath)
+    return pageAt(publicPath, session, firstData(parts, new URL(request.url).searchParams))
   }
 
   /** Anybody may ask, as often as they like: the store is not asked for each. */
@@ -165,8 +173,7 @@ const UNDECIDED = new HoldfastError('INTERNAL', 'who may see this dashboard coul
 /** The path below `basePath`, decoded; a proxy may have taken that away already. */
 function partsOf(url: string, basePath: string): readonly string[] {
   const { pathname } = new URL(url)
-  const isWhole = pathname === basePath || pathname.startsWith(`${basePath}/`)
-  const path = isWhole ? pathname.slice(basePath.length) : pathname
+  const path = isUnder(pathname, basePath) ? pathname.slice(basePath.length) : pathname
   try {
     return path
       .replace(/^\/|\/$/g, '')
@@ -182,10 +189,26 @@ async function bodyOf(request: Request): Promise<Readonly<Record<string, unknown
   if (text === '') return {}
   if (!/^application\/json\b/i.test(request.headers.get('content-type') ?? ''))
     throw invalidArgument('content-type', 'expected application/json')
+  requireShallow(text)
   const value = parseJson(text)
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     throw invalidArgument('body', 'expected an object')
   return value as Readonly<Record<string, unknown>>
+}
+
+/** Routes walk the body recursively, so deep nesting would overflow the stack. Checked before parsing, to save memory. */
+function requireShallow(json: string): void {
+  let depth = 0
+  let isInString = false
+  for (let index = 0; index < json.length; index += 1) {
+    const char = json[index]
+    if (char === '\\') index += 1
+    else if (char === '"') isInString = !isInString
+    else if (!isInString && (char === '[' || char === '{')) depth += 1
+    else if (!isInString && (char === ']' || char === '}')) depth -= 1
+    if (depth > BODY_DEPTH_MAX)
+      throw invalidArgument('body', `it is nested deeper than ${BODY_DEPTH_MAX} levels; send a flatter value`)
+  }
 }
 
 function parseJson(text: string): unknown {

@@ -16,9 +16,11 @@ import { dashboard as nestDashboard } from 'holdfast/nest'
 import { dashboard as nodeDashboard, toNodeHandler } from 'holdfast/node'
 import { Hono } from 'hono'
 import Koa from 'koa'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { gate, within } from '../support/event.ts'
 import { ANNA, mayDo, userOf } from '../support/login.ts'
+
+const WRITE = { 'content-type': 'application/json', 'x-holdfast': '1' }
 
 type Shown = Pick<Holdfast, 'dashboard'>
 interface Running {
@@ -30,6 +32,32 @@ async function listening(listener: RequestListener): Promise<Running> {
   const server = createServer(listener)
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   return { server }
+}
+
+async function nestController(hf: Shown, prefix: string, path: string): Promise<Running> {
+  const board = nestDashboard(hf, { basePath: path, authorize: () => mayDo('anna') })
+  class Guard implements CanActivate {
+    canActivate(context: ExecutionContext): boolean {
+      return userOf(context.switchToHttp().getRequest().headers.cookie) === 'anna'
+    }
+  }
+  class Jobs {
+    show(...args: Parameters<typeof board>): void {
+      board(...args)
+    }
+  }
+  // What the decorators of a controller do.
+  All(['', '*path'])(Jobs.prototype, 'show', Object.getOwnPropertyDescriptor(Jobs.prototype, 'show') ?? {})
+  Req()(Jobs.prototype, 'show', 0)
+  Res()(Jobs.prototype, 'show', 1)
+  UseGuards(Guard)(Jobs)
+  Controller(path)(Jobs)
+  class App {}
+  Module({ controllers: [Jobs] })(App)
+  const app = await NestFactory.create(App, { logger: false })
+  app.setGlobalPrefix(prefix)
+  await app.listen(0, '127.0.0.1')
+  return { server: app.getHttpServer(), stop: () => app.close() }
 }
 
 /** Each mounts the dashboard at `/admin/jobs`. */
@@ -63,7 +91,7 @@ const FRAMEWORKS: Readonly<Record<string, (hf: Shown) => Promise<Running>>> = {
       await next()
     })
     app.all('/admin/jobs/*', honoDashboard(hf, { authorize: (_, c) => mayDo(c.get('user')) }))
-    return listening(toNodeHandler(async (request) => app.fetch(request)))
+    return listening(toNodeHandler(async (request, from) => app.fetch(request, from)))
   },
   koa: (hf) => {
     const app = new Koa()
@@ -78,30 +106,8 @@ const FRAMEWORKS: Readonly<Record<string, (hf: Shown) => Promise<Running>>> = {
     })
     return listening(app.callback())
   },
-  nest: async (hf) => {
-    const board = nestDashboard(hf, { basePath: '/admin/jobs', authorize: () => mayDo('anna') })
-    class Guard implements CanActivate {
-      canActivate(context: ExecutionContext): boolean {
-        return userOf(context.switchToHttp().getRequest().headers.cookie) === 'anna'
-      }
-    }
-    class Jobs {
-      show(...args: Parameters<typeof board>): void {
-        board(...args)
-      }
-    }
-    // What the decorators of a controller do.
-    All(['', '*path'])(Jobs.prototype, 'show', Object.getOwnPropertyDescriptor(Jobs.prototype, 'show') ?? {})
-    Req()(Jobs.prototype, 'show', 0)
-    Res()(Jobs.prototype, 'show', 1)
-    UseGuards(Guard)(Jobs)
-    Controller('admin/jobs')(Jobs)
-    class App {}
-    Module({ controllers: [Jobs] })(App)
-    const app = await NestFactory.create(App, { logger: false })
-    await app.listen(0, '127.0.0.1')
-    return { server: app.getHttpServer(), stop: () => app.close() }
-  },
+  nest: (hf) => nestController(hf, '', '/admin/jobs'),
+  'nest with a global prefix': (hf) => nestController(hf, 'admin', '/jobs'),
   node: (hf) =>
     listening(
       nodeDashboard(hf, {
@@ -160,6 +166,37 @@ describe.each(Object.entries(FRAMEWORKS))('%s', (_name, start) => {
     expect(await (await fetch(`${base}/api/session`, { headers: ANNA })).json()).toMatchObject({ name: 'anna' })
   })
 
+  it('adds X-Forwarded-Prefix to the links of the page', async () => {
+    const response = await fetch(`${at.shown}/admin/jobs/lanes`, {
+      headers: { ...ANNA, 'x-forwarded-prefix': '/billing' },
+    })
+    expect(await response.text()).toContain('<base href="/billing/admin/jobs/">')
+  })
+
+  it('compresses the files of the page', async () => {
+    const page = await (await fetch(`${at.shown}/admin/jobs`, { headers: ANNA })).text()
+    const file = await fetch(`${at.shown}/admin/jobs/${/src="([^"]+)"/.exec(page)?.[1]}`, { headers: ANNA })
+    expect(file.headers.get('content-encoding')).toBe('gzip')
+    expect(await file.text()).toContain('Holdfast')
+  })
+
+  it('accepts writes only from its own origin', async () => {
+    const post = async (origin: string): Promise<number> => {
+      const headers = { ...ANNA, ...WRITE, origin, 'x-forwarded-host': 'other.example' }
+      const body = JSON.stringify({ requestId: origin, paused: true })
+      return (await fetch(`${at.shown}/admin/jobs/api/lanes/mail`, { method: 'POST', headers, body })).status
+    }
+    expect([await post('http://other.example'), await post(at.shown)]).toEqual([403, 200])
+  })
+
+  it('answers a deeply nested body with 400', async () => {
+    const { id } = await hf.enqueue('send', {})
+    const body = `{"requestId":"deep","input":${'['.repeat(40_000)}${']'.repeat(40_000)}}`
+    const headers = { ...ANNA, ...WRITE, origin: at.shown }
+    const url = `${at.shown}/admin/jobs/api/jobs/${id}/replay`
+    expect((await fetch(url, { method: 'POST', headers, body })).status).toBe(400)
+  })
+
   it('refuses everybody else', async () => {
     for (const path of ['', '/api/session']) expect((await fetch(`${at.shown}/admin/jobs${path}`)).status).toBe(403)
   })
@@ -187,4 +224,33 @@ it('koa goes on to what follows for other paths, also one that begins alike', as
   for (const path of ['/', '/admin/jobsite'])
     expect(await (await fetch(`http://127.0.0.1:${port}${path}`)).text()).toBe('the application')
   await new Promise((resolve) => server.close(resolve))
+})
+
+it('fastify keeps the headers that hooks set', async () => {
+  const hf = await connect('memory:')
+  const app = fastify()
+  onTestFinished(async () => void (await Promise.all([app.close(), hf.close()])))
+  app.addHook('onRequest', async (_, reply) => void reply.headers({ 'x-request-id': 'r-1', vary: 'origin' }))
+  app.addHook('onSend', async (_, reply) => void reply.header('set-cookie', 'session=renewed'))
+  app.register(fastifyDashboard(hf, { authorize: () => 'read' }), { prefix: '/jobs' })
+  const page = await app.inject('/jobs')
+  const { headers } = await app.inject(`/jobs/${/src="([^"]+)"/.exec(page.body)?.[1]}`)
+  expect(headers).toMatchObject({
+    'x-request-id': 'r-1',
+    'set-cookie': 'session=renewed',
+    vary: 'origin, accept-encoding',
+  })
+})
+
+it('express takes the origin from a trusted proxy without reading req.host, which Express 4 deprecates', async () => {
+  const app = express().set('trust proxy', 'loopback')
+  const host = vi.fn()
+  Object.defineProperty(app.request, 'host', { get: host })
+  const shown: Shown = { dashboard: (options) => async () => Response.json(options?.origin) }
+  const { server } = await listening(app.use(expressDashboard(shown)))
+  onTestFinished(() => void server.close())
+  const headers = { 'x-forwarded-host': 'ops.example.com:8443, inner', 'x-forwarded-proto': 'https' }
+  const response = await fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`, { headers })
+  expect(await response.json()).toBe('https://ops.example.com:8443')
+  expect(host).not.toHaveBeenCalled()
 })

@@ -32,6 +32,8 @@ test('lets in whoever has the link, by a cookie, and takes the key out of the ad
   expect((await fetch(`${origin}/?key=${'x'.repeat(32)}`)).status).toBe(403)
   const first = await fetch(link, { redirect: 'manual' })
   expect([first.status, first.headers.get('location')]).toEqual([303, '/'])
+  const proxied = await fetch(`${link}&since=2h`, { redirect: 'manual', headers: { 'x-forwarded-prefix': '/ops' } })
+  expect(proxied.headers.get('location')).toBe('?since=2h')
   const [cookie = ''] = first.headers.getSetCookie()
   expect(cookie).toMatch(/; HttpOnly; SameSite=Strict; Path=\/$/)
   const session = await fetch(`${origin}/api/session`, { headers: { cookie: cookie.split(';', 1)[0] ?? '' } })

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { connect, type Holdfast } from 'holdfast'
+import { connect, type DashboardOptions, type Holdfast } from 'holdfast'
 import { toNodeHandler } from 'holdfast/node'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { routesOf } from '#dist/src/dashboard/server.js'
@@ -61,7 +61,68 @@ describe('the page', () => {
   })
 })
 
+describe('behind a proxy that strips a prefix', () => {
+  const baseOf = async (options: DashboardOptions, path: string, prefix: string): Promise<string | undefined> => {
+    const response = await hf.dashboard({ authorize: () => 'read', ...options })(
+      at(path, { 'x-forwarded-prefix': prefix }),
+    )
+    return /<base href="([^"]*)">/.exec(await response.text())?.[1]
+  }
+
+  test.each([
+    [{}, '/lanes', '/billing', '/billing/'],
+    [{ basePath: '/jobs' }, '/jobs', '/billing/', '/billing/jobs/'],
+    [{ basePath: '/jobs' }, '/jobs', '/eu, /billing', '/eu/billing/jobs/'],
+    [{ basePath: '/jobs' }, '/lanes', '/jobs', '/jobs/'],
+    [{ basePath: '/billing/jobs' }, '/billing/jobs', '/billing', '/billing/jobs/'],
+    [{ basePath: '/jobs', publicPath: '/ops/queue' }, '/jobs/lanes', '/billing', '/ops/queue/'],
+    [{ basePath: '/jobs', publicPath: '/' }, '/jobs', '', '/'],
+  ])('with %j, %s and the prefix %j link to %s', async (options, path, prefix, base) => {
+    expect(await baseOf(options, path, prefix)).toBe(base)
+  })
+
+  test.each([
+    '//other.example',
+    'https://other.example',
+    '/\\other.example',
+    '/a"><b',
+    '/a/../b',
+    '/%2E%2e',
+    '/a?b',
+    'a',
+    `/${'a'.repeat(256)}`,
+  ])('ignores the prefix %s', async (prefix) =>
+    expect(await baseOf({ basePath: '/jobs' }, '/jobs', prefix)).toBe('/jobs/'),
+  )
+
+  test('requires authorize, and a publicPath that is a path', async () => {
+    expect((await hf.dashboard()(at('/', { 'x-forwarded-prefix': '/billing' }))).status).toBe(403)
+    expect(() => hf.dashboard({ publicPath: 'https://ops.example.com/jobs' })).toThrow(/publicPath/)
+  })
+})
+
+test('the bare handler does not compress, because a framework may drop Content-Encoding', async () => {
+  const script = /src="([^"]+)"/.exec(await (await hf.dashboard()(at('/'))).text())?.[1]
+  const file = await hf.dashboard()(at(`/${script}`, { 'accept-encoding': 'gzip' }), { params: {} })
+  expect(file.headers.get('content-encoding')).toBeNull()
+  expect(await file.text()).toContain('Holdfast')
+})
+
 describe('the data API', () => {
+  test('rejects a deeply nested body by name, and does not count brackets in strings', async () => {
+    const { id } = await hf.enqueue('send', {})
+    await hf.cancel(id)
+    const headers = { 'content-type': 'application/json', 'x-holdfast': '1', origin: 'http://localhost' }
+    const replay = (input: string): Promise<Response> => {
+      const body = `{"requestId":"${input.length}","input":${input}}`
+      return hf.dashboard()(new Request(`http://localhost/api/jobs/${id}/replay`, { method: 'POST', headers, body }))
+    }
+    const deep = await replay(`${'['.repeat(100_000)}${']'.repeat(100_000)}`)
+    const error = { code: 'INVALID_ARGUMENT', message: expect.stringContaining('256 levels') }
+    expect([deep.status, await deep.json()]).toMatchObject([400, { error }])
+    expect((await replay(JSON.stringify(`"${'['.repeat(1_000)}`))).status).toBe(200)
+  })
+
   test('says what the store is and what its user may do', async () => {
     const handler = hf.dashboard({ authorize: () => ({ name: 'anna', can: ['pause'], lanes: ['mail'] }) })
     const session = await (await handler(at('/api/session'))).json()

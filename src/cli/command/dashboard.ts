@@ -95,8 +95,12 @@ function withKey(
       return isShutOut ? new Response(NO_KEY, response) : response
     }
     url.searchParams.delete('key')
+    // If a proxy has stripped a prefix, only the browser knows the whole path. A bare query string keeps that path.
+    const location = request.headers.has('x-forwarded-prefix')
+      ? `?${url.searchParams}`
+      : url.pathname.replace(/^\/+/, '/') + url.search
     const headers = {
-      location: url.pathname.replace(/^\/+/, '/') + url.search,
+      location,
       'set-cookie': `${cookie}=${key}; HttpOnly; SameSite=Strict; Path=/`,
       'cache-control': 'no-store',
       'referrer-policy': 'no-referrer',
