@@ -115,9 +115,9 @@ const COLUMNS: readonly Column<Row>[] = [
     head: 'later',
     isNumber: true,
     phone: 'none',
-    cell: ({ counts: { scheduled, retry_wait, waiting } }) =>
+    cell: ({ ready, counts: { queued, scheduled, retry_wait, waiting } }) =>
       orNone({
-        count: scheduled.count + retry_wait.count + waiting.count,
+        count: Math.max(0, scheduled.count + retry_wait.count - (ready.count - queued.count)) + waiting.count,
         isMore: scheduled.isMore || retry_wait.isMore || waiting.isMore,
       }),
   },
