@@ -12,12 +12,15 @@ import { toFailure } from '../core/failure.ts'
 import type { Failure, JobDefinition, JobState } from '../core/job.ts'
 import { originOf, withOrigin } from '../core/origin.ts'
 import { VERSION } from '../core/version.ts'
-import { openUntraced } from './untraced-backend.ts'
+import { openUntraced, type TraceControl } from './untraced-backend.ts'
 
 type Api = typeof import('@opentelemetry/api')
 
 /** Where all copies of the API keep what a program has set. */
 const API = Symbol.for('opentelemetry.js.api.1')
+
+/** The key that `suppressTracing` in `@opentelemetry/core` sets. That package is not a dependency. */
+const SUPPRESS_TRACING = Symbol.for('OpenTelemetry SDK Context Key SUPPRESS_TRACING')
 
 const hasProvider = (): boolean =>
   (Reflect.get(globalThis, API) as { trace?: unknown } | undefined)?.trace !== undefined
@@ -63,7 +66,12 @@ class OpenTelemetry implements Tracing {
   }
 
   openBackend(open: () => Promise<Backend>): Promise<Backend> {
-    return openUntraced(this.#api, open)
+    const { context, trace } = this.#api
+    const control: TraceControl = {
+      untraced: (run) => context.with(context.active().setValue(SUPPRESS_TRACING, true), run),
+      isInOpenSpan: () => trace.getSpan(context.active())?.isRecording() === true,
+    }
+    return openUntraced(control, open)
   }
 
   enqueue<T>(jobs: readonly JobDefinition[], store: (jobs: readonly JobDefinition[]) => T): T {

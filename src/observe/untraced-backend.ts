@@ -4,21 +4,23 @@
  */
 import type { Backend } from '../backends/backend.ts'
 
-type Api = Pick<typeof import('@opentelemetry/api'), 'context' | 'trace'>
-
-/** The key that `suppressTracing` in `@opentelemetry/core` sets. That package is not a dependency. */
-const SUPPRESS_TRACING = Symbol.for('OpenTelemetry SDK Context Key SUPPRESS_TRACING')
+export interface TraceControl {
+  /** Calls `run` with tracing suppressed. */
+  untraced<T>(run: () => T): T
+  /** True if the caller is inside a span that has not ended. */
+  isInOpenSpan(): boolean
+}
 
 /** Timers and sockets inherit the context in which they are created, so opening the backend is untraced as well. */
-export async function openUntraced({ context, trace }: Api, open: () => Promise<Backend>): Promise<Backend> {
-  const untraced = <T>(run: () => T): T => context.with(context.active().setValue(SUPPRESS_TRACING, true), run)
+export async function openUntraced(
+  { untraced, isInOpenSpan }: TraceControl,
+  open: () => Promise<Backend>,
+): Promise<Backend> {
   const backend = await untraced(open)
   const overrides: Partial<Backend> = {
     // A worker that was started inside a span keeps that context after the span ends, so check that it is still open.
     call: (type, request) =>
-      trace.getSpan(context.active())?.isRecording() === true
-        ? backend.call(type, request)
-        : untraced(() => backend.call(type, request)),
+      isInOpenSpan() ? backend.call(type, request) : untraced(() => backend.call(type, request)),
     subscribe: (...args) => {
       const subscription = untraced(() => backend.subscribe(...args))
       return wrapMethods(subscription, untraced)
