@@ -1,6 +1,5 @@
 /** What a client does with lanes and the store as a whole: policies, counts, health, maintenance. */
 import { recallJobs } from '../actors/dispatch/recall.ts'
-
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { Keeper } from '../actors/lease/lease-keepers.ts'
 import type { LinkNews } from '../actors/lease/link-news.ts'

@@ -5,6 +5,7 @@
 -- Counts lanes of one server by the sizes of their sets: nothing is counted twice, so nothing can drift. Eleven keys a lane: meta, fifo, ready, scheduled,
 -- retrying, leases, completed, cancelled, dlq, parked, waits.
 --@include now
+--@include count_due
 local PRIORITIES_MAX = 100
 
 local function oldest_fresh(key)
@@ -45,7 +46,7 @@ for at = 1, #KEYS, 11 do
     local set = KEYS[at + 2 + index]
     local first = tonumber(redis.call('ZRANGE', set, 0, 0, 'WITHSCORES')[2])
     if first and first <= now then
-      due[index] = redis.call('ZCOUNT', set, '-inf', time)
+      due[index] = count_due(set, now)
       oldest = earlier(oldest, string.format('%013.0f', first))
     end
   end

@@ -4,6 +4,7 @@
 --! returns: as lane_stats
 -- Counts a topic by the sizes of its sets. Of what is ready only the heads can be the oldest.
 --@include now
+--@include count_due
 --@include topic_first
 local time = string.format('%.0f', now)
 
@@ -32,6 +33,6 @@ end
 counts[#counts + 1] = oldest or ''
 counts[#counts + 1] = time
 counts[#counts + 1] = redis.call('HLEN', waits)
-counts[#counts + 1] = redis.call('ZCOUNT', scheduled, '-inf', time)
-counts[#counts + 1] = redis.call('ZCOUNT', retrying, '-inf', time)
+counts[#counts + 1] = count_due(scheduled, now)
+counts[#counts + 1] = count_due(retrying, now)
 return counts

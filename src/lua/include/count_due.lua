@@ -1,0 +1,9 @@
+-- How many members of a sorted set have a score up to `time`. A binary search, because ACLs written for 0.2.0 allow no command that counts by score.
+local function count_due(set, time)
+  local low, high = 0, redis.call('ZCARD', set)
+  while low < high do
+    local middle = math.floor((low + high) / 2)
+    if tonumber(redis.call('ZRANGE', set, middle, middle, 'WITHSCORES')[2]) <= time then low = middle + 1 else high = middle end
+  end
+  return low
+end
