@@ -15,3 +15,22 @@ function oldSpaceBytes(): number {
 
 /** The payloads of one bulk call and its bookkeeping together. The rest of the heap is left for the caller's own data. */
 export const BULK_CALL_BYTES_MAX = Math.floor(oldSpaceBytes() * 0.6)
+
+/** How much memory the results of `ctx.parents()` may take, for all running jobs together. */
+export const PARENT_OUTPUT_BYTES_MAX = Math.floor(oldSpaceBytes() / SHARE_OF_HEAP)
+
+/** Upper estimates of what V8 allocates for an object and for each of its entries. */
+const OBJECT_BYTES = 96
+const ENTRY_BYTES = 24
+
+/** Estimates the heap size of a decoded value. Many small objects take twenty times the size of their JSON. */
+export function heapBytesOf(value: unknown): number {
+  if (typeof value === 'string') return ENTRY_BYTES + Buffer.byteLength(value)
+  if (typeof value !== 'object' || value === null) return ENTRY_BYTES
+  let bytes = OBJECT_BYTES
+  // The contents of buffers are outside the heap.
+  if (ArrayBuffer.isView(value)) return 2 * bytes
+  if (Symbol.iterator in value) for (const item of value as Iterable<unknown>) bytes += heapBytesOf(item)
+  else for (const [key, item] of Object.entries(value)) bytes += key.length + ENTRY_BYTES + heapBytesOf(item)
+  return bytes
+}

@@ -1,5 +1,6 @@
 /** What a worker is made from: its own settings, and what it shares with the client that made it. Plain data and functions. */
 
+import type { ParentsReader } from '../actors/attempt/attempt.ts'
 import type { Inspect } from '../actors/attempt/lifecycle.ts'
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { MeterSwitch } from '../actors/kernel/meter.ts'
@@ -7,7 +8,6 @@ import type { SpanSwitch } from '../actors/kernel/spans.ts'
 import type { EndCount } from '../actors/lease/end-count.ts'
 import type { LinkNews } from '../actors/lease/link-news.ts'
 import type { Scheduler } from '../actors/schedule/scheduler.ts'
-import type { ClaimedJob } from '../backends/protocol/index.ts'
 import type { ParentJob } from '../contract/after.ts'
 import type { EnqueueOptions, Handler, JobContract, RetryOption } from '../contract/contract.ts'
 import type { Retention } from '../contract/retention.ts'
@@ -78,7 +78,7 @@ export interface Engine {
   ) => Promise<{ readonly id: JobId; readonly deduplicated: boolean }>
   readonly publish: PublishEvent
   readonly linkNews: LinkNews
-  readonly parents: (job: Pick<ClaimedJob, 'id' | 'metadata'>) => Promise<readonly ParentJob[]>
+  readonly parents: (reader: ParentsReader) => Promise<readonly ParentJob[]>
   /** Told when a job has ended, after the store has said so. */
   readonly onEnded: (id: JobId) => void
 }

@@ -67,7 +67,7 @@ export interface AttemptEnvironment {
     options: EnqueueOptions,
   ) => Promise<{ readonly id: JobId; readonly deduplicated: boolean }>
   readonly publish: PublishEvent
-  readonly parents: (job: Pick<ClaimedJob, 'id' | 'metadata'>) => Promise<readonly ParentJob[]>
+  readonly parents: (reader: ParentsReader) => Promise<readonly ParentJob[]>
 }
 
 /** The lowest level of the lines that are stored; null: none is. */
@@ -224,4 +224,9 @@ export async function settleFailure(
     default:
       return decision satisfies never
   }
+}
+
+/** The job that calls `ctx.parents()`. */
+export interface ParentsReader extends Pick<ClaimedJob, 'id' | 'metadata'> {
+  readonly attempt: { readonly isOver: boolean }
 }

@@ -128,7 +128,8 @@ export class HandlerContext implements JobContext<unknown> {
   }
 
   get parents(): JobContext<unknown>['parents'] {
-    return () => this.#withLease(({ env, job }) => env.parents(job))
+    return () =>
+      this.#withLease(({ env, job }) => env.parents({ id: job.id, metadata: job.metadata, attempt: this.#owner }))
   }
 
   get step(): JobContext<unknown>['step'] {
