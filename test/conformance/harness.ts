@@ -53,9 +53,11 @@ import { lifecycleSuite } from './lifecycle.suite.ts'
 import { limitSuite } from './limit.suite.ts'
 import { linkSuite } from './link.suite.ts'
 import { listSuite } from './list.suite.ts'
+import { parentRetentionSuite } from './parent-retention.suite.ts'
 import { policySuite } from './policy.suite.ts'
 import { policyWorkerSuite } from './policy-worker.suite.ts'
 import { removeSuite } from './remove.suite.ts'
+import { replayJoinSuite } from './replay-join.suite.ts'
 import { restartSuite } from './restart.suite.ts'
 import { resumeSignalSuite } from './resume-signal.suite.ts'
 import { retrySuite } from './retry.suite.ts'
@@ -127,6 +129,8 @@ const SUITES = [
   linkSuite,
   scheduleClientSuite,
   graphSuite,
+  replayJoinSuite,
+  parentRetentionSuite,
   explainSuite,
   boardSuite,
   casesSuite,
