@@ -68,6 +68,7 @@ export interface Verdict {
     | 'failing'
     | 'head_stuck'
     | 'schedule_held'
+    | 'schedule_skipping'
   /** The lane, topic, worker or schedule that it is about; of failures in many lanes, such as `Across 29 lanes`. */
   readonly subject: string
   /** One sentence, without the subject in front. */

@@ -26,8 +26,10 @@ export interface ServedSchedule {
   readonly isPaused: boolean
   readonly nextAt: number | null
   readonly next: readonly number[]
+  readonly lastAt: number | null
   readonly lastJobId: JobId | null
   readonly skipped: number
+  readonly lastSkippedAt: number | null
   readonly missed: number
 }
 

@@ -30,6 +30,7 @@ const GROWING = { jobs: 100, aSecond: 0.2, oldestMs: 60_000 } as const
 const FAILING = { withinMs: 600_000, attempts: 10, share: 0.5 } as const
 const HEAD_MS = 60_000
 const TICK_MS = 60_000
+const SKIPPED_RECENTLY_MS = 3_600_000
 
 type Found = Verdict & { readonly weight: number }
 
@@ -44,6 +45,7 @@ export function verdictsOf(facts: Facts): readonly Verdict[] {
     ...facts.workers.flatMap((worker) => ofWorker(worker, facts)),
     ...facts.topics.flatMap(ofTopic),
     ...facts.schedules.flatMap((schedule) => ofSchedule(schedule, facts)),
+    ...facts.schedules.flatMap((schedule) => skippedTicks(schedule, facts.nowMs)),
   ]
   const rank = ({ level }: Found): number => (level === 'bad' ? 0 : 1)
   return found
@@ -217,6 +219,20 @@ function ofSchedule({ id, isPaused, nextAt }: Schedules[number], { nowMs, worker
     {
       ...{ level: 'warn', kind: 'schedule_held', subject: id, weight: 1 },
       text: `should have run ${span(nowMs - nextAt)} ago; ${why}`,
+      acts: [open('Schedules', '/schedules')],
+    },
+  ]
+}
+
+/** Shown for an hour after a skipped tick, and for as long as the schedule has not run since. */
+function skippedTicks(schedule: Schedules[number], nowMs: number): readonly Found[] {
+  const { id, isPaused, nextAt, skipped, lastSkippedAt, lastAt } = schedule
+  if (isPaused || nextAt === null || lastSkippedAt === null) return []
+  if (nowMs - lastSkippedAt >= SKIPPED_RECENTLY_MS && (lastAt ?? 0) > lastSkippedAt) return []
+  return [
+    {
+      ...{ level: 'warn', kind: 'schedule_skipping', subject: id, weight: 1 },
+      text: `skipped a tick ${span(nowMs - lastSkippedAt)} ago because the previous run had not finished; ${number(skipped)} skipped in total`,
       acts: [open('Schedules', '/schedules')],
     },
   ]

@@ -50,6 +50,10 @@ export const METRICS = {
     'Leases that ran out, of workers that died or hang, and were taken back',
   ),
   holdfast_schedules_fired_total: counter(['lane', 'type'], 'Jobs that schedules made'),
+  holdfast_schedules_skipped_total: counter(
+    ['lane', 'type'],
+    'Ticks that schedules skipped because the previous run had not finished',
+  ),
   holdfast_main_loop_blocked_seconds_total: counter([], 'How long the main loop of workers stood still'),
   holdfast_store_errors_total: counter(['call', 'code'], 'Calls to the store that failed, after all repetitions'),
   holdfast_slots: own(['state'], 'Slots of the workers: busy, free, or lost to a handler that cannot be stopped'),

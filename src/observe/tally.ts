@@ -81,8 +81,11 @@ const READERS: { readonly [T in MessageType]?: (kept: Kept, request: Request<T>,
     })
   },
   'schedule.change': (kept, { changes }, { outcomes }) => {
-    changes.forEach(({ jobs = [] }, index) => {
+    changes.forEach(({ jobs = [], skipped }, index) => {
+      // Any worker can fire a schedule, so the series starts at zero even if another worker won this tick.
+      const counter = skipped && kept.holdfast_schedules_skipped_total.at(skipped.queue, skipped.type)
       if (outcomes[index] !== 'applied') return
+      if (skipped && counter) counter.value += skipped.count
       for (const { lane, type } of jobs) kept.holdfast_schedules_fired_total.at(lane, type).value += 1
     })
   },
@@ -121,6 +124,7 @@ export class Tally implements Meter {
       kept.holdfast_attempt_duration_seconds.declare(queue, type)
       kept.holdfast_step_duration_seconds.declare(queue, type)
       kept.holdfast_schedules_fired_total.declare(queue, type)
+      kept.holdfast_schedules_skipped_total.declare(queue, type)
     }
     for (const queue of new Set(jobs.map((job) => job.queue))) {
       for (const code of DEAD_LETTER_CODES) kept.holdfast_dead_letters_total.declare(queue, code)

@@ -1,6 +1,7 @@
 /** Schedules as their users see them: one job a tick, whoever looks and whatever happened meanwhile. Assertions 85–90. */
 import { defineJob, type Holdfast, handle, type JobContext, type ScheduleOptions } from 'holdfast'
 import { describe, expect, it } from 'vitest'
+import { valueIn } from '../observe/exposition.ts'
 import { codeOf, nextEvent } from '../support/event.ts'
 import type { SuiteContext } from './harness.ts'
 
@@ -239,7 +240,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       }
     })
 
-    it('skips ticks for jobs from before overlap was forbidden', async () => {
+    it('skips ticks for jobs from before overlap was forbidden, and counts them in metrics', async () => {
       const hf = await harness().connect()
       const start = await begin(hf)
       for (const _ of [1, 2]) {
@@ -248,10 +249,12 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       }
       // Only the older of the two jobs is still unfinished.
       await hf.cancel((await hf.schedules())[0]?.lastJobId ?? '')
+      await hf.metrics()
       await hf.schedule('a', report, input, { ...hourly, overlap: 'skip' })
       await harness().advance(2 * HOUR)
       expect((await hf.maintain()).fired).toBe(0)
       expect((await hf.schedules())[0]).toMatchObject({ skipped: 2, lastSkippedAt: start + 4 * HOUR })
+      expect(valueIn(await hf.metrics(), 'holdfast_schedules_skipped_total', { type: 'report' })).toBe(2)
       expect(ticksOf(await runs(hf), start)).toEqual([1])
       await harness().advance(HOUR)
       expect(ticksOf(await runs(hf), start)).toEqual([5])

@@ -77,6 +77,7 @@ const schedule = (given: object): Facts['schedules'][number] => ({
     overlap: 'skip',
   },
   ...{ catchUp: 'latest', isPaused: false, nextAt: NOW + MINUTE, next: [], lastJobId: null, skipped: 0, missed: 0 },
+  ...{ lastAt: null, lastSkippedAt: null },
   ...given,
 })
 
@@ -182,6 +183,21 @@ test.each<[string, Given, string | null]>([
     'a tick that waits where no worker is',
     { workers: [], schedules: [schedule({ nextAt: NOW - 5 * MINUTE })] },
     'warn schedule_held nightly: should have run 5 min ago; no live worker is there, and only workers start it',
+  ],
+  [
+    'reports a schedule that skipped a tick recently',
+    { schedules: [schedule({ skipped: 14, lastSkippedAt: NOW - 5 * MINUTE, lastAt: NOW - MINUTE })] },
+    'warn schedule_skipping nightly: skipped a tick 5 min ago because the previous run had not finished; 14 skipped in total',
+  ],
+  [
+    'reports an old skipped tick if the schedule has not run since',
+    { schedules: [schedule({ skipped: 1, lastSkippedAt: NOW - 300 * MINUTE, lastAt: NOW - 900 * MINUTE })] },
+    'warn schedule_skipping nightly: skipped a tick 5 h ago because the previous run had not finished; 1 skipped in total',
+  ],
+  [
+    'ignores an old skipped tick if the schedule has run since',
+    { schedules: [schedule({ skipped: 1, lastSkippedAt: NOW - 300 * MINUTE, lastAt: NOW - MINUTE })] },
+    null,
   ],
   ['a schedule that is paused', { schedules: [schedule({ isPaused: true, nextAt: null })] }, null],
 ])('%s', (_what, given, text) => {

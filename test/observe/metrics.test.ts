@@ -28,6 +28,12 @@ async function open(options: Parameters<typeof connect>[1] = {}): Promise<Holdfa
 }
 
 describe('metrics', () => {
+  it('start the counter of skipped ticks at zero', async () => {
+    const hf = await open()
+    await hf.worker({ handlers })
+    expect(valueIn(await hf.metrics(), 'holdfast_schedules_skipped_total', { type: 'mail.send' })).toBe(0)
+  })
+
   it('count what ends, and what the store holds', async () => {
     const hf = await open({ metrics: new Registry() })
     await hf.enqueueMany(Array.from({ length: 3 }, (_, input) => ({ job: send, input })))
