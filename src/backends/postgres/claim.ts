@@ -18,6 +18,7 @@ import { atomically, change, type Plan, type Row, read } from '../sql/plan.ts'
 import type { LaneRow } from '../sql/policy-row.ts'
 import { readClaimed, type TimedRow } from '../sql/row.ts'
 import { type Complete, settle, tellsProgress } from '../sql/settle.ts'
+import { inClaimOrder } from './lock-order.ts'
 
 /** What a row of `job_claim` or `job_turn` is. */
 const ENDED = 0
@@ -30,7 +31,8 @@ export function* turnLanes({ settlements, claims, resend }: Request<'job.turn'>)
   const [claim] = claims
   const completes = settlements.filter((one): one is Complete => one.kind === 'complete' && !tellsProgress(one))
   const isPlain = claims.length === 1 && !resend && completes.length > 0 && isDistinct(settlements)
-  if (claim !== undefined && isPlain) return yield* turnAtOnce(settlements, completes, claim)
+  // `job_turn` reports jobs by their position, and the runner sends them in claim order.
+  if (claim !== undefined && isPlain) return yield* turnAtOnce(settlements, inClaimOrder(completes), claim)
   const { verdicts, endedParents } = yield* settle(settlements)
   const grants: Grant[] = []
   for (const one of claims) grants.push(yield* grant(one, resend ? yield* heldBy(one) : []))

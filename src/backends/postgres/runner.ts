@@ -2,6 +2,7 @@
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { AtomicStep, Plan, Row, Step, StepResult, Written } from '../sql/plan.ts'
 import type { Answer, Link } from './link.ts'
+import { inClaimOrder } from './lock-order.ts'
 import { hasOurPlans } from './own-pool.ts'
 import { type Statements, valuesFor } from './statement.ts'
 
@@ -75,8 +76,10 @@ export class Runner {
   private async step(step: Step, query: Link['query']): Promise<StepResult> {
     const statement = this.statements.get(step.name)
     const mode = step.kind === 'write' ? 'array' : statement.mode
-    const answer = await query(statement, valuesFor(statement, this.ns, step), mode)
-    if (step.kind === 'write') return writtenOf(step, answer)
+    // A statement locks its jobs in the order of its input rows.
+    const rows = statement.rows.some(({ name }) => name === 'token') ? inClaimOrder(step.rows) : step.rows
+    const answer = await query(statement, valuesFor(statement, this.ns, { ...step, rows }), mode)
+    if (step.kind === 'write') return writtenOf(step, rows, answer)
     return step.kind === 'change' ? answer.count : (answer.rows as readonly Row[])
   }
 }
@@ -85,7 +88,8 @@ function asPartly({ code, message, details, cause }: HoldfastError): HoldfastErr
   return new HoldfastError(code, message, { details: { ...details, outcome: 'unknown' }, cause })
 }
 
-function writtenOf({ name, rows }: Step, { rows: places }: Answer): Written {
+/** The answer numbers the rows as they were `sent`. The result follows the order of the step's own rows. */
+function writtenOf({ name, rows }: Step, sent: readonly Row[], { rows: places }: Answer): Written {
   const written = rows.map(() => false)
   let now = 0
   for (const place of places as readonly (readonly [number, number])[]) {
@@ -95,5 +99,7 @@ function writtenOf({ name, rows }: Step, { rows: places }: Answer): Written {
     written[i - 1] = true
     now = at
   }
-  return { written, now }
+  if (sent === rows) return { written, now }
+  const writtenRows = new Set(sent.filter((_, index) => written[index]))
+  return { written: rows.map((row) => writtenRows.has(row)), now }
 }

@@ -24,9 +24,10 @@ ended AS (
 ),
 --@include ending,
 --@include claim
---@include grant
-UNION ALL
--- One row names the places of all that ended.
+-- One row names the places of all that ended. This branch comes first so that the jobs are deleted before the claim runs: the delete
+-- may wait for a lock, and must not hold the claim's locks meanwhile (see `lock-order.ts`).
 SELECT 0, NULL, NULL, string_agg(ended.i::text, '/'), NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL,
   NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL
 FROM ended
+UNION ALL
+--@include grant
