@@ -106,7 +106,7 @@ any more.
 `
 }
 
-/** Which script is given which key of a lane. */
+/** Which script is given which key of a queue. */
 function keysOfScripts() {
   const scripts = Object.values(loadCatalog()).filter(
     ({ name }) =>

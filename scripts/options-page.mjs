@@ -54,13 +54,13 @@ const SECTIONS = [
   ['`list(options)`', 'contract/job-requests.ts', 'ListOptions'],
   ['`logs(id, options)`', 'client/job-logs.ts', 'LogOptions'],
   ['`replay(id, options)`', 'contract/job-requests.ts', 'ReplayOptions'],
-  ['`purge(lane, options)`', 'client/removal.ts', 'PurgeOptions'],
+  ['`purge(queue, options)`', 'client/removal.ts', 'PurgeOptions'],
   ['`failHead(topic, partition, options)`', 'client/topic-operations.ts', 'FailHeadOptions'],
   ['A partition in `topics()`', 'client/topic-operations.ts', 'PartitionInfo'],
-  ['`pause(lane, options)`', 'contract/lane-policy.ts', 'PauseOptions'],
-  ['`setPolicy(lane, policy)`', 'contract/lane-policy.ts', 'LanePolicyOptions'],
+  ['`pause(queue, options)`', 'contract/lane-policy.ts', 'PauseOptions'],
+  ['`setPolicy(queue, policy)`', 'contract/lane-policy.ts', 'LanePolicyOptions'],
   ['`connect`: `feed`', 'contract/feed.ts', 'FeedOptions'],
-  ['`connect`: `retention`, and each of its `lanes`', 'contract/retention.ts', 'LaneRetentionOptions'],
+  ['`connect`: `retention`, and each of its `queues`', 'contract/retention.ts', 'LaneRetentionOptions'],
   ['`health(options)`', 'client/store-operations.ts', 'HealthOptions'],
 ]
 

@@ -49,7 +49,7 @@ export async function openShop() {
   ]
   const startWorker = async () => {
     const client = await connect('memory:shop', { ...options, release: minute < RELEASE_AT ? 'v213' : 'v214' })
-    await client.worker({ lanes: ['mail', 'crm', 'files', 'reports'], handlers: handlers(), concurrency: 16 })
+    await client.worker({ queues: ['mail', 'crm', 'files', 'reports'], handlers: handlers(), concurrency: 16 })
     return client
   }
 

@@ -7,7 +7,6 @@ export type {
   EndedJob,
   JobChange,
   JobChanges,
-  LaneStats,
   RateLimit,
   ThrottleReason,
 } from './backends/protocol/index.ts'
@@ -26,7 +25,7 @@ export type { ScheduleClient } from './client/schedule-client.ts'
 export type { ScheduleInfo } from './client/schedule-info.ts'
 export type { Scheduled, ScheduleListOptions } from './client/schedule-operations.ts'
 export type { SignalOptions, StepClient } from './client/step-operations.ts'
-export type { Health, HealthOptions, Maintained, Stats } from './client/store-operations.ts'
+export type { Health, HealthOptions, Maintained, QueueStats, Stats } from './client/store-operations.ts'
 export type { EventStream, PruneOptions, ReadOptions, StreamClient, StreamInfo } from './client/stream-client.ts'
 export type { EventBatch, GroupInfo, GroupPartition } from './client/stream-groups.ts'
 export type { PruneResult } from './client/stream-log.ts'
@@ -53,14 +52,14 @@ export type { Isolation, IsolationOptions } from './contract/isolation.ts'
 export type { EnqueueRequest, EnqueueRequests, JobPage, ListOptions, ReplayOptions } from './contract/job-requests.ts'
 export type {
   EnqueueRate,
-  LanePolicy,
-  LanePolicyOptions,
-  LanePolicyReport,
+  QueuePolicy,
+  QueuePolicyOptions,
+  QueuePolicyReport,
   PauseOptions,
   StartRate,
   ThrottleCount,
 } from './contract/lane-policy.ts'
-export type { Keep, LaneRetention, LaneRetentionOptions, Retention, RetentionOptions } from './contract/retention.ts'
+export type { Keep, QueueRetention, QueueRetentionOptions, Retention, RetentionOptions } from './contract/retention.ts'
 export type {
   StepContext,
   StepInfo,
@@ -112,6 +111,7 @@ export type {
   DashboardOptions,
   DashboardPerson,
 } from './dashboard/options.ts'
+export type { LanePolicy, LanePolicyOptions, LanePolicyReport, LaneRetention, LaneRetentionOptions, LaneStats } from './deprecated.ts'
 export type { Blocker } from './explain/blockers.ts'
 export type { ExplainEvent, Explanation, NextAction } from './explain/explain.ts'
 export type { OpenWait, StepStanding } from './explain/step-standing.ts'

@@ -60,7 +60,7 @@ test('links between pages lead somewhere', () => {
 
 test('docs/keyspace.md describes every key that the scripts are given, and no other', () => {
   const text = readFileSync(join(root, 'docs/keyspace.md'), 'utf8')
-  const table = text.slice(text.indexOf('## Keys of a lane'), text.indexOf('<!-- keys'))
+  const table = text.slice(text.indexOf('## Keys of a queue'), text.indexOf('<!-- keys'))
   const described = [...table.matchAll(/^\| `(\w+)` \| (hash|list|sorted set|stream) \|/gm)].map(([, role]) => role)
   const ofSchedules = ['schedules', 'schedule_ids', 'schedule_looks', 'schedule_jobs']
   const ofSeries = ['series', 'series_names']

@@ -60,7 +60,7 @@ const ROOMS: readonly (readonly [string, RegExp])[] = [
   ['observe', /^src\/observe\//],
   ['dashboard', /^src\/dashboard\//],
   ['client', /^src\/client\//],
-  ['index', /^src\/index\.ts$/],
+  ['index', /^src\/(index|deprecated)\.ts$/],
   ['testing', /^src\/testing\//],
   ['adapters', /^src\/adapters\//],
   ['cli', /^src\/cli\//],
@@ -133,7 +133,7 @@ describe('imports', () => {
 
   test('of the command line see the public API only, and a few files without state', () => {
     const allowed =
-      /^src\/(cli\/.*|index|adapters\/node|core\/(import-module|json-value|nearest|shell-word)|steps\/waterfall|dashboard\/(job-way|page\/job\/lifecycle-lines))\.ts$/
+      /^src\/(cli\/.*|index|adapters\/node|core\/(import-module|json-value|lane-aliases|nearest|shell-word)|steps\/waterfall|dashboard\/(job-way|page\/job\/lifecycle-lines))\.ts$/
     const wrong = imports.filter(
       ({ from, to }) => from.startsWith('src/cli/') && to.startsWith('src/') && !allowed.test(to),
     )

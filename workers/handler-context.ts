@@ -136,6 +136,7 @@ function parentsOf(scope: TaskScope, link: MainLink): ReturnType<JobContext['par
 class ThreadContext implements JobContext<unknown> {
   readonly jobId: string
   readonly type: string
+  readonly queue: string
   readonly lane: string
   readonly attempt: number
   readonly maxAttempts: number
@@ -165,7 +166,8 @@ class ThreadContext implements JobContext<unknown> {
     this.#scope = scope
     this.jobId = message[4]
     this.type = message[5]
-    this.lane = message[6]
+    this.queue = message[6]
+    this.lane = this.queue
     this.attempt = message[7]
     this.maxAttempts = message[8]
     this.isLastAttempt = message[9]

@@ -27,7 +27,7 @@ export interface ScheduleTick {
 export interface ThreadJob {
   readonly jobId: JobId
   readonly type: string
-  readonly lane: string
+  readonly queue: string
   readonly attempt: number
   readonly maxAttempts: number
   readonly isLastAttempt: boolean
@@ -54,7 +54,7 @@ export type RunMessage = readonly [
   abort: AbortReason | null,
   jobId: JobId,
   type: string,
-  lane: string,
+  queue: string,
   attempt: number,
   maxAttempts: number,
   isLastAttempt: boolean,

@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Redis } from 'ioredis'
-import { LaneKeys } from '../../dist/src/backends/redis/key.js'
+import { QueueKeys } from '../../dist/src/backends/redis/key.js'
 import { BATCH } from '../../dist/src/backends/redis/session.js'
 import { loadCatalog } from '../../dist/src/lua/catalog.js'
 
@@ -17,7 +17,7 @@ const HOUR = 3_600_000
 const WORKER = 'host-1234-abcdef'
 
 const quartile = (values) => values.sort((a, b) => a - b)[Math.floor(values.length / 4)]
-const keys = new LaneKeys('bench', 'default')
+const keys = new QueueKeys('bench', 'default')
 const scripts = loadCatalog()
 let redis
 let bytes = 100

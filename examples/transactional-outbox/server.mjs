@@ -21,7 +21,7 @@ const { openShop } = await import(url.startsWith('sqlite:') ? './sqlite.mjs' : '
 const shop = await openShop(url, hf)
 
 // Here in the same process; any other process with the same URL may do it.
-const worker = await hf.worker({ handlers: [handle(confirmation, sendMail)], lanes: ['mail'] })
+const worker = await hf.worker({ handlers: [handle(confirmation, sendMail)], queues: ['mail'] })
 
 /** A real provider is given `ctx.jobId` as its key: a job may run again when its process is killed in the middle. */
 async function sendMail({ customer, order, item, count }) {

@@ -17,8 +17,8 @@ export interface BackendLimits {
   readonly claimJobs: number
 }
 
-/** A lane that may have become ready; null: some lane. Only ever a hint. */
-export type HintListener = (lane: string | null) => void
+/** A queue that may have become ready; null: some queue. Only ever a hint. */
+export type HintListener = (queue: string | null) => void
 
 /** Some running job may have been asked to stop, or taken from its owner by force. Only ever a hint. */
 export type CancelListener = () => void
@@ -55,13 +55,13 @@ export interface Backend {
    */
   readonly overlapsTurns: boolean
   call<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>>
-  /** Hints about these lanes; others may come too. */
-  subscribe(lanes: readonly string[], listener: HintListener, onCancel?: CancelListener): HintSubscription
+  /** Hints about these queues; others may come too. */
+  subscribe(queues: readonly string[], listener: HintListener, onCancel?: CancelListener): HintSubscription
   /**
-   * Hints that some jobs of the lane may have ended, or for a `streamHint` that events may have been published, until the returned function is called. While nobody in any process asks
+   * Hints that some jobs of the queue may have ended, or for a `streamHint` that events may have been published, until the returned function is called. While nobody in any process asks
    * for them, ending a job costs nothing more.
    */
-  awaitEnds(lane: string, listener: () => void): () => void
+  awaitEnds(queue: string, listener: () => void): () => void
   /**
    * The listener is called, and awaited, when the store may be another server than before (restart, failover): what is held is
    * renewed before anything is claimed. It never rejects. Returns a function that removes it.

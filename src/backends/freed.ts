@@ -1,43 +1,43 @@
 /**
- * Lanes in which a message has ended attempts, so that a limit of theirs may permit another start, or in which a worker leaves its share of
- * the topics to others: whoever waits for that is told, with the poll behind it. Only lanes under limits and topics are worth a hint.
+ * Queues in which a message has ended attempts, so that a limit of theirs may permit another start, or in which a worker leaves its share of
+ * the topics to others: whoever waits for that is told, with the poll behind it. Only queues under limits and topics are worth a hint.
  */
 import type { JobId } from '../core/job.ts'
 import type { MessageType, Reply, Request } from './protocol/index.ts'
 
-const laneOf = (id: JobId): string => id.slice(0, id.indexOf('/'))
+const queueOf = (id: JobId): string => id.slice(0, id.indexOf('/'))
 
 const NONE: ReadonlySet<string> = new Set()
 
-const lanesOf = (jobs: readonly { readonly id: JobId }[]): ReadonlySet<string> =>
-  jobs.length === 0 ? NONE : new Set(jobs.map(({ id }) => laneOf(id)))
+const queuesOf = (jobs: readonly { readonly id: JobId }[]): ReadonlySet<string> =>
+  jobs.length === 0 ? NONE : new Set(jobs.map(({ id }) => queueOf(id)))
 
-export function freedLanes<T extends MessageType>(type: T, request: Request<T>, reply: Reply<T>): ReadonlySet<string> {
+export function freedQueues<T extends MessageType>(type: T, request: Request<T>, reply: Reply<T>): ReadonlySet<string> {
   switch (type) {
     case 'job.turn': {
       const { settlements } = request as Request<'job.turn'>
-      return lanesOf(settlements)
+      return queuesOf(settlements)
     }
     case 'lease.reap': {
       const { decisions } = request as Request<'lease.reap'>
-      return lanesOf(decisions)
+      return queuesOf(decisions)
     }
     case 'job.cancel': {
       const { ids, force } = request as Request<'job.cancel'>
       const { outcomes } = reply as Reply<'job.cancel'>
-      return force ? new Set(ids.filter((_, index) => outcomes[index] === 'cancelled').map(laneOf)) : NONE
+      return force ? new Set(ids.filter((_, index) => outcomes[index] === 'cancelled').map(queueOf)) : NONE
     }
     case 'worker.beat':
-      return lanesLeftBy(request as Request<'worker.beat'>)
+      return queuesLeftBy(request as Request<'worker.beat'>)
     default:
       return NONE
   }
 }
 
 /** Of workers that have topics and win no partition from now on. */
-export function lanesLeftBy({ workers }: Request<'worker.beat'>): ReadonlySet<string> {
+export function queuesLeftBy({ workers }: Request<'worker.beat'>): ReadonlySet<string> {
   const leaving = workers.filter(({ topics }) => topics?.length === 0)
-  return leaving.length === 0 ? NONE : new Set(leaving.flatMap(({ lanes }) => lanes))
+  return leaving.length === 0 ? NONE : new Set(leaving.flatMap(({ queues }) => queues))
 }
 
 /**
@@ -52,32 +52,32 @@ export function topicsToHandOver(
   if (settlements.length === 0 || claims.every(({ sharedTopics }) => sharedTopics === undefined)) return []
   const claimed = grants.flatMap(({ jobs }) => jobs)
   const countIn = (topic: string, jobs: readonly { readonly id: JobId }[]): number =>
-    jobs.filter(({ id }) => laneOf(id) === topic).length
+    jobs.filter(({ id }) => queueOf(id) === topic).length
   const shared = new Set(claims.flatMap(({ sharedTopics = [] }) => sharedTopics))
   return [...shared].filter((topic) => countIn(topic, settlements) > countIn(topic, claimed))
 }
 
-/** The lanes under limits that the claims of this process have met. */
-export class LimitedLanes {
-  private readonly lanes = new Set<string>()
+/** The queues under limits that the claims of this process have met. */
+export class LimitedQueues {
+  private readonly queues = new Set<string>()
 
-  /** Takes note of a turn; then gives the lanes in which somebody may wait for what a message has ended. */
+  /** Takes note of a turn; then gives the queues in which somebody may wait for what a message has ended. */
   freedBy<T extends MessageType>(type: T, request: Request<T>, reply: Reply<T>): readonly string[] {
     // Nobody else tells of what was taken by force or reaped, and both are rare.
-    if (type !== 'job.turn') return [...freedLanes(type, request, reply)]
+    if (type !== 'job.turn') return [...freedQueues(type, request, reply)]
     this.note(request as Request<'job.turn'>, reply as Reply<'job.turn'>)
     const topics = topicsToHandOver(request as Request<'job.turn'>, reply as Reply<'job.turn'>)
-    if (this.lanes.size === 0) return topics
-    return [...topics, ...[...freedLanes(type, request, reply)].filter((lane) => this.lanes.has(lane))]
+    if (this.queues.size === 0) return topics
+    return [...topics, ...[...freedQueues(type, request, reply)].filter((queue) => this.queues.has(queue))]
   }
 
   private note({ claims }: Request<'job.turn'>, { grants }: Reply<'job.turn'>): void {
-    claims.forEach(({ lanes }, index) => {
+    claims.forEach(({ queues }, index) => {
       const limited = grants[index]?.limited
-      if (limited === undefined && this.lanes.size === 0) return
-      for (const lane of lanes) {
-        if (limited?.includes(lane) === true) this.lanes.add(lane)
-        else this.lanes.delete(lane)
+      if (limited === undefined && this.queues.size === 0) return
+      for (const queue of queues) {
+        if (limited?.includes(queue) === true) this.queues.add(queue)
+        else this.queues.delete(queue)
       }
     })
   }

@@ -1,8 +1,8 @@
 /**
- * The arithmetic of limits, pure: token buckets in whole numbers, how many of a lane may start, and why not more. Memory, SQLite and
+ * The arithmetic of limits, pure: token buckets in whole numbers, how many of a queue may start, and why not more. Memory, SQLite and
  * PostgreSQL decide here; `src/lua/include/limits.lua` does the same.
  */
-import type { LaneLimits, RateLimit, ThrottleReason } from './protocol/index.ts'
+import type { QueueLimits, RateLimit, ThrottleReason } from './protocol/index.ts'
 
 /**
  * What was taken and has not been filled up again, in tokens × `perMs`, at a time of the store. So all is whole numbers, and the same in
@@ -47,28 +47,28 @@ export function bucketUnder(before: RateLimit | null, after: RateLimit | null, b
 }
 
 /** The limits after a change. */
-export const changed = (limits: LaneLimits, change: Partial<LaneLimits>): LaneLimits => ({
+export const changed = (limits: QueueLimits, change: Partial<QueueLimits>): QueueLimits => ({
   maxInFlight: change.maxInFlight === undefined ? limits.maxInFlight : change.maxInFlight,
   rate: change.rate === undefined ? limits.rate : change.rate,
   maxPerKey: change.maxPerKey === undefined ? limits.maxPerKey : change.maxPerKey,
   enqueueRate: change.enqueueRate === undefined ? limits.enqueueRate : change.enqueueRate,
 })
 
-export const NO_LIMITS: LaneLimits = { maxInFlight: null, rate: null, maxPerKey: null, enqueueRate: null }
+export const NO_LIMITS: QueueLimits = { maxInFlight: null, rate: null, maxPerKey: null, enqueueRate: null }
 
 /** True when claims have to look at limits. */
-export const limitsClaims = ({ maxInFlight, rate, maxPerKey }: LaneLimits): boolean =>
+export const limitsClaims = ({ maxInFlight, rate, maxPerKey }: QueueLimits): boolean =>
   maxInFlight !== null || rate !== null || maxPerKey !== null
 
-export const isLimited = (limits: LaneLimits): boolean => limitsClaims(limits) || limits.enqueueRate !== null
+export const isLimited = (limits: QueueLimits): boolean => limitsClaims(limits) || limits.enqueueRate !== null
 
-/** What a claim may start of a lane, by each limit. */
+/** What a claim may start of a queue, by each limit. */
 export interface Allowance {
   readonly slots: number
   readonly tokens: number
 }
 
-export function allowanceOf(limits: LaneLimits, bucket: Bucket, inFlight: number, now: number): Allowance {
+export function allowanceOf(limits: QueueLimits, bucket: Bucket, inFlight: number, now: number): Allowance {
   const { maxInFlight, rate } = limits
   return {
     slots: maxInFlight === null ? Number.POSITIVE_INFINITY : Math.max(0, maxInFlight - inFlight),

@@ -1,8 +1,8 @@
 /** A worker as one text, the way stores keep it. What cannot be read, such as one of a later release, is left out and harms nobody. */
 import type { SeenWorker, WorkerBeat } from './protocol/index.ts'
 
-export function writeWorker({ id: _id, ...info }: WorkerBeat): string {
-  return JSON.stringify(info)
+export function writeWorker({ id: _id, queues, moreQueues, ...info }: WorkerBeat): string {
+  return JSON.stringify({ lanes: queues, moreLanes: moreQueues, ...info })
 }
 
 const isText = (value: unknown): value is string => typeof value === 'string'
@@ -24,10 +24,10 @@ export function readWorker(id: string, text: string, beatAgoMs: number): readonl
   return [
     {
       id,
-      lanes: texts(info.lanes),
+      queues: texts(info.lanes),
       types: texts(info.types),
       moreTypes: count(info.moreTypes),
-      moreLanes: count(info.moreLanes),
+      moreQueues: count(info.moreLanes),
       concurrency: count(info.concurrency),
       running: count(info.running),
       isStopping: info.isStopping === true,

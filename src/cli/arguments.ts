@@ -63,7 +63,7 @@ export interface ArgumentRule {
   /** How many words besides the flags. */
   readonly words: readonly [min: number, max: number]
   /** The one word may be given as this flag too, which other commands have. */
-  readonly wordFlag?: 'lane' | 'id'
+  readonly wordFlag?: 'queue' | 'id'
 }
 
 export interface ParsedArguments {
@@ -116,7 +116,7 @@ const SAME_FLAGS = [
   ['meta', 'metadata'],
 ] as const
 
-/** `--lane` where the command says `--queue`, `--runAt` where it says `--run-at`. */
+/** `--queues` where the command says `--queue`, `--runAt` where it says `--run-at`. */
 function toKnownName(arg: string, options: OptionTable): string {
   const [, typed = '', value = ''] = /^--([A-Za-z-]+)(=.*)?$/s.exec(arg) ?? []
   if (typed === '' || Object.hasOwn(options, typed)) return arg
@@ -143,7 +143,7 @@ export function textFlag(flags: FlagValues, name: string): string | undefined {
   return typeof value === 'string' ? value : undefined
 }
 
-/** Of a lane or namespace, in which no spaces can be. */
+/** Of a queue or namespace, in which no spaces can be. */
 export const nameFlag = (flags: FlagValues, name: string): string | undefined => textFlag(flags, name)?.trim()
 
 export function numberFlag(flags: FlagValues, name: string): number | undefined {

@@ -3,6 +3,7 @@
  * usage or input) and at most one line on standard error. Called by `main.ts` with the streams of the process.
  */
 
+import { currentName } from '../core/lane-aliases.ts'
 import { nearest } from '../core/nearest.ts'
 import { VERSION } from '../index.ts'
 import { adviceOnDurations, findCommand, parseArguments, UsageError } from './arguments.ts'
@@ -13,7 +14,7 @@ import { doctorCommand } from './command/doctor.ts'
 import { enqueueCommand } from './command/enqueue.ts'
 import { showCommandHelp, showHelp } from './command/help.ts'
 import { dlqCommand, jobsCommand } from './command/jobs.ts'
-import { lanesCommand, pauseCommand, resumeCommand, statsCommand } from './command/lane.ts'
+import { queuesCommand, pauseCommand, resumeCommand, statsCommand } from './command/lane.ts'
 import { limitCommand } from './command/limit.ts'
 import { machineCommand } from './command/machine.ts'
 import { explainCommand, jobCommand, logsCommand, stepsCommand } from './command/read.ts'
@@ -48,7 +49,7 @@ const COMMANDS: readonly Command[] = [
   signalCommand,
   removeCommand,
   dlqCommand,
-  lanesCommand,
+  queuesCommand,
   topicsCommand,
   topicCommand,
   streamsCommand,
@@ -141,7 +142,6 @@ const ELSEWHERE = new Map([
   ['health', 'doctor'],
   ['list', 'jobs'],
   ['ls', 'jobs'],
-  ['queues', 'lanes'],
   ['rm', 'remove'],
   ['run', 'work'],
   ['start', 'work'],
@@ -152,7 +152,7 @@ const ELSEWHERE = new Map([
 ])
 
 function lookUp(typed: string): Command {
-  const name = typed.toLowerCase()
+  const name = currentName(typed.toLowerCase())
   const command = COMMANDS.find((each) => each.name === name)
   if (command !== undefined) return command
   const names = COMMANDS.map((each) => each.name)

@@ -2,6 +2,7 @@
  * Where the command line writes its results: tables and lines for people, one JSON object for programs. Colour only on a
  * terminal and never with `NO_COLOR` (https://no-color.org). Only this file and the progress bar touch the streams.
  */
+import { withLaneKeys } from '../core/lane-aliases.ts'
 import { toJson } from '../core/json-value.ts'
 import { maskUrls, plain } from './text.ts'
 
@@ -45,7 +46,7 @@ export class Output {
 
   /** The result: `value` as one JSON object with `--json`, else what `show` writes. */
   result(value: object, show: () => void): void {
-    if (this.isJson) this.#write(`${maskUrls(toJson(value))}\n`)
+    if (this.isJson) this.#write(`${maskUrls(toJson(withLaneKeys(value)))}\n`)
     else show()
   }
 

@@ -1,4 +1,4 @@
-/** Who types: kept with what is done, such as the pause of a lane. */
+/** Who types: kept with what is done, such as the pause of a queue. */
 import { userInfo } from 'node:os'
 
 /** undefined: the machine has no name for them, as in containers. */

@@ -10,11 +10,10 @@ import { EndCount } from '../actors/lease/end-count.ts'
 import { LinkNews } from '../actors/lease/link-news.ts'
 import { type Capabilities, requireCapabilities } from '../backends/capabilities.ts'
 import { openBackend } from '../backends/open.ts'
-import type { LaneStats } from '../backends/protocol/index.ts'
 import type { AppContext, EnqueueOptions, JobContract } from '../contract/contract.ts'
 import type { ParsedFeed } from '../contract/feed.ts'
 import type { EnqueueRequest, EnqueueRequests, JobPage, ListOptions, ReplayOptions } from '../contract/job-requests.ts'
-import type { LanePolicy, LanePolicyOptions, LanePolicyReport, PauseOptions } from '../contract/lane-policy.ts'
+import type { QueuePolicy, QueuePolicyOptions, QueuePolicyReport, PauseOptions } from '../contract/lane-policy.ts'
 import { areTimersReal, systemClock, systemTimers } from '../core/clock.ts'
 import { HoldfastError } from '../core/errors.ts'
 import type { AttemptRecord, JobDefinition, JobDetail, JobId } from '../core/job.ts'
@@ -53,7 +52,7 @@ import { type ScheduleClient, scheduleCalls } from './schedule-client.ts'
 import { ScheduleOperations } from './schedule-operations.ts'
 import { withViews } from './served.ts'
 import { type StepClient, stepCalls } from './step-operations.ts'
-import {
+import { type QueueStats,
   type Health,
   type HealthOptions,
   type Maintained,
@@ -125,28 +124,30 @@ export interface Holdfast
    */
   remove(id: JobId): Promise<void>
   /**
-   * Deletes jobs of a lane as `remove` does, all in those states or only those that are old enough, in small steps; returns how many. One
+   * Deletes jobs of a queue as `remove` does, all in those states or only those that are old enough, in small steps; returns how many. One
    * that was cut off can be repeated.
    */
-  purge(lane: string, options: PurgeOptions): Promise<number>
+  purge(queue: string, options: PurgeOptions): Promise<number>
   /** A new job of one that ended, with a fresh budget and without its idempotency key. */
   replay(id: JobId, options?: ReplayOptions): Promise<JobHandle>
   /** Makes a scheduled or retrying job ready now. Rejects with JOB_NOT_FOUND or INVALID_STATE. */
   retryNow(id: JobId): Promise<void>
   /** Pauses a queue until `resume`. Running jobs continue. No further job starts in this process; other processes may start jobs that they had already claimed. */
-  pause(lane: string, options?: PauseOptions): Promise<void>
+  pause(queue: string, options?: PauseOptions): Promise<void>
   /** Ends a pause. */
-  resume(lane: string): Promise<void>
-  /** Sets limits of a lane, stored with it and obeyed by every worker from the moment this resolves; null takes one away. */
-  setPolicy(lane: string, policy: LanePolicyOptions): Promise<void>
-  /** The policy of a lane, how much of it is used, and how often it held something back. */
-  policy(lane: string): Promise<LanePolicyReport>
-  /** Of all lanes that are paused or limited. */
-  policies(): Promise<readonly LanePolicy[]>
+  resume(queue: string): Promise<void>
+  /** Sets limits of a queue, stored with it and obeyed by every worker from the moment this resolves; null takes one away. */
+  setPolicy(queue: string, policy: QueuePolicyOptions): Promise<void>
+  /** The policy of a queue, how much of it is used, and how often it held something back. */
+  policy(queue: string): Promise<QueuePolicyReport>
+  /** Of all queues that are paused or limited. */
+  policies(): Promise<readonly QueuePolicy[]>
   /** Counts by state, how many could run now, and for how long the oldest of them has waited. */
-  stats(lane?: string): Promise<Stats>
-  /** The same for each lane that has jobs. */
-  lanes(): Promise<readonly LaneStats[]>
+  stats(queue?: string): Promise<Stats>
+  /** The same for each queue that has jobs. */
+  queues(): Promise<readonly QueueStats[]>
+  /** @deprecated Use `queues()`. */
+  lanes(): Promise<readonly QueueStats[]>
   /** The workers of all processes on this store, the latest beat first; one that died is listed for 5 minutes. */
   workers(): Promise<readonly WorkerInfo[]>
   /** Whether the store answers and the workers of this client can claim. Answers within about 2 s, whatever the store does. */
@@ -320,7 +321,7 @@ function assemble(parts: Parts): Holdfast {
     logs: (id: JobId, options?: LogOptions) => jobs.logs(id, options),
     cancel: (id: JobId, options?: { readonly force?: boolean }) => jobs.cancel(id, options),
     remove: (id: JobId) => removal.remove(id),
-    purge: (lane: string, options: PurgeOptions) => removal.purge(lane, options),
+    purge: (queue: string, options: PurgeOptions) => removal.purge(queue, options),
     replay: (id: JobId, options?: ReplayOptions) => jobs.replay(id, options),
     retryNow: (id: JobId) => jobs.retryNow(id),
     ...storeCalls(store),

@@ -45,7 +45,7 @@ export interface ConnectOptions {
   readonly keepCancelled?: Duration | 'forever'
   /** How long dead letters are kept. Default `forever`. */
   readonly keepDead?: Duration | 'forever'
-  /** The same with counts and by lane, such as `{ completed: { age: '7d', count: 10_000 }, lanes: { mail: { completed: '1h' } } }`. */
+  /** The same with counts and by queue, such as `{ completed: { age: '7d', count: 10_000 }, queues: { mail: { completed: '1h' } } }`. */
   readonly retention?: RetentionOptions
   /**
    * How long jobs wait for a worker that has a handler for their type; then they are dead letters with UNKNOWN_JOB_TYPE. Default 1 day. Say the
@@ -53,7 +53,7 @@ export interface ConnectOptions {
    */
   readonly unknownTypeAfter?: Duration | 'never'
   /**
-   * Lanes whose jobs run in strict order by key, with their numbers of partitions, such as `{ orders: { partitions: 8 } }`. One process at least
+   * Queues whose jobs run in strict order by key, with their numbers of partitions, such as `{ orders: { partitions: 8 } }`. One process at least
    * has to name a topic before it is used.
    */
   readonly topics?: Readonly<Record<string, TopicOptions>>

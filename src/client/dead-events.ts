@@ -1,5 +1,5 @@
 /**
- * Events that a consumer could not get past, as dead letters: jobs of a lane and a type of their own. A replay of one gives its event to the consumer once more, without moving the group.
+ * Events that a consumer could not get past, as dead letters: jobs of a queue and a type of their own. A replay of one gives its event to the consumer once more, without moving the group.
  */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { BatchFailure } from '../actors/stream/batch-run.ts'
@@ -51,7 +51,7 @@ export async function buryEvent(
     metadata: { partition, offset, type },
   }
   const room = { ...definition, payloadBytesMax: definition.payloadBytesMax + ENVELOPE_BYTES }
-  const job = takeJob(toTarget(contract), toStreamEvent(event), options, room)
+  const job = takeJob(toTarget(contract), toStreamEvent(event, null), options, room)
   const { results } = await backend.ask('job.enqueue', { jobs: [job], resend: false })
   const [result] = results.map(accepted)
   const id = result?.id ?? job.id

@@ -144,7 +144,7 @@ async function behindKept(
   return kept.size === 0 ? jobs : noteUnderParents(behind, context, (parent) => kept.has(parent))
 }
 
-/** A lane that refuses a part would leave children without their parents: then what was stored of the graph is taken back. */
+/** A queue that refuses a part would leave children without their parents: then what was stored of the graph is taken back. */
 async function storeStage(
   jobs: readonly JobDefinition[],
   before: ReadonlyMap<JobId, EnqueueResult>,

@@ -71,7 +71,7 @@ export function toTarget(job: JobContract | string): EnqueueTarget {
   }
   return {
     type: parseJobType(job),
-    queue: DEFAULTS.lane,
+    queue: DEFAULTS.queue,
     retry: null,
     timeoutMs: null,
     maxCrashes: DEFAULTS.maxCrashes,
@@ -189,15 +189,15 @@ function toDefinition(
     traceId,
     keepResult,
   } = options
-  const { lane, keyHash } = placeOf(target, input, options)
+  const { queue, keyHash } = placeOf(target, input, options)
   const metadata = parseMetadata(options.metadata)
   const retry = options.retry === undefined ? null : parseJobRetry(options.retry)
   const explicit = maxAttempts === undefined ? null : parseInteger(maxAttempts, 'maxAttempts', 1, LIMITS.attempts)
   const fromContract = typeof target.retry === 'object' ? target.retry?.attempts : undefined
   const definition: JobDefinition = {
-    id: `${lane}/${context.ulid()}`,
+    id: `${queue}/${context.ulid()}`,
     type: target.type,
-    lane,
+    queue,
     payload: encodeValue(input, 'input', context.payloadBytesMax),
     priority: priority === undefined ? 0 : parseInteger(priority, 'priority', -LIMITS.priority - 1, LIMITS.priority),
     runAt: runAt === undefined ? null : parseRunAt(runAt, 'runAt', context.now()),

@@ -35,7 +35,7 @@ export function toStages(entries: readonly GraphEntry[]): Stages {
   for (const index of parentsFirst(jobs, places, entries)) {
     const job = jobs[index] as JobDefinition
     const own = children.get(job.id)
-    const key = job.keyHash === undefined ? null : `${job.lane} ${job.keyHash}`
+    const key = job.keyHash === undefined ? null : `${job.queue} ${job.keyHash}`
     let stage = key === null ? 0 : (stageAfter.get(key) ?? 0)
     for (const parent of job.after?.parents ?? []) stage = Math.max(stage, stageAfter.get(parent) ?? 0)
     const after = own !== undefined && job.idempotencyKey !== null ? stage + 1 : stage

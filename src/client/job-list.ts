@@ -2,6 +2,7 @@
  * Pages of jobs, the newest first. What a store does not choose by is chosen here, from as many of its pages as it takes. A page always ends where
  * one of the store does, so that its cursor goes on exactly there.
  */
+import { withCurrentNames } from '../core/lane-aliases.ts'
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { ListQuery, Reply, StoredJob } from '../backends/protocol/index.ts'
 import type { JobPage, ListOptions } from '../contract/job-requests.ts'
@@ -24,7 +25,7 @@ import { ownMetadata } from '../core/origin.ts'
 import { toRecord } from './job-record.ts'
 
 const OPTIONS = new Set([
-  ...['lane', 'state', 'type', 'limit', 'cursor'],
+  ...['queue', 'state', 'type', 'limit', 'cursor'],
   ...['key', 'worker', 'metadata', 'since', 'until', 'within'],
 ])
 /** Fewest jobs of one look where some are left out: times of enqueueing may be out of order among neighbours. */
@@ -49,7 +50,7 @@ export interface ListContext {
 }
 
 export async function listJobs(options: ListOptions, { backend, clock }: ListContext): Promise<JobPage> {
-  const { query, limit, cursor: first, isChosen, since, withinMs } = parseList(options)
+  const { query, limit, cursor: first, isChosen, since, withinMs } = parseList(withCurrentNames(options))
   const endsAt = clock.monotonic() + withinMs
   const lookAt = (cursor: string | null, size: number): Promise<Reply<'job.list'>> => {
     const budget = withinMs === Number.POSITIVE_INFINITY ? {} : { budgetMs: Math.max(1, endsAt - clock.monotonic()) }
@@ -79,7 +80,7 @@ export async function listJobs(options: ListOptions, { backend, clock }: ListCon
 /** Throws before a store is asked. */
 function parseList(options: ListOptions): Wish {
   refuseUnknown(options, OPTIONS, 'options')
-  const { lane, state, type, limit, cursor = null, since, until, within } = options
+  const { queue, state, type, limit, cursor = null, since, until, within } = options
   const times = {
     since: since === undefined ? Number.NEGATIVE_INFINITY : parseInstant(since, 'since'),
     until: until === undefined ? Number.POSITIVE_INFINITY : parseInstant(until, 'until'),
@@ -87,7 +88,7 @@ function parseList(options: ListOptions): Wish {
   if (times.since >= times.until) throw invalidArgument('until', 'expected a later time than since')
   return {
     query: {
-      lane: lane === undefined ? null : parseName(lane, 'lane'),
+      queue: queue === undefined ? null : parseName(queue, 'queue'),
       states: state === undefined ? null : parseStates(state),
       type: type === undefined ? null : parseJobType(type),
     },

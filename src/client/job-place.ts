@@ -1,4 +1,4 @@
-/** Which lane a job goes to, and what orders it there when that is a topic. Pure; whether the topic is there the store knows. */
+/** Which queue a job goes to, and what orders it there when that is a topic. Pure; whether the topic is there the store knows. */
 import type { EnqueueOptions, JobContract } from '../contract/contract.ts'
 import { besideTopic, parseTopicKey } from '../contract/topic.ts'
 import { parseName } from '../core/config.ts'
@@ -7,7 +7,7 @@ import { toFailure } from '../core/failure.ts'
 import type { JobDefinition } from '../core/job.ts'
 import { hashOfKey } from '../partitions/partition.ts'
 
-export type JobPlace = Pick<JobDefinition, 'lane' | 'keyHash'>
+export type JobPlace = Pick<JobDefinition, 'queue' | 'keyHash'>
 
 type Target = Pick<JobContract, 'type' | 'queue' | 'topic' | 'key'>
 
@@ -17,11 +17,11 @@ export function placeOf(target: Target, input: unknown, options: EnqueueOptions)
   if (topic === undefined) {
     if (key !== undefined)
       throw invalidArgument('key', 'only a job of a topic has one: give topic too, or concurrencyKey for limits')
-    return { lane: queue === undefined ? target.queue : parseName(queue, 'queue') }
+    return { queue: queue === undefined ? target.queue : parseName(queue, 'queue') }
   }
   if (queue !== undefined) throw besideTopic('queue')
   if (priority !== undefined && priority !== 0) throw besideTopic('priority')
-  return { lane: parseName(topic, 'topic'), keyHash: hashOfKey(parseTopicKey(key ?? keyFrom(target, input))) }
+  return { queue: parseName(topic, 'topic'), keyHash: hashOfKey(parseTopicKey(key ?? keyFrom(target, input))) }
 }
 
 function keyFrom({ type, key }: Target, input: unknown): unknown {

@@ -10,7 +10,7 @@ export function toRecord(job: StoredJob): JobRecord {
   const { openParents: _open, children: _children, ...record } = known
   const { id: scheduleId = null, at: scheduledFor = null } = originOf(record.metadata)?.schedule ?? {}
   const origin = { metadata: ownMetadata(record.metadata), scheduleId, scheduledFor }
-  return { ...record, ...origin, progress: progress === null ? null : decodeValue(progress) }
+  return { ...record, ...origin, lane: record.queue, progress: progress === null ? null : decodeValue(progress) }
 }
 
 export function toDetail(job: StoredJob): JobDetail {

@@ -51,7 +51,7 @@ export function metricsOf({
     ended: () => ends.all(),
     ...{ namespace, clock, timers, store: backend.backend.name },
     ping: () => backend.ask('store.health', {}),
-    lanes: polledCounts(backend, clock),
+    queues: polledCounts(backend, clock),
     workers: () => listWorkers(backend),
     topics: async () => (backend.backend.capabilities.partitions ? topics.list() : []),
     streams: async () => (backend.backend.capabilities.streams ? streams.list() : []),
@@ -62,7 +62,7 @@ export function metricsOf({
 }
 
 /** Each type is expected in the queue of its definition. A queue that no definition names can receive any type. */
-function handledBy({ lanes: queues, handlers }: WorkerSettings): readonly QueueAndType[] {
+function handledBy({ queues, handlers }: WorkerSettings): readonly QueueAndType[] {
   const definitions = [...handlers.values()].map(({ contract }) => contract)
   return queues.flatMap((queue) => {
     const own = definitions.filter((definition) => definition.queue === queue)

@@ -145,7 +145,7 @@ export class ProgressFeeds {
     this.hints = new ResultHints({
       backend: backend.backend,
       clock,
-      onHint: (lane, at) => this.hurry((id) => id.startsWith(`${lane}/`), at),
+      onHint: (queue, at) => this.hurry((id) => id.startsWith(`${queue}/`), at),
     })
   }
 

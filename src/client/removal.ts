@@ -1,4 +1,4 @@
-/** Deletes jobs before their time is over, with all that is kept of them: one by its id, or those of a lane by state and age. */
+/** Deletes jobs before their time is over, with all that is kept of them: one by its id, or those of a queue by state and age. */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { Reply } from '../backends/protocol/index.ts'
 import { parseName, refuseUnknown } from '../core/config.ts'
@@ -10,7 +10,7 @@ import { parseStates } from './job-list.ts'
 import { notFound } from './result-outcome.ts'
 import type { ResultWaiters } from './result-waiters.ts'
 
-/** Which jobs of a lane are removed. */
+/** Which jobs of a queue are removed. */
 export interface PurgeOptions {
   /** One state or several, all but `running`. */
   readonly state: JobState | readonly JobState[] | 'succeeded' | 'canceled' | 'failed'
@@ -47,7 +47,7 @@ export class Removal {
   }
 
   async purge(name: string, options: Partial<PurgeOptions> = {}): Promise<number> {
-    const lane = parseName(name, 'lane')
+    const queue = parseName(name, 'queue')
     refuseUnknown(options, PURGE_OPTIONS, 'options')
     if (options.state === undefined) throw withoutState()
     const states = parseStates(options.state)
@@ -56,7 +56,7 @@ export class Removal {
     let removed = 0
     let cursor: string | null = null
     do {
-      const step = { lane, states, olderThanMs, limit: STEP, cursor }
+      const step = { queue, states, olderThanMs, limit: STEP, cursor }
       const reply: Reply<'queue.purge'> = await this.#context.backend.ask('queue.purge', step)
       removed += reply.removed
       cursor = reply.cursor

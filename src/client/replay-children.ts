@@ -10,7 +10,7 @@
  */
 import { childrenOf } from '../actors/kernel/children.ts'
 import { readStates } from '../actors/kernel/job-states.ts'
-import { laneOf } from '../backends/kept.ts'
+import { queueOf } from '../backends/kept.ts'
 import type { EnqueueResult, Link, StoredJob } from '../backends/protocol/index.ts'
 import { invalidArgument } from '../core/errors.ts'
 import { isCancelledWithParent, type JobDefinition, type JobId, type JobState } from '../core/job.ts'
@@ -214,7 +214,7 @@ class ReplayPlan {
 
   /** The oldest failed job that `id` is a replay of. Any completed replay in the same queue resolves that job. */
   #originalOf(id: JobId, child: JobId): JobId {
-    const isResolvable = (each: JobId): boolean => this.#failed.has(each) && laneOf(each) === laneOf(id)
+    const isResolvable = (each: JobId): boolean => this.#failed.has(each) && queueOf(each) === queueOf(id)
     const lineage = this.#lineage(id)
     const end = lineage.findIndex((each) => !isResolvable(each))
     const chain = end < 0 ? lineage : lineage.slice(0, end)
@@ -227,9 +227,9 @@ class ReplayPlan {
 
   /** A replay in another queue does not resolve its source, so a join that waits for replays would never start. */
   #requireSameQueue(join: JobId, parents: readonly JobId[]): void {
-    const parent = parents.find((id) => this.#replayIdOf(id) === this.#replay.id && laneOf(id) !== this.#replay.lane)
+    const parent = parents.find((id) => this.#replayIdOf(id) === this.#replay.id && queueOf(id) !== this.#replay.queue)
     if (parent === undefined) return
-    const problem = `job ${join} has several failed parents, so ${parent} must be replayed in its own queue; pass queue: '${laneOf(parent)}'`
+    const problem = `job ${join} has several failed parents, so ${parent} must be replayed in its own queue; pass queue: '${queueOf(parent)}'`
     throw invalidArgument('queue', problem, { jobId: join })
   }
 

@@ -31,14 +31,14 @@ export function replayed(
   options: ReplayOptions,
   { definition, clock }: ReplayContext,
 ): JobDefinition {
-  const lane = options.queue === undefined ? source.lane : parseName(options.queue, 'queue')
+  const queue = options.queue === undefined ? source.queue : parseName(options.queue, 'queue')
   // Elsewhere it is an ordinary job, which a topic does not take.
-  const { keyHash } = lane === source.lane ? source : {}
+  const { keyHash } = queue === source.queue ? source : {}
   const isPast = source.deadlineAt !== null && source.deadlineAt <= clock.now()
   return {
-    id: `${lane}/${definition.ulid()}`,
+    id: `${queue}/${definition.ulid()}`,
     type: source.type,
-    lane,
+    queue,
     payload: 'input' in options ? encodeValue(options.input, 'input', definition.payloadBytesMax) : source.payload,
     priority: source.priority,
     runAt: options.runAt === undefined ? null : parseRunAt(options.runAt, 'runAt', clock.now()),

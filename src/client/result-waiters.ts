@@ -72,7 +72,7 @@ export class ResultWaiters {
     this.hints = new ResultHints({
       backend: options.backend.backend,
       clock,
-      onHint: (lane, at) => this.hinted(`${lane}/`, at),
+      onHint: (queue, at) => this.hinted(`${queue}/`, at),
     })
   }
 

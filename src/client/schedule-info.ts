@@ -1,15 +1,16 @@
 /** A schedule as `hf.schedules()` shows it. */
+import type { LaneAlias } from '../core/lane-aliases.ts'
 import { decodeValue } from '../backends/codec.ts'
 import type { JobId } from '../core/job.ts'
 import type { CatchUp, Overlap, Schedule } from '../schedules/schedule.ts'
 import { tickAfter } from '../schedules/tick.ts'
 
 /** Times in epoch milliseconds. */
-export interface ScheduleInfo {
+export interface ScheduleInfo extends LaneAlias {
   readonly id: string
   readonly type: string
   /** Of its jobs. */
-  readonly lane: string
+  readonly queue: string
   readonly input: unknown
   /** null: it ticks by `everyMs`. */
   readonly cron: string | null
@@ -43,7 +44,7 @@ export function infoOf(id: string, { plan, progress }: Schedule, count: number):
   for (let at = nextAt; at !== null && next.length < count; at = next.length < count ? tickAfter(plan, at) : null)
     next.push(at)
   return {
-    ...{ id, type: job.type, lane: job.lane, input: decodeValue(job.payload) },
+    ...{ id, type: job.type, queue: job.queue, lane: job.queue, input: decodeValue(job.payload) },
     ...('cron' in rule ? { ...rule, everyMs: null } : { cron: null, timeZone: null, everyMs: rule.everyMs }),
     ...{ startAt, endAt, overlap, catchUp, jitterMs, isPaused, nextAt, next, lastAt, lastJobId, skipped, missed },
     lastSkippedAt,

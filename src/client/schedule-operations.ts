@@ -194,7 +194,7 @@ export class ScheduleOperations {
       const after = fired(plan, progress, { at: now, ids: [job.id] })
       return { to: { plan, progress: after }, jobs: [job], answer: job }
     })
-    // Its lane says why.
+    // Its queue says why.
     const results = isRefused ? (await backend.ask('job.enqueue', { jobs: [answer] })).results : []
     requireAccepted(results)
     return createHandle({ id: answer.id, deduplicated: false, state: 'queued', isCommitted: true }, audience)

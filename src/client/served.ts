@@ -30,9 +30,9 @@ export const served = (calls: ServedCalls, { backend, clock, payloadBytesMax }: 
   version: VERSION,
   now: () => clock.now(),
   stats: polledCounts(backend, clock),
-  usage: async (lane) => {
+  usage: async (queue) => {
     if (!backend.backend.capabilities.rateLimits) return null
-    return (await backend.ask('queue.policy', { changes: [], usage: [lane] })).usage[0] ?? null
+    return (await backend.ask('queue.policy', { changes: [], usage: [queue] })).usage[0] ?? null
   },
   publishedAfter: async (places) => {
     if (places.length === 0) return []

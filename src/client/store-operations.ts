@@ -1,4 +1,5 @@
-/** What a client does with lanes and the store as a whole: policies, counts, health, maintenance. */
+/** What a client does with queues and the store as a whole: policies, counts, health, maintenance. */
+import { type LaneAlias, withLane } from '../core/lane-aliases.ts'
 import { recallJobs } from '../actors/dispatch/recall.ts'
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { Keeper } from '../actors/lease/lease-keepers.ts'
@@ -7,10 +8,10 @@ import { type MaintainResult, maintainStore, reapExpired } from '../actors/lease
 import type { Capabilities } from '../backends/capabilities.ts'
 import { dueCount } from '../backends/due-counts.ts'
 import { NO_LIMITS } from '../backends/limits.ts'
-import type { LanePolicy, LaneStats } from '../backends/protocol/index.ts'
+import type { QueuePolicy, QueueStats as StoredQueueStats } from '../backends/protocol/index.ts'
 import {
-  type LanePolicyOptions,
-  type LanePolicyReport,
+  type QueuePolicyOptions,
+  type QueuePolicyReport,
   type PauseOptions,
   parsePause,
   parsePolicy,
@@ -24,7 +25,10 @@ import { DEADLINE_PASSED, type Deaths, UNKNOWN_TYPE } from '../worker/deaths.ts'
 import type { WorkerHealth } from '../worker/worker-health.ts'
 import { listWorkers, type WorkerInfo } from '../worker/worker-list.ts'
 
-/** Counts over one lane or all of them. */
+/** The job counts of one queue. */
+export interface QueueStats extends StoredQueueStats, LaneAlias {}
+
+/** Counts over one queue or all of them. */
 export interface Stats {
   readonly counts: Readonly<Record<JobState, number>>
   /** Jobs in all states that are kept. */
@@ -32,7 +36,9 @@ export interface Stats {
   /** Jobs that could run now: queued jobs, plus delayed jobs and retries that are due. */
   readonly ready: number
   readonly oldestReadyMs: number | null
-  readonly lanes: readonly LaneStats[]
+  readonly queues: readonly QueueStats[]
+  /** @deprecated Use `queues`. */
+  readonly lanes: readonly QueueStats[]
 }
 
 /** Plain data, fit to be the body of a health check: 200 when `ok`, else 503. */
@@ -115,62 +121,64 @@ export class StoreOperations {
   }
 
   /** After this resolves, no worker claims a job of the queue and no job of it starts in this process. */
-  async pause(lane: string, options: PauseOptions = {}): Promise<void> {
-    const change = parsePause(lane, options)
+  async pause(queue: string, options: PauseOptions = {}): Promise<void> {
+    const change = parsePause(queue, options)
     await this.#context.backend.ask('queue.policy', { changes: [change] })
-    recallJobs(this.#context.clock, change.lane, 'paused')
+    recallJobs(this.#context.clock, change.queue, 'paused')
   }
 
-  async resume(lane: string): Promise<void> {
-    await this.#context.backend.ask('queue.policy', { changes: [{ lane: parseName(lane, 'lane'), paused: false }] })
+  async resume(queue: string): Promise<void> {
+    await this.#context.backend.ask('queue.policy', { changes: [{ queue: parseName(queue, 'queue'), paused: false }] })
   }
 
-  async setPolicy(lane: string, options: LanePolicyOptions): Promise<void> {
-    const change = parsePolicy(lane, options)
+  async setPolicy(queue: string, options: QueuePolicyOptions): Promise<void> {
+    const change = parsePolicy(queue, options)
     this.#requireLimits()
     await this.#context.backend.ask('queue.policy', { changes: [change] })
-    recallJobs(this.#context.clock, change.lane, 'limited')
+    recallJobs(this.#context.clock, change.queue, 'limited')
   }
 
   #requireLimits(): void {
     const { backend } = this.#context.backend
     if (backend.capabilities.rateLimits) return
     const details = { capability: 'rateLimits' }
-    throw new HoldfastError('UNSUPPORTED', `the store ${backend.name} has no limits of lanes`, { details })
+    throw new HoldfastError('UNSUPPORTED', `the store ${backend.name} has no limits of queues`, { details })
   }
 
-  async policy(name: string): Promise<LanePolicyReport> {
-    const lane = parseName(name, 'lane')
+  async policy(name: string): Promise<QueuePolicyReport> {
+    const queue = parseName(name, 'queue')
     this.#requireLimits()
-    const { policies, usage } = await this.#context.backend.ask('queue.policy', { changes: [], usage: [lane] })
-    const policy = policies.find((each) => each.lane === lane) ?? { lane, paused: false, ...NO_LIMITS }
+    const { policies, usage } = await this.#context.backend.ask('queue.policy', { changes: [], usage: [queue] })
+    const policy = policies.find((each) => each.queue === queue) ?? { queue, paused: false, ...NO_LIMITS }
     const [used] = usage
-    if (used === undefined) throw new HoldfastError('INTERNAL', 'the store left a lane unanswered')
-    return { ...policy, ...used }
+    if (used === undefined) throw new HoldfastError('INTERNAL', 'the store left a queue unanswered')
+    return withLane({ ...policy, ...used })
   }
 
-  async policies(): Promise<readonly LanePolicy[]> {
-    return (await this.#context.backend.ask('queue.policy', { changes: [] })).policies
+  async policies(): Promise<readonly QueuePolicy[]> {
+    return (await this.#context.backend.ask('queue.policy', { changes: [] })).policies.map(withLane)
   }
 
-  async stats(lane?: string): Promise<Stats> {
-    const lanes = lane === undefined ? null : [parseName(lane, 'lane')]
-    const reply = await this.#context.backend.ask('queue.stats', { lanes })
+  async stats(queue?: string): Promise<Stats> {
+    const queues = queue === undefined ? null : [parseName(queue, 'queue')]
+    const reply = await this.#context.backend.ask('queue.stats', { queues })
     const counts = Object.fromEntries(
-      JOB_STATES.map((state) => [state, reply.lanes.reduce((sum, each) => sum + each.counts[state], 0)]),
+      JOB_STATES.map((state) => [state, reply.queues.reduce((sum, each) => sum + each.counts[state], 0)]),
     ) as Record<JobState, number>
-    const ages = reply.lanes.flatMap(({ oldestReadyMs }) => (oldestReadyMs === null ? [] : [oldestReadyMs]))
+    const ages = reply.queues.flatMap(({ oldestReadyMs }) => (oldestReadyMs === null ? [] : [oldestReadyMs]))
+    const byQueue = reply.queues.map(withLane)
     return {
       counts,
       total: JOB_STATES.reduce((sum, state) => sum + counts[state], 0),
-      ready: reply.lanes.reduce((sum, each) => sum + dueCount(each), counts.queued),
+      ready: reply.queues.reduce((sum, each) => sum + dueCount(each), counts.queued),
       oldestReadyMs: ages.length === 0 ? null : Math.max(...ages),
-      lanes: reply.lanes,
+      queues: byQueue,
+      lanes: byQueue,
     }
   }
 
-  async lanes(): Promise<readonly LaneStats[]> {
-    return (await this.#context.backend.ask('queue.stats', { lanes: null })).lanes
+  async queues(): Promise<readonly QueueStats[]> {
+    return (await this.#context.backend.ask('queue.stats', { queues: null })).queues.map(withLane)
   }
 
   /** The workers of all processes on this store, the latest beat first; one that died is listed for 5 minutes. At most 1,000. */
@@ -267,13 +275,14 @@ function leasesOf(workers: readonly LocalWorker[], { leaseKeeper }: Capabilities
 
 /** By the names that a client gives them. */
 export const storeCalls = (store: StoreOperations) => ({
-  pause: (lane: string, options?: PauseOptions) => store.pause(lane, options),
-  resume: (lane: string) => store.resume(lane),
-  setPolicy: (lane: string, policy: LanePolicyOptions) => store.setPolicy(lane, policy),
-  policy: (lane: string) => store.policy(lane),
+  pause: (queue: string, options?: PauseOptions) => store.pause(queue, options),
+  resume: (queue: string) => store.resume(queue),
+  setPolicy: (queue: string, policy: QueuePolicyOptions) => store.setPolicy(queue, policy),
+  policy: (queue: string) => store.policy(queue),
   policies: () => store.policies(),
-  stats: (lane?: string) => store.stats(lane),
-  lanes: () => store.lanes(),
+  stats: (queue?: string) => store.stats(queue),
+  queues: () => store.queues(),
+  lanes: () => store.queues(),
   workers: () => store.workers(),
   health: (options?: HealthOptions) => store.health(options),
   maintain: () => store.maintain(),

@@ -114,7 +114,7 @@ export class StreamGroups {
       events[partition]?.push(...(more?.read.events ?? []))
       left -= more?.read.events.length ?? 0
     }
-    const batch = events.flat().slice(0, limit).map(toStreamEvent)
+    const batch = events.flat().slice(0, limit).map((event) => toStreamEvent(event, this.#log.name))
     return Object.defineProperty(batch, 'missed', { value: missed }) as unknown as EventBatch
   }
 

@@ -191,7 +191,7 @@ async function read(log: StreamLog, groups: StreamGroups, options: ReadOptions =
     throw invalidArgument('partition', `the stream ${log.name} has ${count}: say which, or read as a group`)
   const chosen = partition === undefined ? 0 : parseInteger(partition, 'partition', 0, count - 1)
   const [part] = await groups.read([{ partition: chosen, ...wanted }])
-  return (part?.read.events ?? []).map(toStreamEvent)
+  return (part?.read.events ?? []).map((event) => toStreamEvent(event, log.name))
 }
 
 async function prune(log: StreamLog, options: PruneOptions = {}): Promise<PruneResult> {

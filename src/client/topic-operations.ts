@@ -2,7 +2,7 @@
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import { countOf, membersOf } from '../actors/lease/topic-shares.ts'
 import { refuseWithout } from '../backends/capabilities.ts'
-import { laneOf } from '../backends/kept.ts'
+import { queueOf } from '../backends/kept.ts'
 import type { PartitionLine, Topic, TopicChange } from '../backends/protocol/index.ts'
 import { type Retention, retentionIn } from '../contract/retention.ts'
 import { DEFAULTS, parseInteger, parseName, parseText, refuseUnknown } from '../core/config.ts'
@@ -89,7 +89,7 @@ export class TopicOperations {
       if (stored === undefined)
         throw invalidArgument(
           `topics.${name}`,
-          `lane ${name} has ordinary jobs; a name is a topic or a queue, not both`,
+          `queue ${name} has ordinary jobs; a name is a topic or a queue, not both`,
         )
       const problem = `the store has ${stored}, not ${partitions}: say ${stored}, or change it with hf.repartition('${name}', ${partitions})`
       throw invalidArgument(`topics.${name}.partitions`, problem, { stored })
@@ -98,10 +98,10 @@ export class TopicOperations {
 
   /** Before a batch is written: what the store would refuse of it is refused whole, as far as that is known here. */
   async check(definitions: readonly JobDefinition[]): Promise<void> {
-    if (definitions.some(({ lane, keyHash }) => keyHash !== undefined && !this.#known.has(lane)))
+    if (definitions.some(({ queue, keyHash }) => keyHash !== undefined && !this.#known.has(queue)))
       await this.#look([], [])
-    const wrong = definitions.find(({ lane, keyHash }) => this.#known.has(lane) !== (keyHash !== undefined))
-    if (wrong !== undefined) throw misplaced(wrong.lane, wrong.keyHash === undefined)
+    const wrong = definitions.find(({ queue, keyHash }) => this.#known.has(queue) !== (keyHash !== undefined))
+    if (wrong !== undefined) throw misplaced(wrong.queue, wrong.keyHash === undefined)
   }
 
   async list(): Promise<readonly TopicInfo[]> {
@@ -167,7 +167,7 @@ export class TopicOperations {
   /** False when it has ended by itself. */
   async #fail(id: JobId, message: string): Promise<boolean> {
     const { backend, retention, cancelRunning, onEnded } = this.#context
-    const keepMs = retentionIn(retention, laneOf(id)).deadMs
+    const keepMs = retentionIn(retention, queueOf(id)).deadMs
     const dead = { code: 'HEAD_FAILED', message }
     const { outcomes } = await backend.ask('job.cancel', { ids: [id], force: true, keepMs, dead })
     // The same call may have been sent before, and its answer lost: the next head must not go for it. Nor for one that is kept no more.

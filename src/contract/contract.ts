@@ -2,6 +2,7 @@
  * What an application declares: contracts of jobs, handlers for them, and retry policies.
  * A contract drags in no handler, so producers and workers import the same one.
  */
+import type { LaneAlias } from '../core/lane-aliases.ts'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { DEFAULTS, LIMITS, parseInteger, parseJobType, parseName, parseNumber, refuseUnknown } from '../core/config.ts'
 import { type Duration, parseDuration, parseLease, parseTimeout } from '../core/duration.ts'
@@ -20,10 +21,10 @@ import { parseTopicContract, type TopicChoice, type TopicContract, type TopicKey
 export interface AppContext {}
 
 /** What a policy function sees of the job that failed for the first time. */
-export interface RetryPolicyContext<Context = AppContext> {
+export interface RetryPolicyContext<Context = AppContext> extends LaneAlias {
   readonly jobId: JobId
   readonly type: string
-  readonly lane: string
+  readonly queue: string
   readonly attempt: number
   readonly metadata: Readonly<Record<string, unknown>> | null
   readonly context: Context
@@ -42,7 +43,7 @@ export interface ContractOptions<
   readonly input?: InputSchema
   /** Checked on what the handler returns; a mismatch, or what cannot be kept, fails the attempt for good with BAD_OUTPUT. Without it no return value does. */
   readonly output?: OutputSchema
-  /** The lane the jobs wait in. Default `default`. */
+  /** The queue the jobs wait in. Default `default`. */
   readonly queue?: string
   /** Default: that of the queue or worker, else 7 attempts, 2 s doubling up to 15 min, ± 20 %. */
   readonly retry?: RetryOption
@@ -128,7 +129,7 @@ export function defineJob(type: string, options: ContractOptions = {}): JobContr
   const topic = parseTopicContract(options, type)
   return Object.freeze({
     type,
-    queue: options.queue === undefined ? (topic.topic ?? DEFAULTS.lane) : parseName(options.queue, 'queue'),
+    queue: options.queue === undefined ? (topic.topic ?? DEFAULTS.queue) : parseName(options.queue, 'queue'),
     retry:
       options.retry === undefined
         ? null
@@ -162,10 +163,10 @@ export interface JobLogger {
 }
 
 /** What a handler is told beside its input; the same inline and in a thread. */
-export interface JobContext<Context = AppContext> extends StepContext {
+export interface JobContext<Context = AppContext> extends LaneAlias, StepContext {
   readonly jobId: JobId
   readonly type: string
-  readonly lane: string
+  readonly queue: string
   /** 1 for the first run. */
   readonly attempt: number
   /** How many there may be, as far as is known before the first failure has chosen a policy. */
@@ -209,7 +210,7 @@ export interface JobContext<Context = AppContext> extends StepContext {
 
 /** Options of one job. Precedence: job, then contract, then queue, then worker default. */
 export interface EnqueueOptions extends TopicChoice, AfterChoice {
-  /** The lane to wait in. */
+  /** The queue to wait in. */
   readonly queue?: string
   /** Higher runs first; any whole number of 32 bits. Default 0. */
   readonly priority?: number
@@ -227,9 +228,9 @@ export interface EnqueueOptions extends TopicChoice, AfterChoice {
   readonly maxAttempts?: number
   /** Crashes in a row that dead-letter it whatever its budget. Default: that of the contract, 3. */
   readonly maxCrashes?: number
-  /** While a job with this key is kept in the lane, enqueue answers with it instead of creating another. */
+  /** While a job with this key is kept in the queue, enqueue answers with it instead of creating another. */
   readonly idempotencyKey?: string | null
-  /** Such as a tenant: of the jobs of a lane with one key at most `maxPerKey` run at once, see `setPolicy`. At most 256 bytes. */
+  /** Such as a tenant: of the jobs of a queue with one key at most `maxPerKey` run at once, see `setPolicy`. At most 256 bytes. */
   readonly concurrencyKey?: string | null
   /** A small JSON object for your own use, shown in lists; at most 16 KiB. */
   readonly metadata?: Readonly<Record<string, unknown>>
@@ -264,7 +265,7 @@ export function handle<Input, Parsed, Output, Context = AppContext, Returned = O
   return { kind: 'inline', contract: contract as JobContract, run: handler as InlineHandler<Context>['run'] }
 }
 
-/** The name alone says neither the lane nor anything else: a handler of it would wait for ever. */
+/** The name alone says neither the queue nor anything else: a handler of it would wait for ever. */
 function requireContract(contract: unknown, by: string): void {
   const isContract =
     typeof contract === 'object' && contract !== null && typeof Reflect.get(contract, 'type') === 'string'

@@ -21,6 +21,8 @@ export type EnqueueRequests<Inputs extends readonly unknown[]> = {
 
 export interface ListOptions {
   /** Default: all. */
+  readonly queue?: string
+  /** @deprecated Use `queue`. */
   readonly lane?: string
   /** One state or several; `succeeded`, `canceled` and `failed` (the dead letters, `dlq`) are understood. */
   readonly state?: JobState | readonly JobState[] | 'succeeded' | 'canceled' | 'failed'
@@ -57,7 +59,7 @@ export interface JobPage {
 }
 
 export interface ReplayOptions {
-  /** Default: the lane of the source. */
+  /** Default: the queue of the source. */
   readonly queue?: string
   /** Default: now. */
   readonly runAt?: Instant | LibraryInstant

@@ -1,4 +1,5 @@
-/** How long and how many ended jobs are kept: read from the options of a client, resolved for a lane. Pure. */
+/** How long and how many ended jobs are kept: read from the options of a client, resolved for a queue. Pure. */
+import { withCurrentNames } from '../core/lane-aliases.ts'
 import { DEFAULTS, LIMITS, parseInteger, parseName, refuseUnknown } from '../core/config.ts'
 import { type Duration, parseDuration } from '../core/duration.ts'
 import { invalidArgument } from '../core/errors.ts'
@@ -7,8 +8,8 @@ import { originOf } from '../core/origin.ts'
 /** An age, or an age and the most to keep, whichever removes a job first. `{ count }` alone leaves the age as it is by default. */
 export type Keep = Duration | 'forever' | { readonly age?: Duration | 'forever'; readonly count?: number }
 
-/** What is not said is as for all lanes. */
-export interface LaneRetentionOptions {
+/** What is not said is as for all queues. */
+export interface QueueRetentionOptions {
   /** Jobs that completed. Default 7 days. */
   readonly completed?: Keep
   /** Jobs that were cancelled. Default 7 days. */
@@ -17,13 +18,15 @@ export interface LaneRetentionOptions {
   readonly dead?: Keep
 }
 
-export interface RetentionOptions extends LaneRetentionOptions {
-  /** By lane. */
-  readonly lanes?: Readonly<Record<string, LaneRetentionOptions>>
+export interface RetentionOptions extends QueueRetentionOptions {
+  /** By queue. */
+  readonly queues?: Readonly<Record<string, QueueRetentionOptions>>
+  /** @deprecated Use `queues`. */
+  readonly lanes?: Readonly<Record<string, QueueRetentionOptions>>
 }
 
-/** Ages in milliseconds; null: for ever; 0: not at all. Counts: the most of a state that a lane keeps, those that came first removed; null: any number. */
-export interface LaneRetention {
+/** Ages in milliseconds; null: for ever; 0: not at all. Counts: the most of a state that a queue keeps, those that came first removed; null: any number. */
+export interface QueueRetention {
   readonly completedMs: number | null
   readonly cancelledMs: number | null
   readonly deadMs: number | null
@@ -32,13 +35,15 @@ export interface LaneRetention {
   readonly deadCount: number | null
 }
 
-export interface Retention extends LaneRetention {
-  readonly lanes: ReadonlyMap<string, LaneRetention>
+export interface Retention extends QueueRetention {
+  readonly queues: ReadonlyMap<string, QueueRetention>
+  /** @deprecated Use `queues`. */
+  readonly lanes: ReadonlyMap<string, QueueRetention>
 }
 
-/** What counts for a lane. */
-export function retentionIn(retention: Retention, lane: string): LaneRetention {
-  return retention.lanes.size === 0 ? retention : (retention.lanes.get(lane) ?? retention)
+/** What counts for a queue. */
+export function retentionIn(retention: Retention, queue: string): QueueRetention {
+  return retention.queues.size === 0 ? retention : (retention.queues.get(queue) ?? retention)
 }
 
 /** Whoever makes a job of a schedule a second time must find the first, also where nothing is kept. */
@@ -48,15 +53,15 @@ const atLeast = (ms: number | null): number | null => (ms === null ? null : Math
 /** What counts for a job. */
 export function retentionOf(
   retention: Retention,
-  { lane, metadata }: { readonly lane: string; readonly metadata: Readonly<Record<string, unknown>> | null },
-): LaneRetention {
-  const own = retentionIn(retention, lane)
+  { queue, metadata }: { readonly queue: string; readonly metadata: Readonly<Record<string, unknown>> | null },
+): QueueRetention {
+  const own = retentionIn(retention, queue)
   if (metadata === null || originOf(metadata)?.schedule === undefined) return own
   const { completedMs, cancelledMs, deadMs } = own
   return { ...own, completedMs: atLeast(completedMs), cancelledMs: atLeast(cancelledMs), deadMs: atLeast(deadMs) }
 }
 
-const BASE: LaneRetention = {
+const BASE: QueueRetention = {
   completedMs: DEFAULTS.keepCompletedMs,
   cancelledMs: DEFAULTS.keepCancelledMs,
   deadMs: null,
@@ -66,7 +71,7 @@ const BASE: LaneRetention = {
 }
 
 const STATES = new Set(['completed', 'cancelled', 'dead'])
-const OPTIONS = new Set([...STATES, 'lanes'])
+const OPTIONS = new Set([...STATES, 'queues'])
 const KEEP = new Set(['age', 'count'])
 
 export interface RetentionSettings {
@@ -81,10 +86,11 @@ export function parseRetention({
   keepCompleted,
   keepCancelled,
   keepDead,
-  retention = {},
+  retention: given = {},
 }: RetentionSettings): Retention {
+  const retention = withCurrentNames(given)
   refuseUnknown(retention, OPTIONS, 'retention')
-  const { lanes = {}, ...long } = retention
+  const { queues = {}, ...long } = retention
   const short = { completed: keepCompleted, cancelled: keepCancelled, dead: keepDead }
   for (const [state, name] of [
     ['completed', 'keepCompleted'],
@@ -94,23 +100,24 @@ export function parseRetention({
     if (short[state] !== undefined && long[state] !== undefined)
       throw invalidArgument(name, `give either ${name} or retention.${state}`)
   }
-  const named = parseLane(BASE, { completed: keepCompleted, cancelled: keepCancelled, dead: keepDead }, NAME_OF_SHORT)
-  const all = parseLane(named, long, (state) => `retention.${state}`)
-  if (typeof lanes !== 'object' || lanes === null) throw invalidArgument('retention.lanes', 'expected an object')
-  const byLane = Object.entries(lanes).map(([lane, options]): [string, LaneRetention] => {
-    const field = `retention.lanes.${lane}`
+  const named = parseQueue(BASE, { completed: keepCompleted, cancelled: keepCancelled, dead: keepDead }, NAME_OF_SHORT)
+  const all = parseQueue(named, long, (state) => `retention.${state}`)
+  if (typeof queues !== 'object' || queues === null) throw invalidArgument('retention.queues', 'expected an object')
+  const byQueue = Object.entries(queues).map(([queue, options]): [string, QueueRetention] => {
+    const field = `retention.queues.${queue}`
     refuseUnknown(options, STATES, field)
-    return [parseName(lane, 'retention.lanes'), parseLane(all, options, (state) => `${field}.${state}`)]
+    return [parseName(queue, 'retention.queues'), parseQueue(all, options, (state) => `${field}.${state}`)]
   })
-  return { ...all, lanes: new Map(byLane) }
+  const overrides = new Map(byQueue)
+  return { ...all, queues: overrides, lanes: overrides }
 }
 
-type KeptState = keyof LaneRetentionOptions
+type KeptState = keyof QueueRetentionOptions
 const NAME_OF_SHORT = (state: KeptState): string => `keep${state[0]?.toUpperCase() ?? ''}${state.slice(1)}`
 
 type Given = { readonly [S in KeptState]?: Keep | undefined }
 
-function parseLane(base: LaneRetention, given: Given, nameOf: (state: KeptState) => string): LaneRetention {
+function parseQueue(base: QueueRetention, given: Given, nameOf: (state: KeptState) => string): QueueRetention {
   const completed = parseKeep(given.completed, nameOf('completed'), {
     ms: base.completedMs,
     count: base.completedCount,

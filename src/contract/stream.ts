@@ -1,7 +1,8 @@
 /** Streams as an application declares them: how many partitions, how long events are kept, and what an event is. */
+import type { LaneAlias } from '../core/lane-aliases.ts'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { decodeValue, encodeValue } from '../backends/codec.ts'
-import type { NewEvent, StoredEvent, StreamKeep } from '../backends/protocol/index.ts'
+import { FEED, type NewEvent, type StoredEvent, type StreamKeep } from '../backends/protocol/index.ts'
 import { LIMITS, parseInteger, parseJobType, parseText, refuseUnknown } from '../core/config.ts'
 import { type Duration, parseDuration } from '../core/duration.ts'
 import { invalidArgument } from '../core/errors.ts'
@@ -123,8 +124,10 @@ export function takeEvent({ type, value, key = null }: GivenEvent, payloadBytesM
 export const checkPublishOptions = (options: unknown): void => refuseUnknown(options, PUBLISH_OPTIONS, 'options')
 export const checkGivenEvent = (event: unknown): void => refuseUnknown(event, EVENT_OPTIONS, 'event')
 
-/** Throws STORE_CORRUPT when the stored value is damaged. */
-export const toStreamEvent = ({ partition, offset, type, key, at, payload }: StoredEvent): StreamEvent => ({
-  ...{ partition, offset, type, key, at },
-  value: decodeValue(payload),
-})
+/** `stream` may be null for any stream but the job feed. Throws STORE_CORRUPT if the stored value is corrupt. */
+export function toStreamEvent({ partition, offset, type, key, at, payload }: StoredEvent, stream: string | null): StreamEvent {
+  const value = decodeValue(payload)
+  if (stream !== FEED) return { partition, offset, type, key, at, value }
+  const change = value as LaneAlias
+  return { partition, offset, type, key, at, value: { ...change, queue: change.lane } }
+}

@@ -8,7 +8,7 @@ export type TopicKey = string | number | bigint
 
 /** How a type of jobs belongs to a topic. Both are given, or none. */
 export interface TopicContract<Input> {
-  /** Jobs of this type run in strict order by key; the topic is their lane. Needs `key`, and `topics` of `connect` in one process at least. */
+  /** Jobs of this type run in strict order by key; the topic is their queue. Needs `key`, and `topics` of `connect` in one process at least. */
   readonly topic?: string
   /** The key of a job, such as the id of a customer. */
   readonly key?: (input: Input) => TopicKey
@@ -46,12 +46,12 @@ export function parseTopicContract(
   return { topic: parseName(topic, 'topic'), key: key as (input: unknown) => TopicKey }
 }
 
-/** A topic is a lane already, and has an order already. */
+/** A topic is a queue already, and has an order already. */
 export const besideTopic = (field: 'queue' | 'priority'): HoldfastError =>
   invalidArgument(
     field,
     field === 'queue'
-      ? 'a topic is a lane of its own; give either queue or topic'
+      ? 'a topic is a queue of its own; give either queue or topic'
       : 'jobs of a topic run in order of arrival and have no priority',
   )
 

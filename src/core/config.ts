@@ -24,14 +24,14 @@ export const LIMITS = {
   keepLogs: 1_000,
   enqueueBatch: 10_000,
   keepCount: 1_000_000,
-  /** Of each limit of a lane. */
-  lanePolicy: 1_000_000,
+  /** Of each limit of a queue. */
+  queuePolicy: 1_000_000,
   /** The longest period of a rate. */
   ratePeriodMs: 30 * 86_400_000,
 } as const
 
 export const DEFAULTS = {
-  lane: 'default',
+  queue: 'default',
   namespace: 'default',
   concurrency: 6,
   leaseMs: 30_000,
@@ -83,7 +83,7 @@ export const DEFAULTS = {
 
 const NAME = /^[A-Za-z0-9_.-]+$/
 
-/** A lane or namespace: 1 to 128 of `A-Z a-z 0-9 _ . -`. Throws INVALID_NAME naming `field`. */
+/** A queue or namespace: 1 to 128 of `A-Z a-z 0-9 _ . -`. Throws INVALID_NAME naming `field`. */
 export function parseName(value: unknown, field: string): string {
   if (typeof value === 'string' && value.length <= LIMITS.nameChars && NAME.test(value)) return value
   throw new HoldfastError(

@@ -25,11 +25,11 @@ const GROUPS: readonly (readonly [foreign: readonly string[], equivalent: Equiva
   [['backoff', 'retryBackoff'], { names: ['retry'] }],
   [['retryDelay'], { names: ['retry'], difference: "It takes a policy such as retry.fixed(3, '5s')" }],
   [['jobId'], { names: ['idempotencyKey'], difference: `${IDEMPOTENCY}. Holdfast always generates the job id` }],
-  [['lane'], { names: ['queue', 'lanes'] }],
+  [['lane'], { names: ['queue', 'queues'] }],
   [
     ['queueName'],
     {
-      names: ['queue', 'lanes'],
+      names: ['queue', 'queues'],
       difference: 'The jobs of a queue run concurrently; to run them one at a time in order, use a topic',
     },
   ],

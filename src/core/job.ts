@@ -3,6 +3,7 @@
  * These words are the same in the stores, the metrics, the machine and the docs; nothing here has behaviour but
  * small pure look-ups.
  */
+import type { LaneAlias } from './lane-aliases.ts'
 
 /** The eight states of a job. The legal moves between them are in `actors/job-machine.ts`. */
 export const JOB_STATES = [
@@ -38,7 +39,7 @@ export function parseJobState(text: string): JobState | null {
   return alias ?? JOB_STATES.find((state) => state === text) ?? null
 }
 
-/** `<lane>/<ulid>`: opaque to users, self-routing for the stores. */
+/** `<queue>/<ulid>`: opaque to users, self-routing for the stores. */
 export type JobId = string
 
 /** `epoch:worker:nonce`, compared whole. See `docs/semantics.md`, lease tokens. */
@@ -135,7 +136,7 @@ export interface RetryPolicy {
 export interface JobDefinition {
   readonly id: JobId
   readonly type: string
-  readonly lane: string
+  readonly queue: string
   readonly payload: Payload
   readonly priority: number
   /** Absolute time of eligibility; null: `delayMs` after the store accepts the job. */
@@ -152,14 +153,14 @@ export interface JobDefinition {
   /** Crashes in a row (dead thread, expired lease) after which the job is dead-lettered whatever its budget. */
   readonly maxCrashes: number
   readonly idempotencyKey: string | null
-  /** Jobs of a lane with the same key share its `maxPerKey`; null: the job counts for none. */
+  /** Jobs of a queue with the same key share its `maxPerKey`; null: the job counts for none. */
   readonly concurrencyKey: string | null
   readonly metadata: Readonly<Record<string, unknown>> | null
   readonly traceId: string | null
   /** How long the output is kept after completion; null: as long as the job itself. */
   readonly keepResultMs: number | null
   readonly replayOf: JobId | null
-  /** Of a job in a topic, which is its lane: 32 bits of its key, from which the store finds the partition. Absent: a job of an ordinary lane. */
+  /** Of a job in a topic, which is its queue: 32 bits of its key, from which the store finds the partition. Absent: a job of an ordinary queue. */
   readonly keyHash?: number
   /** It is `waiting` until all these have ended as `onFailure` wants it; its delay counts from then. Absent: it waits for nobody. */
   readonly after?: { readonly parents: readonly JobId[]; readonly onFailure: ParentPolicy }
@@ -189,10 +190,10 @@ export interface StepEntry {
 export type ParentPolicy = 'cancel' | 'run' | 'wait'
 
 /** A job as read back. Times are the store's, in epoch milliseconds. */
-export interface JobRecord {
+export interface JobRecord extends LaneAlias {
   readonly id: JobId
   readonly type: string
-  readonly lane: string
+  readonly queue: string
   readonly state: JobState
   readonly priority: number
   readonly createdAt: number
@@ -215,7 +216,7 @@ export interface JobRecord {
   readonly scheduleId: string | null
   /** The tick of that schedule. */
   readonly scheduledFor: number | null
-  /** Of its topic, in which jobs run one after the other; null: its lane is no topic. */
+  /** Of its topic, in which jobs run one after the other; null: its queue is no topic. */
   readonly partition: number | null
   /** The worker that holds the lease, or held it last. */
   readonly workerId: string | null

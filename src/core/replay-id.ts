@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import type { JobId, JobRecord } from './job.ts'
 import { ulidOf } from './random.ts'
 
-type Source = Pick<JobRecord, 'id' | 'lane' | 'createdAt' | 'finishedAt'>
+type Source = Pick<JobRecord, 'id' | 'queue' | 'createdAt' | 'finishedAt'>
 
 /** The mark that everybody shares. Ids in stores are made of it. */
 export const FOR_ALL = 'dlq'
@@ -17,4 +17,4 @@ export function replayUlid({ id, createdAt, finishedAt }: Source, mark: string):
   )
 }
 
-export const onceIdOf = (source: Source): JobId => `${source.lane}/${replayUlid(source, FOR_ALL)}`
+export const onceIdOf = (source: Source): JobId => `${source.queue}/${replayUlid(source, FOR_ALL)}`

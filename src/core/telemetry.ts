@@ -2,6 +2,7 @@
  * What the engine says of itself: a structured logger and the one line written for each job that ends.
  * No payload, result, URL or token is ever logged; text is bounded and stays on one line because pino encodes it.
  */
+import type { LaneAlias } from './lane-aliases.ts'
 import { type Logger, pino } from 'pino'
 import type { Clock } from './clock.ts'
 import { invalidArgument } from './errors.ts'
@@ -94,10 +95,10 @@ export function limitWarnings(warn: Warn, clock: Pick<Clock, 'monotonic'>): Warn
 }
 
 /** The fields of a job's log line and of worker events. */
-export interface JobEventFields {
+export interface JobEventFields extends LaneAlias {
   readonly jobId: string
   readonly type: string
-  readonly lane: string
+  readonly queue: string
   readonly attempt: number
   readonly workerId: string
   readonly durationMs: number
@@ -117,6 +118,7 @@ export function logAttempt(logger: Logger, fields: JobEventFields): void {
   const line = {
     job_id: fields.jobId,
     type: fields.type,
+    queue: fields.queue,
     lane: fields.lane,
     attempt: fields.attempt,
     worker_id: fields.workerId,

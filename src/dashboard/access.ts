@@ -21,29 +21,30 @@ export async function accessOf(
 
 function toAccess(given: unknown, showInputs: boolean | null): Access {
   const person = personOf(given)
-  const { name = null, can = [], lanes = null, inputs = can === 'all' || showInputs === true } = person
+  const { name = null, can = [], queues = null, inputs = can === 'all' || showInputs === true } = person
   return {
     name,
     can: new Set(can === 'all' ? ABILITIES : can),
     inputs: showInputs !== false && inputs,
-    lanes,
+    queues,
   }
 }
 
-const WANTED = "expected 'read', 'act', null or { name, can, lanes, inputs }"
+const WANTED = "expected 'read', 'act', null or { name, can, queues, inputs }"
 
 function personOf(given: unknown): DashboardPerson {
   if (given === 'read') return {}
   if (given === 'act') return { can: 'all' }
   if (typeof given !== 'object' || given === null) throw invalidArgument('authorize', WANTED)
-  const { name, can, lanes, inputs } = given as Readonly<Record<keyof DashboardPerson, unknown>>
+  // Read by name: the object may be a class instance with getters, and a lost restriction would grant access.
+  const { name, can, queues: named, lanes: queues = named, inputs } = given as Readonly<Record<keyof DashboardPerson, unknown>>
   const isFit =
     isOr(name, (value) => typeof value === 'string') &&
     isOr(can, (value) => value === 'all' || (Array.isArray(value) && value.every(isAbility))) &&
-    isOr(lanes, (value) => Array.isArray(value) && value.every((lane) => typeof lane === 'string')) &&
+    isOr(queues, (value) => Array.isArray(value) && value.every((queue) => typeof queue === 'string')) &&
     isOr(inputs, (value) => typeof value === 'boolean')
   if (!isFit) throw invalidArgument('authorize', `${WANTED}; can is 'all' or some of ${ABILITIES.join(', ')}`)
-  return given as DashboardPerson
+  return { name, can, queues, inputs } as DashboardPerson
 }
 
 const isOr = (value: unknown, isFit: (value: unknown) => boolean): boolean => value === undefined || isFit(value)

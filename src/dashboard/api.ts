@@ -2,7 +2,7 @@
  * What the page and its server say to each other, under `BASE/api/`: shapes only. Values are JSON as the command line writes it (`$bigint`, `$bytes`),
  * times are epoch milliseconds on the store's clock, and every reply tells that clock as `nowMs`.
  */
-import type { LanePolicy, LaneStats, LaneUsage } from '../backends/protocol/index.ts'
+import type { QueuePolicy, QueueStats, QueueUsage } from '../backends/protocol/index.ts'
 import type { JobId, JobState } from '../core/job.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
 import type { Answer, CauseInfo, Count, JobRow } from './job-api.ts'
@@ -42,8 +42,8 @@ export interface Session extends Answer {
   readonly can: readonly Ability[]
   /** Whether inputs and outputs may be seen. */
   readonly inputs: boolean
-  /** Only these lanes are shown; null: all. */
-  readonly lanes: readonly string[] | null
+  /** Only these queues are shown; null: all. */
+  readonly queues: readonly string[] | null
   readonly has: {
     readonly schedules: boolean
     readonly topics: boolean
@@ -69,16 +69,16 @@ export interface Verdict {
     | 'head_stuck'
     | 'schedule_held'
     | 'schedule_skipping'
-  /** The lane, topic, worker or schedule that it is about; of failures in many lanes, such as `Across 29 lanes`. */
+  /** The queue, topic, worker or schedule that it is about; of failures in many queues, such as `Across 29 queues`. */
   readonly subject: string
   /** One sentence, without the subject in front. */
   readonly text: string
   readonly acts: readonly VerdictAct[]
 }
 
-/** `open`: a place in the page, such as `/lanes/mail`. */
+/** `open`: a place in the page, such as `/queues/mail`. */
 export type VerdictAct =
-  | { readonly kind: 'resume'; readonly lane: string }
+  | { readonly kind: 'resume'; readonly queue: string }
   | { readonly kind: 'open'; readonly label: string; readonly to: string }
 
 export type Counts = Readonly<Record<JobState, Count>>
@@ -105,7 +105,7 @@ export interface Overview extends Answer {
     readonly ended: Chart
     /** Milliseconds until a start: `p50`, `p95`. */
     readonly wait: Chart
-    /** The deepest lanes by name, since this process has looked. */
+    /** The deepest queues by name, since this process has looked. */
     readonly ready: Chart
   }
   /** When workers of another release were first seen. */
@@ -113,24 +113,24 @@ export interface Overview extends Answer {
   readonly causes: readonly (CauseInfo & Count)[]
   readonly slowest: readonly {
     readonly type: string
-    readonly lane: string
+    readonly queue: string
     readonly p95Ms: number
     readonly count: number
   }[]
   readonly longest: readonly JobRow[]
 }
 
-export interface LaneRow {
-  readonly lane: string
+export interface QueueRow {
+  readonly queue: string
   readonly counts: Counts
   /** Queued jobs, plus delayed jobs and retries that are due. */
   readonly ready: Count
-  readonly oldestReadyMs: LaneStats['oldestReadyMs']
-  readonly policy: LanePolicy
+  readonly oldestReadyMs: QueueStats['oldestReadyMs']
+  readonly policy: QueuePolicy
   /** Live workers that take its jobs, and their slots. */
   readonly workers: number
   readonly slots: number
-  /** Jobs of other lanes hold all of these slots, and those that wait here have for a while. */
+  /** Jobs of other queues hold all of these slots, and those that wait here have for a while. */
   readonly isCrowdedOut: boolean
   /** In the last minutes; null: nothing is known. */
   readonly perSecond: number | null
@@ -141,17 +141,17 @@ export interface LaneRow {
   readonly lastHour: readonly (number | null)[]
 }
 
-/** `GET lanes` */
-export interface Lanes extends Answer {
+/** `GET queues` */
+export interface Queues extends Answer {
   /** Those that need somebody first. */
-  readonly lanes: readonly LaneRow[]
+  readonly queues: readonly QueueRow[]
 }
 
-/** `GET lanes/:lane` */
-export interface LaneDetail extends Answer {
-  readonly lane: LaneRow
+/** `GET queues/:queue` */
+export interface QueueDetail extends Answer {
+  readonly queue: QueueRow
   /** null: the store has no limits. */
-  readonly usage: LaneUsage | null
+  readonly usage: QueueUsage | null
   readonly workers: readonly WorkerInfo[]
   readonly types: readonly {
     readonly type: string
@@ -162,8 +162,8 @@ export interface LaneDetail extends Answer {
   readonly chart: Chart
 }
 
-/** `POST lanes/:lane`: what is not named stays as it is. Limits as `hf.setPolicy` takes them. */
-export interface LaneAct {
+/** `POST queues/:queue`: what is not named stays as it is. Limits as `hf.setPolicy` takes them. */
+export interface QueueAct {
   readonly requestId: string
   readonly paused?: boolean
   readonly reason?: string
@@ -180,7 +180,7 @@ export interface Schedules extends Answer {
   readonly schedules: readonly {
     readonly id: string
     readonly type: string
-    readonly lane: string
+    readonly queue: string
     readonly cron: string | null
     readonly everyMs: number | null
     readonly timeZone: string | null

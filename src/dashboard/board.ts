@@ -1,16 +1,16 @@
 /** What the dashboards of a client know of its store: one look at each thing for all viewers, none while nobody views. */
-import type { LanePolicy, LaneStats, SeriesBucket, SeriesEveryMs } from '../backends/protocol/index.ts'
+import type { QueuePolicy, QueueStats, SeriesBucket, SeriesEveryMs } from '../backends/protocol/index.ts'
 import { JOB_STATES, type JobRecord, type JobState } from '../core/job.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
-import { OPERATIONS_LANE } from './job-access.ts'
-import type { CountedLane } from './lane-rows.ts'
+import { OPERATIONS_QUEUE } from './job-access.ts'
+import type { CountedQueue } from './lane-rows.ts'
 import { Look } from './look.ts'
 import { COUNT_MAX, ReadyHistory } from './ready-history.ts'
 import type { chartsOf } from './series-sum.ts'
 import type { Served } from './served.ts'
 
 const EVERY_MS = {
-  ...{ lanes: 2_000, workers: 5_000, running: 5_000, policies: 10_000, series: 10_000 },
+  ...{ queues: 2_000, workers: 5_000, running: 5_000, policies: 10_000, series: 10_000 },
   whole: 20_000,
 } as const
 /** Of what most stores have none of. */
@@ -40,8 +40,8 @@ export function boardOf(served: Served): Board {
 
 export class Board {
   readonly #served: Served
-  readonly lanes: Look<readonly CountedLane[]>
-  readonly policies: Look<readonly LanePolicy[]>
+  readonly queues: Look<readonly CountedQueue[]>
+  readonly policies: Look<readonly QueuePolicy[]>
   readonly workers: Look<readonly WorkerInfo[]>
   /** Up to `RUNNING_MAX`, the newest of them. */
   readonly running: Look<readonly JobRecord[]>
@@ -49,7 +49,7 @@ export class Board {
   readonly schedules: Look<Schedules>
   readonly ready = new ReadyHistory()
   readonly #releases = new Map<string, number>()
-  readonly #whole: Look<readonly LaneStats[]>
+  readonly #whole: Look<readonly QueueStats[]>
   readonly #minutes: Look<Series>
   readonly #day: Look<Series>
   readonly #week: Look<Series>
@@ -63,9 +63,9 @@ export class Board {
       new Look(ask, everyMs, () => served.now())
     const rarely = ({ length }: readonly unknown[]): number => (length > 0 ? RARE_MS.some : RARE_MS.none)
     const { schedules: hasSchedules, partitions: hasTopics } = served.capabilities
-    this.lanes = look<readonly CountedLane[]>(
-      (before) => (before === null ? this.#countFirst() : this.#lookAtLanes()),
-      EVERY_MS.lanes,
+    this.queues = look<readonly CountedQueue[]>(
+      (before) => (before === null ? this.#countFirst() : this.#lookAtQueues()),
+      EVERY_MS.queues,
     )
     this.#whole = look(() => this.#countWhole(), EVERY_MS.whole)
     this.policies = look(() => served.policies(), EVERY_MS.policies)
@@ -96,11 +96,11 @@ export class Board {
     return [...this.#releases].map(([name, at]) => ({ name, at })).sort((a, b) => a.at - b.at)
   }
 
-  /** As `lanes` show them: a lane that was paused or resumed since the last look at policies is looked at again. */
-  async policiesOf(lanes: readonly LaneStats[]): Promise<readonly LanePolicy[]> {
+  /** As `queues` show them: a queue that was paused or resumed since the last look at policies is looked at again. */
+  async policiesOf(queues: readonly QueueStats[]): Promise<readonly QueuePolicy[]> {
     const { value } = await this.policies.latest()
-    const paused = new Set(value.flatMap((policy) => (policy.paused ? [policy.lane] : [])))
-    if (lanes.every((stats) => stats.paused === paused.has(stats.lane))) return value
+    const paused = new Set(value.flatMap((policy) => (policy.paused ? [policy.queue] : [])))
+    if (queues.every((stats) => stats.paused === paused.has(stats.queue))) return value
     this.policies.renew()
     return (await this.policies.latest()).value
   }
@@ -125,42 +125,42 @@ export class Board {
   }
 
   /** A blank page waits for this one. No whole count begins yet: on SQLite all else that the page asks would stand behind it. */
-  async #countFirst(): Promise<readonly CountedLane[]> {
+  async #countFirst(): Promise<readonly CountedQueue[]> {
     const { atMost } = FIRST
     const first = await this.#served.stats({ atMost })
     const deep = first.flatMap(({ counts }) => Object.values(counts)).filter((count) => count === atMost + 1).length
     if (deep > FIRST.deep) return first.map((stats) => ({ ...stats, atMost }))
-    const lanes = deep === 0 ? first : await this.#served.stats({ atMost: COUNT_MAX })
-    this.#keepReady(lanes)
-    return lanes
+    const queues = deep === 0 ? first : await this.#served.stats({ atMost: COUNT_MAX })
+    this.#keepReady(queues)
+    return queues
   }
 
-  async #lookAtLanes(): Promise<readonly LaneStats[]> {
-    const lanes = await this.#served.stats({ atMost: COUNT_MAX })
-    this.#keepReady(lanes)
-    if (!lanes.some(({ counts }) => Object.values(counts).some(isCut))) return lanes
+  async #lookAtQueues(): Promise<readonly QueueStats[]> {
+    const queues = await this.#served.stats({ atMost: COUNT_MAX })
+    this.#keepReady(queues)
+    if (!queues.some(({ counts }) => Object.values(counts).some(isCut))) return queues
     const whole = this.#whole.glance()?.value ?? []
-    return lanes.map((stats) => withWhole(stats, whole.find(({ lane }) => lane === stats.lane)?.counts))
+    return queues.map((stats) => withWhole(stats, whole.find(({ queue }) => queue === stats.queue)?.counts))
   }
 
   /** Takes a store that counts job by job a while: nobody waits for it. One that took too long for an answer is given its rest like any other. */
-  async #countWhole(): Promise<readonly LaneStats[]> {
-    const lanes = await this.#served.stats({ atMost: Number.MAX_SAFE_INTEGER - 1 }).catch(() => null)
-    if (lanes !== null) this.#keepReady(lanes)
-    return lanes ?? []
+  async #countWhole(): Promise<readonly QueueStats[]> {
+    const queues = await this.#served.stats({ atMost: Number.MAX_SAFE_INTEGER - 1 }).catch(() => null)
+    if (queues !== null) this.#keepReady(queues)
+    return queues ?? []
   }
 
-  #keepReady(lanes: readonly LaneStats[]): void {
-    const depths = lanes
-      .filter(({ lane }) => lane !== OPERATIONS_LANE)
-      .map(({ lane, counts: { queued } }) => [lane, isCut(queued) ? Number.POSITIVE_INFINITY : queued] as const)
+  #keepReady(queues: readonly QueueStats[]): void {
+    const depths = queues
+      .filter(({ queue }) => queue !== OPERATIONS_QUEUE)
+      .map(({ queue, counts: { queued } }) => [queue, isCut(queued) ? Number.POSITIVE_INFINITY : queued] as const)
     this.ready.add(this.now(), new Map(depths))
   }
 
   async #lookAtWorkers(): Promise<readonly WorkerInfo[]> {
     const all = await this.#served.workers()
     // Those of dashboards have no slots for anybody else.
-    const workers = all.filter(({ lanes }) => lanes.some((lane) => lane !== OPERATIONS_LANE))
+    const workers = all.filter(({ queues }) => queues.some((queue) => queue !== OPERATIONS_QUEUE))
     for (const { release, startedAt } of workers)
       if (release !== undefined)
         this.#releases.set(release, Math.min(startedAt, this.#releases.get(release) ?? startedAt))
@@ -182,7 +182,7 @@ export class Board {
 /** Nobody counted further. */
 const isCut = (count: number): boolean => count === COUNT_MAX + 1
 
-const withWhole = (stats: LaneStats, whole: LaneStats['counts'] | undefined): LaneStats =>
+const withWhole = (stats: QueueStats, whole: QueueStats['counts'] | undefined): QueueStats =>
   whole === undefined
     ? stats
     : {
@@ -190,5 +190,5 @@ const withWhole = (stats: LaneStats, whole: LaneStats['counts'] | undefined): La
         counts: mapCounts(stats.counts, (count, state) => (isCut(count) ? Math.max(count, whole[state]) : count)),
       }
 
-const mapCounts = (counts: LaneStats['counts'], to: (count: number, state: JobState) => number): LaneStats['counts'] =>
-  Object.fromEntries(JOB_STATES.map((state) => [state, to(counts[state], state)])) as LaneStats['counts']
+const mapCounts = (counts: QueueStats['counts'], to: (count: number, state: JobState) => number): QueueStats['counts'] =>
+  Object.fromEntries(JOB_STATES.map((state) => [state, to(counts[state], state)])) as QueueStats['counts']

@@ -10,10 +10,10 @@ export const OTHER: Cause = { id: 'other', code: 'OTHER', text: 'other causes', 
 const HOUR = 3_600_000
 const HOURS = 24
 
-/** Those of one lane and type, so that each viewer is told of the lanes that he may see. */
+/** Those of one queue and type, so that each viewer is told of the queues that he may see. */
 interface Group {
   readonly cause: Cause
-  readonly lane: string
+  readonly queue: string
   readonly type: string
   count: number
   firstAt: number
@@ -28,7 +28,7 @@ interface Group {
 }
 
 export interface CauseFilter {
-  readonly isVisible: (lane: string) => boolean
+  readonly isVisible: (queue: string) => boolean
   readonly type: string | null
   readonly nowMs: number
 }
@@ -61,16 +61,16 @@ export class CauseCount {
     return cause
   }
 
-  #groupOf(cause: Cause, { id, lane, type }: JobRecord, at: number): Group {
+  #groupOf(cause: Cause, { id, queue, type }: JobRecord, at: number): Group {
     const named = this.#groups.size < GROUPS_MAX ? { cause, type } : { cause: OTHER, type: '…' }
-    const key = JSON.stringify([cause.id, lane, type])
-    const known = this.#groups.get(key) ?? this.#groups.get(JSON.stringify([named.cause.id, lane, named.type]))
+    const key = JSON.stringify([cause.id, queue, type])
+    const known = this.#groups.get(key) ?? this.#groups.get(JSON.stringify([named.cause.id, queue, named.type]))
     if (known !== undefined) return known
     const group: Group = {
-      ...{ ...named, lane, sample: id, failure: null, isSame: true, count: 0, firstAt: at, lastAt: at },
+      ...{ ...named, queue, sample: id, failure: null, isSame: true, count: 0, firstAt: at, lastAt: at },
       hours: new Map(),
     }
-    this.#groups.set(JSON.stringify([named.cause.id, lane, named.type]), group)
+    this.#groups.set(JSON.stringify([named.cause.id, queue, named.type]), group)
     return group
   }
 
@@ -78,7 +78,7 @@ export class CauseCount {
   told({ isVisible, type, nowMs }: CauseFilter): readonly CountedCause[] {
     const causes = new Map<string, Group[]>()
     for (const group of this.#groups.values())
-      if (isVisible(group.lane) && (type === null || type === group.type))
+      if (isVisible(group.queue) && (type === null || type === group.type))
         causes.set(group.cause.id, [...(causes.get(group.cause.id) ?? []), group])
     const infos = [...causes.values()].map((groups) => infoOf(groups, nowMs))
     const dayAgo = nowMs - HOURS * HOUR

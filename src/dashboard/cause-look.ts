@@ -112,8 +112,8 @@ export async function showCauses({ served, access, query, redact }: Asked): Prom
   looks.set(served, look)
   const { count, isOver } = await look.read()
   const nowMs = served.now()
-  const lane = query.get('lane') || null
-  const isVisible = (each: string): boolean => maySee(access, each) && (lane === null || lane === each)
+  const queue = query.get('queue') || null
+  const isVisible = (each: string): boolean => maySee(access, each) && (queue === null || queue === each)
   const causes = count.told({ isVisible, type: query.get('type') || null, nowMs })
   return { nowMs, causes: causes.map((cause) => shown(cause, redact)), looked: count.looked, isOver }
 }

@@ -8,8 +8,8 @@ export interface Access {
   readonly can: ReadonlySet<Ability>
   /** Inputs and outputs. */
   readonly inputs: boolean
-  /** Only these; null: all lanes. */
-  readonly lanes: readonly string[] | null
+  /** Only these; null: all queues. */
+  readonly queues: readonly string[] | null
 }
 
 /** What a value is a part of when it goes to the page. */
@@ -18,7 +18,7 @@ export type ShownPart = 'input' | 'output' | 'progress' | 'metadata' | 'key' | '
 export interface Asked {
   readonly served: Served
   readonly access: Access
-  /** Of the address, decoded: `{ lane: 'mail', id: '01J…' }`. */
+  /** Of the address, decoded: `{ queue: 'mail', id: '01J…' }`. */
   readonly params: Readonly<Record<string, string>>
   readonly query: URLSearchParams
   /** Of a `POST`; null otherwise. */
@@ -34,5 +34,5 @@ export interface Asked {
 /** Gives what is sent as JSON, with the status 200, or a whole Response, such as a file; refusals are thrown as HoldfastErrors. */
 export type Route = (asked: Asked) => Promise<object>
 
-/** By method and path below `api/`, such as `GET jobs/:lane/:id`. */
+/** By method and path below `api/`, such as `GET jobs/:queue/:id`. */
 export type Routes = Readonly<Record<string, Route>>

@@ -14,7 +14,7 @@ export function jobsData(query: URLSearchParams): string {
 }
 
 export const causeFilterIn = (query: URLSearchParams): URLSearchParams =>
-  new URLSearchParams([...query].filter(([name]) => name === 'lane' || name === 'type'))
+  new URLSearchParams([...query].filter(([name]) => name === 'queue' || name === 'type'))
 
 export function causesData(query: URLSearchParams): string {
   const asked = String(causeFilterIn(query))
@@ -35,8 +35,8 @@ export function firstData(parts: readonly string[], query: URLSearchParams): str
       return 'causes'
     case 'operations/:/:':
       return `operations/${encodeURIComponent(names.join('/'))}`
-    case 'lanes':
-    case 'lanes/:':
+    case 'queues':
+    case 'queues/:':
     case 'jobs/:/:':
     case 'schedules':
     case 'topics':

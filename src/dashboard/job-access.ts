@@ -5,19 +5,19 @@ import type { Ability } from './api.ts'
 import type { Access, Asked } from './context.ts'
 
 /** Where the dashboard keeps what it does for people, as jobs of its own. */
-export const OPERATIONS_LANE = 'holdfast.operations'
-/** `holdfast doctor` tries there whether it may write; some stores remember the lane. */
-const DOCTOR_LANE = 'holdfast.doctor'
+export const OPERATIONS_QUEUE = 'holdfast.operations'
+/** `holdfast doctor` tries there whether it may write; some stores remember the queue. */
+const DOCTOR_QUEUE = 'holdfast.doctor'
 
-export const isOwnLane = (lane: string): boolean => lane === OPERATIONS_LANE || lane === DOCTOR_LANE
+export const isOwnQueue = (queue: string): boolean => queue === OPERATIONS_QUEUE || queue === DOCTOR_QUEUE
 
-export const maySee = ({ lanes }: Access, lane: string): boolean => lanes === null || lanes.includes(lane)
+export const maySee = ({ queues }: Access, queue: string): boolean => queues === null || queues.includes(queue)
 
-/** The job that the address names. Throws JOB_NOT_FOUND also where its lane may not be seen. */
+/** The job that the address names. Throws JOB_NOT_FOUND also where its queue may not be seen. */
 export function jobIdOf({ params, access }: Asked): JobId {
-  const { lane = '', id = '' } = params
-  if (!maySee(access, lane)) throw noSuchJob(`${lane}/${id}`)
-  return `${lane}/${id}`
+  const { queue = '', id = '' } = params
+  if (!maySee(access, queue)) throw noSuchJob(`${queue}/${id}`)
+  return `${queue}/${id}`
 }
 
 export const noSuchJob = (id: string): HoldfastError =>

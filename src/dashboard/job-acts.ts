@@ -37,8 +37,8 @@ const route =
 
 async function replay(asked: Asked, id: JobId, { requestId, queue, runAt, ...act }: JobAct): Promise<Acted> {
   const { served, access } = asked
-  if (queue !== undefined && access.lanes !== null && !access.lanes.includes(queue))
-    throw invalidArgument('queue', 'expected one of the lanes that you may see')
+  if (queue !== undefined && access.queues !== null && !access.queues.includes(queue))
+    throw invalidArgument('queue', 'expected one of the queues that you may see')
   const options = {
     ...(queue !== undefined && { queue }),
     ...(act.fromStep !== undefined && { fromStep: act.fromStep }),
@@ -91,9 +91,9 @@ const remove: Act = async ({ served }, id) => {
 }
 
 export const ACT_ROUTES: Routes = {
-  'POST jobs/:lane/:id/replay': route('replay', replay),
-  'POST jobs/:lane/:id/cancel': route('cancel', cancel),
-  'POST jobs/:lane/:id/retry': route('retry', retry),
-  'POST jobs/:lane/:id/signal': route('signal', signal),
-  'POST jobs/:lane/:id/remove': route('remove', remove),
+  'POST jobs/:queue/:id/replay': route('replay', replay),
+  'POST jobs/:queue/:id/cancel': route('cancel', cancel),
+  'POST jobs/:queue/:id/retry': route('retry', retry),
+  'POST jobs/:queue/:id/signal': route('signal', signal),
+  'POST jobs/:queue/:id/remove': route('remove', remove),
 }

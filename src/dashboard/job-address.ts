@@ -11,7 +11,7 @@ export interface Chosen {
   readonly value: string
 }
 
-const FIELDS = ['lane', 'type', 'key', 'cause', 'worker', 'text', 'since', 'until'] as const
+const FIELDS = ['queue', 'type', 'key', 'cause', 'worker', 'text', 'since', 'until'] as const
 const META = 'meta.'
 
 export const statesIn = (query: URLSearchParams): readonly JobState[] => {
@@ -49,7 +49,7 @@ export function timeIn(value: string | null, nowMs: number): number | null {
 export function filterIn(query: URLSearchParams, nowMs: number): JobFilter {
   const states = statesIn(query)
   const meta = chosenIn(query).filter(({ param }) => param.startsWith(META))
-  const texts = ['lane', 'type', 'key', 'cause', 'worker', 'text'] as const
+  const texts = ['queue', 'type', 'key', 'cause', 'worker', 'text'] as const
   const since = timeIn(query.get('since'), nowMs)
   const until = timeIn(query.get('until'), nowMs)
   return {

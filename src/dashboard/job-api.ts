@@ -18,7 +18,7 @@ export type JobRow = Pick<
   JobRecord,
   | 'id'
   | 'type'
-  | 'lane'
+  | 'queue'
   | 'state'
   | 'createdAt'
   | 'updatedAt'
@@ -38,12 +38,12 @@ export type JobRow = Pick<
 }
 
 /**
- * What jobs are chosen by, as parameters of an address: `state` (several with commas), `lane`, `type`, `key`, `cause`, `worker`, `text` (in id, key,
+ * What jobs are chosen by, as parameters of an address: `state` (several with commas), `queue`, `type`, `key`, `cause`, `worker`, `text` (in id, key,
  * metadata and failure), `meta.NAME`, `since` and `until` (epoch milliseconds, or a duration such as `2h` ago) of their enqueueing.
  */
 export interface JobFilter {
   readonly states?: readonly JobState[]
-  readonly lane?: string
+  readonly queue?: string
   readonly type?: string
   readonly key?: string
   readonly cause?: string
@@ -65,7 +65,7 @@ export interface Jobs extends Answer {
   readonly total: Count | null
 }
 
-/** `GET jobs/:lane/:id`. 404 with JOB_NOT_FOUND says when such jobs are removed. */
+/** `GET jobs/:queue/:id`. 404 with JOB_NOT_FOUND says when such jobs are removed. */
 export interface Job extends Answer {
   readonly job: Omit<JobRecord, 'progress'> & { readonly progress: unknown }
   readonly attempts: readonly AttemptRecord[]
@@ -85,7 +85,7 @@ export interface Move {
   readonly times: number
 }
 
-/** `GET jobs/:lane/:id/values`: 403 unless inputs may be seen. */
+/** `GET jobs/:queue/:id/values`: 403 unless inputs may be seen. */
 export interface JobValues extends Answer {
   readonly input: unknown
   readonly output: unknown
@@ -97,7 +97,7 @@ export interface JobValues extends Answer {
 /** `run`: 1, 2, 3 … of those that stored something; 0: a replay took it over. */
 export type StepRow = Omit<StepRecord, 'value'> & { readonly run: number }
 
-/** `GET jobs/:lane/:id/steps?name=…&failed=1&from=0&limit=50`, by number; without `from` the last ones. */
+/** `GET jobs/:queue/:id/steps?name=…&failed=1&from=0&limit=50`, by number; without `from` the last ones. */
 export interface JobSteps extends Answer {
   readonly steps: readonly StepRow[]
   /** How many of those that match stand before these. */
@@ -107,14 +107,14 @@ export interface JobSteps extends Answer {
   readonly failed: number
 }
 
-/** `GET jobs/:lane/:id/steps/:number`: 403 unless inputs may be seen. `?as=file` gives one that is too long. */
+/** `GET jobs/:queue/:id/steps/:number`: 403 unless inputs may be seen. `?as=file` gives one that is too long. */
 export interface StepValue extends Answer {
   readonly value: unknown
   readonly hasValue: boolean
   readonly isTooLong: boolean
 }
 
-/** `GET jobs/:lane/:id/logs?after=…` */
+/** `GET jobs/:queue/:id/logs?after=…` */
 export interface JobLines extends Answer {
   readonly lines: readonly {
     readonly attempt: number | null
@@ -127,7 +127,7 @@ export interface JobLines extends Answer {
   readonly after: string | null
 }
 
-/** `POST jobs/:lane/:id/replay|cancel|retry|signal|remove`. `requestId`: the same again acts once. */
+/** `POST jobs/:queue/:id/replay|cancel|retry|signal|remove`. `requestId`: the same again acts once. */
 export interface JobAct {
   readonly requestId: string
   /** Of `replay`: in place of the source's. */
@@ -169,7 +169,7 @@ export interface CauseInfo {
   readonly lastDay: readonly number[]
 }
 
-/** `GET causes?lane=…&type=…` */
+/** `GET causes?queue=…&type=…` */
 export interface Causes extends Answer {
   /** By count. */
   readonly causes: readonly CauseInfo[]

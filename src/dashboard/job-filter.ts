@@ -7,7 +7,7 @@ import { causeOfJob } from './causes.ts'
 import type { JobFilter } from './job-api.ts'
 
 const META = 'meta.'
-const TEXTS = ['lane', 'type', 'key', 'cause', 'worker', 'text'] as const
+const TEXTS = ['queue', 'type', 'key', 'cause', 'worker', 'text'] as const
 
 export function filterOf(query: URLSearchParams, nowMs: number): JobFilter {
   const states = (query.get('state') ?? '').split(',').filter((word) => word !== '')
@@ -43,9 +43,9 @@ function timeOf(query: URLSearchParams, name: 'since' | 'until', nowMs: number):
 }
 
 /** What `hf.list` chooses by itself: all but cause and text. */
-export const listed = ({ states, lane, type, key, worker, meta, since, until }: JobFilter): ListOptions => ({
+export const listed = ({ states, queue, type, key, worker, meta, since, until }: JobFilter): ListOptions => ({
   ...(states !== undefined && { state: states }),
-  ...(lane !== undefined && { lane }),
+  ...(queue !== undefined && { queue }),
   ...(type !== undefined && { type }),
   ...(key !== undefined && { key }),
   ...(worker !== undefined && { worker }),
@@ -73,10 +73,10 @@ const wordOf = (value: unknown): string => (typeof value === 'string' ? value : 
 
 /** Whether a job is among those that the filter means; `text` looks at `shown`, so that nobody finds what nobody may see. */
 export function isMeant(filter: JobFilter, shown: (job: JobRecord) => JobRecord = (job) => job): Test {
-  const { states, lane, type, key, worker, meta, since, until, cause, text } = filter
+  const { states, queue, type, key, worker, meta, since, until, cause, text } = filter
   const tests: readonly (Test | false)[] = [
     states !== undefined && ((job) => states.includes(job.state)),
-    lane !== undefined && ((job) => job.lane === lane),
+    queue !== undefined && ((job) => job.queue === queue),
     type !== undefined && ((job) => job.type === type),
     key !== undefined && ((job) => job.concurrencyKey === key || job.idempotencyKey === key),
     worker !== undefined && ((job) => job.workerId === worker),

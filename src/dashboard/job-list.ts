@@ -4,7 +4,7 @@ import type { JobPage } from '../contract/job-requests.ts'
 import { JOB_STATES, type JobRecord } from '../core/job.ts'
 import { boardOf } from './board.ts'
 import type { Asked } from './context.ts'
-import { maySee, numberIn, OPERATIONS_LANE } from './job-access.ts'
+import { maySee, numberIn, OPERATIONS_QUEUE } from './job-access.ts'
 import type { Count, JobFilter, Jobs } from './job-api.ts'
 import { jobsById } from './job-by-id.ts'
 import { filterOf, isMeant, listed } from './job-filter.ts'
@@ -23,12 +23,12 @@ export async function listJobs(asked: Asked): Promise<Jobs> {
   const { served, access, query, redact } = asked
   const nowMs = served.now()
   const filter = filterOf(query, nowMs)
-  if (filter.lane !== undefined && !maySee(access, filter.lane))
+  if (filter.queue !== undefined && !maySee(access, filter.queue))
     return { nowMs, jobs: [], cursor: null, looked: 0, total: null }
   const limit = numberIn(query, 'limit', PAGE)
   const isWanted = isMeant(filter, (job) => shownRecord(job, redact))
-  const isVisible = ({ lane }: JobRecord): boolean =>
-    maySee(access, lane) && (lane !== OPERATIONS_LANE || filter.lane === lane)
+  const isVisible = ({ queue }: JobRecord): boolean =>
+    maySee(access, queue) && (queue !== OPERATIONS_QUEUE || filter.queue === queue)
   const cursor = query.get('cursor') || null
   const named = cursor === null ? (await jobsById(asked, filter)).filter(isWanted) : []
   if (named.length > 0) {
@@ -38,14 +38,14 @@ export async function listJobs(asked: Asked): Promise<Jobs> {
   const look = () => lookFor({ asked, filter, limit, cursor, isMeant: (job) => isVisible(job) && isWanted(job) })
   const isShared = query.has('watched') && cursor === null && isPlain(filter)
   const [page, total] = await Promise.all([
-    isShared ? sharedPage(served, JSON.stringify([filter, limit, access.lanes]), look) : look(),
+    isShared ? sharedPage(served, JSON.stringify([filter, limit, access.queues]), look) : look(),
     cursor === null ? Promise.race([countOf(asked, filter), pause(WITHIN_MS, null, { ref: false })]) : null,
   ])
   return { nowMs, ...page, jobs: page.jobs.map((job) => rowOf(shownRecord(job, redact))), total }
 }
 
 /** Whether it chooses by what is shown to all alike. */
-const isPlain = ({ states: _states, lane: _lane, type: _type, ...others }: JobFilter): boolean =>
+const isPlain = ({ states: _states, queue: _queue, type: _type, ...others }: JobFilter): boolean =>
   Object.keys(others).length === 0
 
 interface Search {
@@ -63,9 +63,9 @@ interface Found {
 }
 
 async function lookFor({ asked: { served, access }, filter, limit, cursor: first, isMeant }: Search): Promise<Found> {
-  const { lanes } = access
-  const options = { ...(lanes?.length === 1 && { lane: lanes[0] as string }), ...listed(filter) }
-  const isRare = filter.text !== undefined || filter.cause !== undefined || (lanes !== null && lanes.length > 1)
+  const { queues } = access
+  const options = { ...(queues?.length === 1 && { queue: queues[0] as string }), ...listed(filter) }
+  const isRare = filter.text !== undefined || filter.cause !== undefined || (queues !== null && queues.length > 1)
   const endAt = performance.now() + WITHIN_MS
   const jobs: JobRecord[] = []
   let cursor = first
@@ -87,15 +87,15 @@ async function lookFor({ asked: { served, access }, filter, limit, cursor: first
 
 /** From what all viewers share. null: no counter knows it. */
 async function countOf({ served, access }: Asked, filter: JobFilter): Promise<Count | null> {
-  const { states, lane, ...others } = filter
+  const { states, queue, ...others } = filter
   if (Object.keys(others).length > 0) return null
   const board = boardOf(served)
-  const last = board.lanes.glance()
-  const { value } = last !== null && board.ageOf(last.at) <= COUNTED_MS ? last : await board.lanes.latest()
-  const lanes = value.filter(
-    (each) => maySee(access, each.lane) && (lane === undefined ? each.lane !== OPERATIONS_LANE : each.lane === lane),
+  const last = board.queues.glance()
+  const { value } = last !== null && board.ageOf(last.at) <= COUNTED_MS ? last : await board.queues.latest()
+  const queues = value.filter(
+    (each) => maySee(access, each.queue) && (queue === undefined ? each.queue !== OPERATIONS_QUEUE : each.queue === queue),
   )
-  const counts = countsOf(lanes)
+  const counts = countsOf(queues)
   const wanted = (states ?? JOB_STATES).map((state) => counts[state])
   return { count: wanted.reduce((sum, { count }) => sum + count, 0), isMore: wanted.some(({ isMore }) => isMore) }
 }

@@ -11,11 +11,11 @@ import { OPERATION_ROUTES } from './operations.ts'
 export const JOB_ROUTES: Routes = {
   'GET jobs': listJobs,
   'GET causes': showCauses,
-  'GET jobs/:lane/:id': showJob,
-  'GET jobs/:lane/:id/values': showValues,
-  'GET jobs/:lane/:id/logs': showLogs,
-  'GET jobs/:lane/:id/steps': showSteps,
-  'GET jobs/:lane/:id/steps/:number': showStepValue,
+  'GET jobs/:queue/:id': showJob,
+  'GET jobs/:queue/:id/values': showValues,
+  'GET jobs/:queue/:id/logs': showLogs,
+  'GET jobs/:queue/:id/steps': showSteps,
+  'GET jobs/:queue/:id/steps/:number': showStepValue,
   ...ACT_ROUTES,
   ...OPERATION_ROUTES,
 }

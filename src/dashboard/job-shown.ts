@@ -48,10 +48,10 @@ export const shownAttempt = (attempt: AttemptRecord, type: string, redact: Redac
 
 /** Of a job that `shownRecord` gave. */
 export function rowOf(job: JobRecord): JobRow {
-  const { id, type, lane, state, createdAt, updatedAt, runAt, startedAt, finishedAt } = job
+  const { id, type, queue, state, createdAt, updatedAt, runAt, startedAt, finishedAt } = job
   const { attempts, maxAttempts, workerId, dlqCode, replayOf, lastFailure, progress } = job
   return {
-    ...{ id, type, lane, state, createdAt, updatedAt, runAt, startedAt, finishedAt },
+    ...{ id, type, queue, state, createdAt, updatedAt, runAt, startedAt, finishedAt },
     ...{ attempts, maxAttempts, workerId, dlqCode, replayOf },
     failure: lastFailure === null ? null : lineOf(lastFailure),
     progress: progressOf(progress),

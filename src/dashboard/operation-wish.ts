@@ -1,9 +1,10 @@
 /** What `POST operations` asks for, checked; and which jobs it means: those that were so at the moment when somebody saw them. Pure. */
+import { withCurrentNames } from '../core/lane-aliases.ts'
 import { parseFlag, parseInteger, refuseUnknown, show } from '../core/config.ts'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { isTerminal, JOB_STATES, type JobId, type JobRecord, type JobState } from '../core/job.ts'
 import type { Access, Asked } from './context.ts'
-import { maySee, OPERATIONS_LANE } from './job-access.ts'
+import { maySee, OPERATIONS_QUEUE } from './job-access.ts'
 import type { JobFilter, OperationWish } from './job-api.ts'
 import { filterOf, isMeant } from './job-filter.ts'
 
@@ -12,15 +13,15 @@ export type Action = OperationWish['action']
 /** The input of the job that does it. */
 export interface Task extends Omit<OperationWish, 'requestId'> {
   readonly by: string | null
-  /** Lanes that whoever asked may see; null: all. */
-  readonly lanes: Access['lanes']
+  /** Queues that whoever asked may see; null: all. */
+  readonly queues: Access['queues']
   readonly askedAt: number
   /** null: nobody has counted them yet. */
   readonly total: number | null
 }
 
 const KNOWN = new Set(['requestId', 'action', 'filter', 'ids', 'asOf', 'expect', 'overMs', 'children'])
-const FILTER = new Set(['states', 'lane', 'type', 'key', 'cause', 'worker', 'text', 'meta', 'since', 'until'])
+const FILTER = new Set(['states', 'queue', 'type', 'key', 'cause', 'worker', 'text', 'meta', 'since', 'until'])
 const IDS_MAX = 1_000
 const TIME_MAX = 8.64e15
 const OVER_MS_MAX = 7 * 86_400_000
@@ -41,7 +42,7 @@ export function taskOf({ body, access, served }: Asked): Task {
   if (typeof action !== 'string' || !Object.hasOwn(STATES, action))
     throw invalidArgument('action', `expected one of ${Object.keys(STATES).join(', ')}; got ${show(action)}`)
   const some = ids === undefined ? undefined : idsOf(ids)
-  const filter = readFilter(wish.filter ?? {}, askedAt)
+  const filter = readFilter(withCurrentNames(wish.filter ?? {}), askedAt)
   const children = parseFlag(wish.children, 'children')
   if (children && (action !== 'replay' || filter.states?.join() !== 'dlq'))
     throw invalidArgument(
@@ -49,7 +50,7 @@ export function taskOf({ body, access, served }: Asked): Task {
       "applies only to a replay of dead letters; set action: 'replay' and filter.states: ['dlq']",
     )
   // Children can be in any queue.
-  if (children && access.lanes !== null)
+  if (children && access.queues !== null)
     throw new HoldfastError('FORBIDDEN', 'replaying with children requires access to all queues')
   return {
     action: action as Action,
@@ -59,8 +60,14 @@ export function taskOf({ body, access, served }: Asked): Task {
     asOf: parseInteger(wish.asOf, 'asOf', 0, TIME_MAX),
     expect: expect === null ? null : parseInteger(expect, 'expect', 0, Number.MAX_SAFE_INTEGER),
     overMs: parseInteger(overMs, 'overMs', 0, OVER_MS_MAX),
-    ...{ by: access.name, lanes: access.lanes, askedAt, total: some?.length ?? null },
+    ...{ by: access.name, queues: access.queues, askedAt, total: some?.length ?? null },
   }
+}
+
+/** Reads the input of an operation's job. It is stored with the keys `lanes` and `filter.lane`, which every release reads. */
+export function readTask(input: unknown): Task {
+  const task = withCurrentNames(input as Task)
+  return { ...task, filter: withCurrentNames(task.filter) }
 }
 
 function idsOf(ids: unknown): readonly JobId[] {
@@ -80,15 +87,15 @@ function readFilter(filter: unknown, nowMs: number): JobFilter {
 }
 
 /** Whether a job is one that was seen. */
-export function isTaken({ action, filter, ids, asOf, lanes }: Task, shown?: (job: JobRecord) => JobRecord) {
+export function isTaken({ action, filter, ids, asOf, queues }: Task, shown?: (job: JobRecord) => JobRecord) {
   const wanted = isMeant(filter, shown)
   const only = ids === undefined ? null : new Set(ids)
   return (job: JobRecord): boolean =>
-    job.lane !== OPERATIONS_LANE &&
+    job.queue !== OPERATIONS_QUEUE &&
     STATES[action].includes(job.state) &&
     job.createdAt <= asOf &&
     sinceOf(job) <= asOf &&
-    (lanes === null || lanes.includes(job.lane)) &&
+    (queues === null || queues.includes(job.queue)) &&
     (only === null || only.has(job.id)) &&
     wanted(job)
 }
@@ -107,5 +114,5 @@ export function requireExpected(total: number, expect: number | null): void {
   })
 }
 
-export const mayFollow = (access: Access, { lanes }: Task): boolean =>
-  access.lanes === null || (lanes?.every((lane) => maySee(access, lane)) ?? false)
+export const mayFollow = (access: Access, { queues }: Task): boolean =>
+  access.queues === null || (queues?.every((queue) => maySee(access, queue)) ?? false)

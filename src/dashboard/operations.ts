@@ -1,22 +1,23 @@
 /**
- * Operations: acts on many jobs, each of which is a job of ours in a lane of ours. A worker of this process takes them from the first request on that
+ * Operations: acts on many jobs, each of which is a job of ours in a queue of ours. A worker of this process takes them from the first request on that
  * needs it, and stops with its client.
  */
-import type { LaneStats } from '../backends/protocol/index.ts'
+import { withLaneKeys } from '../core/lane-aliases.ts'
+import type { QueueStats } from '../backends/protocol/index.ts'
 import { defineJob, handle } from '../contract/contract.ts'
 import { isTerminal, type JobDetail } from '../core/job.ts'
 import { boardOf } from './board.ts'
 import type { Asked, Routes } from './context.ts'
-import { noSuchJob, OPERATIONS_LANE, requireAbility } from './job-access.ts'
+import { noSuchJob, OPERATIONS_QUEUE, requireAbility } from './job-access.ts'
 import type { Operation } from './job-api.ts'
 import { requestIdOf } from './once.ts'
 import { OperationRun, type Standing } from './operation-run.ts'
-import { mayFollow, requireExpected, type Task, taskOf } from './operation-wish.ts'
+import { mayFollow, readTask, requireExpected, type Task, taskOf } from './operation-wish.ts'
 import type { Served } from './served.ts'
 
 /** Crashes are those of processes that have other work too. */
 const OPERATION = defineJob<Task>('holdfast.operation', {
-  queue: OPERATIONS_LANE,
+  queue: OPERATIONS_QUEUE,
   ...{ timeout: 0, maxCrashes: 1_000 },
   retry: { kind: 'exponential', attempts: 1_000, baseMs: 1_000, capMs: 60_000, jitter: 0.2 },
 })
@@ -34,7 +35,7 @@ function work({ served, redact }: Asked): Promise<unknown> {
   if (known !== undefined) return known
   const handler = handle(OPERATION, async (task: Task, context) => {
     const before = (await served.get(context.jobId))?.progress ?? null
-    return new OperationRun(served, task, redact).run(context, before as Standing | null)
+    return new OperationRun(served, readTask(task), redact).run(context, before as Standing | null)
   })
   const worker = served.worker({
     handlers: [handler],
@@ -48,14 +49,14 @@ function work({ served, redact }: Asked): Promise<unknown> {
   return worker
 }
 
-/** Goes on with what a process left behind that has died. The counts tell of it: a list of that lane would read every job that waits. */
+/** Goes on with what a process left behind that has died. The counts tell of it: a list of that queue would read every job that waits. */
 export function resumeOperations(asked: Asked): void {
   const { served } = asked
   if (workers.has(served)) return
-  const isOpen = ({ lane, counts }: LaneStats): boolean =>
-    lane === OPERATIONS_LANE && counts.queued + counts.running + counts.retry_wait > 0
+  const isOpen = ({ queue, counts }: QueueStats): boolean =>
+    queue === OPERATIONS_QUEUE && counts.queued + counts.running + counts.retry_wait > 0
   boardOf(served)
-    .lanes.latest()
+    .queues.latest()
     .then(({ value }) => (value.some(isOpen) ? work(asked) : null))
     // The next request tries again.
     .catch(() => {})
@@ -70,7 +71,7 @@ async function start(asked: Asked): Promise<Operation> {
   const total = task.total ?? (await new OperationRun(served, task, redact).count(() => performance.now() < until))
   if (total !== null) requireExpected(total, task.expect)
   const key = { idempotencyKey: `request ${requestId}` }
-  const { id, deduplicated } = await served.enqueue(OPERATION, { ...task, total }, key)
+  const { id, deduplicated } = await served.enqueue(OPERATION, withLaneKeys({ ...task, total }), key)
   const subject = task.ids === undefined ? JSON.stringify(task.filter) : `${task.ids.length} jobs`
   if (!deduplicated) told({ action: task.action, subject, ...(total !== null && { count: total }) })
   await work(asked)
@@ -78,8 +79,8 @@ async function start(asked: Asked): Promise<Operation> {
 }
 
 async function existing({ served, access, params: { id = '' } }: Asked): Promise<JobDetail & { readonly input: Task }> {
-  const job = id.startsWith(`${OPERATIONS_LANE}/`) ? await served.get(id) : null
-  if (job === null || !mayFollow(access, job.input as Task)) throw noSuchJob(id)
+  const job = id.startsWith(`${OPERATIONS_QUEUE}/`) ? await served.get(id) : null
+  if (job === null || !mayFollow(access, readTask(job.input))) throw noSuchJob(id)
   return job as JobDetail & { readonly input: Task }
 }
 

@@ -10,11 +10,13 @@ export type DashboardAccess = 'read' | 'act' | null | DashboardPerson
 
 /** Somebody who may do some of it. */
 export interface DashboardPerson {
-  /** Kept with what they do, such as the pause of a lane. */
+  /** Kept with what they do, such as the pause of a queue. */
   readonly name?: string
   /** What they may do beside looking. Default: nothing. */
   readonly can?: readonly Ability[] | 'all'
-  /** They see these lanes alone. Default: all. */
+  /** They see these queues alone. Default: all. */
+  readonly queues?: readonly string[]
+  /** @deprecated Use `queues`. */
   readonly lanes?: readonly string[]
   /** Whether they see inputs and outputs. Default: who may do all does. */
   readonly inputs?: boolean
@@ -24,7 +26,7 @@ export interface DashboardPerson {
 export interface DashboardAction {
   /** Such as `replay` or `pause`. */
   readonly action: string
-  /** The job, lane, schedule or topic. */
+  /** The job, queue, schedule or topic. */
   readonly subject: string
   /** Of jobs, where there were several. */
   readonly count?: number

@@ -8,7 +8,7 @@ import type { Asked, Routes } from './context.ts'
 import { HOURS } from './first-data.ts'
 import { rowOf, shownRecord } from './job-shown.ts'
 import { HOUR_MS, isShownTo, situationOf } from './lane-routes.ts'
-import { countsOf, isTaking, laneRows, PACE_MS } from './lane-rows.ts'
+import { countsOf, isTaking, queueRows, PACE_MS } from './lane-rows.ts'
 import { resumeOperations } from './operations.ts'
 import { chartsOf, failedIn, rounded, stepsUntil, sumOf, typesIn } from './series-sum.ts'
 import { verdictsOf } from './verdicts.ts'
@@ -40,23 +40,23 @@ async function showOverview(board: Board, asked: Asked): Promise<Overview> {
     board.topics.latest(),
     board.schedules.latest(),
   ])
-  const { nowMs, lookedAt, lanes, workers, minutes } = situation
-  const isShown = ({ lane }: { readonly lane: string }): boolean => isShownTo(access, lane)
-  const rows = laneRows(situation)
-  const counts = countsOf(lanes)
+  const { nowMs, lookedAt, queues, workers, minutes } = situation
+  const isShown = ({ queue }: { readonly queue: string }): boolean => isShownTo(access, queue)
+  const rows = queueRows(situation)
+  const counts = countsOf(queues)
   const running = counts.running.count > 0 ? (await board.running.latest()).value : []
   const isWhole = running.length < RUNNING_MAX
   const verdicts = verdictsOf({
-    ...{ nowMs, lanes: rows, workers, minutes },
+    ...{ nowMs, queues: rows, workers, minutes },
     heldBy: (worker) => (isWhole ? running.filter(({ workerId }) => workerId === worker.id).length : worker.running),
-    topics: topics.value.filter(({ topic }) => isShown({ lane: topic })),
+    topics: topics.value.filter(({ topic }) => isShown({ queue: topic })),
     schedules: schedules.value.filter(isShown),
   })
   const recent = sumOf(minutes.filter(({ at }) => at >= nowMs - PACE_MS))
   const aSecond = (count: number): number => rounded((count * 1_000) / PACE_MS)
   const taking = workers.filter(isTaking)
   const steps = stepsUntil(nowMs, spanMs > HOUR_MS ? 600_000 : 60_000, spanMs)
-  const key = JSON.stringify([steps.from, access.lanes])
+  const key = JSON.stringify([steps.from, access.queues])
   const charts = board.drawn(all, key, () =>
     chartsOf({ buckets: all, steps, knownFrom: all[0]?.at ?? null, isMeant: isShown }, nowMs),
   )
@@ -71,7 +71,7 @@ async function showOverview(board: Board, asked: Asked): Promise<Overview> {
     waitP95Ms: quantileIn(recent, 'wait', 0.95),
     charts: {
       ...charts,
-      ready: board.ready.chart(steps, (lane) => isShown({ lane })),
+      ready: board.ready.chart(steps, (queue) => isShown({ queue })),
     },
     releases: board.releases,
     causes: counts.dlq.count > 0 ? await causesFor(asked) : [],
@@ -86,10 +86,10 @@ async function showOverview(board: Board, asked: Asked): Promise<Overview> {
 
 const slowestIn = (minutes: Parameters<typeof typesIn>[0]): Overview['slowest'] =>
   typesIn(minutes)
-    .flatMap(({ type, lane, numbers }) => {
+    .flatMap(({ type, queue, numbers }) => {
       const p95Ms = quantileIn(numbers, 'run', 0.95)
       const count = numbers.slice(0, 4).reduce((sum, each) => sum + each, 0)
-      return p95Ms === null ? [] : [{ type, lane, p95Ms, count }]
+      return p95Ms === null ? [] : [{ type, queue, p95Ms, count }]
     })
     .sort((a, b) => b.p95Ms - a.p95Ms)
     .slice(0, SHORT_LIST)

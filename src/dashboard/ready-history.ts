@@ -1,8 +1,8 @@
-/** How many jobs were ready in each lane, since this process has looked: stores do not keep that. */
+/** How many jobs were ready in each queue, since this process has looked: stores do not keep that. */
 import type { Chart } from './api.ts'
 import type { Steps } from './series-sum.ts'
 
-/** By lane; Infinity: nobody counted that far. */
+/** By queue; Infinity: nobody counted that far. */
 export type Ready = ReadonlyMap<string, number>
 
 const KINDS = [
@@ -32,8 +32,8 @@ export class ReadyHistory {
       const step = Math.floor(at / everyMs) * everyMs
       const before = steps?.get(step)
       const depths = [...ready].map(
-        ([lane, depth]) =>
-          [lane, Number.isFinite(depth) ? depth : Math.max(COUNT_MAX, before?.get(lane) ?? 0)] as const,
+        ([queue, depth]) =>
+          [queue, Number.isFinite(depth) ? depth : Math.max(COUNT_MAX, before?.get(queue) ?? 0)] as const,
       )
       steps?.set(
         step,
@@ -48,10 +48,10 @@ export class ReadyHistory {
     }
   }
 
-  /** Ready jobs that the lane gains a second; null: not known yet. */
-  growth(lane: string): number | null {
+  /** Ready jobs that the queue gains a second; null: not known yet. */
+  growth(queue: string): number | null {
     const known = this.#recent.flatMap(({ at, ready }) => {
-      const count = ready.get(lane)
+      const count = ready.get(queue)
       return count === undefined || !Number.isFinite(count) ? [] : [{ at, count }]
     })
     const [first] = known
@@ -60,15 +60,15 @@ export class ReadyHistory {
     return ((last.count - first.count) * 1_000) / (last.at - first.at)
   }
 
-  /** The lanes that were deepest at any time, by their greatest depth. */
-  chart({ from, everyMs, count }: Steps, isShown: (lane: string) => boolean): Chart {
+  /** The queues that were deepest at any time, by their greatest depth. */
+  chart({ from, everyMs, count }: Steps, isShown: (queue: string) => boolean): Chart {
     const steps = this.#steps.get(everyMs)
     const seen = Array.from({ length: count }, (_, index) => steps?.get(from + index * everyMs) ?? null)
     const greatest = new Map<string, number>()
     for (const ready of seen)
-      for (const [lane, depth] of ready ?? []) greatest.set(lane, Math.max(depth, greatest.get(lane) ?? 0))
+      for (const [queue, depth] of ready ?? []) greatest.set(queue, Math.max(depth, greatest.get(queue) ?? 0))
     const names = [...greatest]
-      .filter(([lane]) => isShown(lane))
+      .filter(([queue]) => isShown(queue))
       .sort(byCount)
       .slice(0, LINES)
     const lines = names.map(([name]) => ({

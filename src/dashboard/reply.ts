@@ -1,4 +1,5 @@
 /** Responses of the dashboard: JSON, errors as `Problem` with the status that fits, and the headers that all of them have. */
+import { withLaneKeys } from '../core/lane-aliases.ts'
 import { type ErrorCategory, type ErrorCode, HoldfastError, isHoldfastError } from '../core/errors.ts'
 import { toJson } from '../core/json-value.ts'
 import type { Problem } from './api.ts'
@@ -14,7 +15,7 @@ export const HEADERS = {
 const JSON_TYPE = 'application/json; charset=utf-8'
 
 export const reply = (value: unknown, status = 200, headers: Readonly<Record<string, string>> = {}): Response =>
-  new Response(toJson(value), {
+  new Response(toJson(withLaneKeys(value)), {
     status,
     headers: { ...HEADERS, 'content-type': JSON_TYPE, ...headers },
   })

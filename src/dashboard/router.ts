@@ -1,4 +1,4 @@
-/** Finds the route of a method and a path in a table such as `{ 'GET jobs/:lane/:id': … }`. */
+/** Finds the route of a method and a path in a table such as `{ 'GET jobs/:queue/:id': … }`. */
 import type { Route, Routes } from './context.ts'
 
 interface Line {

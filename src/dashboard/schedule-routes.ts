@@ -17,7 +17,7 @@ const FAIL_HEAD = new Set(['requestId', 'partition', 'id', 'reason'])
 const ONLY_ID = new Set(['requestId'])
 
 async function showSchedules({ served, access, redact }: Asked): Promise<Schedules> {
-  const schedules = (await served.schedules({ next: NEXT })).filter(({ lane }) => maySee(access, lane))
+  const schedules = (await served.schedules({ next: NEXT })).filter(({ queue }) => maySee(access, queue))
   const ids = schedules.slice(0, LAST_MAX).flatMap(({ lastJobId }) => lastJobId ?? [])
   const jobs = await Promise.all(ids.map((id) => served.get(id)))
   const found = new Map<JobId, JobRecord>(jobs.flatMap((job) => (job === null ? [] : [[job.id, job] as const])))
@@ -32,9 +32,9 @@ async function showSchedules({ served, access, redact }: Asked): Promise<Schedul
 
 /** Its input is none of this. */
 const shownSchedule = (schedule: ServedSchedule) => {
-  const { id, type, lane, cron, everyMs, timeZone, overlap, catchUp, isPaused, nextAt, next, skipped, missed } =
+  const { id, type, queue, cron, everyMs, timeZone, overlap, catchUp, isPaused, nextAt, next, skipped, missed } =
     schedule
-  return { id, type, lane, cron, everyMs, timeZone, overlap, catchUp, isPaused, nextAt, next, skipped, missed }
+  return { id, type, queue, cron, everyMs, timeZone, overlap, catchUp, isPaused, nextAt, next, skipped, missed }
 }
 
 type Does = (asked: Asked, id: string) => Promise<JobId | null>
@@ -60,8 +60,8 @@ const scheduleAct =
     refuseUnknown(asked.body, ONLY_ID, 'body')
     const id = await requests.once(asked, ['schedule', name, scheduleId], async () => {
       const isHidden =
-        access.lanes !== null &&
-        !(await served.schedules({ next: 0 })).some((each) => each.id === scheduleId && maySee(access, each.lane))
+        access.queues !== null &&
+        !(await served.schedules({ next: 0 })).some((each) => each.id === scheduleId && maySee(access, each.queue))
       if (isHidden) throw new HoldfastError('SCHEDULE_NOT_FOUND', `there is no schedule ${scheduleId}`)
       const made = await ACTS[name](asked, scheduleId)
       told({ action: `${name}-schedule`, subject: scheduleId })

@@ -75,35 +75,35 @@ export function chartsOf(drawn: Drawn, now: number): { readonly ended: Chart; re
 export const endedAt = (drawn: Drawn): (number | null)[] =>
   sumsAt(drawn).map((sum) => (sum === null ? null : endedIn(sum)))
 
-/** The same buckets for each lane, without the points of others. */
-export function byLane(buckets: readonly SeriesBucket[]): ReadonlyMap<string, readonly SeriesBucket[]> {
-  const lanes = new Map<string, { at: number; points: SeriesPoint[] }[]>()
+/** The same buckets for each queue, without the points of others. */
+export function byQueue(buckets: readonly SeriesBucket[]): ReadonlyMap<string, readonly SeriesBucket[]> {
+  const queues = new Map<string, { at: number; points: SeriesPoint[] }[]>()
   for (const { at, points } of buckets) {
     for (const point of points) {
-      const own = lanes.get(point.lane) ?? []
-      lanes.set(point.lane, own)
+      const own = queues.get(point.queue) ?? []
+      queues.set(point.queue, own)
       const last = own.at(-1)
       if (last?.at === at) last.points.push(point)
       else own.push({ at, points: [point] })
     }
   }
-  return lanes
+  return queues
 }
 
 export interface TypeSum {
-  readonly lane: string
+  readonly queue: string
   readonly type: string
   readonly numbers: SeriesNumbers
 }
 
-/** Of each type in each lane; what a worker did not name is left out. */
+/** Of each type in each queue; what a worker did not name is left out. */
 export function typesIn(buckets: readonly SeriesBucket[]): readonly TypeSum[] {
   const sums = new Map<string, TypeSum & { readonly numbers: number[] }>()
   for (const { points } of buckets) {
-    for (const { lane, type, numbers } of points) {
+    for (const { queue, type, numbers } of points) {
       if (type === '') continue
-      const key = `${lane}\n${type}`
-      const sum = sums.get(key) ?? { lane, type, numbers: [] }
+      const key = `${queue}\n${type}`
+      const sum = sums.get(key) ?? { queue, type, numbers: [] }
       addNumbers(sum.numbers, numbers)
       sums.set(key, sum)
     }

@@ -3,10 +3,10 @@
  * a client offers both of them.
  */
 import type { Capabilities } from '../backends/capabilities.ts'
-import type { LanePolicy, LaneStats, LaneUsage, SeriesBucket, SeriesEveryMs } from '../backends/protocol/index.ts'
+import type { QueuePolicy, QueueStats, QueueUsage, SeriesBucket, SeriesEveryMs } from '../backends/protocol/index.ts'
 import type { EnqueueOptions, JobContract } from '../contract/contract.ts'
 import type { JobPage, ListOptions, ReplayOptions } from '../contract/job-requests.ts'
-import type { LanePolicyOptions } from '../contract/lane-policy.ts'
+import type { QueuePolicyOptions } from '../contract/lane-policy.ts'
 import type { StepRecord } from '../contract/step.ts'
 import type { AttemptRecord, JobDetail, JobId, JobState } from '../core/job.ts'
 import type { Explanation } from '../explain/explain.ts'
@@ -17,7 +17,7 @@ import type { ServedStream } from './served-stream.ts'
 export interface ServedSchedule {
   readonly id: string
   readonly type: string
-  readonly lane: string
+  readonly queue: string
   readonly cron: string | null
   readonly timeZone: string | null
   readonly everyMs: number | null
@@ -71,10 +71,10 @@ export interface ServedCalls {
   retryNow(id: JobId): Promise<void>
   signal(id: JobId, name: string, value?: unknown, options?: { readonly key?: string }): Promise<string>
   steps(id: JobId): Promise<readonly StepRecord[]>
-  pause(lane: string, note?: { readonly by?: string; readonly reason?: string }): Promise<void>
-  resume(lane: string): Promise<void>
-  setPolicy(lane: string, policy: LanePolicyOptions): Promise<void>
-  policies(): Promise<readonly LanePolicy[]>
+  pause(queue: string, note?: { readonly by?: string; readonly reason?: string }): Promise<void>
+  resume(queue: string): Promise<void>
+  setPolicy(queue: string, policy: QueuePolicyOptions): Promise<void>
+  policies(): Promise<readonly QueuePolicy[]>
   workers(): Promise<readonly WorkerInfo[]>
   health(): Promise<{ readonly ok: boolean }>
   schedules(options?: { readonly next?: number }): Promise<readonly ServedSchedule[]>
@@ -113,9 +113,9 @@ export interface Served extends ServedCalls {
   readonly version: string
   now(): number
   /** Counts of what would have to be counted one by one may end behind `atMost`, as one more than it. */
-  stats(options: { readonly atMost: number }): Promise<readonly LaneStats[]>
+  stats(options: { readonly atMost: number }): Promise<readonly QueueStats[]>
   /** null: the store has no limits. */
-  usage(lane: string): Promise<LaneUsage | null>
+  usage(queue: string): Promise<QueueUsage | null>
   /** When the first event behind each place was published; null: there is none. */
   publishedAfter(
     places: readonly { readonly stream: string; readonly partition: number; readonly after: number }[],

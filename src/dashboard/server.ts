@@ -2,6 +2,7 @@
  * Answers requests of the dashboard: who asks, then the data API below `api/`, the files of the page below `assets/`, and the page itself for every
  * other address, since it has a router of its own. Loaded with the first request.
  */
+import { currentName, withCurrentParams } from '../core/lane-aliases.ts'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
 import type { Logger } from '../core/telemetry.ts'
@@ -10,7 +11,7 @@ import { boardOf } from './board.ts'
 import type { Access, Asked, Routes } from './context.ts'
 import { firstData } from './first-data.ts'
 import { JOB_ROUTES } from './job-routes.ts'
-import { laneRoutes } from './lane-routes.ts'
+import { queueRoutes } from './lane-routes.ts'
 import { Requests } from './once.ts'
 import type { DashboardSettings } from './options.ts'
 import { overviewRoutes } from './overview.ts'
@@ -63,7 +64,7 @@ export class DashboardServer {
   }
 
   async #answer(request: Request, { settings, address, compress }: Mounted): Promise<Response> {
-    const parts = partsOf(request.url, settings.basePath)
+    const parts = withCurrentRoute(partsOf(request.url, settings.basePath))
     const [first, ...rest] = parts
     const isRead = request.method === 'GET' || request.method === 'HEAD'
     if (first === 'health' && rest.length === 0 && isRead) return this.#health()
@@ -81,7 +82,7 @@ export class DashboardServer {
     }
     const session = sessionOf({ served: this.#served, access, traceUrl: settings.traceUrl })
     const publicPath = settings.publicPath ?? publicPathOf(request, settings.basePath)
-    return pageAt(publicPath, session, firstData(parts, new URL(request.url).searchParams))
+    return pageAt(publicPath, session, firstData(parts, withCurrentParams(new URL(request.url).searchParams)))
   }
 
   /** Anybody may ask, as often as they like: the store is not asked for each. */
@@ -103,7 +104,7 @@ export class DashboardServer {
     if (method !== 'GET') requireOwnPage(request, settings.origin)
     const asked = {
       ...{ served: this.#served, access, params: found.params },
-      query: new URL(request.url).searchParams,
+      query: withCurrentParams(new URL(request.url).searchParams),
       body: method === 'GET' ? null : await bodyOf(request),
       redact: this.#redact(settings),
       told: this.#told(settings, access),
@@ -145,7 +146,7 @@ export function routesOf(served: Served): Routes {
   return {
     ...SESSION_ROUTES,
     ...overviewRoutes(board),
-    ...laneRoutes(board, requests),
+    ...queueRoutes(board, requests),
     ...scheduleRoutes(board, requests),
     ...streamRoutes(served),
     ...JOB_ROUTES,
@@ -169,6 +170,12 @@ const NOBODY = new HoldfastError(
 )
 
 const UNDECIDED = new HoldfastError('INTERNAL', 'who may see this dashboard could not be told; the log says why')
+
+/** Replaces the deprecated route `lanes`, of the page or the data API. A queue that is named `lanes` keeps its name. */
+function withCurrentRoute(parts: readonly string[]): readonly string[] {
+  const at = parts[0] === 'api' ? 1 : 0
+  return parts.map((part, index) => (index === at ? currentName(part) : part))
+}
 
 /** The path below `basePath`, decoded; a proxy may have taken that away already. */
 function partsOf(url: string, basePath: string): readonly string[] {

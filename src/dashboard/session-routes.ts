@@ -4,9 +4,9 @@ import type { Asked, Routes } from './context.ts'
 
 export function sessionOf({ served, access, traceUrl }: Pick<Asked, 'served' | 'access' | 'traceUrl'>): Session {
   const { capabilities, namespace, store, version } = served
-  const { name, can, inputs, lanes } = access
+  const { name, can, inputs, queues } = access
   return {
-    ...{ namespace, store, version, name, inputs, lanes, traceUrl, can: [...can] },
+    ...{ namespace, store, version, name, inputs, queues, traceUrl, can: [...can] },
     has: {
       schedules: capabilities.schedules,
       topics: capabilities.partitions,

@@ -4,16 +4,16 @@ import type { SeriesBucket } from '../backends/protocol/index.ts'
 import { outcomeIn } from '../core/series.ts'
 import { span } from '../explain/blockers.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
-import type { LaneRow, Verdict } from './api.ts'
+import type { QueueRow, Verdict } from './api.ts'
 import type { Schedules, Topics } from './board.ts'
 import { grouped as number } from './grouped.ts'
 import type { Count } from './job-api.ts'
 import { isTaking } from './lane-rows.ts'
-import { byLane, endedIn, failedIn, sumOf, typesIn } from './series-sum.ts'
+import { byQueue, endedIn, failedIn, sumOf, typesIn } from './series-sum.ts'
 
 export interface Facts {
   readonly nowMs: number
-  readonly lanes: readonly LaneRow[]
+  readonly queues: readonly QueueRow[]
   readonly workers: readonly WorkerInfo[]
   /** How many running jobs a worker still has. */
   readonly heldBy: (worker: WorkerInfo) => number
@@ -35,13 +35,13 @@ const SKIPPED_RECENTLY_MS = 3_600_000
 type Found = Verdict & { readonly weight: number }
 
 export function verdictsOf(facts: Facts): readonly Verdict[] {
-  const series = byLane(facts.minutes)
-  const together = failingTogether(facts.lanes.map(({ lane }) => attemptsIn(series.get(lane) ?? [], facts.nowMs)))
+  const series = byQueue(facts.minutes)
+  const together = failingTogether(facts.queues.map(({ queue }) => attemptsIn(series.get(queue) ?? [], facts.nowMs)))
   const found = [
-    ...facts.lanes.flatMap((row) => ofLane(row, { ...facts, minutes: series.get(row.lane) ?? [] })),
+    ...facts.queues.flatMap((row) => ofQueue(row, { ...facts, minutes: series.get(row.queue) ?? [] })),
     ...(together.length > 0
       ? together
-      : facts.lanes.flatMap((row) => dying(row, series.get(row.lane) ?? [], facts.nowMs))),
+      : facts.queues.flatMap((row) => dying(row, series.get(row.queue) ?? [], facts.nowMs))),
     ...facts.workers.flatMap((worker) => ofWorker(worker, facts)),
     ...facts.topics.flatMap(ofTopic),
     ...facts.schedules.flatMap((schedule) => ofSchedule(schedule, facts)),
@@ -56,12 +56,12 @@ export function verdictsOf(facts: Facts): readonly Verdict[] {
 const waiting = ({ count, isMore }: Count): string =>
   `${number(count)}${isMore ? '+' : ''} ${count === 1 ? 'waits' : 'wait'}`
 const open = (label: string, to: string) => ({ kind: 'open', label, to }) as const
-const laneAct = (lane: string) => open('Open', `/lanes/${encodeURIComponent(lane)}`)
-const causeActs = (lane: string) => [open('Causes', `/dead?lane=${encodeURIComponent(lane)}`), laneAct(lane)]
+const queueAct = (queue: string) => open('Open', `/queues/${encodeURIComponent(queue)}`)
+const causeActs = (queue: string) => [open('Causes', `/dead?queue=${encodeURIComponent(queue)}`), queueAct(queue)]
 
-/** `minutes` are of this lane. Nothing else is said of one that cannot run at all. */
-function ofLane(row: LaneRow, facts: Facts): readonly Found[] {
-  const { lane, counts, ready, policy, oldestReadyMs, workers } = row
+/** `minutes` are of this queue. Nothing else is said of one that cannot run at all. */
+function ofQueue(row: QueueRow, facts: Facts): readonly Found[] {
+  const { queue, counts, ready, policy, oldestReadyMs, workers } = row
   const waits = ready.count > 0
   const oldest = oldestReadyMs ?? 0
   if (waits && policy.paused) return [paused(row, facts.nowMs)]
@@ -70,58 +70,58 @@ function ofLane(row: LaneRow, facts: Facts): readonly Found[] {
   if (waits && row.isCrowdedOut) return [crowdedOut(row)]
   const isGrowing = (row.growth ?? 0) >= GROWING.aSecond && ready.count >= GROWING.jobs && oldest >= GROWING.oldestMs
   const growing: Found = {
-    ...{ level: 'warn', kind: 'growing', subject: lane, weight: ready.count },
+    ...{ level: 'warn', kind: 'growing', subject: queue, weight: ready.count },
     text: `grows by ${number(Number((row.growth ?? 0).toPrecision(2)))} a second${limitOf(row)}; ${waiting(ready)}, the oldest for ${span(oldest)}`,
-    acts: [laneAct(lane)],
+    acts: [queueAct(queue)],
   }
   return [...(isGrowing ? [growing] : []), ...(waits ? withoutHandler(row, facts) : []), ...failing(row, facts)]
 }
 
-function paused({ lane, policy: { pause }, ready, oldestReadyMs }: LaneRow, nowMs: number): Found {
+function paused({ queue, policy: { pause }, ready, oldestReadyMs }: QueueRow, nowMs: number): Found {
   const oldest = oldestReadyMs ?? 0
   const since = pause === undefined ? '' : ` for ${span(nowMs - pause.since)}`
   const by = pause?.by ? ` by ${pause.by}` : ''
   const reason = pause?.reason ? `: “${pause.reason}”` : ''
   return {
-    ...{ level: oldest >= PAUSED_LONG_MS ? 'bad' : 'warn', kind: 'paused', subject: lane, weight: ready.count },
+    ...{ level: oldest >= PAUSED_LONG_MS ? 'bad' : 'warn', kind: 'paused', subject: queue, weight: ready.count },
     text: `paused${since}${by}${reason}; ${waiting(ready)}, the oldest for ${span(oldest)}`,
-    acts: [{ kind: 'resume', lane }, laneAct(lane)],
+    acts: [{ kind: 'resume', queue }, queueAct(queue)],
   }
 }
 
-const crowdedOut = ({ lane, ready, slots, oldestReadyMs }: LaneRow): Found => ({
-  ...{ level: 'warn', kind: 'crowded_out', subject: lane, weight: ready.count },
-  text: `jobs of other lanes hold all ${slots} slots of its workers; ${waiting(ready)}, the oldest for ${span(oldestReadyMs ?? 0)}`,
-  acts: [open('Workers', '/workers'), laneAct(lane)],
+const crowdedOut = ({ queue, ready, slots, oldestReadyMs }: QueueRow): Found => ({
+  ...{ level: 'warn', kind: 'crowded_out', subject: queue, weight: ready.count },
+  text: `jobs of other queues hold all ${slots} slots of its workers; ${waiting(ready)}, the oldest for ${span(oldestReadyMs ?? 0)}`,
+  acts: [open('Workers', '/workers'), queueAct(queue)],
 })
 
 /** Warns before the retries are due. Once they are due, they count as ready. */
-function retrying(row: LaneRow, workers: readonly WorkerInfo[]): readonly Found[] {
+function retrying(row: QueueRow, workers: readonly WorkerInfo[]): readonly Found[] {
   const { retry_wait: failed } = row.counts
-  const last = workers.find((worker) => worker.lanes.includes(row.lane))
+  const last = workers.find((worker) => worker.queues.includes(row.queue))
   if (last !== undefined && last.lastBeatMs < NO_WORKER_MS) return []
   return [{ ...noWorker(row, workers, `${waiting(failed)} for another attempt`), level: 'warn', weight: failed.count }]
 }
 
-function noWorker({ lane, ready }: LaneRow, workers: readonly WorkerInfo[], what = waiting(ready)): Found {
-  const last = workers.find((worker) => worker.lanes.includes(lane))
+function noWorker({ queue, ready }: QueueRow, workers: readonly WorkerInfo[], what = waiting(ready)): Found {
+  const last = workers.find((worker) => worker.queues.includes(queue))
   const gone =
     last === undefined
       ? ''
       : `; ${last.id} ${last.isAlive ? 'is stopping' : `was last heard of ${span(last.lastBeatMs)} ago`}`
   return {
-    ...{ level: 'bad', kind: 'no_worker', subject: lane, weight: ready.count },
+    ...{ level: 'bad', kind: 'no_worker', subject: queue, weight: ready.count },
     text: `no live worker${gone}; ${what}`,
-    acts: [open('Workers', '/workers'), laneAct(lane)],
+    acts: [open('Workers', '/workers'), queueAct(queue)],
   }
 }
 
-const limitOf = ({ policy: { maxInFlight }, counts }: LaneRow): string =>
+const limitOf = ({ policy: { maxInFlight }, counts }: QueueRow): string =>
   maxInFlight !== null && counts.running.count >= maxInFlight ? `, at its limit of ${maxInFlight} at once` : ''
 
 /** Types that ran here within the hour, and that nobody takes any more: most often a release that lacks them. */
-function withoutHandler({ lane, ready }: LaneRow, { workers, minutes }: Facts): readonly Found[] {
-  const taking = workers.filter((worker) => isTaking(worker) && worker.lanes.includes(lane))
+function withoutHandler({ queue, ready }: QueueRow, { workers, minutes }: Facts): readonly Found[] {
+  const taking = workers.filter((worker) => isTaking(worker) && worker.queues.includes(queue))
   if (taking.some(({ moreTypes }) => moreTypes > 0)) return []
   const lost = typesIn(minutes)
     .filter((each) => !taking.some(({ types }) => types.includes(each.type)))
@@ -129,9 +129,9 @@ function withoutHandler({ lane, ready }: LaneRow, { workers, minutes }: Facts): 
   if (lost.length === 0) return []
   return [
     {
-      ...{ level: 'bad', kind: 'no_handler', subject: lane, weight: ready.count },
+      ...{ level: 'bad', kind: 'no_handler', subject: queue, weight: ready.count },
       text: `no live worker has a handler for ${lost.slice(0, 3).join(', ')}${lost.length > 3 ? ` and ${lost.length - 3} more` : ''}, which ran here within the hour; ${waiting(ready)}`,
-      acts: [open('Workers', '/workers'), laneAct(lane)],
+      acts: [open('Workers', '/workers'), queueAct(queue)],
     },
   ]
 }
@@ -156,29 +156,29 @@ const failures = (subject: string, { all, failed }: Attempts, acts: Verdict['act
   text: `${number(failed)} of ${number(all)} attempts failed within ${span(FAILING.withinMs)}`,
 })
 
-function failing({ lane }: LaneRow, { minutes, nowMs }: Facts): readonly Found[] {
+function failing({ queue }: QueueRow, { minutes, nowMs }: Facts): readonly Found[] {
   const attempts = attemptsIn(minutes, nowMs)
   if (!isFailing(attempts)) return []
-  return [failures(lane, attempts, causeActs(lane))]
+  return [failures(queue, attempts, causeActs(queue))]
 }
 
-/** A quiet lane never has attempts enough to be failing. This ends when the dead letters are removed, or their replays complete. */
-function dying({ lane, counts }: LaneRow, minutes: readonly SeriesBucket[], nowMs: number): readonly Found[] {
+/** A quiet queue never has attempts enough to be failing. This ends when the dead letters are removed, or their replays complete. */
+function dying({ queue, counts }: QueueRow, minutes: readonly SeriesBucket[], nowMs: number): readonly Found[] {
   if (counts.dlq.count === 0 || isFailing(attemptsIn(minutes, nowMs))) return []
   const sum = recentIn(minutes, nowMs)
   const [dead, all] = [outcomeIn(sum, 'dlq'), endedIn(sum)]
   if (dead <= FAILING.share * all) return []
   const text = `${dead} of ${all} ${all === 1 ? 'job' : 'jobs'} failed for good within ${span(FAILING.withinMs)}`
-  return [{ level: 'warn', kind: 'failing', subject: lane, weight: dead, text, acts: causeActs(lane) }]
+  return [{ level: 'warn', kind: 'failing', subject: queue, weight: dead, text, acts: causeActs(queue) }]
 }
 
-/** Failures that are spread so thin that no lane has enough of them. */
-function failingTogether(lanes: readonly Attempts[]): readonly Found[] {
-  const rest = lanes.filter((each) => each.all > 0 && !isFailing(each))
+/** Failures that are spread so thin that no queue has enough of them. */
+function failingTogether(queues: readonly Attempts[]): readonly Found[] {
+  const rest = queues.filter((each) => each.all > 0 && !isFailing(each))
   const total = (field: keyof Attempts): number => rest.reduce((sum, each) => sum + each[field], 0)
   const attempts = { all: total('all'), failed: total('failed') }
   return isFailing(attempts)
-    ? [failures(`Across ${number(rest.length)} lanes`, attempts, [open('Causes', '/dead')])]
+    ? [failures(`Across ${number(rest.length)} queues`, attempts, [open('Causes', '/dead')])]
     : []
 }
 

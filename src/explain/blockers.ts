@@ -1,18 +1,19 @@
 /**
- * Why a job does not run now, as a list that an operator can act upon: pure, from the record of the job and what is known of its lane.
+ * Why a job does not run now, as a list that an operator can act upon: pure, from the record of the job and what is known of its queue.
  * What is not known is left out, so that no store ever says less than the truth.
  */
-import type { LanePolicy } from '../backends/protocol/index.ts'
+import type { LaneAlias } from '../core/lane-aliases.ts'
+import type { QueuePolicy } from '../backends/protocol/index.ts'
 import type { JobId, JobRecord, JobRelative, JobState } from '../core/job.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
 import type { StepStanding } from './step-standing.ts'
 
-/** What the policy of a lane allows and what of it is in use; absent or null: not limited, or not known. */
-export interface LaneLimits {
+/** What the policy of a queue allows and what of it is in use; absent or null: not limited, or not known. */
+export interface QueueLimits {
   readonly maxInFlight?: number | null
   readonly inFlight?: number | null
   readonly rate?: { readonly limit: number; readonly perMs: number } | null
-  /** Until the rate lets the next job of the lane start; 0 or less: it does now. */
+  /** Until the rate lets the next job of the queue start; 0 or less: it does now. */
   readonly throttledInMs?: number | null
   readonly maxPerKey?: number | null
   readonly concurrencyKey?: string | null
@@ -29,10 +30,10 @@ export interface ExplainContext {
   readonly workers: readonly WorkerInfo[] | null
   readonly isPaused: boolean | null
   /** Absent: who paused it, why and when is not known. */
-  readonly pause?: LanePolicy['pause']
-  /** Ready jobs of the lane that come first, counted up to `max`; null: not known. */
+  readonly pause?: QueuePolicy['pause']
+  /** Ready jobs of the queue that come first, counted up to `max`; null: not known. */
   readonly ahead: { readonly count: number; readonly max: number } | null
-  readonly limits: LaneLimits | null
+  readonly limits: QueueLimits | null
   /** Of a topic: the job that must end before this one starts; absent: there is none, or it is not known. */
   readonly head?: Head
   /** What a job still waits for; absent: nothing, or it is not known. */
@@ -61,12 +62,14 @@ export type Blocker = Told &
   (
     | {
         readonly kind: 'paused'
+        readonly queue: string
+        /** @deprecated Use `queue`. */
         readonly lane: string
         readonly by?: string | null
         readonly reason?: string | null
         readonly since?: number
       }
-    | { readonly kind: 'no_worker'; readonly lane: string; readonly lastWorkerId: string | null }
+    | ({ readonly kind: 'no_worker'; readonly queue: string; readonly lastWorkerId: string | null } & LaneAlias)
     | {
         readonly kind: 'no_handler'
         readonly type: string
@@ -112,17 +115,17 @@ export function blockersOf(job: JobRecord, context: ExplainContext): readonly Bl
       return [
         notDue(job, context),
         ...deadlinePassed(job, context),
-        ...laneBlockers(job, context),
+        ...queueBlockers(job, context),
         ...headBlockers(context),
       ]
     case 'queued':
       return [
         ...deadlinePassed(job, context),
-        ...laneBlockers(job, context),
+        ...queueBlockers(job, context),
         ...headBlockers(context),
         // What waits for another job has nothing to do with limits and slots yet.
         ...(context.head === undefined ? limitBlockers(job, context.limits) : []),
-        ...(context.head === undefined ? queueBlockers(job, context) : []),
+        ...(context.head === undefined ? backlogBlockers(job, context) : []),
       ]
     case 'running':
       return ownerBlockers(job, context)
@@ -148,83 +151,83 @@ function deadlinePassed({ deadlineAt }: JobRecord, { nowMs }: ExplainContext): r
   return [{ kind: 'deadline_passed', at: deadlineAt, text }]
 }
 
-const serves = (lane: string) => (worker: WorkerInfo) => worker.lanes.includes(lane) || worker.moreLanes > 0
+const serves = (queue: string) => (worker: WorkerInfo) => worker.queues.includes(queue) || worker.moreQueues > 0
 const mayHandle = (type: string) => (worker: WorkerInfo) => worker.types.includes(type) || worker.moreTypes > 0
 
 const isTaking = ({ isAlive, isStopping }: WorkerInfo): boolean => isAlive && !isStopping
 
-/** Those that take jobs of the lane. */
-const takersOf = (lane: string, workers: readonly WorkerInfo[]): readonly WorkerInfo[] =>
-  workers.filter(isTaking).filter(serves(lane))
+/** Those that take jobs of the queue. */
+const takersOf = (queue: string, workers: readonly WorkerInfo[]): readonly WorkerInfo[] =>
+  workers.filter(isTaking).filter(serves(queue))
 
-function pauseBlocker(lane: string, { pause, nowMs }: ExplainContext): Blocker {
-  if (pause === undefined) return { kind: 'paused', lane, text: `lane ${lane} is paused` }
+function pauseBlocker(queue: string, { pause, nowMs }: ExplainContext): Blocker {
+  if (pause === undefined) return { kind: 'paused', queue, lane: queue, text: `queue ${queue} is paused` }
   const { by, reason, since } = pause
   const who = by === null ? '' : ` by ${by}`
   const why = reason === null ? '' : `: ${reason}`
-  const text = `lane ${lane} has been paused for ${span(Math.max(0, nowMs - since))}${who}${why}`
-  return { kind: 'paused', lane, by, reason, since, text }
+  const text = `queue ${queue} has been paused for ${span(Math.max(0, nowMs - since))}${who}${why}`
+  return { kind: 'paused', queue, lane: queue, by, reason, since, text }
 }
 
-function laneBlockers({ lane, type }: JobRecord, context: ExplainContext): readonly Blocker[] {
+function queueBlockers({ queue, type }: JobRecord, context: ExplainContext): readonly Blocker[] {
   const { isPaused, workers } = context
-  const paused: readonly Blocker[] = isPaused === true ? [pauseBlocker(lane, context)] : []
+  const paused: readonly Blocker[] = isPaused === true ? [pauseBlocker(queue, context)] : []
   if (workers === null) return paused
-  const takers = takersOf(lane, workers)
-  if (takers.length === 0) return [...paused, noWorker(lane, type, workers)]
+  const takers = takersOf(queue, workers)
+  if (takers.length === 0) return [...paused, noWorker(queue, type, workers)]
   return [...paused, ...handlerBlockers(type, takers)]
 }
 
-function noWorker(lane: string, type: string, workers: readonly WorkerInfo[]): Blocker {
-  const last = workers.find(serves(lane))
+function noWorker(queue: string, type: string, workers: readonly WorkerInfo[]): Blocker {
+  const last = workers.find(serves(queue))
   const able = workers.find((worker) => isTaking(worker) && worker.types.includes(type))
   const was =
     last === undefined
       ? ''
       : `; ${last.id} ${last.isAlive ? 'is stopping' : `was last heard of ${span(last.lastBeatMs)} ago`}`
   const elsewhere =
-    able === undefined ? '' : `; ${able.id} has a handler for ${type}, but takes jobs of ${names(able.lanes)}`
-  const text = `no live worker takes jobs of lane ${lane}${was}${elsewhere}`
-  return { kind: 'no_worker', lane, lastWorkerId: last?.id ?? null, text }
+    able === undefined ? '' : `; ${able.id} has a handler for ${type}, but takes jobs of ${names(able.queues)}`
+  const text = `no live worker takes jobs of queue ${queue}${was}${elsewhere}`
+  return { kind: 'no_worker', queue, lane: queue, lastWorkerId: last?.id ?? null, text }
 }
 
 /** One worker with a handler is enough: the others are not given the job. */
 function handlerBlockers(type: string, takers: readonly WorkerInfo[]): readonly Blocker[] {
   if (takers.some(mayHandle(type))) return []
   const types = [...new Set(takers.flatMap((worker) => worker.types))].sort()
-  const text = `no live worker has a handler for ${type}; ${count(takers.length, 'worker')} of the lane ${takers.length === 1 ? 'has' : 'have'} ${names(types)}`
+  const text = `no live worker has a handler for ${type}; ${count(takers.length, 'worker')} of the queue ${takers.length === 1 ? 'has' : 'have'} ${names(types)}`
   return [{ kind: 'no_handler', type, workers: takers.length, types, text }]
 }
 
-function limitBlockers({ lane }: JobRecord, limits: LaneLimits | null): readonly Blocker[] {
+function limitBlockers({ queue }: JobRecord, limits: QueueLimits | null): readonly Blocker[] {
   if (limits === null) return []
   const { maxInFlight, inFlight, rate, throttledInMs, maxPerKey, concurrencyKey, keyInFlight, holders } = limits
   const found: Blocker[] = []
   if (isGiven(maxInFlight) && isGiven(inFlight) && inFlight >= maxInFlight) {
-    const text = `lane ${lane} runs at most ${maxInFlight} at once, and ${inFlight} ${inFlight === 1 ? 'runs' : 'run'}`
+    const text = `queue ${queue} runs at most ${maxInFlight} at once, and ${inFlight} ${inFlight === 1 ? 'runs' : 'run'}`
     found.push({ kind: 'limit', maxInFlight, inFlight, text })
   }
   if (isGiven(throttledInMs) && throttledInMs > 0) {
     const limit = isGiven(rate) ? `at most ${rate.limit} in ${span(rate.perMs)}` : 'a limited rate'
-    const text = `lane ${lane} starts ${limit}; the next may start in ${span(throttledInMs)}`
+    const text = `queue ${queue} starts ${limit}; the next may start in ${span(throttledInMs)}`
     found.push({ kind: 'rate', throttledInMs, text })
   }
   if (isGiven(maxPerKey) && isGiven(concurrencyKey) && isGiven(keyInFlight) && keyInFlight >= maxPerKey) {
     const held = holders ?? []
     const by = held.length === 0 ? '' : `, held by ${names(held)}`
-    const text = `key ${concurrencyKey} of lane ${lane} allows ${maxPerKey} at once, and ${keyInFlight} ${keyInFlight === 1 ? 'runs' : 'run'}${by}`
+    const text = `key ${concurrencyKey} of queue ${queue} allows ${maxPerKey} at once, and ${keyInFlight} ${keyInFlight === 1 ? 'runs' : 'run'}${by}`
     found.push({ kind: 'key_limit', concurrencyKey, maxPerKey, keyInFlight, holders: held, text })
   }
   return found
 }
 
-function queueBlockers({ lane, type }: JobRecord, { ahead, workers }: ExplainContext): readonly Blocker[] {
-  const able = takersOf(lane, workers ?? []).filter(mayHandle(type))
+function backlogBlockers({ queue, type }: JobRecord, { ahead, workers }: ExplainContext): readonly Blocker[] {
+  const able = takersOf(queue, workers ?? []).filter(mayHandle(type))
   const slots = able.reduce((sum, { concurrency }) => sum + concurrency, 0)
   const isBusy = able.length > 0 && able.every(({ running, concurrency }) => running >= concurrency)
   const found: Blocker[] = []
   if (isBusy) {
-    const text = `all ${count(slots, 'slot')} of ${count(able.length, 'live worker')} of the lane ${slots === 1 ? 'is' : 'are'} taken`
+    const text = `all ${count(slots, 'slot')} of ${count(able.length, 'live worker')} of the queue ${slots === 1 ? 'is' : 'are'} taken`
     found.push({ kind: 'busy', workers: able.length, slots, text })
   }
   if (ahead !== null && ahead.count > 0) {
@@ -234,7 +237,7 @@ function queueBlockers({ lane, type }: JobRecord, { ahead, workers }: ExplainCon
       kind: 'behind',
       ahead: ahead.count,
       isMore,
-      text: `${many} of the lane ${ahead.count === 1 ? 'is' : 'are'} ahead of it`,
+      text: `${many} of the queue ${ahead.count === 1 ? 'is' : 'are'} ahead of it`,
     })
   }
   return found

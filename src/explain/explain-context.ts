@@ -12,7 +12,7 @@ import { type Runs, runningSteps, stepStanding } from './step-standing.ts'
 
 /** Jobs ahead are counted up to this. */
 const AHEAD_MAX = 1_000
-/** Running jobs of the lane that are looked at for those of one key. */
+/** Running jobs of the queue that are looked at for those of one key. */
 const RUNNING_MAX = 500
 
 export async function contextOf(
@@ -61,27 +61,27 @@ async function policyOf(
   job: StoredJob,
   backend: BackendActor,
 ): Promise<Pick<ExplainContext, 'isPaused' | 'pause' | 'limits'>> {
-  const { lane, concurrencyKey } = job
+  const { queue, concurrencyKey } = job
   const { policies } = await backend.ask('queue.policy', { changes: [] })
-  const policy = policies.find((each) => each.lane === lane)
+  const policy = policies.find((each) => each.queue === queue)
   if (policy === undefined) return { isPaused: false, limits: null }
   const { paused: isPaused, pause, maxInFlight, rate, maxPerKey } = policy
   const standing = { isPaused, ...(pause !== undefined && { pause }) }
   if (maxInFlight === null && rate === null && maxPerKey === null) return { ...standing, limits: null }
-  const { usage } = await backend.ask('queue.policy', { changes: [], usage: [lane] })
+  const { usage } = await backend.ask('queue.policy', { changes: [], usage: [queue] })
   const { inFlight = null, tokens = null } = usage[0] ?? {}
   // A token comes within this time when there is none.
   const throttledInMs = rate !== null && tokens !== null && tokens < 1 ? Math.ceil(rate.perMs / rate.limit) : null
   const isKeyed = maxPerKey !== null && concurrencyKey !== null
-  const holders = isKeyed ? await holdersOf(lane, concurrencyKey, backend) : null
+  const holders = isKeyed ? await holdersOf(queue, concurrencyKey, backend) : null
   const key = { concurrencyKey, maxPerKey, keyInFlight: holders?.length ?? null, holders }
   return { ...standing, limits: { maxInFlight, inFlight, rate, throttledInMs, ...key } }
 }
 
 /** The head of its partition, or of one from before a change of their number that has to be empty first; null: it is the head. */
-async function headBefore({ id, lane }: StoredJob, partition: number, backend: BackendActor): Promise<Head | null> {
-  const { topics } = await backend.ask('topic.look', { changes: [], lines: [lane] })
-  const topic = topics.find((each) => each.topic === lane)
+async function headBefore({ id, queue }: StoredJob, partition: number, backend: BackendActor): Promise<Head | null> {
+  const { topics } = await backend.ask('topic.look', { changes: [], lines: [queue] })
+  const topic = topics.find((each) => each.topic === queue)
   const lines = topic?.lines ?? []
   const own = lines.find((line) => line.partition === partition && line.head.id === id) ?? null
   const before = topic === undefined || own?.isOld === true ? [] : oldOnes(topic, partition)
@@ -94,8 +94,8 @@ async function headBefore({ id, lane }: StoredJob, partition: number, backend: B
 const oldOnes = ({ partitions: count, partitionsBefore: before }: Topic, partition: number): readonly number[] =>
   before === null ? [] : partitionsBefore(partition, { before, count })
 
-async function holdersOf(lane: string, key: string, backend: BackendActor): Promise<readonly string[]> {
-  const query = { lane, states: ['running'], type: null, limit: RUNNING_MAX, cursor: null } as const
+async function holdersOf(queue: string, key: string, backend: BackendActor): Promise<readonly string[]> {
+  const query = { queue, states: ['running'], type: null, limit: RUNNING_MAX, cursor: null } as const
   const { jobs } = await backend.ask('job.list', query)
   return jobs.filter(({ concurrencyKey }) => concurrencyKey === key).map(({ id }) => id)
 }

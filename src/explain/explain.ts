@@ -3,6 +3,7 @@
  * on every store.
  */
 
+import type { LaneAlias } from '../core/lane-aliases.ts'
 import {
   type AttemptRecord,
   type Failure,
@@ -52,10 +53,10 @@ export interface ExplainEvent {
   readonly omittedBefore?: number
 }
 
-export interface Explanation {
+export interface Explanation extends LaneAlias {
   readonly jobId: JobId
   readonly type: string
-  readonly lane: string
+  readonly queue: string
   readonly state: JobState
   readonly attempts: number
   readonly maxAttempts: number
@@ -124,7 +125,8 @@ export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], c
   return {
     jobId: job.id,
     type: job.type,
-    lane: job.lane,
+    queue: job.queue,
+    lane: job.queue,
     state: job.state,
     attempts: job.attempts,
     maxAttempts: job.maxAttempts,
@@ -165,8 +167,8 @@ function inHandlerMs({ startedAt, finishedAt, durationMs }: AttemptRecord, nowMs
 
 /** What to do about what holds a job up; kinds that pass by themselves have none. */
 const ADVICE: Partial<Readonly<Record<Blocker['kind'], string>>> = {
-  paused: 'Resume the lane (holdfast resume LANE) when whatever it was paused for is over.',
-  no_worker: 'Start a worker for the lane, or look why those that were there have gone (holdfast workers).',
+  paused: 'Resume the queue (holdfast resume QUEUE) when whatever it was paused for is over.',
+  no_worker: 'Start a worker for the queue, or look why those that were there have gone (holdfast workers).',
   no_handler: 'Start a worker with a handler for this type; until then the job keeps its place.',
   owner_silent: 'Look at the process and host of the worker; its lease runs out by itself.',
   deadline_passed: 'It came too late; add workers, or lengthen the deadline, and replay it once it is a dead letter.',
@@ -312,9 +314,9 @@ function summaryOf(job: JobRecord, { nowMs, steps }: ExplainContext, blockers: r
   }
 }
 
-function readySummary({ lane }: JobRecord, error: string, why: string): string {
+function readySummary({ queue }: JobRecord, error: string, why: string): string {
   if (error !== '') return `ready to run again after ${error}${why}`
-  return why === '' ? `ready; waits for a worker of lane ${lane}` : `ready${why}`
+  return why === '' ? `ready; waits for a worker of queue ${queue}` : `ready${why}`
 }
 
 function childrenText({ state }: JobRecord, { children = 0 }: ExplainContext): string {

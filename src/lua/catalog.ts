@@ -77,7 +77,7 @@ export const SCRIPT_NAMES = [
 export type ScriptName = (typeof SCRIPT_NAMES)[number]
 export type LuaCatalog = Readonly<Record<ScriptName, LuaScript>>
 
-/** Scripts of ordinary lanes that run on a topic in a form of their own. All others run there as they are, or never. */
+/** Scripts of ordinary queues that run on a topic in a form of their own. All others run there as they are, or never. */
 const CHANGED_FOR_TOPICS = [
   'job_cancel',
   'job_promote',
@@ -106,7 +106,7 @@ const CHANGED_FOR_LINKS = [
   'link_tell',
 ] as const satisfies readonly ScriptName[]
 
-/** What runs on some lanes in place of the script of that name. */
+/** What runs on some queues in place of the script of that name. */
 export type SpecialCatalog = ReadonlyMap<ScriptName, LuaScript>
 
 export interface LinkCatalog {

@@ -30,7 +30,7 @@ function headerOf(text: string): ReadonlyMap<string, string> {
 
 type Substitutes = ReadonlyMap<string, string>
 
-/** What a script of ordinary lanes takes in place of its includes when it is made for a topic. A substitute may include what it stands for. */
+/** What a script of ordinary queues takes in place of its includes when it is made for a topic. A substitute may include what it stands for. */
 export const FOR_TOPICS: Substitutes = new Map([
   ['due', 'topic_due'],
   ['finish', 'topic_finish'],
@@ -42,7 +42,7 @@ export const FOR_TOPICS: Substitutes = new Map([
 ])
 /** What a script tries on a topic before anything else. It may return an answer; what it names is unknown behind it. */
 export const TOPIC_FIRST: Substitutes = new Map([['job_turn', 'topic_next']])
-/** What is around such a script, and the keys of a topic beside those of every lane. */
+/** What is around such a script, and the keys of a topic beside those of every queue. */
 export const TOPIC_FRAME = 'topic_frame'
 const TOPIC_KEYS = ['line', 'heads', 'places']
 
@@ -62,7 +62,7 @@ export const LINK_FRAMES = { ends: 'link_frame', stores: 'link_enqueue' } as con
 const LINK_KEYS = ['parents', 'children', 'untold', 'leaving', 'waits', 'open_parents', 'questions', 'released']
 const ENDING_KEYS = [...LINK_KEYS, 'feed']
 
-/** For which lanes a script is made. */
+/** For which queues a script is made. */
 export interface Form {
   readonly isForTopic?: boolean
   /** What the script does to jobs that have links. */

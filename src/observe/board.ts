@@ -91,7 +91,11 @@ class Joined {
     for (const [name, some] of samples) {
       const all = this.#byName.get(name) ?? new Map<string, Sample>()
       this.#byName.set(name, all)
-      for (const sample of some) put(all, { ...sample, labels: { ...common, ...sample.labels } }, METRICS[name].joined)
+      for (const sample of some) {
+        const { queue } = sample.labels
+        const labels = { ...common, ...sample.labels, ...(queue !== undefined && { lane: queue }) }
+        put(all, { ...sample, labels }, METRICS[name].joined)
+      }
     }
   }
 

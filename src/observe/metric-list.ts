@@ -26,32 +26,32 @@ const shared = kept('gauge', 'store', 'max')
 
 export const METRICS = {
   holdfast_jobs_enqueued_total: counter(
-    ['lane', 'type', 'outcome'],
-    'Jobs that were enqueued: created, deduplicated by their idempotency key, or refused by the rate of the lane',
+    ['queue', 'type', 'outcome'],
+    'Jobs that were enqueued: created, deduplicated by their idempotency key, or refused by the rate of the queue',
   ),
   holdfast_attempts_total: counter(
-    ['lane', 'type', 'outcome'],
+    ['queue', 'type', 'outcome'],
     'Attempts that ended: completed, failed (a retry follows), dlq, cancelled, released (given back, or put away to wait), or lost (the lease was gone)',
   ),
-  holdfast_attempt_duration_seconds: spans(['lane', 'type'], 'How long handlers ran, whatever came of it'),
+  holdfast_attempt_duration_seconds: spans(['queue', 'type'], 'How long handlers ran, whatever came of it'),
   holdfast_job_wait_duration_seconds: spans(
-    ['lane'],
+    ['queue'],
     'How long jobs waited since they could run until a worker took them',
   ),
   holdfast_steps_total: counter(
-    ['lane', 'type', 'outcome'],
+    ['queue', 'type', 'outcome'],
     'Calls of steps, by the type of their job: done, or failed. Results of earlier runs, sleeps and waits do not count',
   ),
-  holdfast_step_duration_seconds: spans(['lane', 'type'], 'How long calls of steps took, whatever came of them'),
-  holdfast_dead_letters_total: counter(['lane', 'code'], 'Jobs that became dead letters, by the code that says why'),
+  holdfast_step_duration_seconds: spans(['queue', 'type'], 'How long calls of steps took, whatever came of them'),
+  holdfast_dead_letters_total: counter(['queue', 'code'], 'Jobs that became dead letters, by the code that says why'),
   holdfast_claims_total: counter(['outcome'], 'Claims that the store answered: granted, or empty'),
   holdfast_leases_expired_total: counter(
-    ['lane'],
+    ['queue'],
     'Leases that ran out, of workers that died or hang, and were taken back',
   ),
-  holdfast_schedules_fired_total: counter(['lane', 'type'], 'Jobs that schedules made'),
+  holdfast_schedules_fired_total: counter(['queue', 'type'], 'Jobs that schedules made'),
   holdfast_schedules_skipped_total: counter(
-    ['lane', 'type'],
+    ['queue', 'type'],
     'Ticks that schedules skipped because the previous run had not finished',
   ),
   holdfast_main_loop_blocked_seconds_total: counter([], 'How long the main loop of workers stood still'),
@@ -62,15 +62,18 @@ export const METRICS = {
     'store',
     'min',
   )(['store'], 'Whether the store answers: 1, or 0, and then the other series of the store are missing'),
-  holdfast_lane_jobs: shared(
-    ['lane', 'state'],
+  holdfast_queue_jobs: shared(
+    ['queue', 'state'],
     'Jobs that are kept, by state; above 100,000 a store may count no further',
   ),
-  holdfast_lane_oldest_ready_seconds: shared(
-    ['lane'],
+  holdfast_queue_oldest_ready_seconds: shared(
+    ['queue'],
     'How long the oldest job that could run has waited; 0: there is none',
   ),
-  holdfast_lane_paused: shared(['lane'], 'Whether the lane is paused'),
+  holdfast_queue_paused: shared(['queue'], 'Whether the queue is paused'),
+  holdfast_lane_jobs: shared(['queue', 'state'], 'Deprecated alias of holdfast_queue_jobs'),
+  holdfast_lane_oldest_ready_seconds: shared(['queue'], 'Deprecated alias of holdfast_queue_oldest_ready_seconds'),
+  holdfast_lane_paused: shared(['queue'], 'Deprecated alias of holdfast_queue_paused'),
   holdfast_workers: shared(
     ['state'],
     'Workers of all processes: live, stopping, or silent for 15 s and not yet forgotten',

@@ -1,16 +1,16 @@
 /**
- * Values by labels. Of lanes, types, topics, streams and groups others may invent any number: beyond 200 of them in a metric, as pairs where it has two, those
- * that are new go together under `other`, first whatever their type or group, then whatever their lane or stream.
+ * Values by labels. Of queues, types, topics, streams and groups others may invent any number: beyond 200 of them in a metric, as pairs where it has two, those
+ * that are new go together under `other`, first whatever their type or group, then whatever their queue or stream.
  */
 import { BUCKETS_S, type Labels, type Sample } from './metric-list.ts'
 
 const NAMES_MAX = 200
-/** More lanes whose types go together. */
-const MORE_LANES = 25
+/** More queues whose types go together. */
+const MORE_QUEUES = 25
 /** Series that are only declared may use this many names, so that idle job types leave room for active ones. */
 const DECLARED_NAMES_MAX = 50
 export const OTHER = 'other'
-const OPEN = ['type', 'topic', 'lane', 'group', 'stream']
+const OPEN = ['type', 'topic', 'queue', 'group', 'stream']
 
 export class Series<Value> {
   readonly #labels: readonly string[]
@@ -50,7 +50,7 @@ export class Series<Value> {
   /** null: these names may have a series of their own. */
   #fewer(names: readonly string[]): readonly string[] | null {
     for (const [step, index] of this.#open.entries()) {
-      if (this.#names.size < NAMES_MAX + MORE_LANES * step) return null
+      if (this.#names.size < NAMES_MAX + MORE_QUEUES * step) return null
       if (names[index] !== OTHER) return names.with(index, OTHER)
     }
     return null

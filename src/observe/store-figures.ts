@@ -2,7 +2,7 @@
  * What a scrape is told of the store: asked for only then, and counted at most every 5 s. A store that is away, or slow, keeps no scrape waiting, and
  * nothing is said of it that is not known.
  */
-import type { LaneStats } from '../backends/protocol/index.ts'
+import type { QueueStats } from '../backends/protocol/index.ts'
 import { type Clock, type Timers, withDeadline } from '../core/clock.ts'
 import { JOB_STATES } from '../core/job.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
@@ -37,7 +37,7 @@ export interface Measured {
   readonly timers: Timers
   /** Rejects when the store does not answer. */
   ping(): Promise<unknown>
-  lanes(options: { readonly atMost: number }): Promise<readonly LaneStats[]>
+  queues(options: { readonly atMost: number }): Promise<readonly QueueStats[]>
   workers(): Promise<readonly WorkerInfo[]>
   topics(): Promise<readonly MeasuredTopic[]>
   streams(): Promise<readonly MeasuredStream[]>
@@ -88,34 +88,37 @@ export class StoreFigures {
 }
 
 async function samplesOf(source: Measured): Promise<Samples> {
-  const [lanes, workers, topics, streams] = await Promise.all([
-    source.lanes({ atMost: COUNT_MAX }),
+  const [queues, workers, topics, streams] = await Promise.all([
+    source.queues({ atMost: COUNT_MAX }),
     source.workers(),
     source.topics(),
     // A user of the store may lack the right to them alone.
     source.streams().catch(() => []),
   ])
-  return new Map([...ofLanes(lanes), ...ofWorkers(workers), ...ofTopics(topics), ...ofStreams(streams)])
+  return new Map([...ofQueues(queues), ...ofWorkers(workers), ...ofTopics(topics), ...ofStreams(streams)])
 }
 
 type Named = readonly (readonly [MetricName, readonly Sample[]])[]
 
-function ofLanes(lanes: readonly LaneStats[]): Named {
-  const jobs = new Counts(['lane', 'state'])
-  const oldest = new Counts(['lane'])
-  const paused = new Counts(['lane'])
-  for (const { lane, counts, due, oldestReadyMs, paused: isPaused } of lanes) {
-    for (const state of JOB_STATES) jobs.at(lane, state).value += counts[state]
+function ofQueues(queues: readonly QueueStats[]): Named {
+  const jobs = new Counts(['queue', 'state'])
+  const oldest = new Counts(['queue'])
+  const paused = new Counts(['queue'])
+  for (const { queue, counts, due, oldestReadyMs, paused: isPaused } of queues) {
+    for (const state of JOB_STATES) jobs.at(queue, state).value += counts[state]
     // Without a worker, nothing moves due jobs to `queued`. Alerts and autoscalers must see them anyway.
     for (const state of ['scheduled', 'retry_wait'] as const) {
       const count = Math.min(due?.[state] ?? 0, counts[state])
-      jobs.at(lane, state).value -= count
-      jobs.at(lane, 'queued').value += count
+      jobs.at(queue, state).value -= count
+      jobs.at(queue, 'queued').value += count
     }
-    oldest.at(lane).raise((oldestReadyMs ?? 0) / 1_000)
-    paused.at(lane).raise(isPaused ? 1 : 0)
+    oldest.at(queue).raise((oldestReadyMs ?? 0) / 1_000)
+    paused.at(queue).raise(isPaused ? 1 : 0)
   }
   return [
+    ['holdfast_queue_jobs', jobs.all()],
+    ['holdfast_queue_oldest_ready_seconds', oldest.all()],
+    ['holdfast_queue_paused', paused.all()],
     ['holdfast_lane_jobs', jobs.all()],
     ['holdfast_lane_oldest_ready_seconds', oldest.all()],
     ['holdfast_lane_paused', paused.all()],

@@ -1,6 +1,6 @@
 /** Counts what this process does, once somebody has asked for metrics. Nothing here ever falls or asks a store. */
 import type { Meter } from '../actors/kernel/meter.ts'
-import { laneOf } from '../backends/kept.ts'
+import { queueOf } from '../backends/kept.ts'
 import type { ClaimedJob, MessageType, Reply, Request, SeriesPoint, Settlement } from '../backends/protocol/index.ts'
 import { type ErrorCode, isHoldfastError } from '../core/errors.ts'
 import { FAILURE_CLASSES, type JobState } from '../core/job.ts'
@@ -40,11 +40,11 @@ const known = (code: string): string => (Object.hasOwn(FAILURE_CLASSES, code) ? 
 /** What the answers to some calls tell beside what they are for. */
 const READERS: { readonly [T in MessageType]?: (kept: Kept, request: Request<T>, reply: Reply<T>) => void } = {
   'job.enqueue': (kept, { jobs }, { results }) => {
-    jobs.forEach(({ lane, type }, index) => {
+    jobs.forEach(({ queue, type }, index) => {
       const outcome = results[index]?.outcome
       if (outcome === undefined) return
-      const count = kept.holdfast_jobs_enqueued_total.at(lane, type, outcome)
-      if (count.value === 0) declareEnqueues(kept, lane, type)
+      const count = kept.holdfast_jobs_enqueued_total.at(queue, type, outcome)
+      if (count.value === 0) declareEnqueues(kept, queue, type)
       count.value += 1
     })
   },
@@ -61,7 +61,7 @@ const READERS: { readonly [T in MessageType]?: (kept: Kept, request: Request<T>,
   'lease.reap': (kept, { decisions }, { verdicts }) => {
     decisions.forEach((decision, index) => {
       if (verdicts[index] !== 'applied' && verdicts[index] !== 'cancelled') return
-      kept.holdfast_leases_expired_total.at(laneOf(decision.id)).value += 1
+      kept.holdfast_leases_expired_total.at(queueOf(decision.id)).value += 1
       if (decision.kind === 'dead') dead(kept, decision.id, decision.code)
     })
   },
@@ -86,7 +86,7 @@ const READERS: { readonly [T in MessageType]?: (kept: Kept, request: Request<T>,
       const counter = skipped && kept.holdfast_schedules_skipped_total.at(skipped.queue, skipped.type)
       if (outcomes[index] !== 'applied') return
       if (skipped && counter) counter.value += skipped.count
-      for (const { lane, type } of jobs) kept.holdfast_schedules_fired_total.at(lane, type).value += 1
+      for (const { queue, type } of jobs) kept.holdfast_schedules_fired_total.at(queue, type).value += 1
     })
   },
 }
@@ -96,7 +96,7 @@ function declareEnqueues(kept: Kept, queue: string, type: string): void {
 }
 
 function dead(kept: Kept, id: string, code: string): void {
-  kept.holdfast_dead_letters_total.at(laneOf(id), known(code)).value += 1
+  kept.holdfast_dead_letters_total.at(queueOf(id), known(code)).value += 1
 }
 
 export class Tally implements Meter {
@@ -136,36 +136,36 @@ export class Tally implements Meter {
   /** Takes over what ended before anybody asked. Of spans only their classes are known, so their sums are estimates. */
   begin(points: readonly SeriesPoint[]): void {
     const kept = this.#kept
-    for (const { lane: laneName, type: typeName, numbers } of points) {
-      const [lane, type] = [laneName || OTHER, typeName || OTHER]
+    for (const { queue: queueName, type: typeName, numbers } of points) {
+      const [queue, type] = [queueName || OTHER, typeName || OTHER]
       const ran = classesIn(numbers, 'run').filter(({ count }) => count > 0)
       // Others have ended jobs without an attempt.
       if (ran.length === 0) continue
       for (const outcome of SERIES_OUTCOMES) {
         const count = outcomeIn(numbers, outcome)
-        if (count > 0) kept.holdfast_attempts_total.at(lane, type, outcome).value += count
+        if (count > 0) kept.holdfast_attempts_total.at(queue, type, outcome).value += count
       }
-      for (const { ms, count } of ran) kept.holdfast_attempt_duration_seconds.at(lane, type).add(ms, count)
+      for (const { ms, count } of ran) kept.holdfast_attempt_duration_seconds.at(queue, type).add(ms, count)
       for (const { ms, count } of classesIn(numbers, 'wait'))
-        if (count > 0) kept.holdfast_job_wait_duration_seconds.at(lane).add(ms, count)
+        if (count > 0) kept.holdfast_job_wait_duration_seconds.at(queue).add(ms, count)
     }
   }
 
-  ended({ lane, type, waitedMs }: ClaimedJob, settlement: Settlement, state: JobState): void {
+  ended({ queue, type, waitedMs }: ClaimedJob, settlement: Settlement, state: JobState): void {
     if (settlement.kind === 'release' && !settlement.started) return
     const kept = this.#kept
-    kept.holdfast_attempts_total.at(lane, type, OUTCOMES[state] ?? 'released').value += 1
-    kept.holdfast_attempt_duration_seconds.at(lane, type).add(settlement.durationMs)
-    if (waitedMs !== undefined) kept.holdfast_job_wait_duration_seconds.at(lane).add(waitedMs)
+    kept.holdfast_attempts_total.at(queue, type, OUTCOMES[state] ?? 'released').value += 1
+    kept.holdfast_attempt_duration_seconds.at(queue, type).add(settlement.durationMs)
+    if (waitedMs !== undefined) kept.holdfast_job_wait_duration_seconds.at(queue).add(waitedMs)
   }
 
-  lost({ lane, type }: ClaimedJob): void {
-    this.#kept.holdfast_attempts_total.at(lane, type, 'lost').value += 1
+  lost({ queue, type }: ClaimedJob): void {
+    this.#kept.holdfast_attempts_total.at(queue, type, 'lost').value += 1
   }
 
-  stepped({ lane, type }: ClaimedJob, outcome: 'done' | 'failed', ms: number): void {
-    this.#kept.holdfast_steps_total.at(lane, type, outcome).value += 1
-    this.#kept.holdfast_step_duration_seconds.at(lane, type).add(ms)
+  stepped({ queue, type }: ClaimedJob, outcome: 'done' | 'failed', ms: number): void {
+    this.#kept.holdfast_steps_total.at(queue, type, outcome).value += 1
+    this.#kept.holdfast_step_duration_seconds.at(queue, type).add(ms)
   }
 
   blocked(ms: number): void {

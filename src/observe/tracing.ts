@@ -236,7 +236,7 @@ const messagingAttributes = (destination: string, name: string, kind: string): A
   'messaging.destination.name': destination,
 })
 
-const attributesOf = ({ lane, type }: { lane: string; type: string }, name: string, kind: string): Attributes => ({
-  ...messagingAttributes(lane, name, kind),
+const attributesOf = ({ queue, type }: { queue: string; type: string }, name: string, kind: string): Attributes => ({
+  ...messagingAttributes(queue, name, kind),
   'holdfast.job.type': type,
 })

@@ -26,7 +26,7 @@ export function occurrenceOf({ job, jitterMs, deadlineMs, overlap }: Plan, occur
   const schedule = { id: scheduleId, at, ...(overlap === 'queue' && { isAwaited: true as const }) }
   return {
     ...job,
-    id: `${job.lane}/${ulidOf(at, hash)}`,
+    id: `${job.queue}/${ulidOf(at, hash)}`,
     delayMs: 0,
     runAt: runAt > now ? runAt : null,
     deadlineAt: deadlineMs === null ? null : at + deadlineMs,

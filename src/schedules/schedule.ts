@@ -1,4 +1,5 @@
 /** A schedule as it is stored: what its owner said, and how far it is. Stores keep it unread. */
+import { fromStored, type StoredWithLane, toStored } from '../core/lane-aliases.ts'
 import { isDeepStrictEqual } from 'node:util'
 import { decodeValue, encodeValue } from '../backends/codec.ts'
 import type { ScheduleRecord, StoredSchedule } from '../backends/protocol/index.ts'
@@ -27,7 +28,7 @@ export interface Progress {
   /** The first tick that nobody has dealt with; null: none follows. */
   readonly nextAt: number | null
   readonly isPaused: boolean
-  /** A tick has come and waits, for a run to end or for its lane to take jobs. */
+  /** A tick has come and waits, for a run to end or for its queue to take jobs. */
   readonly isHeld: boolean
   readonly lastAt: number | null
   readonly lastJobId: JobId | null
@@ -45,6 +46,12 @@ export interface Progress {
 
 export interface Schedule {
   readonly plan: Plan
+  readonly progress: Progress
+}
+
+interface StoredBody {
+  readonly form: number
+  readonly plan: Omit<Plan, 'job'> & { readonly job: StoredWithLane<JobTemplate> }
   readonly progress: Progress
 }
 
@@ -69,7 +76,7 @@ const HELD_MS = 5_000
 export function toRecord({ plan, progress }: Schedule, revision: string, now: number): ScheduleRecord {
   const { nextAt, isPaused, isHeld } = progress
   const lookAt = isPaused || nextAt === null ? null : isHeld ? now + HELD_MS : nextAt
-  return { revision, lookAt, body: encode({ form: FORM, plan, progress }) }
+  return { revision, lookAt, body: encode({ form: FORM, plan: { ...plan, job: toStored(plan.job) }, progress }) }
 }
 
 /** Whatever its input is, it was allowed when it came. */
@@ -77,8 +84,8 @@ const encode = (value: unknown): ScheduleRecord['body'] => encodeValue(value, 's
 
 /** Throws UNSUPPORTED for one of a later release. */
 export function readRecord({ id, body }: Pick<StoredSchedule, 'id' | 'body'>): Schedule {
-  const { form, plan, progress } = decodeValue(body) as Schedule & { readonly form: number }
-  if (form === FORM) return { plan, progress }
+  const { form, plan, progress } = decodeValue(body) as StoredBody
+  if (form === FORM) return { plan: { ...plan, job: fromStored(plan.job) }, progress }
   throw new HoldfastError('UNSUPPORTED', `schedule ${id} was made by a later release, which has to run it`)
 }
 

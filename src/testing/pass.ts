@@ -18,7 +18,7 @@ import { SkippingTime } from './skipping-time.ts'
 import { type RunWatcher, WatchedRun } from './watched-run.ts'
 
 /** Of its own, so that what the handler enqueues does not run. */
-const LANE = 'rehearsal'
+const QUEUE = 'rehearsal'
 const RUNS_MAX = 2 * RECORDS_MAX
 
 export const differs = (problem: string, step?: string): HoldfastError =>
@@ -28,7 +28,7 @@ export const differs = (problem: string, step?: string): HoldfastError =>
 
 export class Pass implements RunWatcher {
   readonly time = new SkippingTime()
-  readonly lane: string
+  readonly queue: string
   readonly names = new Set<string>()
   readonly signals = new Set<string>()
   /** By step: what its function gave, where that is not what it gave in the first pass. */
@@ -49,7 +49,7 @@ export class Pass implements RunWatcher {
 
   constructor(handler: InlineHandler<unknown>, options: RehearseOptions<unknown>, first: Pass | null) {
     const { topic: _topic, key: _key, ...contract } = handler.contract
-    this.lane = contract.queue
+    this.queue = contract.queue
     this.#options = options
     this.#first = first
     this.#store = new MemoryBackend('', {
@@ -61,7 +61,7 @@ export class Pass implements RunWatcher {
     })
     this.#handler = {
       kind: 'inline',
-      contract: { ...contract, queue: LANE, keepResultMs: null },
+      contract: { ...contract, queue: QUEUE, keepResultMs: null },
       run: (input, context) => {
         const run = new WatchedRun(context, this)
         this.#run = run

@@ -7,7 +7,7 @@ import type { SkippingTime } from './skipping-time.ts'
 
 export interface RunWatcher {
   readonly time: SkippingTime
-  readonly lane: string
+  readonly queue: string
   /** Those that the handler has waited for. */
   readonly signals: Set<string>
   named(name: string, isTransaction: boolean): void
@@ -64,7 +64,8 @@ export class WatchedRun {
   #members(): Partial<JobContext<unknown>> {
     const [real, watcher] = [this.#real, this.#watcher]
     return {
-      lane: watcher.lane,
+      queue: watcher.queue,
+      lane: watcher.queue,
       step: (name, run, options) => this.#step(name, run, options),
       transaction: (name, run) => {
         if (!this.isKilled) watcher.named(name, true)

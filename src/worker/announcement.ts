@@ -14,16 +14,16 @@ const NAMES_MAX = 10
 type Tell = Pick<MembershipOptions, 'look' | 'onBeat'>
 
 export function announce(engine: WorkerEngine, settings: WorkerSettings, tell: Tell): Membership {
-  const { id, lanes, handlers, leaseMs, typeLeases } = settings
-  warnOfOtherLanes(settings, engine.warn)
+  const { id, queues, handlers, leaseMs, typeLeases } = settings
+  warnOfOtherQueues(settings, engine.warn)
   const shortestMs = Math.min(leaseMs, ...typeLeases.values())
-  return announceAs(engine, { id, lanes, types: [...handlers.keys()], leaseMs: shortestMs }, tell)
+  return announceAs(engine, { id, queues, types: [...handlers.keys()], leaseMs: shortestMs }, tell)
 }
 
 /** Consumers of streams too are among the workers. */
 export function announceAs(
   { backend, clock, timers, random, warn, ends, release }: WorkerEngine,
-  own: Pick<WorkerIdentity, 'id' | 'lanes' | 'types' | 'leaseMs'>,
+  own: Pick<WorkerIdentity, 'id' | 'queues' | 'types' | 'leaseMs'>,
   tell: Tell,
 ): Membership {
   const machine = { host: hostname(), pid: process.pid, nodeVersion: NODE_VERSION, version: VERSION }
@@ -32,12 +32,12 @@ export function announceAs(
 }
 
 /**
- * Else the worker would wait for ever without a word. A contract that names no queue says nothing: its jobs are given their lanes at `enqueue`.
+ * Else the worker would wait for ever without a word. A contract that names no queue says nothing: its jobs are given their queues at `enqueue`.
  */
-function warnOfOtherLanes({ id, lanes, handlers }: WorkerSettings, warn: Warn): void {
-  const queues = [...new Set([...handlers.values()].map(({ contract }) => contract.queue))]
-  if (queues.some((queue) => queue === DEFAULTS.lane || lanes.includes(queue))) return
-  const [taken, meant] = [lanes, queues].map((names) => names.slice(0, NAMES_MAX).join(', '))
-  const message = `the worker takes jobs of the lanes ${taken}, but the contracts of its handlers enqueue into ${meant}`
+function warnOfOtherQueues({ id, queues, handlers }: WorkerSettings, warn: Warn): void {
+  const declared = [...new Set([...handlers.values()].map(({ contract }) => contract.queue))]
+  if (declared.some((queue) => queue === DEFAULTS.queue || queues.includes(queue))) return
+  const [taken, meant] = [queues, declared].map((names) => names.slice(0, NAMES_MAX).join(', '))
+  const message = `the worker takes jobs of the queues ${taken}, but the contracts of its handlers enqueue into ${meant}`
   warn({ code: 'OTHER_LANES', worker_id: id }, message)
 }

@@ -8,7 +8,8 @@ export function attemptFields({ job, env }: JobActor, settlement: Settlement, st
   return {
     jobId: job.id,
     type: job.type,
-    lane: job.lane,
+    queue: job.queue,
+    lane: job.queue,
     attempt: job.attempt,
     workerId: env.workerId,
     durationMs: settlement.durationMs,

@@ -87,7 +87,7 @@ export class ConsumerRuntime {
     this.supervisor = new Supervisor({ clock, logger, onEscalate: () => void this.stop(0) })
     this.membership = announceAs(
       engine,
-      { id: member.id, lanes: [], types: [], leaseMs: settings.leaseMs },
+      { id: member.id, queues: [], types: [], leaseMs: settings.leaseMs },
       { look: () => this.present, onBeat: () => this.heard() },
     )
     this.env = {

@@ -2,6 +2,7 @@
  * Tells of jobs that ended with nobody at their side: their worker had died, their deadline passed while they waited, or no live worker
  * knows their type. Only whoever has ended such a job in the store hears of it, so one worker of all tells it, once.
  */
+import { withLane } from '../core/lane-aliases.ts'
 import type { Reaped } from '../actors/lease/reaper.ts'
 import { expiryFailure } from '../backends/rules.ts'
 import type { Failure, JobId } from '../core/job.ts'
@@ -83,7 +84,7 @@ export class Deaths {
           ...death,
           jobId,
           type: job?.type ?? '',
-          lane: jobId.slice(0, jobId.lastIndexOf('/')),
+          ...withLane({ queue: jobId.slice(0, jobId.lastIndexOf('/')) }),
           attempt: job?.attempts ?? 0,
           workerId: this.workerId,
           durationMs: 0,

@@ -21,8 +21,8 @@ import type { OpenTransaction } from '../transactions/caller-transaction.ts'
 
 export interface WorkerSettings {
   readonly id: string
-  readonly lanes: readonly string[]
-  /** Those of the lanes that the application calls topics. */
+  readonly queues: readonly string[]
+  /** Those of the queues that the application calls topics. */
   readonly topics: readonly string[]
   /** It is there until nothing is left, whoever else works. */
   readonly isPassing: boolean

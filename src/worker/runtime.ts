@@ -71,7 +71,7 @@ export class Runtime {
     this.settings = settings
     this.deaths = new Deaths(engine, this.events, settings.id)
     const { backend, clock, timers, random, logger, warn, inContext, retention, unknownTypeMs } = engine
-    const { leaseMs, maxBlockedMs, typeLeases, lanes, keepLogs } = settings
+    const { leaseMs, maxBlockedMs, typeLeases, queues, keepLogs } = settings
     this.notes = new NoteWriter({ backend, clock, timers, warn, keepLines: keepLogs.lines })
     this.supervisor = new Supervisor({ clock, logger, onEscalate: (error) => this.escalated(error) })
     this.pool = newPool(engine, settings, { lost: this.slotsLost, onRetry: () => this.dispatcher.wake() })
@@ -81,12 +81,12 @@ export class Runtime {
     })
     const cancels = new CancelWatch({ timers, keeper, isTold: () => notifier.hearsCancels })
     const onCancel = (): void => inContext(() => cancels.heard())
-    const wake = (lane: string | null): void => inContext(() => this.shares.hinted(lane))
-    const notifier = new Notifier(backend.backend, lanes, { wake, onCancel })
+    const wake = (queue: string | null): void => inContext(() => this.shares.hinted(queue))
+    const notifier = new Notifier(backend.backend, queues, { wake, onCancel })
     this.shares = new TopicShares({
-      ...{ backend, clock, timers, warn, lanes, declared: settings.topics, takesAll: settings.isPassing },
+      ...{ backend, clock, timers, warn, queues, declared: settings.topics, takesAll: settings.isPassing },
       look: () => this.present,
-      onChange: (lane) => this.dispatcher.wake(lane),
+      onChange: (queue) => this.dispatcher.wake(queue),
     })
     this.scheduler = new Scheduler({
       ...{ backend, clock, timers, random, warn, isPassing: settings.isPassing },
@@ -96,8 +96,8 @@ export class Runtime {
     const { concurrency, prefetch, pollMs } = settings
     const env = this.environment()
     this.dispatcher = new Dispatcher({
-      ...{ backend, env, keeper, wakeUps: notifier, lanes, leaseMs, concurrency, prefetch, pollMs },
-      namesAllLanes: settings.isPassing,
+      ...{ backend, env, keeper, wakeUps: notifier, queues, leaseMs, concurrency, prefetch, pollMs },
+      namesAllQueues: settings.isPassing,
       partitions: () => this.shares.next(),
       mayClaim: () => this.mayClaim,
       onSettled: (ending, verdict) => this.settled(ending, verdict),
@@ -205,7 +205,7 @@ export class Runtime {
     return this.dispatcher.counts.started
   }
 
-  /** Resolves when nothing that could run now is left in the lanes, or the worker stops or gives up; true in the first case. It claims no more. */
+  /** Resolves when nothing that could run now is left in the queues, or the worker stops or gives up; true in the first case. It claims no more. */
   async whenIdle(): Promise<boolean> {
     const isOver = (): boolean => this.stopping !== null || this.fatal !== null
     await this.shares.refresh()

@@ -6,11 +6,15 @@ import { DEFAULTS } from '../core/config.ts'
 /** A worker that the store has heard of within the last minutes. */
 export interface WorkerInfo {
   readonly id: string
-  readonly lanes: readonly string[]
+  readonly queues: readonly string[]
   /** The job types that it has handlers for. */
   readonly types: readonly string[]
-  /** Types and lanes that it has beside and does not list: a worker lists 200 of each. */
+  /** Types and queues that it has beside and does not list: a worker lists 200 of each. */
   readonly moreTypes: number
+  readonly moreQueues: number
+  /** @deprecated Use `queues`. */
+  readonly lanes: readonly string[]
+  /** @deprecated Use `moreQueues`. */
   readonly moreLanes: number
   readonly concurrency: number
   /** Handlers that ran when it was heard of last. */
@@ -50,6 +54,8 @@ function infoOf(
 ): WorkerInfo {
   return {
     ...worker,
+    lanes: worker.queues,
+    moreLanes: worker.moreQueues,
     isAlive: beatAgoMs <= DEFAULTS.workerLiveMs,
     lastBeatMs: beatAgoMs,
     startedAt: Math.round(nowMs - beatAgoMs - upMs),

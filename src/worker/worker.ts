@@ -1,6 +1,7 @@
 /** The worker as users see it: options checked once, events, slots, an orderly stop. The work is done by `Runtime`. */
+import { withCurrentNames } from '../core/lane-aliases.ts'
 import { hostname } from 'node:os'
-import { type AppContext, type Handler, parseRetryPolicy, type RetryOption } from '../contract/contract.ts'
+import { type AppContext, type Handler, type RetryOption } from '../contract/contract.ts'
 import { DEFAULTS, LIMITS, parseInteger, parseName, refuseUnknown } from '../core/config.ts'
 import { type Duration, parseDuration, parseLease } from '../core/duration.ts'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
@@ -9,6 +10,7 @@ import { nonce } from '../core/random.ts'
 import { LOG_LEVELS, type LogLevel } from '../core/telemetry.ts'
 import { type OpenTransaction, parseOpenTransaction } from '../transactions/caller-transaction.ts'
 import type { KeepLogs, WorkerSettings } from './engine.ts'
+import { parseQueues, type QueueChoice, toRetry } from './queue-options.ts'
 import type { Runtime } from './runtime.ts'
 import type { WorkerEvents } from './worker-events.ts'
 
@@ -16,14 +18,19 @@ import type { WorkerEvents } from './worker-events.ts'
 export interface WorkerOptions<Context = AppContext> {
   /** One per job type. */
   readonly handlers: readonly Handler<Context>[]
-  /** The lanes to take jobs from. Default: those of the handlers' contracts. */
+  /**
+   * The queues to claim jobs from, such as `['mail', { name: 'sms', retry }]`. Default: the queues of the handlers' job
+   * definitions. The record form, `{ sms: { retry } }`, sets retry policies only and does not select queues.
+   */
+  readonly queues?: QueueChoice
+  /** @deprecated Use `queues`. */
   readonly lanes?: readonly string[]
   /** How many handlers run at once. Default 6. */
   readonly concurrency?: number
   /** Becomes `ctx.context` of inline handlers; a worker whose handlers are annotated with one must be given it. */
   readonly context?: Context
   /**
-   * How long a job stays this worker's without a renewal; renewed at a third. Default 30 s, 10 s where one of its lanes is a topic; at least
+   * How long a job stays this worker's without a renewal; renewed at a third. Default 30 s, 10 s where one of its queues is a topic; at least
    * 100 ms. A type may say another one.
    */
   readonly lease?: Duration
@@ -36,14 +43,12 @@ export interface WorkerOptions<Context = AppContext> {
   readonly id?: string
   /** The policy for jobs that have no other: neither their own nor their contract's nor their queue's. */
   readonly retry?: RetryOption
-  /** What counts for the jobs of single lanes. */
-  readonly queues?: Readonly<Record<string, { readonly retry?: RetryOption }>>
   /** Only `fifo`: by priority, then time, then order of arrival. */
   readonly ordering?: 'fifo'
   /** Longest wait between looks at the store when no hint comes; twice that while the store's wake-ups surely arrive. Default 1 s; less than 50 ms counts as 50 ms. */
   readonly poll?: Duration
   /**
-   * Pause between looks for leases that ran out. Default 5 s, 2.5 s where one of its lanes is a topic, or half of the
+   * Pause between looks for leases that ran out. Default 5 s, 2.5 s where one of its queues is a topic, or half of the
    * shortest `lease` that a type of the handlers says; less than 50 ms counts as 50 ms.
    */
   readonly reap?: Duration
@@ -80,7 +85,6 @@ export type AnyWorkerOptions = Omit<WorkerOptions<never>, 'context'> & { readonl
 
 const OPTIONS = new Set([
   'handlers',
-  'lanes',
   'concurrency',
   'context',
   'lease',
@@ -97,7 +101,6 @@ const OPTIONS = new Set([
   'transaction',
 ])
 
-const QUEUE_OPTIONS = new Set(['retry'])
 const STOP_OPTIONS = new Set(['deadline'])
 
 /** How a worker is stopped, or a client closed. */
@@ -108,7 +111,7 @@ export interface StopOptions {
 
 /** Throws INVALID_ARGUMENT or INVALID_DURATION. */
 export function parseStopDeadline(options: StopOptions): number {
-  refuseUnknown(options, STOP_OPTIONS, 'options')
+  refuseUnknown(withCurrentNames(options), STOP_OPTIONS, 'options')
   const { deadline } = options
   return deadline === undefined ? DEFAULTS.stopDeadlineMs : parseDuration(deadline, 'deadline')
 }
@@ -129,16 +132,16 @@ export function toSettings(
     })
   }
   const handlers = toHandlerMap(options.handlers)
-  const lanes = toLanes(options.lanes, handlers)
+  const { queues, queueRetry } = parseQueues(options, handlers)
   const ofContracts = new Set([...handlers.values()].map(({ contract }) => contract.topic))
-  const topics = lanes.filter((lane) => named.has(lane) || ofContracts.has(lane))
+  const topics = queues.filter((queue) => named.has(queue) || ofContracts.has(queue))
   const [ownLeaseMs, ownReapMs] =
     topics.length > 0 ? [DEFAULTS.topicLeaseMs, DEFAULTS.topicReapMs] : [DEFAULTS.leaseMs, DEFAULTS.reapMs]
   const leaseMs = options.lease === undefined ? ownLeaseMs : parseLease(options.lease, 'lease')
   const typeLeases = toTypeLeases(handlers, leaseMs)
   return {
     id: options.id === undefined ? defaultId(random) : parseName(options.id, 'id'),
-    ...{ lanes, topics, isPassing },
+    ...{ queues, topics, isPassing },
     concurrency:
       options.concurrency === undefined
         ? DEFAULTS.concurrency
@@ -162,7 +165,7 @@ export function toSettings(
     handlers,
     context: options.context,
     retry: options.retry === undefined ? null : toRetry(options.retry, 'retry'),
-    queueRetry: toQueueRetry(options.queues === undefined ? {} : options.queues),
+    queueRetry,
     keepLogs: toKeepLogs(options.keepLogs),
     transaction: parseOpenTransaction(options.transaction),
   }
@@ -184,28 +187,6 @@ function toKeepLogs(value: WorkerOptions['keepLogs']): KeepLogs {
   return { lines: parseInteger(lines, 'keepLogs', 0, LIMITS.keepLogs), level }
 }
 
-function toRetry(value: RetryOption, field: string): RetryOption {
-  return typeof value === 'function' ? value : parseRetryPolicy(value, field)
-}
-
-function toQueueRetry(
-  queues: Readonly<Record<string, { readonly retry?: RetryOption }>>,
-): ReadonlyMap<string, RetryOption> {
-  const map = new Map<string, RetryOption>()
-  if (typeof queues !== 'object' || queues === null || (Array.isArray(queues) && queues.length > 0))
-    throw invalidArgument(
-      'queues',
-      "expected settings by queue, such as { mail: { retry } }; where a worker takes its jobs from is `lanes: ['mail']`",
-    )
-  for (const [lane, options] of Object.entries(queues)) {
-    parseName(lane, 'queues')
-    refuseUnknown(options, QUEUE_OPTIONS, `queues.${lane}`)
-    const { retry } = options
-    if (retry !== undefined) map.set(lane, toRetry(retry, `queues.${lane}.retry`))
-  }
-  return map
-}
-
 function toHandlerMap(handlers: readonly Handler<never>[]): ReadonlyMap<string, Handler<unknown>> {
   if (!Array.isArray(handlers) || handlers.length === 0)
     throw invalidArgument('handlers', 'expected at least one handler made by handle or inThread')
@@ -224,16 +205,6 @@ function toHandlerMap(handlers: readonly Handler<never>[]): ReadonlyMap<string, 
   return map
 }
 
-function toLanes(
-  lanes: readonly string[] | undefined,
-  handlers: ReadonlyMap<string, Handler<unknown>>,
-): readonly string[] {
-  if (lanes === undefined) return [...new Set([...handlers.values()].map(({ contract }) => contract.queue))]
-  if (!Array.isArray(lanes) || lanes.length === 0)
-    throw invalidArgument('lanes', 'expected an array of at least one lane')
-  return [...new Set(lanes.map((lane, index) => parseName(lane, `lanes[${index}]`)))]
-}
-
 export function defaultId(random: Random): string {
   const host = hostname()
     .replace(/[^A-Za-z0-9_.-]/g, '-')
@@ -246,6 +217,8 @@ type Listener<E extends keyof WorkerEvents> = (...args: WorkerEvents[E]) => void
 /** A running worker. */
 export class Worker {
   readonly id: string
+  readonly queues: readonly string[]
+  /** @deprecated Use `queues`. */
   readonly lanes: readonly string[]
   readonly #runtime: Runtime
   readonly #onStopped: () => void
@@ -254,7 +227,8 @@ export class Worker {
     this.#runtime = runtime
     this.#onStopped = onStopped
     this.id = settings.id
-    this.lanes = settings.lanes
+    this.queues = settings.queues
+    this.lanes = settings.queues
   }
 
   /** How many handlers may run at once. */

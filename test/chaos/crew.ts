@@ -44,8 +44,8 @@ export interface Production {
   readonly to: number
   readonly batch: number
   readonly everyMs: number
-  /** Default: the default lane alone. */
-  readonly lanes?: readonly string[]
+  /** Default: the default queue alone. */
+  readonly queues?: readonly string[]
   /** Default: jobs of one type, some of which fail at first. */
   readonly types?: readonly string[]
   /** Jobs of this topic, for so many customers in turn. */

@@ -8,7 +8,7 @@ import type { SeededRandom } from '../simulation/random.ts'
 export interface PlannedJob {
   /** Its number among those of its producer, by which others of its family wait for it. */
   readonly number: number
-  readonly lane: string
+  readonly queue: string
   /** Numbers; of a late child: how many starts ago its parents started. */
   readonly after: readonly number[]
   readonly onFailure: ParentPolicy
@@ -21,7 +21,7 @@ export interface Plan {
   readonly families: readonly (readonly PlannedJob[])[]
 }
 
-export const LANES = ['fetch', 'build', 'send'] as const
+export const QUEUES = ['fetch', 'build', 'send'] as const
 const POLICIES: readonly ParentPolicy[] = ['cancel', 'run', 'wait']
 const BAD = 0.05
 
@@ -43,7 +43,7 @@ const SHAPES = [chain, diamond, wide, tangle]
 
 function jobOf(number: number, after: readonly number[], random: SeededRandom): PlannedJob {
   const input = { isBad: random.chance(BAD), failsFirst: random.chance(BAD) }
-  return { number, lane: random.pick(LANES), after, onFailure: random.pick(POLICIES), input }
+  return { number, queue: random.pick(QUEUES), after, onFailure: random.pick(POLICIES), input }
 }
 
 function familyOf(shape: readonly (readonly number[])[], from: number, random: SeededRandom): readonly PlannedJob[] {

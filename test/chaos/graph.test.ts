@@ -1,5 +1,5 @@
 /**
- * A random graph of jobs in three lanes, of which some fail, while its workers and producers are killed and frozen: at the end each job is where its policy
+ * A random graph of jobs in three queues, of which some fail, while its workers and producers are killed and frozen: at the end each job is where its policy
  * and the ends of its parents put it, none started before these had ended, and nobody waits for nothing. A slice has one store and a few hundred jobs.
  * HOLDFAST_CHAOS_SEED gives the same graph and victims again, HOLDFAST_CHAOS_JOBS says how many jobs.
  */
@@ -14,7 +14,7 @@ import { lookFor } from '../support/look.ts'
 import { ServerFolder } from '../support/server-process.ts'
 import { Member, type Place, trouble, workerMember } from './crew.ts'
 import { FIELDS } from './fields.ts'
-import { LANES, type Plan, planFamilies, planLate } from './graph-plan.ts'
+import { QUEUES, type Plan, planFamilies, planLate } from './graph-plan.ts'
 import { everyJob, nextNumber, readLedger } from './ledger.ts'
 import type { Field } from './processes.suite.ts'
 import { Promises } from './promises.ts'
@@ -92,9 +92,9 @@ async function play(hf: Holdfast, { field, crew, folder }: Scene): Promise<void>
   const random = new SeededRandom(seed)
   const place = { url: field.url, namespace: NAMESPACE, ledger: join(folder, 'ledger') }
   writeFileSync(place.ledger, '')
-  // No worker knows all lanes.
-  for (const lane of LANES)
-    crew.push(workerMember(`not-${lane}`, place, { ...WORKER, lanes: LANES.filter((each) => each !== lane) }))
+  // No worker knows all queues.
+  for (const queue of QUEUES)
+    crew.push(workerMember(`not-${queue}`, place, { ...WORKER, queues: QUEUES.filter((each) => each !== queue) }))
   const late = Math.floor(JOBS / 5)
   const first = Math.floor((JOBS - late) / 2)
   const producers = new Producers(place)

@@ -25,7 +25,7 @@ const NAMESPACE = 'ordered'
 const JOBS = Number(process.env.HOLDFAST_CHAOS_JOBS ?? shareOf(6_000))
 const IS_LONG = JOBS > 10_000
 const PARTITIONS = IS_LONG ? 128 : 32
-const WORKER = { lanes: ['orders'], lease: LEASE_MS, reap: 200, poll: 100, concurrency: PARTITIONS / 4, workMs: 2 }
+const WORKER = { queues: ['orders'], lease: LEASE_MS, reap: 200, poll: 100, concurrency: PARTITIONS / 4, workMs: 2 }
 /** Of each kind: about as long as jobs are made. In a long run they are for workers alone, one a second. */
 const FAULTS = IS_LONG ? 100 : Math.ceil(JOBS / 500)
 /** Customers are those of each of the two producers; odd, since every fiftieth job fails at first and those are not to be of a few. */
@@ -69,7 +69,7 @@ async function startMembers(members: Member[], place: Place): Promise<void> {
   }
 }
 
-/** Workers of the release that take the lane as they know it. */
+/** Workers of the release that take the queue as they know it. */
 function startEarlier({ url, namespace, ledger }: Place): readonly Child[] {
   if (RELEASE === undefined) return []
   const script = String(pathToFileURL(join(RELEASE, 'test/support/children/crew.mjs')))

@@ -1,5 +1,5 @@
 /**
- * What happens to every team in its first weeks: two services with different handlers on one lane, a rolling deploy that brings a new
+ * What happens to every team in its first weeks: two services with different handlers on one queue, a rolling deploy that brings a new
  * type, a store that is away for longer than the leases, a thread that dies and a module that does not load once. With nothing but
  * defaults no job is lost, and none is a dead letter.
  */

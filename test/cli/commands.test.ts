@@ -184,7 +184,7 @@ describe('commands', () => {
     await Promise.all([hf.close(), moved.close()])
   })
 
-  it('finds a job by its id without the lane, by the last letters, and with spaces', async () => {
+  it('finds a job by its id without the queue, by the last letters, and with spaces', async () => {
     const ulid = greet.slice('default/'.length)
     expect(await json('cancel', ` ${greet}\n`)).toEqual({ id: greet, outcome: 'already_terminal' })
     expect(await json('job', ulid.slice(-6))).toMatchObject({ id: greet })
@@ -211,7 +211,7 @@ describe('commands', () => {
     expect((await holdfast('workers', ...apart)).stdout).toMatch(/^No workers\./)
     const stray = await json<{ id: string }>('enqueue', 'stray', '1', '--queue', 'lonely', ...apart)
     expect((await holdfast('explain', stray.id, ...apart)).stdout).toMatch(
-      /^ {2}no_worker: no live worker takes jobs of lane lonely$/m,
+      /^ {2}no_worker: no live worker takes jobs of queue lonely$/m,
     )
     const hf = await connect(env.HOLDFAST_URL, { logger: silent, namespace: 'apart' })
     const handler = handle(defineJob('greet', { queue: 'elsewhere' }), () => {})
@@ -220,32 +220,32 @@ describe('commands', () => {
       const { workers } = await json<{ workers: readonly { id: string }[] }>('workers', ...apart)
       return workers.length > 0 && workers
     }, 'the worker')
-    expect(listed).toMatchObject([{ id: 'one', lanes: ['elsewhere'], types: ['greet'], concurrency: 2, isAlive: true }])
+    expect(listed).toMatchObject([{ id: 'one', queues: ['elsewhere'], types: ['greet'], concurrency: 2, isAlive: true }])
     expect((await holdfast('workers', ...apart)).stdout).toMatch(
       /^one +live +0\/2 +\d+(\.\d)? m?s ago .* elsewhere +greet +\d/m,
     )
     expect((await holdfast('enqueue', 'greet', '1', ...apart)).stderr).toMatch(
-      /no live worker takes greet from the lane default, but from elsewhere/,
+      /no live worker takes greet from the queue default, but from elsewhere/,
     )
     expect((await holdfast('enqueue', 'greeet', '1', ...apart)).stderr).toMatch(/no live .* did you mean greet\?/)
     expect((await holdfast('enqueue', 'greet', '1', '--queue', 'elsewhere', ...apart)).stderr).toBe('')
     await hf.close()
   })
 
-  it('pause, resume, lanes and stats tell of lanes', async () => {
-    expect(await json('pause', 'default')).toEqual({ lane: 'default', paused: true })
-    const { lanes } = await json<{ lanes: { lane: string; paused: boolean }[] }>('lanes')
-    expect(lanes).toContainEqual(expect.objectContaining({ lane: 'default', paused: true }))
-    expect(await json('resume', 'default')).toEqual({ lane: 'default', paused: false })
+  it('pause, resume, queues and stats tell of queues', async () => {
+    expect(await json('pause', 'default')).toEqual({ queue: 'default', paused: true })
+    const { queues } = await json<{ queues: { queue: string; paused: boolean }[] }>('queues')
+    expect(queues).toContainEqual(expect.objectContaining({ queue: 'default', paused: true }))
+    expect(await json('resume', 'default')).toEqual({ queue: 'default', paused: false })
     const words = { by: null, reason: null, since: Date.now() - 10_800_000 }
-    const policy = { ...NO_LIMITS, lane: 'a', paused: true }
+    const policy = { ...NO_LIMITS, queue: 'a', lane: 'a', paused: true }
     expect(pauseText({ ...policy, pause: { ...words, by: 'anna', reason: 'it is down' } })).toBe(
       'paused for 3 h by anna: it is down',
     )
     expect([pauseText({ ...policy, pause: words }), pauseText(policy)]).toEqual(['paused for 3 h', 'paused'])
     expect(await json('stats', 'default')).toMatchObject({ total: 2, counts: { completed: 1, dlq: 1 } })
     expect(await json('stats')).toMatchObject({ total: 3, counts: { cancelled: 1 } })
-    expect((await holdfast('lanes')).stdout).toMatch(/^default +open +1 +0 +1 +-$/m)
+    expect((await holdfast('queues')).stdout).toMatch(/^default +open +1 +0 +1 +-$/m)
     expect((await holdfast('stats')).stdout).toMatch(/3 in all/)
   })
 
@@ -262,31 +262,31 @@ describe('commands', () => {
     )
   })
 
-  it('says when a lane is not there, and takes one that is near to another for a slip', async () => {
-    const refused = (lane: string, advice = '') => ({
+  it('says when a queue is not there, and takes one that is near to another for a slip', async () => {
+    const refused = (queue: string, advice = '') => ({
       code: 2,
       stdout: '',
-      stderr: `holdfast: there is no lane ${lane}; did you mean default?${advice}\n`,
+      stderr: `holdfast: there is no queue ${queue}; did you mean default?${advice}\n`,
     })
     const advice = ' --create takes it as it is'
     expect(await holdfast('dlq', '--queue', 'Default')).toEqual(refused('Default'))
     expect(await holdfast('limit', '--lane', 'Default')).toEqual(refused('Default', advice))
-    for (const lane of ['Default', 'defualt']) expect(await holdfast('pause', lane)).toEqual(refused(lane, advice))
+    for (const queue of ['Default', 'defualt']) expect(await holdfast('pause', queue)).toEqual(refused(queue, advice))
     expect(await holdfast('stats', 'defualt')).toMatchObject({
       code: 0,
-      stderr: 'holdfast: lane defualt has no jobs, limits or workers yet; did you mean default?\n',
+      stderr: 'holdfast: queue defualt has no jobs, limits or workers yet; did you mean default?\n',
     })
     for (const [command, paused] of [
       ['pause', true],
       ['resume', false],
     ] as const)
-      for (const lane of ['shard-1', 'shard-2']) expect(await json(command, lane)).toEqual({ lane, paused })
+      for (const queue of ['shard-1', 'shard-2']) expect(await json(command, queue)).toEqual({ queue, paused })
     expect((await holdfast('replay', greet, '--queue', 'Default', '--run-at', '1d')).stderr).toBe(
-      'holdfast: lane Default is new; did you mean default?\n',
+      'holdfast: queue Default is new; did you mean default?\n',
     )
-    for (const lane of ['defualt', 'Default']) {
-      expect(await json('pause', lane, '--create')).toEqual({ lane, paused: true })
-      expect(await json('resume', lane)).toEqual({ lane, paused: false })
+    for (const queue of ['defualt', 'Default']) {
+      expect(await json('pause', queue, '--create')).toEqual({ queue, paused: true })
+      expect(await json('resume', queue)).toEqual({ queue, paused: false })
     }
   })
 
@@ -302,22 +302,22 @@ describe('commands', () => {
     })
     for (const wrong of [[], ['--state', 'running'], ['--state', 'queued', '--older-than', '30']])
       expect(await holdfast('purge', 'default', ...wrong, ...apart)).toMatchObject({ code: 2, stdout: '' })
-    expect(await json('purge', 'default', '--state', 'queued', ...apart)).toEqual({ lane: 'default', removed: 1 })
+    expect(await json('purge', 'default', '--state', 'queued', ...apart)).toEqual({ queue: 'default', removed: 1 })
   })
 
-  it('limit sets, shows and takes away the limits of a lane', async () => {
+  it('limit sets, shows and takes away the limits of a queue', async () => {
     const flags = ['--max-in-flight', '10', '--rate', '100/1m/20', '--per-key', '2', '--enqueue-rate', '1000/1h']
     const rate = { limit: 100, perMs: 60_000, burst: 20 }
     const enqueueRate = { limit: 1_000, perMs: 3_600_000, burst: 1_000 }
-    const policy = { lane: 'tight', maxInFlight: 10, rate, maxPerKey: 2, enqueueRate }
+    const policy = { queue: 'tight', maxInFlight: 10, rate, maxPerKey: 2, enqueueRate }
     expect(await json('limit', 'tight', ...flags)).toMatchObject({ ...policy, inFlight: 0, tokens: 20 })
     expect(await json('stats', 'tight')).toMatchObject({ total: 0, policy })
-    expect(await json('lanes')).toMatchObject({ policies: [policy] })
-    expect((await holdfast('lanes')).stdout).toMatch(
+    expect(await json('queues')).toMatchObject({ policies: [policy] })
+    expect((await holdfast('queues')).stdout).toMatch(
       /^tight .* 10 in flight; starts 100 in 1 min, 20 at once; 2 per key; enqueues 1,000 in 1 h$/m,
     )
     const none = flags.map((flag) => (flag.startsWith('--') ? flag : 'none'))
-    expect((await holdfast('limit', 'tight', ...none)).stdout).toMatch(/^lane tight: no limits$/m)
+    expect((await holdfast('limit', 'tight', ...none)).stdout).toMatch(/^queue tight: no limits$/m)
     expect((await holdfast('limit', 'tight')).stdout).toMatch(/^0 in flight$/m)
     for (const wrong of [
       ['--rate', 'fast'],

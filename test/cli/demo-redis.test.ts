@@ -12,7 +12,7 @@ interface Demo {
   readonly failed: number
   readonly lost: number
   readonly workers: number
-  readonly lane: string
+  readonly queue: string
 }
 
 let server: RedisServer
@@ -50,5 +50,5 @@ it('two at once share one run, and both tell the whole of it', async () => {
   const [one, other] = await Promise.all([demo(folder), demo(folder)])
   for (const result of [one, other])
     expect(result).toMatchObject({ run: 1, files: 300, completed: 300, failed: 0, lost: 0, workers: 2 })
-  expect(one.lane).toBe(other.lane)
+  expect(one.queue).toBe(other.queue)
 })

@@ -28,11 +28,11 @@ function statsOf(completed: number, dlq: number): Stats {
     (typeof JOB_STATES)[number],
     number
   >
-  return { counts: { ...counts, completed, dlq }, total: completed + dlq, ready: 0, oldestReadyMs: null, lanes: [] }
+  return { counts: { ...counts, completed, dlq }, total: completed + dlq, ready: 0, oldestReadyMs: null, queues: [], lanes: [] }
 }
 
 const session = {
-  run: { number: 3, lane: 'demo-x-3', scanId: 'demo-x-3/1', isResumed: true },
+  run: { number: 3, queue: 'demo-x-3', scanId: 'demo-x-3/1', isResumed: true },
   url: 'redis://:s3cret@host',
   folder: '/f',
   elapsedMs: 1_000.4,

@@ -130,14 +130,14 @@ describe('demo', () => {
     const run = startCli(['demo', folder, '--url', url])
     // Paused, it cannot end before the signal comes.
     const hf = await connect(url, { logger: silent })
-    const lane = await eventually(async () => (await hf.lanes())[0]?.lane, 'the demo has begun')
-    await hf.pause(lane)
+    const queue = await eventually(async () => (await hf.queues())[0]?.queue, 'the demo has begun')
+    await hf.pause(queue)
     run.child.kill('SIGINT')
     const { code, stdout } = await run.ended
     expect(code).toBe(1)
     expect(stdout).toMatch(/^Stopped: \d+ of \d+ jobs have ended/)
     expect(stdout).toContain(`To go on: npx holdfast demo ${folder} --url ${url}\n`)
-    await hf.resume(lane)
+    await hf.resume(queue)
     await hf.close()
     expect(await demo(folder, url)).toMatchObject({
       run: 1,

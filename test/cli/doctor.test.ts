@@ -141,9 +141,9 @@ describe('Redis', () => {
     const raw = await openBackend(kept.url, namespace)
     await hf.enqueue('task', null, { queue: 'lonely' })
     await hf.enqueue('task', null, { queue: 'served' })
-    await announce(raw, [beatOf('old', { lanes: ['served'], version: '0.0.1' }), beatOf('dies', { lanes: ['lonely'] })])
+    await announce(raw, [beatOf('old', { queues: ['served'], version: '0.0.1' }), beatOf('dies', { queues: ['lonely'] })])
     clock.set(30_000)
-    await announce(raw, [beatOf('old', { lanes: ['served'], version: '0.0.1' })])
+    await announce(raw, [beatOf('old', { queues: ['served'], version: '0.0.1' })])
     const young = await doctor(kept.url, namespace)
     expect(young.check('lanes')).toMatchObject({ status: 'note', found: expect.stringMatching(/lonely \(1 ready\)/) })
     expect(young.check('lanes')?.found).not.toContain('served')
@@ -153,9 +153,9 @@ describe('Redis', () => {
       found: expect.stringMatching(/live workers with 0\.0\.1$/),
     })
     clock.set(70_000)
-    await announce(raw, [beatOf('old', { lanes: ['served'], version: '0.0.1' })])
+    await announce(raw, [beatOf('old', { queues: ['served'], version: '0.0.1' })])
     const old = await doctor(kept.url, namespace)
-    expect(old.check('lanes')).toMatchObject({ status: 'wrong', advice: 'start workers for these lanes' })
+    expect(old.check('lanes')).toMatchObject({ status: 'wrong', advice: 'start workers for these queues' })
     await hf.pause('lonely')
     expect((await doctor(kept.url, namespace)).check('lanes')).toMatchObject({
       status: 'note',
@@ -247,7 +247,7 @@ describe('a store that cannot be opened', () => {
   })
 })
 
-it('a worker that works makes its lane served', async () => {
+it('a worker that works makes its queue served', async () => {
   const hf = await connect('memory:doctor', { logger: silent })
   await hf.worker({ handlers: [handle(defineJob('task'), () => {})] })
   expect((await doctor('memory:doctor')).check('lanes')).toMatchObject({ status: 'ok' })

@@ -28,15 +28,15 @@ export function cancelSuite({ harness }: SuiteContext): void {
       const raw = await harness().raw()
       const queued = await hf.enqueue(task, 'queued')
       const scheduled = await hf.enqueue(task, 'scheduled', { delay: '1h' })
-      const { id: retrying } = await put(raw, { lane: 'other' })
-      await settle(raw, retryIn(await claimOne(raw, { lanes: ['other'] }), 3_600_000))
+      const { id: retrying } = await put(raw, { queue: 'other' })
+      await settle(raw, retryIn(await claimOne(raw, { queues: ['other'] }), 3_600_000))
       const ids = [queued.id, scheduled.id, retrying]
       for (const id of ids) expect(await hf.cancel(id)).toBe('cancelled')
       for (const id of ids) expect(await hf.cancel(id)).toBe('already_terminal')
       await harness().advance(86_400_000)
       let calls = 0
       const handlers = [handle(task, () => ++calls)]
-      expect(await hf.runUntilEmpty({ handlers, lanes: ['default', 'other'] })).toBe(0)
+      expect(await hf.runUntilEmpty({ handlers, queues: ['default', 'other'] })).toBe(0)
       expect(calls).toBe(0)
       for (const id of ids) {
         const job = await hf.get(id)
@@ -149,7 +149,7 @@ export function cancelSuite({ harness }: SuiteContext): void {
       expect(await codeOf(job.result())).toBe('JOB_CANCELLED')
     })
 
-    for (const [how, lane, hints] of [
+    for (const [how, queue, hints] of [
       ['where hints arrive', 'told', true],
       ['where none does', 'looked', false],
     ] as const) {
@@ -162,9 +162,9 @@ export function cancelSuite({ harness }: SuiteContext): void {
           await new Promise((resolve) => ctx.signal.addEventListener('abort', resolve))
           throw ctx.signal.reason
         })
-        const worker = await harness().worker(owner, { handlers: [handler], lanes: [lane], lease: '10m' })
-        const asked = await other.enqueue(task, 'asked', { queue: lane })
-        const forced = await other.enqueue(task, 'forced', { queue: lane })
+        const worker = await harness().worker(owner, { handlers: [handler], queues: [queue], lease: '10m' })
+        const asked = await other.enqueue(task, 'asked', { queue })
+        const forced = await other.enqueue(task, 'forced', { queue })
         await Promise.all(begun.map(({ passed }) => within(passed, 'both run')))
         const [event, lost] = [nextEvent(worker, 'cancelled'), nextEvent(worker, 'lost')]
         expect(await other.cancel(asked.id)).toBe('requested')

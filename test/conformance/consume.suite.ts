@@ -113,7 +113,7 @@ export function consumeSuite(context: SuiteContext): void {
     await eventually(async () => (await orders.lag('billing')) === 0, 'the rest')
     expect(done).toEqual([1, 3, 4])
     expect(await hf.get(jobId)).toMatchObject({
-      ...{ state: 'dlq', type: 'orders/billing', lane: 'orders.billing' },
+      ...{ state: 'dlq', type: 'orders/billing', queue: 'orders.billing' },
       ...{ input: { type: 'created', value: 2, offset: 2 }, lastFailure: { message: 'no such customer' } },
     })
     isMended = true

@@ -114,7 +114,7 @@ export function consumerProtectionSuite(context: SuiteContext): void {
       }
       expect(batches).toEqual(['a,crash,b', 'a,crash,b', 'a crash', 'b c,d,e'])
       await eventually(async () => (await orders.lag('billing')) === 0, 'the acknowledgements')
-      const { jobs } = await hf.list({ lane: 'orders.billing', state: 'dlq' })
+      const { jobs } = await hf.list({ queue: 'orders.billing', state: 'dlq' })
       expect(jobs).toHaveLength(1)
       expect(await hf.get(jobs[0]?.id ?? '')).toMatchObject({
         input: { value: 'crash' },

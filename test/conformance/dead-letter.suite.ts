@@ -100,7 +100,7 @@ export function deadLetterSuite({ harness, capabilities }: SuiteContext): void {
       expect(job).toMatchObject({
         state: 'queued',
         type: 'task',
-        lane: 'default',
+        queue: 'default',
         replayOf: id,
         idempotencyKey: null,
         attempts: 0,
@@ -146,7 +146,7 @@ export function deadLetterSuite({ harness, capabilities }: SuiteContext): void {
       const replayed = await hf.replay(id, { queue: 'second-chance', runAt, input: { mended: true } })
       expect(replayed.id.startsWith('second-chance/')).toBe(true)
       expect(await hf.get(replayed.id)).toMatchObject({
-        lane: 'second-chance',
+        queue: 'second-chance',
         state: 'scheduled',
         runAt,
         input: { mended: true },

@@ -15,7 +15,7 @@ async function explainChecked(hf: Holdfast, id: string): Promise<Explanation> {
   expect(explained).toMatchObject({
     jobId: job.id,
     type: job.type,
-    lane: job.lane,
+    queue: job.queue,
     state: job.state,
     attempts: job.attempts,
     maxAttempts: job.maxAttempts,
@@ -184,38 +184,38 @@ export function explainSuite({ harness }: SuiteContext): void {
   describe('why a job does not run', () => {
     const kindsOf = ({ blockers }: Explanation) => blockers.map(({ kind }) => kind)
 
-    it('128 no live worker takes jobs of its lane', async () => {
+    it('128 no live worker takes jobs of its queue', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const { id } = await hf.enqueue(task, null)
       const never = await explainChecked(hf, id)
       expect(never.blockers).toEqual([
-        { kind: 'no_worker', lane: 'default', lastWorkerId: null, text: 'no live worker takes jobs of lane default' },
+        { kind: 'no_worker', queue: 'default', lastWorkerId: null, text: 'no live worker takes jobs of queue default' },
       ])
-      expect(never.summary).toBe('ready; no live worker takes jobs of lane default')
+      expect(never.summary).toBe('ready; no live worker takes jobs of queue default')
       expect(never.suggestedAction).toMatch(/start a worker/i)
-      await announce(raw, [beatOf('elsewhere', { lanes: ['other'] }), beatOf('dead'), beatOf('leaves')])
+      await announce(raw, [beatOf('elsewhere', { queues: ['other'] }), beatOf('dead'), beatOf('leaves')])
       expect(kindsOf(await explainChecked(hf, id))).toEqual([])
       await harness().advance(20_000)
-      await announce(raw, [beatOf('elsewhere', { lanes: ['other'] }), beatOf('leaves', { isStopping: true })])
+      await announce(raw, [beatOf('elsewhere', { queues: ['other'] }), beatOf('leaves', { isStopping: true })])
       const [stopping] = (await explainChecked(hf, id)).blockers
       expect(stopping).toMatchObject({ kind: 'no_worker', lastWorkerId: 'leaves' })
       const elsewhere = 'elsewhere has a handler for task, but takes jobs of other'
-      expect(stopping?.text).toBe(`no live worker takes jobs of lane default; leaves is stopping; ${elsewhere}`)
+      expect(stopping?.text).toBe(`no live worker takes jobs of queue default; leaves is stopping; ${elsewhere}`)
       await announce(raw, [], ['leaves'])
       const [gone] = (await explainChecked(hf, id)).blockers
       expect(gone?.text).toMatch(
-        /^no live worker takes jobs of lane default; dead was last heard of 2\d(\.\d)? s ago; elsewhere has .* other$/,
+        /^no live worker takes jobs of queue default; dead was last heard of 2\d(\.\d)? s ago; elsewhere has .* other$/,
       )
     })
 
-    it('128 no live worker of the lane has a handler for its type; one is enough', async () => {
+    it('128 no live worker of the queue has a handler for its type; one is enough', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const { id } = await hf.enqueue(task, null)
       await announce(raw, [beatOf('a', { types: ['other'] }), beatOf('b', { types: ['another'] })])
       const explained = await explainChecked(hf, id)
-      const text = 'no live worker has a handler for task; 2 workers of the lane have another, other'
+      const text = 'no live worker has a handler for task; 2 workers of the queue have another, other'
       expect(explained.blockers).toEqual([
         { kind: 'no_handler', type: 'task', workers: 2, types: ['another', 'other'], text },
       ])
@@ -227,7 +227,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       expect(kindsOf(await explainChecked(hf, id))).toEqual([])
     })
 
-    it('128 its lane is paused', async () => {
+    it('128 its queue is paused', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       await announce(raw, [beatOf('a')])
@@ -236,7 +236,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       expect(kindsOf(await explainChecked(hf, id))).toEqual([])
       await hf.pause('default')
       const paused = await explainChecked(hf, id)
-      expect(paused.blockers).toMatchObject([{ kind: 'paused', lane: 'default' }])
+      expect(paused.blockers).toMatchObject([{ kind: 'paused', queue: 'default' }])
       expect(paused.summary).toMatch(/lane default .*paused/)
       expect(paused.suggestedAction).toMatch(/resume/i)
       await hf.resume('default')
@@ -266,7 +266,7 @@ export function explainSuite({ harness }: SuiteContext): void {
     it('128 others are ahead of it, and all slots are taken', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
-      await announce(raw, [beatOf('a', { running: 3 }), beatOf('b', { running: 3, lanes: ['default', 'x'] })])
+      await announce(raw, [beatOf('a', { running: 3 }), beatOf('b', { running: 3, queues: ['default', 'x'] })])
       await hf.enqueue(task, null)
       const second = await hf.enqueue(task, null)
       await hf.enqueue(task, null, { queue: 'x', priority: 9 })
@@ -278,8 +278,8 @@ export function explainSuite({ harness }: SuiteContext): void {
       const cancelled = await hf.enqueue(task, null, { priority: 6 })
       await hf.cancel(cancelled.id)
       expect((await explainChecked(hf, second.id)).blockers).toEqual([
-        { kind: 'busy', workers: 2, slots: 6, text: 'all 6 slots of 2 live workers of the lane are taken' },
-        { kind: 'behind', ahead: 3, isMore: false, text: '3 jobs of the lane are ahead of it' },
+        { kind: 'busy', workers: 2, slots: 6, text: 'all 6 slots of 2 live workers of the queue are taken' },
+        { kind: 'behind', ahead: 3, isMore: false, text: '3 jobs of the queue are ahead of it' },
       ])
       expect((await explainChecked(hf, low.id)).blockers).toContainEqual(
         expect.objectContaining({ kind: 'behind', ahead: 5 }),
@@ -329,7 +329,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       expect(late.suggestedAction).toMatch(/too late/)
     })
 
-    it('128 a store that refuses to tell of workers and lanes still explains the job', async () => {
+    it('128 a store that refuses to tell of workers and queues still explains the job', async () => {
       const refuse = new HoldfastError('STORE_DENIED', 'not yours', { details: { outcome: 'refused' } })
       const types = ['worker.list', 'queue.policy', 'job.ahead']
       const hf = await harness().connect({
@@ -342,7 +342,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       expect(await explainChecked(hf, id)).toMatchObject({
         state: 'queued',
         blockers: [],
-        summary: 'ready; waits for a worker of lane default',
+        summary: 'ready; waits for a worker of queue default',
       })
     })
   })

@@ -13,13 +13,13 @@ const WELL = 'queued 0, running 1, completed 1'
 /** Of each job the states and attempts that the group has not seen yet. */
 async function ways(hf: Holdfast): Promise<Record<string, string>> {
   const jobs = hf.stream<JobChanges>('$jobs')
-  // On Redis this fetches what other processes have left in their lanes.
+  // On Redis this fetches what other processes have left in their queues.
   await jobs.groups()
   const events = await jobs.readNext('audit', 1_000)
   const found: Record<string, string> = {}
   for (const { key, type, value } of events) {
-    const { id, lane, state, attempt, at } = value
-    expect([id, state, id.startsWith(`${lane}/`), at > 0]).toEqual([key, type, true, true])
+    const { id, queue, state, attempt, at } = value
+    expect([id, state, id.startsWith(`${queue}/`), at > 0]).toEqual([key, type, true, true])
     found[id] = `${id in found ? `${found[id]}, ` : ''}${state} ${attempt}`
   }
   if (events.length > 0) await jobs.ack('audit', events)
@@ -30,13 +30,13 @@ export function feedMovesSuite({ capabilities, harness }: SuiteContext): void {
   if (!capabilities.streams) return
 
   for (const [where, job] of [
-    ['a lane', task],
-    ['a lane with limits', task],
+    ['a queue', task],
+    ['a queue with limits', task],
     ['a topic', ordered],
   ] as const)
     it(`113 with all changes the feed has the whole way of each job of ${where}`, async () => {
       const hf = await harness().connect({ ...ALL, topics: { orders: { partitions: 1 } } })
-      if (where === 'a lane with limits')
+      if (where === 'a queue with limits')
         await hf.setPolicy('work', { maxInFlight: 2, enqueueRate: { limit: 1_000, per: '1s' } })
       const expected: Record<string, string> = {}
       const enqueue = async (input: string, way: string, options = {}) => {

@@ -19,7 +19,7 @@ async function news(hf: Holdfast, group = 'audit') {
       const { code = '-', state, attempt, id, at } = value
       expect([id, state, found.has(id)]).toEqual([key, type, false])
       expect(at).toBeGreaterThan(0)
-      found.set(id, `${type} ${value.lane} ${value.type} ${attempt} ${code}`)
+      found.set(id, `${type} ${value.queue} ${value.type} ${attempt} ${code}`)
     }
     await jobs.ack(group, events)
   }
@@ -91,11 +91,11 @@ export function feedSuite({ capabilities, harness }: SuiteContext): void {
     await raw.call('job.turn', {
       settlements: [],
       claims: [
-        { workerId: 'w', nonce: 'n', lanes: ['default'], limit: 1, leaseMs: 1_000, keepDeadMs: null, types: ['task'] },
+        { workerId: 'w', nonce: 'n', queues: ['default'], limit: 1, leaseMs: 1_000, keepDeadMs: null, types: ['task'] },
       ],
       resend: false,
     })
-    const unknown = [{ lane: 'default', type: 'nobody' }]
+    const unknown = [{ queue: 'default', type: 'nobody' }]
     const types = { known: [], unknown, gapMs: 60_000, deadAfterMs: 0 }
     await raw.call('store.maintain', { limit: 10, keepDeadMs: null, types })
     expect(await news(hf)).toEqual(new Map([[id, 'dlq default nobody 0 UNKNOWN_JOB_TYPE']]))

@@ -218,7 +218,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       expect(await child?.result()).toMatchObject([{ id: known.id, output: '<a>' }])
     })
 
-    it('91 a lane that refuses a part of a graph has nothing of it', async () => {
+    it('91 a queue that refuses a part of a graph has nothing of it', async () => {
       const hf = await harness().connect()
       await hf.setPolicy('default', { enqueueRate: { limit: 2, per: '1h' } })
       const chain = ['a', 'b', 'c'].map((as, index) => ({

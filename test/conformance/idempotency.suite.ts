@@ -1,4 +1,4 @@
-/** One key, one job: within a lane, as long as the job is kept. Assertions 66–69, 72. */
+/** One key, one job: within a queue, as long as the job is kept. Assertions 66–69, 72. */
 import { defineJob, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { put } from '../support/protocol.ts'
@@ -41,7 +41,7 @@ export function idempotencySuite({ harness, capabilities }: SuiteContext): void 
         ['created', job.id],
         ['created', job.id],
       ])
-      expect((await raw.call('queue.stats', { lanes: null })).lanes[0]?.counts.queued).toBe(1)
+      expect((await raw.call('queue.stats', { queues: null })).queues[0]?.counts.queued).toBe(1)
     })
 
     it('67 the key of an ended job still answers with it while it is kept', async () => {
@@ -80,7 +80,7 @@ export function idempotencySuite({ harness, capabilities }: SuiteContext): void 
       }
     })
 
-    it('68 within its lane a key counts whatever else differs; another lane is another scope', async () => {
+    it('68 within its queue a key counts whatever else differs; another queue is another scope', async () => {
       const hf = await harness().connect()
       const elsewhere = await harness().connect({ namespace: 'elsewhere' })
       const key = { idempotencyKey: 'order-1' }

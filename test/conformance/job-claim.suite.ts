@@ -1,4 +1,4 @@
-/** Who gets which job: exclusion, order, isolation of lanes, repeated turns. Assertions 16–18, 29, 30, 36, 37. */
+/** Who gets which job: exclusion, order, isolation of queues, repeated turns. Assertions 16–18, 29, 30, 36, 37. */
 import { randomBytes } from 'node:crypto'
 import { connect, defineJob, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
@@ -89,15 +89,15 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
 
     it('29 a claim takes no more inputs than it has bytes for, and one at least', async () => {
       const raw = await harness().raw()
-      await raw.call('queue.policy', { changes: [{ lane: 'limited', maxInFlight: 50 }] })
-      for (const lane of ['plain', 'limited']) {
+      await raw.call('queue.policy', { changes: [{ queue: 'limited', maxInFlight: 50 }] })
+      for (const queue of ['plain', 'limited']) {
         const payload = `"${randomBytes(150_000).toString('base64')}"`
-        for (let n = 0; n < 9; n += 1) await put(raw, { lane, payload })
-        const two = await grantOf(raw, { lanes: [lane], limit: 9, bytes: 350_000 })
-        const one = await grantOf(raw, { lanes: [lane], limit: 1, bytes: 1 })
-        const rest = await grantOf(raw, { lanes: [lane], limit: 9 })
+        for (let n = 0; n < 9; n += 1) await put(raw, { queue, payload })
+        const two = await grantOf(raw, { queues: [queue], limit: 9, bytes: 350_000 })
+        const one = await grantOf(raw, { queues: [queue], limit: 1, bytes: 1 })
+        const rest = await grantOf(raw, { queues: [queue], limit: 9 })
         // A store may look at four at a time.
-        expect([lane, two.jobs.length >= 1 && two.jobs.length <= 4, two.more]).toEqual([lane, true, true])
+        expect([queue, two.jobs.length >= 1 && two.jobs.length <= 4, two.more]).toEqual([queue, true, true])
         expect(one.jobs).toHaveLength(1)
         expect(two.jobs.length + 1 + rest.jobs.length).toBe(9)
       }
@@ -114,11 +114,11 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
       for (const ordering of offered) expect((await worker(ordering)).activeJobs).toBe(0)
     })
 
-    it('36 lanes of any legal name are apart', async () => {
+    it('36 queues of any legal name are apart', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const long = 'x'.repeat(128)
-      const lanes = [
+      const queues = [
         'a',
         'A',
         'a.',
@@ -136,19 +136,19 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
         long,
       ]
       const ids = new Map<string, string>()
-      for (const queue of lanes) ids.set(queue, (await hf.enqueue('task', 1, { queue, idempotencyKey: 'same' })).id)
-      expect(new Set(ids.values()).size).toBe(lanes.length)
-      for (const lane of lanes) {
-        expect((await hf.list({ lane })).jobs.map(({ id }) => id)).toEqual([ids.get(lane)])
-        expect((await hf.stats(lane)).counts.queued).toBe(1)
+      for (const queue of queues) ids.set(queue, (await hf.enqueue('task', 1, { queue, idempotencyKey: 'same' })).id)
+      expect(new Set(ids.values()).size).toBe(queues.length)
+      for (const queue of queues) {
+        expect((await hf.list({ queue })).jobs.map(({ id }) => id)).toEqual([ids.get(queue)])
+        expect((await hf.stats(queue)).counts.queued).toBe(1)
       }
       await hf.pause('a')
-      for (const lane of lanes) {
-        const jobs = await claim(raw, { lanes: [lane], limit: 10 })
-        expect([lane, jobs.map(({ id }) => id)]).toEqual([lane, lane === 'a' ? [] : [ids.get(lane)]])
+      for (const queue of queues) {
+        const jobs = await claim(raw, { queues: [queue], limit: 10 })
+        expect([queue, jobs.map(({ id }) => id)]).toEqual([queue, queue === 'a' ? [] : [ids.get(queue)]])
       }
       await hf.resume('a')
-      expect((await claim(raw, { lanes: lanes, limit: 100 })).map(({ lane }) => lane)).toEqual(['a'])
+      expect((await claim(raw, { queues, limit: 100 })).map(({ queue }) => queue)).toEqual(['a'])
     })
 
     it('36 names with other characters are refused wherever a name is taken', async () => {
@@ -173,11 +173,11 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
       ]) {
         const calls = [
           () => hf.enqueue('task', 1, { queue: name }),
-          () => hf.list({ lane: name }),
+          () => hf.list({ queue: name }),
           () => hf.stats(name),
           () => hf.pause(name),
           () => hf.resume(name),
-          () => hf.worker({ handlers, lanes: [name] }),
+          () => hf.worker({ handlers, queues: [name] }),
           () => connect('memory:', { namespace: name }),
           () => defineJob('task', { queue: name }),
         ]

@@ -20,7 +20,7 @@ export function jobEnqueueSuite({ harness }: SuiteContext): void {
       expect(job).toMatchObject({
         id: handle.id,
         type: 'greet',
-        lane: 'default',
+        queue: 'default',
         state: 'queued',
         priority: 0,
         attempts: 0,
@@ -63,7 +63,7 @@ export function jobEnqueueSuite({ harness }: SuiteContext): void {
         traceId: 'trace-1',
       })
       expect(await hf.get(id)).toMatchObject({
-        lane: 'mail',
+        queue: 'mail',
         priority: -2,
         deadlineAt: Math.round(deadline),
         timeoutMs: 30_000,

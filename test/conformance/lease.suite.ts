@@ -158,7 +158,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
     it('24 a claim that was given back unstarted ends nothing, whether the job is to be kept or not', async () => {
       const raw = await harness().raw()
       for (const keepMs of [null, 60_000, 0]) {
-        for (const claims of [[], [claimOf({ lanes: ['none'] })]]) {
+        for (const claims of [[], [claimOf({ queues: ['none'] })]]) {
           const { id } = await put(raw)
           const first = await claimOne(raw)
           expect(await settle(raw, { ...release(first), started: false } as Settlement)).toBe('applied')

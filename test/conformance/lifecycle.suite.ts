@@ -43,12 +43,12 @@ const FORGED = '9007199254740991:worker-a:0123456789abcdef01234567.0'
 
 /** A job brought into a state, with the last token it was given out under; forged where there was none. */
 async function inState(raw: Backend, state: JobState): Promise<LeaseRef> {
-  const lane = `lane-${ulid()}`
-  const after = { parents: [`${lane}/${ulid()}`], onFailure: 'cancel' } as const
+  const queue = `lane-${ulid()}`
+  const after = { parents: [`${queue}/${ulid()}`], onFailure: 'cancel' } as const
   const how = { scheduled: { delayMs: 3_600_000 }, waiting: { after } }
-  const { id } = await put(raw, { lane, ...(state === 'scheduled' || state === 'waiting' ? how[state] : {}) })
+  const { id } = await put(raw, { queue, ...(state === 'scheduled' || state === 'waiting' ? how[state] : {}) })
   if (state === 'scheduled' || state === 'waiting') return { id, token: FORGED }
-  const lease = await claimOne(raw, { lanes: [lane] })
+  const lease = await claimOne(raw, { queues: [queue] })
   const ending = {
     queued: release,
     running: null,
@@ -67,7 +67,7 @@ const REQUESTS: Readonly<Record<JobState, readonly ((raw: Backend, ref: LeaseRef
   waiting: [],
   scheduled: [
     async (raw, { id }) => {
-      const jobs = [definition({ lane: id.split('/')[0] ?? '', id, delayMs: 3_600_000 })]
+      const jobs = [definition({ queue: id.split('/')[0] ?? '', id, delayMs: 3_600_000 })]
       const [result] = (await raw.call('job.enqueue', { jobs })).results
       return result !== undefined && 'state' in result ? result.state : undefined
     },
@@ -77,7 +77,7 @@ const REQUESTS: Readonly<Record<JobState, readonly ((raw: Backend, ref: LeaseRef
     async (raw, { id }) => (await raw.call('job.promote', { ids: [id] })).outcomes[0],
     async (raw, ref) => (await raw.call('lease.reap', { decisions: [requeue(ref)], limit: 1 })).verdicts[0],
   ],
-  running: [async (raw, { id }) => (await claim(raw, { lanes: [id.split('/')[0] ?? ''] })).length],
+  running: [async (raw, { id }) => (await claim(raw, { queues: [id.split('/')[0] ?? ''] })).length],
   retry_wait: [(raw, ref) => settle(raw, retryIn(ref, 1_000))],
   completed: [(raw, ref) => settle(raw, complete(ref, '"other"'))],
   cancelled: [
@@ -125,7 +125,7 @@ export function lifecycleSuite({ harness, capabilities }: SuiteContext): void {
         expect(await hf.cancel(lease.id)).toBe('already_terminal')
         expect(await hf.cancel(lease.id, { force: true })).toBe('already_terminal')
         expect(await codeOf(hf.retryNow(lease.id))).toBe('INVALID_STATE')
-        expect(await claim(raw, { lanes: [lease.id.split('/')[0] ?? ''] })).toEqual([])
+        expect(await claim(raw, { queues: [lease.id.split('/')[0] ?? ''] })).toEqual([])
         expect((await hf.maintain()).reaped).toBe(0)
         expect(await picture(raw, lease.id)).toEqual(before)
       })

@@ -50,7 +50,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
   describe('link', () => {
     it('91 a job that waits is claimed by nobody and made ready by nobody, and says what it waits for', async () => {
       const raw = await harness().raw()
-      const parents = [await put(raw, { lane: 'a' }), await put(raw, { lane: 'b' })]
+      const parents = [await put(raw, { queue: 'a' }), await put(raw, { queue: 'b' })]
       const child = await putAfter(raw, parents)
       expect(await stored(raw, child.id)).toMatchObject({ state: 'waiting', openParents: parents.map(({ id }) => id) })
       expect(await claim(raw)).toEqual([])
@@ -58,8 +58,8 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       await harness().advance(HOUR)
       await maintain(raw)
       expect(await claim(raw)).toEqual([])
-      const [lane] = (await raw.call('queue.stats', { lanes: ['default'] })).lanes
-      expect(lane?.counts).toMatchObject({ waiting: 1, queued: 0 })
+      const [queue] = (await raw.call('queue.stats', { queues: ['default'] })).queues
+      expect(queue?.counts).toMatchObject({ waiting: 1, queued: 0 })
       expect((await raw.call('job.list', listOfWaiting)).jobs.map(({ id }) => id)).toEqual([child.id])
     })
 
@@ -83,7 +83,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
     it('92 a parent that completes releases its children, in the same step or by what is told of it', async () => {
       const raw = await harness().raw()
       const parents = [await put(raw), await put(raw)]
-      const children = [await putAfter(raw, parents), await putAfter(raw, parents, { lane: 'elsewhere' })]
+      const children = [await putAfter(raw, parents), await putAfter(raw, parents, { queue: 'elsewhere' })]
       for (const states of [
         ['waiting', 'waiting'],
         ['queued', 'queued'],
@@ -100,7 +100,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
     it('92 whatever ends a parent tells of its children', async () => {
       const raw = await harness().raw()
       const endedBy = async (end: (parent: JobDefinition) => Promise<unknown>, overrides = {}): Promise<unknown> => {
-        const parent = await put(raw, { lane: 'parents', ...overrides })
+        const parent = await put(raw, { queue: 'parents', ...overrides })
         const child = await putAfter(raw, [parent], { delayMs: HOUR })
         await end(parent)
         const { ended } = await due(raw)
@@ -108,7 +108,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
         await due(raw, { told: ended })
         return ended[0]?.state
       }
-      const parents = { lanes: ['parents'] }
+      const parents = { queues: ['parents'] }
       const turn = async (make: typeof dead): Promise<unknown> =>
         raw.call('job.turn', { settlements: [make(await claimOne(raw, parents))], claims: [], resend: false })
       const cancel = ({ id }: JobDefinition, force = false): Promise<unknown> =>
@@ -210,7 +210,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
 
     it('92 a child starts when its last parent has ended, and its delay begins then', async () => {
       const raw = await harness().raw()
-      const parents = [await put(raw, { lane: 'a' }), await put(raw, { lane: 'b' })] as const
+      const parents = [await put(raw, { queue: 'a' }), await put(raw, { queue: 'b' })] as const
       const child = await putAfter(raw, parents, { delayMs: HOUR })
       const later = await putAfter(raw, [parents[0]], { runAt: harness().now() + HOUR })
       await harness().advance(HOUR / 2)
@@ -254,7 +254,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
 
     it('93 a child asks after 2 s, then after twice as long each time, up to an hour, and no more once it is released', async () => {
       const raw = await harness().raw()
-      const parents = [await put(raw, { lane: 'a' }), await put(raw, { lane: 'b' })] as const
+      const parents = [await put(raw, { queue: 'a' }), await put(raw, { queue: 'b' })] as const
       const child = await putAfter(raw, parents)
       const question = [{ child: child.id, parents: parents.map(({ id }) => id) }]
       for (const seconds of [2, 4, 8, 16, 32, 64, 128, 256, 512, 1_024, 2_048, 3_600, 3_600]) {
@@ -286,7 +286,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
 
     it('91 a job that waits is cancelled, removed and past its deadline like any other', async () => {
       const raw = await harness().raw()
-      const parent = await put(raw, { lane: 'a' })
+      const parent = await put(raw, { queue: 'a' })
       const [first, second] = [await putAfter(raw, [parent]), await putAfter(raw, [parent])]
       const late = await putAfter(raw, [parent], { deadlineAt: harness().now() + HOUR })
       expect((await raw.call('job.cancel', { ids: [first.id], force: false, keepMs: null })).outcomes[0]).toBe(
@@ -310,7 +310,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
     ]) {
       it(`93 C140 an ended parent stays with its output while somebody waits for it, though ${why}`, async () => {
         const raw = await harness().raw()
-        const retention = keepCounts === undefined ? {} : { keepCounts: { all: keepCounts, lanes: {} } }
+        const retention = keepCounts === undefined ? {} : { keepCounts: { all: keepCounts, queues: {} } }
         const parent = await put(raw)
         const child = await putAfter(raw, [parent])
         const { endedParents = [] } = await endNext(raw, complete, changes)
@@ -405,8 +405,8 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       it('98 a head that waits for another job blocks its partition', async () => {
         const raw = await harness().raw()
         await raw.call('topic.look', { changes: [{ topic: 'orders', partitions: 1, kind: 'register' }], lines: null })
-        const topic = { lane: 'orders', keyHash: 7 }
-        const heads = { lanes: ['orders'], partitions: { orders: [0] }, limit: 5 }
+        const topic = { queue: 'orders', keyHash: 7 }
+        const heads = { queues: ['orders'], partitions: { orders: [0] }, limit: 5 }
         const parent = await put(raw)
         const head = await putAfter(raw, [parent], topic)
         const follower = await put(raw, topic)
@@ -463,14 +463,14 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
             )
           }
         }
-        const [lane] = (await worker.call('queue.stats', { lanes: ['default'] })).lanes
-        expect({ seed, ...lane?.counts }).toMatchObject({ seed, waiting: 0, queued: 1_000, completed: 1_000 })
+        const [queue] = (await worker.call('queue.stats', { queues: ['default'] })).queues
+        expect({ seed, ...queue?.counts }).toMatchObject({ seed, waiting: 0, queued: 1_000, completed: 1_000 })
       })
     }
   })
 }
 
-const listOfWaiting = { lane: null, states: ['waiting'], type: null, limit: 10, cursor: null } as const
+const listOfWaiting = { queue: null, states: ['waiting'], type: null, limit: 10, cursor: null } as const
 
 function inParts<T>(all: readonly T[], random: SeededRandom): readonly (readonly T[])[] {
   const parts: T[][] = []

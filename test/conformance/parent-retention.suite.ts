@@ -126,7 +126,7 @@ export function parentRetentionSuite({ capabilities, harness }: SuiteContext): v
     })
 
     it('a handler in a thread reads the output of a parent with keepCompleted: 0', async () => {
-      const hf = await harness().connect({ keepCompleted: 0, retention: { lanes: { other: { completed: '1h' } } } })
+      const hf = await harness().connect({ keepCompleted: 0, retention: { queues: { other: { completed: '1h' } } } })
       const inspect = defineJob<null, unknown>('inspect', { queue: 'other' })
       const child = await hf.enqueue(inspect, null, { after: await hf.enqueue(count, 21) })
       const module = new URL('../support/handlers/parents.mjs', import.meta.url)

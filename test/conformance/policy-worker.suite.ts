@@ -1,4 +1,4 @@
-/** Limits of lanes with real workers: what is free again is taken up, what crashed is given back, policies are checked. Assertion 120. */
+/** Limits of queues with real workers: what is free again is taken up, what crashed is given back, policies are checked. Assertion 120. */
 import { defineJob, type Holdfast, HoldfastError, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
@@ -56,31 +56,31 @@ export function policyWorkerSuite(context: SuiteContext): void {
         return watched.backend
       }
       const hf = await harness().connect({ wrap })
-      const lanes = ['a', 'b', 'c']
+      const queues = ['a', 'b', 'c']
       const held = []
-      for (const lane of lanes) {
-        await hf.setPolicy(lane, { maxInFlight: 1 })
-        await hf.enqueueMany([1, 2].map((input) => ({ job: task, input, options: { queue: lane } })))
-        held.push(await claimOne(raw, { lanes: [lane], leaseMs: 3_600_000 }))
+      for (const queue of queues) {
+        await hf.setPolicy(queue, { maxInFlight: 1 })
+        await hf.enqueueMany([1, 2].map((input) => ({ job: task, input, options: { queue } })))
+        held.push(await claimOne(raw, { queues: [queue], leaseMs: 3_600_000 }))
       }
       const ran: string[] = []
       const handler = handle(task, (input, ctx) => {
-        ran.push(ctx.lane)
+        ran.push(ctx.queue)
         return input
       })
-      await harness().worker(hf, { handlers: [handler], lanes, poll: '1h' })
-      const isHeldBack = async (lane: string) => (await hf.policy(lane)).throttles.length > 0
+      await harness().worker(hf, { handlers: [handler], queues, poll: '1h' })
+      const isHeldBack = async (queue: string) => (await hf.policy(queue)).throttles.length > 0
       await eventually(
-        async () => (await Promise.all(lanes.map(isHeldBack))).every(Boolean),
+        async () => (await Promise.all(queues.map(isHeldBack))).every(Boolean),
         'claims that were held back',
       )
       for (const [index, job] of held.entries()) {
         await eventually(isIdle, 'the worker to wait')
         expect(await settle(raw, complete(job))).toBe('applied')
-        await eventually(() => ran.length === index + 1, `a job of ${job.lane}`)
-        await eventually(async () => (await hf.stats(job.lane)).counts.completed === 2, 'its end')
+        await eventually(() => ran.length === index + 1, `a job of ${job.queue}`)
+        await eventually(async () => (await hf.stats(job.queue)).counts.completed === 2, 'its end')
       }
-      expect(ran).toEqual(lanes)
+      expect(ran).toEqual(queues)
     })
 
     it('120 a worker waits for the next token and is not given up on', async () => {
@@ -104,7 +104,7 @@ export function policyWorkerSuite(context: SuiteContext): void {
       expect((await hf.policy('default')).throttles[0]?.count).toBeLessThan(40)
     })
 
-    it('120 of a lane under limits a worker takes no more than it has slots for', async () => {
+    it('120 of a queue under limits a worker takes no more than it has slots for', async () => {
       const asked: number[] = []
       const wrap = (backend: Backend): Backend =>
         over(backend, {
@@ -173,7 +173,7 @@ export function policyWorkerSuite(context: SuiteContext): void {
       await hf.setPolicy('mail', { maxPerKey: 2, rate: null })
       await hf.pause('mail')
       expect(await hf.policy('mail')).toMatchObject({
-        lane: 'mail',
+        queue: 'mail',
         paused: true,
         maxInFlight: 5,
         rate: null,
@@ -187,8 +187,8 @@ export function policyWorkerSuite(context: SuiteContext): void {
         throttles: [],
       })
       await hf.resume('mail')
-      expect(await hf.policies()).toMatchObject([{ lane: 'mail', paused: false, maxInFlight: 5, maxPerKey: 2 }])
-      expect((await hf.lanes()).find(({ lane }) => lane === 'mail')).toMatchObject({ paused: false })
+      expect(await hf.policies()).toMatchObject([{ queue: 'mail', paused: false, maxInFlight: 5, maxPerKey: 2 }])
+      expect((await hf.queues()).find(({ queue }) => queue === 'mail')).toMatchObject({ paused: false })
       const wrong: readonly [unknown, string][] = [
         [{ maxInFlight: 0 }, 'maxInFlight'],
         [{ maxPerKey: 1.5 }, 'maxPerKey'],
@@ -250,7 +250,7 @@ export function policyWorkerSuite(context: SuiteContext): void {
 
     it('starts at most concurrency + prefetch jobs per worker after a pause from another process', async () => {
       const [hf, raw] = [await harness().connect(), await harness().raw()]
-      const pause = () => raw.call('queue.policy', { changes: [{ lane: 'default', paused: true }] })
+      const pause = () => raw.call('queue.policy', { changes: [{ queue: 'default', paused: true }] })
       expect(await pauseUnderLoad(hf, pause)).toBeLessThanOrEqual(4 + 20)
     })
 
@@ -274,7 +274,7 @@ export function policyWorkerSuite(context: SuiteContext): void {
       await hf.enqueue(task, 100, { queue: 'other' })
       const started: number[] = []
       const handlers = [handle(task, (input) => started.push(input))]
-      await harness().worker(hf, { handlers, lanes: ['default', 'other'], concurrency: 4 })
+      await harness().worker(hf, { handlers, queues: ['default', 'other'], concurrency: 4 })
       await claimed.passed
       await hf.pause('default')
       paused.open()

@@ -1,7 +1,7 @@
-/** Limits of lanes, as the store obeys them for whoever claims and enqueues. Assertions 120 and 121. */
+/** Limits of queues, as the store obeys them for whoever claims and enqueues. Assertions 120 and 121. */
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import type { LaneUsage, PolicyChange } from '#dist/src/backends/protocol/index.js'
+import type { QueueUsage, PolicyChange } from '#dist/src/backends/protocol/index.js'
 import { codeOf, rejection } from '../support/event.ts'
 import {
   cancelled,
@@ -20,19 +20,19 @@ import {
 } from '../support/protocol.ts'
 import type { Harness, SuiteContext } from './harness.ts'
 
-const LANE = 'default'
-type Limits = Omit<PolicyChange, 'lane'>
+const QUEUE = 'default'
+type Limits = Omit<PolicyChange, 'queue'>
 
 const limit = (raw: Backend, limits: Limits) =>
-  raw.call('queue.policy', { changes: [{ lane: LANE, ...limits }], usage: [LANE] })
+  raw.call('queue.policy', { changes: [{ queue: QUEUE, ...limits }], usage: [QUEUE] })
 
-async function usageOf(raw: Backend): Promise<LaneUsage> {
-  const [usage] = (await raw.call('queue.policy', { changes: [], usage: [LANE] })).usage
-  if (usage === undefined) throw new Error('the lane was not answered')
+async function usageOf(raw: Backend): Promise<QueueUsage> {
+  const [usage] = (await raw.call('queue.policy', { changes: [], usage: [QUEUE] })).usage
+  if (usage === undefined) throw new Error('the queue was not answered')
   return usage
 }
 
-const reasonsOf = ({ throttles }: LaneUsage): readonly string[] => throttles.map(({ reason }) => reason)
+const reasonsOf = ({ throttles }: QueueUsage): readonly string[] => throttles.map(({ reason }) => reason)
 const per = (limit: number, perMs: number, burst = limit) => ({ limit, perMs, burst })
 const tenants = (keys: readonly (string | null)[]) => keys.map((concurrencyKey) => definition({ concurrencyKey }))
 
@@ -59,7 +59,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
   if (!capabilities.rateLimits) {
     it('120 a store without limits refuses them by name', async () => {
       const hf = await harness().connect()
-      expect(await codeOf(hf.setPolicy(LANE, { maxInFlight: 1 }))).toBe('UNSUPPORTED')
+      expect(await codeOf(hf.setPolicy(QUEUE, { maxInFlight: 1 }))).toBe('UNSUPPORTED')
     })
     return
   }
@@ -76,7 +76,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
         expect(throttles.map(({ reason }) => reason)).toEqual(['IN_FLIGHT_EXCEEDED'])
         expect(granted.length).toBe(round === 0 ? 4 : 2)
         const running = (
-          await raw.call('job.list', { lane: LANE, states: ['running'], type: null, limit: 9, cursor: null })
+          await raw.call('job.list', { queue: QUEUE, states: ['running'], type: null, limit: 9, cursor: null })
         ).jobs
         expect(running.length).toBe(4)
         const leases = running.slice(0, 2).map(({ id }) => id)
@@ -93,7 +93,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       const first = await grantOf(raw, { limit: 3 })
       expect(first.jobs.map(({ id }) => id)).toEqual(ids.slice(0, 1))
       expect(first.more).toBe(false)
-      expect(first.throttled).toEqual([{ lane: LANE, reason: 'IN_FLIGHT_EXCEEDED', inMs: null }])
+      expect(first.throttled).toEqual([{ queue: QUEUE, reason: 'IN_FLIGHT_EXCEEDED', inMs: null }])
       await grantOf(raw)
       expect((await stored(raw, ids[1] ?? '')).attempts).toBe(0)
       expect(await stored(raw, ids[1] ?? '')).toMatchObject({ state: 'queued' })
@@ -193,7 +193,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       let granted = (await claimAll(stores)).length
       expect(granted).toBeGreaterThanOrEqual(4)
       const grant = await grantOf(raw, { limit: 5 })
-      expect(grant.throttled?.[0]).toMatchObject({ lane: LANE, reason: 'RATE_EXCEEDED' })
+      expect(grant.throttled?.[0]).toMatchObject({ queue: QUEUE, reason: 'RATE_EXCEEDED' })
       const inMs = grant.throttled?.[0]?.inMs ?? 0
       expect(inMs).toBeGreaterThan(0)
       expect(inMs).toBeLessThanOrEqual(10_000)
@@ -226,7 +226,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       const usage = await usageOf(raw)
       expect(usage).toMatchObject({ inFlight: 5, fullKeys: ['flood', 'other'], parked: 2_499 })
       expect(reasonsOf(usage)).toEqual(['KEY_LIMIT_EXCEEDED'])
-      const [stats] = (await raw.call('queue.stats', { lanes: [LANE] })).lanes
+      const [stats] = (await raw.call('queue.stats', { queues: [QUEUE] })).queues
       expect(stats?.counts).toMatchObject({ queued: 2_499, running: 5 })
       for (let next = 2; next < 6; next += 1) {
         await settle(raw, complete(granted.shift() ?? { id: '', token: '' }))
@@ -246,7 +246,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       await raw.call('job.enqueue', { jobs: [...jobs, late, urgent] })
       const first = await claimOne(raw, { limit: 10 })
       expect(await usageOf(raw)).toMatchObject({ parked: 5 })
-      const query = { lane: LANE, states: ['queued'] as const, type: null, limit: 10, cursor: null }
+      const query = { queue: QUEUE, states: ['queued'] as const, type: null, limit: 10, cursor: null }
       expect((await raw.call('job.list', query)).jobs.map(({ id }) => id)).toEqual(
         [...jobs.slice(1), late].map(({ id }) => id).reverse(),
       )
@@ -297,7 +297,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       await raw.call('job.enqueue', { jobs: tenants(Array.from({ length: 60 }, (_, n) => `k${n % 4}`)) })
       for (let round = 0; round < 4; round += 1) {
         await claimAll(stores)
-        const list = { lane: LANE, states: ['running'] as const, type: null, limit: 50, cursor: null }
+        const list = { queue: QUEUE, states: ['running'] as const, type: null, limit: 50, cursor: null }
         const running = (await raw.call('job.list', list)).jobs
         const keys = running.map(({ concurrencyKey }) => concurrencyKey)
         for (const key of new Set(keys)) expect(keys.filter((each) => each === key).length).toBeLessThanOrEqual(2)
@@ -321,7 +321,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
     it('121 beyond the enqueue rate nothing is stored, the caller is told when to come again, and it is on record', async () => {
       const raw = await harness().raw()
       const hf = await harness().connect()
-      await hf.setPolicy(LANE, { enqueueRate: { limit: 3, per: '60s' } })
+      await hf.setPolicy(QUEUE, { enqueueRate: { limit: 3, per: '60s' } })
       const kept = [await hf.enqueue('task', 1, { idempotencyKey: 'a' }), await hf.enqueue('task', 2)]
       // What was there before is not counted.
       expect((await hf.enqueue('task', 1, { idempotencyKey: 'a' })).deduplicated).toBe(true)
@@ -332,15 +332,15 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       expect(retryAfterMs).toBeGreaterThan(0)
       expect(retryAfterMs).toBeLessThanOrEqual(20_000)
       expect((await hf.enqueue('task', 1, { idempotencyKey: 'a' })).deduplicated).toBe(true)
-      expect((await hf.stats(LANE)).total).toBe(kept.length)
-      const report = await hf.policy(LANE)
+      expect((await hf.stats(QUEUE)).total).toBe(kept.length)
+      const report = await hf.policy(QUEUE)
       expect(report).toMatchObject({ enqueueRate: { limit: 3, perMs: 60_000 }, enqueueTokens: 0 })
       expect(report.throttles).toMatchObject([{ reason: 'ENQUEUE_RATE_EXCEEDED', count: 1 }])
       await harness().advance(20_000)
       await hf.enqueue('task', 4)
-      await hf.setPolicy(LANE, { enqueueRate: null })
+      await hf.setPolicy(QUEUE, { enqueueRate: null })
       for (let n = 0; n < 5; n += 1) await hf.enqueue('task', n)
-      expect((await raw.call('queue.stats', { lanes: [LANE] })).lanes[0]?.counts.queued).toBe(9)
+      expect((await raw.call('queue.stats', { queues: [QUEUE] })).queues[0]?.counts.queued).toBe(9)
     })
 
     it('121 of a batch as much is stored as the rate permits, and the error names what', async () => {
@@ -358,7 +358,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
     it('121 the rate of enqueues holds however many enqueue at once', async () => {
       const clients = await Promise.all(Array.from({ length: 4 }, () => harness().connect()))
       const [hf] = clients as [Awaited<ReturnType<Harness['connect']>>]
-      await hf.setPolicy(LANE, { enqueueRate: { limit: 10, per: '1d' } })
+      await hf.setPolicy(QUEUE, { enqueueRate: { limit: 10, per: '1d' } })
       const codes = await Promise.all(
         clients.flatMap((client) =>
           Array.from({ length: 8 }, (_, n) =>
@@ -371,7 +371,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       )
       expect(codes.filter((code) => code === 'stored').length).toBe(10)
       expect(codes.filter((code) => code === 'ENQUEUE_RATE_EXCEEDED').length).toBe(22)
-      expect((await hf.stats(LANE)).total).toBe(10)
+      expect((await hf.stats(QUEUE)).total).toBe(10)
     })
   })
 }

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll } from 'vitest'
 import { REDIS_CAPABILITIES, RedisBackend } from '#dist/src/backends/redis/backend.js'
-import { LaneKeys } from '#dist/src/backends/redis/key.js'
+import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import { parseRedisUrl } from '#dist/src/backends/redis/url.js'
 import { ServerClock } from '../support/clock/server-clock.ts'
 import { RedisCluster, slotOf } from '../support/redis-cluster.ts'
@@ -37,8 +37,8 @@ describeBackend({
       },
       advance: async (ms) => clock.advance(ms),
       damageState: async (jobId, state) => {
-        const [lane = '', id = ''] = jobId.split('/')
-        const key = new LaneKeys(namespace, lane).key('defs')
+        const [queue = '', id = ''] = jobId.split('/')
+        const key = new QueueKeys(namespace, queue).key('defs')
         const master = await cluster.masterOf(slotOf(key))
         await master.command('HSET', key, id, state)
       },

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll } from 'vitest'
 import { REDIS_CAPABILITIES, RedisBackend } from '#dist/src/backends/redis/backend.js'
-import { LaneKeys } from '#dist/src/backends/redis/key.js'
+import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import { parseRedisUrl } from '#dist/src/backends/redis/url.js'
 import { ServerClock } from '../support/clock/server-clock.ts'
 import { RedisServer } from '../support/redis-server.ts'
@@ -33,8 +33,8 @@ describeBackend({
       reopen: () => server.restart(),
       advance: async (ms) => clock.advance(ms),
       damageState: async (jobId, state) => {
-        const [lane = '', id = ''] = jobId.split('/')
-        await server.command('HSET', new LaneKeys(namespace, lane).key('defs'), id, state)
+        const [queue = '', id = ''] = jobId.split('/')
+        await server.command('HSET', new QueueKeys(namespace, queue).key('defs'), id, state)
       },
       remove: async () => {},
     }

@@ -71,7 +71,7 @@ export function removeSuite({ harness }: SuiteContext): void {
       expect(await Promise.all(waiting)).toEqual(['RESULT_NOT_KEPT', 'RESULT_NOT_KEPT'])
     })
 
-    it('127 what waits for its key in a limited lane goes too, and holds up nobody', async () => {
+    it('127 what waits for its key in a limited queue goes too, and holds up nobody', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       await hf.setPolicy('default', { maxPerKey: 1 })
@@ -90,15 +90,15 @@ export function removeSuite({ harness }: SuiteContext): void {
       expect((await claim(raw, { limit: 3 })).map(({ id }) => id)).toEqual([last.id])
     })
 
-    it('127 a purge takes the old ones of its states and its lane, a few at a time', async () => {
+    it('127 a purge takes the old ones of its states and its queue, a few at a time', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
-      const jobs = (lane: string, delayMs = 0) => Array.from({ length: 5 }, () => definition({ lane, delayMs }))
+      const jobs = (queue: string, delayMs = 0) => Array.from({ length: 5 }, () => definition({ queue, delayMs }))
       const fill = async () => {
-        for (const lane of ['a', 'b']) {
-          await raw.call('job.enqueue', { jobs: [...jobs(lane), ...jobs(lane, 100 * HOUR)] })
+        for (const queue of ['a', 'b']) {
+          await raw.call('job.enqueue', { jobs: [...jobs(queue), ...jobs(queue, 100 * HOUR)] })
           for (let index = 0; index < 2; index += 1)
-            await settle(raw, complete(await claimOne(raw, { lanes: [lane], leaseMs: HOUR })))
+            await settle(raw, complete(await claimOne(raw, { queues: [queue], leaseMs: HOUR })))
         }
       }
       await fill()
@@ -106,7 +106,7 @@ export function removeSuite({ harness }: SuiteContext): void {
       await fill()
       const counts = async () => (await hf.stats('a')).counts
       expect(await counts()).toMatchObject({ queued: 6, scheduled: 10, completed: 4 })
-      const step = { lane: 'a', states: ['scheduled', 'completed'] as const, olderThanMs: HOUR, limit: 2 }
+      const step = { queue: 'a', states: ['scheduled', 'completed'] as const, olderThanMs: HOUR, limit: 2 }
       let cursor: string | null = null
       const removed: number[] = []
       do {

@@ -15,7 +15,7 @@ export function restartSuite(context: SuiteContext): void {
       const hf = await harness().connect()
       const waiting = await hf.enqueue(task, 1, { idempotencyKey: 'waiting' })
       const done = await hf.enqueue(task, 2, { idempotencyKey: 'done', queue: 'run' })
-      await hf.runUntilEmpty({ handlers: [handle(task, () => 'kept')], lanes: ['run'] })
+      await hf.runUntilEmpty({ handlers: [handle(task, () => 'kept')], queues: ['run'] })
       await harness().restart()
       const again = await harness().connect()
       expect(await again.enqueue(task, 1, { idempotencyKey: 'waiting' })).toMatchObject({
@@ -48,10 +48,10 @@ export function restartSuite(context: SuiteContext): void {
       await hf.runUntilEmpty({ handlers: [failing] })
       const queued = await hf.enqueue(task, { at: new Date(5), bytes: new Uint8Array([1, 2]) }, { priority: 3 })
       const scheduled = await hf.enqueue(task, 3, { delay: '1h', metadata: { a: [1] }, traceId: 'trace-1' })
-      const running = await put(raw, { lane: 'held' })
-      const lease = await claimOne(raw, { lanes: ['held'], leaseMs: 3_600_000 })
+      const running = await put(raw, { queue: 'held' })
+      const lease = await claimOne(raw, { queues: ['held'], leaseMs: 3_600_000 })
       const dead = await hf.enqueue(task, 4, { queue: 'dead', maxAttempts: 1 })
-      await hf.runUntilEmpty({ handlers: [failing], lanes: ['dead'] })
+      await hf.runUntilEmpty({ handlers: [failing], queues: ['dead'] })
       await hf.pause('default')
       const ids = [retrying.id, queued.id, scheduled.id, running.id, dead.id]
       const before = await Promise.all(ids.map((id) => picture(raw, id)))
@@ -96,7 +96,7 @@ export function restartSuite(context: SuiteContext): void {
       const regrant = jobs.find(({ id }) => id === first.id)
       expect(Number(regrant?.token.split(':')[0])).toBeGreaterThan(Number(lease.token.split(':')[0]))
       expect(
-        (await again.call('job.list', { lane: null, states: null, type: null, limit: 10, cursor: null })).jobs.map(
+        (await again.call('job.list', { queue: null, states: null, type: null, limit: 10, cursor: null })).jobs.map(
           ({ id }) => id,
         ),
       ).toEqual([third.id, second.id, first.id])

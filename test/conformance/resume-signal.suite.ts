@@ -9,7 +9,7 @@ const order = defineJob<number>('order')
 /** Runs the ready jobs. Each waits for as many 'paid' signals as its input says, and can fail after some of them. */
 const run = (hf: Holdfast, failAfter: number | null = null) =>
   hf.runUntilEmpty({
-    lanes: ['default', 'other'],
+    queues: ['default', 'other'],
     handlers: [
       handle(order, async (count, ctx) => {
         await ctx.step('start', () => 1)

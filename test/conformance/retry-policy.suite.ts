@@ -18,7 +18,7 @@ export function retryPolicySuite({ harness, capabilities }: SuiteContext): void 
       const worker = { retry: retry.fixed(14, '4s') }
       const run = async (handler: ReturnType<typeof failing>, queue: string, options: object, more: object) => {
         const { id } = await hf.enqueue('task', null, { queue, ...options })
-        await hf.runUntilEmpty({ handlers: [handler], lanes: [queue], ...more })
+        await hf.runUntilEmpty({ handlers: [handler], queues: [queue], ...more })
         const job = await hf.get(id)
         const [attempt] = await hf.attempts(id)
         return [job?.maxAttempts, (job?.runAt ?? 0) - (attempt?.finishedAt ?? 0)]
@@ -118,15 +118,15 @@ export function retryPolicySuite({ harness, capabilities }: SuiteContext): void 
       const hf = await harness().connect()
       const told: unknown[] = []
       const handler = failing({
-        retry: async (failure, { jobId, type, lane, attempt, metadata }) => {
-          told.push({ code: failure.code, jobId, type, lane, attempt, metadata })
+        retry: async (failure, { jobId, type, queue, attempt, metadata }) => {
+          told.push({ code: failure.code, jobId, type, queue, attempt, metadata })
           return retry.fixed(9, '3s')
         },
       })
       const { id } = await hf.enqueue('task', null, { metadata: { tenant: 'a' } })
       await hf.runUntilEmpty({ handlers: [handler], retry: retry.none() })
       expect(told).toEqual([
-        { code: 'HANDLER_ERROR', jobId: id, type: 'task', lane: 'default', attempt: 1, metadata: { tenant: 'a' } },
+        { code: 'HANDLER_ERROR', jobId: id, type: 'task', queue: 'default', attempt: 1, metadata: { tenant: 'a' } },
       ])
       const job = await hf.get(id)
       expect(job).toMatchObject({ state: 'retry_wait', maxAttempts: 9 })

@@ -233,7 +233,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
         expect([overlap, (await counts()).queued]).toEqual([overlap, overlap === 'allow' ? 2 : 1])
         const seen: Seen[] = []
         const handlers = [handle(report, (_, ctx) => String(seen.push(seenBy(ctx))))]
-        await hf.runUntilEmpty({ handlers, lanes: [overlap] })
+        await hf.runUntilEmpty({ handlers, queues: [overlap] })
         expect([overlap, ticksOf(seen, start)]).toEqual([overlap, overlap === 'skip' ? [1] : [1, 2]])
         expect((await hf.schedules())[0]).toMatchObject({ id: overlap, skipped: overlap === 'skip' ? 1 : 0, missed: 0 })
         await hf.unschedule(overlap)
@@ -344,7 +344,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
           if (seen.length <= 2) await ctx.enqueue(report, input, { after: ctx.jobId, queue: 'chained' })
           return 'done'
         })
-        await hf.runUntilEmpty({ handlers: [handler], lanes: ['default', 'chained'] })
+        await hf.runUntilEmpty({ handlers: [handler], queues: ['default', 'chained'] })
         expect(seen).toEqual([1, 'chained', 'chained', 2, 3])
       })
     }
@@ -426,7 +426,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
         )
         await harness().advance(HOUR)
         expect((await hf.maintain()).fired).toBe(1)
-        expect((await hf.list({ lane: 'reports' })).jobs).toMatchObject([
+        expect((await hf.list({ queue: 'reports' })).jobs).toMatchObject([
           { scheduleId: 'a', partition: expect.any(Number) },
         ])
       })

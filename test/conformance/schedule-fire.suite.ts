@@ -1,4 +1,4 @@
-/** The jobs that schedules enqueue, by the protocol itself: one a tick, whoever fires it, in whatever lanes. Assertion 83. */
+/** The jobs that schedules enqueue, by the protocol itself: one a tick, whoever fires it, in whatever queues. Assertion 83. */
 import { expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import { announce, beatOf } from '../support/protocol.ts'
@@ -6,12 +6,12 @@ import { addDue, changeSchedules, fireAll, jobOf } from '../support/ticks.ts'
 import type { SuiteContext } from './harness.ts'
 
 const SECOND = 1_000
-const LIST_ALL = { lane: null, states: null, type: null, limit: 100, cursor: null }
+const LIST_ALL = { queue: null, states: null, type: null, limit: 100, cursor: null }
 const recordOf = (revision: string) => ({ revision, lookAt: null, body: '' })
 
 const countOf = async (raw: Backend): Promise<number> => {
-  const { lanes } = await raw.call('queue.stats', { lanes: null })
-  return lanes.reduce((sum, { counts }) => sum + (counts.queued ?? 0), 0)
+  const { queues } = await raw.call('queue.stats', { queues: null })
+  return queues.reduce((sum, { counts }) => sum + (counts.queued ?? 0), 0)
 }
 
 export function scheduleFireSuite({ capabilities, harness }: SuiteContext): void {
@@ -28,15 +28,15 @@ export function scheduleFireSuite({ capabilities, harness }: SuiteContext): void
     expect((await announce(raw, [beatOf('w')])) as object).toEqual({ noted: 1 })
   })
 
-  it('83 a tick has jobs in several lanes, in a topic too, and those that are there stand by id or key', async () => {
+  it('83 a tick has jobs in several queues, in a topic too, and those that are there stand by id or key', async () => {
     const raw = await harness().raw()
     if (capabilities.partitions)
       await raw.call('topic.look', { changes: [{ topic: 'orders', partitions: 1, kind: 'register' }], lines: null })
-    const placed = capabilities.partitions ? [jobOf('s', 1, { lane: 'orders', keyHash: 0 })] : []
+    const placed = capabilities.partitions ? [jobOf('s', 1, { queue: 'orders', keyHash: 0 })] : []
     const known = jobOf('s', 2, { idempotencyKey: 'k' })
     await raw.call('job.enqueue', { jobs: [known] })
     const same = jobOf('s', 3, { idempotencyKey: 'k' })
-    const jobs = [known, jobOf('s', 4, { lane: 'mail' }), jobOf('s', 5, { delayMs: 60 * SECOND }), ...placed]
+    const jobs = [known, jobOf('s', 4, { queue: 'mail' }), jobOf('s', 5, { delayMs: 60 * SECOND }), ...placed]
     const tick = { id: 'a', from: null, to: recordOf('r1'), jobs: [...jobs, same] }
     expect(await changeSchedules(raw, tick)).toEqual(['applied'])
     expect(await changeSchedules(raw, tick)).toEqual(['applied'])
@@ -63,14 +63,14 @@ export function scheduleFireSuite({ capabilities, harness }: SuiteContext): void
     expect(states).toEqual(['queued', null, 'queued'])
   })
 
-  it('83 a tick with jobs for two lanes, of which one takes none now, has both later, and others of the call are not held up', async () => {
+  it('83 a tick with jobs for two queues, of which one takes none now, has both later, and others of the call are not held up', async () => {
     const raw = await harness().raw()
     const enqueueRate = { limit: 1, perMs: 60 * SECOND, burst: 1 }
-    await raw.call('queue.policy', { changes: [{ lane: 'mail', enqueueRate }] })
-    const jobs = [jobOf('b', 1), jobOf('b', 2, { lane: 'mail' })]
+    await raw.call('queue.policy', { changes: [{ queue: 'mail', enqueueRate }] })
+    const jobs = [jobOf('b', 1), jobOf('b', 2, { queue: 'mail' })]
     const tick = { id: 'b', from: null, to: recordOf('r1'), jobs }
     const statesOf = async () => (await raw.call('job.states', { ids: jobs.map(({ id }) => id) })).states
-    const first = { id: 'a', from: null, to: recordOf('r1'), jobs: [jobOf('a', 1, { lane: 'mail' })] }
+    const first = { id: 'a', from: null, to: recordOf('r1'), jobs: [jobOf('a', 1, { queue: 'mail' })] }
     const [outcome, refused] = await changeSchedules(raw, first, tick)
     expect([outcome, await countOf(raw)]).toEqual(['applied', refused === 'refused' ? 1 : 2])
     await harness().advance(60 * SECOND)

@@ -34,8 +34,8 @@ const idsOf = ({ schedules }: { readonly schedules: readonly StoredSchedule[] })
   schedules.map(({ id }) => id)
 
 const jobsIn = async (raw: Backend): Promise<number> => {
-  const { lanes } = await raw.call('queue.stats', { lanes: null })
-  return lanes.reduce((sum, { counts }) => sum + Object.values(counts).reduce((all, count) => all + count, 0), 0)
+  const { queues } = await raw.call('queue.stats', { queues: null })
+  return queues.reduce((sum, { counts }) => sum + Object.values(counts).reduce((all, count) => all + count, 0), 0)
 }
 
 export function scheduleSuite({ capabilities, harness }: SuiteContext): void {
@@ -86,7 +86,7 @@ export function scheduleSuite({ capabilities, harness }: SuiteContext): void {
       const raw = await harness().raw()
       const to = recordOf('r1', null)
       await change(raw, { id: 'taken', from: null, to })
-      const jobs = ['a', 'b', 'c'].map((lane) => definition({ lane }))
+      const jobs = ['a', 'b', 'c'].map((queue) => definition({ queue }))
       const outcomes = await change(
         raw,
         { id: 'x', from: null, to, jobs: jobs.slice(0, 1) },
@@ -101,7 +101,7 @@ export function scheduleSuite({ capabilities, harness }: SuiteContext): void {
 
     it('89 a change that is sent again is applied, and its jobs are enqueued once, also those that have ended', async () => {
       const raw = await harness().raw()
-      const jobs = [definition(), definition({ lane: 'other' })]
+      const jobs = [definition(), definition({ queue: 'other' })]
       const first = { id: 'a', from: null, to: recordOf('r1', harness().now()), jobs }
       expect(await change(raw, first)).toEqual(['applied'])
       const job = await claimOne(raw)
@@ -114,7 +114,7 @@ export function scheduleSuite({ capabilities, harness }: SuiteContext): void {
       expect((await stored(raw, job.id)).state).toBe('completed')
     })
 
-    it('89 a lane that takes no job for now has the schedule wait, and no job is lost or made twice', async () => {
+    it('89 a queue that takes no job for now has the schedule wait, and no job is lost or made twice', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       await hf.setPolicy('default', { enqueueRate: { limit: 1, per: '1m' } })

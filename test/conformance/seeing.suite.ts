@@ -1,11 +1,11 @@
 /**
- * What those who look on are told: who paused a lane and why, what has ended and how long it took, how long jobs waited. Assertion 128.
+ * What those who look on are told: who paused a queue and why, what has ended and how long it took, how long jobs waited. Assertion 128.
  * A runner names in `sees` what its store keeps so far.
  */
-import { defineJob, handle, type LanePolicy, retry } from 'holdfast'
+import { defineJob, handle, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import type { PolicyChange, SeriesBucket, SeriesPoint } from '#dist/src/backends/protocol/index.js'
+import type { PolicyChange, QueuePolicy, SeriesBucket, SeriesPoint } from '#dist/src/backends/protocol/index.js'
 import { SERIES_BUCKETS } from '#dist/src/backends/protocol/index.js'
 import { addNumbers, outcomeIn, quantileIn, SERIES_OUTCOMES } from '#dist/src/core/series.js'
 import { valueIn } from '../observe/exposition.ts'
@@ -14,13 +14,13 @@ import { beatOf, claimOne, definition, put, release, settle } from '../support/p
 import type { SeeingPart, SuiteContext } from './harness.ts'
 
 const task = defineJob<unknown>('task')
-const LANE = 'default'
+const QUEUE = 'default'
 const DELAY_MS = 400
 const [MINUTES, TENS] = SERIES_BUCKETS
 
-async function policyOf(raw: Backend, ...changes: readonly Omit<PolicyChange, 'lane'>[]): Promise<LanePolicy | null> {
-  const { policies } = await raw.call('queue.policy', { changes: changes.map((change) => ({ lane: LANE, ...change })) })
-  return policies.find(({ lane }) => lane === LANE) ?? null
+async function policyOf(raw: Backend, ...changes: readonly Omit<PolicyChange, 'queue'>[]): Promise<QueuePolicy | null> {
+  const { policies } = await raw.call('queue.policy', { changes: changes.map((change) => ({ queue: QUEUE, ...change })) })
+  return policies.find(({ queue }) => queue === QUEUE) ?? null
 }
 
 function pauses({ harness }: SuiteContext): void {
@@ -28,21 +28,21 @@ function pauses({ harness }: SuiteContext): void {
     const [hf, raw] = [await harness().connect(), await harness().raw()]
     const { id } = await hf.enqueue(task, null)
     const from = harness().now()
-    await hf.pause(LANE, { by: 'änna', reason: 'provider "down": 50 % \\ {1}' })
+    await hf.pause(QUEUE, { by: 'änna', reason: 'provider "down": 50 % \\ {1}' })
     const pause = (await policyOf(raw))?.pause
     expect(pause).toEqual({ by: 'änna', reason: 'provider "down": 50 % \\ {1}', since: expect.any(Number) })
     expect(Math.abs((pause?.since ?? 0) - from)).toBeLessThan(5_000)
-    expect(await hf.policies()).toEqual([expect.objectContaining({ lane: LANE, paused: true, pause })])
-    if (hf.capabilities.rateLimits) expect(await hf.policy(LANE)).toMatchObject({ paused: true, pause })
+    expect(await hf.policies()).toEqual([expect.objectContaining({ queue: QUEUE, paused: true, pause })])
+    if (hf.capabilities.rateLimits) expect(await hf.policy(QUEUE)).toMatchObject({ paused: true, pause })
     await harness().advance(3 * 3_600_000)
     const explained = await hf.explain(id)
     expect(explained?.blockers[0]).toMatchObject({ kind: 'paused', ...pause })
     expect(explained?.summary).toContain('paused for 3 h by änna: provider "down": 50 % \\ {1}')
-    await hf.resume(LANE)
+    await hf.resume(QUEUE)
     expect(await hf.policies()).toEqual([])
   })
 
-  it('128 a lane that is paused again has the new words, and the old time', async () => {
+  it('128 a queue that is paused again has the new words, and the old time', async () => {
     const raw = await harness().raw()
     const first = await policyOf(raw, { paused: true, pause: { by: 'anna', reason: 'one' } })
     await harness().advance(60_000)
@@ -66,7 +66,7 @@ function pauses({ harness }: SuiteContext): void {
   })
 }
 
-const point = (lane: string, type: string, ...numbers: readonly number[]): SeriesPoint => ({ lane, type, numbers })
+const point = (queue: string, type: string, ...numbers: readonly number[]): SeriesPoint => ({ queue, type, numbers })
 
 const beat = (raw: Backend, series: readonly SeriesPoint[], workers: readonly string[] = ['w']) =>
   raw.call('worker.beat', { workers: workers.map((id) => beatOf(id)), gone: [], forgetAfterMs: 300_000, series })
@@ -79,7 +79,7 @@ const toldOf = (buckets: readonly SeriesBucket[]): readonly (readonly SeriesPoin
         ...each,
         numbers: each.numbers.slice(0, each.numbers.findLastIndex((number) => number !== 0) + 1),
       }))
-      .sort((a, b) => (`${a.lane} ${a.type}` < `${b.lane} ${b.type}` ? -1 : 1)),
+      .sort((a, b) => (`${a.queue} ${a.type}` < `${b.queue} ${b.type}` ? -1 : 1)),
   )
 
 function series({ harness }: SuiteContext): void {
@@ -88,7 +88,7 @@ function series({ harness }: SuiteContext): void {
   /** To the first second of a bucket of either kind. */
   const toStart = () => harness().advance(TENS.everyMs - (harness().now() % TENS.everyMs) + 1_000)
 
-  it('128 what workers count is added up by lane, type and time', async () => {
+  it('128 what workers count is added up by queue, type and time', async () => {
     const [raw, other] = [await harness().raw(), await harness().raw()]
     expect((await read(raw)).buckets).toEqual([])
     await toStart()
@@ -211,18 +211,18 @@ export function seeingSuite(context: SuiteContext): void {
       await hf.enqueue(task, null, { queue: 'later', delay: '1h' })
       await harness().advance(DELAY_MS + 50)
 
-      const { lanes } = await raw.call('queue.stats', { lanes: null })
+      const { queues } = await raw.call('queue.stats', { queues: null })
       expect(
-        lanes.map(({ lane, due, oldestReadyMs }) => [lane, due, oldestReadyMs !== null && oldestReadyMs > 0]),
+        queues.map(({ queue, due, oldestReadyMs }) => [queue, due, oldestReadyMs !== null && oldestReadyMs > 0]),
       ).toEqual([
-        [LANE, { scheduled: 2, retry_wait: 0 }, true],
+        [QUEUE, { scheduled: 2, retry_wait: 0 }, true],
         ['later', undefined, false],
         ['retries', { scheduled: 0, retry_wait: 1 }, true],
       ])
       expect(await hf.stats()).toMatchObject({ ready: 3, counts: { queued: 0, scheduled: 5, retry_wait: 1 } })
       const text = await hf.metrics()
-      const jobs = (lane: string, state: string) => valueIn(text, 'holdfast_lane_jobs', { lane, state })
-      expect([jobs(LANE, 'queued'), jobs(LANE, 'scheduled'), jobs('retries', 'queued')]).toEqual([2, 2, 1])
+      const jobs = (queue: string, state: string) => valueIn(text, 'holdfast_lane_jobs', { queue, state })
+      expect([jobs(QUEUE, 'queued'), jobs(QUEUE, 'scheduled'), jobs('retries', 'queued')]).toEqual([2, 2, 1])
       const overview = await hf.dashboard()(new Request('http://localhost/api/overview'))
       expect(await overview.json()).toMatchObject({ ready: 3 })
     })
@@ -242,19 +242,19 @@ export function seeingSuite(context: SuiteContext): void {
       const raw = await harness().raw()
       await raw.call('job.enqueue', { jobs: Array.from({ length: 5 }, () => definition()) })
       const queued = async (atMost: number) =>
-        (await raw.call('queue.stats', { lanes: [LANE], atMost })).lanes[0]?.counts.queued ?? 0
+        (await raw.call('queue.stats', { queues: [QUEUE], atMost })).queues[0]?.counts.queued ?? 0
       expect(await queued(5)).toBe(5)
       expect(await queued(2)).toBeGreaterThanOrEqual(3)
       expect(await queued(2)).toBeLessThanOrEqual(5)
     })
 
-    it('128 who pauses a lane with words that are none is told so, and nothing is paused', async () => {
+    it('128 who pauses a queue with words that are none is told so, and nothing is paused', async () => {
       const hf = await harness().connect()
       for (const options of [{ reason: '' }, { reason: 'a\nb' }, { by: 'x'.repeat(129) }, { why: 'x' }])
-        expect(await codeOf(hf.pause(LANE, options))).toBe('INVALID_ARGUMENT')
+        expect(await codeOf(hf.pause(QUEUE, options))).toBe('INVALID_ARGUMENT')
       expect(await hf.policies()).toEqual([])
-      await Promise.all([LANE, 'other'].map(hf.pause as (lane: string) => Promise<void>))
-      expect((await hf.policies()).map(({ lane }) => lane).sort()).toEqual([LANE, 'other'])
+      await Promise.all([QUEUE, 'other'].map(hf.pause as (queue: string) => Promise<void>))
+      expect((await hf.policies()).map(({ queue }) => queue).sort()).toEqual([QUEUE, 'other'])
     })
   })
 }

@@ -153,7 +153,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
         }),
       )
       const ids = (await job.result()) as string[]
-      const { jobs } = await hf.list({ lane: 'children' })
+      const { jobs } = await hf.list({ queue: 'children' })
       expect(jobs.map(({ id }) => id).sort()).toEqual([...ids].sort())
       expect(ids).toHaveLength(2)
     })
@@ -443,7 +443,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       await runAll(hf, handler)
       const replay = await hf.replay(source.id, { fromStep: 'b', queue: 'other' })
       expect((await hf.steps(replay.id)).map(({ name }) => name)).toEqual(['a'])
-      await hf.runUntilEmpty({ ...running(handler), lanes: ['other'] })
+      await hf.runUntilEmpty({ ...running(handler), queues: ['other'] })
       expect(await replay.result()).toEqual(await source.result())
       expect(calls.names).toEqual(['a', 'b', 'c', 'b', 'c'])
       const refused = { code: 'INVALID_ARGUMENT', message: expect.stringContaining('it has a, b, c') }

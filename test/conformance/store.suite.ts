@@ -75,7 +75,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       expect(await b.explain(inA.id)).toBeNull()
       expect(await codeOf(b.cancel(inA.id, { force: true }))).toBe('JOB_NOT_FOUND')
       await a.pause('default')
-      expect((await b.lanes()).map(({ lane, paused }) => [lane, paused])).toEqual([['default', false]])
+      expect((await b.queues()).map(({ queue, paused }) => [queue, paused])).toEqual([['default', false]])
       expect(await claim(rawA, { limit: 10 })).toEqual([])
       const lease = await claimOne(rawB, { leaseMs: 60_000 })
       expect(lease.id).toBe(inB.id)
@@ -101,15 +101,15 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       const handler = handle(task, (input) => {
         if (input === 'fail') throw new Error('as told')
       })
-      await hf.runUntilEmpty({ handlers: [handler], lanes: ['run'] })
+      await hf.runUntilEmpty({ handlers: [handler], queues: ['run'] })
       const gone = await hf.enqueue(task, 'gone')
       await hf.cancel(gone.id)
       const queued = await hf.enqueue(task, 'queued')
       const scheduled = await hf.enqueue(task, 'later', { delay: '100d' })
-      const running = await put(raw, { lane: 'held' })
-      await claimOne(raw, { lanes: ['held'], leaseMs: 1_000 * HOUR })
-      const retrying = await put(raw, { lane: 'again' })
-      await settle(raw, retryIn(await claimOne(raw, { lanes: ['again'] }), 1_000 * HOUR))
+      const running = await put(raw, { queue: 'held' })
+      await claimOne(raw, { queues: ['held'], leaseMs: 1_000 * HOUR })
+      const retrying = await put(raw, { queue: 'again' })
+      await settle(raw, retryIn(await claimOne(raw, { queues: ['again'] }), 1_000 * HOUR))
       const alive = [queued.id, scheduled.id, running.id, retrying.id, failed.id]
       const here = async (id: string) => (await hf.get(id)) !== null
 
@@ -167,10 +167,10 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       expect((await none.enqueue(task, 'x', { idempotencyKey: 'brief' })).deduplicated).toBe(false)
     })
 
-    it('127 each lane may keep its ended jobs for a time of its own, dead letters by their deadline included', async () => {
+    it('127 each queue may keep its ended jobs for a time of its own, dead letters by their deadline included', async () => {
       const retention = {
         completed: '2h',
-        lanes: { brief: { completed: '1h', cancelled: '1h', dead: '1h' }, none: { completed: 0 } },
+        queues: { brief: { completed: '1h', cancelled: '1h', dead: '1h' }, none: { completed: 0 } },
       } as const
       const hf = await harness().connect({ retention })
       const raw = await harness().raw()
@@ -189,12 +189,12 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       const handler = handle(task, (input) => {
         if (String(input).includes('dead')) throw new Error('as told')
       })
-      await hf.runUntilEmpty({ handlers: [handler], lanes: ['default', 'brief', 'none'] })
+      await hf.runUntilEmpty({ handlers: [handler], queues: ['default', 'brief', 'none'] })
       const cancelled = await hf.enqueue(task, 'cancelled', { queue: 'brief' })
       await hf.cancel(cancelled.id)
       ids.set('brief cancelled', cancelled.id)
-      const crashed = await put(raw, { lane: 'brief', maxAttempts: 1 })
-      await claimOne(raw, { lanes: ['brief'], leaseMs: 1_000 })
+      const crashed = await put(raw, { queue: 'brief', maxAttempts: 1 })
+      await claimOne(raw, { queues: ['brief'], leaseMs: 1_000 })
       await harness().advance(1_001)
       await hf.maintain()
       ids.set('brief crashed', crashed.id)
@@ -212,33 +212,33 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       expect(await here()).toEqual(['dead', 'idle late', 'late'])
     })
 
-    it('127 a lane keeps so many of its ended jobs at most, the latest, and everything else', async () => {
+    it('127 a queue keeps so many of its ended jobs at most, the latest, and everything else', async () => {
       const retention = {
         completed: { count: 2 },
         cancelled: { count: 1 },
-        lanes: { many: { completed: { count: 3 }, dead: { count: 1 } }, all: { completed: 'forever' } },
+        queues: { many: { completed: { count: 3 }, dead: { count: 1 } }, all: { completed: 'forever' } },
       } as const
       const hf = await harness().connect({ retention })
       const handler = handle(task, (input) => {
         if (input === 'fail') throw new Error('as told')
         return input
       })
-      const lanes = ['default', 'many', 'all']
+      const queues = ['default', 'many', 'all']
       const ids: Record<string, string[]> = {}
-      for (const queue of lanes) {
+      for (const queue of queues) {
         const inputs = ['1', 'fail', '2', '3', 'fail', '4', '5']
         const requests = inputs.map((input) => ({ job: task, input, options: { queue, maxAttempts: 1 } }))
         ids[queue] = (await hf.enqueueMany(requests)).map(({ id }) => id)
       }
       const keyed = await hf.enqueue(task, '0', { idempotencyKey: 'first', priority: 5 })
-      await hf.runUntilEmpty({ handlers: [handler], lanes })
+      await hf.runUntilEmpty({ handlers: [handler], queues })
       const waiting: string[] = []
       for (let n = 0; n < 3; n += 1) waiting.push((await hf.enqueue(task, n)).id)
       for (const id of waiting.slice(0, 2)) await hf.cancel(id)
       expect((await hf.maintain()).pruned).toBe(3 + 1 + 2 + 1 + 1)
-      const left = async (lane: string) => {
-        const { jobs } = await hf.list({ lane, limit: 100 })
-        return jobs.map(({ id, state }) => `${state} ${ids[lane]?.indexOf(id)}`).sort()
+      const left = async (queue: string) => {
+        const { jobs } = await hf.list({ queue, limit: 100 })
+        return jobs.map(({ id, state }) => `${state} ${ids[queue]?.indexOf(id)}`).sort()
       }
       // What came first goes first: of seven, the last two that completed are numbers 5 and 6; the keyed one came after them.
       expect(await left('many')).toEqual(['completed 3', 'completed 5', 'completed 6', 'dlq 4'])
@@ -269,7 +269,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       const all = { completed: 5, cancelled: null, dlq: 0 }
       const pruned: number[] = []
       for (;;) {
-        const request = { limit: 20, keepDeadMs: null, keepCounts: { all, lanes: {} } }
+        const request = { limit: 20, keepDeadMs: null, keepCounts: { all, queues: {} } }
         const reply = await raw.call('store.maintain', request)
         pruned.push(reply.pruned)
         if (!reply.more) break

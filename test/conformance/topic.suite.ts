@@ -37,7 +37,7 @@ const keyIn = (partition: number, nth = 0, count = PARTITIONS): string =>
 const [a, b] = [keyIn(0), keyIn(1)]
 
 /** A claim that takes part in the topic, as a worker makes it. */
-const everywhere: Partial<Claim> = { lanes: ['orders'], partitions: { orders: [0, 1, 2, 3] }, limit: 10 }
+const everywhere: Partial<Claim> = { queues: ['orders'], partitions: { orders: [0, 1, 2, 3] }, limit: 10 }
 const heads = (raw: Backend, overrides: Partial<Claim> = {}) => claim(raw, { ...everywhere, ...overrides })
 const inputOf = ({ payload }: Pick<ClaimedJob, 'payload'>): Order => JSON.parse(String(payload))
 
@@ -63,7 +63,7 @@ const KEYS = [0, 1, 2, 3].map((partition) => keyIn(partition))
 /** Registers the workers first, so that they share the topic from their first claim. They never poll during a test. */
 async function sharedTopic(harness: Harness, ids: readonly string[]) {
   const hf = await harness.connect({ topics })
-  const beats = ids.map((id) => beatOf(id, { lanes: ['orders'], topics: ['orders'], concurrency: 6 }))
+  const beats = ids.map((id) => beatOf(id, { queues: ['orders'], topics: ['orders'], concurrency: 6 }))
   await announce(await harness.raw(), beats)
   const join = async (options: WorkerOptions) =>
     harness.worker(await harness.connect({ topics }), { poll: '1m', ...options })
@@ -189,7 +189,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       await put(hf, b, 2)
       await hf.enqueue('bill', 1, { topic: 'bills', key: a })
       const partitions = { orders: [0, 1], bills: [0] }
-      const running = await claim(raw, { lanes: ['orders', 'bills'], partitions, limit: 10 })
+      const running = await claim(raw, { queues: ['orders', 'bills'], partitions, limit: 10 })
       expect(running.map(({ type }) => type).sort()).toEqual(['bill', 'order', 'order'])
       await hf.pause('orders')
       for (const job of running) expect(await settle(raw, complete(job))).toBe('applied')
@@ -197,7 +197,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       await hf.resume('orders')
       expect(await heads(raw, { partitions: { orders: [1, 2] } })).toHaveLength(1)
       // Whoever names no partitions, as earlier releases, gets nothing of a topic.
-      expect(await claim(raw, { lanes: ['orders'], limit: 10 })).toEqual([])
+      expect(await claim(raw, { queues: ['orders'], limit: 10 })).toEqual([])
       expect((await heads(raw)).map(inputOf)).toEqual([{ customer: a, n: 2 }])
     })
 
@@ -224,7 +224,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       await put(hf, a, 1)
       const types = { types: ['order'] }
       expect(await heads(raw, types)).toEqual([])
-      const one = { lane: 'orders', type: 'nobody' }
+      const one = { queue: 'orders', type: 'nobody' }
       const roll = { known: [], unknown: [one], gapMs: 2 * HOUR, deadAfterMs: HOUR }
       await harness().advance(HOUR)
       expect(await heads(raw, types)).toEqual([])
@@ -270,7 +270,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       const [hf] = clients as [Holdfast]
       const started: JobId[] = []
       await hf.runUntilEmpty({ handlers: [handle(order, (_input, ctx) => String(started.push(ctx.jobId)))] })
-      const { jobs } = await hf.list({ lane: 'orders' })
+      const { jobs } = await hf.list({ queue: 'orders' })
       expect(started).toEqual(jobs.map(({ id }) => id).reverse())
     })
 

@@ -1,5 +1,5 @@
 /**
- * Workers with different handlers on one lane: each is given only what it has a handler for, and what nobody knows holds up nobody.
+ * Workers with different handlers on one queue: each is given only what it has a handler for, and what nobody knows holds up nobody.
  * Assertion 12.
  */
 import { defineJob, handle } from 'holdfast'
@@ -36,7 +36,7 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
     for (const { id } of strays) expect(await hf.get(id)).toMatchObject({ state: 'completed', attempts: 1 })
   })
 
-  it('12 two services on one lane run each their own jobs, and none is dead', async () => {
+  it('12 two services on one queue run each their own jobs, and none is dead', async () => {
     const clients = await Promise.all([harness().connect(), harness().connect()])
     const [mail, image] = [defineJob<number, number>('mail.send'), defineJob<number, number>('image.resize')]
     const ran = new Map<string, number>()
@@ -93,7 +93,7 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
 
   it('12 jobs that wait for a worker with their type keep their key, and limits hold for them', async () => {
     const raw = await harness().raw()
-    await raw.call('queue.policy', { changes: [{ lane: 'default', maxPerKey: 1 }] })
+    await raw.call('queue.policy', { changes: [{ queue: 'default', maxPerKey: 1 }] })
     const first = await put(raw, { type: 'b', concurrencyKey: 'k' })
     const second = await put(raw, { type: 'b', concurrencyKey: 'k' })
     const unwanted = await put(raw, { type: 'b', concurrencyKey: 'k' })
@@ -123,7 +123,7 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
     expect(await claim(raw, { types: ['a'], limit: 5 })).toEqual([])
     const unknown: number[] = []
     for (let minutes = 0; minutes <= 60; minutes += 5) {
-      await announce(raw, [beatOf('a', { types: ['a', 'c'] }), beatOf('b', { types: ['b'], lanes: ['other'] })])
+      await announce(raw, [beatOf('a', { types: ['a', 'c'] }), beatOf('b', { types: ['b'], queues: ['other'] })])
       expect((await patient.maintain()).unknown).toBe(0)
       unknown.push((await hf.maintain()).unknown)
       await harness().advance(300_000)
@@ -140,21 +140,21 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
     const job = await put(raw, { type: 'b' })
     const known = await put(raw, { type: 'c' })
     expect(await claim(raw, { types: ['a'], limit: 5 })).toEqual([])
-    const lane = 'default'
+    const queue = 'default'
     const maintain = (unknown: readonly string[]) =>
       raw.call('store.maintain', {
         limit: 100,
         keepDeadMs: null,
         types: {
-          known: ['b', 'c'].filter((type) => !unknown.includes(type)).map((type) => ({ lane, type })),
-          unknown: unknown.map((type) => ({ lane, type })),
+          known: ['b', 'c'].filter((type) => !unknown.includes(type)).map((type) => ({ queue, type })),
+          unknown: unknown.map((type) => ({ queue, type })),
           gapMs: 60_000,
           deadAfterMs: 100_000,
         },
       })
     const types = [
-      { lane, type: 'b' },
-      { lane, type: 'c' },
+      { queue, type: 'b' },
+      { queue, type: 'c' },
     ]
     expect((await maintain(['b', 'c'])).aside).toEqual(types)
     await harness().advance(50_000)

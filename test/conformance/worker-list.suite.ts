@@ -33,13 +33,13 @@ export function workerListSuite({ harness }: SuiteContext): void {
       expect(await hf.workers()).toEqual([])
       const worker = await harness().worker(hf, {
         handlers: [handle(task, () => {}), handle(defineJob('second'), () => {})],
-        lanes: ['default', 'mail'],
+        queues: ['default', 'mail'],
         concurrency: 2,
         id: 'one',
       })
       const seen = await find(other, 'one')
       expect(seen).toMatchObject({
-        lanes: ['default', 'mail'],
+        queues: ['default', 'mail'],
         types: ['task', 'second'],
         concurrency: 2,
         running: 0,
@@ -101,9 +101,9 @@ export function workerListSuite({ harness }: SuiteContext): void {
       const [hf, other] = [await harness().connect(), await harness().connect({ namespace: 'b' })]
       const raw = await harness().raw()
       await announce(raw, [beatOf('a'), beatOf('b')])
-      await announce(raw, [beatOf('a'), beatOf('c', { lanes: ['x'], types: ['t.ü "quoted"\\'], moreTypes: 3 })])
+      await announce(raw, [beatOf('a'), beatOf('c', { queues: ['x'], types: ['t.ü "quoted"\\'], moreTypes: 3 })])
       expect(await idsOf(hf)).toEqual(['a', 'b', 'c'])
-      expect(await find(hf, 'c')).toMatchObject({ lanes: ['x'], types: ['t.ü "quoted"\\'], moreTypes: 3 })
+      expect(await find(hf, 'c')).toMatchObject({ queues: ['x'], types: ['t.ü "quoted"\\'], moreTypes: 3 })
       expect(await other.workers()).toEqual([])
       await announce(raw, [beatOf('d')], ['a', 'never there'])
       expect(await idsOf(hf)).toEqual(['b', 'c', 'd'])

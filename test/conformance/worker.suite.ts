@@ -78,9 +78,9 @@ export function workerSuite({ harness }: SuiteContext): void {
       const producer = await harness().connect()
       for (let round = 0; round < 5; round += 1) {
         // With polls this far apart only its first claim or a hint can bring the job.
-        const lane = `lane-${round}`
-        await harness().worker(hf, { handlers: [handle(task, (x) => x)], lanes: [lane], poll: '10m' })
-        const job = await producer.enqueue(task, round, { queue: lane })
+        const queue = `lane-${round}`
+        await harness().worker(hf, { handlers: [handle(task, (x) => x)], queues: [queue], poll: '10m' })
+        const job = await producer.enqueue(task, round, { queue })
         expect(await job.result({ timeout: '8s' })).toBe(round)
       }
     })
@@ -139,14 +139,14 @@ export function workerSuite({ harness }: SuiteContext): void {
         [{ handlers: [] }, 'INVALID_ARGUMENT'],
         [{ handlers: [...handlers, ...handlers] }, 'DUPLICATE_HANDLER'],
         [{ handlers, concurrency: 0 }, 'INVALID_ARGUMENT'],
-        [{ handlers, lanes: [] }, 'INVALID_ARGUMENT'],
+        [{ handlers, queues: [] }, 'INVALID_ARGUMENT'],
         [{ handlers, lease: 5 }, 'INVALID_ARGUMENT'],
         [{ handlers, id: 'a:b' }, 'INVALID_NAME'],
         [{ handlers, concurency: 2 }, 'INVALID_ARGUMENT'],
       ] as const) {
         expect([options, await codeOf(hf.worker(options as { handlers: typeof handlers }))]).toEqual([options, code])
       }
-      await expect(hf.worker({ handlers, queues: ['mail'] as never })).rejects.toThrow("lanes: ['mail']")
+      await expect(hf.worker({ handlers, queues: ['mail'] as never })).rejects.toThrow("queues: ['mail']")
       expect((await hf.health()).claiming.workers).toBe(0)
     })
   })

@@ -1,4 +1,4 @@
-/** What the dashboard says of lanes, workers, schedules, topics and streams, over its data API on the memory store. */
+/** What the dashboard says of queues, workers, schedules, topics and streams, over its data API on the memory store. */
 import { connect, defineJob, type Holdfast, handle } from 'holdfast'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
@@ -6,7 +6,7 @@ import { connectWith } from '#dist/src/client/client.js'
 import { systemClock, systemTimers } from '#dist/src/core/clock.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { systemRandom } from '#dist/src/core/random.js'
-import type { LaneDetail, Lanes, Overview, Schedules, Streams, Topics, Workers } from '#dist/src/dashboard/api.js'
+import type { QueueDetail, Queues, Overview, Schedules, Streams, Topics, Workers } from '#dist/src/dashboard/api.js'
 import { gate } from '../support/event.ts'
 import { over } from '../support/faulty-backend.ts'
 import { silent } from '../support/silent.ts'
@@ -32,7 +32,7 @@ function asker(options?: Parameters<Holdfast['dashboard']>[0]) {
   }
 }
 
-describe('a lane', () => {
+describe('a queue', () => {
   test('is paused with a name and a reason, which the overview says, and resumed', async () => {
     await hf.enqueue('mail.send', {}, { queue: 'mail' })
     const { get, post } = asker({ authorize: () => ({ name: 'anna', can: ['pause'] }) })
@@ -46,15 +46,15 @@ describe('a lane', () => {
         kind: 'paused',
         subject: 'mail',
         acts: [
-          { kind: 'resume', lane: 'mail' },
+          { kind: 'resume', queue: 'mail' },
           { kind: 'open', to: '/lanes/mail' },
         ],
       },
     ])
     expect(verdicts[0]?.text).toMatch(/^paused for .* by anna: “provider down”; 1 waits/)
     await post('lanes/mail', { requestId: 'b', paused: false })
-    const { lanes } = await get<Lanes>('lanes')
-    expect(lanes.find(({ lane }) => lane === 'mail')).toMatchObject({ policy: { paused: false } })
+    const { queues } = await get<Queues>('lanes')
+    expect(queues.find(({ queue }) => queue === 'mail')).toMatchObject({ policy: { paused: false } })
   })
 
   test('is given limits by who may do that, and by nobody else', async () => {
@@ -66,7 +66,7 @@ describe('a lane', () => {
     })
     const { get, post } = asker()
     expect((await post('lanes/mail', { requestId: 'a', limits })).status).toBe(200)
-    expect(await get<LaneDetail>('lanes/mail')).toMatchObject({ lane: { policy: limits }, usage: { inFlight: 0 } })
+    expect(await get<QueueDetail>('lanes/mail')).toMatchObject({ queue: { policy: limits }, usage: { inFlight: 0 } })
   })
 })
 
@@ -165,6 +165,6 @@ test('a stream says how far each group is behind, where most, and since when', a
   ])
   const nextAt = streams[0]?.groups[0]?.nextAt ?? 0
   expect(nextAt >= before && nextAt <= nowMs).toBe(true)
-  const others = asker({ authorize: () => ({ can: [], lanes: ['mail'] }) })
+  const others = asker({ authorize: () => ({ can: [], queues: ['mail'] }) })
   expect((await others.get<Streams>('streams')).streams).toEqual([])
 })

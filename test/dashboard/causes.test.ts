@@ -91,7 +91,7 @@ test('2,000 dead letters of three errors are three causes, which choose their jo
     cursor = page.cursor
   }
   expect(chosen).toBe(500)
-  const hidden = await ask<Causes>(served, 'GET causes', { access: { lanes: ['crm'] } })
+  const hidden = await ask<Causes>(served, 'GET causes', { access: { queues: ['crm'] } })
   expect(hidden.causes).toEqual([])
   const types = await ask<Causes>(served, 'GET causes', { query: { type: 't1' }, redact: () => 'hidden' })
   expect(types.causes.map(({ count, text }) => [count, text])).toEqual([

@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest'
 import type { SeriesBucket } from '#dist/src/backends/protocol/index.js'
 import { countEnd, type SeriesOutcome } from '#dist/src/core/series.js'
-import { byLane, chartsOf, endedAt, stepsUntil } from '#dist/src/dashboard/series-sum.js'
+import { byQueue, chartsOf, endedAt, stepsUntil } from '#dist/src/dashboard/series-sum.js'
 
 const MINUTE = 60_000
-const point = (lane: string, outcomes: readonly SeriesOutcome[], waitMs = 10) => {
+const point = (queue: string, outcomes: readonly SeriesOutcome[], waitMs = 10) => {
   const numbers: number[] = []
   for (const outcome of outcomes) countEnd(numbers, { outcome, runMs: 5, waitMs })
-  return { lane, type: 'send', numbers }
+  return { queue, type: 'send', numbers }
 }
 const many = (outcome: SeriesOutcome, count: number): SeriesOutcome[] => Array.from({ length: count }, () => outcome)
 
@@ -37,8 +37,8 @@ test('what is not known is a gap, what did not happen is 0, and the last minute 
   expect(wait.lines[0]?.values[4]).toBeGreaterThan(2_000)
 })
 
-test('a lane has its own, and shares what is known', () => {
-  const own = byLane(buckets)
+test('a queue has its own, and shares what is known', () => {
+  const own = byQueue(buckets)
   expect([...own.keys()]).toEqual(['mail', 'crm'])
   expect(endedAt({ buckets: own.get('crm') ?? [], steps, knownFrom: 2 * MINUTE })).toEqual([null, null, 6, 0, 0])
 })

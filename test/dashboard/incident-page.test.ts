@@ -31,12 +31,12 @@ beforeAll(async () => {
   const attempt = await protocol.claimOne(store)
   agoMs -= 2_000
   await protocol.settle(store, { ...protocol.dead(attempt), durationMs: 2_000 })
-  // The last worker of a lane has all its slots taken, and is never heard of again.
+  // The last worker of a queue has all its slots taken, and is never heard of again.
   agoMs = 18_000
-  await protocol.announce(store, [protocol.beatOf('worker-a', { lanes: ['mail'], concurrency: 1, running: 1 })])
-  ids.orphan = (await protocol.put(store, { lane: 'mail' })).id
-  await protocol.claimOne(store, { lanes: ['mail'], leaseMs: 5_000 })
-  ids.late = (await protocol.put(store, { lane: 'mail', deadlineAt: clock.now() + 10_000 })).id
+  await protocol.announce(store, [protocol.beatOf('worker-a', { queues: ['mail'], concurrency: 1, running: 1 })])
+  ids.orphan = (await protocol.put(store, { queue: 'mail' })).id
+  await protocol.claimOne(store, { queues: ['mail'], leaseMs: 5_000 })
+  ids.late = (await protocol.put(store, { queue: 'mail', deadlineAt: clock.now() + 10_000 })).id
   agoMs = 0
 })
 
@@ -123,15 +123,15 @@ test('a reader sees no input and no action; a page of another origin changes not
   await page.getByRole('tab', { name: 'Input' }).click()
   await page.getByText('You may not see inputs').waitFor()
   expect(await page.getByRole('button', { name: /replay|remove/i }).count()).toBe(0)
-  const lane = `${base}/api/lanes/mail`
-  const form = `<form method="post" enctype="text/plain" action="${lane}"><input name='{"paused":true,"requestId":"' value='"}'><button>Go`
+  const queue = `${base}/api/lanes/mail`
+  const form = `<form method="post" enctype="text/plain" action="${queue}"><input name='{"paused":true,"requestId":"' value='"}'><button>Go`
   await page.goto(await serve(async () => new Response(form, { headers: { 'content-type': 'text/html' } })))
   const write = {
     method: 'POST',
     headers: { 'content-type': 'application/json', 'x-holdfast': '1' },
     body: '{"paused":true,"requestId":"r"}',
   }
-  await expect(page.evaluate(`fetch('${lane}', ${JSON.stringify(write)})`)).rejects.toThrow('Failed to fetch')
+  await expect(page.evaluate(`fetch('${queue}', ${JSON.stringify(write)})`)).rejects.toThrow('Failed to fetch')
   await page.getByRole('button').click()
   await page.getByText('FORBIDDEN').waitFor()
   expect(await hf.policies()).toEqual([])

@@ -11,12 +11,12 @@ afterAll(() => client.close())
 const act = (what: string, job: string, body: object = {}, wish = {}): Promise<JobActed> =>
   ask(served, `POST jobs/:lane/:id/${what}`, { job, body: { requestId: 'r1', ...body }, ...wish })
 
-let lanes = 0
+let queues = 0
 
 async function deadJob(input: unknown): Promise<string> {
-  const lane = `lane-${++lanes}`
-  const { id } = await client.enqueue('task', input, { queue: lane })
-  await protocol.settle(store, protocol.dead(await protocol.claimOne(store, { lanes: [lane] })))
+  const queue = `lane-${++queues}`
+  const { id } = await client.enqueue('task', input, { queue })
+  await protocol.settle(store, protocol.dead(await protocol.claimOne(store, { queues: [queue] })))
   return id
 }
 
@@ -64,7 +64,7 @@ describe('POST jobs/:lane/:id', () => {
     const { id } = await client.enqueue('later', null, { delay: '1h' })
     const failures = [
       act('cancel', id, {}, { access: { can: new Set(['replay']) } }),
-      act('cancel', id, {}, { access: { lanes: ['mail'] } }),
+      act('cancel', id, {}, { access: { queues: ['mail'] } }),
       act('replay', id),
       act('cancel', id, { requestId: '' }),
       act('cancel', id, { now: true }),

@@ -16,7 +16,7 @@ let done = ''
 
 beforeAll(async () => {
   await client.worker({
-    lanes: ['mail'],
+    queues: ['mail'],
     handlers: [
       handle(mail, ({ to }, { log }) => {
         log.info({ to }, `to ${to}`)
@@ -74,9 +74,9 @@ describe('GET jobs/:lane/:id', () => {
     expect(texts[0]).toContain('no user ***')
   })
 
-  test('a job of a lane that may not be seen is not there, and values need their own right', async () => {
+  test('a job of a queue that may not be seen is not there, and values need their own right', async () => {
     for (const route of ROUTES) {
-      const hidden = await failureOf(ask(served, route, { job: dead, access: { lanes: ['crm'] } }))
+      const hidden = await failureOf(ask(served, route, { job: dead, access: { queues: ['crm'] } }))
       const missing = await failureOf(ask(served, route, { job: `${dead.slice(0, -3)}000` }))
       expect([hidden.code, missing.code]).toEqual(['JOB_NOT_FOUND', 'JOB_NOT_FOUND'])
     }

@@ -35,10 +35,10 @@ describe('GET jobs', () => {
     await fill(450)
     for (const [query, count] of [
       [{}, 450],
-      [{ lane: 'mail' }, 225],
+      [{ queue: 'mail' }, 225],
       [{ type: 'rare' }, 5],
       [{ 'meta.tenant': '3' }, 45],
-      [{ text: 'N44', lane: 'crm' }, 5],
+      [{ text: 'N44', queue: 'crm' }, 5],
       [{ state: 'queued,dlq', since: '1h' }, 450],
       [{ until: '1h' }, 0],
     ] as const) {
@@ -58,7 +58,7 @@ describe('GET jobs', () => {
     }
   })
 
-  test('finds a job by its id at once, with its lane or without', async () => {
+  test('finds a job by its id at once, with its queue or without', async () => {
     await fill(300)
     const { id } = await client.enqueue('first', null, { queue: 'crm' })
     const [, ulid = ''] = id.split('/')
@@ -66,22 +66,22 @@ describe('GET jobs', () => {
       const found = await list({ text })
       expect([numbersOf(found), found.looked]).toEqual([['first'], 1])
     }
-    expect(numbersOf(await list({ text: ulid, lane: 'mail' }))).toEqual([])
+    expect(numbersOf(await list({ text: ulid, queue: 'mail' }))).toEqual([])
   })
 
   test('counts where a counter knows it', async () => {
     await fill(10)
-    expect(await totalOf({ lane: 'mail' })).toEqual({ count: 5, isMore: false })
-    expect((await list({ lane: 'mail', type: 'rare' })).total).toBeNull()
+    expect(await totalOf({ queue: 'mail' })).toEqual({ count: 5, isMore: false })
+    expect((await list({ queue: 'mail', type: 'rare' })).total).toBeNull()
   })
 
-  test('shows only lanes that may be seen', async () => {
+  test('shows only queues that may be seen', async () => {
     await fill(10)
-    const access = { lanes: ['crm', 'x'] }
+    const access = { queues: ['crm', 'x'] }
     const seen = await list({}, { access })
-    expect(new Set(seen.jobs.map(({ lane }) => lane))).toEqual(new Set(['crm']))
+    expect(new Set(seen.jobs.map(({ queue }) => queue))).toEqual(new Set(['crm']))
     expect(await totalOf({}, { access })).toEqual({ count: 5, isMore: false })
-    expect(await list({ lane: 'mail' }, { access })).toMatchObject({ jobs: [], cursor: null, total: null })
+    expect(await list({ queue: 'mail' }, { access })).toMatchObject({ jobs: [], cursor: null, total: null })
   })
 
   test('refuses what it does not understand, and names it', async () => {

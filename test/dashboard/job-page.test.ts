@@ -29,7 +29,7 @@ beforeAll(async () => {
   browser = await launchChromium()
   hf = await connect('memory:', { logger: silent })
   await hf.worker({
-    lanes: ['mail', 'odd'],
+    queues: ['mail', 'odd'],
     handlers: [
       handle(send, async ({ to }) => {
         if (isDown && to.startsWith('bad')) throw new TypeError(`cannot reach ${to}`)

@@ -22,13 +22,13 @@ test('steps come by pages, the last first, or by name', async () => {
 })
 
 test('values and failures of steps are hidden as those of jobs are', async () => {
-  const [lane = '', id = ''] = (await stepped(client, 'declined')).split('/')
+  const [queue = '', id = ''] = (await stepped(client, 'declined')).split('/')
   const get = async (path: string, wish: Wish = {}) =>
-    JSON.stringify(await ask(served, `GET ${JOB}${path}`, { params: { lane, id, number: '1' }, ...wish }))
+    JSON.stringify(await ask(served, `GET ${JOB}${path}`, { params: { queue, id, number: '1' }, ...wish }))
   for (const path of ['', '/steps', '/steps/:number']) {
     expect(await get(path)).toContain('card 4242')
     expect(await get(path, { redact: () => 'hidden' })).not.toContain('card 4242')
-    await expect(get(path, { access: { lanes: ['other'] } })).rejects.toMatchObject({ code: 'JOB_NOT_FOUND' })
+    await expect(get(path, { access: { queues: ['other'] } })).rejects.toMatchObject({ code: 'JOB_NOT_FOUND' })
   }
   expect(await get('/steps')).not.toContain('"value"')
   await expect(get('/steps/:number', { access: { inputs: false } })).rejects.toMatchObject(FORBIDDEN)

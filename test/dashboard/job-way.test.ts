@@ -54,7 +54,7 @@ async function told(trail: Trail): Promise<readonly Move[]> {
   const store: Backend = new MemoryBackend('', given)
   const [first, ...others] = trail
   const delayMs = first === 'schedule' ? HOUR : 0
-  const parents = first === 'hold' ? [await protocol.put(store, { lane: 'parents' })] : []
+  const parents = first === 'hold' ? [await protocol.put(store, { queue: 'parents' })] : []
   const { id } = parents.length > 0 ? await putAfter(store, parents) : await protocol.put(store, { delayMs })
   let lease: LeaseRef | null = null
   for (const event of others) {
@@ -62,7 +62,7 @@ async function told(trail: Trail): Promise<readonly Move[]> {
     if (event === 'claim') lease = await protocol.claimOne(store)
     else if (event === 'due') await store.call('job.promote', { ids: [id] })
     else if (event === 'queue') {
-      await protocol.settle(store, protocol.complete(await protocol.claimOne(store, { lanes: ['parents'] })))
+      await protocol.settle(store, protocol.complete(await protocol.claimOne(store, { queues: ['parents'] })))
       await tell(store, parents[0]?.id ?? '', id, 'well')
     } else if (lease !== null && isEnd(event)) {
       expect(await protocol.settle(store, ATTEMPT_ENDS[event](lease))).toBe('applied')

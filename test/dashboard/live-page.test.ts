@@ -116,8 +116,8 @@ test('of an input with a long list only a part is drawn; a time is told whole to
 test('each reason why a job does not run leads to its cure', async () => {
   const in5Min = { delay: '5m' } as const
   const handlers = [handle(hold, () => end.passed), handle(ship, () => end.passed)]
-  await hf.worker({ lanes: ['free', 'few', 'slow', 'keys', 'paused', 'orders'], handlers, concurrency: 20 })
-  await hf.worker({ lanes: ['full'], handlers, concurrency: 1 })
+  await hf.worker({ queues: ['free', 'few', 'slow', 'keys', 'paused', 'orders'], handlers, concurrency: 20 })
+  await hf.worker({ queues: ['full'], handlers, concurrency: 1 })
   await hf.setPolicy('few', { maxInFlight: 1 })
   await hf.setPolicy('slow', { rate: { limit: 1, per: '1h' } })
   await hf.setPolicy('keys', { maxPerKey: 1 })
@@ -162,7 +162,7 @@ test('each reason why a job does not run leads to its cure', async () => {
 
 test('lines and progress of a running job are there within 2 s; scrolling up stops the following', async () => {
   await hf.worker({
-    lanes: ['talks'],
+    queues: ['talks'],
     handlers: [
       handle(talk, async (_, ctx) => {
         told.open(ctx)

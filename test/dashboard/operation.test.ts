@@ -35,12 +35,12 @@ const ended = ({ served }: Board, { id }: { readonly id: string }): Promise<Oper
 async function deadLetters(
   { store }: Pick<Board, 'store'>,
   count: number,
-  lane = 'default',
+  queue = 'default',
 ): Promise<readonly string[]> {
-  const jobs = Array.from({ length: count }, () => protocol.definition({ lane }))
+  const jobs = Array.from({ length: count }, () => protocol.definition({ queue }))
   for (let from = 0; from < count; from += 500) {
     await store.call('job.enqueue', { jobs: jobs.slice(from, from + 500) })
-    const claimed = await protocol.claim(store, { lanes: [lane], limit: 500 })
+    const claimed = await protocol.claim(store, { queues: [queue], limit: 500 })
     await store.call('job.turn', { settlements: claimed.map(protocol.dead), claims: [], resend: false })
   }
   return jobs.map(({ id }) => id)
@@ -71,11 +71,11 @@ describe('POST operations', () => {
 
   test('replays what was seen, spread over a time, once, and is in no list', async () => {
     const ids = await deadLetters(here, 700, 'mail')
-    const dying = await protocol.put(here.store, { lane: 'mail' })
+    const dying = await protocol.put(here.store, { queue: 'mail' })
     const asOf = await passed(here)
-    await protocol.settle(here.store, protocol.dead(await protocol.claimOne(here.store, { lanes: ['mail'] })))
+    await protocol.settle(here.store, protocol.dead(await protocol.claimOne(here.store, { queues: ['mail'] })))
     const late = [dying.id, ...(await deadLetters(here, 1, 'mail'))]
-    const wish = { requestId: 'same', action: 'replay', filter: { lane: 'mail' }, asOf, expect: 690, overMs: 3_600_000 }
+    const wish = { requestId: 'same', action: 'replay', filter: { queue: 'mail' }, asOf, expect: 690, overMs: 3_600_000 }
     const [first, second] = [await operate(here, wish), await operate(here, wish)]
     expect(second.id).toBe(first.id)
     expect(await ended(here, first)).toMatchObject({
@@ -89,7 +89,7 @@ describe('POST operations', () => {
     const replays = await replaysIn(here)
     expect(ids.every((id) => replays.get(id) === 1)).toBe(true)
     expect(late.filter((id) => replays.has(id))).toEqual([])
-    const waiting = (await here.client.list({ lane: 'mail', state: 'scheduled', limit: 500 })).jobs.map(
+    const waiting = (await here.client.list({ queue: 'mail', state: 'scheduled', limit: 500 })).jobs.map(
       ({ runAt }) => runAt,
     )
     expect(Math.max(...waiting) - Math.min(...waiting)).toBeGreaterThan(1_800_000)
@@ -100,11 +100,11 @@ describe('POST operations', () => {
   test('replays no dead letter again that was replayed so before, and the replay that died too', async () => {
     const [id = ''] = await deadLetters(here, 1, 'twice')
     await passed(here)
-    const wish = { action: 'replay', filter: { lane: 'twice', states: ['dlq'] } }
+    const wish = { action: 'replay', filter: { queue: 'twice', states: ['dlq'] } }
     expect(await ended(here, await operate(here, wish))).toMatchObject({ done: 1, skipped: 0 })
     await passed(here)
     expect(await ended(here, await operate(here, wish))).toMatchObject({ done: 0, skipped: 1 })
-    const again = await protocol.claimOne(here.store, { lanes: ['twice'] })
+    const again = await protocol.claimOne(here.store, { queues: ['twice'] })
     await protocol.settle(here.store, protocol.dead(again))
     await passed(here)
     expect(await ended(here, await operate(here, wish))).toMatchObject({ done: 1, skipped: 1 })
@@ -118,7 +118,7 @@ describe('POST operations', () => {
     const once = () => client.replay(id, { once: true })
     const [first] = await Promise.all([once(), once()])
     expect(await once()).toMatchObject({ id: first.id, deduplicated: true })
-    const asked = { params: { lane: 'alone', id: id.slice(-26) }, body: { requestId: 'alone', once: true } }
+    const asked = { params: { queue: 'alone', id: id.slice(-26) }, body: { requestId: 'alone', once: true } }
     expect(await ask(here.served, 'POST jobs/:lane/:id/replay', asked)).toMatchObject({ id: first.id })
     expect(await client.explain(id)).toMatchObject({
       replayedAs: { id: first.id, state: 'queued' },
@@ -126,7 +126,7 @@ describe('POST operations', () => {
     })
     expect(await client.explain(other)).not.toHaveProperty('replayedAs')
     await passed(here)
-    const wish = { action: 'replay', filter: { lane: 'alone', states: ['dlq'] } }
+    const wish = { action: 'replay', filter: { queue: 'alone', states: ['dlq'] } }
     expect(await ended(here, await operate(here, wish))).toMatchObject({ done: 1, skipped: 1 })
     await Promise.all([client.replay(other), client.replay(other)])
     const replays = await replaysIn(here)
@@ -138,7 +138,7 @@ describe('POST operations', () => {
     const wait = (type: string) => here.client.enqueue(type, null, { queue: 'later', delay: '1h' })
     const jobs = await Promise.all([wait('a'), wait('a'), wait('b')])
     const states = async () => await Promise.all(jobs.map(async ({ id }) => (await here.client.get(id))?.state))
-    const filter = { lane: 'later', type: 'a' }
+    const filter = { queue: 'later', type: 'a' }
     await ended(here, await operate(here, { action: 'retry', ids: [jobs[0]?.id] }))
     expect(await states()).toEqual(['queued', 'scheduled', 'scheduled'])
     expect(await ended(here, await operate(here, { action: 'cancel', filter, expect: 2 }))).toMatchObject({ done: 2 })
@@ -151,13 +151,13 @@ describe('POST operations', () => {
   test('refuses what was not seen so, and whoever may not', async () => {
     await deadLetters(here, 20, 'off')
     await passed(here)
-    const wish = { action: 'replay', filter: { lane: 'off' } }
+    const wish = { action: 'replay', filter: { queue: 'off' } }
     expect(await failureOf(operate(here, { ...wish, expect: 10 }))).toMatchObject({ code: 'INVALID_STATE', total: 20 })
     expect(await failureOf(operate(here, wish, { access: { can: new Set() } }))).toMatchObject({ code: 'FORBIDDEN' })
     expect(await failureOf(operate(here, { ...wish, action: 'drop' }))).toMatchObject({ field: 'action' })
-    const elsewhere = await ended(here, await operate(here, wish, { access: { lanes: ['mail'] } }))
+    const elsewhere = await ended(here, await operate(here, wish, { access: { queues: ['mail'] } }))
     expect(elsewhere).toMatchObject({ done: 0, total: 0 })
-    const hidden = ask(here.served, 'GET operations/:id', { params: { id: elsewhere.id }, access: { lanes: ['off'] } })
+    const hidden = ask(here.served, 'GET operations/:id', { params: { id: elsewhere.id }, access: { queues: ['off'] } })
     expect(await failureOf(hidden)).toMatchObject({ code: 'JOB_NOT_FOUND' })
   })
 })
@@ -172,7 +172,7 @@ test(
     const given = { clock: systemClock, random: systemRandom, warn: () => {}, openDeadlineMs: 10_000 }
     const here = boardOn(await openBackend(url, { ...given, namespace: 'test' }))
     // The oldest job, so that the operation comes to it after it has died.
-    await protocol.put(here.store, { lane: 'late' })
+    await protocol.put(here.store, { queue: 'late' })
     const ids = await deadLetters(here, REPLAYS)
     const child = new Child('operator.mjs', [url, 'test', String(REPLAYS / 2 + 100)])
     const browser = await launchChromium()
@@ -186,7 +186,7 @@ test(
     await page.getByRole('dialog').getByRole('button', { name: 'Replay' }).click()
     await page.waitForURL(/operations/)
     await child.exited
-    await protocol.settle(here.store, protocol.dead(await protocol.claimOne(here.store, { lanes: ['late'] })))
+    await protocol.settle(here.store, protocol.dead(await protocol.claimOne(here.store, { queues: ['late'] })))
     const before = (await replaysIn(here)).size
     expect(before).toBeGreaterThan(REPLAYS / 2)
     expect(before).toBeLessThan(REPLAYS)

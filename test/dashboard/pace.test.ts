@@ -1,10 +1,10 @@
-/** How fast lanes grow or empty, also where a store counts only so far at once. */
+/** How fast queues grow or empty, also where a store counts only so far at once. */
 import { setImmediate } from 'node:timers/promises'
 import { expect, test } from 'vitest'
-import type { LaneStats } from '#dist/src/backends/protocol/index.js'
+import type { QueueStats } from '#dist/src/backends/protocol/index.js'
 import { Board } from '#dist/src/dashboard/board.js'
 import { listJobs } from '#dist/src/dashboard/job-list.js'
-import { laneRows } from '#dist/src/dashboard/lane-rows.js'
+import { queueRows } from '#dist/src/dashboard/lane-rows.js'
 import { ReadyHistory } from '#dist/src/dashboard/ready-history.js'
 import type { Served } from '#dist/src/dashboard/served.js'
 import { routesOf } from '#dist/src/dashboard/server.js'
@@ -12,8 +12,8 @@ import { forgetPages } from '#dist/src/dashboard/shared-pages.js'
 import { EVERYTHING } from '../support/dashboard.ts'
 
 const NONE = { waiting: 0, scheduled: 0, queued: 0, running: 0, retry_wait: 0, completed: 0, cancelled: 0, dlq: 0 }
-const statsOf = (queued: number): LaneStats => ({
-  ...{ lane: 'mail', paused: false, oldestReadyMs: 1_000 },
+const statsOf = (queued: number): QueueStats => ({
+  ...{ queue: 'mail', paused: false, oldestReadyMs: 1_000 },
   counts: { ...NONE, queued },
 })
 
@@ -23,29 +23,29 @@ test.each<[string, readonly number[], number | null, number | null]>([
   ['stands', [5, 5, 5], 0, null],
   ['is empty', [100, 50, 0], -5, 0],
   ['was looked at once', [5], null, null],
-])('a lane that %s', (_what, depths, growth, doneInMs) => {
+])('a queue that %s', (_what, depths, growth, doneInMs) => {
   const ready = new ReadyHistory()
   depths.forEach((depth, index) => {
     ready.add(index * 10_000, new Map([['mail', depth]]))
   })
-  const lanes = [statsOf(depths.at(-1) ?? 0)]
+  const queues = [statsOf(depths.at(-1) ?? 0)]
   const nowMs = depths.length * 10_000
   const situation = {
     nowMs,
-    lanes,
+    queues,
     policies: [],
     workers: [],
     minutes: [],
-    growth: (lane: string) => ready.growth(lane),
+    growth: (queue: string) => ready.growth(queue),
   }
-  expect(laneRows(situation)).toMatchObject([{ growth, doneInMs }])
+  expect(queueRows(situation)).toMatchObject([{ growth, doneInMs }])
 })
 
 test('an open page costs the store less than a call a second, and ten pages no more', async () => {
   let [now, calls] = [0, 0]
   const answers = {
     stats: [{ ...statsOf(5), paused: true }],
-    policies: [{ lane: 'mail', paused: true, maxInFlight: null, rate: null, maxPerKey: null, enqueueRate: null }],
+    policies: [{ queue: 'mail', paused: true, maxInFlight: null, rate: null, maxPerKey: null, enqueueRate: null }],
     series: { buckets: [], nowMs: 0 },
     list: { jobs: [], cursor: null },
   }
@@ -85,7 +85,7 @@ test('ten who watch the same jobs cost the store what one does, and see at once 
   expect(calls).toBe(before + 1)
 })
 
-test('a deep lane is counted whole from time to time, and nobody waits for that', async () => {
+test('a deep queue is counted whole from time to time, and nobody waits for that', async () => {
   let [now, queued] = [0, 500_000]
   const asked: number[] = []
   const served = {
@@ -99,7 +99,7 @@ test('a deep lane is counted whole from time to time, and nobody waits for that'
   const board = new Board(served)
   const countAt = async (at: number, depth: number): Promise<number | undefined> => {
     ;[now, queued] = [at, depth]
-    const { value } = await board.lanes.latest()
+    const { value } = await board.queues.latest()
     await setImmediate()
     return value[0]?.counts.queued
   }
@@ -128,7 +128,7 @@ test('the first screens of a full store read little, and a whole count that fail
     stats: async ({ atMost }: { readonly atMost: number }) => {
       counted.push(atMost)
       if (atMost > 10_000) throw new Error('no answer in time')
-      return Array.from({ length: 20 }, (_, index) => ({ ...statsOf(atMost + 1), lane: `lane-${index}` }))
+      return Array.from({ length: 20 }, (_, index) => ({ ...statsOf(atMost + 1), queue: `lane-${index}` }))
     },
   } as unknown as Served
   const routes = routesOf(served)

@@ -1,4 +1,4 @@
-/** The screens of the dashboard about lanes, workers, schedules, topics and streams, in a real browser and over real jobs. */
+/** The screens of the dashboard about queues, workers, schedules, topics and streams, in a real browser and over real jobs. */
 import { readFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
 import { createRequire } from 'node:module'
@@ -29,7 +29,7 @@ beforeAll(async () => {
   browser = await launchChromium()
   hf = await connect('memory:', { logger: silent, topics: { orders: { partitions: 4 } } })
   await hf.worker({
-    lanes: ['mail'],
+    queues: ['mail'],
     handlers: [
       handle(send, async ({ to }) => {
         if (to === 'nobody') throw new Error('there is nobody')
@@ -105,7 +105,7 @@ test.each(SCREENS)('%s fits every window, and can be used by everybody', async (
 })
 
 describe('the overview', () => {
-  test('names lane, person and reason of a pause within 6 s, and resumes it', async () => {
+  test('names queue, person and reason of a pause within 6 s, and resumes it', async () => {
     await hf.resume('mail')
     const page = await open()
     await page.goto(base)
@@ -120,8 +120,8 @@ describe('the overview', () => {
     await row.waitFor({ state: 'detached' })
     await page.getByRole('status').getByRole('button', { name: 'Undo' }).click()
     const pause = await eventually(
-      async () => (await hf.policies()).find(({ lane }) => lane === 'mail')?.pause,
-      'the lane is paused again',
+      async () => (await hf.policies()).find(({ queue }) => queue === 'mail')?.pause,
+      'the queue is paused again',
     )
     expect(pause.reason).toBe('the provider is away')
   })

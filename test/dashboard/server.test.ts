@@ -124,10 +124,10 @@ describe('the data API', () => {
   })
 
   test('says what the store is and what its user may do', async () => {
-    const handler = hf.dashboard({ authorize: () => ({ name: 'anna', can: ['pause'], lanes: ['mail'] }) })
+    const handler = hf.dashboard({ authorize: () => ({ name: 'anna', can: ['pause'], queues: ['mail'] }) })
     const session = await (await handler(at('/api/session'))).json()
     expect(session).toMatchObject({
-      ...{ store: 'memory', namespace: 'default', name: 'anna', can: ['pause'], lanes: ['mail'], inputs: false },
+      ...{ store: 'memory', namespace: 'default', name: 'anna', can: ['pause'], queues: ['mail'], inputs: false },
       has: { schedules: true, topics: true, streams: true, limits: true, graphs: true },
     })
   })
@@ -184,6 +184,6 @@ describe('over node:http', () => {
     expect([large.status, await large.json()]).toMatchObject([413, { error: { code: 'PAYLOAD_TOO_LARGE' } }])
     expect((await post('{"requestId":"a","paused":true')).status).toBe(400)
     expect((await post('{"requestId":"a","paused":true,"reason":"größer"}')).status).toBe(200)
-    expect(await hf.policies()).toMatchObject([{ lane: 'mail', paused: true }])
+    expect(await hf.policies()).toMatchObject([{ queue: 'mail', paused: true }])
   })
 })

@@ -1,10 +1,10 @@
-/** What the dashboard says is wrong, from what is known of lanes, workers, topics and schedules. */
+/** What the dashboard says is wrong, from what is known of queues, workers, topics and schedules. */
 import type { WorkerInfo } from 'holdfast'
 import { expect, test } from 'vitest'
 import type { SeriesBucket } from '#dist/src/backends/protocol/index.js'
 import { countEnd, type SeriesOutcome } from '#dist/src/core/series.js'
 import type { Verdict } from '#dist/src/dashboard/api.js'
-import { laneRows, type Situation } from '#dist/src/dashboard/lane-rows.js'
+import { queueRows, type Situation } from '#dist/src/dashboard/lane-rows.js'
 import { type Facts, verdictsOf } from '#dist/src/dashboard/verdicts.js'
 
 const NOW = 1_800_000_000_000
@@ -12,9 +12,9 @@ const MINUTE = 60_000
 const NONE = { waiting: 0, scheduled: 0, queued: 0, running: 0, retry_wait: 0, completed: 0, cancelled: 0, dlq: 0 }
 
 const worker = (given: Partial<WorkerInfo> = {}): WorkerInfo => ({
-  ...{ id: 'w-1', lanes: ['mail'], types: ['send'], moreTypes: 0, moreLanes: 0, concurrency: 5, running: 0 },
+  ...{ id: 'w-1', queues: ['mail'], types: ['send'], moreTypes: 0, moreQueues: 0, concurrency: 5, running: 0 },
   ...{ isStopping: false, isAlive: true, lastBeatMs: 1_000, startedAt: NOW - MINUTE, host: 'a', pid: 1 },
-  ...{ nodeVersion: '20.0.0', version: '0.1.0' },
+  ...{ lanes: ['mail'], moreLanes: 0, nodeVersion: '20.0.0', version: '0.1.0' },
   ...given,
 })
 
@@ -22,7 +22,7 @@ const ended = (type: string, outcomes: Partial<Record<SeriesOutcome, number>>): 
   const numbers: number[] = []
   for (const [outcome, count] of Object.entries(outcomes) as [SeriesOutcome, number][])
     for (let index = 0; index < count; index += 1) countEnd(numbers, { outcome, runMs: 5, waitMs: 5 })
-  return { at: NOW - MINUTE, points: [{ lane: 'mail', type, numbers }] }
+  return { at: NOW - MINUTE, points: [{ queue: 'mail', type, numbers }] }
 }
 
 interface Given extends Partial<Pick<Facts, 'topics' | 'schedules' | 'workers' | 'minutes'>> {
@@ -46,18 +46,18 @@ function said(given: Given): readonly Verdict[] {
     minutes = [],
   } = given
   const policies = [
-    { lane: 'mail', paused: false, maxInFlight: null, rate: null, maxPerKey: null, enqueueRate: null, ...policy },
+    { queue: 'mail', paused: false, maxInFlight: null, rate: null, maxPerKey: null, enqueueRate: null, ...policy },
   ]
   const stats = {
-    lane: 'mail',
+    queue: 'mail',
     paused: false,
     counts: { ...NONE, queued, retry_wait: retrying, dlq: given.dead ?? 0 },
     oldestReadyMs: queued > 0 ? oldestMs : null,
   }
-  const lanes = laneRows({ nowMs: NOW, lanes: [stats], policies, workers, minutes, growth: () => growth })
+  const queues = queueRows({ nowMs: NOW, queues: [stats], policies, workers, minutes, growth: () => growth })
   return verdictsOf({
     nowMs: NOW,
-    lanes,
+    queues,
     workers,
     minutes,
     heldBy: ({ running }) => given.held ?? running,
@@ -70,7 +70,7 @@ const schedule = (given: object): Facts['schedules'][number] => ({
   ...{
     id: 'nightly',
     type: 'report',
-    lane: 'mail',
+    queue: 'mail',
     cron: '0 3 * * *',
     timeZone: 'UTC',
     everyMs: null,
@@ -125,16 +125,16 @@ test.each<[string, Given, string | null]>([
     'bad no_handler mail: no live worker has a handler for resize, which ran here within the hour; 5 wait',
   ],
   [
-    'a lane that grows',
+    'a queue that grows',
     { queued: 894, oldestMs: 12 * MINUTE, growth: 4.04 },
     'warn growing mail: grows by 4 a second; 894 wait, the oldest for 12 min',
   ],
   [
-    'a lane whose workers are busy with others',
+    'a queue whose workers are busy with others',
     { queued: 485, oldestMs: MINUTE, workers: [worker({ running: 5 })] },
-    'warn crowded_out mail: jobs of other lanes hold all 5 slots of its workers; 485 wait, the oldest for 60 s',
+    'warn crowded_out mail: jobs of other queues hold all 5 slots of its workers; 485 wait, the oldest for 60 s',
   ],
-  ['a lane that grows and is young', { queued: 894, oldestMs: 1_000, growth: 4 }, null],
+  ['a queue that grows and is young', { queued: 894, oldestMs: 1_000, growth: 4 }, null],
   [
     'most attempts fail',
     { minutes: [ended('send', { completed: 10, failed: 20, dlq: 10 })] },
@@ -214,15 +214,15 @@ test('the worst comes first', () => {
 })
 
 test.each([
-  [17, ['Across 29 lanes 17 of 29 attempts failed']],
+  [17, ['Across 29 queues 17 of 29 attempts failed']],
   [12, []],
-])('%i of 29 jobs die, each in a lane of its own', (dead, expected) => {
+])('%i of 29 jobs die, each in a queue of its own', (dead, expected) => {
   const points = Array.from({ length: 29 }).flatMap((_, n) =>
-    ended('send', n < dead ? { dlq: 1 } : { completed: 1 }).points.map((point) => ({ ...point, lane: `lane-${n}` })),
+    ended('send', n < dead ? { dlq: 1 } : { completed: 1 }).points.map((point) => ({ ...point, queue: `lane-${n}` })),
   )
   const known = { nowMs: NOW, workers: [], minutes: [{ at: NOW - 2 * MINUTE, points }] }
-  const stats = points.map(({ lane }) => ({ lane, paused: false, counts: NONE, oldestReadyMs: null }))
-  const lanes = laneRows({ ...known, lanes: stats, policies: [], growth: () => null })
-  const verdicts = verdictsOf({ ...known, lanes, heldBy: () => 0, topics: [], schedules: [] })
+  const stats = points.map(({ queue }) => ({ queue, paused: false, counts: NONE, oldestReadyMs: null }))
+  const queues = queueRows({ ...known, queues: stats, policies: [], growth: () => null })
+  const verdicts = verdictsOf({ ...known, queues, heldBy: () => 0, topics: [], schedules: [] })
   expect(verdicts.map(({ subject, text }) => `${subject} ${text.split(' within')[0]}`)).toEqual(expected)
 })

@@ -1,12 +1,12 @@
-/** Redis walks a list to reach an index, so what a cancellation costs in a long lane is how often it looks into `fifo`. */
+/** Redis walks a list to reach an index, so what a cancellation costs in a long queue is how often it looks into `fifo`. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { Lane } from './lane.ts'
+import { Queue } from './lane.ts'
 
-let lane: Lane
+let queue: Queue
 beforeAll(async () => {
-  lane = await Lane.open()
+  queue = await Queue.open()
 })
-afterAll(() => lane.close())
+afterAll(() => queue.close())
 
 const BATCHES = 40
 const BATCH = 100
@@ -17,18 +17,18 @@ test.each([
   { gaps: 'one wide gap', gapBefore: (batch: number) => (batch === 20 ? 1_000_000 : 0), looks: 6 },
   { gaps: 'ever wider gaps', gapBefore: (batch: number) => 2 ** batch, looks: 20 },
 ])('with $gaps between sequences a job is found in $looks looks, and no other goes', async ({ gapBefore, looks }) => {
-  await lane.redis.flushall()
+  await queue.redis.flushall()
   const ids = Array.from({ length: BATCHES * BATCH }, (_, index) => `j${index}`)
   for (let batch = 0; batch < BATCHES; batch += 1) {
-    await lane.redis.hincrby(lane.key('meta'), 'sequence', gapBefore(batch))
-    await lane.enqueue(...ids.slice(batch * BATCH, (batch + 1) * BATCH).map((id) => [id, ''] as const))
+    await queue.redis.hincrby(queue.key('meta'), 'sequence', gapBefore(batch))
+    await queue.enqueue(...ids.slice(batch * BATCH, (batch + 1) * BATCH).map((id) => [id, ''] as const))
   }
   // The first and the last are among them.
   const gone = ids.filter((_, index) => index % 43 === 0)
-  await lane.redis.config('RESETSTAT')
-  expect(await lane.run('job_cancel', [0, '', '{}', ...gone])).toBe('c'.repeat(gone.length))
-  const calls = Number(/cmdstat_lindex:calls=(\d+)/.exec(await lane.redis.info('commandstats'))?.[1])
+  await queue.redis.config('RESETSTAT')
+  expect(await queue.run('job_cancel', [0, '', '{}', ...gone])).toBe('c'.repeat(gone.length))
+  const calls = Number(/cmdstat_lindex:calls=(\d+)/.exec(await queue.redis.info('commandstats'))?.[1])
   expect(calls / gone.length).toBeLessThanOrEqual(looks)
-  const left = (await lane.redis.lrange(lane.key('fifo'), 0, -1)).map((entry) => entry.slice(27))
+  const left = (await queue.redis.lrange(queue.key('fifo'), 0, -1)).map((entry) => entry.slice(27))
   expect(left).toEqual(ids.map((id) => (gone.includes(id) ? '' : id)))
 })

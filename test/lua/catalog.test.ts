@@ -34,12 +34,12 @@ const all = [
   ...filesOf('include').map((name) => ['include', name] as const),
 ]
 
-/** All that the store ever calls a key of a lane or a namespace. */
+/** All that the store ever calls a key of a queue or a namespace. */
 const ROLES = new Set(catalog.flatMap(({ keys }) => keys).filter((key) => !key.startsWith('...')))
 
 /** Scripts that go on when the server is at maxmemory, and why: what they write is less than what they free, or must not wait. */
 const DRAINING: Readonly<Record<string, string>> = {
-  feed_carry: 'what it appends is cut off a lane then, and only here it can be pruned',
+  feed_carry: 'what it appends is cut off a queue then, and only here it can be pruned',
   job_cancel: 'ends jobs',
   job_claim: 'a worker must get at the jobs that fill the memory',
   job_note: 'a handler waits for it; one bounded value, a bounded log and bounded steps for each job that runs',
@@ -48,13 +48,13 @@ const DRAINING: Readonly<Record<string, string>> = {
   job_turn: 'ends jobs, and a worker must get at the jobs that fill the memory',
   keyspace_step: 'a migration that began must come to its end; one number',
   lane_bury: 'ends jobs',
-  lane_drop: 'removes what an empty lane has',
+  lane_drop: 'removes what an empty queue has',
   lane_feed: 'two fields',
-  lane_forget: 'removes a lane from the registry',
+  lane_forget: 'removes a queue from the registry',
   lane_maintain: 'removes what retention has given up',
   lane_policy: 'an operator may want it just then; a few fields',
   lane_purge: 'removes jobs',
-  lane_register: 'a lane must be known before it is paused or its jobs are moved; one short name',
+  lane_register: 'a queue must be known before it is paused or its jobs are moved; one short name',
   lane_trim: 'removes ended jobs that are too many',
   lane_types: 'removes what nobody can run',
   lease_reap: 'ends attempts whose worker is gone',
@@ -64,7 +64,7 @@ const DRAINING: Readonly<Record<string, string>> = {
   link_make: 'jobs that wait ask by it, and must go on; one short member a link',
   link_tell: 'jobs that wait must go on, or end',
   link_told: 'one letter in place',
-  schedule_confirm: 'removes jobs that are in their lanes',
+  schedule_confirm: 'removes jobs that are in their queues',
   schedule_left: 'changes a score in place, for jobs that are there already',
   stream_group: 'what a consumer has done with can be pruned; one short place a group and partition',
   stream_join: 'lets a group go, so that pruning goes on; one short line a group',
@@ -72,7 +72,7 @@ const DRAINING: Readonly<Record<string, string>> = {
   stream_make: 'who reads a stream, and prunes it, says first what it is; one short line a stream',
   stream_prune: 'removes events',
   topic_mend: 'what stands behind a line without a head could not leave',
-  wake_push: 'tells a worker that there is something to take away; one byte a lane',
+  wake_push: 'tells a worker that there is something to take away; one byte a queue',
   worker_beat: 'who works must be known just then; one short record a worker, written in place',
   worker_gone: 'removes workers that have left',
 }
@@ -106,7 +106,7 @@ describe('headers', () => {
   test('a file without a header, or without its include, is refused', () => {
     expect(() => loadScript('no_such')).toThrow(/no_such.lua: there is no such script/)
     expect(() => parseScript('mine', 'return 1')).toThrow(/mine.lua: no 'keys' in the header/)
-    const header = '--! keys: meta\n--! args: lane\n--! returns: OK\n'
+    const header = '--! keys: meta\n--! args: queue\n--! returns: OK\n'
     expect(() => parseScript('mine', `${header}--@include no_such\n`)).toThrow(/no_such.lua: there is no such include/)
     expect(parseScript('mine', `${header}return {'OK'}`).keys).toEqual(['meta'])
   })
@@ -153,8 +153,8 @@ describe('names', () => {
   test('the first test of names sees a role that is used and not declared', () => {
     expect(isKey("redis.call('', leases, id)", 'leases')).toBe(true)
     expect(isKey('local leases = {}', 'leases')).toBe(false)
-    expect(isNamed('local x = lanes', 'lanes')).toBe(true)
-    expect(isNamed('lanes = 1', 'lanes')).toBe(false)
+    expect(isNamed('local x = queues', 'queues')).toBe(true)
+    expect(isNamed('queues = 1', 'queues')).toBe(false)
   })
 
   test.each(catalog.map((script) => [script.name, script] as const))(

@@ -1,33 +1,33 @@
-/** A lane that somebody else wrote into: a script either refuses and writes nothing, or answers as usual. */
+/** A queue that somebody else wrote into: a script either refuses and writes nothing, or answers as usual. */
 import { Buffer } from 'node:buffer'
 import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { SCRIPT_NAMES, type ScriptName } from '#dist/src/lua/catalog.js'
 import { shareOf, someOf } from '../../scripts/slice.mjs'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { callOf, Lane } from './lane.ts'
+import { callOf, Queue } from './lane.ts'
 
-let lane: Lane
+let queue: Queue
 let clock: ServerClock
 let tokens: ReadonlyMap<string, string>
-/** The filled lane as DUMP gives it. */
+/** The filled queue as DUMP gives it. */
 let saved: readonly (readonly [key: string, dump: Buffer])[]
 
 beforeAll(async () => {
   clock = await ServerClock.make()
-  lane = await Lane.open(clock.env)
-  tokens = await lane.fill()
-  const keys = await lane.redis.keys('*')
-  saved = await Promise.all(keys.map(async (key) => [key, (await lane.redis.dumpBuffer(key)) ?? Buffer.of()] as const))
+  queue = await Queue.open(clock.env)
+  tokens = await queue.fill()
+  const keys = await queue.redis.keys('*')
+  saved = await Promise.all(keys.map(async (key) => [key, (await queue.redis.dumpBuffer(key)) ?? Buffer.of()] as const))
   clock.set(7_200_000)
 })
 afterAll(async () => {
-  await lane.close()
+  await queue.close()
   await clock.remove()
 })
 
 async function restore(): Promise<void> {
-  const pipeline = lane.redis.pipeline().flushall()
+  const pipeline = queue.redis.pipeline().flushall()
   for (const [key, dump] of saved) pipeline.restore(key, 0, dump)
   await pipeline.exec()
 }
@@ -113,10 +113,10 @@ const damage: fc.Arbitrary<Damage> = fc.oneof(
 )
 
 async function apply(each: Damage): Promise<void> {
-  const { redis } = lane
-  if (each.kind === 'entry') await redis[each.isFirst ? 'lpush' : 'rpush'](lane.key('fifo'), each.value)
+  const { redis } = queue
+  if (each.kind === 'entry') await redis[each.isFirst ? 'lpush' : 'rpush'](queue.key('fifo'), each.value)
   else {
-    const key = lane.key(each.role)
+    const key = queue.key(each.role)
     if (each.kind === 'field') await redis.hset(key, each.field, each.value)
     else if (each.kind === 'member') await redis.zadd(key, each.score, each.member)
     else if (each.kind === 'lost') await redis.hdel(key, each.field)
@@ -133,12 +133,12 @@ async function staysWhole(name: ScriptName, damages: readonly Damage[]): Promise
   await restore()
   for (const each of damages) await apply(each)
   for (let round = 1; round <= 2; round += 1) {
-    const before = await lane.digest()
+    const before = await queue.digest()
     try {
-      await lane.run(name, callOf(name, tokens))
+      await queue.run(name, callOf(name, tokens))
     } catch (error) {
       // A second call of what refused would find the same.
-      expect(await lane.digest(), String(error)).toBe(before)
+      expect(await queue.digest(), String(error)).toBe(before)
       return
     }
   }
@@ -146,7 +146,7 @@ async function staysWhole(name: ScriptName, damages: readonly Damage[]): Promise
 
 describe('whatever is damaged', () => {
   test.each(SCRIPT_NAMES)('%s writes all or nothing', async (name) => {
-    const runs = lane.scripts[name].isWriting ? Number(process.env.HOLDFAST_FUZZ_RUNS ?? shareOf(150)) : 30
+    const runs = queue.scripts[name].isWriting ? Number(process.env.HOLDFAST_FUZZ_RUNS ?? shareOf(150)) : 30
     await fc.assert(
       fc.asyncProperty(fc.array(damage, { minLength: 1, maxLength: 3 }), (damages) => staysWhole(name, damages)),
       { numRuns: runs },
@@ -157,12 +157,12 @@ describe('whatever is damaged', () => {
 describe('records that are damaged in one place', () => {
   /** The same damage in the records of all jobs. */
   async function spoil(role: string, at: number, insert: string, cut: number): Promise<void> {
-    const records = await lane.redis.hgetall(lane.key(role))
+    const records = await queue.redis.hgetall(queue.key(role))
     const spoilt = Object.entries(records).map(([each, text]) => [
       each,
       text.slice(0, at) + insert + text.slice(at + cut),
     ])
-    await lane.redis.hset(lane.key(role), Object.fromEntries(spoilt))
+    await queue.redis.hset(queue.key(role), Object.fromEntries(spoilt))
   }
 
   const places = (['defs', 'run'] as const).flatMap((role) =>
@@ -190,13 +190,13 @@ describe('records that are damaged in one place', () => {
         for (const [role, at] of places) {
           await restore()
           await spoil(role, at, insert, cut)
-          const before = await lane.digest()
-          const failure = await lane.run(name, callOf(name, tokens)).then(
+          const before = await queue.digest()
+          const failure = await queue.run(name, callOf(name, tokens)).then(
             () => null,
             (error: Error) => error,
           )
           if (failure !== null)
-            expect(await lane.digest(), `${what} at ${at} of ${role}: ${failure.message}`).toBe(before)
+            expect(await queue.digest(), `${what} at ${at} of ${role}: ${failure.message}`).toBe(before)
         }
       }
     },

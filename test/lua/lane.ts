@@ -1,7 +1,7 @@
-/** One lane on a private server, driven through the bare scripts, with a job in every state, and what it takes to damage it. */
+/** One queue on a private server, driven through the bare scripts, with a job in every state, and what it takes to damage it. */
 import { Redis } from 'ioredis'
 import { NEVER } from '#dist/src/backends/redis/definition.js'
-import { LaneKeys } from '#dist/src/backends/redis/key.js'
+import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import { loadCatalog, loadLinkCatalog, type ScriptName } from '#dist/src/lua/catalog.js'
 import type { LuaScript } from '#dist/src/lua/script.js'
 import { RedisServer } from '../support/redis-server.ts'
@@ -11,7 +11,7 @@ export type Argument = string | number | Buffer
 export type Answer = string | number | null | readonly Answer[]
 
 export const NAMESPACE = 'lua'
-export const LANE = 'default'
+export const QUEUE = 'default'
 const WORKER = 'w'
 
 function decoded(reply: unknown): Answer {
@@ -20,24 +20,24 @@ function decoded(reply: unknown): Answer {
   return typeof reply === 'number' ? reply : null
 }
 
-export class Lane {
+export class Queue {
   readonly server: RedisServer
   readonly redis: Redis
   readonly scripts = loadCatalog()
-  private readonly keys = new LaneKeys(NAMESPACE, LANE)
-  private readonly topic = new LaneKeys(NAMESPACE, LANE, true)
+  private readonly keys = new QueueKeys(NAMESPACE, QUEUE)
+  private readonly topic = new QueueKeys(NAMESPACE, QUEUE, true)
   /** Where jobs have links. */
-  private readonly linked = new LaneKeys(NAMESPACE, 'linked')
+  private readonly linked = new QueueKeys(NAMESPACE, 'linked')
   /** A partition of a stream. */
-  private readonly partition = new LaneKeys(NAMESPACE, '$orders/0')
+  private readonly partition = new QueueKeys(NAMESPACE, '$orders/0')
 
   private constructor(server: RedisServer) {
     this.server = server
     this.redis = new Redis(server.port, '127.0.0.1', { retryStrategy: null, protocol: 2 })
   }
 
-  static async open(env: Readonly<Record<string, string>> = {}): Promise<Lane> {
-    return new Lane(await RedisServer.start({ env, args: ['--enable-debug-command', 'local'] }))
+  static async open(env: Readonly<Record<string, string>> = {}): Promise<Queue> {
+    return new Queue(await RedisServer.start({ env, args: ['--enable-debug-command', 'local'] }))
   }
 
   async close(): Promise<void> {
@@ -62,7 +62,7 @@ export class Lane {
     if (name === 'lane_newest')
       return ['defs', 'run', 'fifo', 'aside', 'leases', 'completed', 'cancelled', 'dlq'].map((role) => this.key(role))
     if (name === 'topic_register') {
-      const free = (role: string): string => new LaneKeys(NAMESPACE, 'free').key(role)
+      const free = (role: string): string => new QueueKeys(NAMESPACE, 'free').key(role)
       const named = ['meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases', 'parked', 'topic:meta']
       return [...named, 'defs', 'topic:defs'].map(free)
     }
@@ -162,7 +162,7 @@ export class Lane {
     return tokens
   }
 
-  /** `l1` waits for jobs of other lanes, `l2` to `l5` for `o1`, which runs no more, and so does one that is told of it; `o2` is to go. */
+  /** `l1` waits for jobs of other queues, `l2` to `l5` for `o1`, which runs no more, and so does one that is told of it; `o2` is to go. */
   private async fillLinks(): Promise<void> {
     const { enqueue, ending } = loadLinkCatalog(false)
     const held = `0 ${NEVER}   `
@@ -230,7 +230,7 @@ export function other(
   return [kind, id, token, keepMs, 5, outcome, crashes, '{"code":"X"}', terms, extra]
 }
 
-/** A call of each script that touches as much of a filled lane as it can. */
+/** A call of each script that touches as much of a filled queue as it can. */
 export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): readonly Argument[] {
   const of = (id: string): string => tokens.get(id) ?? ''
   const everyId = ['f1', 'p1', 's1', 'dl', 'i1', 'past', 'w1', 'r1', 'r2', 'r3', 'r4', 'x1', 'c1', 'k1', 'd1', 'none']
@@ -240,7 +240,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     other('release', 'x1', of('x1')),
   ]
   const calls: Record<ScriptName, readonly Argument[]> = {
-    feed_carry: [LANE, '1', 'completed\nmail/a', 'j{}', '2', 'dlq\nmail/b', 'j{}'],
+    feed_carry: [QUEUE, '1', 'completed\nmail/a', 'j{}', '2', 'dlq\nmail/b', 'j{}'],
     job_add: ['n9', 't\n\nu'],
     job_cancel: [1, '', '{}', ...everyId],
     job_claim: [5, WORKER, 'n3', 60_000, 0],
@@ -284,13 +284,13 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     lane_bury: [100, '', '{}'],
     lane_drop: [],
     lane_feed: [1, 1],
-    lane_forget: [LANE, 0],
+    lane_forget: [QUEUE, 0],
     lane_maintain: [100],
     lane_newest: ['falckd', Date.now()],
     lane_policy: [1, 2, '10 1000 10', '', '3 1000', '[null,null]'],
     lane_probe: [],
     lane_purge: ['a', 0, 100, 0, 0, 'qsw'],
-    lane_register: [LANE],
+    lane_register: [QUEUE],
     lane_stats: [],
     lane_trim: [0, '', 0, 100],
     lane_types: [100, '', 100, 60_000, 0, 1, 'a', 't', '{}'],

@@ -3,18 +3,18 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { loadCatalog, SCRIPT_NAMES, type ScriptName } from '#dist/src/lua/catalog.js'
 import { ServerClock } from '../support/clock/server-clock.ts'
 import { rejection } from '../support/event.ts'
-import { type Argument, callOf, Lane } from './lane.ts'
+import { type Argument, callOf, Queue } from './lane.ts'
 
-let lane: Lane
+let queue: Queue
 let clock: ServerClock
 let tokens: ReadonlyMap<string, string>
 
 beforeAll(async () => {
   clock = await ServerClock.make()
-  lane = await Lane.open(clock.env)
+  queue = await Queue.open(clock.env)
 })
 afterAll(async () => {
-  await lane.close()
+  await queue.close()
   await clock.remove()
 })
 
@@ -29,33 +29,33 @@ function wrongAmong(keys: readonly string[], listed: readonly string[]): (readon
 }
 
 async function refused(name: ScriptName, args: readonly Argument[], keys?: readonly string[]): Promise<string> {
-  const before = await lane.digest()
-  const error = await rejection(lane.run(name, args, keys))
-  expect(await lane.digest()).toBe(before)
+  const before = await queue.digest()
+  const error = await rejection(queue.run(name, args, keys))
+  expect(await queue.digest()).toBe(before)
   return error.message
 }
 
 /** All is due: retention, retries, leases. */
 async function fillAndWait(): Promise<void> {
   clock.set(0)
-  tokens = await lane.fill()
+  tokens = await queue.fill()
   clock.set(7_200_000)
 }
 
 describe.each(SCRIPT_NAMES)('%s', (name) => {
-  test('does what it is asked on a lane with jobs in every state', async () => {
+  test('does what it is asked on a queue with jobs in every state', async () => {
     await fillAndWait()
-    const before = await lane.digest()
-    await lane.run(name, callOf(name, tokens))
-    const changes = (await lane.digest()) !== before
-    expect(changes).toBe(lane.scripts[name].isWriting && !['lane_drop', 'lane_forget'].includes(name))
+    const before = await queue.digest()
+    await queue.run(name, callOf(name, tokens))
+    const changes = (await queue.digest()) !== before
+    expect(changes).toBe(queue.scripts[name].isWriting && !['lane_drop', 'lane_forget'].includes(name))
   })
 
   test('refuses another number of keys', async () => {
     await fillAndWait()
-    const keys = lane.keysOf(name)
+    const keys = queue.keysOf(name)
     const args = callOf(name, tokens)
-    const { keys: listed, optionalKey } = lane.scripts[name]
+    const { keys: listed, optionalKey } = queue.scripts[name]
     const more = optionalKey === null ? MORE : [...MORE, ...MORE]
     const wrong = isOpen(listed) ? wrongAmong(keys, listed) : [keys.slice(1), [...keys, ...more], []]
     for (const some of wrong.filter(({ length }) => length !== keys.length))
@@ -65,7 +65,7 @@ describe.each(SCRIPT_NAMES)('%s', (name) => {
   test('refuses too few arguments, and too many', async () => {
     await fillAndWait()
     const args = callOf(name, tokens)
-    const { args: listed } = lane.scripts[name]
+    const { args: listed } = queue.scripts[name]
     const named = listed.filter((each) => !each.startsWith('...')).length
     if (named > 0) expect(await refused(name, args.slice(0, named - 1))).toContain('HOLDFAST_ARGUMENTS')
     if (!isOpen(listed)) expect(await refused(name, [...args, 'more'])).toContain('HOLDFAST_ARGUMENTS')
@@ -76,20 +76,20 @@ describe.each(SCRIPT_NAMES)('%s', (name) => {
   })
 
   test('meets a key of another type before it has written anything', async () => {
-    for (const [at, key] of lane.keysOf(name).entries()) {
+    for (const [at, key] of queue.keysOf(name).entries()) {
       for (const value of ['text', 'stream'] as const) {
         await fillAndWait()
-        await lane.redis.del(key)
-        await (value === 'text' ? lane.redis.set(key, '1') : lane.redis.xadd(key, '*', 'a', 'b'))
-        const before = await lane.digest()
-        const failure = await lane.run(name, callOf(name, tokens)).then(
+        await queue.redis.del(key)
+        await (value === 'text' ? queue.redis.set(key, '1') : queue.redis.xadd(key, '*', 'a', 'b'))
+        const before = await queue.digest()
+        const failure = await queue.run(name, callOf(name, tokens)).then(
           () => null,
           (error: Error) => error.message,
         )
         if (failure === null) continue
         // A stream in place of a stream has other ids.
         expect(failure, `key ${at + 1}: ${key}`).toMatch(/WRONGTYPE|ID specified in XADD/)
-        expect(await lane.digest(), `key ${at + 1}: ${key}`).toBe(before)
+        expect(await queue.digest(), `key ${at + 1}: ${key}`).toBe(before)
       }
     }
   })
@@ -106,20 +106,20 @@ describe('a right that was withdrawn', () => {
     let refusals = 0
     for (const command of WRITES) {
       const args = await fill()
-      const before = await lane.digest()
-      const sequence = await lane.redis.hget(lane.key('meta'), 'sequence')
-      await lane.redis.call('ACL', 'SETUSER', 'default', `-${command}`)
-      const failure = await lane.run(name, args).then(
+      const before = await queue.digest()
+      const sequence = await queue.redis.hget(queue.key('meta'), 'sequence')
+      await queue.redis.call('ACL', 'SETUSER', 'default', `-${command}`)
+      const failure = await queue.run(name, args).then(
         () => null,
         (error: Error) => error.message,
       )
-      await lane.redis.call('ACL', 'SETUSER', 'default', `+${command}`)
+      await queue.redis.call('ACL', 'SETUSER', 'default', `+${command}`)
       if (failure === null) continue
       refusals += 1
       expect(failure, command).toMatch(/user executing the script|ACL failure in script|NOPERM/)
       // A number that no job was given.
-      await lane.redis.hset(lane.key('meta'), 'sequence', sequence ?? '')
-      expect(await lane.digest(), command).toBe(before)
+      await queue.redis.hset(queue.key('meta'), 'sequence', sequence ?? '')
+      expect(await queue.digest(), command).toBe(before)
     }
     return refusals
   }
@@ -132,12 +132,12 @@ describe('a right that was withdrawn', () => {
     expect(await refusalsOf(name, fill)).toBeGreaterThan(0)
   })
 
-  test('a lane whose jobs all wait in order of arrival loses none either', async () => {
+  test('a queue whose jobs all wait in order of arrival loses none either', async () => {
     const claim = [5, 'w', 'n', 60_000, 0]
     const fill = async () => {
-      await lane.redis.flushall()
-      await lane.enqueue(['a', ''], ['b', ''])
-      const token = (await lane.claim(1)).get('a') ?? ''
+      await queue.redis.flushall()
+      await queue.enqueue(['a', ''], ['b', ''])
+      const token = (await queue.claim(1)).get('a') ?? ''
       return [...claim, 0, 1, 0, 0, 'a', token]
     }
     expect(await refusalsOf('job_turn', fill)).toBe(5)

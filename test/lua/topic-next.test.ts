@@ -1,31 +1,31 @@
 /** The usual turn of a topic takes a way of its own: whatever it does, the script behind it would have answered and stored the same. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { LaneKeys } from '#dist/src/backends/redis/key.js'
+import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import { loadCatalog, loadTopicCatalog } from '#dist/src/lua/catalog.js'
 import type { LuaScript } from '#dist/src/lua/script.js'
 import { Dumper } from '../redis/dump.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { type Answer, type Argument, Lane, other } from './lane.ts'
+import { type Answer, type Argument, Queue, other } from './lane.ts'
 
 const NOW = Date.UTC(2026, 5, 1)
 const HOUR = 3_600_000
 const STEPS = 120
 const PARTITIONS = 5
-const topic = new LaneKeys('lua', 'default', true)
+const topic = new QueueKeys('lua', 'default', true)
 const turn = loadTopicCatalog().get('job_turn') as LuaScript
 const slow: LuaScript = { ...turn, source: turn.source.replace('local answer = next_heads()', 'local answer = nil') }
 
 let clock: ServerClock
-let lane: Lane
+let queue: Queue
 let dumper: Dumper
 beforeAll(async () => {
   clock = await ServerClock.make()
-  lane = await Lane.open(clock.env)
-  dumper = new Dumper(lane.server.port)
+  queue = await Queue.open(clock.env)
+  dumper = new Dumper(queue.server.port)
 })
 afterAll(async () => {
   dumper.close()
-  await lane.close()
+  await queue.close()
   await clock.remove()
 })
 
@@ -40,7 +40,7 @@ function dice(seed: number): (sides: number) => number {
 
 const run = async (script: LuaScript, args: readonly Argument[]): Promise<readonly Answer[]> => {
   const keys = topic.of(script)
-  const reply = (await lane.redis.call('EVAL', script.source, keys.length, ...keys, ...args)) as Answer
+  const reply = (await queue.redis.call('EVAL', script.source, keys.length, ...keys, ...args)) as Answer
   return Array.isArray(reply) ? reply : [reply]
 }
 
@@ -49,9 +49,9 @@ const withoutPlaces = (text: string): string => text.replace(/(:n\d+\.)\d+/g, '$
 
 /** Whether the turn did without the look at every key. */
 async function isQuick(work: () => Promise<unknown>): Promise<boolean> {
-  await lane.redis.config('RESETSTAT')
+  await queue.redis.config('RESETSTAT')
   await work()
-  return !(await lane.redis.info('commandstats')).includes('cmdstat_llen')
+  return !(await queue.redis.info('commandstats')).includes('cmdstat_llen')
 }
 
 /** Plays jobs of five partitions; what each turn answered, what was left, and how many turns were quick. */
@@ -60,8 +60,8 @@ async function play(seed: number, script: LuaScript) {
   const answers: unknown[] = []
   const running = new Map<string, string>()
   let quick = 0
-  await lane.redis.flushall()
-  await lane.redis.hset(topic.key('meta'), 'partitions', `a${PARTITIONS}`)
+  await queue.redis.flushall()
+  await queue.redis.hset(topic.key('meta'), 'partitions', `a${PARTITIONS}`)
   for (let step = 0; step < STEPS; step += 1) {
     clock.freeze(NOW + step * 1_000)
     if (step % 10 === 0) {
@@ -98,7 +98,7 @@ async function play(seed: number, script: LuaScript) {
     const [verdicts, , flags, due, ids, definitions] = answer as readonly [string, ...Answer[]]
     const started = (ids as readonly string[]).map((id, index) => `${id} ${(definitions as readonly string[])[index]}`)
     answers.push([verdicts, flags, due, started.sort()])
-    const records = await lane.redis.hgetall(topic.key('run'))
+    const records = await queue.redis.hgetall(topic.key('run'))
     running.clear()
     for (const [id, text] of Object.entries(records))
       if (text.startsWith('R')) running.set(id, text.slice(1, text.indexOf('|')))
@@ -130,20 +130,20 @@ test.each([
     clock.freeze(NOW)
     const harmless: string[] = []
     for (const role of turn.keys) {
-      await lane.redis.flushall()
-      await lane.redis.hset(topic.key('meta'), 'partitions', 'a1')
+      await queue.redis.flushall()
+      await queue.redis.hset(topic.key('meta'), 'partitions', 'a1')
       await run(loadCatalog().topic_enqueue, [...['a', '', 't\n\nu', 'b', '', 't\n\nu'], ...[0, '', 0, '']])
       await run(turn, ['1,00', 'w', 'n1', 60_000, 0, 0, 0, 0, 0])
-      const token = (await lane.redis.hget(topic.key('run'), 'a'))?.slice(1).split('|')[0] ?? ''
-      await lane.redis.set(topic.key(role), 'damaged')
-      const before = await lane.digest()
+      const token = (await queue.redis.hget(topic.key('run'), 'a'))?.slice(1).split('|')[0] ?? ''
+      await queue.redis.set(topic.key(role), 'damaged')
+      const before = await queue.digest()
       const settled = [...kept, 'a', token, ...(kept.length > 0 ? [5, '=j1'] : [])]
       const isDone = await run(turn, ['1,00', 'w', 'n2', 60_000, 0, ...counts, ...settled]).then(
         () => true,
         () => false,
       )
       if (isDone) harmless.push(role)
-      else expect(await lane.digest(), role).toBe(before)
+      else expect(await queue.digest(), role).toBe(before)
     }
     // What such a turn has nothing to do with.
     expect(harmless.sort()).toEqual([...UNUSED, ...unused].sort())

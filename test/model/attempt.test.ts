@@ -8,7 +8,7 @@ const timers = { set: (run: () => void) => setImmediate(run), clear: () => {}, d
 
 function resolved(policy: () => unknown): ReturnType<typeof resolvePolicy> {
   const env = { handlers: new Map(), queueRetry: new Map(), defaultRetry: policy, timers, context: {} }
-  const job = { id: 'default/1', type: 'task', lane: 'default', attempt: 1, metadata: null, retry: null }
+  const job = { id: 'default/1', type: 'task', queue: 'default', attempt: 1, metadata: null, retry: null }
   return resolvePolicy(env as unknown as AttemptEnvironment, job as never, { code: 'X', message: 'x' })
 }
 

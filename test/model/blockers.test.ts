@@ -1,9 +1,9 @@
-/** Why a job does not run, from what its lane allows: words and numbers come from the data alone, and what is not known is not said. */
+/** Why a job does not run, from what its queue allows: words and numbers come from the data alone, and what is not known is not said. */
 import fc from 'fast-check'
 import type { JobRecord, JobState } from 'holdfast'
 import { JOB_STATES } from 'holdfast'
 import { describe, expect, test } from 'vitest'
-import { type Blocker, blockersOf, type ExplainContext, type LaneLimits, span } from '#dist/src/explain/blockers.js'
+import { type Blocker, blockersOf, type ExplainContext, type QueueLimits, span } from '#dist/src/explain/blockers.js'
 import { explainJob } from '#dist/src/explain/explain.js'
 import type { WorkerInfo } from '#dist/src/worker/worker-list.js'
 
@@ -12,6 +12,7 @@ const NOW = 1_700_000_000_000
 const jobOf = (overrides: Partial<JobRecord> = {}): JobRecord => ({
   id: 'mail/1',
   type: 'send',
+  queue: 'mail',
   lane: 'mail',
   state: 'queued',
   priority: 0,
@@ -47,10 +48,12 @@ const jobOf = (overrides: Partial<JobRecord> = {}): JobRecord => ({
 
 const workerOf = (overrides: Partial<WorkerInfo> = {}): WorkerInfo => ({
   id: 'w',
+  queues: ['mail'],
   lanes: ['mail'],
+  moreLanes: 0,
   types: ['send'],
   moreTypes: 0,
-  moreLanes: 0,
+  moreQueues: 0,
   concurrency: 2,
   running: 1,
   isStopping: false,
@@ -65,32 +68,32 @@ const workerOf = (overrides: Partial<WorkerInfo> = {}): WorkerInfo => ({
 })
 
 const nothing: ExplainContext = { nowMs: NOW, workers: null, isPaused: null, ahead: null, limits: null }
-const withLimits = (limits: LaneLimits): readonly Blocker[] =>
+const withLimits = (limits: QueueLimits): readonly Blocker[] =>
   blockersOf(jobOf(), { ...nothing, workers: [workerOf()], limits })
 const textsOf = (blockers: readonly Blocker[]): readonly string[] => blockers.map(({ text }) => text)
 
-describe('the limits of a lane', () => {
+describe('the limits of a queue', () => {
   test('of jobs at once, when it is reached', () => {
     expect(textsOf(withLimits({ maxInFlight: 3, inFlight: 2 }))).toEqual([])
     expect(withLimits({ maxInFlight: 3, inFlight: 3 })).toEqual([
-      { kind: 'limit', maxInFlight: 3, inFlight: 3, text: 'lane mail runs at most 3 at once, and 3 run' },
+      { kind: 'limit', maxInFlight: 3, inFlight: 3, text: 'queue mail runs at most 3 at once, and 3 run' },
     ])
     expect(textsOf(withLimits({ maxInFlight: 1, inFlight: 1 }))).toEqual([
-      'lane mail runs at most 1 at once, and 1 runs',
+      'queue mail runs at most 1 at once, and 1 runs',
     ])
     expect(textsOf(withLimits({ maxInFlight: null, inFlight: 9 }))).toEqual([])
     expect(textsOf(withLimits({ maxInFlight: 0, inFlight: 0 }))).toEqual([
-      'lane mail runs at most 0 at once, and 0 run',
+      'queue mail runs at most 0 at once, and 0 run',
     ])
   })
 
   test('of starts in a time, while it holds back', () => {
     expect(textsOf(withLimits({ rate: { limit: 5, perMs: 60_000 }, throttledInMs: 0 }))).toEqual([])
     expect(textsOf(withLimits({ rate: { limit: 5, perMs: 60_000 }, throttledInMs: 2_500 }))).toEqual([
-      'lane mail starts at most 5 in 60 s; the next may start in 2.5 s',
+      'queue mail starts at most 5 in 60 s; the next may start in 2.5 s',
     ])
     expect(textsOf(withLimits({ throttledInMs: 2_500 }))).toEqual([
-      'lane mail starts a limited rate; the next may start in 2.5 s',
+      'queue mail starts a limited rate; the next may start in 2.5 s',
     ])
   })
 
@@ -105,14 +108,14 @@ describe('the limits of a lane', () => {
         maxPerKey: 1,
         keyInFlight: 1,
         holders: ['mail/0'],
-        text: 'key tenant-7 of lane mail allows 1 at once, and 1 runs, held by mail/0',
+        text: 'key tenant-7 of queue mail allows 1 at once, and 1 runs, held by mail/0',
       },
     ])
     const many = Array.from({ length: 13 }, (_, index) => `mail/${index}`)
     expect(textsOf(withLimits({ ...key, keyInFlight: 13, holders: many }))[0]).toMatch(/mail\/9 and 3 more$/)
   })
 
-  test('come after a paused lane and before a queue, and hold back only what is ready', () => {
+  test('come after a paused queue and before a queue, and hold back only what is ready', () => {
     const context = { ...nothing, isPaused: true, workers: [], ahead: { count: 1_000, max: 1_000 } }
     const limits = { maxInFlight: 1, inFlight: 1 }
     const kinds = blockersOf(jobOf(), { ...context, limits }).map(({ kind }) => kind)
@@ -120,21 +123,21 @@ describe('the limits of a lane', () => {
     const later = blockersOf(jobOf({ state: 'scheduled', runAt: NOW + 1 }), { ...context, limits })
     expect(later.map(({ kind }) => kind)).toEqual(['not_due', 'paused', 'no_worker'])
     expect(textsOf(blockersOf(jobOf(), { ...nothing, ahead: { count: 1_000, max: 1_000 } }))).toEqual([
-      '1000 or more jobs of the lane are ahead of it',
+      '1000 or more jobs of the queue are ahead of it',
     ])
   })
 })
 
-test('a lane without a worker names a live one that has a handler for the type elsewhere', () => {
+test('a queue without a worker names a live one that has a handler for the type elsewhere', () => {
   const gone = workerOf({ id: 'gone', isAlive: false, lastBeatMs: 20_000 })
-  const workers = [gone, workerOf({ id: 'other', types: ['else'], lanes: ['a'] }), workerOf({ lanes: ['a', 'b'] })]
+  const workers = [gone, workerOf({ id: 'other', types: ['else'], queues: ['a'] }), workerOf({ queues: ['a', 'b'] })]
   expect(textsOf(blockersOf(jobOf(), { ...nothing, workers }))).toEqual([
-    'no live worker takes jobs of lane mail; gone was last heard of 20 s ago; w has a handler for send, but takes jobs of a, b',
+    'no live worker takes jobs of queue mail; gone was last heard of 20 s ago; w has a handler for send, but takes jobs of a, b',
   ])
 })
 
-test('a worker that lists only some of its lanes and types is taken to serve what it does not list', () => {
-  const shy = workerOf({ lanes: [], types: [], moreLanes: 1, moreTypes: 1 })
+test('a worker that lists only some of its queues and types is taken to serve what it does not list', () => {
+  const shy = workerOf({ queues: [], types: [], moreQueues: 1, moreTypes: 1 })
   expect(blockersOf(jobOf(), { ...nothing, workers: [shy] })).toEqual([])
 })
 
@@ -159,7 +162,7 @@ test('every explanation is whole sentences of one line, whatever is known', () =
   const worker = fc
     .record({
       id: fc.constantFrom('a', 'b'),
-      lanes: fc.subarray(['mail', 'other']),
+      queues: fc.subarray(['mail', 'other']),
       types: fc.subarray(['send', 'receive']),
       isAlive: fc.boolean(),
       isStopping: fc.boolean(),

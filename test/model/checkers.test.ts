@@ -234,7 +234,7 @@ const JUDGED: Readonly<Record<string, Judged>> = {
           dump: [stored('a', 'queued', { key: 'k' })],
         }),
       ],
-      ['the same key in two lanes', facts(enqueue(0, 'a', { key: 'k' }), enqueue(1, 'b', { key: 'k', lane: 'm' }))],
+      ['the same key in two queues', facts(enqueue(0, 'a', { key: 'k' }), enqueue(1, 'b', { key: 'k', queue: 'm' }))],
       ['no key, no deduplication', facts(enqueue(0, 'a'), enqueue(1, 'b'))],
       [
         'a key used again after its job was pruned',
@@ -317,8 +317,8 @@ const JUDGED: Readonly<Record<string, Judged>> = {
   'I17 pauses': {
     check: checkPauses,
     good: [
-      ['granted after the lane was resumed', facts(enqueue(0, 'j'), policy(1, true), policy(5, false), grant(10, 'j'))],
-      ['another lane is paused', facts(enqueue(0, 'j', { lane: 'm' }), policy(1, true), grant(10, 'j'))],
+      ['granted after the queue was resumed', facts(enqueue(0, 'j'), policy(1, true), policy(5, false), grant(10, 'j'))],
+      ['another queue is paused', facts(enqueue(0, 'j', { queue: 'm' }), policy(1, true), grant(10, 'j'))],
       [
         'a grant from before the pause is given again',
         started(policy(11, true), grant(12, 'j', { token: token(10), resend: true }), complete(20, 'j', 10)),

@@ -258,10 +258,10 @@ describe('numbers and options', () => {
   })
 
   test('a misspelt option is an error that lists the known ones', () => {
-    expect(() => refuseUnknown({ concurency: 1 }, new Set(['concurrency', 'lanes']), 'worker')).toThrow(
+    expect(() => refuseUnknown({ concurency: 1 }, new Set(['concurrency', 'queues']), 'worker')).toThrow(
       /worker\.concurency: unknown option; did you mean concurrency\? known are concurrency, lanes/,
     )
-    expect(() => refuseUnknown({ lanes: [] }, new Set(['lanes']), 'worker')).not.toThrow()
+    expect(() => refuseUnknown({ queues: [] }, new Set(['queues']), 'worker')).not.toThrow()
   })
 
   test('an option by its name in another library is answered with the one that is meant, or the place where it belongs', () => {

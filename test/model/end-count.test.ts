@@ -4,18 +4,18 @@ import { EndCount } from '#dist/src/actors/lease/end-count.js'
 import { SERIES_POINTS_MAX, type SeriesPoint } from '#dist/src/backends/protocol/index.js'
 import { outcomeIn, quantileIn, SERIES_OUTCOMES } from '#dist/src/core/series.js'
 
-const countsOf = ({ lane, type, numbers }: SeriesPoint) => [
-  `${lane}/${type}`,
+const countsOf = ({ queue, type, numbers }: SeriesPoint) => [
+  `${queue}/${type}`,
   ...SERIES_OUTCOMES.map((outcome) => outcomeIn(numbers, outcome)),
 ]
 
-test('ends are counted by lane and type until they are taken', () => {
+test('ends are counted by queue and type until they are taken', () => {
   const count = new EndCount()
   expect(count.take()).toEqual([])
-  const mail = { lane: 'a', type: 'mail', waitedMs: 900 }
+  const mail = { queue: 'a', type: 'mail', waitedMs: 900 }
   for (const state of ['completed', 'retry_wait', 'dlq', 'cancelled', 'completed', 'queued'] as const)
     count.ended(mail, 40, state)
-  count.ended({ lane: 'b', type: 'mail' }, 3, 'completed')
+  count.ended({ queue: 'b', type: 'mail' }, 3, 'completed')
   count.others('dlq', 2)
   const points = count.take()
   expect(points.map(countsOf)).toEqual([
@@ -36,11 +36,11 @@ test('ends are counted by lane and type until they are taken', () => {
 test('what a beat has no room for goes without names, and none is lost', () => {
   const count = new EndCount()
   for (let type = 0; type < SERIES_POINTS_MAX + 50; type += 1)
-    for (let times = 0; times <= type; times += 1) count.ended({ lane: 'a', type: `${type}` }, 1, 'completed')
+    for (let times = 0; times <= type; times += 1) count.ended({ queue: 'a', type: `${type}` }, 1, 'completed')
   const points = count.take()
   expect(points).toHaveLength(SERIES_POINTS_MAX)
   expect(points[0]?.type).toBe(`${SERIES_POINTS_MAX + 49}`)
-  expect(points.at(-1)).toMatchObject({ lane: '', type: '' })
+  expect(points.at(-1)).toMatchObject({ queue: '', type: '' })
   const all = ((SERIES_POINTS_MAX + 50) * (SERIES_POINTS_MAX + 51)) / 2
   expect(points.reduce((sum, { numbers }) => sum + outcomeIn(numbers, 'completed'), 0)).toBe(all)
 })

@@ -38,12 +38,12 @@ interface Move {
 }
 
 const idOf = (job: number): string => `l/${job}`
-const LANE = 'l'
+const QUEUE = 'l'
 
 const definition = (job: number): JobDefinition => ({
   id: idOf(job),
   type: 't',
-  lane: LANE,
+  queue: QUEUE,
   payload: '',
   priority: 0,
   runAt: null,
@@ -231,7 +231,7 @@ function claimMove(next: spec.Spec, worker: number): Move {
   const claim = {
     workerId: `w${worker}`,
     nonce: `n${next.grants.length}${job === null ? 'x' : ''}`,
-    lanes: [LANE],
+    queues: [QUEUE],
     limit: 1,
     leaseMs: spec.LEASE_MS,
     keepDeadMs: null,

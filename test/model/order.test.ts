@@ -38,12 +38,12 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 3, arbitrary: fc.record({ kind: fc.constant('pass' as const), ms: fc.integer({ min: 1, max: 12 }) }) },
 )
 
-const LANE = 'l'
+const QUEUE = 'l'
 const POLICY = { kind: 'fixed', attempts: 99, baseMs: 0, capMs: 0, jitter: 0 } as const
 
 function definition(id: JobId, delay: number, priority: number): JobDefinition {
   return {
-    ...{ id, type: 't', lane: LANE, payload: '', priority, runAt: null, delayMs: delay, deadlineAt: null },
+    ...{ id, type: 't', queue: QUEUE, payload: '', priority, runAt: null, delayMs: delay, deadlineAt: null },
     ...{
       timeoutMs: null,
       maxAttempts: 99,
@@ -74,7 +74,7 @@ class Pair {
   }
 
   private enqueue(delay: number, priority: number): void {
-    const id = `${LANE}/${this.jobs.length}`
+    const id = `${QUEUE}/${this.jobs.length}`
     this.jobs.push({ id, sequence: this.jobs.length, priority, runAt: this.now + delay, isWaiting: true })
     this.store.handlers['job.enqueue']({ jobs: [definition(id, delay, priority)] })
   }
@@ -95,7 +95,7 @@ class Pair {
   }
 
   private turn(settlements: readonly Settlement[], limit: number): Reply<'job.turn'> {
-    const claim = { workerId: 'w', nonce: `n${this.claims}`, lanes: [LANE], limit, leaseMs: 1e9, keepDeadMs: null }
+    const claim = { workerId: 'w', nonce: `n${this.claims}`, queues: [QUEUE], limit, leaseMs: 1e9, keepDeadMs: null }
     return this.store.handlers['job.turn']({ settlements, claims: limit === 0 ? [] : [claim], resend: false })
   }
 

@@ -1,4 +1,4 @@
-/** Retention as it is written in options: short and long forms, ages and counts, lanes, and what is refused by name. */
+/** Retention as it is written in options: short and long forms, ages and counts, queues, and what is refused by name. */
 import { connect } from 'holdfast'
 import { describe, expect, it, test } from 'vitest'
 import { keepCountsOf, keepDeadOf } from '#dist/src/actors/lease/keep.js'
@@ -17,7 +17,7 @@ const usual = {
 
 describe('retention', () => {
   test('is a week, and for ever of dead letters, when nothing is said', () => {
-    expect(parseRetention({})).toEqual({ ...usual, lanes: new Map() })
+    expect(parseRetention({})).toEqual({ ...usual, queues: new Map() })
     expect(keepDeadOf(parseRetention({}))).toEqual({ keepDeadMs: null })
     expect(keepCountsOf(parseRetention({}))).toBeUndefined()
   })
@@ -36,13 +36,13 @@ describe('retention', () => {
       { cancelledMs: 60_000, deadCount: 9 as never },
     ],
   ])('%j', (options, expected) => {
-    expect(parseRetention(options)).toEqual({ ...usual, ...expected, lanes: new Map() })
+    expect(parseRetention(options)).toEqual({ ...usual, ...expected, queues: new Map() })
   })
 
-  test('of a lane is that of all where it says nothing', () => {
+  test('of a queue is that of all where it says nothing', () => {
     const parsed = parseRetention({
       keepDead: '1d',
-      retention: { completed: { count: 10 }, lanes: { mail: { completed: '1h', dead: 'forever' }, b: {} } },
+      retention: { completed: { count: 10 }, queues: { mail: { completed: '1h', dead: 'forever' }, b: {} } },
     })
     expect(retentionIn(parsed, 'other')).toMatchObject({ completedMs: 7 * DAY, completedCount: 10, deadMs: DAY })
     expect(retentionIn(parsed, 'mail')).toEqual({ ...usual, completedMs: 3_600_000, deadMs: null })
@@ -50,7 +50,7 @@ describe('retention', () => {
     expect(keepDeadOf(parsed)).toEqual({ keepDeadMs: DAY, keepDeadMsOf: { mail: null } })
     expect(keepCountsOf(parsed)).toEqual({
       all: { completed: 10, cancelled: null, dlq: null },
-      lanes: {
+      queues: {
         mail: { completed: null, cancelled: null, dlq: null },
         b: { completed: 10, cancelled: null, dlq: null },
       },
@@ -73,10 +73,10 @@ describe('retention', () => {
     ],
     [{ retention: { completed: { number: 1 } } }, 'INVALID_ARGUMENT', /retention.completed.number: unknown/],
     [{ retention: { completed: null } }, 'INVALID_DURATION', /retention.completed/],
-    [{ retention: { lanes: { 'a b': {} } } }, 'INVALID_NAME', /retention.lanes/],
-    [{ retention: { lanes: { a: { dead: 'never' } } } }, 'INVALID_DURATION', /retention.lanes.a.dead/],
-    [{ retention: { lanes: { a: { lanes: {} } } } }, 'INVALID_ARGUMENT', /retention.lanes.a.lanes: unknown/],
-    [{ retention: { lanes: null } }, 'INVALID_ARGUMENT', /retention.lanes: expected an object/],
+    [{ retention: { queues: { 'a b': {} } } }, 'INVALID_NAME', /retention.lanes/],
+    [{ retention: { queues: { a: { dead: 'never' } } } }, 'INVALID_DURATION', /retention.lanes.a.dead/],
+    [{ retention: { queues: { a: { queues: {} } } } }, 'INVALID_ARGUMENT', /retention.lanes.a.lanes: unknown/],
+    [{ retention: { queues: null } }, 'INVALID_ARGUMENT', /retention.lanes: expected an object/],
     [{ retention: 5 }, 'INVALID_ARGUMENT', /retention: expected an object/],
     [{ keepDead: 'x' }, 'INVALID_DURATION', /keepDead/],
   ])('refuses %j', async (options, code, says) => {

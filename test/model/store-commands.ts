@@ -16,7 +16,7 @@ const index = fc.nat(1_000)
 const failure = (code: string) => ({ code, message: `failed with ${code}`, name: 'Error' })
 const retry = { kind: 'fixed', attempts: 4, baseMs: 50, capMs: 50, jitter: 0 } as const
 
-const PLAIN: Omit<JobDefinition, 'id' | 'lane' | 'runAt' | 'deadlineAt'> = {
+const PLAIN: Omit<JobDefinition, 'id' | 'queue' | 'runAt' | 'deadlineAt'> = {
   type: 'send',
   payload: '',
   priority: 0,
@@ -35,7 +35,7 @@ const PLAIN: Omit<JobDefinition, 'id' | 'lane' | 'runAt' | 'deadlineAt'> = {
 }
 
 const definition = fc.record({
-  lane: fc.constantFrom('a', 'a', 'b', 'b', 'c'),
+  queue: fc.constantFrom('a', 'a', 'b', 'b', 'c'),
   idempotencyKey: fc.constantFrom(null, null, 'k1', 'key of ü'),
   concurrencyKey: fc.constantFrom(null, null, 'tenant', 'tenant', 'ü'),
   priority: fc.constantFrom(0, 0, 0, -1, 1),
@@ -57,26 +57,26 @@ const definition = fc.record({
 const enqueue = fc.array(definition, { minLength: 1, maxLength: 4 }).map(
   (items): Command =>
     async (pair) => {
-      const jobs = items.map(({ runAtIn, deadlineIn, again, target, lane: wanted, ...rest }): JobDefinition => {
+      const jobs = items.map(({ runAtIn, deadlineIn, again, target, queue: wanted, ...rest }): JobDefinition => {
         const known = again === 0 ? pick(pair.ids, target) : undefined
         const id = known ?? `${wanted}/${pair.ids.length}`
-        const lane = id.slice(0, id.indexOf('/'))
+        const queue = id.slice(0, id.indexOf('/'))
         pair.ids.push(id)
         const now = pair.clock.now()
         const runAt = runAtIn === null ? null : now + runAtIn
-        return { ...PLAIN, ...rest, id, lane, runAt, deadlineAt: deadlineIn === null ? null : now + deadlineIn }
+        return { ...PLAIN, ...rest, id, queue, runAt, deadlineAt: deadlineIn === null ? null : now + deadlineIn }
       })
       await pair.send('job.enqueue', { jobs })
     },
 )
 
-/** Many plain jobs at once, and some of the first of them cancelled: the front of a lane has gaps then. */
-const burst = fc.record({ lane: fc.constantFrom('a', 'b'), count: fc.integer({ min: 3, max: 8 }), keepMs }).map(
-  ({ lane, count, keepMs }): Command =>
+/** Many plain jobs at once, and some of the first of them cancelled: the front of a queue has gaps then. */
+const burst = fc.record({ queue: fc.constantFrom('a', 'b'), count: fc.integer({ min: 3, max: 8 }), keepMs }).map(
+  ({ queue, count, keepMs }): Command =>
     async (pair) => {
       const jobs = Array.from({ length: count }, (_, index): JobDefinition => {
-        const id = `${lane}/${pair.ids.length + index}`
-        return { ...PLAIN, id, lane, runAt: null, deadlineAt: null }
+        const id = `${queue}/${pair.ids.length + index}`
+        return { ...PLAIN, id, queue, runAt: null, deadlineAt: null }
       })
       const ids = jobs.map(({ id }) => id)
       pair.ids.push(...ids)
@@ -154,7 +154,7 @@ const turn = fc
   .record({
     settlements: fc.array(settlement, { maxLength: 3 }),
     claims: fc.constantFrom(0, 1, 1, 1, 2),
-    lanes: fc.constantFrom(
+    queues: fc.constantFrom(
       ['a'],
       ['a', 'b'],
       ['b', 'a'],
@@ -172,12 +172,12 @@ const turn = fc
   .map(
     (wish): Command =>
       async (pair) => {
-        const { workerId, lanes, limit, leaseMs, keepDeadMs } = wish
+        const { workerId, queues, limit, leaseMs, keepDeadMs } = wish
         const resend = wish.isResent === 0 && pair.lastClaim !== null
         const claims = Array.from({ length: wish.claims }, (): Claim => {
           if (resend && pair.lastClaim !== null) return pair.lastClaim
           pair.claims += 1
-          return { workerId, nonce: `n${pair.claims}`, lanes, limit, leaseMs, keepDeadMs: pair.keep(keepDeadMs) }
+          return { workerId, nonce: `n${pair.claims}`, queues, limit, leaseMs, keepDeadMs: pair.keep(keepDeadMs) }
         })
         pair.lastClaim = claims.at(-1) ?? pair.lastClaim
         const settlements = wish.settlements.flatMap((make) => make(pair) ?? [])
@@ -249,7 +249,7 @@ const remove = targets.map(
 
 const purge = fc
   .record({
-    lane: fc.constantFrom('a', 'b', 'none'),
+    queue: fc.constantFrom('a', 'b', 'none'),
     states: fc.subarray(JOB_STATES.slice(), { minLength: 1 }),
     olderThanMs: fc.constantFrom(0, 0, 50, 1_000),
     limit: fc.constantFrom(1, 3, 500),
@@ -268,9 +268,9 @@ const promote = targets.map(
 )
 
 const pause = fc.oneof(
-  fc.record({ lane: fc.constantFrom('a', 'b', 'c'), paused: fc.boolean() }),
+  fc.record({ queue: fc.constantFrom('a', 'b', 'c'), paused: fc.boolean() }),
   fc.record({
-    lane: fc.constantFrom('a', 'b'),
+    queue: fc.constantFrom('a', 'b'),
     paused: fc.constant(true),
     pause: fc.record({ by: fc.constantFrom(null, 'ä'), reason: fc.constantFrom(null, "it's 1 | 2") }),
   }),
@@ -279,47 +279,47 @@ const rate = (perMs: number, burst: number) =>
   fc.constantFrom(null, { limit: 3, perMs, burst }, { limit: 2, perMs, burst: 1 })
 const limits = fc.record(
   {
-    lane: fc.constantFrom('a', 'a', 'b'),
+    queue: fc.constantFrom('a', 'a', 'b'),
     maxInFlight: fc.constantFrom(null, 1, 2),
     rate: rate(100, 2),
     maxPerKey: fc.constantFrom(null, 1, 1, 2),
     enqueueRate: fc.constantFrom(null, null, { limit: 4, perMs: 200, burst: 4 }),
   },
-  { requiredKeys: ['lane'] },
+  { requiredKeys: ['queue'] },
 )
 const policy = fc.oneof(pause, limits).map(
   (change): Command =>
     async (pair) => {
-      await pair.send('queue.policy', { changes: [change], usage: [change.lane] })
+      await pair.send('queue.policy', { changes: [change], usage: [change.queue] })
     },
 )
 
-/** A lane under limits, with more jobs of one key than may run. */
+/** A queue under limits, with more jobs of one key than may run. */
 const flood = fc
-  .record({ lane: fc.constantFrom('a', 'b'), count: fc.integer({ min: 3, max: 8 }), max: fc.constantFrom(1, 2) })
+  .record({ queue: fc.constantFrom('a', 'b'), count: fc.integer({ min: 3, max: 8 }), max: fc.constantFrom(1, 2) })
   .map(
-    ({ lane, count, max }): Command =>
+    ({ queue, count, max }): Command =>
       async (pair) => {
         const jobs = Array.from({ length: count }, (_, index): JobDefinition => {
-          const id = `${lane}/${pair.ids.length + index}`
+          const id = `${queue}/${pair.ids.length + index}`
           return {
             ...PLAIN,
             id,
-            lane,
+            queue,
             runAt: null,
             deadlineAt: null,
             concurrencyKey: index < count - 1 ? 'tenant' : null,
           }
         })
         pair.ids.push(...jobs.map(({ id }) => id))
-        await pair.send('queue.policy', { changes: [{ lane, maxPerKey: max }] })
+        await pair.send('queue.policy', { changes: [{ queue, maxPerKey: max }] })
         await pair.send('job.enqueue', { jobs })
       },
   )
 
 const count = fc.constantFrom(null, null, 0, 1, 3)
 const counts = fc.record({ completed: count, cancelled: count, dlq: count })
-const keepCounts = fc.record({ all: counts, lanes: fc.record({ a: counts, none: counts }, { requiredKeys: [] }) })
+const keepCounts = fc.record({ all: counts, queues: fc.record({ a: counts, none: counts }, { requiredKeys: [] }) })
 
 const maintain = fc.record({ keepDeadMs: keepMs, ofA: keepMs, keepCounts, wants: fc.nat(5) }).map(
   ({ keepDeadMs, ofA, keepCounts, wants }): Command =>
@@ -340,7 +340,7 @@ const ahead = fc.record({ targets, limit: fc.constantFrom(1, 2, 1_000) }).map(
 
 const workerIds = fc.uniqueArray(fc.constantFrom('w1', 'w2', 'ü'), { maxLength: 2 })
 const points = fc.array(
-  fc.record({ lane: fc.constantFrom('a', ''), type: fc.constantFrom('send', 'ü'), numbers: fc.array(fc.nat(9)) }),
+  fc.record({ queue: fc.constantFrom('a', ''), type: fc.constantFrom('send', 'ü'), numbers: fc.array(fc.nat(9)) }),
   { maxLength: 3 },
 )
 const workers = fc.record({ present: workerIds, gone: workerIds, running: fc.nat(3), series: points }).map(
@@ -408,7 +408,7 @@ export const modelRun: fc.Arbitrary<ModelRun> = fc
 export async function play({ commands }: ModelRun, pair: Pair, seen: Set<string>): Promise<void> {
   for (const run of commands) await run(pair)
   await pair.compareAll()
-  for (const { counts } of (await pair.send('queue.stats', { lanes: null })).lanes)
+  for (const { counts } of (await pair.send('queue.stats', { queues: null })).queues)
     for (const [state, count] of Object.entries(counts)) if (count > 0) seen.add(state)
 }
 

@@ -37,7 +37,7 @@ export interface Subject {
   call<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>>
   readonly hasTopics?: boolean
   readonly hasSeries?: boolean
-  /** It keeps by whom and why a lane is paused. */
+  /** It keeps by whom and why a queue is paused. */
   readonly hasPauses?: boolean
   /** It tells how long a job waited that it grants. */
   readonly hasWaits?: boolean
@@ -49,13 +49,13 @@ export interface Subject {
 
 type ListQuery = Request<'job.list'>
 
-const LISTS: readonly Pick<ListQuery, 'lane' | 'states'>[] = [
-  { lane: null, states: null },
-  { lane: 'a', states: null },
-  { lane: null, states: ['dlq', 'queued'] },
-  { lane: null, states: ['completed'] },
-  { lane: null, states: ['scheduled', 'retry_wait'] },
-  { lane: 'b', states: ['cancelled', 'running', 'completed'] },
+const LISTS: readonly Pick<ListQuery, 'queue' | 'states'>[] = [
+  { queue: null, states: null },
+  { queue: 'a', states: null },
+  { queue: null, states: ['dlq', 'queued'] },
+  { queue: null, states: ['completed'] },
+  { queue: null, states: ['scheduled', 'retry_wait'] },
+  { queue: 'b', states: ['cancelled', 'running', 'completed'] },
 ]
 const PAGE = 3
 
@@ -142,8 +142,8 @@ export class Pair {
     await this.send('job.history', { ids })
     await this.send('job.states', { ids, withProgress: true })
     await this.send('job.logs', { queries: ids.map((id) => ({ id, after: null, limit: 100 })) })
-    await this.send('queue.stats', { lanes: null })
-    await this.send('queue.stats', { lanes: ['a', 'b', 'none'] })
+    await this.send('queue.stats', { queues: null })
+    await this.send('queue.stats', { queues: ['a', 'b', 'none'] })
     await this.send('queue.policy', { changes: [], usage: ['a', 'b', 'c', 'none'] })
     if (this.hasTopics) await this.send('topic.look', { changes: [], lines: null })
     if (this.subject.hasSeries === true)
@@ -205,7 +205,7 @@ async function pagesOf(
 
 const byText = (a: unknown, b: unknown): number => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1)
 
-/** Orders what the protocol leaves unordered, and drops lanes of which there is nothing to say. */
+/** Orders what the protocol leaves unordered, and drops queues of which there is nothing to say. */
 function normal(reply: Reply<MessageType>): unknown {
   if ('grants' in reply) {
     // A store may say of any job that ran before that there may be something of it.
@@ -219,21 +219,21 @@ function normal(reply: Reply<MessageType>): unknown {
   if ('missed' in reply) return { ...reply, missed: [...reply.missed].sort(byText) }
   if ('buckets' in reply)
     return { ...reply, buckets: reply.buckets.map(({ at, points }) => ({ at, points: [...points].sort(byText) })) }
-  if ('lanes' in reply) {
+  if ('queues' in reply) {
     const isKnown = (counts: object): boolean => Object.values(counts).some((count) => count > 0)
-    return { lanes: reply.lanes.filter(({ counts, paused }) => paused || isKnown(counts)) }
+    return { queues: reply.queues.filter(({ counts, paused }) => paused || isKnown(counts)) }
   }
   return reply
 }
 
-/** The same jobs with their lanes mixed as is wanted; each lane keeps its order. */
+/** The same jobs with their queues mixed as is wanted; each queue keeps its order. */
 export function likewise(actual: readonly StoredJob[], expected: readonly StoredJob[]): readonly StoredJob[] {
   const rest = new Map<string, StoredJob[]>()
-  for (const job of actual) rest.set(job.lane, [...(rest.get(job.lane) ?? []), job])
-  return expected.flatMap(({ lane }) => rest.get(lane)?.shift() ?? []).concat([...rest.values()].flat())
+  for (const job of actual) rest.set(job.queue, [...(rest.get(job.queue) ?? []), job])
+  return expected.flatMap(({ queue }) => rest.get(queue)?.shift() ?? []).concat([...rest.values()].flat())
 }
 
-/** Jobs that one call stored in several lanes may be listed in any order, where one of the lanes counts what it accepts. */
+/** Jobs that one call stored in several queues may be listed in any order, where one of the queues counts what it accepts. */
 export function excuseSameTime({ type, actual, expected }: Answers): Reply<MessageType> {
   if (type !== 'job.list') return actual
   const [reply, wanted] = [actual as Reply<'job.list'>, expected as Reply<'job.list'>]

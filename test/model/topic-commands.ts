@@ -6,7 +6,7 @@ import type { Pair } from './store-pair.ts'
 
 type Command = (pair: Pair) => Promise<void>
 
-/** The lane that is one. */
+/** The queue that is one. */
 export const TOPIC = 't'
 const PARTITIONS = 3
 
@@ -23,7 +23,7 @@ const whereThereAreTopics =
   }
 
 const entry = fc.record({
-  lane: fc.constantFrom(TOPIC, TOPIC, TOPIC, TOPIC, TOPIC, 'a'),
+  queue: fc.constantFrom(TOPIC, TOPIC, TOPIC, TOPIC, TOPIC, 'a'),
   keyHash: fc.constantFrom(0, 1, 2, 3, 4, 5, 4_294_967_295, undefined),
   delayMs: fc.constantFrom(0, 0, 0, 50),
   deadlineIn: fc.constantFrom(null, null, null, 60),
@@ -33,14 +33,14 @@ const entry = fc.record({
 })
 
 /** Jobs for the topic, some in the wrong place, some made anew of one that has ended. */
-const enqueueWith = (plain: Omit<JobDefinition, 'id' | 'lane' | 'runAt' | 'deadlineAt'>) =>
+const enqueueWith = (plain: Omit<JobDefinition, 'id' | 'queue' | 'runAt' | 'deadlineAt'>) =>
   fc.array(entry, { minLength: 2, maxLength: 6 }).map((entries) =>
     whereThereAreTopics(async (pair) => {
       const placed = pair.ids.filter((id) => id.startsWith(`${TOPIC}/`))
       const { states } = await pair.send('job.states', { ids: placed })
       const over = placed.filter((_, index) => states[index] === null || isTerminal(states[index] ?? 'completed'))
-      const jobs = entries.map(({ lane, keyHash, deadlineIn, replayed, ...rest }): JobDefinition => {
-        const id = `${lane}/${pair.ids.length}`
+      const jobs = entries.map(({ queue, keyHash, deadlineIn, replayed, ...rest }): JobDefinition => {
+        const id = `${queue}/${pair.ids.length}`
         pair.ids.push(id)
         const deadlineAt = deadlineIn === null ? null : pair.clock.now() + deadlineIn
         const replayOf = over[replayed] ?? null
@@ -48,7 +48,7 @@ const enqueueWith = (plain: Omit<JobDefinition, 'id' | 'lane' | 'runAt' | 'deadl
           ...plain,
           ...rest,
           id,
-          lane,
+          queue,
           runAt: null,
           deadlineAt,
           replayOf,
@@ -63,7 +63,7 @@ const claimWith = (settlement: fc.Arbitrary<(pair: Pair) => Settlement | null>) 
   fc
     .record({
       settlements: fc.array(settlement, { maxLength: 3 }),
-      lanes: fc.constantFrom([TOPIC], [TOPIC], ['a', TOPIC]),
+      queues: fc.constantFrom([TOPIC], [TOPIC], ['a', TOPIC]),
       partitions: fc.constantFrom([0, 1, 2, 3], [0, 1, 2, 3], [0], [1, 2]),
       limit: fc.constantFrom(1, 2, 10),
       leaseMs: fc.constantFrom(20, 1_000),
@@ -90,7 +90,7 @@ const limits = fc.constantFrom(
 )
 const policy = limits.map((change) =>
   whereThereAreTopics(async (pair) => {
-    await pair.send('queue.policy', { changes: [{ lane: TOPIC, ...change }], usage: [TOPIC] })
+    await pair.send('queue.policy', { changes: [{ queue: TOPIC, ...change }], usage: [TOPIC] })
   }),
 )
 
@@ -102,7 +102,7 @@ const repartition = fc.integer({ min: 1, max: 4 }).map((partitions) =>
 
 /** With their weights, for `fc.oneof`. */
 export const topicCommands = (
-  plain: Omit<JobDefinition, 'id' | 'lane' | 'runAt' | 'deadlineAt'>,
+  plain: Omit<JobDefinition, 'id' | 'queue' | 'runAt' | 'deadlineAt'>,
   settlement: fc.Arbitrary<(pair: Pair) => Settlement | null>,
 ) => [
   { weight: 2, arbitrary: enqueueWith(plain) },

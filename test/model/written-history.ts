@@ -16,7 +16,7 @@ export const enqueue = (at: number, job: string, less: Less<'enqueue'> = {}): Fa
   ...moment(at, job),
   outcome: 'created',
   result: job,
-  lane: 'l',
+  queue: 'l',
   key: null,
   ref: null,
   eligibleAt: at,
@@ -85,7 +85,7 @@ export const jump = (at: number, storeNow: number): Fact => ({ kind: 'jump', at,
 export const policy = (at: number, paused: boolean): Fact => ({
   kind: 'policy',
   ...moment(at, ''),
-  lane: 'l',
+  queue: 'l',
   paused,
 })
 export const bury = (at: number, job: string): Fact => ({ kind: 'bury', ...moment(at, job) })
@@ -109,7 +109,7 @@ export const ended = (at: number, job: string, epoch: number, result: 'returned'
 export const told = (ref: string, id: string | null, less: Partial<Produced> = {}): Produced => ({
   ref,
   id,
-  lane: 'l',
+  queue: 'l',
   key: null,
   status: 'ok',
   ...less,
@@ -118,7 +118,7 @@ export const told = (ref: string, id: string | null, less: Partial<Produced> = {
 export const stored = (id: string, state: JobState, less: Partial<DumpedJob> = {}): DumpedJob => ({
   id,
   state,
-  lane: 'l',
+  queue: 'l',
   key: null,
   attempts: 1,
   finishedAt: null,

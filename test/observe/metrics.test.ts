@@ -42,16 +42,16 @@ describe('metrics', () => {
     await hf.pause('reports')
     await hf.runUntilEmpty({ handlers })
     const text = await hf.metrics()
-    const mail = { lane: 'mail', type: 'mail.send' }
+    const mail = { queue: 'mail', type: 'mail.send' }
     expect(valueIn(text, 'holdfast_jobs_enqueued_total', { ...mail, outcome: 'created' })).toBe(4)
     expect(valueIn(text, 'holdfast_attempts_total', { ...mail, outcome: 'completed' })).toBe(3)
     expect(valueIn(text, 'holdfast_attempts_total', { type: 'crm.sync', outcome: 'dlq' })).toBe(1)
-    expect(valueIn(text, 'holdfast_dead_letters_total', { lane: 'default', code: 'MAX_ATTEMPTS_EXCEEDED' })).toBe(1)
+    expect(valueIn(text, 'holdfast_dead_letters_total', { queue: 'default', code: 'MAX_ATTEMPTS_EXCEEDED' })).toBe(1)
     expect(valueIn(text, 'holdfast_attempt_duration_seconds_count', mail)).toBe(3)
     expect(valueIn(text, 'holdfast_attempt_duration_seconds_bucket', { ...mail, le: '+Inf' })).toBe(3)
-    expect(valueIn(text, 'holdfast_lane_jobs', { lane: 'mail', state: 'completed' })).toBe(3)
-    expect(valueIn(text, 'holdfast_lane_jobs', { lane: 'mail', state: 'scheduled' })).toBe(1)
-    expect(valueIn(text, 'holdfast_lane_paused', { lane: 'reports' })).toBe(1)
+    expect(valueIn(text, 'holdfast_lane_jobs', { queue: 'mail', state: 'completed' })).toBe(3)
+    expect(valueIn(text, 'holdfast_lane_jobs', { queue: 'mail', state: 'scheduled' })).toBe(1)
+    expect(valueIn(text, 'holdfast_lane_paused', { queue: 'reports' })).toBe(1)
     expect(valueIn(text, 'holdfast_store_up')).toBe(1)
   })
 
@@ -99,14 +99,14 @@ describe('metrics', () => {
     const first = await hf.metrics()
     await hf.enqueue(send, 1)
     await hf.runUntilEmpty({ handlers })
-    const mail = { lane: 'mail', type: 'mail.send' }
+    const mail = { queue: 'mail', type: 'mail.send' }
     for (const [text, count] of [
       [first, 3],
       [await hf.metrics(), 4],
     ] as const) {
       expect(valueIn(text, 'holdfast_attempts_total', { ...mail, outcome: 'completed' })).toBe(count)
       expect(valueIn(text, 'holdfast_attempt_duration_seconds_bucket', { ...mail, le: '+Inf' })).toBe(count)
-      expect(valueIn(text, 'holdfast_job_wait_duration_seconds_count', { lane: 'mail' })).toBe(count)
+      expect(valueIn(text, 'holdfast_job_wait_duration_seconds_count', { queue: 'mail' })).toBe(count)
     }
   })
 
@@ -134,7 +134,7 @@ describe('metrics', () => {
     await hf.purge('mail', { state: 'completed', olderThan: 0 })
     const text = await hf.metrics()
     expect(valueIn(text, 'holdfast_attempts_total', { outcome: 'completed' })).toBe(5)
-    expect(valueIn(text, 'holdfast_lane_jobs', { lane: 'mail', state: 'completed' }) ?? 0).toBe(0)
+    expect(valueIn(text, 'holdfast_lane_jobs', { queue: 'mail', state: 'completed' }) ?? 0).toBe(0)
   })
 
   it('stay below 1 MB whatever names jobs have, and put the rest together', async () => {
@@ -146,14 +146,14 @@ describe('metrics', () => {
     }))
     await hf.enqueueMany(requests)
     const contracts = requests.map(({ job }) => handle(defineJob(job), () => Promise.reject(new Error(`no ${job}`))))
-    const lanes = [...new Set(requests.map(({ options }) => options.queue))]
-    await hf.runUntilEmpty({ handlers: contracts, lanes, concurrency: 200, retry: retry.none() })
+    const queues = [...new Set(requests.map(({ options }) => options.queue))]
+    await hf.runUntilEmpty({ handlers: contracts, queues, concurrency: 200, retry: retry.none() })
     const text = await hf.metrics()
     expect(text.length).toBeLessThan(1_000_000)
     expect(text).not.toMatch(/order \d|no tenant/)
     const ended = linesOf(text).filter(({ name }) => name === 'holdfast_attempts_total')
     expect(ended.reduce((sum, { value }) => sum + value, 0)).toBe(1_500)
-    expect(valueIn(text, 'holdfast_attempts_total', { lane: 'other', type: 'other' })).toBeGreaterThan(500)
+    expect(valueIn(text, 'holdfast_attempts_total', { queue: 'other', type: 'other' })).toBeGreaterThan(500)
     const shown = linesOf(text).filter(({ name, labels }) => name === 'holdfast_lane_jobs' && labels.state === 'dlq')
     expect(shown).toHaveLength(201)
   })
@@ -183,7 +183,7 @@ describe('a registry', () => {
     const { boardOf } = (await import(copy)) as typeof import('#dist/src/observe/board.js')
     boardOf(registry)
       .tallyOf('default')
-      .lost({ lane: 'mail', type: 'mail.send' } as never)
+      .lost({ queue: 'mail', type: 'mail.send' } as never)
     const hf = await open({ metrics: registry })
     expect(valueIn(await hf.metrics(), 'holdfast_attempts_total', { outcome: 'lost' })).toBe(1)
   })
@@ -204,7 +204,7 @@ describe('a scrape while the store is away', () => {
     await settledAt(world, client.enqueue(send, 1))
     const before = client.metrics()
     await settledAt(world, before)
-    expect(valueIn(await before, 'holdfast_lane_jobs', { lane: 'mail', state: 'queued' })).toBe(1)
+    expect(valueIn(await before, 'holdfast_lane_jobs', { queue: 'mail', state: 'queued' })).toBe(1)
     isAway = true
     const from = world.time
     const scrape = client.metrics()

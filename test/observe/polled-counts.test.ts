@@ -14,15 +14,15 @@ function scene(tookMs: number) {
     if (atMost >= DEEP && store.isFailing) throw new Error('no answer')
     if (atMost >= DEEP) now += tookMs
     const counts = { queued: Math.min(store.queued, atMost + 1), dlq: Math.min(store.dlq, atMost + 1) }
-    return { lanes: [{ lane: 'mail', counts }] }
+    return { queues: [{ queue: 'mail', counts }] }
   }
   const poll = polledCounts({ ask } as never, { monotonic: () => now })
   return async (at: number, change: Partial<typeof store> = {}, atMost = DEEP) => {
     now = at
     Object.assign(store, change)
-    const [lane] = await poll({ atMost })
+    const [queue] = await poll({ atMost })
     await setImmediate()
-    return [lane?.counts.queued, lane?.counts.dlq, asked.splice(0)]
+    return [queue?.counts.queued, queue?.counts.dlq, asked.splice(0)]
   }
 }
 

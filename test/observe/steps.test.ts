@@ -33,7 +33,7 @@ it('explain says which step runs and for how long, until its result is stored', 
   await settled(client.worker({ handlers: [handler] }))
   await settled(pause(40_000))
   expect((await settled(client.explain(id)))?.summary).toMatch(/; runs 'page:7' for 40 s$/)
-  // Who may see a worker may not see the jobs of all its lanes.
+  // Who may see a worker may not see the jobs of all its queues.
   const [worker] = await settled(client.workers())
   expect(worker).not.toHaveProperty('steps')
   await settled(pause(1_100))

@@ -39,7 +39,7 @@ describe.each(['thread', 'process'] as const)('a %s', (isolation) => {
       expect(output(await pool.act('describe'))).toEqual({
         jobId: 'mail/01',
         type: 'test',
-        lane: 'mail',
+        queue: 'mail',
         attempt: 2,
         maxAttempts: 7,
         isLastAttempt: false,

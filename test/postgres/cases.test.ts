@@ -219,18 +219,18 @@ async function miscountsOf(): Promise<readonly string[]> {
 }
 
 describe('C056 what a notification carries', () => {
-  it('is short and comes seldom, whatever the payload, the name of the lane and the size of the batch', async () => {
+  it('is short and comes seldom, whatever the payload, the name of the queue and the size of the batch', async () => {
     const hf = await stage.client(url)
-    const lane = 'l'.repeat(128)
+    const queue = 'l'.repeat(128)
     const heard: string[] = []
     const ear = await server.connect({ database })
     stage.defer(() => ear.end())
     ear.on('notification', ({ payload = '' }) => heard.push(payload))
     await ear.query(`LISTEN "${channelOf('holdfast', stage.namespace)}"`)
-    await hf.enqueue(task, 'x'.repeat(1_000_000), { queue: lane })
+    await hf.enqueue(task, 'x'.repeat(1_000_000), { queue })
     await lookFor('a hint', async () => heard.length > 0 || undefined)
     expect(heard.length).toBe(1)
-    await hf.enqueueMany(Array.from({ length: 5_000 }, (_, input) => ({ job: task, input, options: { queue: lane } })))
+    await hf.enqueueMany(Array.from({ length: 5_000 }, (_, input) => ({ job: task, input, options: { queue } })))
     await ear.query('SELECT 1')
     // One for each call of a thousand at most.
     expect(heard.length).toBeLessThanOrEqual(1 + 5)
@@ -238,13 +238,13 @@ describe('C056 what a notification carries', () => {
   }, 60_000)
 })
 
-describe('C065 many lanes and slots without work', () => {
-  it('are one poll: less than five queries a second for forty lanes with ten slots each', async () => {
+describe('C065 many queues and slots without work', () => {
+  it('are one poll: less than five queries a second for forty queues with ten slots each', async () => {
     const proxy = await stage.proxy(server)
     const hf = await stage.client(server.urlOf({ database, port: proxy.port, parameters: { listen: 'off' } }))
-    const lanes = Array.from({ length: 40 }, (_, n) => `lane-${n}`)
+    const queues = Array.from({ length: 40 }, (_, n) => `lane-${n}`)
     const first = proxy.counters.requests
-    await hf.worker({ handlers: [handle(task, () => 1)], lanes, concurrency: 400 })
+    await hf.worker({ handlers: [handle(task, () => 1)], queues, concurrency: 400 })
     await lookFor('it has said that it is there', async () => proxy.counters.requests - first >= 4 || undefined)
     const startedAt = performance.now()
     const before = proxy.counters.requests

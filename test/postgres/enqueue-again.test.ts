@@ -23,11 +23,11 @@ afterAll(async () => {
 })
 
 it.each([null, 'k'])('with the key %s', async (idempotencyKey) => {
-  const lane = `lane-${idempotencyKey}`
+  const queue = `lane-${idempotencyKey}`
   const feed = { stream: '$jobs', partitions: 1, keep: null, isFed: true, hasMoves: true }
   await backend.call('stream.look', { changes: [feed], names: [] })
-  const sent = await put(backend, { lane, idempotencyKey })
-  const { id, token } = await claimOne(backend, { lanes: [lane] })
+  const sent = await put(backend, { queue, idempotencyKey })
+  const { id, token } = await claimOne(backend, { queues: [queue] })
   const ending = await server.connect()
   const { rows } = await ending.query("SELECT ns FROM holdfast.namespace WHERE name = 'again'")
   const end = new Statements('holdfast').get('job_end')
@@ -39,7 +39,7 @@ it.each([null, 'k'])('with the key %s', async (idempotencyKey) => {
   await ending.query('COMMIT')
   await ending.end()
   expect((await again).results).toEqual([{ outcome: 'created', id, state: expect.any(String) }])
-  const { jobs } = await backend.call('job.list', { lane, states: null, type: null, limit: 10, cursor: null })
+  const { jobs } = await backend.call('job.list', { queue, states: null, type: null, limit: 10, cursor: null })
   expect(jobs.map((each) => [each.id, each.state])).toEqual([[id, 'completed']])
   const { parts } = await backend.call('stream.read', {
     reads: [{ stream: '$jobs', partition: 0, after: 0, limit: 99 }],
@@ -52,18 +52,18 @@ const isWaiting = async (): Promise<boolean> =>
   (await server.query("SELECT 1 FROM pg_stat_activity WHERE wait_event_type = 'Lock'")).length > 0
 
 it('a batch that was never sent before is written in its order; one of an id that is known after all is told so, and the rest is written', async () => {
-  const lane = 'batch'
+  const queue = 'batch'
   const jobs = Array.from({ length: 50 }, (_, n) =>
-    job(String(n), { id: `${lane}/${n}`, lane, delayMs: n % 7 === 0 ? 60_000 : 0 }),
+    job(String(n), { id: `${queue}/${n}`, queue, delayMs: n % 7 === 0 ? 60_000 : 0 }),
   )
   const [known, fresh] = [jobs.slice(0, 10), jobs.slice(10)]
   const first = await backend.call('job.enqueue', { jobs: known, resend: false })
   expect(first.results).toEqual(known.map((each) => created(each)))
-  const held = await claimOne(backend, { lanes: [lane] })
+  const held = await claimOne(backend, { queues: [queue] })
   const { results } = await backend.call('job.enqueue', { jobs: [...fresh, ...known], resend: false })
   const running = { outcome: 'created', id: held.id, state: 'running' }
   expect(results).toEqual([...fresh, ...known].map((each) => (each.id === held.id ? running : created(each))))
-  const claims = [claim({ lanes: [lane], limit: 100, nonce: 'rest' })]
+  const claims = [claim({ queues: [queue], limit: 100, nonce: 'rest' })]
   const { grants } = await backend.call('job.turn', { settlements: [], claims, resend: false })
   const ready = jobs.filter(({ id, delayMs }) => id !== held.id && delayMs === 0)
   expect(grants[0]?.jobs.map(({ id }) => id)).toEqual(ready.map(({ id }) => id))

@@ -35,7 +35,7 @@ async function picture(id: string): Promise<object> {
 
 const optional = (arbitrary: fc.Arbitrary<number>) => fc.option(arbitrary, { nil: null })
 const shared = fc.record({
-  lane: fc.constantFrom('default', 'mail'),
+  queue: fc.constantFrom('default', 'mail'),
   type: fc.constantFrom('task', 'täsk "of\\ quotes,{}'),
   priority: fc.constantFrom(0, -5, 7),
   runAt: optional(fc.constantFrom(0, 9_000_000_000_000)),
@@ -56,9 +56,9 @@ const payload = fc.oneof(
 it('stores and answers as the general statement does', async () => {
   await fc.assert(
     fc.asyncProperty(shared, fc.array(payload, { minLength: 1, maxLength: 5 }), async (same, payloads) => {
-      const jobsOf = () => payloads.map((each) => definition({ ...same, id: `${same.lane}/${ulid()}`, payload: each }))
+      const jobsOf = () => payloads.map((each) => definition({ ...same, id: `${same.queue}/${ulid()}`, payload: each }))
       const alike = jobsOf()
-      const [other, general] = [definition({ lane: 'other', type: 'other' }), jobsOf()]
+      const [other, general] = [definition({ queue: 'other', type: 'other' }), jobsOf()]
       const answers = await enqueue(alike)
       // One that differs makes all of them go the general way.
       const expected = (await enqueue([other, ...general])).slice(1)
@@ -73,7 +73,7 @@ it('stores and answers as the general statement does', async () => {
 })
 
 it.each<Partial<JobDefinition>>([
-  { lane: 'mail' },
+  { queue: 'mail' },
   { type: 'other' },
   { priority: 3 },
   { runAt: 9_000_000_000_000 },
@@ -89,8 +89,8 @@ it.each<Partial<JobDefinition>>([
   { traceId: 't' },
   { replayOf: 'default/x' },
 ])('of two jobs that differ in one thing each keeps its own: %j', async (difference) => {
-  const lane = difference.lane ?? 'default'
-  const [plain, own] = [definition(), definition({ id: `${lane}/${ulid()}`, ...difference })]
+  const queue = difference.queue ?? 'default'
+  const [plain, own] = [definition(), definition({ id: `${queue}/${ulid()}`, ...difference })]
   for (const jobs of [[plain, own], [own, definition()].toReversed()]) await enqueue(jobs.map((job) => ({ ...job })))
   expect(await stored(backend, own.id)).toMatchObject(difference)
   for (const [field, value] of Object.entries(difference))
@@ -98,13 +98,13 @@ it.each<Partial<JobDefinition>>([
 })
 
 it('keeps the order of the batch', async () => {
-  const jobs = Array.from({ length: 200 }, () => definition({ lane: 'order', id: `order/${ulid()}` }))
+  const jobs = Array.from({ length: 200 }, () => definition({ queue: 'order', id: `order/${ulid()}` }))
   await enqueue(jobs)
   const order: string[] = []
   for (let n = 0; n < jobs.length; n += 50) {
     const { grants } = await backend.call('job.turn', {
       settlements: [],
-      claims: [{ workerId: 'w', nonce: `nonce-${n}`, lanes: ['order'], limit: 50, leaseMs: 60_000, keepDeadMs: null }],
+      claims: [{ workerId: 'w', nonce: `nonce-${n}`, queues: ['order'], limit: 50, leaseMs: 60_000, keepDeadMs: null }],
       resend: false,
     })
     order.push(...(grants[0]?.jobs.map(({ id }) => id) ?? []))
@@ -113,12 +113,12 @@ it('keeps the order of the batch', async () => {
 })
 
 it('of a batch with an id that is there, live or ended, nothing is stored twice, whatever the request says', async () => {
-  const [live, done] = [definition({ lane: 'again' }), definition({ lane: 'ended' })]
+  const [live, done] = [definition({ queue: 'again' }), definition({ queue: 'ended' })]
   await enqueue([live])
   await enqueue([done])
-  const { id, token } = await claimOne(backend, { lanes: ['ended'] })
+  const { id, token } = await claimOne(backend, { queues: ['ended'] })
   expect(await settle(backend, complete({ id, token }))).toBe('applied')
-  const fresh = [definition({ lane: 'again' }), definition({ lane: 'again' })]
+  const fresh = [definition({ queue: 'again' }), definition({ queue: 'again' })]
   expect(await enqueue([fresh[0] as JobDefinition, live, fresh[1] as JobDefinition])).toMatchObject([
     { outcome: 'created', state: 'queued' },
     { outcome: 'created', id: live.id, state: 'queued' },
@@ -126,7 +126,7 @@ it('of a batch with an id that is there, live or ended, nothing is stored twice,
   ])
   expect(await enqueue([live, live])).toMatchObject([{ id: live.id }, { id: live.id }])
   expect(await enqueue([done], true)).toEqual([{ outcome: 'created', id: done.id, state: 'completed' }])
-  const { jobs } = await backend.call('job.list', { lane: 'again', states: null, type: null, limit: 10, cursor: null })
+  const { jobs } = await backend.call('job.list', { queue: 'again', states: null, type: null, limit: 10, cursor: null })
   expect(jobs.map((job) => job.id).toSorted()).toEqual([live, ...fresh].map((job) => job.id).toSorted())
 })
 

@@ -96,7 +96,7 @@ it('F37 the log of writes cannot grow: the server ends itself, and after its res
   expect(await rejection(hf.stats())).toMatchObject({ code: 'STORE_UNAVAILABLE', retryable: true })
   await disk.free()
   await server.restart()
-  await lookFor('the lane is resumed', () => hf.resume('default').then(() => true as const))
+  await lookFor('the queue is resumed', () => hf.resume('default').then(() => true as const))
   for (const id of accepted)
     await lookFor('it is done', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
   expect(new Set(ran).size).toBe(ran.length)

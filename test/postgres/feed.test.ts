@@ -32,7 +32,7 @@ it.each(['job_turn', 'job_delete', 'job_end'] as const)('a %s under way ends bef
   const { id, token } = first
   const ending = { ...ENDING, id, token, from: 'running', to: 'completed', keepMs: null } as const
   const completion = { id, token, keep_ms: null, duration_ms: 1, output: null, keep_output_ms: null }
-  const claim = { lanes: [], limit: 0, worker_id: 'w', nonce: 'n', lease_ms: 1, force: 1, ordinal: 0 }
+  const claim = { queues: [], limit: 0, worker_id: 'w', nonce: 'n', lease_ms: 1, force: 1, ordinal: 0 }
   const row = { job_turn: completion, job_delete: { id, token, from: 'running' }, job_end: endRow(ending) }[name]
   await other.query('BEGIN')
   const statement = statements.get(name)

@@ -32,7 +32,7 @@ beforeAll(async () => {
   const jobs = Array.from({ length: JOBS }, (_, index) =>
     definition({
       id: `mail/${index}`,
-      lane: index % 2 === 0 ? 'mail' : 'post',
+      queue: index % 2 === 0 ? 'mail' : 'post',
       priority: index === 700 ? 9 : 0,
       runAt: index + 1,
     }),
@@ -51,7 +51,7 @@ afterAll(async () => {
 async function grantedWithout(ways: readonly string[]): Promise<readonly unknown[]> {
   const statement = new Statements('holdfast').get('job_claim')
   const { rows } = await client.query<{ ns: number }>("SELECT ns FROM holdfast.namespace WHERE name = 'hostile'")
-  const claim = { lanes: ['mail', 'post'], limit: LIMIT, worker_id: 'w', nonce: 'n', lease_ms: 1000, force: 0 }
+  const claim = { queues: ['mail', 'post'], limit: LIMIT, worker_id: 'w', nonce: 'n', lease_ms: 1000, force: 0 }
   await client.query('BEGIN')
   try {
     for (const way of ways) await client.query(`SET LOCAL enable_${way} = off`)

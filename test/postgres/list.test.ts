@@ -17,7 +17,7 @@ beforeAll(async () => {
   server = await PostgresServer.start({ settings: { fsync: 'off' } })
   backend = await openBackend(server.url, 'list')
   const jobs = Array.from({ length: COUNT }, (_, index) =>
-    definition({ lane: `lane${index % 2}`, type: RARE.includes(index) ? 'rare' : 'task' }),
+    definition({ queue: `lane${index % 2}`, type: RARE.includes(index) ? 'rare' : 'task' }),
   )
   ids = jobs.map(({ id }) => id)
   for (let from = 0; from < COUNT; from += 1_000)
@@ -36,7 +36,7 @@ async function found(query: Partial<ListQuery>): Promise<{ readonly ids: readonl
   let looked = 0
   let cursor: string | null = null
   do {
-    const asked: ListQuery = { lane: null, states: null, type: null, limit: 2, budgetMs: 0, ...query, cursor }
+    const asked: ListQuery = { queue: null, states: null, type: null, limit: 2, budgetMs: 0, ...query, cursor }
     const page = await backend.call('job.list', asked)
     all.push(...page.jobs.map(({ id }) => id))
     looked += page.looked ?? page.jobs.length
@@ -51,25 +51,25 @@ test('each job that the query may mean is looked at once', async () => {
   expect(await found({ type: 'rare' })).toEqual({ ids: rare(5_998, 2_000, 1), looked: COUNT })
   expect(await found({ type: 'rare', states: ['cancelled'] })).toEqual({ ids: rare(2_000, 1), looked: COUNT / 2 })
   expect(await found({ type: 'rare', states: ['completed'] })).toEqual({ ids: [], looked: COUNT / 2 })
-  expect(await found({ type: 'rare', lane: 'lane1', states: ['cancelled'] })).toEqual({
+  expect(await found({ type: 'rare', queue: 'lane1', states: ['cancelled'] })).toEqual({
     ids: rare(1),
     looked: COUNT / 4,
   })
 })
 
 test('jobs that run are found without a look at those that wait', async () => {
-  const running = (await claim(backend, { lanes: ['lane0'], limit: 3 })).map(({ id }) => id)
+  const running = (await claim(backend, { queues: ['lane0'], limit: 3 })).map(({ id }) => id)
   expect(await found({ states: ['running'] })).toEqual({ ids: running.toReversed(), looked: 3 })
 })
 
-test('a lane or state without a job is answered without a look at the others', async () => {
-  expect(await found({ lane: 'none' })).toEqual({ ids: [], looked: 0 })
+test('a queue or state without a job is answered without a look at the others', async () => {
+  expect(await found({ queue: 'none' })).toEqual({ ids: [], looked: 0 })
   expect(await found({ states: ['waiting'] })).toEqual({ ids: [], looked: 0 })
 })
 
-test('counts are the same lane by lane and in one pass', async () => {
+test('counts are the same queue by queue and in one pass', async () => {
   const counts = async (atMost: number) =>
-    (await backend.call('queue.stats', { lanes: null, atMost })).lanes.map(
+    (await backend.call('queue.stats', { queues: null, atMost })).queues.map(
       ({ counts }) => counts.queued + counts.running,
     )
   for (const atMost of [COUNT, 100_000]) expect(await counts(atMost)).toEqual([COUNT / 4, COUNT / 4])
@@ -78,8 +78,8 @@ test('counts are the same lane by lane and in one pass', async () => {
 test('a connection without our settings is told not to compile a count', async () => {
   const pooled = await openBackend(server.urlOf({ parameters: { pooler: 'transaction' } }), 'list')
   const sent = vi.spyOn(Client.prototype, 'query')
-  const { lanes } = await pooled.call('queue.stats', { lanes: ['lane1'] })
-  expect(lanes[0]?.counts.queued).toBe(COUNT / 4)
+  const { queues } = await pooled.call('queue.stats', { queues: ['lane1'] })
+  expect(queues[0]?.counts.queued).toBe(COUNT / 4)
   expect(JSON.stringify(sent.mock.calls)).toMatch(/BEGIN.*SET LOCAL jit = off.*one_pass.*COMMIT/)
   sent.mockRestore()
   await pooled.close()

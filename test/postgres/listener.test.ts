@@ -49,9 +49,9 @@ interface Ear {
   readonly subscription: HintSubscription
 }
 
-function listenTo(wake: Wake, ...lanes: string[]): Ear {
+function listenTo(wake: Wake, ...queues: string[]): Ear {
   const heard: (string | null)[] = []
-  const subscription = wake.subscribe(lanes, (lane) => heard.push(lane))
+  const subscription = wake.subscribe(queues, (queue) => heard.push(queue))
   subscription.want(true)
   return { heard, subscription }
 }
@@ -67,7 +67,7 @@ const LISTENING =
 const viaProxy = (parameters = {}): string => server.urlOf({ port: proxy.port, parameters })
 
 describe('a process', () => {
-  it('hears of jobs of another one, in its lanes', async () => {
+  it('hears of jobs of another one, in its queues', async () => {
     const [one, other] = [await openAt(server.url), await openAt(server.url)]
     const ear = listenTo(other, 'a', 'b')
     await reliable(ear)
@@ -99,7 +99,7 @@ describe('a process', () => {
   it('has no connection for it until somebody waits, and one then', async () => {
     const wake = await openAt(server.url)
     expect((await server.query(LISTENING)).length).toBe(0)
-    for (const lane of ['a', 'b', 'c']) await reliable(listenTo(wake, lane))
+    for (const queue of ['a', 'b', 'c']) await reliable(listenTo(wake, queue))
     expect((await server.query(LISTENING)).length).toBe(1)
     await wake.close()
     await lookFor('its end', async () => ((await server.query(LISTENING)).length === 0 ? true : undefined))

@@ -19,18 +19,18 @@ describe('a channel', () => {
     for (const name of names) expect(name).toMatch(/^holdfast_[0-9a-f]{32}$/)
   })
 
-  it('carries marks of lanes, and nothing when that is too many or unknown', () => {
+  it('carries marks of queues, and nothing when that is too many or unknown', () => {
     expect(saidBy(payloadOf(new Set(['a', 'b'])))).toEqual({ kind: 'ready', marks: [markOf('a'), markOf('b')] })
     const many = new Set(Array.from({ length: 5000 }, (_, index) => `lane-${index}`))
-    for (const lanes of [new Set([null]), new Set(['a', null]), many]) {
-      expect(payloadOf(lanes)).toBe('')
+    for (const queues of [new Set([null]), new Set(['a', null]), many]) {
+      expect(payloadOf(queues)).toBe('')
       expect(saidBy('')).toEqual({ kind: 'ready', marks: null })
     }
     const full = new Set([...many].slice(0, 100))
     expect(payloadOf(full).length).toBeLessThan(1000)
   })
 
-  it('carries what others say there too, which is a hint about some lane', () => {
+  it('carries what others say there too, which is a hint about some queue', () => {
     for (const text of ['hello', 'a,b', ',', '{"x":1}']) expect(saidBy(text)).toEqual({ kind: 'ready', marks: null })
     expect(saidBy(probeOf('xyz'))).toEqual({ kind: 'probe', nonce: 'xyz' })
   })
@@ -72,8 +72,8 @@ describe('notifications', () => {
     expect(sent.at(-1)).toEqual({ at: 1000, values: ['c', markOf('b')] })
   })
 
-  it('are for all lanes of their time, each once', async () => {
-    for (const lane of ['a', 'b', 'c', 'b']) notifier.tell(lane)
+  it('are for all queues of their time, each once', async () => {
+    for (const queue of ['a', 'b', 'c', 'b']) notifier.tell(queue)
     await world.run(start + 100)
     expect(sent.map(({ values }) => values[1])).toEqual([markOf('a'), `${markOf('b')},${markOf('c')}`])
   })
@@ -115,11 +115,11 @@ describe('whoever waits in this process', () => {
   let woken: string[]
   let wake: Wake
   let now = 0
-  const worker = (name: string, ...lanes: string[]) =>
-    wake.subscribe(lanes, (lane) => woken.push(`${name}:${lane ?? '*'}`))
+  const worker = (name: string, ...queues: string[]) =>
+    wake.subscribe(queues, (queue) => woken.push(`${name}:${queue ?? '*'}`))
   const listener = { isReliable: true, start: () => {}, close: () => Promise.resolve() }
   const notifier = {
-    tell: (lane: string | null) => told.push(lane),
+    tell: (queue: string | null) => told.push(queue),
     tellCancelled: () => told.push('cancelled'),
     close: () => {},
   }
@@ -153,7 +153,7 @@ describe('whoever waits in this process', () => {
     expect([woken.slice(2), told]).toEqual([['a:y'], ['x']])
   })
 
-  it('hears what others say of its lanes, and looks again when it missed it while busy', () => {
+  it('hears what others say of its queues, and looks again when it missed it while busy', () => {
     const idle = worker('idle', 'x', 'y')
     const busy = worker('busy', 'x')
     idle.want(true)

@@ -64,7 +64,7 @@ const records = () => number(`SELECT count(*) FROM ${TABLE}`)
 const keyed = () => number(`SELECT count(*) FROM ${TABLE} WHERE idempotency_key IS NOT NULL`)
 const keys = () => number('SELECT count(*) FROM holdfast.key')
 const isThere = async () => (await number(`SELECT count(*) FROM pg_class WHERE oid = to_regclass('${TABLE}')`)) === 1
-const completed = async () => (await store.call('queue.stats', { lanes: ['mail'] })).lanes[0]?.counts.completed ?? 0
+const completed = async () => (await store.call('queue.stats', { queues: ['mail'] })).queues[0]?.counts.completed ?? 0
 
 async function untilGone(run: () => Promise<number>): Promise<number> {
   for (let runs = 1; runs <= 30; runs += 1) {
@@ -84,7 +84,7 @@ it('goes in batches, as many as fit into a run; what went has freed its keys and
   expect([await records(), await completed()]).toEqual([KEYED + UNKEYED - went, KEYED + UNKEYED - went])
   expect(await miscounts(server)).toEqual([])
   const [{ left }] = (await admin.query(`SELECT min(id) AS left FROM ${TABLE} WHERE idempotency_key IS NOT NULL`)).rows
-  const key = (id: string) => ({ id, lane: 'mail', idempotencyKey: id.slice('mail/'.length) })
+  const key = (id: string) => ({ id, queue: 'mail', idempotencyKey: id.slice('mail/'.length) })
   await put(store, key('mail/k1'))
   expect((await store.call('job.get', { ids: ['mail/k1'] })).jobs[0]?.state).toBe('queued')
   const held = key(left)

@@ -37,7 +37,7 @@ const ended = (index: number) => ({ keep_ms: index % 2 === 0 ? null : 0, ...END 
 const END = { output: '1', keep_output_ms: null, from: 'running', to: 'dlq', keeps_token: 0 }
 const BUDGET = { max_attempts: 7, max_attempts_fixed: 0, max_crashes: 3 }
 const PLAIN = { type: 't', priority: 0, delay_ms: 0, payload: '1', admitted: 1, ...BUDGET }
-const keyed = (index: number) => ({ id: `b/${index}`, lane: 'b', key: `k${index}`, ...PLAIN })
+const keyed = (index: number) => ({ id: `b/${index}`, queue: 'b', key: `k${index}`, ...PLAIN })
 /** A record. */
 const over = (index: number) => ({ id: `c/${index + 1}` })
 /** Live, or a record. */
@@ -45,7 +45,7 @@ const found = (index: number) => (index % 2 === 0 ? held(index) : over(index))
 const due = (index: number) => ({ id: `a/${JOBS - index}` })
 /** One that waits for the record of the same number. */
 const waiting = (index: number) => ({ id: `d/${index + 1}` })
-const claim = { lanes: ['a', 'b'], limit: BATCH, worker_id: 'w', nonce: 'n', lease_ms: 1000, force: 1, ordinal: 0 }
+const claim = { queues: ['a', 'b'], limit: BATCH, worker_id: 'w', nonce: 'n', lease_ms: 1000, force: 1, ordinal: 0 }
 
 /** What each is given. */
 const HOT: readonly (readonly [StatementName, rows: (index: number) => object, args: object | undefined])[] = [
@@ -62,7 +62,7 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['cancel_request', held, undefined],
   ['job_promote', due, undefined],
   ['job_find', found, undefined],
-  ['job_find_key', (index) => ({ lane: index % 2 === 0 ? 'a' : 'c', key: `k${index + 1}` }), undefined],
+  ['job_find_key', (index) => ({ queue: index % 2 === 0 ? 'a' : 'c', key: `k${index + 1}` }), undefined],
   ['job_get', found, undefined],
   ['step_job', found, undefined],
   ['step_list', (index) => ({ ...found(index), query: index, seq: index, after: 0, bytes: 1, limit: 1 }), undefined],
@@ -72,8 +72,8 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['log_list', () => ({}), { id: 'a/7', lease_epoch: -9, number: 0, limit: BATCH }],
   ['archive_find', over, undefined],
   ['archive_forget', (index) => ({ ...over(index), token: `t${index + 1}` }), undefined],
-  ['archive_surplus', () => ({}), { lane: 'c', state: 'completed', count: BATCH }],
-  ['archive_trim', () => ({}), { lane: 'c', state: 'completed', after: -JOBS / 2, last: -BATCH, limit: BATCH }],
+  ['archive_surplus', () => ({}), { queue: 'c', state: 'completed', count: BATCH }],
+  ['archive_trim', () => ({}), { queue: 'c', state: 'completed', after: -JOBS / 2, last: -BATCH, limit: BATCH }],
   ['archive_prune', () => ({}), { limit: BATCH }],
   ['output_drop', () => ({}), { limit: BATCH }],
   ['archive_list', () => ({}), { before: 9e15, floor: -JOBS, limit: BATCH }],
@@ -83,7 +83,7 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
       before: 9e15,
       floor: -JOBS,
       limit: 1,
-      lane: 'c',
+      queue: 'c',
       state: ['completed', 'dlq', 'cancelled'][index % 3],
     }),
     undefined,
@@ -91,20 +91,20 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['archive_list_state', () => ({ before: 9e15, floor: -JOBS, limit: 1, state: 'dlq' }), undefined],
   ['list_few', () => ({}), { states: '["queued", "scheduled", "waiting"]', first: 'b', last: 'd', limit: BATCH }],
   ['job_list_few', () => ({}), { seqs: JSON.stringify(numbers.map((index) => JOBS / 2 + index)), limit: BATCH }],
-  ['line_numbers', () => ({}), { lane: 'o' }],
+  ['line_numbers', () => ({}), { queue: 'o' }],
   ['list_look', () => ({}), { live: 1, every: 1, states: '[]', before: BATCH, floor: -BATCH }],
   ['job_ahead', (index) => ({ id: `a/${JOBS / 2 + index}`, limit: 1 }), undefined],
   ['job_enqueue', keyed, undefined],
   ['lease_forget', held, undefined],
-  ['due_promote', () => ({ lane: 'a', limit: 1 }), undefined],
+  ['due_promote', () => ({ queue: 'a', limit: 1 }), undefined],
   ['lease_expired', () => ({}), { limit: BATCH }],
-  ['holder_count', () => ({ lane: 'a' }), undefined],
-  ['ready_keys', () => ({}), { lane: 'a', limit: BATCH, offset: BATCH }],
-  ['parked_keys', () => ({}), { lane: 'a', after: '', limit: BATCH }],
-  ['parked_first', () => ({ lane: 'a', key: 'k', limit: 1 }), undefined],
-  ['head_list', (index) => ({ lane: 'o', line: index }), undefined],
-  ['head_claim', () => ({}), { ...claim, lane: 'o', partitions: numbers }],
-  ['topic_enqueue', (index) => ({ ...keyed(index), lane: 'o', key_hash: index, source: `c/${index + 1}` }), undefined],
+  ['holder_count', () => ({ queue: 'a' }), undefined],
+  ['ready_keys', () => ({}), { queue: 'a', limit: BATCH, offset: BATCH }],
+  ['parked_keys', () => ({}), { queue: 'a', after: '', limit: BATCH }],
+  ['parked_first', () => ({ queue: 'a', key: 'k', limit: 1 }), undefined],
+  ['head_list', (index) => ({ queue: 'o', line: index }), undefined],
+  ['head_claim', () => ({}), { ...claim, queue: 'o', partitions: numbers }],
+  ['topic_enqueue', (index) => ({ ...keyed(index), queue: 'o', key_hash: index, source: `c/${index + 1}` }), undefined],
   ['schedule_due', () => ({ limit: BATCH }), undefined],
   ['schedule_list', () => ({ after: 's/2', limit: BATCH }), undefined],
   ['schedule_find', (index) => ({ id: `s/${index + 1}` }), undefined],
@@ -114,13 +114,13 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['worker_beat', (index) => ({ id: `w/${index}`, info: '{}', forget_ms: 1 }), undefined],
   [
     'series_add',
-    (index) => ({ every_ms: 1, keep_ms: index === 0 ? 1 : null, lane: 'a', type: `t${index}`, numbers: '[1]' }),
+    (index) => ({ every_ms: 1, keep_ms: index === 0 ? 1 : null, queue: 'a', type: `t${index}`, numbers: '[1]' }),
     undefined,
   ],
   ['series_list', () => ({}), { every_ms: 1, since: JOBS - BATCH }],
   ['stats_count', () => ({}), { wanted: null, limit: BATCH }],
   ['child_find', waiting, undefined],
-  ['child_hold', (index) => ({ ...due(index), lane: 'a', in_ms: 1, waits: '{}' }), undefined],
+  ['child_hold', (index) => ({ ...due(index), queue: 'a', in_ms: 1, waits: '{}' }), undefined],
   ['child_set', (index) => ({ ...waiting(index), waits: '{}' }), undefined],
   ['child_release', (index) => ({ ...waiting(index), delay_ms: 1 }), undefined],
   ['child_drop', waiting, undefined],
@@ -136,7 +136,7 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['parent_look', found, undefined],
   ['parent_mark', (index) => ({ ...held(index), waits: 0 }), undefined],
   ['parent_pin', (index) => ({ id: `c/${JOBS - index}` }), undefined],
-  ['parent_end', (index) => ({ ...over(index), lane: 'c', state: 'dlq', keep_ms: 1, leave_ms: 1 }), undefined],
+  ['parent_end', (index) => ({ ...over(index), queue: 'c', state: 'dlq', keep_ms: 1, leave_ms: 1 }), undefined],
   ['parent_mend', (index) => ({ ...over(index), by: 'a/1' }), undefined],
   ['parent_telling', () => ({ limit: BATCH }), undefined],
   ['parent_told', over, undefined],

@@ -44,18 +44,18 @@ const isWaiting = async (): Promise<boolean> =>
   Number((await server.query('SELECT count(*) AS n FROM pg_locks WHERE NOT granted'))[0]?.n) > 0
 
 it.each([{ paused: true }, { maxInFlight: 1 }])('a claim under way ends before %o is answered', async (change) => {
-  await put(backend, { lane: 'a' })
-  await put(backend, { lane: 'a' })
+  await put(backend, { queue: 'a' })
+  await put(backend, { queue: 'a' })
   await other.query('BEGIN')
-  const { rows } = await run('job_claim', { ...ASKED, lanes: ['a'], limit: 1 })
+  const { rows } = await run('job_claim', { ...ASKED, queues: ['a'], limit: 1 })
   expect(rows).toHaveLength(2)
   let isAnswered = false
-  const changed = backend.call('queue.policy', { changes: [{ lane: 'a', ...change }], usage: ['a'] }).then((reply) => {
+  const changed = backend.call('queue.policy', { changes: [{ queue: 'a', ...change }], usage: ['a'] }).then((reply) => {
     isAnswered = true
     return reply
   })
   await eventually(isWaiting, 'the policy to wait')
-  const claimed = claim(backend, { lanes: ['a'], limit: 5 })
+  const claimed = claim(backend, { queues: ['a'], limit: 5 })
   expect(isAnswered).toBe(false)
   await other.query('COMMIT')
   expect((await changed).usage[0]).toMatchObject({ inFlight: 1 })
@@ -63,11 +63,11 @@ it.each([{ paused: true }, { maxInFlight: 1 }])('a claim under way ends before %
 })
 
 it('claims under limits come one after the other, and each counts what the one before was given', async () => {
-  await backend.call('queue.policy', { changes: [{ lane: 'a', maxInFlight: 3 }] })
-  await backend.call('job.enqueue', { jobs: Array.from({ length: 9 }, () => definition({ lane: 'a' })) })
+  await backend.call('queue.policy', { changes: [{ queue: 'a', maxInFlight: 3 }] })
+  await backend.call('job.enqueue', { jobs: Array.from({ length: 9 }, () => definition({ queue: 'a' })) })
   await other.query('BEGIN')
-  await run('limit_lock', { lane: 'a' })
-  const claims = Promise.all([1, 2, 3, 4].map((n) => claim(backend, { workerId: `w${n}`, lanes: ['a'], limit: 2 })))
+  await run('limit_lock', { queue: 'a' })
+  const claims = Promise.all([1, 2, 3, 4].map((n) => claim(backend, { workerId: `w${n}`, queues: ['a'], limit: 2 })))
   await eventually(isWaiting, 'the claims to wait')
   const first = await other.query(
     "SELECT seq FROM holdfast.job WHERE ns = $1 AND state = 'queued' ORDER BY seq LIMIT 1",
@@ -78,20 +78,20 @@ it('claims under limits come one after the other, and each counts what the one b
   expect((await claims).flat()).toHaveLength(2)
 })
 
-it('many connections never exceed the limits of a lane, beside one without', async () => {
+it('many connections never exceed the limits of a queue, beside one without', async () => {
   const backends = await Promise.all(
     Array.from({ length: 6 }, () => openBackend(`${server.url}?connections=2`, 'many')),
   )
   const [first] = backends as [PostgresBackend]
-  await first.call('queue.policy', { changes: [{ lane: 'a', maxInFlight: 5, maxPerKey: 2 }] })
-  const jobs = Array.from({ length: 60 }, (_, n) => definition({ lane: 'a', concurrencyKey: `k${n % 4}` }))
-  const free = Array.from({ length: 60 }, () => definition({ lane: 'b' }))
+  await first.call('queue.policy', { changes: [{ queue: 'a', maxInFlight: 5, maxPerKey: 2 }] })
+  const jobs = Array.from({ length: 60 }, (_, n) => definition({ queue: 'a', concurrencyKey: `k${n % 4}` }))
+  const free = Array.from({ length: 60 }, () => definition({ queue: 'b' }))
   await first.call('job.enqueue', { jobs: [...jobs, ...free] })
   const done = new Set<string>()
   const work = async (backend: PostgresBackend, n: number): Promise<void> => {
     while (done.size < 120) {
-      const lanes = n % 2 === 0 ? ['a', 'b'] : ['b', 'a']
-      for (const job of await claim(backend, { workerId: `w${n}`, lanes, limit: 3 })) {
+      const queues = n % 2 === 0 ? ['a', 'b'] : ['b', 'a']
+      for (const job of await claim(backend, { workerId: `w${n}`, queues, limit: 3 })) {
         const { usage } = await backend.call('queue.policy', { changes: [], usage: ['a'] })
         expect(usage[0]?.inFlight).toBeLessThanOrEqual(5)
         expect(await settle(backend, complete(job))).toBe('applied')
@@ -104,20 +104,20 @@ it('many connections never exceed the limits of a lane, beside one without', asy
   await Promise.all(backends.map((each) => each.close()))
 })
 
-it('a lane with a limit costs the 199 beside it no statement, and is served in its turn', async () => {
-  const lanes = Array.from({ length: 200 }, (_, index) => `l${index}`)
-  await backend.call('queue.policy', { changes: [{ lane: 'l100', maxInFlight: 1 }], usage: [] })
+it('a queue with a limit costs the 199 beside it no statement, and is served in its turn', async () => {
+  const queues = Array.from({ length: 200 }, (_, index) => `l${index}`)
+  await backend.call('queue.policy', { changes: [{ queue: 'l100', maxInFlight: 1 }], usage: [] })
   const served = async (filled: readonly string[], limit: number) => {
-    for (const lane of filled) await put(backend, { lane })
+    for (const queue of filled) await put(backend, { queue })
     const sent = vi.spyOn(Statements.prototype, 'get')
-    const jobs = await claim(backend, { lanes, limit })
+    const jobs = await claim(backend, { queues, limit })
     const names = sent.mock.calls.map(([name]) => name)
     sent.mockRestore()
-    return { lanes: jobs.map(({ lane }) => lane), names }
+    return { queues: jobs.map(({ queue }) => queue), names }
   }
-  expect(await served(['l150', 'l5'], 5)).toEqual({ lanes: ['l5', 'l150'], names: ['job_claim'] })
-  expect(await served(['l150', 'l100', 'l100', 'l5', 'l5'], 1)).toEqual({ lanes: ['l5'], names: ['job_claim'] })
+  expect(await served(['l150', 'l5'], 5)).toEqual({ queues: ['l5', 'l150'], names: ['job_claim'] })
+  expect(await served(['l150', 'l100', 'l100', 'l5', 'l5'], 1)).toEqual({ queues: ['l5'], names: ['job_claim'] })
   const all = await served([], 5)
-  expect(all.lanes).toEqual(['l5', 'l100', 'l150'])
+  expect(all.queues).toEqual(['l5', 'l100', 'l150'])
   expect(all.names.filter((name) => name === 'job_claim')).toHaveLength(2)
 })

@@ -180,11 +180,11 @@ export class PostgresScenarioStore implements ScenarioStore {
     const client = await this.observing()
     const [{ rows }, policies] = [
       await client.query<LookRow>(LOOK),
-      await client.query<{ lane: string }>('SELECT lane FROM holdfast.lane WHERE paused'),
+      await client.query<{ queue: string }>('SELECT lane FROM holdfast.lane WHERE paused'),
     ]
     return {
       jobs: new Map(rows.map((row) => [row.id, seen(row)])),
-      paused: new Set(policies.rows.map(({ lane }) => lane)),
+      paused: new Set(policies.rows.map(({ queue }) => queue)),
     }
   }
 

@@ -40,7 +40,7 @@ it('a tick whose connection breaks at any of its requests is fired whole or not 
     for (const [index, place] of PLACES.entries()) {
       const id = `${lost}-${index}`
       await changeSchedules(raw, { id, from: null, to: { revision: 'r1', lookAt: 1, body: '' } })
-      const jobs = [jobOf(id, 1), jobOf(id, 2, { lane: 'mail', idempotencyKey: id })]
+      const jobs = [jobOf(id, 1), jobOf(id, 2, { queue: 'mail', idempotencyKey: id })]
       const ids = jobs.map((job) => job.id)
       const tick = { id, from: 'r1', to: { revision: 'r2', lookAt: null, body: '' }, jobs }
       // A connection that is new has more to say.
@@ -61,15 +61,15 @@ it('a tick whose connection breaks at any of its requests is fired whole or not 
   await Promise.all([raw.close(), cut.close(), proxy.close()])
 })
 
-it('three who fire the same ticks in other orders, into lanes that count and under keys, never wait in a circle', async () => {
+it('three who fire the same ticks in other orders, into queues that count and under keys, never wait in a circle', async () => {
   const namespace = nameOf()
   const raws = await Promise.all([0, 1, 2].map(() => openBackend(server.url, namespace)))
   const [raw] = raws as [(typeof raws)[0]]
   const enqueueRate = { limit: 1, perMs: 1, burst: 1e6 }
-  await raw.call('queue.policy', { changes: ['mail', 'news'].map((lane) => ({ lane, enqueueRate })) })
-  const lanes = ['default', 'mail', 'news']
+  await raw.call('queue.policy', { changes: ['mail', 'news'].map((queue) => ({ queue, enqueueRate })) })
+  const queues = ['default', 'mail', 'news']
   const job = (schedule: string, tick: number): JobDefinition =>
-    jobOf(schedule, tick, { lane: lanes[tick % 3] ?? '', idempotencyKey: `${schedule} ${tick}` })
+    jobOf(schedule, tick, { queue: queues[tick % 3] ?? '', idempotencyKey: `${schedule} ${tick}` })
   const ids = Array.from({ length: 10 }, (_, index) => `s${index}`)
   await addDue(raw, ids, 15)
   const fired = await Promise.all(raws.map((each, who) => fireAll(each, job, who === 1)))

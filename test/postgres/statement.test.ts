@@ -42,7 +42,7 @@ afterAll(async () => {
 /** Runs with no rows, and with arguments that find nothing. */
 function columnsIn(name: StatementName): Promise<readonly string[]> {
   const statement = statements.get(name)
-  const values = valuesFor(statement, ns, { rows: [], args: { limit: 0, lanes: [], force: 0, name: 'other' } })
+  const values = valuesFor(statement, ns, { rows: [], args: { limit: 0, queues: [], force: 0, name: 'other' } })
   return client
     .query({ text: statement.text, values, rowMode: 'array' })
     .then(({ fields }) => fields.map((field) => field.name))
@@ -93,7 +93,7 @@ describe('statements of PostgreSQL', () => {
       return columns.split(',').map((column) => column.trim())
     }
     const given = (name: StatementName) => [...statements.get(name).args, ...statements.get(name).rows]
-    /** What a batch that goes this way has none of; and nothing is admitted that a lane counts. */
+    /** What a batch that goes this way has none of; and nothing is admitted that a queue counts. */
     const none = ['idempotency_key', 'key', 'concurrency_key', 'retry', 'metadata', 'trace_id', 'replay_of', 'admitted']
     const isThere = (name: string): boolean => !none.includes(name)
     expect(written('job_add').length).toBeGreaterThan(15)
@@ -108,10 +108,10 @@ describe('statements of PostgreSQL', () => {
   })
 
   it('a token that is forgotten after a reaping leaves that of a later grant', async () => {
-    await put(backend, { id: 'mail/1', lane: 'mail' })
-    const first = await claimOne(backend, { lanes: ['mail'] })
+    await put(backend, { id: 'mail/1', queue: 'mail' })
+    const first = await claimOne(backend, { queues: ['mail'] })
     await settle(backend, release(first))
-    const second = await claimOne(backend, { lanes: ['mail'] })
+    const second = await claimOne(backend, { queues: ['mail'] })
     await settle(backend, release(second))
     const forget = async (row: Row): Promise<void> => {
       const statement = statements.get('lease_forget')
@@ -126,13 +126,13 @@ describe('statements of PostgreSQL', () => {
   })
 
   it('a turn ends no job under the token of an earlier grant, also when that left no trace', async () => {
-    const lanes = ['turned']
-    await put(backend, { id: 'turned/1', lane: 'turned' })
-    const first = await claimOne(backend, { lanes })
+    const queues = ['turned']
+    await put(backend, { id: 'turned/1', queue: 'turned' })
+    const first = await claimOne(backend, { queues })
     await settle(backend, { ...release(first), started: false } as Settlement)
-    const second = await claimOne(backend, { lanes })
+    const second = await claimOne(backend, { queues })
     const end = (job: ClaimedJob) =>
-      backend.call('job.turn', { settlements: [complete(job)], claims: [claimOf({ lanes })], resend: false })
+      backend.call('job.turn', { settlements: [complete(job)], claims: [claimOf({ queues })], resend: false })
     expect((await end(first)).verdicts).toEqual(['leaseLost'])
     expect((await end(second)).verdicts).toEqual(['applied'])
   })

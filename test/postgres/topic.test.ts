@@ -12,7 +12,7 @@ import { PostgresServer } from '../support/postgres-server.ts'
 import { claim, complete, definition, put, settle } from '../support/protocol.ts'
 import { openBackend } from './support.ts'
 
-const TOPIC = { lane: 'orders', keyHash: 0 }
+const TOPIC = { queue: 'orders', keyHash: 0 }
 
 let server: PostgresServer
 let late: Client
@@ -38,7 +38,7 @@ beforeEach(async () => {
 const change = (kind: 'register' | 'repartition', partitions: number) =>
   backend.call('topic.look', { changes: [{ topic: 'orders', partitions, kind }], lines: null })
 
-const heads = (from = backend) => claim(from, { lanes: ['orders'], partitions: { orders: [0, 1, 2, 3] }, limit: 10 })
+const heads = (from = backend) => claim(from, { queues: ['orders'], partitions: { orders: [0, 1, 2, 3] }, limit: 10 })
 const idsOf = (jobs: readonly ClaimedJob[]): readonly string[] => jobs.map(({ id }) => id)
 
 /** Through a transaction of the caller's. */
@@ -74,7 +74,7 @@ it('of two claims around such a commit one looks again', async () => {
   const other = await server.connect()
   await other.query('BEGIN')
   const statement = new Statements('holdfast').get('head_claim')
-  const asked = { lane: 'orders', partitions: [0], limit: 1, worker_id: 'w', nonce: 'n', lease_ms: 60_000, ordinal: 0 }
+  const asked = { queue: 'orders', partitions: [0], limit: 1, worker_id: 'w', nonce: 'n', lease_ms: 60_000, ordinal: 0 }
   const { rows } = await other.query(statement.text, valuesFor(statement, ns, { rows: [asked] }))
   expect(rows[0]).toMatchObject({ kind: 1, id: second.id })
   await late.query('COMMIT')

@@ -47,8 +47,8 @@ const days = async (): Promise<readonly number[]> =>
 const maintain = () => backend.call('store.maintain', { limit: 1000, keepDeadMs: null })
 
 async function complete(id: string, keepMs: number | null, key: string | null = null): Promise<void> {
-  await put(backend, { id, lane: 'mail', idempotencyKey: key })
-  const job = await claimOne(backend, { lanes: ['mail'] })
+  await put(backend, { id, queue: 'mail', idempotencyKey: key })
+  const job = await claimOne(backend, { queues: ['mail'] })
   const ending = { keepMs, durationMs: 1, output: null, keepOutputMs: null }
   expect(await settle(backend, { kind: 'complete', id: job.id, token: job.token, ...ending })).toBe('applied')
 }
@@ -59,7 +59,7 @@ const partitionOf = async (id: string): Promise<unknown> =>
   )[0]?.name
 
 const completed = async (): Promise<number | undefined> =>
-  (await backend.call('queue.stats', { lanes: ['mail'] })).lanes[0]?.counts.completed
+  (await backend.call('queue.stats', { queues: ['mail'] })).queues[0]?.counts.completed
 
 it('days ahead have partitions from the first opening on, and a record goes to the day on which it may go', async () => {
   expect(await days()).toEqual(Array.from({ length: 10 }, (_, ahead) => 20_000 + ahead))
@@ -128,10 +128,10 @@ it('lines of a log go with the record of their job, and stray ones are swept', a
     backend.call('job.note', {
       notes: [{ id, token, progress: null, lines: [{ number: 1, text: '{}' }], keepLines: 9 }],
     })
-  await put(backend, { id: 'mail/1', lane: 'mail' })
-  await put(backend, { id: 'mail/2', lane: 'mail' })
-  const ended = await claimOne(backend, { lanes: ['mail'] })
-  const live = await claimOne(backend, { lanes: ['mail'] })
+  await put(backend, { id: 'mail/1', queue: 'mail' })
+  await put(backend, { id: 'mail/2', queue: 'mail' })
+  const ended = await claimOne(backend, { queues: ['mail'] })
+  const live = await claimOne(backend, { queues: ['mail'] })
   for (const { id, token } of [ended, live]) await say(id, token)
   const ending = { keepMs: 3 * DAY_MS, durationMs: 1, output: null, keepOutputMs: null }
   await settle(backend, { kind: 'complete', id: ended.id, token: ended.token, ...ending })

@@ -42,13 +42,13 @@ async function denied(): Promise<readonly string[]> {
 /** Wake-ups: a wait, one that is widened, and the token of another process. */
 async function wakeUps(waiting: RedisBackend, telling: RedisBackend, name: string): Promise<void> {
   const heard: (string | null)[] = []
-  const subscription = waiting.subscribe(['mail'], (lane) => heard.push(lane))
-  const other = waiting.subscribe(['other'], (lane) => heard.push(lane))
+  const subscription = waiting.subscribe(['mail'], (queue) => heard.push(queue))
+  const other = waiting.subscribe(['other'], (queue) => heard.push(queue))
   subscription.want(true)
   const isDone = async (condition: () => boolean) => condition() || (await denied()).length > 0
   await eventually(() => isDone(() => subscription.isReliable), 'a blocking wait')
   other.want(true)
-  await telling.call('job.enqueue', { jobs: [{ ...job(`${name}-w`), id: `other/${name}-w`, lane: 'other' }] })
+  await telling.call('job.enqueue', { jobs: [{ ...job(`${name}-w`), id: `other/${name}-w`, queue: 'other' }] })
   await eventually(() => isDone(() => heard.includes('other')), 'a wake-up')
   subscription.stop()
   other.stop()
@@ -62,8 +62,8 @@ async function ends(waiting: RedisBackend, telling: RedisBackend, name: string):
   })
   // What is told when it begins to listen counts as heard as well.
   for (let round = 0; heard < 2 && (await denied()).length === 0; round += 1) {
-    await put(telling, { id: `mail/${name}-e${round}`, lane: 'mail' })
-    await settle(telling, complete(await claimOne(telling, { lanes: ['mail'] })))
+    await put(telling, { id: `mail/${name}-e${round}`, queue: 'mail' })
+    await settle(telling, complete(await claimOne(telling, { queues: ['mail'] })))
   }
   stop()
 }
@@ -75,7 +75,7 @@ async function everything(): Promise<void> {
     try {
       await wholeLife(backend, 'one')
       // All that waits is cancelled: the order that is empty then is deleted.
-      await backend.call('job.enqueue', { jobs: [{ ...job('z'), id: 'z/1', lane: 'z' }] })
+      await backend.call('job.enqueue', { jobs: [{ ...job('z'), id: 'z/1', queue: 'z' }] })
       await backend.call('job.cancel', { ids: ['z/1'], force: false, keepMs: 0 })
       await wakeUps(backend, other, 'one')
       await ends(backend, other, 'one')

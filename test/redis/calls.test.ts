@@ -32,8 +32,8 @@ afterAll(async () => {
   await clock.remove()
 })
 
-const LANES = { listFor: () => null, ready: () => {}, left: () => {}, strange: () => {}, soon: () => {} }
-const STORE = { clock: systemClock, timers: systemTimers, lanes: LANES, onEnded: () => {} }
+const QUEUES = { listFor: () => null, ready: () => {}, left: () => {}, strange: () => {}, soon: () => {} }
+const STORE = { clock: systemClock, timers: systemTimers, queues: QUEUES, onEnded: () => {} }
 const fresh = (): string => `test-${randomBytes(6).toString('hex')}`
 
 /** A store whose calls a test sees and answers itself. */
@@ -54,19 +54,19 @@ async function faulty(namespace: string): Promise<{ readonly servers: ScriptedSe
   return { servers, store: new RedisStore(session, STORE) }
 }
 
-test('among 2,000 lanes scripts look only near those that have jobs, and miss none', async () => {
+test('among 2,000 queues scripts look only near those that have jobs, and miss none', async () => {
   const { servers, store } = await faulty(fresh())
-  const lanes = Array.from({ length: 2_000 }, (_, index) => `l${index}`)
-  await Promise.all(lanes.map((lane) => store.registry.note(lane)))
-  const at = (lane: string, more = {}) => job('1', { id: `${lane}/1`, lane, ...more })
+  const queues = Array.from({ length: 2_000 }, (_, index) => `l${index}`)
+  await Promise.all(queues.map((queue) => store.registry.note(queue)))
+  const at = (queue: string, more = {}) => job('1', { id: `${queue}/1`, queue, ...more })
   await store.handlers['job.enqueue']({
     jobs: [at('l1999'), at('l700', { priority: 3 }), at('l1200', { delayMs: 3_600_000 })],
   })
   const lookedAt = (): number =>
     servers.sent.splice(0).reduce((sum, { name, keys }) => sum + (name === 'lane_probe' ? (keys.length - 1) / 8 : 0), 0)
-  const claims = [claim({ lanes, limit: 5, leaseMs: 1_000 })]
+  const claims = [claim({ queues, limit: 5, leaseMs: 1_000 })]
   const [grant] = (await store.handlers['job.turn']({ settlements: [], claims, resend: false })).grants
-  expect(grant?.jobs.map(({ lane }) => lane)).toEqual(['l700', 'l1999'])
+  expect(grant?.jobs.map(({ queue }) => queue)).toEqual(['l700', 'l1999'])
   expect(grant?.dueInMs).toBeGreaterThan(3_000_000)
   expect(lookedAt()).toBeLessThanOrEqual(4 * 32)
   clock.set(60_000)
@@ -83,7 +83,7 @@ function failing(servers: ScriptedServers, isMeant: (sent: Sent) => boolean): vo
   servers.answer = (sent) => (isMeant(sent) ? notDone() : answer(sent))
 }
 
-const inLane = (lane: string, id: string) => job(id, { id: `${lane}/${id}`, lane })
+const inQueue = (queue: string, id: string) => job(id, { id: `${queue}/${id}`, queue })
 const namesOf = ({ sent }: ScriptedServers): readonly string[] => sent.map(({ name }) => name)
 /** Of one plain job. */
 const ADDED: RedisReply = Buffer.from('q')
@@ -91,40 +91,40 @@ const STORED: RedisReply = [Buffer.from('q'), [], Buffer.from('')]
 const NOTHING_DUE: RedisReply = [Buffer.from(''), Buffer.from('1'), Buffer.from(''), Buffer.from(''), [], [], [], []]
 
 describe('a call that was done in part', () => {
-  test('is unknown: a turn whose first lane gave jobs', async () => {
+  test('is unknown: a turn whose first queue gave jobs', async () => {
     const { servers, store } = await faulty(fresh())
-    await store.handlers['job.enqueue']({ jobs: [inLane('a', '1'), inLane('b', '2')] })
+    await store.handlers['job.enqueue']({ jobs: [inQueue('a', '1'), inQueue('b', '2')] })
     const { answer } = servers
     failing(servers, ({ name, keys }) => name === 'job_claim' && keys[0]?.includes(':b}') === true)
-    const request = { settlements: [], claims: [claim({ lanes: ['a', 'b'] })], resend: false }
+    const request = { settlements: [], claims: [claim({ queues: ['a', 'b'] })], resend: false }
     expect(await failureOf(store.handlers['job.turn'](request))).toMatchObject({ outcome: 'unknown' })
     servers.answer = answer
     const { grants } = await store.handlers['job.turn']({ ...request, resend: true })
     expect(grants[0]?.jobs.map(({ id }) => id)).toContain('a/1')
   })
 
-  test('is unknown: an enqueue of which one lane was stored', async () => {
+  test('is unknown: an enqueue of which one queue was stored', async () => {
     const { servers, store } = scripted()
     servers.answer = ({ name, keys }) =>
       keys[0]?.includes('hf:{') && keys[0].includes(':b}')
         ? notDone()
         : Promise.resolve(({ job_add: ADDED, lane_register: 0 } as Record<string, RedisReply>)[name] ?? STORED)
-    const both = store.handlers['job.enqueue']({ jobs: [inLane('a', '1'), inLane('b', '2')] })
+    const both = store.handlers['job.enqueue']({ jobs: [inQueue('a', '1'), inQueue('b', '2')] })
     expect(await failureOf(both)).toMatchObject({ outcome: 'unknown' })
-    const none = store.handlers['job.enqueue']({ jobs: [inLane('b', '3')] })
+    const none = store.handlers['job.enqueue']({ jobs: [inQueue('b', '3')] })
     expect(await failureOf(none)).toMatchObject({ outcome: 'notDone' })
   })
 
-  test('is not: a turn on one lane that did not come through', async () => {
+  test('is not: a turn on one queue that did not come through', async () => {
     const { servers, store } = scripted()
     servers.answer = notDone
-    const turn = store.handlers['job.turn']({ settlements: [], claims: [claim({ lanes: ['a'] })], resend: false })
+    const turn = store.handlers['job.turn']({ settlements: [], claims: [claim({ queues: ['a'] })], resend: false })
     expect(await failureOf(turn)).toMatchObject({ outcome: 'notDone' })
   })
 })
 
 describe('the order of calls', () => {
-  test('a lane is noted before a job is sent to it, once', async () => {
+  test('a queue is noted before a job is sent to it, once', async () => {
     const { servers, store } = scripted()
     const noted = gate()
     servers.answer = async ({ name }) => {
@@ -132,19 +132,19 @@ describe('the order of calls', () => {
       await noted.passed
       return 0
     }
-    const first = store.handlers['job.enqueue']({ jobs: [inLane('a', '1')] })
+    const first = store.handlers['job.enqueue']({ jobs: [inQueue('a', '1')] })
     await eventually(() => servers.count('lane_register') === 1, 'the note')
     expect(servers.count('job_add')).toBe(0)
     noted.open()
     await first
-    await store.handlers['job.enqueue']({ jobs: [inLane('a', '2')] })
+    await store.handlers['job.enqueue']({ jobs: [inQueue('a', '2')] })
     expect(namesOf(servers)).toEqual(['lane_register', 'job_add', 'job_add'])
   })
 
-  test('a lane that could not be noted gets no job', async () => {
+  test('a queue that could not be noted gets no job', async () => {
     const { servers, store } = scripted()
     servers.answer = ({ name }) => (name === 'lane_register' ? notDone() : Promise.resolve(STORED))
-    const enqueued = store.handlers['job.enqueue']({ jobs: [inLane('a', '1')] })
+    const enqueued = store.handlers['job.enqueue']({ jobs: [inQueue('a', '1')] })
     expect(await failureOf(enqueued)).toMatchObject({ outcome: 'notDone' })
     expect(servers.count('job_add')).toBe(0)
   })
@@ -203,9 +203,9 @@ describe('the clock of the server alone counts', () => {
     expect(Math.abs((grants[0]?.jobs[0]?.deadlineInMs ?? 0) - 60_000)).toBeLessThan(10_000)
   })
 
-  test('when lanes that are out of use are dropped', async () => {
+  test('when queues that are out of use are dropped', async () => {
     const { servers, store } = await faulty(fresh())
-    await store.handlers['queue.policy']({ changes: [{ lane: 'a', paused: false }] })
+    await store.handlers['queue.policy']({ changes: [{ queue: 'a', paused: false }] })
     const listed = () => store.registry.list()
     await store.handlers['store.maintain']({ limit: 10, keepDeadMs: null })
     expect(await listed()).toEqual(['a'])
@@ -217,14 +217,14 @@ describe('the clock of the server alone counts', () => {
 })
 
 describe('a look for leases that ran out', () => {
-  test('is one call while no lane is new, and sees one that another process made', async () => {
+  test('is one call while no queue is new, and sees one that another process made', async () => {
     const namespace = fresh()
     const [{ servers, store }, other] = [await faulty(namespace), await faulty(namespace)]
-    const put = (lane: string) => other.store.handlers['job.enqueue']({ jobs: [inLane(lane, '1')] })
-    const take = (lane: string) =>
+    const put = (queue: string) => other.store.handlers['job.enqueue']({ jobs: [inQueue(queue, '1')] })
+    const take = (queue: string) =>
       other.store.handlers['job.turn']({
         settlements: [],
-        claims: [claim({ lanes: [lane], leaseMs: 1 })],
+        claims: [claim({ queues: [queue], leaseMs: 1 })],
         resend: false,
       })
     const look = async (): Promise<readonly [calls: number, expired: readonly string[]]> => {
@@ -232,7 +232,7 @@ describe('a look for leases that ran out', () => {
       const { expired } = await store.handlers['lease.reap']({ decisions: [], limit: 10 })
       return [servers.sent.length - before, expired.map(({ id }) => id)]
     }
-    for (const lane of ['a', 'b']) await put(lane)
+    for (const queue of ['a', 'b']) await put(queue)
     await look()
     expect(await look()).toEqual([1, []])
     await put('c')
@@ -247,15 +247,15 @@ describe('a look for leases that ran out', () => {
   })
 })
 
-describe('a list of all lanes', () => {
+describe('a list of all queues', () => {
   test('page by page has every job once', async () => {
     const { store } = await faulty(fresh())
-    const ids = ['a', 'b', 'c'].flatMap((lane) => ['1', '2', '3', '4'].map((id) => inLane(lane, id)))
+    const ids = ['a', 'b', 'c'].flatMap((queue) => ['1', '2', '3', '4'].map((id) => inQueue(queue, id)))
     for (const each of ids) await store.handlers['job.enqueue']({ jobs: [each] })
     const seen: string[] = []
     let cursor: string | null = null
     for (let page = 0; page < 20; page += 1) {
-      const query = { lane: null, states: null, type: null, limit: 3, cursor }
+      const query = { queue: null, states: null, type: null, limit: 3, cursor }
       const reply: Awaited<ReturnType<(typeof store.handlers)['job.list']>> = await store.handlers['job.list'](query)
       seen.push(...reply.jobs.map(({ id }) => id))
       cursor = reply.cursor
@@ -267,7 +267,7 @@ describe('a list of all lanes', () => {
 })
 
 describe('another server', () => {
-  test('without the data of the one before is told of its lanes anew', async () => {
+  test('without the data of the one before is told of its queues anew', async () => {
     const own = await RedisServer.start()
     closers.push(() => own.stop())
     const store = await openBackend(own.url, 'ns')

@@ -1,7 +1,7 @@
 /** A Cluster at work while its slots move and its nodes die: nothing accepted is lost or done in part, and work goes on soon after. */
 import { readFileSync } from 'node:fs'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
-import { LaneKeys, registryKey } from '#dist/src/backends/redis/key.js'
+import { QueueKeys, registryKey } from '#dist/src/backends/redis/key.js'
 import { hasTurn } from '../../scripts/slice.mjs'
 import { producer } from '../chaos/crew.ts'
 import { disorders, everyJob, parseLedger, violations } from '../chaos/ledger.ts'
@@ -71,9 +71,9 @@ afterAll(() => {
   if (process.env.HOLDFAST_FIGURES !== undefined) console.log(figures)
 })
 
-/** Work goes on in each of these lanes, soon. */
-async function goesOn(at: ClusterScene, lanes: readonly string[], what: string): Promise<void> {
-  const times = await Promise.all(lanes.map((lane) => at.resumes(lane)))
+/** Work goes on in each of these queues, soon. */
+async function goesOn(at: ClusterScene, queues: readonly string[], what: string): Promise<void> {
+  const times = await Promise.all(queues.map((queue) => at.resumes(queue)))
   figures[`${what}: until work goes on`] = Math.max(...times)
   expect(Math.max(...times)).toBeLessThan(RESUME_MS)
   await at.works()
@@ -88,10 +88,10 @@ async function endsWell(at: ClusterScene, what: string): Promise<void> {
   expect(wakeMs).toBeLessThan(WAKE_MS)
 }
 
-play('F29 a busy lane is moved in halves, there and back', { timeout: TEST_MS }, async () => {
+play('F29 a busy queue is moved in halves, there and back', { timeout: TEST_MS }, async () => {
   const at = await start()
-  const [lane = ''] = at.lanes
-  const slot = at.slotOf(lane)
+  const [queue = ''] = at.queues
+  const slot = at.slotOf(queue)
   for (const round of [1, 2, 3, 4]) {
     const from = await cluster.masterOf(slot)
     const migration = await cluster.migrate(slot, await cluster.otherMaster(from))
@@ -101,15 +101,15 @@ play('F29 a busy lane is moved in halves, there and back', { timeout: TEST_MS },
     await migration.moveKeys()
     await isTold(from, 'ASK')
     await migration.finish()
-    await goesOn(at, [lane], `move ${round}`)
+    await goesOn(at, [queue], `move ${round}`)
   }
-  // Where wake-ups and the registry of lanes are.
+  // Where wake-ups and the registry of queues are.
   const own = slotOf(registryKey(at.stage.namespace))
   const registry = await cluster.migrate(own, await cluster.otherMaster(await cluster.masterOf(own)))
   await registry.moveKeys(1)
-  await goesOn(at, at.lanes, 'half of a registry')
+  await goesOn(at, at.queues, 'half of a registry')
   await registry.finish()
-  await goesOn(at, at.lanes, 'after the moves')
+  await goesOn(at, at.queues, 'after the moves')
   await endsWell(at, 'moves')
 })
 
@@ -124,12 +124,12 @@ play(
       const [url, ledger] = [`${cluster.url}?waitReplicas=1`, await stage.file('ledger')]
       const topic = { name: 'orders', customers: 20 }
       const hf = await stage.client(url, { topics: { orders: { partitions: 8 } } })
-      const options = JSON.stringify({ lanes: ['orders'], lease: 2_000, reap: 200, concurrency: 4, workMs: 2 })
+      const options = JSON.stringify({ queues: ['orders'], lease: 2_000, reap: 200, concurrency: 4, workMs: 2 })
       for (let n = 0; n < 2; n += 1) await stage.child('crew.mjs', url, ledger, options).line('ready')
       const production = { from: 0, to: 100_000, batch: 4, everyMs: 40, topic }
       const making = producer('p', { url, namespace: stage.namespace, ledger }, production)
       stage.defer(() => making.kill())
-      const slot = slotOf(new LaneKeys(stage.namespace, 'orders', true).key('defs'))
+      const slot = slotOf(new QueueKeys(stage.namespace, 'orders', true).key('defs'))
       for (let round = 0; round < 2; round += 1) {
         const from = await cluster.masterOf(slot)
         const migration = await cluster.migrate(slot, await cluster.otherMaster(from))
@@ -160,37 +160,37 @@ play(
 
 play('F28 a primary is killed, its replica takes over, and it comes back', { timeout: TEST_MS }, async () => {
   const at = await start()
-  const [lane = ''] = at.lanes
+  const [queue = ''] = at.queues
   for (const round of [1, 2]) {
-    const { killed, promoted } = await cluster.failover(at.slotOf(lane))
+    const { killed, promoted } = await cluster.failover(at.slotOf(queue))
     expect(promoted).not.toBe(killed)
     // Until it is back, writes have no replica to go to.
     await bringBack(killed)
-    await goesOn(at, at.lanes, `failover ${round}`)
+    await goesOn(at, at.queues, `failover ${round}`)
   }
   await endsWell(at, 'failovers')
 })
 
 play(
-  'F28 worker processes for the lanes of other primaries go on while one is away',
+  'F28 worker processes for the queues of other primaries go on while one is away',
   { timeout: TEST_MS },
   async () => {
     const at = await start(true)
-    const [lane = ''] = at.lanes
-    const sick = await cluster.masterOf(at.slotOf(lane))
-    const owners = await Promise.all(at.lanes.map((each) => cluster.masterOf(at.slotOf(each))))
-    const others = at.lanes.filter((_lane, index) => owners[index] !== sick)
+    const [queue = ''] = at.queues
+    const sick = await cluster.masterOf(at.slotOf(queue))
+    const owners = await Promise.all(at.queues.map((each) => cluster.masterOf(at.slotOf(each))))
+    const others = at.queues.filter((_queue, index) => owners[index] !== sick)
     expect(others).toHaveLength(4)
     let isOver = false
-    const failover = cluster.failover(at.slotOf(lane)).then(({ killed }) => {
+    const failover = cluster.failover(at.slotOf(queue)).then(({ killed }) => {
       isOver = true
       return killed
     })
     const times = await Promise.all(others.map((each) => at.resumes(each, 30)))
     expect(isOver).toBe(false)
-    figures['thirty jobs in lanes of other primaries'] = Math.max(...times)
+    figures['thirty jobs in queues of other primaries'] = Math.max(...times)
     await bringBack(await failover)
-    await goesOn(at, at.lanes, 'split crew')
+    await goesOn(at, at.queues, 'split crew')
     await endsWell(at, 'split crew')
   },
 )
@@ -202,14 +202,14 @@ play(
   },
   async () => {
     const at = await start()
-    const survivor = await cluster.masterOf(at.slotOf(at.lanes[0] ?? ''))
+    const survivor = await cluster.masterOf(at.slotOf(at.queues[0] ?? ''))
     const roles = await Promise.all(cluster.nodes.map((node) => node.command('ROLE') as Promise<readonly unknown[]>))
     const killed = cluster.nodes.filter((node, index) => node !== survivor && roles[index]?.[0] === 'master')
     expect(killed).toHaveLength(2)
     await Promise.all(killed.map((node) => node.kill()))
     await isTold(survivor, 'CLUSTERDOWN')
     await bringBack(...killed)
-    await goesOn(at, at.lanes, 'cluster down')
+    await goesOn(at, at.queues, 'cluster down')
     await endsWell(at, 'cluster down')
   },
 )

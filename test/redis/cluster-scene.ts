@@ -1,8 +1,8 @@
-/** A Cluster at work: two worker processes on lanes of every primary and a producer process for each of these, and what is held against them at the end. */
+/** A Cluster at work: two worker processes on queues of every primary and a producer process for each of these, and what is held against them at the end. */
 import { writeFileSync } from 'node:fs'
 import { defineJob, type Holdfast } from 'holdfast'
 import { expect } from 'vitest'
-import { LaneKeys } from '#dist/src/backends/redis/key.js'
+import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import { type Production, producer } from '../chaos/crew.ts'
 import { type Ledger, readLedger, violations } from '../chaos/ledger.ts'
 import type { Child } from '../support/child.ts'
@@ -17,17 +17,17 @@ const WORKER = { lease: 2000, reap: 200, concurrency: 4, workMs: 10 } as const
 const PRODUCTION = { from: 0, to: 100_000, batch: 4, everyMs: 40 } as const satisfies Production
 const task = defineJob<object>('task')
 
-export const slotOfLane = (namespace: string, lane: string): number => slotOf(new LaneKeys(namespace, lane).key('defs'))
+export const slotOfQueue = (namespace: string, queue: string): number => slotOf(new QueueKeys(namespace, queue).key('defs'))
 
-/** Two lanes of each primary, as pairs. */
-export async function lanesOfAll(cluster: RedisCluster, namespace: string): Promise<readonly (readonly string[])[]> {
-  const lanes = new Map<number, string[]>()
-  for (let n = 0; [...lanes.values()].flat().length < 6; n += 1) {
-    const { port } = await cluster.masterOf(slotOfLane(namespace, `lane${n}`))
-    const those = lanes.get(port) ?? []
-    if (those.length < 2) lanes.set(port, [...those, `lane${n}`])
+/** Two queues of each primary, as pairs. */
+export async function queuesOfAll(cluster: RedisCluster, namespace: string): Promise<readonly (readonly string[])[]> {
+  const queues = new Map<number, string[]>()
+  for (let n = 0; [...queues.values()].flat().length < 6; n += 1) {
+    const { port } = await cluster.masterOf(slotOfQueue(namespace, `lane${n}`))
+    const those = queues.get(port) ?? []
+    if (those.length < 2) queues.set(port, [...those, `lane${n}`])
   }
-  return [...lanes.values()]
+  return [...queues.values()]
 }
 
 /** What all primaries have of a namespace. */
@@ -53,7 +53,7 @@ export async function dumpOf(cluster: Pick<RedisCluster, 'nodes'>, namespace: st
 export class ClusterScene {
   readonly stage = new RedisStage()
   readonly cluster: RedisCluster
-  readonly lanes: readonly string[]
+  readonly queues: readonly string[]
   readonly hf: Holdfast
   readonly #path: string
   readonly #producers: readonly Child[]
@@ -61,37 +61,37 @@ export class ClusterScene {
   private constructor(parts: {
     readonly stage: RedisStage
     readonly cluster: RedisCluster
-    readonly lanes: readonly string[]
+    readonly queues: readonly string[]
     readonly hf: Holdfast
     readonly path: string
     readonly producers: readonly Child[]
   }) {
     this.stage = parts.stage
     this.cluster = parts.cluster
-    this.lanes = parts.lanes
+    this.queues = parts.queues
     this.hf = parts.hf
     this.#path = parts.path
     this.#producers = parts.producers
   }
 
-  /** Resolves when every lane has had work done. `isSplit`: the lanes of each primary have a worker process of their own. */
+  /** Resolves when every queue has had work done. `isSplit`: the queues of each primary have a worker process of their own. */
   static async start(cluster: RedisCluster, url: string, isSplit = false): Promise<ClusterScene> {
     const stage = new RedisStage()
     const { namespace } = stage
     const path = await stage.file('ledger')
     writeFileSync(path, '')
-    const pairs = await lanesOfAll(cluster, namespace)
-    const lanes = pairs.flat()
+    const pairs = await queuesOfAll(cluster, namespace)
+    const queues = pairs.flat()
     const hf = await stage.client(url)
-    const seats = isSplit ? pairs : [lanes, lanes]
-    const crew = seats.map((each) => stage.child('crew.mjs', url, path, JSON.stringify({ ...WORKER, lanes: each })))
+    const seats = isSplit ? pairs : [queues, queues]
+    const crew = seats.map((each) => stage.child('crew.mjs', url, path, JSON.stringify({ ...WORKER, queues: each })))
     await Promise.all(crew.map((each) => each.line('ready')))
     const producers = pairs.map((pair, index) => {
-      const child = producer(`p${index}`, { url, namespace, ledger: path }, { ...PRODUCTION, lanes: pair })
+      const child = producer(`p${index}`, { url, namespace, ledger: path }, { ...PRODUCTION, queues: pair })
       stage.defer(() => child.kill())
       return child
     })
-    const scene = new ClusterScene({ stage, cluster, lanes, hf, path, producers })
+    const scene = new ClusterScene({ stage, cluster, queues, hf, path, producers })
     await scene.works()
     return scene
   }
@@ -100,25 +100,25 @@ export class ClusterScene {
     return readLedger(this.#path)
   }
 
-  slotOf(lane: string): number {
-    return slotOfLane(this.stage.namespace, lane)
+  slotOf(queue: string): number {
+    return slotOfQueue(this.stage.namespace, queue)
   }
 
-  startsIn(lane: string): number {
-    return [...this.ledger().runs].reduce((sum, [id, runs]) => sum + (id.startsWith(`${lane}/`) ? runs.length : 0), 0)
+  startsIn(queue: string): number {
+    return [...this.ledger().runs].reduce((sum, [id, runs]) => sum + (id.startsWith(`${queue}/`) ? runs.length : 0), 0)
   }
 
-  /** How long it takes until so many more jobs of the lane have started. */
-  async resumes(lane: string, jobs = 1): Promise<number> {
-    const before = this.startsIn(lane)
+  /** How long it takes until so many more jobs of the queue have started. */
+  async resumes(queue: string, jobs = 1): Promise<number> {
+    const before = this.startsIn(queue)
     const sinceMs = performance.now()
-    await lookFor(`a job of ${lane} starts`, async () => (this.startsIn(lane) >= before + jobs ? true : undefined))
+    await lookFor(`a job of ${queue} starts`, async () => (this.startsIn(queue) >= before + jobs ? true : undefined))
     return performance.now() - sinceMs
   }
 
-  /** Resolves when every lane has had much to do. */
+  /** Resolves when every queue has had much to do. */
   async works(): Promise<void> {
-    await Promise.all(this.lanes.map((lane) => this.resumes(lane, 20)))
+    await Promise.all(this.queues.map((queue) => this.resumes(queue, 20)))
   }
 
   /** Ends the production, waits for the last job, and looks for anything that is not as it must be. */
@@ -134,7 +134,7 @@ export class ClusterScene {
     expect(recount(await dumpOf(this.cluster, this.stage.namespace), this.stage.namespace)).toEqual([])
   }
 
-  /** Time from an enqueue to an idle worker's start, the longest of all lanes; of three rounds the best, since the machine may be busy. */
+  /** Time from an enqueue to an idle worker's start, the longest of all queues; of three rounds the best, since the machine may be busy. */
   async wakeUpMs(): Promise<number> {
     const rounds: number[] = []
     for (let round = 0; round < 3; round += 1) rounds.push(await this.#longestStart())
@@ -143,9 +143,9 @@ export class ClusterScene {
 
   async #longestStart(): Promise<number> {
     let longest = 0
-    for (const lane of this.lanes) {
+    for (const queue of this.queues) {
       const sinceMs = performance.now()
-      const { id } = await this.hf.enqueue(task, {}, { queue: lane })
+      const { id } = await this.hf.enqueue(task, {}, { queue })
       await lookFor('an idle worker starts it', async () => (this.ledger().runs.has(id) ? true : undefined))
       longest = Math.max(longest, performance.now() - sinceMs)
     }

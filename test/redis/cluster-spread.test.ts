@@ -1,16 +1,16 @@
-/** A client with the default configuration uses a Cluster as it is: lanes on all primaries, one connection to each and one that waits. */
+/** A client with the default configuration uses a Cluster as it is: queues on all primaries, one connection to each and one that waits. */
 import { connect, defineJob, handle, retry } from 'holdfast'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { eventsOf } from '../support/event.ts'
 import { lookFor } from '../support/look.ts'
 import { RedisCluster } from '../support/redis-cluster.ts'
-import { dumpOf, slotOfLane } from './cluster-scene.ts'
+import { dumpOf, slotOfQueue } from './cluster-scene.ts'
 import { recount } from './recount.ts'
 import { RedisStage } from './stage.ts'
 
 const NAMESPACE = 'default'
-const LANES = ['images', 'mail', 'billing', 'reports', 'sync']
-const tasks = LANES.map((queue) =>
+const QUEUES = ['images', 'mail', 'billing', 'reports', 'sync']
+const tasks = QUEUES.map((queue) =>
   defineJob<{ readonly fails?: boolean }>(`${queue}.do`, { queue, retry: retry.none() }),
 )
 const requests = (count: number, input = {}) =>
@@ -37,10 +37,10 @@ const connections = async (namespace: string): Promise<readonly number[]> => {
 
 const sum = (counts: readonly number[]): number => counts.reduce((all, one) => all + one, 0)
 
-it('C040 five lanes and all that can be asked, without one CROSSSLOT', async () => {
+it('C040 five queues and all that can be asked, without one CROSSSLOT', async () => {
   const hf = await connect(cluster.url)
   stage.defer(() => hf.close())
-  const owners = await Promise.all(LANES.map((lane) => cluster.masterOf(slotOfLane(NAMESPACE, lane))))
+  const owners = await Promise.all(QUEUES.map((queue) => cluster.masterOf(slotOfQueue(NAMESPACE, queue))))
   expect(new Set(owners).size).toBe(3)
 
   const [image] = tasks
@@ -51,9 +51,9 @@ it('C040 five lanes and all that can be asked, without one CROSSSLOT', async () 
   const failing = await hf.enqueueMany(requests(1, { fails: true }))
   expect((await hf.enqueue(image, {}, { idempotencyKey: 'k' })).id).toBe(later.id)
   expect((await hf.stats()).counts).toMatchObject({ queued: 105, scheduled: 2 })
-  expect((await hf.lanes()).map(({ lane }) => lane)).toEqual([...LANES].sort())
+  expect((await hf.queues()).map(({ queue }) => queue)).toEqual([...QUEUES].sort())
   expect((await hf.list({ limit: 500 })).jobs).toHaveLength(107)
-  expect((await hf.list({ limit: 500, lane: 'mail' })).jobs).toHaveLength(21)
+  expect((await hf.list({ limit: 500, queue: 'mail' })).jobs).toHaveLength(21)
   expect(await hf.explain(later.id)).not.toBeNull()
   expect(await hf.cancel(cancelled.id)).toBe('cancelled')
   await hf.pause('mail')

@@ -36,8 +36,8 @@ async function calls(name: string, from = server): Promise<number> {
 let jobs = 0
 async function endOne(backend: RedisBackend): Promise<void> {
   jobs += 1
-  await put(backend, { id: `mail/${jobs}`, lane: 'mail' })
-  await settle(backend, complete(await claimOne(backend, { lanes: ['mail'] })))
+  await put(backend, { id: `mail/${jobs}`, queue: 'mail' })
+  await settle(backend, complete(await claimOne(backend, { queues: ['mail'] })))
 }
 
 describe('ends', () => {
@@ -80,7 +80,7 @@ describe('ends', () => {
     stop()
   })
 
-  test('are told to every process that waits in the lane, those of a moment together', async () => {
+  test('are told to every process that waits in the queue, those of a moment together', async () => {
     const namespace = fresh()
     const [telling, one, two] = [await open(namespace), await open(namespace), await open(namespace)]
     const heard = [0, 0]

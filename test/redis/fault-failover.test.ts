@@ -42,7 +42,7 @@ const caughtUp = (primary: RedisServer, replica: RedisServer): Promise<true> =>
   })
 
 /** A worker that holds each job until it is told, and notes the epochs under which it got it. */
-async function holdingWorker(hf: Holdfast, lanes: readonly string[]) {
+async function holdingWorker(hf: Holdfast, queues: readonly string[]) {
   const released = gate()
   const grants: { readonly id: string; readonly epoch: number }[] = []
   const handler = handle(task, async (_, { jobId, leaseEpoch, signal }) => {
@@ -53,7 +53,7 @@ async function holdingWorker(hf: Holdfast, lanes: readonly string[]) {
     ])
     return leaseEpoch
   })
-  const worker = await hf.worker({ handlers: [handler], lanes, concurrency: 4, lease: 3_000, reap: 200, poll: 200 })
+  const worker = await hf.worker({ handlers: [handler], queues, concurrency: 4, lease: 3_000, reap: 200, poll: 200 })
   return { worker, grants, release: () => released.open() }
 }
 

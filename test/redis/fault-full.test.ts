@@ -149,7 +149,7 @@ describe('F25 the disk is full', () => {
     await lookFor('the server has ended', async () => (server.pid === null ? true : undefined))
     await disk.free()
     await server.restart()
-    await lookFor('the lane is resumed', () => hf.resume('default').then(() => true as const))
+    await lookFor('the queue is resumed', () => hf.resume('default').then(() => true as const))
     for (const id of accepted) {
       await lookFor('it is done', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
     }

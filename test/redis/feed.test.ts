@@ -1,4 +1,4 @@
-/** What a lane tells of the ends of its jobs comes to the feed once, whoever carries it, and wherever one who does dies. */
+/** What a queue tells of the ends of its jobs comes to the feed once, whoever carries it, and wherever one who does dies. */
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest'
 import type { RedisServers } from '#dist/src/backends/redis/servers.js'
@@ -10,10 +10,10 @@ import { RedisServer } from '../support/redis-server.ts'
 import { open } from './opening.ts'
 import { job } from './support.ts'
 
-const LANES = { listFor: () => null, ready: () => {}, left: () => {}, strange: () => {}, soon: () => {} }
+const QUEUES = { listFor: () => null, ready: () => {}, left: () => {}, strange: () => {}, soon: () => {} }
 /** Nothing is carried but by who reads. */
 const timers = { ...systemTimers, set: () => null }
-const OPTIONS = { clock: systemClock, timers, lanes: LANES, onEnded: () => {} }
+const OPTIONS = { clock: systemClock, timers, queues: QUEUES, onEnded: () => {} }
 const FEED = '$jobs'
 
 let server: RedisServer
@@ -86,7 +86,7 @@ it('a process sends an event once, though it reads and looks at the same time', 
   await one.handlers['job.cancel']({ ids: [ended.id], force: false, keepMs: 0 })
   const run = vi.spyOn(real, 'run')
   const command = real.command.bind(real)
-  // As on a busy server: the look has come to the lane before the read has cut it.
+  // As on a busy server: the look has come to the queue before the read has cut it.
   vi.spyOn(real, 'command').mockImplementation(async (name, key, args) => {
     for (let trip = 0; name === 'XTRIM' && trip < 20; trip += 1) await command('TIME', key, [])
     return command(name, key, args)
@@ -96,11 +96,11 @@ it('a process sends an event once, though it reads and looks at the same time', 
   expect(run.mock.calls.filter(([{ name }]) => name === 'feed_carry')).toHaveLength(1)
 })
 
-it('a lane that was dropped and comes again goes on telling', async () => {
+it('a queue that was dropped and comes again goes on telling', async () => {
   const [one, other] = [processOf({ name: '' }), processOf({ name: '' })]
   await one.handlers['stream.look'](look)
   const end = async ({ handlers }: RedisStore, id: string) => {
-    const again = job(id, { id: `again/${id}`, lane: 'again' })
+    const again = job(id, { id: `again/${id}`, queue: 'again' })
     await handlers['job.enqueue']({ jobs: [again] })
     await handlers['job.cancel']({ ids: [again.id], force: false, keepMs: 0 })
   }

@@ -63,7 +63,7 @@ class Side {
 
   /** Claims all that can run, and ends what `endOf` says. */
   async work(endOf: (id: JobId, token: string) => Settlement | null): Promise<void> {
-    const claims = [claimOf({ lanes: ['a', 'b'], limit: 200 })]
+    const claims = [claimOf({ queues: ['a', 'b'], limit: 200 })]
     for (const { jobs } of (await this.call('job.turn', { settlements: [], claims, resend: false })).grants)
       for (const { id, token } of jobs) this.tokens.set(id, token)
     const settlements = [...this.tokens].sort().flatMap(([id, token]) => endOf(id, token) ?? [])
@@ -126,7 +126,7 @@ class Side {
 
 const index = fc.nat(1_000)
 const node = fc.record({
-  lane: fc.constantFrom('a', 'a', 'a', 'a', 'a', 'a', 'b'),
+  queue: fc.constantFrom('a', 'a', 'a', 'a', 'a', 'a', 'b'),
   parents: fc.array(index, { maxLength: 3 }),
   /** A job of an earlier graph. */
   foreign: fc.option(index, { freq: 6 }),
@@ -175,11 +175,11 @@ async function take(asked: Step, sides: readonly Side[], known: JobDefinition[])
     const jobs: JobDefinition[] = []
     const [{ states = [] } = {}] = await Promise.all(sides.slice(0, 1).map((side) => side.call('job.states', { ids })))
     const isOpen = (id: JobId): boolean => [states[ids.indexOf(id)] ?? 'completed'].every((state) => !isTerminal(state))
-    for (const { lane, parents, foreign, policy, delayMs } of asked.graph) {
+    for (const { queue, parents, foreign, policy, delayMs } of asked.graph) {
       const near = jobs.length === 0 ? [] : parents.map((at) => jobs[at % jobs.length]?.id ?? '')
       const far = foreign === null ? undefined : pick(foreign)
       const all = [...new Set([...near, ...(far !== undefined && isOpen(far) ? [far] : [])])]
-      jobs.push(definition({ lane, delayMs, ...(all.length > 0 && { after: { parents: all, onFailure: policy } }) }))
+      jobs.push(definition({ queue, delayMs, ...(all.length > 0 && { after: { parents: all, onFailure: policy } }) }))
     }
     const withChildren = jobs.map((job) => {
       const children = jobs.flatMap(({ id, after }) => (after?.parents.includes(job.id) === true ? [id] : []))

@@ -1,12 +1,12 @@
 /** The attempts of a job that fails for days: the first and the newest in full, the others as a count, and no attempt costs more than the one before. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
-import { LaneKeys } from '#dist/src/backends/redis/key.js'
+import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import { claimOne, settle } from '../support/protocol.ts'
 import { RedisServer } from '../support/redis-server.ts'
 import { job, openBackend } from './support.ts'
 
-const history = new LaneKeys('history', 'mail').key('history')
+const history = new QueueKeys('history', 'mail').key('history')
 const retry = { kind: 'fixed', attempts: 1_000, baseMs: 0, capMs: 0, jitter: 0 } as const
 let server: RedisServer
 let backend: RedisBackend
@@ -22,7 +22,7 @@ afterAll(async () => {
 
 async function fail(times: number): Promise<void> {
   for (let time = 0; time < times; time += 1) {
-    const { id, token } = await claimOne(backend, { lanes: ['mail'] })
+    const { id, token } = await claimOne(backend, { queues: ['mail'] })
     const failure = { code: 'BUSY', message: 'm', stack: 'at f\n'.repeat(200) }
     const settlement = { kind: 'retry', id, token, failure, crashes: 0, retry, maxAttempts: 1_000 } as const
     expect(await settle(backend, { ...settlement, durationMs: 1, keepMs: null, delayMs: 0 })).toBe('applied')

@@ -35,17 +35,17 @@ async function disguised(server: RedisServer, words: RegExp, as: string): Promis
   return `redis://127.0.0.1:${(proxy.address() as AddressInfo).port}`
 }
 
-it('a sharded service that says it is one server works: keys of several lanes are not put into one call', async () => {
+it('a sharded service that says it is one server works: keys of several queues are not put into one call', async () => {
   const server = await stage.server({ cluster: { nodeTimeoutMs: 5_000 } })
   await server.command('CLUSTER', 'ADDSLOTSRANGE', 0, 16_383)
   const isUp = async () => String(await server.command('CLUSTER', 'INFO')).includes('cluster_state:ok')
   await eventually(isUp, 'all slots')
   const hf = await stage.client(await disguised(server, /cluster_enabled:1/, 'cluster_enabled:0'))
-  const lanes = ['mail', 'image', 'report']
+  const queues = ['mail', 'image', 'report']
   const jobs = await hf.enqueueMany(
-    lanes.flatMap((queue) => [1, 2].map((input) => ({ job: 'task', input, options: { queue } }))),
+    queues.flatMap((queue) => [1, 2].map((input) => ({ job: 'task', input, options: { queue } }))),
   )
-  await hf.worker({ handlers: [handle(defineJob('task'), (input) => input)], lanes, reap: 50 })
+  await hf.worker({ handlers: [handle(defineJob('task'), (input) => input)], queues, reap: 50 })
   expect(await Promise.all(jobs.map((job) => job.result({ timeout: '10s' })))).toEqual([1, 2, 1, 2, 1, 2])
   expect((await hf.stats()).counts).toMatchObject({ completed: 6 })
   expect((await hf.health()).ok).toBe(true)

@@ -1,10 +1,10 @@
-/** Names of keys: all of a lane are on one node of a Cluster, all of a namespace too, and an ACL pattern covers both. */
+/** Names of keys: all of a queue are on one node of a Cluster, all of a namespace too, and an ACL pattern covers both. */
 import { expect, test } from 'vitest'
 import {
   keyPatterns,
   keyspaceKey,
-  LaneKeys,
-  laneOfWakeKey,
+  QueueKeys,
+  queueOfWakeKey,
   nudgeKey,
   registryKey,
   wakeKey,
@@ -12,8 +12,8 @@ import {
 import { slotOf } from '#dist/src/backends/redis/slot-map.js'
 import { loadCatalog } from '#dist/src/lua/catalog.js'
 
-const keysOf = (namespace: string, lane: string): readonly string[] => {
-  const keys = new LaneKeys(namespace, lane)
+const keysOf = (namespace: string, queue: string): readonly string[] => {
+  const keys = new QueueKeys(namespace, queue)
   return [...new Set(Object.values(loadCatalog()).flatMap((script) => keys.of(script)))]
 }
 const ofNamespace = (namespace: string): readonly string[] => [
@@ -25,7 +25,7 @@ const ofNamespace = (namespace: string): readonly string[] => [
 ]
 const slotsOf = (keys: readonly string[]): ReadonlySet<number> => new Set(keys.map(slotOf))
 
-test('the keys of a lane share a slot, those of another have their own', () => {
+test('the keys of a queue share a slot, those of another have their own', () => {
   expect(keysOf('ns', 'mail').length).toBeGreaterThan(20)
   expect(slotsOf(keysOf('ns', 'mail'))).toEqual(new Set([slotOf('ns:mail')]))
   expect(slotsOf(keysOf('ns', 'default'))).toEqual(new Set([slotOf('ns:default')]))
@@ -38,14 +38,14 @@ test('the keys of a namespace share a slot', () => {
 test('no two names meet', () => {
   const all = ['ns', 'ns2'].flatMap((namespace) => [
     ...ofNamespace(namespace),
-    ...['mail', 'wake', 'lanes'].flatMap((lane) => keysOf(namespace, lane)),
+    ...['mail', 'wake', 'lanes'].flatMap((queue) => keysOf(namespace, queue)),
   ])
-  // What a script declares of the namespace is not taken by lane.
+  // What a script declares of the namespace is not taken by queue.
   expect(new Set(all).size).toBe(all.length)
 })
 
-test('a wake list tells its lane', () => {
-  expect(laneOfWakeKey(wakeKey('ns', 'mail'))).toBe('mail')
+test('a wake list tells its queue', () => {
+  expect(queueOfWakeKey(wakeKey('ns', 'mail'))).toBe('mail')
 })
 
 test('the patterns for an ACL user cover all keys of the namespace and none of another', () => {

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { beforeAll, beforeEach, expect, it } from 'vitest'
 import type { EndedParent } from '#dist/src/backends/protocol/index.js'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
-import { LaneKeys } from '#dist/src/backends/redis/key.js'
+import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { due, newsFrom, note, putAfter, tell, tellAll } from '../support/links.ts'
 import { claim, claimOne, complete, dead, definition, put, settle, stored } from '../support/protocol.ts'
@@ -34,7 +34,7 @@ async function open(): Promise<RedisBackend> {
   return backend
 }
 
-const key = (role: string, lane = 'default'): string => new LaneKeys(namespace, lane).key(role)
+const key = (role: string, queue = 'default'): string => new QueueKeys(namespace, queue).key(role)
 const local = ({ id }: JobDefinition): string => id.slice(id.indexOf('/') + 1)
 const completeUnkept = (job: Parameters<typeof complete>[0]) => ({ ...complete(job), keepMs: 0 })
 const sound = async (): Promise<void> => expect(await miscounts(server, namespace)).toEqual([])
@@ -43,7 +43,7 @@ it('a process that knows of no links learns of them before it ends a parent, whi
   const [worker, producer] = [await open(), await open()]
   const parent = await put(worker)
   const lease = await claimOne(worker)
-  const child = await putAfter(producer, [parent], { lane: 'far' })
+  const child = await putAfter(producer, [parent], { queue: 'far' })
   const reply = await worker.call('job.turn', { settlements: [completeUnkept(lease)], claims: [], resend: false })
   const ended = { parent: parent.id, state: 'completed', isMadeGood: false, children: [child.id] }
   expect(reply).toMatchObject({ verdicts: ['applied'], endedParents: [ended] })
@@ -51,7 +51,7 @@ it('a process that knows of no links learns of them before it ends a parent, whi
   await sound()
 })
 
-it('a lane without links any more is as it was', async () => {
+it('a queue without links any more is as it was', async () => {
   const backend = await open()
   const parent = await put(backend)
   const child = await putAfter(backend, [parent])
@@ -90,7 +90,7 @@ it('parents that are kept for their children alone go with the last of them', as
 
 it('a job runs when somebody has deleted what it waits for from the keys', async () => {
   const backend = await open()
-  const child = await putAfter(backend, [await put(backend, { lane: 'far' })])
+  const child = await putAfter(backend, [await put(backend, { queue: 'far' })])
   await server.command('DEL', key('open_parents'))
   await server.command('ZADD', key('questions'), 0, local(child))
   expect((await due(backend)).questions).toEqual([])
@@ -142,10 +142,10 @@ it('what was stored together needs no word of anybody, unless a process of an ea
 
 it('a child whose note a failover has lost asks for itself', async () => {
   const backend = await open()
-  const parent = await put(backend, { lane: 'far' })
+  const parent = await put(backend, { queue: 'far' })
   const child = await putAfter(backend, [parent])
   await server.command('DEL', ...['parents', 'children'].map((role) => key(role, 'far')))
-  const lease = await claimOne(backend, { lanes: ['far'] })
+  const lease = await claimOne(backend, { queues: ['far'] })
   const reply = await backend.call('job.turn', { settlements: [dead(lease)], claims: [], resend: false })
   expect(reply.endedParents).toBeUndefined()
   expect(await note(backend, parent.id, child.id)).toEqual({ state: 'dlq', isMadeGood: false })
@@ -181,7 +181,7 @@ it('parents hold up retention by number for nobody else', async () => {
   const others = await Promise.all(Array.from({ length: 30 }, () => put(backend)))
   const leases = await claim(backend, { limit: 60 })
   await backend.call('job.turn', { settlements: leases.map((each) => complete(each)), claims: [], resend: false })
-  const keepCounts = { all: { completed: 0, cancelled: null, dlq: null }, lanes: {} }
+  const keepCounts = { all: { completed: 0, cancelled: null, dlq: null }, queues: {} }
   const request = { limit: 10, keepDeadMs: null, keepCounts }
   const replies = []
   for (let round = 0; round < 4; round += 1) replies.push(await backend.call('store.maintain', request))
@@ -197,7 +197,7 @@ it('parents hold up retention by number for nobody else', async () => {
 it('a queue that becomes a topic keeps what is noted under its jobs', async () => {
   const backend = await open()
   const parent = await put(backend)
-  const child = await putAfter(backend, [parent], { lane: 'far' })
+  const child = await putAfter(backend, [parent], { queue: 'far' })
   await settle(backend, complete(await claimOne(backend)))
   const register = { kind: 'register', topic: 'default', partitions: 2 } as const
   await backend.call('topic.look', { changes: [register], lines: null })
@@ -209,7 +209,7 @@ it('a queue that becomes a topic keeps what is noted under its jobs', async () =
 
 it('a queue in which a job waits does not become a topic', async () => {
   const backend = await open()
-  await putAfter(backend, [definition({ lane: 'far' })])
+  await putAfter(backend, [definition({ queue: 'far' })])
   const register = { kind: 'register', topic: 'default', partitions: 2 } as const
   expect((await backend.call('topic.look', { changes: [register], lines: null })).topics).toEqual([])
 })
@@ -254,7 +254,7 @@ it('C144 no script has much to do for a parent of 10,000 children', async () => 
       ended = (await due(backend, { told: ended })).ended
     })
   }
-  expect((await backend.call('queue.stats', { lanes: ['default'] })).lanes[0]?.counts.queued).toBe(10_000)
+  expect((await backend.call('queue.stats', { queues: ['default'] })).queues[0]?.counts.queued).toBe(10_000)
   await cost(() => due(backend, { forget: [parent.id] }))
   await sound()
   // About 2 µs each.

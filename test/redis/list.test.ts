@@ -1,4 +1,4 @@
-/** Lists of jobs where one lane hides what another has, and where there are more lanes than a cursor can name. */
+/** Lists of jobs where one queue hides what another has, and where there are more queues than a cursor can name. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Reply, Request } from '#dist/src/backends/protocol/index.js'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
@@ -23,8 +23,8 @@ async function open(namespace: string): Promise<RedisBackend> {
 }
 
 type Query = Request<'job.list'>
-const ALL: Query = { lane: null, states: null, type: null, limit: 100, cursor: null }
-const inLane = (lane: string, name: string, more = {}) => job(name, { id: `${lane}/${name}`, lane, ...more })
+const ALL: Query = { queue: null, states: null, type: null, limit: 100, cursor: null }
+const inQueue = (queue: string, name: string, more = {}) => job(name, { id: `${queue}/${name}`, queue, ...more })
 
 async function pagesOf(backend: RedisBackend, query: Partial<Query>): Promise<readonly Reply<'job.list'>[]> {
   const pages: Reply<'job.list'>[] = []
@@ -42,26 +42,26 @@ const idsOf = (pages: readonly Reply<'job.list'>[]): readonly string[] =>
 
 test('jobs that are ready are on the first page, however many newer ones are scheduled', async () => {
   const backend = await open('hidden')
-  await backend.call('job.enqueue', { jobs: [inLane('mail', 'plain'), inLane('mail', 'first', { priority: 5 })] })
-  const later = Array.from({ length: 3_000 }, (_, index) => inLane('mail', `later-${index}`, { delayMs: 3_600_000 }))
+  await backend.call('job.enqueue', { jobs: [inQueue('mail', 'plain'), inQueue('mail', 'first', { priority: 5 })] })
+  const later = Array.from({ length: 3_000 }, (_, index) => inQueue('mail', `later-${index}`, { delayMs: 3_600_000 }))
   await backend.call('job.enqueue', { jobs: later })
-  for (const lane of [null, 'mail']) {
-    const page = await backend.call('job.list', { ...ALL, lane, states: ['queued'], limit: 10 })
+  for (const queue of [null, 'mail']) {
+    const page = await backend.call('job.list', { ...ALL, queue, states: ['queued'], limit: 10 })
     expect([page.jobs.map(({ id }) => id), page.cursor]).toEqual([['mail/first', 'mail/plain'], null])
   }
   expect(new Set(idsOf(await pagesOf(backend, { states: ['scheduled'], limit: 500 }))).size).toBe(3_000)
   expect(idsOf(await pagesOf(backend, { states: ['queued', 'scheduled'], limit: 500 }))).toHaveLength(3_002)
 })
 
-test('over more lanes than a cursor names every job comes once, the newest first, also of one moment', async () => {
+test('over more queues than a cursor names every job comes once, the newest first, also of one moment', async () => {
   const backend = await open('lanes')
-  const lanes = Array.from({ length: 120 }, (_, index) => `tenant-with-a-long-name-${index}`)
+  const queues = Array.from({ length: 120 }, (_, index) => `tenant-with-a-long-name-${index}`)
   for (const name of ['a', 'b', 'c']) {
     await backend.call('job.enqueue', {
-      jobs: lanes.flatMap((lane) => [inLane(lane, `${name}1`), inLane(lane, `${name}2`)]),
+      jobs: queues.flatMap((queue) => [inQueue(queue, `${name}1`), inQueue(queue, `${name}2`)]),
     })
   }
-  await backend.call('job.turn', { settlements: [], claims: [claim(50, 60_000, lanes)], resend: false })
+  await backend.call('job.turn', { settlements: [], claims: [claim(50, 60_000, queues)], resend: false })
   const pages = await pagesOf(backend, { limit: 50 })
   const ids = idsOf(pages)
   expect([ids.length, new Set(ids).size, pages.length]).toEqual([720, 720, 15])
@@ -73,8 +73,8 @@ test('over more lanes than a cursor names every job comes once, the newest first
 
 test('a page that has no time left says how far it looked, and the next ones find what there is', async () => {
   const backend = await open('rare')
-  const many = Array.from({ length: 3_000 }, (_, index) => inLane(`lane-${index % 2}`, `usual-${index}`))
-  await backend.call('job.enqueue', { jobs: [inLane('lane-1', 'rare', { type: 'rare' })] })
+  const many = Array.from({ length: 3_000 }, (_, index) => inQueue(`lane-${index % 2}`, `usual-${index}`))
+  await backend.call('job.enqueue', { jobs: [inQueue('lane-1', 'rare', { type: 'rare' })] })
   await backend.call('job.enqueue', { jobs: many })
   const pages = await pagesOf(backend, { type: 'rare', budgetMs: 0 })
   expect(pages[0]?.jobs).toEqual([])

@@ -1,7 +1,7 @@
 /**
  * The Redis store as the model compares it: on a server whose clock stands still, and with what it may do otherwise. The time of the last
- * change of a job that became due by itself is that of its last write; jobs of different lanes that were made in one millisecond
- * are listed in any order; and a claim that is full, or to which a lane has nothing to give, leaves that lane as it is.
+ * change of a job that became due by itself is that of its last write; jobs of different queues that were made in one millisecond
+ * are listed in any order; and a claim that is full, or to which a queue has nothing to give, leaves that queue as it is.
  */
 import { randomBytes } from 'node:crypto'
 import type { BackendOptions } from '#dist/src/backends/backend.js'
@@ -85,9 +85,9 @@ const isNewestFirst = (jobs: readonly StoredJob[]): boolean =>
 
 type Turn = Reply<'job.turn'>
 
-/** Whether a claim of several lanes may have passed one by. */
+/** Whether a claim of several queues may have passed one by. */
 function mayPassBy({ claims }: Request<'job.turn'>): boolean {
-  return claims.some(({ lanes }) => lanes.length > 1)
+  return claims.some(({ queues }) => queues.length > 1)
 }
 
 function isBehind({ type, request }: Answers): boolean {
@@ -105,9 +105,9 @@ function excuseTurn(request: Request<'job.turn'>, actual: Turn, expected: Turn):
     if (wanted === undefined || claim === undefined) return grant
     const isFull = grant.jobs.length >= claim.limit || (request.resend && grant.jobs.length > 0)
     const isOpen = isFull && (grant.more || !wanted.more)
-    // What would have been buried in a lane that was passed by is still waiting for its time.
+    // What would have been buried in a queue that was passed by is still waiting for its time.
     const isSooner = mine.length < theirs.length && (grant.dueInMs ?? Infinity) <= (wanted.dueInMs ?? Infinity)
-    const isSeen = (grant.limited ?? []).every((lane) => wanted.limited?.includes(lane))
+    const isSeen = (grant.limited ?? []).every((queue) => wanted.limited?.includes(queue))
     return {
       ...grant,
       ...(isSeen && wanted.limited !== undefined && { limited: wanted.limited }),

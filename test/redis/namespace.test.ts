@@ -5,7 +5,7 @@ import { RedisServer } from '../support/redis-server.ts'
 import { claim, job, openBackend, wholeLife } from './support.ts'
 
 const NAMESPACES = ['a', 'a.b', 'a_', 'a-', 'A', 'aa', 'lanes', 'a.lanes']
-const LANES = ['mail', 'lanes', 'keyspace', 'wake', 'a', 'mail.2', 'meta']
+const QUEUES = ['mail', 'lanes', 'keyspace', 'wake', 'a', 'mail.2', 'meta']
 
 let server: RedisServer
 const backends = new Map<string, RedisBackend>()
@@ -48,12 +48,12 @@ const CONTENTS = `
 
 /** The same ids and keys everywhere; some ended and due for removal, some waiting, some running. */
 async function fill(backend: RedisBackend): Promise<void> {
-  for (const lane of LANES) {
+  for (const queue of QUEUES) {
     const jobs = ['done', 'dead', 'held', 'waits'].map((id) =>
-      job(id, { id: `${lane}/${id}`, lane, idempotencyKey: id }),
+      job(id, { id: `${queue}/${id}`, queue, idempotencyKey: id }),
     )
     await backend.call('job.enqueue', { jobs })
-    const { grants } = await backend.call('job.turn', { settlements: [], claims: [claim(3, 1, [lane])], resend: false })
+    const { grants } = await backend.call('job.turn', { settlements: [], claims: [claim(3, 1, [queue])], resend: false })
     const [done, dead] = grants[0]?.jobs ?? []
     if (!done || !dead) throw new Error('nothing was claimed')
     await backend.call('job.turn', {
@@ -74,14 +74,14 @@ test('the same ids and keys are in all of them, each on its own', async () => {
   for (const namespace of NAMESPACES) await fill(of(namespace))
   for (const namespace of NAMESPACES) {
     const { jobs } = await of(namespace).call('job.list', {
-      lane: null,
+      queue: null,
       states: null,
       type: null,
       limit: 100,
       cursor: null,
     })
-    expect(jobs).toHaveLength(4 * LANES.length)
-    expect((await contents(namespace)).size).toBeGreaterThan(LANES.length)
+    expect(jobs).toHaveLength(4 * QUEUES.length)
+    expect((await contents(namespace)).size).toBeGreaterThan(QUEUES.length)
   }
 })
 
@@ -89,14 +89,14 @@ test.each(NAMESPACES)('whatever is done in %s, all others stay as they were', as
   const others = NAMESPACES.filter((other) => other !== namespace)
   const before = new Map(await Promise.all(others.map(async (other) => [other, await contents(other)] as const)))
   const backend = of(namespace)
-  const ids = LANES.flatMap((lane) => ['done', 'dead', 'held', 'waits'].map((id) => `${lane}/${id}`))
+  const ids = QUEUES.flatMap((queue) => ['done', 'dead', 'held', 'waits'].map((id) => `${queue}/${id}`))
   await backend.call('lease.reap', { decisions: [], limit: 100 })
-  await backend.call('queue.policy', { changes: LANES.map((lane) => ({ lane, paused: true })) })
-  await backend.call('queue.policy', { changes: LANES.map((lane) => ({ lane, paused: false })) })
+  await backend.call('queue.policy', { changes: QUEUES.map((queue) => ({ queue, paused: true })) })
+  await backend.call('queue.policy', { changes: QUEUES.map((queue) => ({ queue, paused: false })) })
   await wholeLife(backend, 'more')
   await backend.call('job.cancel', { ids, force: true, keepMs: 0 })
   await backend.call('store.maintain', { limit: 1000, keepDeadMs: 0 })
-  await backend.call('job.list', { lane: null, states: null, type: null, limit: 100, cursor: null })
+  await backend.call('job.list', { queue: null, states: null, type: null, limit: 100, cursor: null })
   for (const other of others) expect([other, await contents(other)]).toEqual([other, before.get(other)])
   const left = (await contents(namespace)).get(`hf:{${namespace}:lanes}:defs`)
   expect(left).toContain('"dead"')

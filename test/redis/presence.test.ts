@@ -125,14 +125,14 @@ describe.concurrent('while time passes', () => {
   /** Sixty a minute; what is done every few seconds (claims, looks for expired leases, beats) may fall into the window once more. */
   const COMMANDS_MAX = (60 * WINDOW_MS) / 60_000 + 3
 
-  async function idle(stage: RedisStage, laneCount: number): Promise<number> {
+  async function idle(stage: RedisStage, queueCount: number): Promise<number> {
     const server = await stage.server()
     const hf = await connect(server.url, { namespace: stage.namespace })
     stage.defer(() => hf.close())
-    const lanes = Array.from({ length: laneCount }, (_, index) => `lane-${index}`)
-    // Lanes that have held something are looked at, those that never did need not be.
-    await hf.enqueueMany(lanes.map((queue) => ({ job: task, input: null, options: { queue } })))
-    await hf.worker({ handlers: [handle(task, () => {})], lanes })
+    const queues = Array.from({ length: queueCount }, (_, index) => `lane-${index}`)
+    // Queues that have held something are looked at, those that never did need not be.
+    await hf.enqueueMany(queues.map((queue) => ({ job: task, input: null, options: { queue } })))
+    await hf.worker({ handlers: [handle(task, () => {})], queues })
     await lookFor('nothing is left', async () => {
       const { counts, total } = await hf.stats()
       return counts.completed === total ? true : undefined
@@ -155,11 +155,11 @@ describe.concurrent('while time passes', () => {
       kinds.set(kind, (kinds.get(kind) ?? 0) + 1)
     }
     const perMinute = (commands.length * 60_000) / WINDOW_MS
-    console.log(`${laneCount} lanes: ${perMinute} commands a minute, ${JSON.stringify(Object.fromEntries(kinds))}`)
+    console.log(`${queueCount} queues: ${perMinute} commands a minute, ${JSON.stringify(Object.fromEntries(kinds))}`)
     return commands.length
   }
 
-  it('C042 the price of idleness of a worker with one lane and of one with twenty is at most 60 commands a minute', async ({
+  it('C042 the price of idleness of a worker with one queue and of one with twenty is at most 60 commands a minute', async ({
     onTestFinished,
   }) => {
     const own = new RedisStage()
@@ -176,12 +176,12 @@ describe('C043 connections', () => {
       .split('\n')
       .filter((line) => line.includes('name=holdfast')).length
 
-  it('of a process with a worker on 200 lanes are five at most', async () => {
+  it('of a process with a worker on 200 queues are five at most', async () => {
     const server = await stage.server()
     const hf = await stage.client(server.url)
-    const lanes = Array.from({ length: 200 }, (_, index) => `lane-${index}`)
-    await hf.worker({ handlers: [handle(task, () => {})], lanes })
-    await hf.enqueueMany(lanes.map((queue) => ({ job: task, input: null, options: { queue } })))
+    const queues = Array.from({ length: 200 }, (_, index) => `lane-${index}`)
+    await hf.worker({ handlers: [handle(task, () => {})], queues })
+    await hf.enqueueMany(queues.map((queue) => ({ job: task, input: null, options: { queue } })))
     await lookFor('all have run', async () => ((await hf.stats()).counts.completed === 200 ? true : undefined))
     expect(await connections(server)).toBeLessThanOrEqual(5)
   })

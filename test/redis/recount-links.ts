@@ -1,4 +1,4 @@
-/** Recounts what a lane says of jobs that wait for others, and of those that others wait for, from its raw keys. */
+/** Recounts what a queue says of jobs that wait for others, and of those that others wait for, from its raw keys. */
 import type { Column } from './dump.ts'
 
 type Columns = ReadonlyMap<string, Column>

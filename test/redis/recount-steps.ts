@@ -1,4 +1,4 @@
-/** Recounts the records and signals of a lane: each belongs to a job that is there, and is where its removal will look for it. */
+/** Recounts the records and signals of a queue: each belongs to a job that is there, and is where its removal will look for it. */
 
 const HEAD = /^(\d+) (\d+) (,(?:\d+,)*)(?:\n.+)*$/
 

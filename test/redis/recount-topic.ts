@@ -34,7 +34,7 @@ export function lineFaults(columns: Columns): readonly string[] {
   for (const id of defs.keys()) {
     const place = places.get(id)
     const isOver = 'CKD'.includes(runs.get(id)?.[0] ?? '-')
-    // What ended before the lane was a topic has none.
+    // What ended before the queue was a topic has none.
     if (place === undefined) faults.push(...(isOver ? [] : [`${id} has no place`]))
     else if (line.has(place.slice(0, PLACE) + id) === isOver) faults.push(`line ${isOver ? 'has' : 'lacks'} ${id}`)
   }
@@ -57,7 +57,7 @@ const delayedIn = (columns: Columns): ReadonlySet<string> =>
     ),
   )
 
-/** The rest as an ordinary lane would have it: what waits in a line and for no time is ready. */
+/** The rest as an ordinary queue would have it: what waits in a line and for no time is ready. */
 export function asOrdinary(columns: Columns): Columns {
   const others = [...columns].filter(([role]) => !['line', 'heads', 'places', 'parked'].includes(role))
   const [runs, places] = [hash(columns, 'run'), hash(columns, 'places')]

@@ -44,7 +44,7 @@ const META_FIELDS = [
   'before',
   'linked',
 ].concat(['I', 'R', 'K', 'E'].map((letter) => `held_${letter}`))
-/** How much higher the sequence is of a lane that counts what it accepts. */
+/** How much higher the sequence is of a queue that counts what it accepts. */
 const GATED = 1e15
 /** Where a job may be, by the state of its run; `-`: it never ran. */
 const PLACES: Readonly<Record<string, readonly string[]>> = {
@@ -83,7 +83,7 @@ type Report = (what: string) => void
 /** Empty: all is where it belongs. */
 export function recount(dump: Dump, namespace: string): readonly string[] {
   const faults: string[] = []
-  const lanes = new Map<string, Map<string, Column>>()
+  const queues = new Map<string, Map<string, Column>>()
   const topics = new Map<string, Map<string, Column>>()
   let registry: ReadonlyMap<string, number> = new Map()
   for (const [name, column] of dump) {
@@ -98,19 +98,19 @@ export function recount(dump: Dump, namespace: string): readonly string[] {
       continue
     }
     if (streamKeyOf(name) !== null) continue
-    const [, lane = '', topic = '', role = ''] = /^hf:\{[^:]*:([^}]*)\}:(topic:)?(.*)$/.exec(name) ?? []
-    if (topic !== '') topics.set(lane, (topics.get(lane) ?? new Map<string, Column>()).set(role, column))
-    else lanes.set(lane, (lanes.get(lane) ?? new Map<string, Column>()).set(role, column))
+    const [, queue = '', topic = '', role = ''] = /^hf:\{[^:]*:([^}]*)\}:(topic:)?(.*)$/.exec(name) ?? []
+    if (topic !== '') topics.set(queue, (topics.get(queue) ?? new Map<string, Column>()).set(role, column))
+    else queues.set(queue, (queues.get(queue) ?? new Map<string, Column>()).set(role, column))
   }
   faults.push(...workerFaults(dump, namespace), ...scheduleFaults(dump, namespace), ...streamFaults(dump, namespace))
-  for (const [name, columns] of lanes) {
-    if (!registry.has(name)) faults.push(`${name}: not in the registry of lanes`)
-    new LaneCount(columns, (what) => faults.push(`${name}: ${what}`)).check()
+  for (const [name, columns] of queues) {
+    if (!registry.has(name)) faults.push(`${name}: not in the registry of queues`)
+    new QueueCount(columns, (what) => faults.push(`${name}: ${what}`)).check()
     faults.push(...linkFaults(columns).map((fault) => `${name}: ${fault}`))
   }
   for (const [name, columns] of topics) {
     faults.push(...lineFaults(columns).map((fault) => `topic ${name}: ${fault}`))
-    new LaneCount(asOrdinary(columns), (what) => faults.push(`topic ${name}: ${what}`)).check()
+    new QueueCount(asOrdinary(columns), (what) => faults.push(`topic ${name}: ${what}`)).check()
     faults.push(...linkFaults(columns).map((fault) => `topic ${name}: ${fault}`))
   }
   return faults
@@ -128,7 +128,7 @@ function workerFaults(dump: Dump, namespace: string): readonly string[] {
   ]
 }
 
-class LaneCount {
+class QueueCount {
   private readonly columns: ReadonlyMap<string, Column>
   private readonly report: Report
   private readonly jobs = new Map<string, Job>()
@@ -208,7 +208,7 @@ class LaneCount {
     const sequence = Number(meta.get('sequence') ?? 0)
     const last = (meta.has('feed') ? sequence % (2 * GATED) : sequence) - gated
     if (last < 0 || last >= GATED) this.report(`meta has the sequence ${last} ${gated > 0 ? 'with' : 'without'} a gate`)
-    if (this.zset('parked').size > 0 && !meta.has('limits')) this.report('jobs are parked in a lane without limits')
+    if (this.zset('parked').size > 0 && !meta.has('limits')) this.report('jobs are parked in a queue without limits')
     for (const [id, { sequence }] of this.jobs)
       if (Number(sequence) > last) this.report(`${id} has sequence ${sequence} after the last, ${last}`)
     if (Number(meta.get('orphans') ?? 0) !== 0) this.report(`meta counts ${meta.get('orphans')} orphans`)

@@ -27,12 +27,12 @@ async function withStore(use: (store: RedisBackend, namespace: string) => Promis
   }
 }
 
-test('a paused lane has nothing that becomes due, alone or among others', () =>
+test('a paused queue has nothing that becomes due, alone or among others', () =>
   withStore(async (store) => {
     await store.call('job.enqueue', { jobs: [job('later', { delayMs: 60_000 })] })
-    await store.call('queue.policy', { changes: [{ lane: 'mail', paused: true }] })
-    for (const lanes of [['mail'], ['a', 'b', 'mail']]) {
-      const { grants } = await store.call('job.turn', { settlements: [], claims: [claim({ lanes })], resend: false })
+    await store.call('queue.policy', { changes: [{ queue: 'mail', paused: true }] })
+    for (const queues of [['mail'], ['a', 'b', 'mail']]) {
+      const { grants } = await store.call('job.turn', { settlements: [], claims: [claim({ queues })], resend: false })
       expect(grants).toEqual([{ jobs: [], more: false, dueInMs: null, deadlined: [] }])
     }
   }))
@@ -93,7 +93,7 @@ test('jobs that somebody deleted by hand leave neither a key that is taken nor a
       const { grants } = await store.call('job.turn', { settlements: [], claims, resend: false })
       return grants[0]?.jobs ?? []
     }
-    await store.call('queue.policy', { changes: [{ lane: 'mail', maxInFlight: 1 }] })
+    await store.call('queue.policy', { changes: [{ queue: 'mail', maxInFlight: 1 }] })
     expect(await enqueue(keyed('first'))).toEqual(['created'])
     const [lease] = await claimed(60_000)
     await forget('first', 'defs', 'run')

@@ -6,7 +6,7 @@ import { Redis } from 'ioredis'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { isHoldfastError } from '#dist/src/core/errors.js'
 import { loadCatalog } from '#dist/src/lua/catalog.js'
-import { LANES } from '../scenario/client.ts'
+import { QUEUES } from '../scenario/client.ts'
 import type { Glimpse, Seen } from '../scenario/glimpse.ts'
 import { severAt } from '../scenario/sever.ts'
 import type { ScenarioStore } from '../scenario/store.ts'
@@ -121,8 +121,8 @@ export class RedisScenarioStore implements ScenarioStore {
   async look(): Promise<Glimpse> {
     const jobs = new Map<string, Seen>()
     const paused = new Set<string>()
-    for (const lane of LANES) {
-      const key = (role: string): string => `hf:{${this.namespace}:${lane}}:${role}`
+    for (const queue of QUEUES) {
+      const key = (role: string): string => `hf:{${this.namespace}:${queue}}:${role}`
       const [ids, runs, leases, isPaused] = await Promise.all([
         this.observer.hkeys(key('defs')),
         this.observer.hgetall(key('run')),
@@ -130,8 +130,8 @@ export class RedisScenarioStore implements ScenarioStore {
         this.observer.hexists(key('meta'), 'paused'),
       ])
       const expiries = new Map(leases.map((member, index) => [member, Number(leases[index + 1])]))
-      for (const id of ids) jobs.set(`${lane}/${id}`, seen(runs[id], expiries.get(id) ?? null))
-      if (isPaused === 1) paused.add(lane)
+      for (const id of ids) jobs.set(`${queue}/${id}`, seen(runs[id], expiries.get(id) ?? null))
+      if (isPaused === 1) paused.add(queue)
     }
     return { jobs, paused }
   }

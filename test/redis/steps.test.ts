@@ -48,7 +48,7 @@ async function isSound(): Promise<void> {
   expect(await miscounts(server, 'n')).toEqual([])
 }
 
-describe.each(['a lane', 'a lane with limits', 'a lane with links', 'a topic', 'a topic with links'])(
+describe.each(['a queue', 'a queue with limits', 'a queue with links', 'a topic', 'a topic with links'])(
   'in %s',
   (form) => {
     const isTopic = form.includes('topic')
@@ -63,7 +63,7 @@ describe.each(['a lane', 'a lane with limits', 'a lane with links', 'a topic', '
     async function running(): Promise<ClaimedJob> {
       if (isTopic) await makeTopic()
       if (form.includes('limits'))
-        await raw.call('queue.policy', { changes: [{ lane: 'default', maxInFlight: 1, maxPerKey: 1 }] })
+        await raw.call('queue.policy', { changes: [{ queue: 'default', maxInFlight: 1, maxPerKey: 1 }] })
       const { id } = await put(raw, { ...terms, steps: records(1) })
       if (form.includes('links')) await put(raw, { ...terms, after: { parents: ['far/away'], onFailure: 'run' } })
       const job = await claimOne(raw, wanted)
@@ -122,7 +122,7 @@ describe.each(['a lane', 'a lane with limits', 'a lane with links', 'a topic', '
         'is purged asleep',
         (job) =>
           settle(raw, wait(job, 2)).then(() =>
-            raw.call('queue.purge', { lane: 'default', states: ['scheduled'], olderThanMs: 0, limit: 9, cursor: null }),
+            raw.call('queue.purge', { queue: 'default', states: ['scheduled'], olderThanMs: 0, limit: 9, cursor: null }),
           ),
       ],
       ['is cancelled by force', ({ id }) => raw.call('job.cancel', { ids: [id], force: true, keepMs: 0 })],
@@ -205,7 +205,7 @@ it('damaged steps are not taken for none, and stop no other job', async () => {
   await expect(send(bad.id, 'a')).rejects.toMatchObject({ code: 'STORE_CORRUPT' })
 })
 
-it('the steps of ended jobs go along when their lane becomes a topic', async () => {
+it('the steps of ended jobs go along when their queue becomes a topic', async () => {
   const { id } = await put(raw, { steps: records(2) })
   await settle(raw, complete(await claimOne(raw)))
   await makeTopic()

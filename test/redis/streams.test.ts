@@ -1,7 +1,7 @@
 /** Streams on Redis where keys go missing, a failover loses events, a slot moves, or a node of a Cluster cannot be reached. */
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { RedisBackend } from '#dist/src/backends/redis/backend.js'
-import { LaneKeys, streamsKey } from '#dist/src/backends/redis/key.js'
+import { QueueKeys, streamsKey } from '#dist/src/backends/redis/key.js'
 import type { RedisLocation } from '#dist/src/backends/redis/location.js'
 import { slotOf } from '#dist/src/backends/redis/slot-map.js'
 import { parseRedisUrl } from '#dist/src/backends/redis/url.js'
@@ -28,7 +28,7 @@ async function open(where: string | RedisLocation): Promise<RedisBackend> {
 }
 
 const keyOf = (role: string, partition = 0): string =>
-  new LaneKeys(stage.namespace, `$${STREAM}/${partition}`).key(role)
+  new QueueKeys(stage.namespace, `$${STREAM}/${partition}`).key(role)
 
 const make = (raw: RedisBackend, partitions = 1) =>
   raw.call('stream.look', { changes: [{ stream: STREAM, partitions, keep: null }], names: [STREAM] })

@@ -19,7 +19,7 @@ export const openBackend = (url: string, namespace: string): Promise<RedisBacken
 export const job = (id: string, overrides: Partial<JobDefinition> = {}): JobDefinition => ({
   id: `mail/${id}`,
   type: 'send',
-  lane: 'mail',
+  queue: 'mail',
   payload: '{"to":"a@b.c"}',
   priority: 0,
   runAt: null,
@@ -42,10 +42,10 @@ export const job = (id: string, overrides: Partial<JobDefinition> = {}): JobDefi
 const failure = { code: 'X', message: 'x' }
 const POLICY = { strategy: 'exponential', base: 1000, cap: 60_000, factor: 2, jitter: 'none' } as never
 
-export const claim = (limit: number, leaseMs = 60_000, lanes: readonly string[] = ['mail']) => ({
+export const claim = (limit: number, leaseMs = 60_000, queues: readonly string[] = ['mail']) => ({
   workerId: 'w',
   nonce: `n${limit}`,
-  lanes,
+  queues,
   limit,
   leaseMs,
   keepDeadMs: null,
@@ -94,24 +94,24 @@ export async function wholeLife(backend: RedisBackend, name: string): Promise<vo
   await backend.call('job.promote', { ids: [b.id] })
   await backend.call('job.get', { ids: [b.id, c.id] })
   await backend.call('job.history', { ids: [b.id] })
-  await backend.call('job.list', { lane: null, states: null, type: null, limit: 10, cursor: null })
+  await backend.call('job.list', { queue: null, states: null, type: null, limit: 10, cursor: null })
   await backend.call('job.turn', { settlements: [], claims: [claim(50, 1)], resend: false })
   await backend.call('lease.reap', { decisions: [], limit: 10 })
   await backend.call('job.enqueue', { jobs: [job(of('i'), { deadlineAt: now - 1000 })] })
   await backend.call('job.turn', { settlements: [], claims: [claim(5)], resend: true })
   await backend.call('job.turn', { settlements: [], claims: [claim(1, 1000, ['mail', 'x', 'y', 'z'])], resend: false })
-  await backend.call('queue.policy', { changes: [{ lane: 'mail', paused: true }] })
-  await backend.call('queue.policy', { changes: [{ lane: 'mail', paused: false }] })
+  await backend.call('queue.policy', { changes: [{ queue: 'mail', paused: true }] })
+  await backend.call('queue.policy', { changes: [{ queue: 'mail', paused: false }] })
   const limits = { maxInFlight: 9, maxPerKey: 1, enqueueRate: { limit: 9, perMs: 1_000, burst: 9 } }
-  await backend.call('queue.policy', { changes: [{ lane: 'shared', ...limits }] })
-  const shared = (id: string) => ({ ...job(of(id), { lane: 'shared', concurrencyKey: 't' }), id: `shared/${of(id)}` })
+  await backend.call('queue.policy', { changes: [{ queue: 'shared', ...limits }] })
+  const shared = (id: string) => ({ ...job(of(id), { queue: 'shared', concurrencyKey: 't' }), id: `shared/${of(id)}` })
   await backend.call('job.enqueue', { jobs: [shared('j'), shared('k'), shared('l')] })
   await backend.call('job.turn', { settlements: [], claims: [claim(3, 60_000, ['shared'])], resend: false })
   await backend.call('job.turn', { settlements: [], claims: [claim(3, 60_000, ['shared'])], resend: false })
   await backend.call('job.cancel', { ids: [shared('k').id], force: false, keepMs: null })
   const none = { maxInFlight: null, maxPerKey: null, enqueueRate: null }
-  await backend.call('queue.policy', { changes: [{ lane: 'shared', ...none }], usage: ['shared'] })
-  await backend.call('queue.stats', { lanes: null })
+  await backend.call('queue.policy', { changes: [{ queue: 'shared', ...none }], usage: ['shared'] })
+  await backend.call('queue.stats', { queues: null })
   await backend.call('store.maintain', { limit: 100, keepDeadMs: null })
   await backend.call('store.health', { rights: true })
   await announce(backend, [beatOf(of('worker'))])

@@ -2,7 +2,7 @@
 import { defineJob, handle } from 'holdfast'
 import { afterEach, expect, it } from 'vitest'
 import { openServers } from '#dist/src/backends/redis/connect.js'
-import { LaneKeys } from '#dist/src/backends/redis/key.js'
+import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import { listOf, textOf } from '#dist/src/backends/redis/reply.js'
 import { RedisSession } from '#dist/src/backends/redis/session.js'
 import { parseRedisUrl } from '#dist/src/backends/redis/url.js'
@@ -25,7 +25,7 @@ it('a queue that becomes a topic keeps what has ended, and whoever knows no topi
   const hf = await stage.client(server.url, { topics })
   const { id } = await hf.enqueue(order, 1)
 
-  // The scripts of ordinary lanes are what an earlier release runs there.
+  // The scripts of ordinary queues are what an earlier release runs there.
   const location = parseRedisUrl(server.url)
   const servers = await openServers(location, { ...storeOptions(stage.namespace), timers: systemTimers })
   stage.defer(() => servers.close())
@@ -48,7 +48,7 @@ it('upkeep gives a line without a head its head', async () => {
   const server = await stage.server()
   const hf = await stage.client(server.url, { topics })
   const jobs = await hf.enqueueMany([1, 2, 3].map((input) => ({ job: order, input })))
-  const keys = new LaneKeys(stage.namespace, 'orders', true)
+  const keys = new QueueKeys(stage.namespace, 'orders', true)
   await server.command('DEL', keys.key('heads'))
   await server.command('HDEL', keys.key('defs'), jobs[0]?.id.slice('orders/'.length) ?? '')
   const ran: number[] = []

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { defineJob } from 'holdfast'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { RedisBackend } from '#dist/src/backends/redis/backend.js'
-import { LaneKeys } from '#dist/src/backends/redis/key.js'
+import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import { parseRedisUrl } from '#dist/src/backends/redis/url.js'
 import { systemClock } from '#dist/src/core/clock.js'
 import { systemRandom } from '#dist/src/core/random.js'
@@ -30,7 +30,7 @@ beforeEach(async () => {
 afterEach(() => stage.clear())
 
 const jobsOn = async (server: RedisServer, namespace = stage.namespace): Promise<number> =>
-  Number(await server.command('HLEN', new LaneKeys(namespace, 'default').key('defs')))
+  Number(await server.command('HLEN', new QueueKeys(namespace, 'default').key('defs')))
 
 test('is declared as replicated', async () => {
   const hf = await stage.client(url)

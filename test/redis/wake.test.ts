@@ -18,7 +18,7 @@ interface Process {
   readonly servers: ScriptedServers
   readonly session: RedisSession
   readonly wake: Wake
-  /** Lanes for which a token was pushed, in order. */
+  /** Queues for which a token was pushed, in order. */
   tokens(): readonly string[]
 }
 
@@ -37,14 +37,14 @@ function start(facts: Partial<ServerFacts> = {}): Process {
 }
 
 /** A worker of the process, and what it heard. */
-function worker({ wake }: Process, lanes: readonly string[], isIdle = true) {
+function worker({ wake }: Process, queues: readonly string[], isIdle = true) {
   const heard: (string | null)[] = []
-  const subscription = wake.subscribe(lanes, (lane) => heard.push(lane))
+  const subscription = wake.subscribe(queues, (queue) => heard.push(queue))
   subscription.want(isIdle)
   return { heard, subscription }
 }
 
-test('a lane that is ready wakes one idle worker of its own process, and then no other process', () => {
+test('a queue that is ready wakes one idle worker of its own process, and then no other process', () => {
   const own = start()
   const workers = [worker(own, ['a'], false), worker(own, ['b']), worker(own, ['a']), worker(own, ['a'])]
   own.wake.ready('a')
@@ -84,7 +84,7 @@ test('a worker that leaves work behind passes a token on, a busy one not at ever
   expect(own.tokens()).toEqual(['a', 'a'])
 })
 
-test('an idle worker waits for all lanes that are wanted, and hears of the one that gave a token', async () => {
+test('an idle worker waits for all queues that are wanted, and hears of the one that gave a token', async () => {
   const own = start()
   const { heard } = worker(own, ['a', 'b'])
   expect(own.servers.waits[0]?.lists.slice(1)).toEqual([wakeKey('ns', 'a'), wakeKey('ns', 'b')])
@@ -105,7 +105,7 @@ test('a token that comes when nobody wants it any more goes to others, and no fu
   expect(own.servers.waits).toHaveLength(1)
 })
 
-test('a wait that lacks a lane is interrupted once, and the next one has all', async () => {
+test('a wait that lacks a queue is interrupted once, and the next one has all', async () => {
   const own = start()
   worker(own, ['a'])
   worker(own, ['b'])
@@ -137,16 +137,16 @@ test('the script that stores jobs leaves the token itself, but not in a Cluster,
   expect(start({ isCluster: true }).wake.listFor('a')).toBeNull()
 })
 
-test('tokens that lie in many lanes go together, but for those of topics, and their worker looks at all lanes', async () => {
+test('tokens that lie in many queues go together, but for those of topics, and their worker looks at all queues', async () => {
   const own = start()
   own.session.metTopic('topic')
-  const lanes = Array.from({ length: 100 }, (_, index) => `l${index}`)
-  const { heard } = worker(own, [...lanes, 'topic'])
-  for (const [index, lane] of lanes.slice(0, 32).entries()) {
+  const queues = Array.from({ length: 100 }, (_, index) => `l${index}`)
+  const { heard } = worker(own, [...queues, 'topic'])
+  for (const [index, queue] of queues.slice(0, 32).entries()) {
     await eventually(() => own.servers.waits.length > index, 'the next wait')
-    own.servers.waits[index]?.end(wakeKey('ns', lane))
+    own.servers.waits[index]?.end(wakeKey('ns', queue))
   }
-  await eventually(() => heard.includes(null), 'a look at all lanes')
+  await eventually(() => heard.includes(null), 'a look at all queues')
   const sent = own.servers.sent.map(({ name, keys, args }) => [name, ...keys, ...args])
-  expect(sent).toEqual([['DEL', ...lanes.map((lane) => wakeKey('ns', lane))]])
+  expect(sent).toEqual([['DEL', ...queues.map((queue) => wakeKey('ns', queue))]])
 })

@@ -116,12 +116,12 @@ export function resultSuite({ harness }: SuiteContext): void {
     })
 
     it('WS-52 are hinted at by the store when a job ends in another client, and only then looked at', async () => {
-      const hints = { count: 0, lanes: [] as string[] }
+      const hints = { count: 0, queues: [] as string[] }
       const heard = (backend: Backend): Backend =>
         over(backend, {
-          awaitEnds: (lane, listener) => {
-            hints.lanes.push(lane)
-            return backend.awaitEnds(lane, () => {
+          awaitEnds: (queue, listener) => {
+            hints.queues.push(queue)
+            return backend.awaitEnds(queue, () => {
               hints.count += 1
               listener()
             })
@@ -136,7 +136,7 @@ export function resultSuite({ harness }: SuiteContext): void {
         await (await hf.enqueue(task, 1)).result()
         return hints.count > 0
       }, 'a hint')
-      expect(new Set(hints.lanes)).toEqual(new Set(['default']))
+      expect(new Set(hints.queues)).toEqual(new Set(['default']))
       await other.close()
       expect(await never).toMatchObject({ code: 'CLOSED' })
     })

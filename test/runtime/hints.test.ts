@@ -20,9 +20,9 @@ function hinted(isReliable: () => boolean = () => false) {
       if (type === 'job.turn') turns += 1
       return store.call(type, request)
     },
-    subscribe: (lanes, listener) => {
+    subscribe: (queues, listener) => {
       hint = listener
-      subscribed.push([...lanes])
+      subscribed.push([...queues])
       return {
         want: (isWanted) => wants.push(isWanted),
         get isReliable() {
@@ -34,7 +34,7 @@ function hinted(isReliable: () => boolean = () => false) {
       }
     },
   }))
-  return { ...virtual, wants, subscribed, turns: () => turns, hint: (lane: string | null) => hint(lane) }
+  return { ...virtual, wants, subscribed, turns: () => turns, hint: (queue: string | null) => hint(queue) }
 }
 
 describe('a worker asks for wake-ups', () => {
@@ -48,7 +48,7 @@ describe('a worker asks for wake-ups', () => {
   it('while it has a free slot and found nothing, and tells the store only when that changes', async () => {
     const virtual = hinted()
     const { world, client, wants, hint, subscribed } = virtual
-    const worker = await client.worker({ handlers: [working(virtual)], lanes: ['a', 'b'], concurrency: 1, poll: '1h' })
+    const worker = await client.worker({ handlers: [working(virtual)], queues: ['a', 'b'], concurrency: 1, poll: '1h' })
     expect(subscribed).toEqual([['a', 'b']])
     await world.run(10)
     expect(wants).toEqual([true])
@@ -80,10 +80,10 @@ describe('a worker asks for wake-ups', () => {
     expect(wants.at(-1)).toBe(true)
   })
 
-  it('not about lanes of others', async () => {
+  it('not about queues of others', async () => {
     const virtual = hinted()
     const { world, client, hint, turns } = virtual
-    await client.worker({ handlers: [working(virtual)], lanes: ['a'], poll: '1h' })
+    await client.worker({ handlers: [working(virtual)], queues: ['a'], poll: '1h' })
     await world.run(10)
     hint('b')
     await world.run(20)

@@ -151,7 +151,7 @@ describe('after a gap', () => {
   it('F4 no reaper of the process, and no maintain, takes what another worker of it holds', async () => {
     const here = await scene()
     const idle = handle(defineJob('other'), () => {})
-    await here.client.worker({ handlers: [idle], lanes: ['default'], lease: 500, reap: 20 })
+    await here.client.worker({ handlers: [idle], queues: ['default'], lease: 500, reap: 20 })
     await stand(here, 4 * LEASE_MS)
     const maintained = here.client.maintain()
     await pass(here, 200)

@@ -1,4 +1,4 @@
-/** What a worker on many lanes asks of its store follows the lanes that have work, and none is forgotten. In virtual time. */
+/** What a worker on many queues asks of its store follows the queues that have work, and none is forgotten. In virtual time. */
 import { defineJob, handle } from 'holdfast'
 import { expect, test } from 'vitest'
 import type { Backend, HintListener } from '#dist/src/backends/backend.js'
@@ -7,7 +7,7 @@ import { over, withoutHints } from '../support/faulty-backend.ts'
 import { settledAt, virtualClient } from '../support/virtual-client.ts'
 
 const task = defineJob<null>('task')
-const LANES = Array.from({ length: 1_000 }, (_, index) => `l${index}`)
+const QUEUES = Array.from({ length: 1_000 }, (_, index) => `l${index}`)
 const JOB_MS = 5
 /** Between two looks at all of these. */
 const PAUSE_MS = 100
@@ -18,17 +18,17 @@ function scene(seenAs = (store: Backend) => store) {
   const { world, process, client } = virtualClient((store) => ({
     subscribe: (...subscription) => seenAs(store).subscribe(...subscription),
     call: (type, request) => {
-      if ('claims' in request) named.push(...request.claims.map(({ lanes }) => lanes.length))
+      if ('claims' in request) named.push(...request.claims.map(({ queues }) => queues.length))
       if ('claims' in request) claims.push(...request.claims)
       return store.call(type, request)
     },
   }))
   const ran: string[] = []
-  const handler = handle(task, (_, { lane }) => {
-    ran.push(lane)
+  const handler = handle(task, (_, { queue }) => {
+    ran.push(queue)
     return new Promise<void>((resolve) => process.set(resolve, JOB_MS))
   })
-  const options = { handlers: [handler], lanes: LANES, concurrency: 1, prefetch: 0 }
+  const options = { handlers: [handler], queues: QUEUES, concurrency: 1, prefetch: 0 }
   const done = (work: Promise<unknown>) => settledAt(world, work)
   const pass = (ms: number) => done(new Promise<void>((resolve) => process.set(resolve, ms)))
   const put = (queue: string, length = 1, more = {}) =>
@@ -37,13 +37,13 @@ function scene(seenAs = (store: Backend) => store) {
   return { client, options, claims, named, ran, done, pass, put, start }
 }
 
-test('a hint is followed by claims on its lane, then by one on all, then by the poll alone', async () => {
+test('a hint is followed by claims on its queue, then by one on all, then by the poll alone', async () => {
   let hint: HintListener = () => {}
   const { named, ran, pass, put, start } = scene((store) =>
     over(store, {
-      subscribe: (lanes, listener) => {
+      subscribe: (queues, listener) => {
         hint = listener
-        return store.subscribe(lanes, () => {})
+        return store.subscribe(queues, () => {})
       },
     }),
   )
@@ -53,17 +53,17 @@ test('a hint is followed by claims on its lane, then by one on all, then by the 
   hint('l700')
   await pass(600)
   expect(ran).toEqual(['l700'])
-  expect(named).toEqual([1, 1, LANES.length])
+  expect(named).toEqual([1, 1, QUEUES.length])
 })
 
-test('busy lanes take turns wherever they stand, and few claims name the others', async () => {
+test('busy queues take turns wherever they stand, and few claims name the others', async () => {
   const { named, ran, pass, put, start } = scene()
   const busy = ['l500', 'l501', 'l999']
-  for (const lane of busy) await put(lane, 30)
+  for (const queue of busy) await put(queue, 30)
   await start()
   await pass(90 * JOB_MS)
   expect(ran).toEqual(Array.from({ length: 30 }, () => busy).flat())
-  expect(named.filter((lanes) => lanes > busy.length).length).toBeLessThan(25)
+  expect(named.filter((queues) => queues > busy.length).length).toBeLessThan(25)
 })
 
 test('without a hint an idle worker finds a job by its poll, and a busy one sooner', async () => {
@@ -77,7 +77,7 @@ test('without a hint an idle worker finds a job by its poll, and a busy one soon
   expect(ran).toContain('l900')
 })
 
-test('beside a busy lane a delayed job starts on time, and a lane keeps its rate', async () => {
+test('beside a busy queue a delayed job starts on time, and a queue keeps its rate', async () => {
   const { client, ran, done, pass, put, start } = scene(withoutHints)
   await done(client.setPolicy('l2', { rate: { limit: 1, per: 20 } }))
   await put('l1', 1, { delay: 40 })
@@ -87,10 +87,10 @@ test('beside a busy lane a delayed job starts on time, and a lane keeps its rate
   await pass(50)
   expect(ran).toContain('l1')
   await pass(540)
-  expect(ran.filter((lane) => lane === 'l2').length).toBeGreaterThanOrEqual(20)
+  expect(ran.filter((queue) => queue === 'l2').length).toBeGreaterThanOrEqual(20)
 })
 
-test('jobs are taken ahead of the slots beside a lane with a limit, and never from it', async () => {
+test('jobs are taken ahead of the slots beside a queue with a limit, and never from it', async () => {
   const { client, claims, done, pass, put } = scene()
   await done(client.setPolicy('l0', { maxInFlight: 50 }))
   await put('l1', 600)
@@ -99,15 +99,15 @@ test('jobs are taken ahead of the slots beside a lane with a limit, and never fr
     count += 1
     if (count % 100 === 0) await client.enqueue(task, null, { queue: 'l0' })
   })
-  await done(client.worker({ handlers: [handler], lanes: LANES, concurrency: 2 }))
+  await done(client.worker({ handlers: [handler], queues: QUEUES, concurrency: 2 }))
   await pass(PAUSE_MS / 2)
   expect(count).toBe(606)
   const ahead = claims.filter(({ limit }) => limit > 2)
-  expect(ahead.some(({ lanes }) => lanes.length === LANES.length - 1)).toBe(true)
-  expect(ahead.filter(({ lanes }) => lanes.includes('l0'))).toEqual([])
+  expect(ahead.some(({ queues }) => queues.length === QUEUES.length - 1)).toBe(true)
+  expect(ahead.filter(({ queues }) => queues.includes('l0'))).toEqual([])
 })
 
-test('runUntilEmpty leaves nothing in a lane that was filled behind it', async () => {
+test('runUntilEmpty leaves nothing in a queue that was filled behind it', async () => {
   const { client, options, ran, done, pass, put } = scene(withoutHints)
   await put('l900', 5)
   const drained = client.runUntilEmpty(options)

@@ -10,17 +10,17 @@ import { settledAt, type VirtualClient, virtualClient } from '../support/virtual
 const task = defineJob<unknown>('task')
 const handlers = [handle(task, () => {})]
 
-it('a worker whose lanes hold none of those of its contracts says so, once', async () => {
+it('a worker whose queues hold none of those of its contracts says so, once', async () => {
   const said: unknown[] = []
   const logger = Object.assign(Object.create(silent), { warn: (...line: unknown[]) => said.push(line) })
   const hf = await connect('memory:', { logger })
-  // Its contract names no queue: each job may be given its lane when it is enqueued.
-  await hf.worker({ handlers, lanes: ['mail'] })
+  // Its contract names no queue: each job may be given its queue when it is enqueued.
+  await hf.worker({ handlers, queues: ['mail'] })
   const mailers = [handle(defineJob('send', { queue: 'mail' }), () => {})]
-  await hf.worker({ handlers: mailers, lanes: ['mail', 'default'] })
+  await hf.worker({ handlers: mailers, queues: ['mail', 'default'] })
   expect(said).toEqual([])
-  for (const id of ['one', 'two']) await hf.worker({ handlers: mailers, lanes: ['mial', 'post'], id })
-  const text = 'the worker takes jobs of the lanes mial, post, but the contracts of its handlers enqueue into mail'
+  for (const id of ['one', 'two']) await hf.worker({ handlers: mailers, queues: ['mial', 'post'], id })
+  const text = 'the worker takes jobs of the queues mial, post, but the contracts of its handlers enqueue into mail'
   expect(said).toEqual([[{ code: 'OTHER_LANES', worker_id: 'one' }, text]])
   await hf.close()
 })
@@ -143,7 +143,7 @@ describe('a worker', () => {
     const virtual = hearing()
     const held = handle(task, () => new Promise<void>(() => {}))
     const others = Array.from({ length: 249 }, (_, index) => handle(defineJob(`type-${index}`), () => {}))
-    const worker = await virtual.client.worker({ handlers: [held, ...others], concurrency: 3, lanes: ['default'] })
+    const worker = await virtual.client.worker({ handlers: [held, ...others], concurrency: 3, queues: ['default'] })
     await virtual.client.enqueue(task, null)
     await virtual.world.run(6_000)
     const listOf = async () => {
@@ -152,7 +152,7 @@ describe('a worker', () => {
       return (await listed)[0]
     }
     const listed = await listOf()
-    expect(listed).toMatchObject({ running: 1, concurrency: 3, isStopping: false, moreTypes: 50, moreLanes: 0 })
+    expect(listed).toMatchObject({ running: 1, concurrency: 3, isStopping: false, moreTypes: 50, moreQueues: 0 })
     expect(listed?.types).toHaveLength(200)
     const stopped = worker.stop({ deadline: 20_000 })
     await virtual.world.run(virtual.world.time + 6_000)

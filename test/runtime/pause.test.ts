@@ -56,7 +56,7 @@ describe('jobs that are claimed but not started', () => {
     async (ms) => {
       const { client, store, world, startTimes, slowDown } = await prefetchingWorker()
       slowDown(ms)
-      await store.call('queue.policy', { changes: [{ lane: 'default', paused: true }] })
+      await store.call('queue.policy', { changes: [{ queue: 'default', paused: true }] })
       const pausedAt = world.time
       await world.run(pausedAt + 5_000)
       expect(Math.max(...startTimes) - pausedAt).toBeLessThanOrEqual(100)

@@ -21,7 +21,7 @@ test('results stand in for steps, signals arrive, and a year takes no time', asy
       list,
       await ctx.waitFor('approved', { timeout: '1d' }),
       await ctx.waitFor('paid', { timeout: '30d' }),
-      ctx.lane,
+      ctx.queue,
     ]
   })
   const { output, steps, runs } = await rehearse(handler, 1, { results: { list: ['a'] }, signals: { approved: true } })

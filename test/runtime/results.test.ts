@@ -23,7 +23,7 @@ function watched() {
       const away = new HoldfastError('STORE_UNAVAILABLE', 'away', { details: { outcome: 'notDone' } })
       return state.fault === 'away' ? Promise.reject(away) : store.call(type, request)
     },
-    awaitEnds: (_lane, listener) => {
+    awaitEnds: (_queue, listener) => {
       state.awaited += 1
       state.hint = listener
       return () => {
@@ -36,7 +36,7 @@ function watched() {
 
 /** Ends a job past the client, as another process would. */
 async function complete({ store }: VirtualClient): Promise<void> {
-  const claim = { workerId: 'w', nonce: 'n', lanes: ['default'], limit: 1, leaseMs: 1_000, keepDeadMs: null }
+  const claim = { workerId: 'w', nonce: 'n', queues: ['default'], limit: 1, leaseMs: 1_000, keepDeadMs: null }
   const turn = (request: Partial<Request<'job.turn'>>): Promise<Reply<'job.turn'>> =>
     store.call('job.turn', { settlements: [], claims: [], resend: false, ...request })
   const [job] = (await turn({ claims: [claim] })).grants[0]?.jobs ?? []

@@ -112,7 +112,7 @@ async function elsewhere(options: ScheduleOptions) {
   return schedules[0]?.body ?? ''
 }
 
-it('a lane that takes no jobs has its schedule wait, and the others go on', async () => {
+it('a queue that takes no jobs has its schedule wait, and the others go on', async () => {
   const virtual = working()
   await done(virtual, virtual.client.setPolicy('narrow', { enqueueRate: { limit: 1, per: '1m' } }))
   await done(virtual, virtual.client.schedule('held', task, 1, { every: '10s', queue: 'narrow', catchUp: 'all' }))
@@ -120,10 +120,10 @@ it('a lane that takes no jobs has its schedule wait, and the others go on', asyn
   await virtual.world.run(59_000)
   const { total } = await done(virtual, virtual.client.stats('narrow'))
   expect([total, virtual.ticks.filter(([id]) => id === 'free').length]).toEqual([1, 5])
-  expect(virtual.warnings).toContainEqual(expect.objectContaining({ code: 'SCHEDULE_HELD', lane: 'narrow' }))
+  expect(virtual.warnings).toContainEqual(expect.objectContaining({ code: 'SCHEDULE_HELD', queue: 'narrow' }))
   expect(await codeOf(done(virtual, virtual.client.runSchedule('held')))).toBe('ENQUEUE_RATE_EXCEEDED')
   await virtual.world.run(140_000)
-  expect((await done(virtual, virtual.client.list({ lane: 'narrow' }))).jobs.map(({ scheduledFor }) => ((scheduledFor ?? 0) - virtual.world.startMs) / 10_000).map(Math.floor)).toEqual([3, 2, 1]) // biome-ignore format: one chain
+  expect((await done(virtual, virtual.client.list({ queue: 'narrow' }))).jobs.map(({ scheduledFor }) => ((scheduledFor ?? 0) - virtual.world.startMs) / 10_000).map(Math.floor)).toEqual([3, 2, 1]) // biome-ignore format: one chain
 })
 
 it('one that a later release has made is left to others, and stops nobody', async () => {

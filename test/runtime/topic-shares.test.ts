@@ -57,8 +57,8 @@ describe('partitions', () => {
 
   it('105 those of one that is silent, or says nothing of topics, are taken over within 15 s', async () => {
     const { client, store, world, round } = await scene()
-    await announce(store, [beatOf('silent', { lanes: ['orders'], topics: ['orders'], concurrency: 6 })])
-    await announce(store, [beatOf('earlier-release', { lanes: ['orders'], concurrency: 6 })])
+    await announce(store, [beatOf('silent', { queues: ['orders'], topics: ['orders'], concurrency: 6 })])
+    await announce(store, [beatOf('earlier-release', { queues: ['orders'], concurrency: 6 })])
     await client.worker({ id: 'a', handlers: [handle(task, () => {})] })
     const before = await round()
     expect(before.size).toBeGreaterThan(2)
@@ -79,7 +79,7 @@ describe('work stealing', () => {
     const virtual = virtualClient(changes)
     const register = { topic: 'orders', partitions: PARTITIONS, kind: 'register' as const }
     await virtual.store.call('topic.look', { changes: [register], lines: [] })
-    await announce(virtual.store, [beatOf('stuck', { lanes: ['orders'], topics: ['orders'], concurrency: 6 })])
+    await announce(virtual.store, [beatOf('stuck', { queues: ['orders'], topics: ['orders'], concurrency: 6 })])
     const enqueue = (job: JobContract<number>, inputs: readonly number[]): Promise<number> =>
       settledAt(virtual.world, virtual.client.enqueueMany(inputs.map((input) => ({ job, input }))))
     const sleep = (ms: number): Promise<void> => new Promise((resolve) => virtual.process.set(resolve, ms))
@@ -115,7 +115,7 @@ describe('work stealing', () => {
   })
 
   it.each([200, 1_200])('steals while another queue keeps its only slot busy with jobs of %i ms', async (ms) => {
-    for (const lanes of [
+    for (const queues of [
       ['orders', 'default'],
       ['default', 'orders'],
     ]) {
@@ -124,7 +124,7 @@ describe('work stealing', () => {
       await enqueue(filler, keys)
       const started: number[] = []
       const handlers = [handle(task, (key) => void started.push(key)), handle(filler, () => sleep(ms))]
-      await client.worker({ id: 'a', lanes, concurrency: 1, handlers })
+      await client.worker({ id: 'a', queues, concurrency: 1, handlers })
       await world.run(world.time + 10)
       const owners = (await client.topics())[0]?.partitions.map(({ owner }) => owner) ?? []
       const key = keys.find((each) => owners[partitionOf(hashOfKey(String(each)), PARTITIONS)] === 'stuck') ?? -1

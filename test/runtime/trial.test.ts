@@ -66,7 +66,7 @@ function stage(options: ConnectOptions = {}, overlapsTurns = false) {
   async function crashed(inputs: readonly string[]): Promise<readonly JobHandle<unknown>[]> {
     const jobs = await client.enqueueMany(inputs.map((input) => ({ job: task, input, options: OPTIONS })))
     for (const nonce of ['a', 'b']) {
-      const claim = { workerId: 'dead', nonce, lanes: ['default'], limit: jobs.length, leaseMs: 1, keepDeadMs: null }
+      const claim = { workerId: 'dead', nonce, queues: ['default'], limit: jobs.length, leaseMs: 1, keepDeadMs: null }
       const turn = { settlements: [], claims: [claim], resend: false }
       const { grants } = (await store.call('job.turn', turn)) as Reply<'job.turn'>
       expect(grants[0]?.jobs).toHaveLength(jobs.length)
@@ -288,20 +288,20 @@ describe('dangerous jobs that come while fast ones take all slots', () => {
     [['default'], true],
     [['other', 'default'], true],
     [['default', 'other'], true],
-  ])('have their turn all the same, in the lanes %j, turns overlapping: %s', async (lanes, overlapsTurns) => {
+  ])('have their turn all the same, in the queues %j, turns overlapping: %s', async (queues, overlapsTurns) => {
     const { world, client, runs, crashed, work, ordinary } = stage({}, overlapsTurns)
     await crashed(names(3))
     await ordinary(1_000)
-    for (const queue of lanes) {
+    for (const queue of queues) {
       await client.enqueueMany(Array.from({ length: 1_000 }, () => ({ job: task, input: 'fresh', options: { queue } })))
     }
     await client.enqueueMany(first(Array(100).fill('fast')))
-    await work('w', () => 1, { concurrency: 2, lanes })
+    await work('w', () => 1, { concurrency: 2, queues })
     await world.run(world.time + 10_000)
-    expect(runs).toHaveLength(3 + 1_000 + 1_000 * lanes.length + 100)
+    expect(runs).toHaveLength(3 + 1_000 + 1_000 * queues.length + 100)
     const last = runs.findLastIndex(isCrashed)
-    // Most of what was claimed beyond the slots meanwhile, and of the other lane as much.
-    expect(last).toBeLessThan(100 + 200 * lanes.length)
+    // Most of what was claimed beyond the slots meanwhile, and of the other queue as much.
+    expect(last).toBeLessThan(100 + 200 * queues.length)
   })
 
   it('are not claimed over and over', async () => {

@@ -140,7 +140,7 @@ function answeringLate() {
   let turned = (): void => undefined
   const virtual = virtualClient((store) => ({
     overlapsTurns: true,
-    subscribe: (lanes) => store.subscribe(lanes, () => undefined),
+    subscribe: (queues) => store.subscribe(queues, () => undefined),
     call: async (type, request) => {
       const reply = await store.call(type, request)
       if (type === 'job.turn') turned()
@@ -188,9 +188,9 @@ it('`runUntilEmpty` runs all that it claims, however soon after its last answer 
     }
     let [turns, granted] = [0, 0]
     const { client, world, process } = virtualClient((store) => ({
-      subscribe: (lanes, listener) => {
+      subscribe: (queues, listener) => {
         hint = () => listener('default')
-        return store.subscribe(lanes, () => undefined)
+        return store.subscribe(queues, () => undefined)
       },
       call: async (type, request) => {
         const reply = await store.call(type, request)

@@ -8,7 +8,7 @@ import type { JobDefinition } from '#dist/src/core/job.js'
 import type { SeededRandom } from '../simulation/random.ts'
 
 export const LEASE_MS = 100
-export const LANES = ['a', 'b'] as const
+export const QUEUES = ['a', 'b'] as const
 export const MAX_ATTEMPTS = 4
 const RETRY = { kind: 'fixed', attempts: MAX_ATTEMPTS, baseMs: 20, capMs: 20, jitter: 0 } as const
 const FAILURE = { code: 'HANDLER_ERROR', message: 'failed', name: 'Error' }
@@ -47,20 +47,20 @@ export class ScenarioClient {
 
   enqueue(): Request<'job.enqueue'> {
     const { random } = this
-    // One lane a call: of a call to several, how much is done when it is cut would be up to the network.
-    const lane = random.pick(LANES)
-    return { jobs: Array.from({ length: random.integer(1, 3) }, () => this.job(lane)), resend: false }
+    // One queue a call: of a call to several, how much is done when it is cut would be up to the network.
+    const queue = random.pick(QUEUES)
+    return { jobs: Array.from({ length: random.integer(1, 3) }, () => this.job(queue)), resend: false }
   }
 
-  private job(lane: string): JobDefinition {
+  private job(queue: string): JobDefinition {
     const { random, board } = this
     this.jobs += 1
-    const id = `${lane}/${this.name}-${this.jobs}`
+    const id = `${queue}/${this.name}-${this.jobs}`
     board.ids.push(id)
     return {
       id,
       type: 'task',
-      lane,
+      queue,
       payload: '1',
       priority: random.pick([0, 0, 0, 1]),
       runAt: null,
@@ -80,20 +80,20 @@ export class ScenarioClient {
     }
   }
 
-  /** Settles some of what is held, in one lane where the network may cut, and claims. */
+  /** Settles some of what is held, in one queue where the network may cut, and claims. */
   turn(isWhole = false): Request<'job.turn'> {
     const { random } = this
-    const lane = random.pick(LANES)
+    const queue = random.pick(QUEUES)
     const mine = [...this.held.values()].filter(
-      ({ id }) => isWhole || (id.startsWith(`${lane}/`) && random.chance(0.7)),
+      ({ id }) => isWhole || (id.startsWith(`${queue}/`) && random.chance(0.7)),
     )
     const settlements = mine.map((held) => this.settlement(held, isWhole))
-    const lanes = isWhole ? LANES : random.pick([[lane], [lane], LANES])
+    const queues = isWhole ? QUEUES : random.pick([[queue], [queue], QUEUES])
     this.claims += 1
     const claim = {
       workerId: this.name,
       nonce: `n${this.claims}`,
-      lanes,
+      queues,
       limit: isWhole ? 50 : random.integer(1, 3),
       leaseMs: LEASE_MS,
       keepDeadMs: null,

@@ -75,9 +75,9 @@ const isHeld = (job: Seen | undefined): job is Seen => job?.state === 'R' || job
 function enqueueFacts({ request, before, after, at, storeNow }: Unheard<'job.enqueue'>): Fact[] {
   return request.jobs.flatMap((job) => {
     if (before.jobs.has(job.id) || !after.jobs.has(job.id)) return []
-    const { id, lane, idempotencyKey: key, traceId: ref, deadlineAt } = job
+    const { id, queue, idempotencyKey: key, traceId: ref, deadlineAt } = job
     const eligibleAt = job.runAt ?? storeNow + job.delayMs
-    const what = { job: id, outcome: 'created' as const, result: id, lane, key, ref, eligibleAt, deadlineAt }
+    const what = { job: id, outcome: 'created' as const, result: id, queue, key, ref, eligibleAt, deadlineAt }
     return [{ kind: 'enqueue' as const, at, storeNow, ...what }]
   })
 }
@@ -143,9 +143,9 @@ function promoteFacts({ request, before, after, at, storeNow }: Unheard<'job.pro
 }
 
 function policyFacts({ request, before, after, at, storeNow }: Unheard<'queue.policy'>): Fact[] {
-  return request.changes.flatMap(({ lane, paused }): Fact[] =>
-    after.paused.has(lane) === paused && before.paused.has(lane) !== paused
-      ? [{ kind: 'policy', at, storeNow, job: '', lane, paused }]
+  return request.changes.flatMap(({ queue, paused }): Fact[] =>
+    after.paused.has(queue) === paused && before.paused.has(queue) !== paused
+      ? [{ kind: 'policy', at, storeNow, job: '', queue, paused }]
       : [],
   )
 }

@@ -19,7 +19,7 @@ import {
 } from '../simulation/history.ts'
 import { SeededRandom } from '../simulation/random.ts'
 import { eventually } from '../support/event.ts'
-import { LANES, LEASE_MS, MAX_ATTEMPTS, ScenarioClient } from './client.ts'
+import { QUEUES, LEASE_MS, MAX_ATTEMPTS, ScenarioClient } from './client.ts'
 import { factsOfUnheard, type Glimpse, sameGlimpse } from './glimpse.ts'
 import type { ScenarioBackend, ScenarioStore } from './store.ts'
 
@@ -167,17 +167,17 @@ export class ScenarioRun {
     else if (point < 0.91) await this.send(party, 'job.promote', client.promote())
     else if (point < 0.93) await this.send(party, 'job.note', client.note())
     else if (point < 0.96) {
-      const change = { lane: this.random.pick(LANES), paused: this.random.chance(0.4) }
+      const change = { queue: this.random.pick(QUEUES), paused: this.random.chance(0.4) }
       await this.send(party, 'queue.policy', { changes: [change] })
     } else if (point < 0.98) await this.send(party, 'store.maintain', { limit: 100, keepDeadMs: null })
-    else await this.send(party, 'job.list', { lane: null, states: null, type: null, limit: 5, cursor: null })
+    else await this.send(party, 'job.list', { queue: null, states: null, type: null, limit: 5, cursor: null })
   }
 
   private async produce(party: Party): Promise<void> {
     const request = party.client.enqueue()
-    for (const { traceId, lane, idempotencyKey: key } of request.jobs) {
+    for (const { traceId, queue, idempotencyKey: key } of request.jobs) {
       const ref = traceId ?? ''
-      this.produced.set(ref, { ref, lane, key, status: 'ambiguous', id: null })
+      this.produced.set(ref, { ref, queue, key, status: 'ambiguous', id: null })
     }
     await this.send(party, 'job.enqueue', request)
   }
@@ -360,7 +360,7 @@ export class ScenarioRun {
     if (this.isDown) await this.cutOff()
     this.isHealed = true
     for (const party of this.parties) if (party.pending !== null) await this.repeat(party, party.pending)
-    const changes = LANES.map((lane) => ({ lane, paused: false }))
+    const changes = QUEUES.map((queue) => ({ queue, paused: false }))
     await this.send(this.faulty, 'queue.policy', { changes })
   }
 
@@ -379,8 +379,8 @@ export class ScenarioRun {
   }
 
   private async isDrained(): Promise<boolean> {
-    const { lanes } = await this.faulty.backend.call('queue.stats', { lanes: LANES })
-    return lanes.every(({ counts }) =>
+    const { queues } = await this.faulty.backend.call('queue.stats', { queues: QUEUES })
+    return queues.every(({ counts }) =>
       Object.entries(counts).every(([state, count]) => count === 0 || isTerminal(state as JobState)),
     )
   }
@@ -389,8 +389,8 @@ export class ScenarioRun {
     const { jobs } = await this.faulty.backend.call('job.get', { ids: this.ids })
     return jobs.flatMap((job) => {
       if (job === null) return []
-      const { id, lane, idempotencyKey: key, state, attempts, finishedAt } = job
-      return [{ id, lane, key, state, attempts, finishedAt }]
+      const { id, queue, idempotencyKey: key, state, attempts, finishedAt } = job
+      return [{ id, queue, key, state, attempts, finishedAt }]
     })
   }
 
@@ -415,7 +415,7 @@ export class ScenarioRun {
   }
 }
 
-const ALL_JOBS = { lane: null, states: null, type: null, cursor: null }
+const ALL_JOBS = { queue: null, states: null, type: null, cursor: null }
 
 function settlementsOf<T extends MessageType>(type: T, request: Request<T>): readonly Settlement[] {
   if (type === 'job.turn') return (request as Request<'job.turn'>).settlements

@@ -179,7 +179,7 @@ export function checkPunctual(run: Run, calm: Punctuality | null = null): Violat
   })
 }
 
-/** I12: one job per lane and key, and every caller is told the same id. */
+/** I12: one job per queue and key, and every caller is told the same id. */
 export function checkOneJobPerKey(run: Run): Violation[] {
   return collect('I12', (report) => {
     const first = new Map<string, JobId>()
@@ -188,16 +188,16 @@ export function checkOneJobPerKey(run: Run): Violation[] {
       if (known === undefined) first.set(name, id)
       else if (known !== id && run.pruned?.has(known) !== true) report(at, id, `${what}; ${known} has its key already`)
     }
-    const named = (lane: string, key: string): string => `${lane}\n${key}`
+    const named = (queue: string, key: string): string => `${queue}\n${key}`
     for (const fact of run.facts) {
       if (fact.kind === 'enqueue' && fact.key !== null)
-        claim(fact.at, named(fact.lane, fact.key), fact.result, fact.outcome)
+        claim(fact.at, named(fact.queue, fact.key), fact.result, fact.outcome)
     }
     for (const job of run.dump) {
-      if (job.key !== null) claim(endOf(run), named(job.lane, job.key), job.id, 'stored')
+      if (job.key !== null) claim(endOf(run), named(job.queue, job.key), job.id, 'stored')
     }
-    for (const { key, lane, id, ref } of run.produced) {
-      if (key !== null && id !== null) claim(endOf(run), named(lane, key), id, `told to ${ref}`)
+    for (const { key, queue, id, ref } of run.produced) {
+      if (key !== null && id !== null) claim(endOf(run), named(queue, key), id, `told to ${ref}`)
     }
   })
 }
@@ -279,17 +279,17 @@ export function checkNoneTaken(run: Run, isTimed: (job: JobId) => boolean): Viol
   })
 }
 
-/** I17: a paused lane gives nothing. */
+/** I17: a paused queue gives nothing. */
 export function checkPauses(run: Run): Violation[] {
   return collect('I17', (report) => {
     const paused = new Set<string>()
-    const laneOf = new Map<JobId, string>()
+    const queueOf = new Map<JobId, string>()
     replay(run.facts, (fact, before) => {
-      if (fact.kind === 'enqueue') laneOf.set(fact.job, fact.lane)
-      if (fact.kind === 'policy' && fact.paused) paused.add(fact.lane)
-      if (fact.kind === 'policy' && !fact.paused) paused.delete(fact.lane)
+      if (fact.kind === 'enqueue') queueOf.set(fact.job, fact.queue)
+      if (fact.kind === 'policy' && fact.paused) paused.add(fact.queue)
+      if (fact.kind === 'policy' && !fact.paused) paused.delete(fact.queue)
       const isNew = fact.kind === 'grant' && fact.token !== before.held
-      if (isNew && paused.has(laneOf.get(fact.job) ?? '')) report(fact.at, fact.job, 'granted from a paused lane')
+      if (isNew && paused.has(queueOf.get(fact.job) ?? '')) report(fact.at, fact.job, 'granted from a paused queue')
     })
   })
 }

@@ -250,9 +250,9 @@ export class FaultyBackend implements Backend {
     return this.random.next() * this.faults.lateMs
   }
 
-  subscribe(_lanes: readonly string[], listener: HintListener): HintSubscription {
-    const stop = this.store.listen((lane) => {
-      if (!this.random.chance(this.faults.dropHints)) this.process.set(() => listener(lane), this.travel())
+  subscribe(_queues: readonly string[], listener: HintListener): HintSubscription {
+    const stop = this.store.listen((queue) => {
+      if (!this.random.chance(this.faults.dropHints)) this.process.set(() => listener(queue), this.travel())
     })
     return everyHint(stop)
   }

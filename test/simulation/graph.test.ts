@@ -88,7 +88,7 @@ async function simulate(seed: number): Promise<WatchedStore> {
       if (isBad) throw new Error('bad')
     })
     const startAgain = (): void => {
-      const starting = client.worker({ handlers: [handler], lanes: ['default', 'other'], poll: 500 })
+      const starting = client.worker({ handlers: [handler], queues: ['default', 'other'], poll: 500 })
       starting.catch(() => process.set(startAgain, 1_000))
     }
     startAgain()
@@ -108,7 +108,7 @@ async function check(seed: number): Promise<void> {
   const store = await simulate(seed)
   expect(store.failures).toEqual([])
   expect(store.early).toEqual([])
-  const query = { lane: null, states: ['waiting', 'queued', 'scheduled', 'retry_wait', 'running'], type: null } as const
+  const query = { queue: null, states: ['waiting', 'queued', 'scheduled', 'retry_wait', 'running'], type: null } as const
   const left = store.read('job.list', { ...query, limit: 10_000, cursor: null }).jobs
   // By the policy `wait` a job waits for whoever replays its parent, and what waits for that one waits too.
   const isHeld = (id: string): boolean => {

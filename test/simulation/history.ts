@@ -28,7 +28,7 @@ export type Fact =
       readonly outcome: 'created' | 'deduplicated'
       /** The job that the key led to; differs from `job` when deduplicated. */
       readonly result: JobId
-      readonly lane: string
+      readonly queue: string
       readonly key: string | null
       readonly ref: string | null
       /** The store's time from which the job may start, and from which it may not any more. */
@@ -67,8 +67,8 @@ export type Fact =
     })
   | (Moment & { readonly kind: 'promote'; readonly outcome: 'promoted' | 'invalid_state' | 'not_found' })
   | (Moment & { readonly kind: 'bury' })
-  /** A lane was paused or resumed; `job` is empty. */
-  | (Moment & { readonly kind: 'policy'; readonly lane: string; readonly paused: boolean })
+  /** A queue was paused or resumed; `job` is empty. */
+  | (Moment & { readonly kind: 'policy'; readonly queue: string; readonly paused: boolean })
   /** The store's clock is about to jump from `storeNow`. What is due by now stays due. It concerns every job; `job` is empty. */
   | (Moment & { readonly kind: 'jump' })
 
@@ -89,7 +89,7 @@ export interface Effect {
 export interface Produced {
   /** Unique to the call and stored with the job. */
   readonly ref: string
-  readonly lane: string
+  readonly queue: string
   readonly key: string | null
   readonly status: 'ok' | 'ambiguous' | 'failed'
   readonly id: JobId | null
@@ -98,7 +98,7 @@ export interface Produced {
 /** A job as the store has it at the end. */
 export interface DumpedJob {
   readonly id: JobId
-  readonly lane: string
+  readonly queue: string
   readonly key: string | null
   readonly state: JobState
   readonly attempts: number
@@ -125,10 +125,10 @@ const translators: Translators = {
       const result = reply.results[index]
       if (result === undefined || !('state' in result)) return []
       const eligibleAt = job.runAt ?? storeNow + job.delayMs
-      const { lane, idempotencyKey: key, traceId: ref, deadlineAt } = job
+      const { queue, idempotencyKey: key, traceId: ref, deadlineAt } = job
       const { outcome, id } = result
       return [
-        { kind: 'enqueue', at, storeNow, job: job.id, outcome, result: id, lane, key, ref, eligibleAt, deadlineAt },
+        { kind: 'enqueue', at, storeNow, job: job.id, outcome, result: id, queue, key, ref, eligibleAt, deadlineAt },
       ]
     }),
   'job.turn': ({ at, request, reply }, storeNow) => [
@@ -149,8 +149,8 @@ const translators: Translators = {
       return verdict === undefined ? [] : [{ kind: 'progress', at, storeNow, job: id, token, verdict }]
     }),
   'queue.policy': ({ at, request }, storeNow) =>
-    request.changes.flatMap(({ lane, paused }) =>
-      paused === undefined ? [] : [{ kind: 'policy', at, storeNow, job: '', lane, paused }],
+    request.changes.flatMap(({ queue, paused }) =>
+      paused === undefined ? [] : [{ kind: 'policy', at, storeNow, job: '', queue, paused }],
     ),
   'job.cancel': ({ at, request, reply }, storeNow) =>
     request.ids.flatMap((job, index) => {

@@ -143,7 +143,7 @@ test('a job granted to a worker that is stopping is given back once, also when i
   await world.run(5)
   const { id } = await job
   let runs = 0
-  const worker = client.worker({ lanes: ['default'], lease: 300, handlers: [handle(TASK, () => (runs += 1))] })
+  const worker = client.worker({ queues: ['default'], lease: 300, handlers: [handle(TASK, () => (runs += 1))] })
   // The claim has been executed at 25 and its answer is on the way when the worker is stopped.
   await world.run(30)
   void (await worker).stop()
@@ -170,7 +170,7 @@ test('a claim that arrives after its repetition gives no worker more than it has
   await jobs
   let most = 0
   const worker = await client.worker({
-    lanes: ['default'],
+    queues: ['default'],
     concurrency: 2,
     handlers: [
       handle(TASK, async () => {

@@ -20,7 +20,7 @@ export interface PlannedJob {
   readonly ref: string
   readonly at: number
   readonly process: number
-  readonly lane: string
+  readonly queue: string
   /** Index into the leases of types; null: of the type that has the lease of its worker. */
   readonly ownLease: number | null
   readonly key: string | null
@@ -43,7 +43,7 @@ export type Mishap =
   | { readonly kind: 'wallJump'; readonly at: number; readonly process: number; readonly byMs: number }
   | { readonly kind: 'storeJump'; readonly at: number; readonly byMs: number }
   | { readonly kind: 'storeDown'; readonly at: number; readonly forMs: number }
-  | { readonly kind: 'pauseLane'; readonly at: number; readonly lane: string; readonly forMs: number }
+  | { readonly kind: 'pauseLane'; readonly at: number; readonly queue: string; readonly forMs: number }
   | {
       readonly kind: 'cancel' | 'cancelByForce' | 'retryNow'
       readonly at: number
@@ -58,7 +58,7 @@ export interface Scenario {
   /** Slots of a worker, by process; each process has `workers` of them on one client. */
   readonly workers: number
   readonly slots: readonly number[]
-  readonly lanes: readonly string[]
+  readonly queues: readonly string[]
   readonly leaseMs: number
   /** Of types that have one of their own: shorter and longer ones. */
   readonly typeLeasesMs: readonly number[]
@@ -94,7 +94,7 @@ function planAct(random: SeededRandom, leaseMs: number): Act {
 }
 
 interface JobLimits {
-  readonly lanes: readonly string[]
+  readonly queues: readonly string[]
   readonly leaseMs: number
   readonly processes: number
   readonly untilMs: number
@@ -103,7 +103,7 @@ interface JobLimits {
 }
 
 function planJob(random: SeededRandom, index: number, limits: JobLimits): PlannedJob {
-  const { lanes, leaseMs, processes, untilMs, types } = limits
+  const { queues, leaseMs, processes, untilMs, types } = limits
   const acts = Array.from({ length: random.integer(1, 3) }, () => planAct(random, leaseMs))
   // Without a timeout a handler that waits for its signal would rightly keep its slot for ever.
   const needsTimeout = acts.some(({ kind }) => kind === 'untilSignal')
@@ -111,7 +111,7 @@ function planJob(random: SeededRandom, index: number, limits: JobLimits): Planne
     ref: `r${index}`,
     at: random.chance(0.5) ? random.pick([0, 0, 0, 50]) : random.integer(0, untilMs),
     process: random.integer(0, processes - 1),
-    lane: random.pick(lanes),
+    queue: random.pick(queues),
     ownLease: types === 0 || random.chance(0.4) ? null : random.integer(0, types - 1),
     key: random.chance(0.15) ? `k${random.integer(0, 3)}` : null,
     priority: random.integer(0, 2),
@@ -162,7 +162,7 @@ function planMishap(random: SeededRandom, limits: MishapLimits): Mishap {
   if (point < 0.58) return { kind: 'wallJump', at, process, byMs: random.integer(-3_600_000, 3_600_000) }
   if (point < 0.64) return { kind: 'storeJump', at, byMs: random.integer(-2 * leaseMs, 2 * leaseMs) }
   if (point < 0.72) return { kind: 'storeDown', at, forMs }
-  if (point < 0.77) return { kind: 'pauseLane', at, lane: random.pick(limits.lanes), forMs }
+  if (point < 0.77) return { kind: 'pauseLane', at, queue: random.pick(limits.queues), forMs }
   return { kind: random.pick(['cancel', 'cancelByForce', 'retryNow'] as const), at, process, job }
 }
 
@@ -179,9 +179,9 @@ export function planScenario(seed: number): Scenario {
   // Where answers are cut, a lease must outlive several tries in a row: none may be lost by bad luck alone.
   const leaseMs = weather === 'cuts' ? 6_000 : random.pick([400, 1_000, 3_000])
   const untilMs = leaseMs * random.integer(1, weather === 'storm' || weather === 'blocks' ? 8 : 2)
-  const lanes = random.chance(0.5) ? ['a'] : ['a', 'b']
+  const queues = random.chance(0.5) ? ['a'] : ['a', 'b']
   const typeLeasesMs = random.chance(0.5) ? [] : [leaseMs / 2, 3 * leaseMs]
-  const limits = { lanes, leaseMs, processes, untilMs, types: typeLeasesMs.length }
+  const limits = { queues, leaseMs, processes, untilMs, types: typeLeasesMs.length }
   const jobs = random.integer(1, random.pick([3, 10, 40]))
   const mishaps = weather === 'storm' ? random.integer(0, 8) : weather === 'blocks' ? random.integer(1, 4) : 0
   return {
@@ -190,7 +190,7 @@ export function planScenario(seed: number): Scenario {
     // Turns are merged when two wait while a third is under way.
     workers: processes > 2 ? 1 : random.pick([1, 1, 2, 4]),
     slots: Array.from({ length: processes }, () => random.pick([1, 2, 4, 16])),
-    lanes,
+    queues,
     leaseMs,
     typeLeasesMs,
     maxBlockedMs: weather === 'blocks' ? 3_600_000 : random.pick([0, leaseMs, 60_000, 60_000]),
@@ -201,8 +201,8 @@ export function planScenario(seed: number): Scenario {
     maxCrashes: random.integer(1, 6),
     retryBaseMs: random.integer(1, 300),
     retryCapMs: random.integer(300, 2_000),
-    limits: planLimits(seed, lanes),
-    topic: planTopic(seed, lanes, untilMs),
+    limits: planLimits(seed, queues),
+    topic: planTopic(seed, queues, untilMs),
     jobs: Array.from({ length: jobs }, (_, index) => planJob(random, index, limits)),
     faults: planFaults(random, leaseMs, weather),
     mishaps: Array.from({ length: mishaps }, () => planMishap(random, { ...limits, jobs, weather })),

@@ -89,12 +89,12 @@ async function simulate(
   const begin = ({ process, backend }: Incarnation): void => {
     const options = { logger: pino({ level: 'silent' }), keepCompleted: 'forever' } as const
     const client = connectWith({ backend, clock: process, timers: process, random: random.fork(), options })
-    const handler = handle(task, async (lane) => {
-      if (lane === 'queue') await new Promise<void>((resolve) => void process.set(resolve, 9_000))
+    const handler = handle(task, async (queue) => {
+      if (queue === 'queue') await new Promise<void>((resolve) => void process.set(resolve, 9_000))
     })
     const start = async (): Promise<void> => {
       for (const [id, how] of Object.entries(SCHEDULES)) await client.schedule(id, task, id, how)
-      await client.worker({ handlers: [handler], lanes: ['default', 'slow'], poll: 500 })
+      await client.worker({ handlers: [handler], queues: ['default', 'slow'], poll: 500 })
     }
     const startAgain = (): void => void start().catch(() => process.set(startAgain, 1_000))
     startAgain()

@@ -80,7 +80,7 @@ export class StepStore extends SimulatedStore {
 
   checkSleepers(lateMs: number): void {
     const { jobs } = this.read('job.list', {
-      lane: null,
+      queue: null,
       states: ['scheduled'],
       type: null,
       limit: 1_000,

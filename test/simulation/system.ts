@@ -105,9 +105,9 @@ export class System {
     const { topic } = this.scenario
     if (topic === null) return
     this.store.count('ordered')
-    const { lane, partitions, change } = topic
+    const { queue, partitions, change } = topic
     const tell = (kind: 'register' | 'repartition', count: number): void => {
-      const changes = [{ topic: lane, partitions: count, kind }]
+      const changes = [{ topic: queue, partitions: count, kind }]
       this.store.execute('topic.look', { changes, lines: [] }, { origin: 'operator', copy: 0 })
     }
     tell('register', partitions)
@@ -156,7 +156,7 @@ export class System {
     let started: Worker | null = null
     const worker = await client.worker({
       ...options,
-      lanes: scenario.lanes,
+      queues: scenario.queues,
       ...{
         lease: scenario.leaseMs,
         maxBlocked: scenario.maxBlockedMs,
@@ -229,15 +229,15 @@ export class System {
   private produce(job: PlannedJob): void {
     const incarnation = this.alive[job.process]
     if (incarnation === null || incarnation === undefined) return
-    const { ref, lane, key } = job
-    this.produced.set(ref, { ref, lane, key, status: 'ambiguous', id: null })
+    const { ref, queue, key } = job
+    this.produced.set(ref, { ref, queue, key, status: 'ambiguous', id: null })
     const told = (status: Produced['status'], id: string | null): void => {
-      this.produced.set(ref, { ref, lane, key, status, id })
+      this.produced.set(ref, { ref, queue, key, status, id })
     }
     const options = {
-      ...(lane === this.scenario.topic?.lane
-        ? { topic: lane, key: customerOf(ref) }
-        : { queue: lane, priority: job.priority }),
+      ...(queue === this.scenario.topic?.queue
+        ? { topic: queue, key: customerOf(ref) }
+        : { queue, priority: job.priority }),
       traceId: ref,
       idempotencyKey: key,
       concurrencyKey: concurrencyKeyOf(ref),
@@ -275,7 +275,7 @@ export class System {
         })
         return
       case 'pauseLane':
-        this.pauseLane(mishap)
+        this.pauseQueue(mishap)
         return
       case 'wallJump':
         this.alive[mishap.process]?.process.jumpWallClock(mishap.byMs)
@@ -325,10 +325,10 @@ export class System {
     })()
   }
 
-  /** Paused and resumed past the network, so that the lane is surely open again after the last fault. */
-  private pauseLane({ lane, forMs }: Extract<Mishap, { readonly lane: string }>): void {
+  /** Paused and resumed past the network, so that the queue is surely open again after the last fault. */
+  private pauseQueue({ queue, forMs }: Extract<Mishap, { readonly queue: string }>): void {
     const set = (paused: boolean): void => {
-      this.store.execute('queue.policy', { changes: [{ lane, paused }] }, { origin: 'operator', copy: 0 })
+      this.store.execute('queue.policy', { changes: [{ queue, paused }] }, { origin: 'operator', copy: 0 })
     }
     set(true)
     this.world.after(Math.min(forMs, this.scenario.healAt - this.world.time), () => set(false))
@@ -363,8 +363,8 @@ export class System {
     const ids = [...new Set(this.store.facts.flatMap((fact) => (fact.kind === 'enqueue' ? [fact.result] : [])))]
     return this.store.read('job.get', { ids }).jobs.flatMap((job) => {
       if (job === null) return []
-      const { id, lane, idempotencyKey: key, state, attempts, finishedAt, output, leaseEpoch } = job
-      return [{ id, lane, key, state, attempts, finishedAt, output, leaseEpoch }]
+      const { id, queue, idempotencyKey: key, state, attempts, finishedAt, output, leaseEpoch } = job
+      return [{ id, queue, key, state, attempts, finishedAt, output, leaseEpoch }]
     })
   }
 

@@ -1,5 +1,5 @@
 /**
- * A lane of a simulated system that is a topic: its jobs have customers, and a partition starts one at a time, in the order in which the store
+ * A queue of a simulated system that is a topic: its jobs have customers, and a partition starts one at a time, in the order in which the store
  * took them. Drawn from a stream of its own, as limits are, and judged from the facts alone.
  */
 import { hashOfKey, partitionOf } from '#dist/src/partitions/partition.js'
@@ -9,7 +9,7 @@ import { endedBy, replay } from './ledger.ts'
 import { SeededRandom } from './random.ts'
 
 export interface SimulatedTopic {
-  readonly lane: string
+  readonly queue: string
   readonly partitions: number
   /** Another number of partitions, and when it is asked for. */
   readonly change: { readonly at: number; readonly partitions: number } | null
@@ -18,27 +18,27 @@ export interface SimulatedTopic {
 const STREAM = 2 ** 34
 const CUSTOMERS = 5
 
-/** null: no lane is a topic. */
-export function planTopic(seed: number, lanes: readonly string[], untilMs: number): SimulatedTopic | null {
+/** null: no queue is a topic. */
+export function planTopic(seed: number, queues: readonly string[], untilMs: number): SimulatedTopic | null {
   const random = new SeededRandom(seed + STREAM)
   if (!random.chance(0.3)) return null
-  const [lane, partitions] = [random.pick(lanes), random.pick([1, 2, 3, 8])]
+  const [queue, partitions] = [random.pick(queues), random.pick([1, 2, 3, 8])]
   const change = { at: random.integer(0, untilMs), partitions: random.pick([1, 2, 4, 6]) }
-  return { lane, partitions, change: random.chance(0.3) ? change : null }
+  return { queue, partitions, change: random.chance(0.3) ? change : null }
 }
 
 /** Whose job a call asks for. */
 export const customerOf = (ref: string | null): string => `customer-${Number(ref?.slice(1)) % CUSTOMERS}`
 
 /** I6: what starts is the first of its partition that has not ended; while their number changes, the first of its customer. */
-export function checkOrder(run: Run, { lane, partitions, change }: SimulatedTopic): Violation[] {
+export function checkOrder(run: Run, { queue, partitions, change }: SimulatedTopic): Violation[] {
   const lineOf = ({ ref }: FactOf<'enqueue'>): string =>
     change === null ? String(partitionOf(hashOfKey(customerOf(ref)), partitions)) : customerOf(ref)
   return collect('I6', (report) => {
     const lines = new Map<string, string[]>()
     const lineOfJob = new Map<string, string[]>()
     replay(run.facts, (fact, before) => {
-      if (fact.kind === 'enqueue' && fact.lane === lane && fact.outcome === 'created' && before.phase === 'absent') {
+      if (fact.kind === 'enqueue' && fact.queue === queue && fact.outcome === 'created' && before.phase === 'absent') {
         const line = lines.get(lineOf(fact)) ?? []
         lines.set(lineOf(fact), line)
         lineOfJob.set(fact.job, line)

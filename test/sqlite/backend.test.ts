@@ -29,9 +29,9 @@ const failureOf = (work: Promise<unknown>): Promise<HoldfastError | null> =>
 /** Resolves at the first hint that fits. */
 function hint(backend: SqliteBackend): Promise<string | null> {
   return new Promise((resolve) => {
-    const subscription = backend.subscribe(['mail'], (lane) => {
+    const subscription = backend.subscribe(['mail'], (queue) => {
       subscription.stop()
-      resolve(lane)
+      resolve(queue)
     })
   })
 }
@@ -79,7 +79,7 @@ test('an enqueue, a promotion and the end of a pause are hinted', async () => {
   await backend.call('job.promote', { ids: ['mail/2'] })
   expect(await promoted).toBeNull()
   const resumed = hint(backend)
-  await backend.call('queue.policy', { changes: [{ lane: 'mail', paused: false }] })
+  await backend.call('queue.policy', { changes: [{ queue: 'mail', paused: false }] })
   expect(await resumed).toBe('mail')
 })
 
@@ -152,7 +152,7 @@ test('closing finishes what was sent, and later calls are refused', async () => 
   expect((await failureOf(backend.call('store.health', {})))?.code).toBe('CLOSED')
   await backend.close()
   const store = openStore({ path })
-  expect(store.call('queue.stats', { lanes: null }).lanes[0]?.counts.queued).toBe(20)
+  expect(store.call('queue.stats', { queues: null }).queues[0]?.counts.queued).toBe(20)
   store.close()
 })
 

@@ -27,7 +27,7 @@ function pagesOf(store: SqliteStore, query: Partial<ListQuery>) {
   let cursor: string | null = null
   do {
     const page: Reply<'job.list'> = store.call('job.list', {
-      lane: null,
+      queue: null,
       states: null,
       type: null,
       limit: 2,
@@ -76,11 +76,11 @@ test('jobs that run are found at once among those that wait', () => {
   store.close()
 })
 
-test('a lane or state with few jobs, or none, is answered without a look at the others', () => {
+test('a queue or state with few jobs, or none, is answered without a look at the others', () => {
   const store = filled()
   store.connection.database.exec("UPDATE holdfast_job SET lane = 'small', parked = seq % 2 WHERE seq <= 2")
-  expect(pagesOf(store, { lane: 'small', budgetMs: 0 })).toEqual([{ ids: ['mail/1', 'mail/0'], looked: undefined }])
-  for (const query of [{ lane: 'none' }, { states: ['waiting'] }] as const)
+  expect(pagesOf(store, { queue: 'small', budgetMs: 0 })).toEqual([{ ids: ['mail/1', 'mail/0'], looked: undefined }])
+  for (const query of [{ queue: 'none' }, { states: ['waiting'] }] as const)
     expect(pagesOf(store, { ...query, budgetMs: 0 })).toEqual([{ ids: [], looked: undefined }])
   store.close()
 })

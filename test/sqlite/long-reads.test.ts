@@ -10,7 +10,7 @@ afterEach(() => {
   vi.restoreAllMocks()
 })
 
-const SEARCH = { lane: null, states: null, type: 'rare', limit: 1, cursor: null }
+const SEARCH = { queue: null, states: null, type: 'rare', limit: 1, cursor: null }
 
 test('a large file is counted and searched beside the thread that writes, with all that was written', async () => {
   const path = freshPath()
@@ -18,7 +18,7 @@ test('a large file is counted and searched beside the thread that writes, with a
   const calls = vi.spyOn(StoreThread.prototype, 'call')
   const wasBeside = (): boolean => calls.mock.contexts.at(-1) !== calls.mock.contexts[0]
   const count = async (bound = {}) =>
-    (await backend.call('queue.stats', { lanes: null, ...bound })).lanes[0]?.counts.queued
+    (await backend.call('queue.stats', { queues: null, ...bound })).queues[0]?.counts.queued
   expect([await count(), await count({ atMost: 1 }), wasBeside()]).toEqual([undefined, undefined, false])
 
   const other = new Database(path)

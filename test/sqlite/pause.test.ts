@@ -8,7 +8,7 @@ test('the words about a pause that an earlier release has ended do not come back
   const set = (paused: number): unknown =>
     store.connection.database.prepare('UPDATE holdfast_lane SET paused = ?').run(paused)
   const pause = { by: 'anna', reason: 'provider down' }
-  store.call('queue.policy', { changes: [{ lane: 'mail', paused: true, pause, maxInFlight: 3 }] })
+  store.call('queue.policy', { changes: [{ queue: 'mail', paused: true, pause, maxInFlight: 3 }] })
   expect(policies()[0]).toMatchObject({ paused: true, pause })
   set(0)
   expect(policies()[0]).not.toHaveProperty('pause')

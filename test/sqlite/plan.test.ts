@@ -102,7 +102,7 @@ test('statements of an empty store look up what they need', () => {
 
 test('statistics of a lopsided store do not change the plans', () => {
   const store = openStore()
-  const jobs = Array.from({ length: 2_000 }, (_, index) => job(String(index), { lane: index === 0 ? 'odd' : 'mail' }))
+  const jobs = Array.from({ length: 2_000 }, (_, index) => job(String(index), { queue: index === 0 ? 'odd' : 'mail' }))
   store.call('job.enqueue', { jobs })
   store.connection.database.exec('ANALYZE')
   const { connection } = store

@@ -27,7 +27,7 @@ test('three processes claim 500 jobs, none twice', async () => {
   const claimed = outputs.map(({ stdout }) => JSON.parse(stdout) as string[])
   expect(claimed.flat().sort()).toEqual(idsOf(500).sort())
   const store = openStore({ path })
-  expect(store.call('queue.stats', { lanes: null }).lanes[0]?.counts).toMatchObject({ completed: 500, running: 0 })
+  expect(store.call('queue.stats', { queues: null }).queues[0]?.counts).toMatchObject({ completed: 500, running: 0 })
   store.close()
 })
 
@@ -38,12 +38,12 @@ test('a process that is killed while it writes leaves a sound file and every job
   fill(path, 3_000)
   const child = spawn(process.execPath, [script, dist, path, 'w1'], { stdio: 'ignore' })
   const watcher = openStore({ path })
-  const done = (): number => watcher.call('queue.stats', { lanes: ['mail'] }).lanes[0]?.counts.completed ?? 0
+  const done = (): number => watcher.call('queue.stats', { queues: ['mail'] }).queues[0]?.counts.completed ?? 0
   const deadline = performance.now() + 20_000
   while (done() < 50 && performance.now() < deadline) await new Promise((resolve) => setImmediate(resolve))
   child.kill('SIGKILL')
   await exit(child)
-  const counts = watcher.call('queue.stats', { lanes: ['mail'] }).lanes[0]?.counts
+  const counts = watcher.call('queue.stats', { queues: ['mail'] }).queues[0]?.counts
   expect(counts?.completed).toBeGreaterThanOrEqual(50)
   // The kill came in the middle: what it held is still its own until the lease runs out.
   expect((counts?.completed ?? 0) + (counts?.running ?? 0) + (counts?.queued ?? 0)).toBe(3_000)

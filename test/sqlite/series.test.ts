@@ -12,7 +12,7 @@ test.each(SERIES_BUCKETS)('a bucket of $everyMs ms is kept for $keepMs ms, and w
       workers: [],
       gone: [],
       forgetAfterMs: 1,
-      series: ['a', 'b'].map((type) => ({ lane: 'mail', type, numbers: [1] })),
+      series: ['a', 'b'].map((type) => ({ queue: 'mail', type, numbers: [1] })),
     })
   const first = clock.now()
   const isThere = (): boolean => store.call('store.series', { everyMs, since: 0 }).buckets[0]?.at === first

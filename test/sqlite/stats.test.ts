@@ -1,4 +1,4 @@
-/** Counts of lanes: no further than asked, and the oldest job that is ready found among any number of priorities. */
+/** Counts of queues: no further than asked, and the oldest job that is ready found among any number of priorities. */
 import { expect, test } from 'vitest'
 import { job, ManualClock, openStore } from './support.ts'
 
@@ -12,8 +12,8 @@ test.each([undefined, 1, COUNT])('the oldest job of many priorities is found, co
     clock.advance(1_000)
   }
   const told = () => {
-    const [lane] = store.call('queue.stats', { lanes: null, ...(atMost !== undefined && { atMost }) }).lanes
-    return [lane?.counts.queued, lane?.oldestReadyMs]
+    const [queue] = store.call('queue.stats', { queues: null, ...(atMost !== undefined && { atMost }) }).queues
+    return [queue?.counts.queued, queue?.oldestReadyMs]
   }
   for (let priority = 1; priority <= COUNT; priority += 1) put(priority)
   const isExact = atMost !== 1
@@ -23,16 +23,16 @@ test.each([undefined, 1, COUNT])('the oldest job of many priorities is found, co
   store.close()
 })
 
-test('lanes that are asked for are told of though they are empty, and no others', () => {
+test('queues that are asked for are told of though they are empty, and no others', () => {
   const store = openStore()
-  store.call('job.enqueue', { jobs: ['a', 'b'].map((lane) => job('1', { id: `${lane}/1`, lane })) })
-  const lanesOf = (lanes: readonly string[] | null) =>
-    store.call('queue.stats', { lanes }).lanes.map(({ lane, counts }) => [lane, counts.queued])
-  expect(lanesOf(null)).toEqual([
+  store.call('job.enqueue', { jobs: ['a', 'b'].map((queue) => job('1', { id: `${queue}/1`, queue })) })
+  const queuesOf = (queues: readonly string[] | null) =>
+    store.call('queue.stats', { queues }).queues.map(({ queue, counts }) => [queue, counts.queued])
+  expect(queuesOf(null)).toEqual([
     ['a', 1],
     ['b', 1],
   ])
-  expect(lanesOf(['b', 'none', 'b'])).toEqual([
+  expect(queuesOf(['b', 'none', 'b'])).toEqual([
     ['b', 1],
     ['none', 0],
   ])

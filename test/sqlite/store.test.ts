@@ -126,7 +126,7 @@ test('two namespaces of one file do not see each other', () => {
   const other = job('2', { idempotencyKey: 'k' })
   expect(b.call('job.enqueue', { jobs: [other] }).results[0]?.outcome).toBe('created')
   expect(b.call('job.enqueue', { jobs: [{ ...same, idempotencyKey: null }] }).results[0]?.outcome).toBe('created')
-  a.call('queue.policy', { changes: [{ lane: 'mail', paused: true }] })
+  a.call('queue.policy', { changes: [{ queue: 'mail', paused: true }] })
   expect(b.call('queue.policy', { changes: [] }).policies).toEqual([])
   const grant = take(b, { keepDeadMs: null })
   expect([grant.jobs.map(({ id }) => id), grant.deadlined]).toEqual([['mail/2'], ['mail/1']])
@@ -138,9 +138,9 @@ test('two namespaces of one file do not see each other', () => {
   const [held] = grant.jobs
   const lease = { id: held?.id ?? '', token: held?.token ?? '' }
   expect(a.call('lease.renew', { leases: [lease], leaseMs: 1 }).outcomes).toEqual(['gone'])
-  const page = { lane: null, states: null, type: null, limit: 10, cursor: null }
+  const page = { queue: null, states: null, type: null, limit: 10, cursor: null }
   expect(a.call('job.list', page).jobs.map(({ id }) => id)).toEqual(['mail/1'])
-  expect(a.call('queue.stats', { lanes: null }).lanes[0]?.counts).toMatchObject({ queued: 1, running: 0, dlq: 0 })
+  expect(a.call('queue.stats', { queues: null }).queues[0]?.counts).toMatchObject({ queued: 1, running: 0, dlq: 0 })
   a.close()
   b.close()
 })
@@ -155,10 +155,10 @@ test('a restart keeps jobs, leases, keys, attempts and pauses, and the file is s
       job('1', { idempotencyKey: 'k', metadata: { a: [1] }, payload: bytes }),
       job('2', { delayMs: 5_000 }),
       job('3'),
-      job('4', { lane: 'held' }),
+      job('4', { queue: 'held' }),
     ],
   })
-  before.call('queue.policy', { changes: [{ lane: 'held', paused: true }] })
+  before.call('queue.policy', { changes: [{ queue: 'held', paused: true }] })
   const [first, third] = take(before).jobs
   const failure = { code: 'HANDLER_ERROR', message: 'no' }
   const base = { durationMs: 3, keepMs: null }
@@ -185,7 +185,7 @@ test('a restart keeps jobs, leases, keys, attempts and pauses, and the file is s
   const dump = (store: SqliteStore): unknown => [
     store.call('job.get', { ids }),
     store.call('job.history', { ids }),
-    store.call('queue.stats', { lanes: null }),
+    store.call('queue.stats', { queues: null }),
     store.call('queue.policy', { changes: [] }),
   ]
   const seen = dump(before)
@@ -207,7 +207,7 @@ test('a damaged record does not hide the others of a list', () => {
   const store = openStore()
   store.call('job.enqueue', { jobs: ['1', '2', '3'].map((id) => job(id, { metadata: { id } })) })
   store.connection.database.exec("UPDATE holdfast_job SET metadata = '{', retry = '5' WHERE id = 'mail/2'")
-  const query = { lane: 'mail', states: null, type: null, limit: 10, cursor: null }
+  const query = { queue: 'mail', states: null, type: null, limit: 10, cursor: null }
   const { jobs } = store.call('job.list', query)
   expect(jobs.map(({ id, metadata, lastFailure }) => [id, metadata, lastFailure?.code])).toEqual([
     ['mail/3', { id: '3' }, undefined],
@@ -251,7 +251,7 @@ test('upkeep works in bounded batches and says when there is more', () => {
   store.call('job.cancel', { ids, force: false, keepMs: 100 })
   store.call('job.enqueue', { jobs: Array.from({ length: 5 }, (_, index) => job(`due${index}`, { delayMs: 50 })) })
   store.call('job.enqueue', {
-    jobs: Array.from({ length: 5 }, (_, index) => job(`late${index}`, { lane: 'late', deadlineAt: clock.ms + 60 })),
+    jobs: Array.from({ length: 5 }, (_, index) => job(`late${index}`, { queue: 'late', deadlineAt: clock.ms + 60 })),
   })
   clock.ms += 99
   const upkeep = () => store.call('store.maintain', { limit: 4, keepDeadMs: null })
@@ -378,23 +378,23 @@ test('the log that a long reader made grow is cut back once it has gone', () => 
   store.close()
 })
 
-test('a claim takes as many statements for 5,000 lanes as for 50, and finds what is ready, parked, due and overdue', () => {
+test('a claim takes as many statements for 5,000 queues as for 50, and finds what is ready, parked, due and overdue', () => {
   const statementsFor = (length: number): number => {
     const clock = new ManualClock()
     const store = openStore({}, clock)
-    const at = (lane: string, more = {}) => job('1', { id: `${lane}/1`, lane, ...more })
+    const at = (queue: string, more = {}) => job('1', { id: `${queue}/1`, queue, ...more })
     const later = [at('l20', { delayMs: 10 }), at('l21', { delayMs: 500 })]
     const overdue = at('l22', { delayMs: 100, deadlineAt: clock.ms + 5 })
     store.call('job.enqueue', { jobs: [at('l40'), at('l30'), ...later, overdue] })
-    const claims = [{ ...claim({ lanes: ['l30'] }), types: ['another'] }]
+    const claims = [{ ...claim({ queues: ['l30'] }), types: ['another'] }]
     store.call('job.turn', { settlements: [], claims, resend: false })
     clock.ms += 10
     const reads = vi.spyOn(Object.getPrototypeOf(store.connection.database.prepare('SELECT 1')), 'all')
-    const grant = take(store, { lanes: Array.from({ length }, (_, index) => `l${index}`), limit: 9 })
+    const grant = take(store, { queues: Array.from({ length }, (_, index) => `l${index}`), limit: 9 })
     const count = reads.mock.calls.length
     reads.mockRestore()
     store.close()
-    expect(grant.jobs.map(({ lane }) => lane)).toEqual(['l20', 'l30', 'l40'])
+    expect(grant.jobs.map(({ queue }) => queue)).toEqual(['l20', 'l30', 'l40'])
     expect(grant).toMatchObject({ more: false, dueInMs: 490, deadlined: ['l22/1'] })
     expect(count).toBeGreaterThan(0)
     return count

@@ -59,7 +59,7 @@ export function freshPath(name = 'jobs.db'): string {
 export const job = (id: string, overrides: Partial<JobDefinition> = {}): JobDefinition => ({
   id: `mail/${id}`,
   type: 'send',
-  lane: 'mail',
+  queue: 'mail',
   payload: '{"to":"a@b.c"}',
   priority: 0,
   runAt: null,
@@ -82,7 +82,7 @@ export const job = (id: string, overrides: Partial<JobDefinition> = {}): JobDefi
 export const claim = (overrides: Partial<ClaimShape> = {}): ClaimShape => ({
   workerId: 'w1',
   nonce: 'n1',
-  lanes: ['mail'],
+  queues: ['mail'],
   limit: 10,
   leaseMs: 30_000,
   keepDeadMs: null,
@@ -92,7 +92,7 @@ export const claim = (overrides: Partial<ClaimShape> = {}): ClaimShape => ({
 interface ClaimShape {
   readonly workerId: string
   readonly nonce: string
-  readonly lanes: readonly string[]
+  readonly queues: readonly string[]
   readonly limit: number
   readonly leaseMs: number
   readonly keepDeadMs: number | null

@@ -73,7 +73,7 @@ test('whatever is removed by hand leaves nothing behind', () => {
   expect(store.call('job.remove', { ids: ['mail/a'] }).outcomes).toEqual(['removed'])
   const [lease] = store.call('job.turn', {
     settlements: [],
-    claims: [{ workerId: 'w', nonce: 'n', lanes: ['mail'], limit: 1, leaseMs: 1_000, keepDeadMs: null }],
+    claims: [{ workerId: 'w', nonce: 'n', queues: ['mail'], limit: 1, leaseMs: 1_000, keepDeadMs: null }],
     resend: false,
   }).grants[0]?.jobs ?? [{ id: '', token: '' }]
   const { id, token } = lease ?? { id: '', token: '' }
@@ -81,7 +81,7 @@ test('whatever is removed by hand leaves nothing behind', () => {
   expect(store.call('job.turn', { settlements: [end], claims: [], resend: false }).endedParents).toBeUndefined()
   expect(rowsLeft()).toEqual([0, 1, 1])
   expect(
-    store.call('queue.purge', { lane: 'mail', states: ['completed'], olderThanMs: 0, limit: 10, cursor: null }),
+    store.call('queue.purge', { queue: 'mail', states: ['completed'], olderThanMs: 0, limit: 10, cursor: null }),
   ).toMatchObject({ removed: 1 })
   expect(rowsLeft()).toEqual([0, 0, 0])
 })

@@ -17,7 +17,7 @@ import { JOB_ROUTES } from '#dist/src/dashboard/job-routes.js'
 import type { Served } from '#dist/src/dashboard/served.js'
 import { silent } from './silent.ts'
 
-export const EVERYTHING: Access = { name: 'anna', can: new Set(ABILITIES), inputs: true, lanes: null }
+export const EVERYTHING: Access = { name: 'anna', can: new Set(ABILITIES), inputs: true, queues: null }
 
 const PLATFORM = { clock: systemClock, timers: systemTimers, random: systemRandom }
 
@@ -61,10 +61,10 @@ export interface Wish {
 /** What a route answers, as a page reads it. */
 export async function ask<Reply>(served: Served, route: string, wish: Wish = {}): Promise<Reply> {
   const { job = '', query = {}, body = null, redact = (value: unknown) => value, told = () => {} } = wish
-  const [lane = '', id = ''] = job.split('/')
+  const [queue = '', id = ''] = job.split('/')
   const answer = JOB_ROUTES[route]
   if (answer === undefined) throw new Error(`no route ${route}`)
-  const params = wish.params ?? { lane, id }
+  const params = wish.params ?? { queue, id }
   const access = { ...EVERYTHING, ...wish.access }
   const reply = await answer({
     ...{ served, access, params, body, redact, told, traceUrl: null },

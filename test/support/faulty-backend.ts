@@ -14,7 +14,7 @@ export function over(backend: Backend, changes: Partial<Backend>): Backend {
     overlapsTurns: backend.overlapsTurns,
     call: (type, request) => backend.call(type, request),
     subscribe: (...subscription) => backend.subscribe(...subscription),
-    awaitEnds: (lane, listener) => backend.awaitEnds(lane, listener),
+    awaitEnds: (queue, listener) => backend.awaitEnds(queue, listener),
     onChange: (listener) => backend.onChange(listener),
     keepLeases: (terms) => backend.keepLeases(terms),
     close: () => backend.close(),
@@ -61,8 +61,8 @@ export function watchingIdleness(backend: Backend): { readonly backend: Backend;
         turns -= count
       }
     },
-    subscribe: (lanes, listener) => {
-      const subscription = backend.subscribe(lanes, listener)
+    subscribe: (queues, listener) => {
+      const subscription = backend.subscribe(queues, listener)
       return {
         want: (isNow) => {
           isWanted = isNow

@@ -21,13 +21,13 @@ import { createUlidFactory, systemRandom } from '#dist/src/core/random.js'
 
 export const ulid = createUlidFactory(systemClock, systemRandom)
 
-/** A job with nothing special about it; `lane` also makes the id. */
+/** A job with nothing special about it; `queue` also makes the id. */
 export function definition(overrides: Partial<JobDefinition> = {}): JobDefinition {
-  const { lane = 'default' } = overrides
+  const { queue = 'default' } = overrides
   return {
-    id: `${lane}/${ulid()}`,
+    id: `${queue}/${ulid()}`,
     type: 'task',
-    lane,
+    queue,
     payload: '{"n":1}',
     priority: 0,
     runAt: null,
@@ -59,7 +59,7 @@ export async function put(backend: Backend, overrides: Partial<JobDefinition> = 
 export const claimOf = (overrides: Partial<Claim> = {}): Claim => ({
   workerId: 'worker-a',
   nonce: randomBytes(12).toString('hex'),
-  lanes: ['default'],
+  queues: ['default'],
   limit: 1,
   leaseMs: 30_000,
   keepDeadMs: null,
@@ -160,10 +160,10 @@ export async function progress(backend: Backend, job: LeaseRef): Promise<Verdict
 /** What a worker says of itself, with nothing special about it. */
 export const beatOf = (id: string, overrides: Partial<WorkerBeat> = {}): WorkerBeat => ({
   id,
-  lanes: ['default'],
+  queues: ['default'],
   types: ['task'],
   moreTypes: 0,
-  moreLanes: 0,
+  moreQueues: 0,
   concurrency: 3,
   running: 1,
   isStopping: false,

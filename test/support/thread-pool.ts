@@ -61,7 +61,7 @@ export function task(input: unknown, overrides: Partial<ThreadTask> = {}): Threa
     job: {
       jobId: 'mail/01',
       type: 'test',
-      lane: 'mail',
+      queue: 'mail',
       attempt: 2,
       maxAttempts: 7,
       isLastAttempt: false,

@@ -14,7 +14,7 @@ export async function changeSchedules(
 
 /** The job of a tick, with an id that all who fire it find. */
 export const jobOf = (schedule: string, tick: number, overrides: Partial<JobDefinition> = {}): JobDefinition =>
-  definition({ id: `${overrides.lane ?? 'default'}/${schedule}-${tick}`, ...overrides })
+  definition({ id: `${overrides.queue ?? 'default'}/${schedule}-${tick}`, ...overrides })
 
 const recordOf = (ticksLeft: number) => ({
   revision: randomBytes(9).toString('hex'),

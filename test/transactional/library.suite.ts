@@ -244,7 +244,7 @@ export function libraryTests(library: Library, openPlace: () => Promise<Place>):
 
 function withoutIdentity(job: JobRecord | null): object {
   const { id, createdAt, updatedAt, runAt, ...rest } = job ?? ({} as JobRecord)
-  return { ...rest, lane: id.split('/')[0], isLater: runAt > updatedAt, isUpdated: createdAt !== updatedAt }
+  return { ...rest, queue: id.split('/')[0], isLater: runAt > updatedAt, isUpdated: createdAt !== updatedAt }
 }
 
 export function describeLibraries(name: string, libraries: readonly Library[], open: () => Promise<Place>): void {

@@ -76,7 +76,7 @@ export const storedFrom = ({ notes, logLevel }: AttemptEnvironment): LogLevel | 
 
 /** The policy that a job without its own has by precedence: contract, queue, worker; null: the built-in default. */
 function inheritedRetry(env: AttemptEnvironment, job: ClaimedJob): RetryOption | null {
-  return env.handlers.get(job.type)?.contract.retry ?? env.queueRetry.get(job.lane) ?? env.defaultRetry
+  return env.handlers.get(job.type)?.contract.retry ?? env.queueRetry.get(job.queue) ?? env.defaultRetry
 }
 
 /** The budget as far as it can be known before the first failure. */
@@ -126,9 +126,9 @@ async function askPolicy(
   env: AttemptEnvironment,
   { job, failure }: { readonly job: ClaimedJob; readonly failure: Failure },
 ): Promise<unknown> {
-  const { id: jobId, type, lane, attempt } = job
+  const { id: jobId, type, queue, attempt } = job
   const metadata = ownMetadata(job.metadata)
-  return await policy(failure, { jobId, type, lane, attempt, metadata, context: env.context as object })
+  return await policy(failure, { jobId, type, queue, lane: queue, attempt, metadata, context: env.context as object })
 }
 
 /** The settlement of an attempt that succeeded; `output` is null when none is kept. */

@@ -33,7 +33,11 @@ export class HandlerContext implements JobContext<unknown> {
     return this.#owner.job.type
   }
   get lane(): string {
-    return this.#owner.job.lane
+    return this.queue
+  }
+
+  get queue(): string {
+    return this.#owner.job.queue
   }
   get attempt(): number {
     return this.#owner.job.attempt

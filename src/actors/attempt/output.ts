@@ -19,7 +19,7 @@ export interface KeptOutput {
 /** Never throws. `returned`: as it came, from a thread with what was left out there. */
 export function keepOutput(env: AttemptEnvironment, job: ClaimedJob, returned: Salvaged): KeptOutput {
   const output = encodeOutput(env, returned)
-  const isRetained = retentionIn(env.retention, job.lane).completedMs !== 0 && job.keepResultMs !== 0
+  const isRetained = retentionIn(env.retention, job.queue).completedMs !== 0 && job.keepResultMs !== 0
   // A child can be added while this job runs, so only the store knows whether the output is needed. The worker always
   // sends it, but does not warn about an output that the application has chosen not to retain.
   return isRetained ? output : { payload: output.payload, leftOut: null }

@@ -50,7 +50,7 @@ function threadJob(env: AttemptEnvironment, job: ClaimedJob): ThreadJob {
   return {
     jobId: job.id,
     type: job.type,
-    lane: job.lane,
+    queue: job.queue,
     attempt: job.attempt,
     maxAttempts,
     isLastAttempt: job.attempt >= maxAttempts,

@@ -1,6 +1,6 @@
 /**
- * The claims of one dispatcher: each has a name of its own, and names the lanes whose turn it is. A dangerous job
- * needs a slot when it comes: after one as many claims as there are lanes ask for no job beyond the free slots, or it would go back, and be
+ * The claims of one dispatcher: each has a name of its own, and names the queues whose turn it is. A dangerous job
+ * needs a slot when it comes: after one as many claims as there are queues ask for no job beyond the free slots, or it would go back, and be
  * the first of the next claim, for as long as fast jobs or one slow one take all slots.
  */
 import type { Claim, Grant, KeepDead } from '../../backends/protocol/index.ts'
@@ -8,7 +8,7 @@ import { nonce } from '../../core/random.ts'
 import { keepDeadOf } from '../lease/keep.ts'
 import { ClaimLoad } from './claim-load.ts'
 import type { DispatcherOptions } from './dispatcher-options.ts'
-import { LaneOrder } from './lane-order.ts'
+import { QueueOrder } from './lane-order.ts'
 import { isDangerous } from './trial.ts'
 import { WorkStealing } from './work-stealing.ts'
 
@@ -17,7 +17,7 @@ export class ClaimRequests {
   readonly load: ClaimLoad
   private readonly keepDead: KeepDead
   private readonly types: readonly string[]
-  readonly lanes: LaneOrder
+  readonly queues: QueueOrder
   private readonly stealing: WorkStealing
   private othersInMs: number | null = null
   /** Claims yet to be answered that ask for nothing beyond the free slots. */
@@ -27,8 +27,8 @@ export class ClaimRequests {
 
   constructor(options: DispatcherOptions) {
     this.options = options
-    this.lanes = new LaneOrder(options, options.env.clock)
-    this.stealing = new WorkStealing(options.env.clock, options.lanes.length)
+    this.queues = new QueueOrder(options, options.env.clock)
+    this.stealing = new WorkStealing(options.env.clock, options.queues.length)
     this.load = new ClaimLoad(options.leaseMs)
     this.keepDead = keepDeadOf(options.env.retention)
     this.types = [...options.env.handlers.keys()]
@@ -37,13 +37,13 @@ export class ClaimRequests {
   /** Told of each answer before the next claim is made. */
   answered(grant: Grant, tookMs: number): void {
     const { jobs, more, limited } = grant
-    this.othersInMs = this.lanes.answered(grant)
+    this.othersInMs = this.queues.answered(grant)
     this.stealing.answered(grant)
     this.load.answered(jobs, tookMs)
     if (this.load.tooHeavy !== null) this.options.env.warn({ code: 'INPUT_TOO_HEAVY' }, this.load.tooHeavy)
-    this.bareClaims = jobs.some(isDangerous) ? this.lanes.length : Math.max(0, this.bareClaims - 1)
+    this.bareClaims = jobs.some(isDangerous) ? this.queues.length : Math.max(0, this.bareClaims - 1)
     // Under limits a job that is held but does not run would take the place of one that could.
-    this.isMoreWorthHolding = more && limited === undefined && this.bareClaims === 0 && !this.lanes.isLimitedInLine
+    this.isMoreWorthHolding = more && limited === undefined && this.bareClaims === 0 && !this.queues.isLimitedInLine
   }
 
   /** For as many jobs as wanted, as far as the store gives them in one go. */
@@ -53,7 +53,7 @@ export class ClaimRequests {
     return {
       workerId: env.workerId,
       nonce: nonce(env.random),
-      lanes: this.lanes.next(this.isMoreWorthHolding, topics !== undefined),
+      queues: this.queues.next(this.isMoreWorthHolding, topics !== undefined),
       ...this.load.next(Math.min(wanted, backend.backend.limits.claimJobs)),
       leaseMs,
       types: env.pool?.trouble.startable(this.types) ?? this.types,
@@ -62,7 +62,7 @@ export class ClaimRequests {
     }
   }
 
-  /** When a job is due, a rate permits the next start, work stealing is due, or lanes that were left out are to be looked at, whichever comes first. */
+  /** When a job is due, a rate permits the next start, work stealing is due, or queues that were left out are to be looked at, whichever comes first. */
   nextChanceInMs({ dueInMs, throttled = [] }: Grant): number | null {
     const times = [dueInMs, this.othersInMs, this.stealing.dueInMs, ...throttled.map(({ inMs }) => inMs)].filter(
       (inMs) => inMs !== null,

@@ -14,9 +14,9 @@ export interface DispatcherOptions {
   readonly env: AttemptEnvironment
   readonly keeper: Keeper
   readonly wakeUps: WakeUps
-  readonly lanes: readonly string[]
-  /** Every claim names all lanes, however many: then an empty answer says that nothing is left. */
-  readonly namesAllLanes?: boolean
+  readonly queues: readonly string[]
+  /** Every claim names all queues, however many: then an empty answer says that nothing is left. */
+  readonly namesAllQueues?: boolean
   /** The partitions that the next claim can ask for. Absent or undefined if none of the queues is a topic. */
   readonly partitions?: () => TopicPartitions | undefined
   readonly concurrency: number

@@ -69,8 +69,8 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.wake()
   }
 
-  wake(lane: string | null = null): void {
-    this.claims.lanes.hint(lane)
+  wake(queue: string | null = null): void {
+    this.claims.queues.hint(queue)
     this.tell({ type: 'wake' })
   }
 
@@ -101,9 +101,9 @@ export class Dispatcher extends Actor<DispatcherMessage> {
 
   /** Releases the jobs of `queue` that were claimed before it was paused or limited and have not started. */
   recall(queue: string, reason: RecallReason): void {
-    const { lanes, env, keeper } = this.options
-    if (!lanes.includes(queue)) return
-    const isRecalled = ({ job }: JobActor): boolean => job.lane === queue
+    const { queues, env, keeper } = this.options
+    if (!queues.includes(queue)) return
+    const isRecalled = ({ job }: JobActor): boolean => job.queue === queue
     const claim = this.inFlight.claim ?? this.queue.unansweredClaim
     // A new limit recalls only claims that prefetch. Other claims may have spent rate limit tokens, which a release does not refund.
     if (claim !== null && (reason === 'paused' || claim.limit > this.freeSlots)) this.recalled.add(queue)
@@ -275,7 +275,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     const [hooks, now] = [{ claimedAt, onOver, keeper, startDelay }, env.clock.monotonic()]
     for (const job of jobs) {
       const actor = new JobActor(job, env, hooks)
-      if (!this.isDraining && !this.recalled.has(job.lane) && this.hold(actor, now)) keeper.hold(actor)
+      if (!this.isDraining && !this.recalled.has(job.queue) && this.hold(actor, now)) keeper.hold(actor)
       else this.giveBack([actor])
     }
     if (this.recalled.size > 0) this.recalled.clear()
@@ -332,7 +332,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
 
   private over(actor: JobActor, decided: Settlement | null): void {
     this.running -= 1
-    this.claims.lanes.hint(actor.job.lane)
+    this.claims.queues.hint(actor.job.queue)
     this.prefetch.record(actor.durationMs)
     const settlement = decided ?? this.trial.releaseOfLost(actor)
     if (this.trial.ended(actor)) this.isClaimDue = true

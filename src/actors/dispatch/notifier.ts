@@ -5,7 +5,7 @@
 import type { Backend, CancelListener, HintListener, HintSubscription } from '../../backends/backend.ts'
 import { Actor } from '../kernel/actor.ts'
 
-type NotifierMessage = { readonly type: 'hint'; readonly lane: string | null }
+type NotifierMessage = { readonly type: 'hint'; readonly queue: string | null }
 
 /** The notifier as its dispatcher sees it. */
 export interface WakeUps {
@@ -15,7 +15,7 @@ export interface WakeUps {
 
 export class Notifier extends Actor<NotifierMessage> implements WakeUps {
   private readonly backend: Backend
-  private readonly lanes: readonly string[]
+  private readonly queues: readonly string[]
   private readonly own: ReadonlySet<string>
   private readonly wake: HintListener
   private readonly onCancel: CancelListener
@@ -24,13 +24,13 @@ export class Notifier extends Actor<NotifierMessage> implements WakeUps {
 
   constructor(
     backend: Backend,
-    lanes: readonly string[],
+    queues: readonly string[],
     { wake, onCancel }: { readonly wake: HintListener; readonly onCancel: CancelListener },
   ) {
     super('notifier')
     this.backend = backend
-    this.lanes = lanes
-    this.own = new Set(lanes)
+    this.queues = queues
+    this.own = new Set(queues)
     this.wake = wake
     this.onCancel = onCancel
   }
@@ -52,8 +52,8 @@ export class Notifier extends Actor<NotifierMessage> implements WakeUps {
 
   protected override onStart(): void {
     this.isWanted = false
-    const onHint = (lane: string | null): void => void this.tell({ type: 'hint', lane })
-    this.subscription = this.backend.subscribe(this.lanes, onHint, this.onCancel)
+    const onHint = (queue: string | null): void => void this.tell({ type: 'hint', queue })
+    this.subscription = this.backend.subscribe(this.queues, onHint, this.onCancel)
   }
 
   protected override onStop(): void {
@@ -61,7 +61,7 @@ export class Notifier extends Actor<NotifierMessage> implements WakeUps {
     this.subscription = null
   }
 
-  protected override receive({ lane }: NotifierMessage): void {
-    if (lane === null || this.own.has(lane)) this.wake(lane)
+  protected override receive({ queue }: NotifierMessage): void {
+    if (queue === null || this.own.has(queue)) this.wake(queue)
   }
 }

@@ -64,7 +64,7 @@ export class WorkStealing {
     }
     phase.claims += 1
     if (more && phase.claims < this.claimsPerRound) return
-    if (this.ownLoad !== 'idle' || !jobs.some(({ lane }) => phase.topics.includes(lane))) this.phase = null
+    if (this.ownLoad !== 'idle' || !jobs.some(({ queue }) => phase.topics.includes(queue))) this.phase = null
   }
 
   /** Time until a claim for all partitions is due. Null if none is pending. */

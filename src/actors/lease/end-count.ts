@@ -1,6 +1,6 @@
 /**
  * What the workers of a client count of attempts and jobs that end, until the next beat of one takes it to the store. One number for each fact, made when its
- * type ends in its lane for the first time; from then on an end only adds to it.
+ * type ends in its queue for the first time; from then on an end only adds to it.
  */
 import { SERIES_POINTS_MAX, type SeriesPoint } from '../../backends/protocol/index.ts'
 import type { JobState } from '../../core/job.ts'
@@ -8,11 +8,11 @@ import { addNumbers, countEnd, SERIES_NUMBERS, SERIES_OUTCOMES, type SeriesOutco
 
 interface Ended {
   readonly type: string
-  readonly lane: string
+  readonly queue: string
   readonly waitedMs?: number
 }
 
-const NAMELESS: Ended = { lane: '', type: '' }
+const NAMELESS: Ended = { queue: '', type: '' }
 
 /** Of an attempt, by where it leaves its job; null: it was given back, and is none. */
 function outcomeOf(state: JobState): SeriesOutcome | null {
@@ -20,12 +20,12 @@ function outcomeOf(state: JobState): SeriesOutcome | null {
   return state === 'retry_wait' ? 'failed' : null
 }
 
-type Lanes = Map<string, Map<string, number[]>>
+type Queues = Map<string, Map<string, number[]>>
 
 export class EndCount {
-  private readonly lanes: Lanes = new Map()
+  private readonly queues: Queues = new Map()
   /** What went to the store. Metrics begin with it. */
-  private readonly taken: Lanes = new Map()
+  private readonly taken: Queues = new Map()
   private isEmpty = true
 
   /** An attempt of this worker has ended, and its job is in `state` now. */
@@ -46,11 +46,11 @@ export class EndCount {
     )
   }
 
-  private numbersOf({ lane, type }: Ended, lanes = this.lanes): number[] {
-    let types = lanes.get(lane)
+  private numbersOf({ queue, type }: Ended, queues = this.queues): number[] {
+    let types = queues.get(queue)
     if (types === undefined) {
       types = new Map()
-      lanes.set(lane, types)
+      queues.set(queue, types)
     }
     let numbers = types.get(type)
     if (numbers === undefined) {
@@ -65,15 +65,15 @@ export class EndCount {
     if (this.isEmpty) return []
     this.isEmpty = true
     const points: { readonly point: SeriesPoint; readonly ends: number }[] = []
-    for (const [lane, types] of this.lanes) {
+    for (const [queue, types] of this.queues) {
       for (const [type, counted] of types) {
         const length = counted.findLastIndex((number) => number !== 0) + 1
         if (length === 0) continue
         const numbers = counted.slice(0, length)
         counted.fill(0)
-        addNumbers(this.numbersOf({ lane, type }, this.taken), numbers)
+        addNumbers(this.numbersOf({ queue, type }, this.taken), numbers)
         const ends = SERIES_OUTCOMES.reduce((sum, _, index) => sum + (numbers[index] ?? 0), 0)
-        points.push({ point: { lane, type, numbers }, ends })
+        points.push({ point: { queue, type, numbers }, ends })
       }
     }
     if (points.length <= SERIES_POINTS_MAX) return points.map(({ point }) => point)
@@ -95,10 +95,10 @@ export class EndCount {
 
   /** All since the beginning, whether the store has it or not. */
   all(): readonly SeriesPoint[] {
-    const sums: Lanes = new Map()
-    for (const lanes of [this.lanes, this.taken])
-      for (const [lane, types] of lanes)
-        for (const [type, numbers] of types) addNumbers(this.numbersOf({ lane, type }, sums), numbers)
-    return [...sums].flatMap(([lane, types]) => [...types].map(([type, numbers]) => ({ lane, type, numbers })))
+    const sums: Queues = new Map()
+    for (const queues of [this.queues, this.taken])
+      for (const [queue, types] of queues)
+        for (const [type, numbers] of types) addNumbers(this.numbersOf({ queue, type }, sums), numbers)
+    return [...sums].flatMap(([queue, types]) => [...types].map(([type, numbers]) => ({ queue, type, numbers })))
   }
 }

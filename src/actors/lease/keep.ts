@@ -1,21 +1,21 @@
-/** Retention as a store is told of it. Pure; nothing is said of lanes where none has its own. */
+/** Retention as a store is told of it. Pure; nothing is said of queues where none has its own. */
 import type { KeepCounts, KeepDead, StateCounts } from '../../backends/protocol/index.ts'
-import type { LaneRetention, Retention } from '../../contract/retention.ts'
+import type { QueueRetention, Retention } from '../../contract/retention.ts'
 
-export function keepDeadOf({ deadMs, lanes }: Retention): KeepDead {
-  const own = [...lanes].filter(([, lane]) => lane.deadMs !== deadMs).map(([name, lane]) => [name, lane.deadMs])
+export function keepDeadOf({ deadMs, queues }: Retention): KeepDead {
+  const own = [...queues].filter(([, queue]) => queue.deadMs !== deadMs).map(([name, queue]) => [name, queue.deadMs])
   return own.length === 0 ? { keepDeadMs: deadMs } : { keepDeadMs: deadMs, keepDeadMsOf: Object.fromEntries(own) }
 }
 
 /** undefined: nothing is limited anywhere, so that a store need not look. */
 export function keepCountsOf(retention: Retention): KeepCounts | undefined {
   const all = countsOf(retention)
-  const lanes = [...retention.lanes].map(([name, lane]): [string, StateCounts] => [name, countsOf(lane)])
-  if (![all, ...lanes.map(([, counts]) => counts)].some(isLimited)) return undefined
-  return { all, lanes: Object.fromEntries(lanes) }
+  const queues = [...retention.queues].map(([name, queue]): [string, StateCounts] => [name, countsOf(queue)])
+  if (![all, ...queues.map(([, counts]) => counts)].some(isLimited)) return undefined
+  return { all, queues: Object.fromEntries(queues) }
 }
 
-const countsOf = ({ completedCount, cancelledCount, deadCount }: LaneRetention): StateCounts => ({
+const countsOf = ({ completedCount, cancelledCount, deadCount }: QueueRetention): StateCounts => ({
   completed: completedCount,
   cancelled: cancelledCount,
   dlq: deadCount,

@@ -3,7 +3,7 @@
  * A store names an ended parent in the reply of the very call that ended it; what is lost on the way comes back with `link.due`, which the
  * reaper asks for. Calls are made one after the other: what ends meanwhile is told together. Where no job waits for another, nothing is called.
  */
-import { laneOf } from '../../backends/kept.ts'
+import { queueOf } from '../../backends/kept.ts'
 import {
   CHILDREN_MAX,
   type EndedParent,
@@ -162,7 +162,7 @@ export class LinkNews {
   #newsOf({ parent, ...standing }: { readonly parent: JobId } & Partial<ParentStanding>, child: JobId): ParentNews {
     const { state, isMadeGood } = standing
     if (state === 'completed' || isMadeGood === true) return { parent, child, ended: 'well' }
-    const { cancelledMs: keepCancelledMs, deadMs: keepDeadMs } = retentionIn(this.#options.retention, laneOf(child))
+    const { cancelledMs: keepCancelledMs, deadMs: keepDeadMs } = retentionIn(this.#options.retention, queueOf(child))
     const ended = state === undefined ? 'unknown' : 'badly'
     return { parent, child, ended, failure: failureOf(parent, state), keepCancelledMs, keepDeadMs }
   }

@@ -13,13 +13,13 @@ import type { BackendActor } from '../kernel/backend-actor.ts'
 import type { EndCount } from './end-count.ts'
 
 const JITTER = 0.1
-/** Names of lanes and types that a worker tells of, each. */
+/** Names of queues and types that a worker tells of, each. */
 const NAMES_MAX = 200
 
 /** What stays the same as long as the worker lives. */
 export interface WorkerIdentity {
   readonly id: string
-  readonly lanes: readonly string[]
+  readonly queues: readonly string[]
   readonly types: readonly string[]
   readonly host: string
   readonly pid: number
@@ -143,13 +143,13 @@ export class Membership extends Actor<MembershipMessage> {
 
   private worker(): WorkerBeat {
     const { clock, identity, look } = this.options
-    const { lanes, types } = identity
+    const { queues, types } = identity
     return {
       ...identity,
       ...look(),
-      lanes: lanes.slice(0, NAMES_MAX),
+      queues: queues.slice(0, NAMES_MAX),
       types: types.slice(0, NAMES_MAX),
-      moreLanes: Math.max(0, lanes.length - NAMES_MAX),
+      moreQueues: Math.max(0, queues.length - NAMES_MAX),
       moreTypes: Math.max(0, types.length - NAMES_MAX),
       upMs: Math.round(clock.monotonic() - this.startedAt),
     }

@@ -2,7 +2,7 @@
  * Takes back jobs whose lease ran out, moves what is due or past its deadline, and removes what retention has given up.
  * Any number may run at once: every write is guarded by the lease token it read, so of two reapers one changes nothing.
  */
-import { laneOf } from '../../backends/kept.ts'
+import { queueOf } from '../../backends/kept.ts'
 import type { ExpiredLease, ReapDecision, TypeRoll, Verdict } from '../../backends/protocol/index.ts'
 import { decideExpiry, expiryFailure } from '../../backends/rules.ts'
 import { type Retention, retentionIn } from '../../contract/retention.ts'
@@ -151,7 +151,7 @@ function decideLease(lease: ExpiredLease, hasDied: boolean, retention: Retention
   const { id, token, cancelRequested, workerId } = lease
   const decision = decideExpiry(lease, cancelRequested, hasDied)
   const base = { id, token, durationMs: 0, failure: expiryFailure(workerId) }
-  const { deadMs, cancelledMs } = retentionIn(retention, laneOf(id))
+  const { deadMs, cancelledMs } = retentionIn(retention, queueOf(id))
   switch (decision.next) {
     case 'release':
       return { id, token, durationMs: 0, kind: 'release', started: true, keepMs: cancelledMs }

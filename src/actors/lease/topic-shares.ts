@@ -17,14 +17,14 @@ export interface TopicSharesOptions {
   readonly clock: Clock
   readonly timers: Timers
   readonly warn: Warn
-  readonly lanes: readonly string[]
-  /** Those of the lanes that the application calls topics; which others are, the store is asked once. */
+  readonly queues: readonly string[]
+  /** Those of the queues that the application calls topics; which others are, the store is asked once. */
   readonly declared: readonly string[]
   /** It asks for every partition, and wins none from others: it is there for a moment only. */
   readonly takesAll: boolean
   readonly look: () => Member
   /** Told when there may be something else to claim. */
-  readonly onChange: (lane?: string | null) => void
+  readonly onChange: (queue?: string | null) => void
 }
 
 type Partitions = NonNullable<Claim['partitions']>
@@ -70,8 +70,8 @@ export class TopicShares {
   }
 
   /** There is something to claim, or somebody has left. */
-  hinted(lane: string | null): void {
-    this.options.onChange(lane)
+  hinted(queue: string | null): void {
+    this.options.onChange(queue)
     if (this.timer !== null || !this.isMember) return
     const { clock, timers } = this.options
     const pauseMs = Math.max(LOOK_MS, LOOK_MS_A_WORKER * this.workers)
@@ -102,10 +102,10 @@ export class TopicShares {
   }
 
   private async look(): Promise<void> {
-    const { backend, clock, lanes, takesAll, onChange } = this.options
+    const { backend, clock, queues, takesAll, onChange } = this.options
     this.lookedAt = clock.monotonic()
     const { topics } = await backend.ask('topic.look', { changes: [], lines: [] })
-    const own = topics.filter(({ topic }) => lanes.includes(topic))
+    const own = topics.filter(({ topic }) => queues.includes(topic))
     this.isKnown = true
     this.topics = [...new Set([...this.options.declared, ...own.map(({ topic }) => topic)])]
     if (own.length === 0) return

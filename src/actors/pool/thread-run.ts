@@ -173,7 +173,7 @@ export function runMessage(run: PoolRun): RunMessage {
     run.abortReason,
     job.jobId,
     job.type,
-    job.lane,
+    job.queue,
     job.attempt,
     job.maxAttempts,
     job.isLastAttempt,

@@ -60,7 +60,7 @@ export async function fireDue(context: FiringContext, { ids, until }: FiringQuer
   const busy = await withLiving(backend, due)
   let left = busy
   let jobs = 0
-  // A lane may take fewer jobs than there are, or none for now: then the tick waits.
+  // A queue may take fewer jobs than there are, or none for now: then the tick waits.
   for (const ticksMax of [Math.min(TICKS_AT_ONCE, backend.backend.limits.enqueueJobs), 1, 0]) {
     const { made, refused } = await fire(context, left, { now, nowMs, ticksMax })
     jobs += made
@@ -126,8 +126,8 @@ function changeOf({ random, warn }: FiringContext, due: Due, moment: Moment): re
   const { now, nowMs, ticksMax } = moment
   if (ticksMax === 0)
     warn(
-      { code: 'SCHEDULE_HELD', schedule_id: id, lane: plan.job.lane },
-      'a lane takes no job of a schedule, which waits',
+      { code: 'SCHEDULE_HELD', schedule_id: id, queue: plan.job.queue, lane: plan.job.queue },
+      'a queue takes no job of a schedule, which waits',
     )
   const step = look(due, { now, isBusy, ticksMax })
   if (step === null) return []
@@ -136,6 +136,6 @@ function changeOf({ random, warn }: FiringContext, due: Due, moment: Moment): re
   const ids: readonly JobId[] = jobs.map((job) => job.id)
   const progress = last === undefined ? step.progress : fired(plan, step.progress, { at: last, ids })
   const to = toRecord({ plan, progress }, nonce(random), nowMs)
-  const skipped = { queue: plan.job.lane, type: plan.job.type, count: progress.skipped - due.progress.skipped }
+  const skipped = { queue: plan.job.queue, type: plan.job.type, count: progress.skipped - due.progress.skipped }
   return [{ id, from, to, jobs, ...(plan.overlap === 'skip' && { skipped }) }]
 }

@@ -60,12 +60,12 @@ export async function searchLiving(
   scheduleId: string,
   { plan, progress }: Schedule,
 ): Promise<readonly JobId[]> {
-  const { lane, type } = plan.job
+  const { queue, type } = plan.job
   const ids = [...progress.running, ...(progress.lastJobId === null ? [] : [progress.lastJobId])]
   for (const { states, pages } of SEARCHES) {
     let cursor: string | null = null
     for (let page = 0; page === 0 || (page < pages && cursor !== null); page += 1) {
-      const found: Reply<'job.list'> = await backend.ask('job.list', { lane, type, states, cursor, ...PAGE })
+      const found: Reply<'job.list'> = await backend.ask('job.list', { queue, type, states, cursor, ...PAGE })
       for (const { id, state, metadata } of found.jobs) {
         const origin = originOf(metadata)?.schedule
         // A replay adds itself to the list when its next attempt starts.

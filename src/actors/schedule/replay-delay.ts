@@ -57,7 +57,7 @@ async function delayOf(
       if ((await backend.ask('schedule.change', { changes })).outcomes[0] !== 'applied') continue
     }
     // A partition runs one job at a time anyway. A suspended replay would block the jobs that it waits for.
-    const isInTopic = plan.job.keyHash !== undefined && plan.job.lane === job.lane
+    const isInTopic = plan.job.keyHash !== undefined && plan.job.queue === job.queue
     const count = isInTopic ? 0 : await countBlocking(context, ahead, job.id)
     if (count === 0) return 0
     // Back off during a long wait, and spread out the checks of a bulk replay.

@@ -200,7 +200,7 @@ export class BatchRun {
     try {
       const context = new BatchContext(env, batch, attempt)
       this.context = context
-      const events = batch.events.map(toStreamEvent)
+      const events = batch.events.map((event) => toStreamEvent(event, env.stream))
       const start = (): unknown => env.handler(events, context)
       const { timeoutMs } = env.settings
       const run = timeoutMs === null ? start : () => this.withTimeout(start, context, timeoutMs)

@@ -8,7 +8,7 @@ import type { LeaseRef } from '../protocol/index.ts'
 
 /** Leases of one page. */
 const SLOTS = 256
-/** An id is a lane and a ULID, a token an epoch, the id of a worker and a nonce: 155 and 176 characters at most, all of them ASCII. */
+/** An id is a queue and a ULID, a token an epoch, the id of a worker and a nonce: 155 and 176 characters at most, all of them ASCII. */
 const TEXT_BYTES = 384
 
 const HEADER_BYTES = 16

@@ -4,8 +4,8 @@
  */
 import type { Backend, BackendOptions, CancelListener, HintListener, HintSubscription } from '../backend.ts'
 import type { Capabilities } from '../capabilities.ts'
-import { EndListeners, lanesEnded } from '../end-listeners.ts'
-import { freedLanes, topicsToHandOver } from '../freed.ts'
+import { EndListeners, queuesEnded } from '../end-listeners.ts'
+import { freedQueues, topicsToHandOver } from '../freed.ts'
 import { everyHint, keepsNoLeases, neverChanges } from '../local.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
 import { MemoryStore } from './store.ts'
@@ -80,13 +80,13 @@ export class MemoryBackend implements Backend {
     try {
       const handler = this.shared.store.handlers[type] as (request: Request<T>) => Reply<T>
       const reply = handler(request)
-      if (this.shared.ends.isAwaited) this.shared.ends.tell(lanesEnded(type, request))
+      if (this.shared.ends.isAwaited) this.shared.ends.tell(queuesEnded(type, request))
       if (FILLING.has(type)) this.hint(null)
       else if (type !== 'job.turn' || this.shared.store.hasHadPolicies) {
         // What follows in a topic goes to the same worker as a rule, which asks as it settles.
         const isTaken = type !== 'job.turn'
-        for (const lane of freedLanes(type, request, reply))
-          if (this.shared.store.isLimited(lane) || (isTaken && this.shared.store.isTopic(lane))) this.hint(lane)
+        for (const queue of freedQueues(type, request, reply))
+          if (this.shared.store.isLimited(queue) || (isTaken && this.shared.store.isTopic(queue))) this.hint(queue)
       }
       if (type === 'job.turn')
         for (const topic of topicsToHandOver(request as Request<'job.turn'>, reply as Reply<'job.turn'>))
@@ -98,11 +98,11 @@ export class MemoryBackend implements Backend {
     }
   }
 
-  private hint(lane: string | null): void {
-    for (const listener of this.shared.listeners) listener(lane)
+  private hint(queue: string | null): void {
+    for (const listener of this.shared.listeners) listener(queue)
   }
 
-  subscribe(_lanes: readonly string[], listener: HintListener, onCancel?: CancelListener): HintSubscription {
+  subscribe(_queues: readonly string[], listener: HintListener, onCancel?: CancelListener): HintSubscription {
     const { listeners, cancelListeners } = this.shared
     listeners.add(listener)
     if (onCancel !== undefined) cancelListeners.add(onCancel)
@@ -113,8 +113,8 @@ export class MemoryBackend implements Backend {
     return { ...subscription, hearsCancels: true }
   }
 
-  awaitEnds(lane: string, listener: () => void): () => void {
-    return this.shared.ends.add(lane, listener)
+  awaitEnds(queue: string, listener: () => void): () => void {
+    return this.shared.ends.add(queue, listener)
   }
 
   close(): Promise<void> {

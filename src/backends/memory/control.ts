@@ -2,7 +2,7 @@
 import { type Failure, isTerminal, type JobId } from '../../core/job.ts'
 import type { Roster } from '../../core/roster.ts'
 import type { NewSignal, RemoveOutcome, Reply, Request, SignalOutcome } from '../protocol/index.ts'
-import type { Lane } from './lane.ts'
+import type { Queue } from './lane.ts'
 import { type JobRow, record } from './row.ts'
 import { bury } from './settle.ts'
 import { StepShelf } from './step-shelf.ts'
@@ -11,7 +11,7 @@ import { StepShelf } from './step-shelf.ts'
 export interface Controlled {
   readonly jobs: ReadonlyMap<JobId, JobRow>
   readonly running: Roster<JobRow>
-  lane(name: string): Lane
+  queue(name: string): Queue
   forget(row: JobRow): void
   ended(row: JobRow): void
 }
@@ -61,7 +61,7 @@ function endNow(store: Controlled, row: JobRow, { now, keepMs, dead }: Ending): 
   }
   row.run.token = null
   if (wasRunning) store.running.delete(row)
-  else store.lane(row.definition.lane).dropped()
+  else store.queue(row.definition.queue).dropped()
   store.ended(row)
 }
 
@@ -93,9 +93,9 @@ export function promote(store: Controlled, { ids }: Request<'job.promote'>, now:
 function makeDue(store: Controlled, row: JobRow, now: number): void {
   row.runAt = now
   row.move('due', now)
-  const lane = store.lane(row.definition.lane)
-  lane.dropped()
-  lane.add(row)
+  const queue = store.queue(row.definition.queue)
+  queue.dropped()
+  queue.add(row)
 }
 
 export function signal(store: Controlled, { signals }: Request<'job.signal'>, now: number): Reply<'job.signal'> {

@@ -1,7 +1,7 @@
-/** The jobs of one lane that wait, in their orders: ready (priority, time, sequence), due (time) and deadline (time); and its policy. */
+/** The jobs of one queue that wait, in their orders: ready (priority, time, sequence), due (time) and deadline (time); and its policy. */
 import type { JobDefinition } from '../../core/job.ts'
 import { bucketUnder, isLimited } from '../limits.ts'
-import type { LaneLimits, PauseNote } from '../protocol/index.ts'
+import type { QueueLimits, PauseNote } from '../protocol/index.ts'
 import { Ledger } from './ledger.ts'
 import { Limiter } from './limiter.ts'
 import type { JobRow } from './row.ts'
@@ -12,7 +12,7 @@ import { type ReadyRows, readyFor, TypesAside } from './types-aside.ts'
 
 export type Pause = PauseNote & { readonly since: number }
 
-export class Lane {
+export class Queue {
   readonly name: string
   /** null: it is not paused. */
   pause = null as Pause | null
@@ -20,7 +20,7 @@ export class Lane {
   limiter: Limiter | null = null
   readonly ledger = new Ledger<JobRow>()
   readonly aside = new TypesAside()
-  /** null: an ordinary lane. */
+  /** null: an ordinary queue. */
   topic: TopicLines | null = null
   private readonly ready = new RowQueue(byReadiness, isCurrent)
   private readonly due = new RowQueue(byRunAt, isCurrent)
@@ -86,13 +86,13 @@ export class Lane {
 
   /** Whether it takes all of these that are for it. */
   hasRoomFor(jobs: readonly JobDefinition[], now: number): boolean {
-    const own = jobs.filter(({ lane }) => lane === this.name)
+    const own = jobs.filter(({ queue }) => queue === this.name)
     if (own.some(({ keyHash }) => (keyHash !== undefined) !== (this.topic !== null))) return false
     return own.length <= (this.limiter?.roomAt(now) ?? own.length)
   }
 
   /** Sets the limits, all of them. */
-  limit(limits: LaneLimits): void {
+  limit(limits: QueueLimits): void {
     if (this.limiter !== null) this.limiter.change(limits, bucketUnder)
     else if (isLimited(limits)) this.limiter = new Limiter(limits)
     this.tidy()

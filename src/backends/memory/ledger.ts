@@ -1,5 +1,5 @@
 /**
- * All rows of a lane in the order of their sequences, on sheets that know what is on them. Counts and lists read the sheets, and the rows of
+ * All rows of a queue in the order of their sequences, on sheets that know what is on them. Counts and lists read the sheets, and the rows of
  * only those that can have what they want.
  */
 import { JOB_STATES, type JobState } from '../../core/job.ts'

@@ -1,5 +1,5 @@
 /**
- * The limits of one lane of the memory store, how much of them is used, and the jobs set aside while their key is at its limit. What is in
+ * The limits of one queue of the memory store, how much of them is used, and the jobs set aside while their key is at its limit. What is in
  * flight is counted from the rows that run, so no end of an attempt can forget to give a slot back.
  */
 import {
@@ -14,7 +14,7 @@ import {
   tokensAt,
 } from '../limits.ts'
 import type { Load } from '../load.ts'
-import type { LaneLimits, LaneUsage, RateLimit, Throttle, ThrottleCount, ThrottleReason } from '../protocol/index.ts'
+import type { QueueLimits, QueueUsage, RateLimit, Throttle, ThrottleCount, ThrottleReason } from '../protocol/index.ts'
 import { FULL_KEYS_MAX } from '../protocol/index.ts'
 import type { JobRow } from './row.ts'
 import { byReadiness, isCurrent, RowQueue } from './row-queue.ts'
@@ -23,7 +23,7 @@ import { isBefore, type ReadyRows } from './types-aside.ts'
 export interface Taken {
   readonly rows: readonly JobRow[]
   readonly more: boolean
-  readonly throttle: Omit<Throttle, 'lane'> | null
+  readonly throttle: Omit<Throttle, 'queue'> | null
 }
 
 const keyOf = ({ definition }: JobRow): string | null => definition.concurrencyKey
@@ -41,18 +41,18 @@ function tally(running: Iterable<JobRow>): { readonly inFlight: number; readonly
 }
 
 export class Limiter {
-  limits: LaneLimits
+  limits: QueueLimits
   private starts: Bucket = FULL_BUCKET
   private arrivals: Bucket = FULL_BUCKET
   private readonly parked = new Map<string, RowQueue>()
   private readonly counts = new Map<ThrottleReason, ThrottleCount>()
 
-  constructor(limits: LaneLimits) {
+  constructor(limits: QueueLimits) {
     this.limits = limits
   }
 
   change(
-    limits: LaneLimits,
+    limits: QueueLimits,
     buckets: (before: RateLimit | null, after: RateLimit | null, bucket: Bucket) => Bucket,
   ): void {
     this.starts = buckets(this.limits.rate, limits.rate, this.starts)
@@ -65,7 +65,7 @@ export class Limiter {
     return limitsClaims(this.limits) || this.hasParked
   }
 
-  /** Time until the lane accepts another job; 0: it was accepted. */
+  /** Time until the queue accepts another job; 0: it was accepted. */
   admit(now: number): number {
     const { enqueueRate } = this.limits
     if (enqueueRate === null) return 0
@@ -170,12 +170,12 @@ export class Limiter {
     this.counts.set(reason, { reason, count: count + 1, firstAt, lastAt: now })
   }
 
-  usage(lane: string, running: Iterable<JobRow>, now: number): LaneUsage {
+  usage(queue: string, running: Iterable<JobRow>, now: number): QueueUsage {
     const { rate, enqueueRate, maxPerKey } = this.limits
     const { inFlight, keys } = tally(running)
     const full = [...keys].filter(([, held]) => maxPerKey !== null && held >= maxPerKey).map(([key]) => key)
     return {
-      lane,
+      queue,
       inFlight,
       tokens: rate === null ? null : tokensAt(rate, this.starts, now),
       enqueueTokens: enqueueRate === null ? null : tokensAt(enqueueRate, this.arrivals, now),

@@ -3,7 +3,7 @@
  * parent until everybody was told, and keeps retention away from it.
  */
 import { isTerminal, type JobDefinition, type JobId, type TerminalState } from '../../core/job.ts'
-import { laneOf } from '../kept.ts'
+import { queueOf } from '../kept.ts'
 import { CHILDREN_MAX, CHILDREN_SEEN, type EndedParent, type Reply, type Request } from '../protocol/index.ts'
 import { Intervals } from './intervals.ts'
 import type { JobRow } from './row.ts'
@@ -67,8 +67,8 @@ export class Notes {
   }
 
   /** Whoever knows of the bad end hears anew; so do those who wait for what was replayed before. */
-  private makeGood(replayed: JobId, { id: by, lane }: JobDefinition): void {
-    for (let id: JobId | null = replayed; id !== null && laneOf(id) === lane; ) {
+  private makeGood(replayed: JobId, { id: by, queue }: JobDefinition): void {
+    for (let id: JobId | null = replayed; id !== null && queueOf(id) === queue; ) {
       const source = this.jobs.get(id)
       if (source === undefined || (source.state !== 'dlq' && source.state !== 'cancelled')) return
       this.madeGood.set(id, by)

@@ -1,4 +1,4 @@
-/** Removes the jobs of a lane that are old enough, a bounded number at a time. Looks at every row: this store is for tests and small work. */
+/** Removes the jobs of a queue that are old enough, a bounded number at a time. Looks at every row: this store is for tests and small work. */
 import { isTerminal } from '../../core/job.ts'
 import { cursorAt, placeAt } from '../cursor.ts'
 import type { Reply, Request } from '../protocol/index.ts'
@@ -11,7 +11,7 @@ export interface Purging {
 
 export function purge(
   rows: Iterable<JobRow>,
-  { lane, states, olderThanMs, limit, cursor }: Request<'queue.purge'>,
+  { queue, states, olderThanMs, limit, cursor }: Request<'queue.purge'>,
   { now, remove }: Purging,
 ): Reply<'queue.purge'> {
   const { after } = placeAt(cursor)
@@ -20,7 +20,7 @@ export function purge(
   let removed = 0
   for (const row of rows) {
     const { definition, sequence, state } = row
-    if (sequence <= after || definition.lane !== lane || state === 'running' || !states.includes(state)) continue
+    if (sequence <= after || definition.queue !== queue || state === 'running' || !states.includes(state)) continue
     if (!isOld(row)) continue
     if (removed >= limit) return { removed, cursor: cursorAt({ order: 0, after: sequence - 1 }) }
     remove(row)

@@ -1,5 +1,5 @@
 /**
- * Rows of a lane in one order. Stale entries are skipped when they come up: an entry counts only while its row still has the ticket it was
+ * Rows of a queue in one order. Stale entries are skipped when they come up: an entry counts only while its row still has the ticket it was
  * put in with. An order is rebuilt when more than half of it is stale, so cancelling millions leaves nothing behind.
  */
 import TinyQueue from 'tinyqueue'

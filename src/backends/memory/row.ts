@@ -66,7 +66,7 @@ function flatten(text: Payload): void {
 }
 const ANYTHING = /^/
 
-/** Mutable; held by the store's map and by the orders of its lane. */
+/** Mutable; held by the store's map and by the orders of its queue. */
 export class JobRow implements Member {
   readonly definition: JobDefinition
   readonly sequence: number

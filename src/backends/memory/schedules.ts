@@ -1,19 +1,19 @@
 /** The schedules of the memory store: records by id that are replaced only for somebody who has seen the latest. */
 import type { JobDefinition, JobId } from '../../core/job.ts'
 import type { Reply, Request, ScheduleChange, ScheduleOutcome, ScheduleRecord } from '../protocol/index.ts'
-import type { Lane } from './lane.ts'
+import type { Queue } from './lane.ts'
 
 /** What it needs of the store. */
 interface Jobs {
   readonly jobs: { has(id: JobId): boolean }
-  lane(name: string): Lane
+  queue(name: string): Queue
   enqueue(jobs: readonly JobDefinition[]): unknown
 }
 
-/** Enqueues all of these; false: a lane would refuse one, so none was. */
-function enqueueAll(definitions: readonly JobDefinition[], { jobs, lane, enqueue }: Jobs, now: number): boolean {
+/** Enqueues all of these; false: a queue would refuse one, so none was. */
+function enqueueAll(definitions: readonly JobDefinition[], { jobs, queue, enqueue }: Jobs, now: number): boolean {
   const fresh = definitions.filter(({ id }) => !jobs.has(id))
-  if (!fresh.every((each) => lane(each.lane).hasRoomFor(fresh, now))) return false
+  if (!fresh.every((each) => queue(each.queue).hasRoomFor(fresh, now))) return false
   enqueue(definitions)
   return true
 }

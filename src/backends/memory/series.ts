@@ -3,7 +3,7 @@ import { addNumbers } from '../../core/series.ts'
 import { type Reply, type Request, SERIES_BUCKETS, type SeriesPoint } from '../protocol/index.ts'
 
 interface Summed {
-  readonly lane: string
+  readonly queue: string
   readonly type: string
   readonly numbers: number[]
 }
@@ -18,9 +18,9 @@ export class Series {
       const at = now - (now % everyMs)
       const bucket = buckets.get(at) ?? new Map<string, Summed>()
       buckets.set(at, bucket)
-      for (const { lane, type, numbers } of points) {
-        const name = `${lane}\n${type}`
-        const sum = bucket.get(name) ?? { lane, type, numbers: [] }
+      for (const { queue, type, numbers } of points) {
+        const name = `${queue}\n${type}`
+        const sum = bucket.get(name) ?? { queue, type, numbers: [] }
         bucket.set(name, sum)
         addNumbers(sum.numbers, numbers)
       }

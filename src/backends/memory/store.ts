@@ -20,7 +20,7 @@ import type {
 } from '../protocol/index.ts'
 import { DEADLINE_FAILURE, leaseToken, nextEpoch } from '../rules.ts'
 import { cancel, continueSource, promote, remove, signal } from './control.ts'
-import { Lane } from './lane.ts'
+import { Queue } from './lane.ts'
 import type { Limiter, Taken } from './limiter.ts'
 import { Links } from './links.ts'
 import { changePolicy, policyOf, usageOf } from './policy.ts'
@@ -43,18 +43,18 @@ export class MemoryStore {
   private readonly running = new Roster<JobRow>()
   /** Terminal rows and outputs with an end of their time. */
   private readonly expiring = new Set<JobRow>()
-  private readonly lanes = new Map<string, Lane>()
+  private readonly queues = new Map<string, Queue>()
   private readonly keys = new Map<string, JobRow>()
   private readonly workers = new Workers()
   private readonly schedules = new Schedules()
   private readonly series = new Series()
   private readonly streams = new Streams()
   private readonly links = new Links(this.jobs, (row) => {
-    this.lane(row.definition.lane).dropped()
+    this.queue(row.definition.queue).dropped()
     this.movedOn(row)
   })
   private sequence = 0
-  /** Until then no lane has limits. */
+  /** Until then no queue has limits. */
   hasHadPolicies = false
 
   private readonly kept = {
@@ -63,12 +63,12 @@ export class MemoryStore {
     streams: this.streams,
     expiring: this.expiring,
     running: this.running,
-    lanes: this.lanes,
-    lane: (name: string) => this.lane(name),
+    queues: this.queues,
+    queue: (name: string) => this.queue(name),
     enqueue: (jobs: readonly JobDefinition[]) => this.enqueue({ jobs }),
     forget: (row: JobRow) => this.forget(row),
     ended: (row: JobRow) => this.ended(row),
-    buryDeadlined: (lane: Lane, now: number, keepMs: number | null) => this.buryDeadlined(lane, now, keepMs),
+    buryDeadlined: (queue: Queue, now: number, keepMs: number | null) => this.buryDeadlined(queue, now, keepMs),
   }
 
   constructor(clock: Clock) {
@@ -94,11 +94,11 @@ export class MemoryStore {
       jobs: ids.map((id) => viewOf(this.jobs.get(id), (row) => this.links.view(row, childrenAfter)) ?? null),
     }),
     'job.ahead': ({ ids, limit }) => ({
-      ahead: ids.map((id) => aheadOf(this.jobs.get(id), this.lanes, limit)),
+      ahead: ids.map((id) => aheadOf(this.jobs.get(id), this.queues, limit)),
     }),
-    'job.list': (request) => listOf(this.lanes, request),
+    'job.list': (request) => listOf(this.queues, request),
     'job.history': ({ ids }) => ({ attempts: ids.map((id) => viewOf(this.jobs.get(id), attemptsOf) ?? []) }),
-    'queue.stats': ({ lanes }) => ({ lanes: statsOf(lanes, this.lanes, this.clock.now()) }),
+    'queue.stats': ({ queues }) => ({ queues: statsOf(queues, this.queues, this.clock.now()) }),
     'queue.policy': (request) => this.policy(request),
     'queue.purge': (request) => {
       const now = this.clock.now()
@@ -128,13 +128,13 @@ export class MemoryStore {
     }),
   } satisfies SyncBackendHandlers
 
-  private lane(name: string): Lane {
-    let lane = this.lanes.get(name)
-    if (lane === undefined) {
-      lane = new Lane(name, this.streams)
-      this.lanes.set(name, lane)
+  private queue(name: string): Queue {
+    let queue = this.queues.get(name)
+    if (queue === undefined) {
+      queue = new Queue(name, this.streams)
+      this.queues.set(name, queue)
     }
-    return lane
+    return queue
   }
 
   private enqueue({ jobs }: Request<'job.enqueue'>): Reply<'job.enqueue'> {
@@ -142,25 +142,25 @@ export class MemoryStore {
     const results = jobs.map((definition) => {
       const same = this.jobs.get(definition.id)
       if (same !== undefined) return { outcome: 'created' as const, id: definition.id, state: same.state }
-      const lane = this.lane(definition.lane)
-      const isTopic = lane.topic !== null
+      const queue = this.queue(definition.queue)
+      const isTopic = queue.topic !== null
       if (isTopic !== (definition.keyHash !== undefined))
         return { outcome: 'misplaced' as const, id: definition.id, isTopic }
-      const key = definition.idempotencyKey === null ? null : keyOf(definition.lane, definition.idempotencyKey)
+      const key = definition.idempotencyKey === null ? null : keyOf(definition.queue, definition.idempotencyKey)
       const first = key === null ? undefined : this.keys.get(key)
       if (first !== undefined) return { outcome: 'deduplicated' as const, id: first.definition.id, state: first.state }
-      const retryAfterMs = lane.limiter?.admit(now) ?? 0
+      const retryAfterMs = queue.limiter?.admit(now) ?? 0
       if (retryAfterMs > 0) return { outcome: 'refused' as const, id: definition.id, retryAfterMs }
       this.sequence += 1
       const row =
-        lane.topic === null
+        queue.topic === null
           ? new JobRow(definition, this.sequence, now)
-          : lane.topic.enter(definition, { sequence: this.sequence, now, jobs: this.jobs })
+          : queue.topic.enter(definition, { sequence: this.sequence, now, jobs: this.jobs })
       this.jobs.set(definition.id, row)
-      lane.ledger.add(row)
+      queue.ledger.add(row)
       if (definition.steps !== undefined) continueSource(this.kept, row, now)
       if (key !== null) this.keys.set(key, row)
-      lane.add(row)
+      queue.add(row)
       this.links.stored(row, now)
       return { outcome: 'created' as const, id: definition.id, state: row.state }
     })
@@ -186,7 +186,7 @@ export class MemoryStore {
 
   private movedOn(row: JobRow): void {
     if (isTerminal(row.state)) this.ended(row)
-    else this.lane(row.definition.lane).add(row)
+    else this.queue(row.definition.queue).add(row)
   }
 
   private ended(row: JobRow): void {
@@ -198,13 +198,13 @@ export class MemoryStore {
   }
 
   private forget(row: JobRow): void {
-    const { id, lane, idempotencyKey } = row.definition
+    const { id, queue, idempotencyKey } = row.definition
     this.jobs.delete(id)
-    this.lane(lane).ledger.remove(row)
+    this.queue(queue).ledger.remove(row)
     if (this.expiring.size > 0) this.expiring.delete(row)
     this.links.removed(id)
     row.forget()
-    if (idempotencyKey !== null) this.keys.delete(keyOf(lane, idempotencyKey))
+    if (idempotencyKey !== null) this.keys.delete(keyOf(queue, idempotencyKey))
   }
 
   private claim(claim: Claim, now: number, resend: boolean): Grant {
@@ -214,27 +214,27 @@ export class MemoryStore {
     const deadlined: JobId[] = []
     let dueAt: number | null = null
     const throttled: Throttle[] = []
-    const limited = claim.lanes.filter((name) => this.isLimited(name) && this.lanes.get(name)?.pause === null)
+    const limited = claim.queues.filter((name) => this.isLimited(name) && this.queues.get(name)?.pause === null)
     const types = claim.types === undefined ? null : new Set(claim.types)
     let more = false
-    for (const name of claim.lanes) {
-      const lane = this.lanes.get(name)
-      if (lane === undefined || lane.pause !== null) continue
-      lane.promoteDue(now)
-      deadlined.push(...this.buryDeadlined(lane, now, keepDeadIn(claim, lane.name)))
+    for (const name of claim.queues) {
+      const queue = this.queues.get(name)
+      if (queue === undefined || queue.pause !== null) continue
+      queue.promoteDue(now)
+      deadlined.push(...this.buryDeadlined(queue, now, keepDeadIn(claim, queue.name)))
       const wanted = limit - rows.length
-      const ready = lane.readyFor(types, claim.partitions?.[name])
-      const limiter = lane.limiter?.holdsClaims === true ? lane.limiter : null
-      const taken = limiter === null ? null : this.takeLimited(lane, limiter, { ready, wanted, now, load })
+      const ready = queue.readyFor(types, claim.partitions?.[name])
+      const limiter = queue.limiter?.holdsClaims === true ? queue.limiter : null
+      const taken = limiter === null ? null : this.takeLimited(queue, limiter, { ready, wanted, now, load })
       for (const row of taken?.rows ?? upTo(wanted, ready, load)) {
         this.grant(row, claim, now, rows.length)
-        lane.topic?.start(row)
+        queue.topic?.start(row)
         rows.push(row)
       }
-      if (taken !== null && taken.throttle !== null) throttled.push({ lane: name, ...taken.throttle })
+      if (taken !== null && taken.throttle !== null) throttled.push({ queue: name, ...taken.throttle })
       more ||= taken === null ? ready.firstReady() !== undefined : taken.more
-      const laneDueAt = lane.nextDueAt()
-      if (laneDueAt !== null) dueAt = Math.min(dueAt ?? laneDueAt, laneDueAt)
+      const queueDueAt = queue.nextDueAt()
+      if (queueDueAt !== null) dueAt = Math.min(dueAt ?? queueDueAt, queueDueAt)
     }
     return {
       jobs: rows.map((row) => claimedOf(row, now)),
@@ -247,13 +247,13 @@ export class MemoryStore {
   }
 
   private takeLimited(
-    lane: Lane,
+    queue: Queue,
     limiter: Limiter,
     { ready, wanted, now, load }: { ready: ReadyRows; wanted: number; now: number; load: Load },
   ): Taken {
-    const running = this.running.list().filter(({ definition }) => definition.lane === lane.name)
+    const running = this.running.list().filter(({ definition }) => definition.queue === queue.name)
     const taken = limiter.take(ready, wanted, { running, now, load })
-    lane.tidy()
+    queue.tidy()
     return taken
   }
 
@@ -278,10 +278,10 @@ export class MemoryStore {
     this.streams.moved(row)
   }
 
-  private buryDeadlined(lane: Lane, now: number, keepMs: number | null): JobId[] {
-    return Array.from(lane.takeDeadlined(now), (row) => {
+  private buryDeadlined(queue: Queue, now: number, keepMs: number | null): JobId[] {
+    return Array.from(queue.takeDeadlined(now), (row) => {
       bury(row, DEADLINE_FAILURE, { now, keepMs })
-      lane.dropped()
+      queue.dropped()
       this.ended(row)
       return row.definition.id
     })
@@ -321,25 +321,25 @@ export class MemoryStore {
   private policy({ changes, usage = [] }: Request<'queue.policy'>): Reply<'queue.policy'> {
     const now = this.clock.now()
     this.hasHadPolicies ||= changes.length > 0
-    for (const change of changes) changePolicy(this.lane(change.lane), change, now)
+    for (const change of changes) changePolicy(this.queue(change.queue), change, now)
     const content = { running: this.running.list(), now }
     return {
-      policies: [...this.lanes.values()].flatMap(policyOf),
-      usage: usage.map((name) => usageOf(name, this.lanes.get(name), content)),
+      policies: [...this.queues.values()].flatMap(policyOf),
+      usage: usage.map((name) => usageOf(name, this.queues.get(name), content)),
     }
   }
 
-  isTopic(lane: string): boolean {
-    return (this.lanes.get(lane)?.topic ?? null) !== null
+  isTopic(queue: string): boolean {
+    return (this.queues.get(queue)?.topic ?? null) !== null
   }
 
-  /** Whether a start in the lane may wait for an attempt to end. */
-  isLimited(lane: string): boolean {
-    return this.lanes.get(lane)?.limiter?.holdsClaims === true
+  /** Whether a start in the queue may wait for an attempt to end. */
+  isLimited(queue: string): boolean {
+    return this.queues.get(queue)?.limiter?.holdsClaims === true
   }
 }
 
-const keyOf = (lane: string, idempotencyKey: string): string => `${lane}\n${idempotencyKey}`
+const keyOf = (queue: string, idempotencyKey: string): string => `${queue}\n${idempotencyKey}`
 
 const viewOf = <T>(row: JobRow | undefined, view: (row: JobRow) => T): T | undefined =>
   row === undefined ? undefined : view(row)

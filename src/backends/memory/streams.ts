@@ -1,4 +1,5 @@
 /** Streams of the memory store: for each partition its events in order, and where each group is in them. */
+import { toStored } from '../../core/lane-aliases.ts'
 import { changeGroup, positionOf, type StoredPosition } from '../group-changes.ts'
 import { Load } from '../load.ts'
 import {
@@ -169,8 +170,8 @@ function viewOf(stream: string, { partitions, keep, groups }: Log, now: number):
 }
 
 function tell(feed: Log, { definition, sequence, state, view, updatedAt: at }: JobRow): void {
-  const { id, lane, type } = definition
+  const { id, queue, type } = definition
   const code = view.dlqCode === null ? {} : { code: view.dlqCode }
-  const job: JobChange = { id, lane, type, state, attempt: view.attempts, ...code, at }
-  append(feed, { partition: sequence % feed.partitions.length, type: state, key: id, payload: JSON.stringify(job) }, at)
+  const job: Omit<JobChange, 'lane'> = { id, queue, type, state, attempt: view.attempts, ...code, at }
+  append(feed, { partition: sequence % feed.partitions.length, type: state, key: id, payload: JSON.stringify(toStored(job)) }, at)
 }

@@ -1,4 +1,4 @@
-/** The ended rows that are too many of their lane and state. Looks at every row: this store is for tests and small work. */
+/** The ended rows that are too many of their queue and state. Looks at every row: this store is for tests and small work. */
 import { isTerminal, type TerminalState } from '../../core/job.ts'
 import { countsIn } from '../kept.ts'
 import type { KeepCounts } from '../protocol/index.ts'
@@ -9,7 +9,7 @@ export function surplusOf(rows: Iterable<JobRow>, counts: KeepCounts): readonly 
   const groups = new Map<string, JobRow[]>()
   for (const row of rows) {
     if (!isTerminal(row.state)) continue
-    const key = `${row.state}\n${row.definition.lane}`
+    const key = `${row.state}\n${row.definition.queue}`
     const group = groups.get(key) ?? []
     groups.set(key, group)
     group.push(row)
@@ -23,4 +23,4 @@ export function surplusOf(rows: Iterable<JobRow>, counts: KeepCounts): readonly 
 }
 
 const mostOf = ({ state, definition }: JobRow, counts: KeepCounts): number | null =>
-  countsIn(counts, definition.lane)?.[state as TerminalState] ?? null
+  countsIn(counts, definition.queue)?.[state as TerminalState] ?? null

@@ -1,7 +1,7 @@
 /** The jobs of one topic of the memory store, in a line for each partition. Only the head of a line can start, and nobody else before it has ended. */
 import { isTerminal, type JobDefinition, type JobId } from '../../core/job.ts'
 import { partitionOf, partitionsBefore } from '../../partitions/partition.ts'
-import { laneOf } from '../kept.ts'
+import { queueOf } from '../kept.ts'
 import type { PartitionLine, Topic } from '../protocol/index.ts'
 import { JobRow } from './row.ts'
 import { type Order, RowQueue } from './row-queue.ts'
@@ -103,7 +103,7 @@ export class TopicLines {
     const old = this.oldLines.find((each) => each === stood?.line && each.head !== undefined)
     const line = old ?? (this.lines[partitionOf(keyHash, this.lines.length)] as Line)
     // What it replays may not be kept any more: it was before all that waits.
-    const at = replayOf !== null && laneOf(replayOf) === this.topic ? (stood?.at ?? 0) : sequence
+    const at = replayOf !== null && queueOf(replayOf) === this.topic ? (stood?.at ?? 0) : sequence
     const row = new TopicRow(definition, { sequence, now, line, at })
     line.push(row)
     return row

@@ -1,5 +1,5 @@
 /**
- * Jobs of one lane that claims passed over since they were for workers with other handlers, by type, each in the order in which it would
+ * Jobs of one queue that claims passed over since they were for workers with other handlers, by type, each in the order in which it would
  * run. Whoever claims with such a type finds them again in their place. Also since when no live worker knows a type.
  */
 import type { Load } from '../load.ts'
@@ -85,7 +85,7 @@ export class TypesAside {
   }
 }
 
-/** What is ready in a lane for workers with handlers for `types`; null: for all. */
+/** What is ready in a queue for workers with handlers for `types`; null: for all. */
 export function readyFor(ready: RowQueue, aside: TypesAside, types: ReadonlySet<string> | null): ReadyRows {
   // Most jobs are of the type of the one before: a comparison instead of a look-up.
   let last: string | null = null

@@ -1,9 +1,9 @@
 /** The upkeep of the memory store: what retention gives up, what time does to waiting jobs, and jobs of types that no worker knows. */
 import type { JobId } from '../../core/job.ts'
 import { keepDeadIn } from '../kept.ts'
-import { ASIDE_TYPES_MAX, type LaneType, type Reply, type Request } from '../protocol/index.ts'
+import { ASIDE_TYPES_MAX, type QueueType, type Reply, type Request } from '../protocol/index.ts'
 import { unknownTypeFailure } from '../rules.ts'
-import type { Lane } from './lane.ts'
+import type { Queue } from './lane.ts'
 import type { Links } from './links.ts'
 import type { JobRow } from './row.ts'
 import { bury } from './settle.ts'
@@ -16,22 +16,22 @@ export interface Kept {
   readonly expiring: Set<JobRow>
   readonly links: Links
   readonly streams: Streams
-  readonly lanes: ReadonlyMap<string, Lane>
+  readonly queues: ReadonlyMap<string, Queue>
   forget(row: JobRow): void
   ended(row: JobRow): void
-  buryDeadlined(lane: Lane, now: number, keepMs: number | null): readonly JobId[]
+  buryDeadlined(queue: Queue, now: number, keepMs: number | null): readonly JobId[]
 }
 
 export function maintain(kept: Kept, request: Request<'store.maintain'>, now: number): Reply<'store.maintain'> {
   const { pruned, outputsDropped } = prune(kept, request, now)
   let promoted = 0
   const overdue: JobId[] = []
-  for (const lane of kept.lanes.values()) {
-    promoted += lane.promoteDue(now)
-    overdue.push(...kept.buryDeadlined(lane, now, keepDeadIn(request, lane.name)))
+  for (const queue of kept.queues.values()) {
+    promoted += queue.promoteDue(now)
+    overdue.push(...kept.buryDeadlined(queue, now, keepDeadIn(request, queue.name)))
   }
   const unknownDead = buryUnknown(kept, request, now)
-  const aside = [...kept.lanes.values()].flatMap(asideIn).slice(0, ASIDE_TYPES_MAX)
+  const aside = [...kept.queues.values()].flatMap(asideIn).slice(0, ASIDE_TYPES_MAX)
   const isFeedLong = kept.streams.pruneFeed(now)
   return {
     ...{ pruned, outputsDropped, promoted, deadlined: overdue.length },
@@ -42,7 +42,7 @@ export function maintain(kept: Kept, request: Request<'store.maintain'>, now: nu
   }
 }
 
-const asideIn = (lane: Lane): readonly LaneType[] => lane.aside.types().map((type) => ({ lane: lane.name, type }))
+const asideIn = (queue: Queue): readonly QueueType[] => queue.aside.types().map((type) => ({ queue: queue.name, type }))
 
 function prune({ jobs, expiring, links, forget }: Kept, { limit, keepCounts }: Request<'store.maintain'>, now: number) {
   let pruned = 0
@@ -72,20 +72,20 @@ function prune({ jobs, expiring, links, forget }: Kept, { limit, keepCounts }: R
 
 const isPast = (until: number | null, now: number): boolean => until !== null && until <= now
 
-function buryUnknown({ lanes, ended }: Kept, request: Request<'store.maintain'>, now: number): readonly JobId[] {
+function buryUnknown({ queues, ended }: Kept, request: Request<'store.maintain'>, now: number): readonly JobId[] {
   const { types, limit } = request
   if (types === undefined) return []
-  for (const { lane, type } of types.known) lanes.get(lane)?.aside.known(type)
+  for (const { queue, type } of types.known) queues.get(queue)?.aside.known(type)
   const dead: JobId[] = []
-  for (const { lane: name, type } of types.unknown) {
-    const lane = lanes.get(name)
-    if (lane === undefined) continue
-    for (const row of lane.aside.stillUnknown(type, types, now).slice(0, limit - dead.length)) {
+  for (const { queue: name, type } of types.unknown) {
+    const queue = queues.get(name)
+    if (queue === undefined) continue
+    for (const row of queue.aside.stillUnknown(type, types, now).slice(0, limit - dead.length)) {
       bury(row, unknownTypeFailure(type), { now, keepMs: keepDeadIn(request, name) })
       ended(row)
       dead.push(row.definition.id)
     }
-    lane.dropped()
+    queue.dropped()
   }
   return dead
 }

@@ -13,7 +13,7 @@ import type {
   StoredJob,
   StoredLine,
 } from '../protocol/index.ts'
-import type { Lane } from './lane.ts'
+import type { Queue } from './lane.ts'
 import type { JobRow } from './row.ts'
 import { newestOf } from './row-queue.ts'
 import { TopicRow } from './topic.ts'
@@ -53,7 +53,7 @@ export function claimedOf(row: JobRow, now: number): ClaimedJob {
   return {
     id: definition.id,
     type: definition.type,
-    lane: definition.lane,
+    queue: definition.queue,
     payload: definition.payload,
     token: run.token ?? '',
     attempt: run.attempts,
@@ -80,7 +80,7 @@ export function storedOf(row: JobRow, withValues: boolean): StoredJob {
   return {
     id: definition.id,
     type: definition.type,
-    lane: definition.lane,
+    queue: definition.queue,
     state: row.state,
     priority: definition.priority,
     createdAt: row.createdAt,
@@ -155,12 +155,12 @@ export function expiredOf({ definition, run }: JobRow, now: number): ExpiredLeas
   }
 }
 
-/** How many ready rows of its lane come first, up to `limit`; null: it is not ready, or goes by a key. */
-export function aheadOf(row: JobRow | undefined, lanes: ReadonlyMap<string, Lane>, limit: number): number | null {
+/** How many ready rows of its queue come first, up to `limit`; null: it is not ready, or goes by a key. */
+export function aheadOf(row: JobRow | undefined, queues: ReadonlyMap<string, Queue>, limit: number): number | null {
   if (row?.state !== 'queued' || row.definition.concurrencyKey !== null || row.parkedTicket === row.ticket) return null
   if (row instanceof TopicRow) return null
   let count = 0
-  for (const other of lanes.get(row.definition.lane)?.ledger.queued() ?? []) {
+  for (const other of queues.get(row.definition.queue)?.ledger.queued() ?? []) {
     if (count >= limit) break
     if (other.parkedTicket !== other.ticket && isBefore(other, row)) count += 1
   }
@@ -173,10 +173,10 @@ function isBefore(a: JobRow, b: JobRow): boolean {
 }
 
 /** A page of those that are wanted, the newest first. */
-export function listOf(lanes: ReadonlyMap<string, Lane>, query: Request<'job.list'>): Reply<'job.list'> {
+export function listOf(queues: ReadonlyMap<string, Queue>, query: Request<'job.list'>): Reply<'job.list'> {
   const sought = { states: query.states, type: query.type, before: sequenceBefore(query.cursor) }
-  const meant = query.lane === null ? [...lanes.values()] : [lanes.get(query.lane)]
-  const lists = meant.flatMap((lane) => lane?.ledger.newest(sought) ?? [])
+  const meant = query.queue === null ? [...queues.values()] : [queues.get(query.queue)]
+  const lists = meant.flatMap((queue) => queue?.ledger.newest(sought) ?? [])
   // One more than asked for tells whether there is a next page.
   const wanted = newestOf(lists, query.limit + 1)
   const page = wanted.slice(0, query.limit)

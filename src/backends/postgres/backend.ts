@@ -12,8 +12,8 @@ import type {
   LeaseKeeping,
 } from '../backend.ts'
 import type { Capabilities } from '../capabilities.ts'
-import { lanesEnded } from '../end-listeners.ts'
-import { LimitedLanes } from '../freed.ts'
+import { queuesEnded } from '../end-listeners.ts'
+import { LimitedQueues } from '../freed.ts'
 import type { LeaseTerms } from '../lease/lease-policy.ts'
 import { type Claim, type MessageType, type Reply, type Request, streamHint } from '../protocol/index.ts'
 import { type Planned, type PlannedType, plansOf } from '../sql/handlers.ts'
@@ -84,7 +84,7 @@ export class PostgresBackend implements Backend {
   readonly overlapsTurns = false
   private readonly parts: Parts
   private readonly plans: Planned
-  private readonly limited = new LimitedLanes()
+  private readonly limited = new LimitedQueues()
   private isClosed = false
   /** Why nothing is done any more. */
   private refusal: HoldfastError | null = null
@@ -122,7 +122,7 @@ export class PostgresBackend implements Backend {
       const upkeep = new Upkeep({ link, schema: location.schema, clock, warn })
       if (location.isMigrating) await upkeep.prepare()
       const { wake, ends } = await openWake(link, options)
-      const tell = (lane: string): void => wake.ready(lane)
+      const tell = (queue: string): void => wake.ready(queue)
       const tellPublished = (hint: string): void => ends.published(hint)
       const transactional = new PostgresTransactional({ statements, mark, server, tell, tellPublished })
       const { schema } = location
@@ -154,12 +154,12 @@ export class PostgresBackend implements Backend {
     const reply = await this.run(type as PlannedType, request)
     const { wake, ends } = this.parts
     if (type === 'stream.publish') ends.published(streamHint((request as Request<'stream.publish'>).stream))
-    else if (ends.isAwaited) ends.ended(lanesEnded(type, request))
+    else if (ends.isAwaited) ends.ended(queuesEnded(type, request))
     if (type === 'job.turn') wake.shares(topicsOf(request as Request<'job.turn'>))
-    for (const lane of hintsOf(type, request, reply as Reply<T>)) wake.ready(lane)
-    for (const lane of this.limited.freedBy(type, request, reply as Reply<T>)) wake.ready(lane)
-    for (const lane of lanesLeft(request, reply as Reply<T>)) wake.left(lane)
-    for (const lane of lanesForOthers(reply as Reply<T>)) wake.passedOver(lane)
+    for (const queue of hintsOf(type, request, reply as Reply<T>)) wake.ready(queue)
+    for (const queue of this.limited.freedBy(type, request, reply as Reply<T>)) wake.ready(queue)
+    for (const queue of queuesLeft(request, reply as Reply<T>)) wake.left(queue)
+    for (const queue of queuesForOthers(reply as Reply<T>)) wake.passedOver(queue)
     if (type === 'job.cancel' && stopsOwners(request as Request<'job.cancel'>, reply as Reply<'job.cancel'>))
       wake.cancelled()
     return reply as Reply<T>
@@ -199,12 +199,12 @@ export class PostgresBackend implements Backend {
     return { nowMs: row?.now ?? 0, details: { version, schemaVersion, isPooled, repeats, ...missing } }
   }
 
-  subscribe(lanes: readonly string[], listener: HintListener, onCancel?: CancelListener): HintSubscription {
-    return this.parts.wake.subscribe(lanes, listener, onCancel)
+  subscribe(queues: readonly string[], listener: HintListener, onCancel?: CancelListener): HintSubscription {
+    return this.parts.wake.subscribe(queues, listener, onCancel)
   }
 
-  awaitEnds(lane: string, listener: () => void): () => void {
-    return this.parts.ends.add(lane, listener)
+  awaitEnds(queue: string, listener: () => void): () => void {
+    return this.parts.ends.add(queue, listener)
   }
 
   onChange(listener: () => Promise<void>): () => void {
@@ -231,17 +231,17 @@ function stopsOwners({ force }: Request<'job.cancel'>, { outcomes }: Reply<'job.
 const topicsOf = ({ claims }: Request<'job.turn'>): readonly string[] =>
   claims.flatMap(({ partitions }) => (partitions === undefined ? [] : Object.keys(partitions)))
 
-/** The lanes of claims that left work behind which others may take. */
-function lanesLeft(request: object, reply: object): readonly string[] {
+/** The queues of claims that left work behind which others may take. */
+function queuesLeft(request: object, reply: object): readonly string[] {
   if (!('claims' in request && 'grants' in reply)) return []
   const { claims } = request as Request<'job.turn'>
   const { grants } = reply as Reply<'job.turn'>
-  const othersOf = ({ lanes, partitions = {} }: Claim) => lanes.filter((lane) => partitions[lane] === undefined)
+  const othersOf = ({ queues, partitions = {} }: Claim) => queues.filter((queue) => partitions[queue] === undefined)
   return claims.flatMap((claim, index) => (grants[index]?.more === true ? othersOf(claim) : []))
 }
 
-/** The lanes where claims met jobs for workers with other handlers. */
-const lanesForOthers = (reply: object): readonly string[] =>
+/** The queues where claims met jobs for workers with other handlers. */
+const queuesForOthers = (reply: object): readonly string[] =>
   'grants' in reply ? (reply as Reply<'job.turn'>).grants.flatMap(({ forOthers = [] }) => forOthers) : []
 
 const HEALTH = {

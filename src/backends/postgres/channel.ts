@@ -1,6 +1,6 @@
 /**
- * The channel of a namespace and what is said on it: marks of lanes that have something ready, or nothing for some lane; and, behind
- * signs, marks of lanes in which somebody waits for ends, or in which jobs have ended. Pure.
+ * The channel of a namespace and what is said on it: marks of queues that have something ready, or nothing for some queue; and, behind
+ * signs, marks of queues in which somebody waits for ends, or in which jobs have ended. Pure.
  */
 import { createHash } from 'node:crypto'
 
@@ -16,16 +16,16 @@ export function channelOf(schema: string, namespace: string): string {
   return `holdfast_${hash(`${schema}\0${namespace}`, 32)}`
 }
 
-export const markOf = (lane: string): string => hash(lane, MARK_CHARS)
+export const markOf = (queue: string): string => hash(queue, MARK_CHARS)
 
 function hash(text: string, chars: number): string {
   return createHash('sha1').update(text).digest('hex').slice(0, chars)
 }
 
-/** Says that jobs may be ready in these lanes; null stands for some lane. */
-export function payloadOf(lanes: ReadonlySet<string | null>): string {
-  const marks = [...lanes].flatMap((lane) => (lane === null ? [] : [markOf(lane)]))
-  return marks.length < lanes.size || marks.length > MARKS_MAX ? '' : marks.join(',')
+/** Says that jobs may be ready in these queues; null stands for some queue. */
+export function payloadOf(queues: ReadonlySet<string | null>): string {
+  const marks = [...queues].flatMap((queue) => (queue === null ? [] : [markOf(queue)]))
+  return marks.length < queues.size || marks.length > MARKS_MAX ? '' : marks.join(',')
 }
 
 /** Says nothing but that it was heard. */
@@ -45,17 +45,17 @@ export function endsPayloadOf(words: ReadonlySet<string | null>): string {
   return parts.join(';')
 }
 
-/** null: of some lane. */
+/** null: of some queue. */
 export type Marks = readonly string[] | null
 
-/** What was said: `probe` with its nonce, that something was cancelled, ends, or the marks of lanes; null for some lane. */
+/** What was said: `probe` with its nonce, that something was cancelled, ends, or the marks of queues; null for some queue. */
 export type Said =
   | { readonly kind: 'cancelled' }
   | { readonly kind: 'probe'; readonly nonce: string }
   | { readonly kind: 'ready'; readonly marks: Marks }
   | { readonly kind: 'ends'; readonly waiting: Marks; readonly ended: Marks }
 
-/** Anybody may say anything on a channel; what is not understood is a hint about some lane. */
+/** Anybody may say anything on a channel; what is not understood is a hint about some queue. */
 export function saidBy(payload: string): Said {
   if (payload.startsWith(PROBE)) return { kind: 'probe', nonce: payload.slice(PROBE.length) }
   if (payload === CANCELLED) return { kind: 'cancelled' }

@@ -1,6 +1,6 @@
 /**
  * The turn on PostgreSQL: one statement ends what completed and grants what is ready. What ended otherwise is settled before, and
- * where a job is due or past its deadline, the lanes are brought up to the store's time before anything of them is granted.
+ * where a job is due or past its deadline, the queues are brought up to the store's time before anything of them is granted.
  */
 
 import { isHoldfastError } from '../../core/errors.ts'
@@ -12,10 +12,10 @@ import { buryDamaged } from '../sql/damage.ts'
 import { buryDeadlined, MOVED_PER_CLAIM_MAX, promoteDue } from '../sql/due.ts'
 import { retainedOutput } from '../sql/ending.ts'
 import { heldBy } from '../sql/held.ts'
-import { type Candidate, claimLimited, claimMixed, type LaneClaim } from '../sql/limited.ts'
+import { type Candidate, claimLimited, claimMixed, type QueueClaim } from '../sql/limited.ts'
 import { noteLast } from '../sql/note.ts'
 import { atomically, change, type Plan, type Row, read } from '../sql/plan.ts'
-import type { LaneRow } from '../sql/policy-row.ts'
+import type { QueueRow } from '../sql/policy-row.ts'
 import { readClaimed, type TimedRow } from '../sql/row.ts'
 import { type Complete, settle, tellsProgress } from '../sql/settle.ts'
 import { inClaimOrder } from './lock-order.ts'
@@ -27,7 +27,7 @@ const SEEN = 2
 
 export type TurnRow = readonly [kind: number, i: number | null, ...TimedRow]
 
-export function* turnLanes({ settlements, claims, resend }: Request<'job.turn'>): Plan<Reply<'job.turn'>> {
+export function* turnQueues({ settlements, claims, resend }: Request<'job.turn'>): Plan<Reply<'job.turn'>> {
   const [claim] = claims
   const completes = settlements.filter((one): one is Complete => one.kind === 'complete' && !tellsProgress(one))
   const isPlain = claims.length === 1 && !resend && completes.length > 0 && isDistinct(settlements)
@@ -89,12 +89,12 @@ const completionRow = ({ id, token, keepMs, durationMs, output, keepOutputMs }: 
 
 /** `ordinal`: of the first job that is granted. */
 const claimArgs = (
-  { lanes, workerId, nonce, leaseMs, types, bytes }: Claim,
+  { queues, workerId, nonce, leaseMs, types, bytes }: Claim,
   limit: number,
   isForced: boolean,
   ordinal = 0,
 ): Row => ({
-  lanes,
+  queues,
   limit,
   worker_id: workerId,
   nonce,
@@ -113,12 +113,12 @@ export function* grant(claim: Claim, held: readonly ClaimedJob[]): Plan<Grant> {
     const granted = yield* claimRest({ ...claim, limit }, first)
     return { ...granted, jobs: [...held, ...granted.jobs] }
   }
-  // A paused lane stays as it is.
-  const rows = yield* read<LaneRow>('lane_list', [{}])
+  // A paused queue stays as it is.
+  const rows = yield* read<QueueRow>('lane_list', [{}])
   const policies = new Map(rows.flatMap((row) => (row.is_topic === 1 ? [] : [[row.lane, row]])))
-  const lanes = claim.lanes.filter((lane) => policies.get(lane)?.paused !== 1)
-  yield* promoteDue(lanes, MOVED_PER_CLAIM_MAX)
-  const burial = { lanes, limit: MOVED_PER_CLAIM_MAX, keepDead: claim }
+  const queues = claim.queues.filter((queue) => policies.get(queue)?.paused !== 1)
+  yield* promoteDue(queues, MOVED_PER_CLAIM_MAX)
+  const burial = { queues, limit: MOVED_PER_CLAIM_MAX, keepDead: claim }
   const deadlined: JobId[] = [...(yield* buryDeadlined(burial))]
   // Forced: others may hold what is due, and more may have become due since.
   const second = yield* claimRest({ ...claim, limit }, yield* claimOnce(claimArgs(claim, limit, true)))
@@ -126,12 +126,12 @@ export function* grant(claim: Claim, held: readonly ClaimedJob[]): Plan<Grant> {
 }
 
 /**
- * The statement has served the lanes before the first that is claimed apart, or has jobs for other workers. From there on each such lane takes a
+ * The statement has served the queues before the first that is claimed apart, or has jobs for other workers. From there on each such queue takes a
  * transaction and all plain ones between two of them one statement, so that none is served before its turn.
  */
 function* claimRest(claim: Claim, first: Seen): Plan<Grant> {
   if (first.mixed === null && first.apart.length + first.limited.length === 0) return first.grant
-  const { lanes } = claim
+  const { queues } = claim
   const jobs: ClaimedJob[] = []
   const throttled: Throttle[] = []
   const forOthers: string[] = []
@@ -143,47 +143,47 @@ function* claimRest(claim: Claim, first: Seen): Plan<Grant> {
   let at = 0
   const nextApart = (): number => {
     let index = at
-    while (index < lanes.length && lanes[index] !== mixed && !apart.has(lanes[index] ?? '')) index += 1
+    while (index < queues.length && queues[index] !== mixed && !apart.has(queues[index] ?? '')) index += 1
     return index
   }
   const take = (seen: Seen): void => {
     jobs.push(...seen.grant.jobs)
     for (const { payload } of seen.grant.jobs) load.add(payload.length)
-    for (const lane of seen.apart) apart.add(lane)
+    for (const queue of seen.apart) apart.add(queue)
     mixed = seen.mixed
     more ||= mixed === null && seen.grant.more
     at = nextApart()
   }
   take(first)
-  for (let lane = lanes[at]; lane !== undefined && !load.isFull; lane = lanes[at]) {
+  for (let queue = queues[at]; queue !== undefined && !load.isFull; queue = queues[at]) {
     const wanted = claim.limit - jobs.length
     // Without room all there is to know is whether there is more. What is set aside where no limit is any more is still tidied.
-    if (wanted === 0 && more && (limited.has(lane) || !apart.has(lane))) at += 1
-    else if (lane === mixed || apart.has(lane)) {
-      const laneClaim = { claim, lane, wanted, ordinal: jobs.length, load }
-      const claimLane = lane === mixed ? claimMixed : claimLimited
-      const given = yield* atomically(() => claimLane(laneClaim, grantPicked), true)
+    if (wanted === 0 && more && (limited.has(queue) || !apart.has(queue))) at += 1
+    else if (queue === mixed || apart.has(queue)) {
+      const queueClaim = { claim, queue, wanted, ordinal: jobs.length, load }
+      const claimQueue = queue === mixed ? claimMixed : claimLimited
+      const given = yield* atomically(() => claimQueue(queueClaim, grantPicked), true)
       jobs.push(...given.jobs)
       more ||= given.more
       if (given.throttle !== null) throttled.push(given.throttle)
-      if (given.isLimited) limited.add(lane)
-      if (given.isForOthers) forOthers.push(lane)
+      if (given.isLimited) limited.add(queue)
+      if (given.isForOthers) forOthers.push(queue)
       at += 1
     } else {
-      const plain = { ...claim, lanes: lanes.slice(at, nextApart()), ...load.rest }
+      const plain = { ...claim, queues: queues.slice(at, nextApart()), ...load.rest }
       take(yield* claimOnce(claimArgs(plain, wanted, true, jobs.length)))
     }
   }
   return {
-    ...{ ...first.grant, jobs, more: more || at < lanes.length },
+    ...{ ...first.grant, jobs, more: more || at < queues.length },
     ...(throttled.length > 0 && { throttled }),
-    ...(limited.size > 0 && { limited: lanes.filter((lane) => limited.has(lane)) }),
+    ...(limited.size > 0 && { limited: queues.filter((queue) => limited.has(queue)) }),
     ...(forOthers.length > 0 && { forOthers }),
   }
 }
 
-/** What was picked under the limits of a lane. */
-export function* grantPicked(picked: readonly Candidate[], { claim, ordinal }: LaneClaim): Plan<readonly ClaimedJob[]> {
+/** What was picked under the limits of a queue. */
+export function* grantPicked(picked: readonly Candidate[], { claim, ordinal }: QueueClaim): Plan<readonly ClaimedJob[]> {
   const { workerId, nonce, leaseMs } = claim
   const row = { seqs: picked.map(({ seq }) => seq), ordinal, worker_id: workerId, nonce, lease_ms: leaseMs }
   return (yield* readGrant(yield* read<TurnRow>('job_grant', [row]))).grant.jobs
@@ -194,10 +194,10 @@ export const fence = (): Plan<number> => change('lane_fence', [{}])
 
 interface Seen {
   readonly isBlocked: boolean
-  /** A lane where jobs for other workers were met; null: none. */
+  /** A queue where jobs for other workers were met; null: none. */
   readonly mixed: string | null
   readonly limited: readonly string[]
-  /** Lanes where jobs wait under limits or are set aside. */
+  /** Queues where jobs wait under limits or are set aside. */
   readonly apart: readonly string[]
   readonly grant: Grant
 }
@@ -208,7 +208,7 @@ function* claimOnce(args: Row): Plan<Seen> {
   return yield* readGrant(yield* read<TurnRow>('job_claim', [args]))
 }
 
-/** A damaged row is put aside, so that it cannot hold up its lane for ever. */
+/** A damaged row is put aside, so that it cannot hold up its queue for ever. */
 export function* readGrant(rows: readonly TurnRow[]): Plan<Seen> {
   const jobs: { readonly ordinal: number; readonly job: ClaimedJob }[] = []
   let isBlocked = false

@@ -9,8 +9,8 @@ import { ENDED, type Marks, markOf, WAITING } from './channel.ts'
 
 const SAY_AGAIN_MS = 10_000
 const REMEMBERED_MS = 30_000
-/** Lanes remembered; with more it is as if somebody waited in every lane. */
-const LANES_MAX = 1_000
+/** Queues remembered; with more it is as if somebody waited in every queue. */
+const QUEUES_MAX = 1_000
 const ANY = '*'
 
 export interface EndsOptions {
@@ -26,7 +26,7 @@ export interface EndsOptions {
 
 export class Ends {
   private readonly options: EndsOptions
-  /** By the marks of lanes. */
+  /** By the marks of queues. */
   private readonly listeners = new EndListeners()
   private readonly waitedUntil = new Map<string, number>()
   private timer: TimerHandle = null
@@ -37,8 +37,8 @@ export class Ends {
   }
 
   /** Returns a function that removes the listener. */
-  add(lane: string, listener: () => void): () => void {
-    const mark = markOf(lane)
+  add(queue: string, listener: () => void): () => void {
+    const mark = markOf(queue)
     const stop = this.listeners.add(mark, listener)
     if (this.options.listen === null) return stop
     this.options.listen()
@@ -52,14 +52,14 @@ export class Ends {
     return this.waitedUntil.size > 0
   }
 
-  /** Jobs of these lanes have ended here; null: of some lanes. */
-  ended(lanes: ReadonlySet<string> | null): void {
+  /** Jobs of these queues have ended here; null: of some queues. */
+  ended(queues: ReadonlySet<string> | null): void {
     const { notifier, clock } = this.options
     if (notifier === null) return
     const now = clock.monotonic()
     for (const [mark, until] of this.waitedUntil) if (until <= now) this.waitedUntil.delete(mark)
     const isAny = this.waitedUntil.has(ANY)
-    const marks = lanes === null ? [...this.waitedUntil.keys()] : [...lanes].map(markOf)
+    const marks = queues === null ? [...this.waitedUntil.keys()] : [...queues].map(markOf)
     for (const mark of marks) if (isAny || this.waitedUntil.has(mark)) notifier.tell(ENDED + mark)
   }
 
@@ -71,7 +71,7 @@ export class Ends {
 
   heard({ waiting, ended }: { readonly waiting: Marks; readonly ended: Marks }): void {
     const until = this.options.clock.monotonic() + REMEMBERED_MS
-    const isMany = waiting === null || this.waitedUntil.size + waiting.length > LANES_MAX
+    const isMany = waiting === null || this.waitedUntil.size + waiting.length > QUEUES_MAX
     if (isMany) this.waitedUntil.clear()
     for (const mark of isMany ? [ANY] : waiting) this.waitedUntil.set(mark, until)
     if (this.listeners.isAwaited) this.listeners.tell(ended)

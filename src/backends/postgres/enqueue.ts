@@ -41,7 +41,7 @@ async function runAny(runner: Runner, request: Enqueue): Promise<Enqueued> {
   }
 }
 
-/** Null: the lane counts what it accepts, and nothing was written. */
+/** Null: the queue counts what it accepts, and nothing was written. */
 function* addAlike(jobs: readonly JobDefinition[]): Plan<Enqueued | null> {
   const [first] = jobs
   if (first === undefined) return { results: [] }
@@ -82,7 +82,7 @@ const isPlain = ({
 
 const isLike = (job: JobDefinition, first: JobDefinition): boolean =>
   isPlain(job) &&
-  job.lane === first.lane &&
+  job.queue === first.queue &&
   job.type === first.type &&
   job.priority === first.priority &&
   job.runAt === first.runAt &&

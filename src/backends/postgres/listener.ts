@@ -37,7 +37,7 @@ export interface ListenerOptions {
   makeClient(attempt: number): ListeningClient
   /** Says a word on the channel over another connection. */
   say(payload: string): Promise<unknown>
-  /** Jobs may be ready in the lanes with these marks; null: in some lane. */
+  /** Jobs may be ready in the queues with these marks; null: in some queue. */
   onHint(marks: readonly string[] | null): void
   /** Some running job may have been cancelled. */
   onCancelled(): void

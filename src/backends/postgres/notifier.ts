@@ -1,6 +1,6 @@
 /**
  * Tells other processes of new jobs, after their commit and by a statement of its own. A notification takes a lock of the whole database
- * at its commit, so at most one goes out in 10 ms, for all lanes that became ready meanwhile; the first after a pause goes at once.
+ * at its commit, so at most one goes out in 10 ms, for all queues that became ready meanwhile; the first after a pause goes at once.
  * A lost one costs latency only: a poll stands behind it.
  */
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
@@ -20,13 +20,13 @@ export interface NotifierOptions {
   readonly channel: string
   readonly clock: Clock
   readonly timers: Timers
-  /** What is said for all that was told; as a rule that lanes may be ready. */
+  /** What is said for all that was told; as a rule that queues may be ready. */
   readonly payloadOf?: (told: ReadonlySet<string | null>) => string
 }
 
 export class Notifier {
   private readonly options: NotifierOptions
-  private readonly lanes = new Set<string | null>()
+  private readonly queues = new Set<string | null>()
   private isCancelDue = false
   private sentAt = Number.NEGATIVE_INFINITY
   private timer: TimerHandle = null
@@ -38,10 +38,10 @@ export class Notifier {
     this.options = options
   }
 
-  /** Jobs may be ready in this lane; null stands for some lane. */
-  tell(lane: string | null): void {
+  /** Jobs may be ready in this queue; null stands for some queue. */
+  tell(queue: string | null): void {
     if (this.isClosed) return
-    this.lanes.add(lane)
+    this.queues.add(queue)
     this.next()
   }
 
@@ -55,14 +55,14 @@ export class Notifier {
   close(): void {
     this.isClosed = true
     this.isCancelDue = false
-    this.lanes.clear()
+    this.queues.clear()
     this.options.timers.clear(this.timer)
   }
 
   /** Sends now, or when it is time; what is under way is waited for, so that a slow server is not told the more. */
   private next(): void {
     if (this.isArmed || this.isSending) return
-    if (this.lanes.size === 0 && !this.isCancelDue) return
+    if (this.queues.size === 0 && !this.isCancelDue) return
     const { clock, timers } = this.options
     const waitMs = this.sentAt + EVERY_MS - clock.monotonic()
     if (waitMs <= 0) {
@@ -78,9 +78,9 @@ export class Notifier {
 
   private send(): void {
     const { link, channel, clock } = this.options
-    const payload = this.isCancelDue ? CANCELLED : (this.options.payloadOf ?? payloadOf)(this.lanes)
+    const payload = this.isCancelDue ? CANCELLED : (this.options.payloadOf ?? payloadOf)(this.queues)
     if (this.isCancelDue) this.isCancelDue = false
-    else this.lanes.clear()
+    else this.queues.clear()
     this.sentAt = clock.monotonic()
     this.isSending = true
     // The poll of whoever is idle finds the work.

@@ -32,7 +32,7 @@ export interface PostgresTransactionalOptions {
   /** Of the store, for errors. */
   readonly server: string
   /** Wakes an idle worker, here or elsewhere. */
-  readonly tell: (lane: string) => void
+  readonly tell: (queue: string) => void
   /** Wakes who waits for events, here or elsewhere. */
   readonly tellPublished: (hint: string) => void
 }
@@ -83,16 +83,16 @@ export class PostgresTransactional implements TransactionalEnqueue {
    * Not by a NOTIFY inside the transaction: the commits of all who do so wait for one lock of the whole server, and such a transaction
    * cannot be prepared. Where nobody says that it has ended, a poll finds the job.
    */
-  written({ lane }: JobDefinition, result: EnqueueResult, onEnd: ((listener: () => void) => void) | null): void {
+  written({ queue }: JobDefinition, result: EnqueueResult, onEnd: ((listener: () => void) => void) | null): void {
     if (result.outcome !== 'created' || result.state !== 'queued') return
-    onEnd?.(this.tellerOf(lane, this.options.tell))
+    onEnd?.(this.tellerOf(queue, this.options.tell))
   }
 
   published({ stream }: TransactionalEvent, onEnd: ((listener: () => void) => void) | null): void {
     onEnd?.(this.tellerOf(streamHint(stream), this.options.tellPublished))
   }
 
-  /** The same one for each job of a lane, so that a transaction of many tells it once. */
+  /** The same one for each job of a queue, so that a transaction of many tells it once. */
   private tellerOf(name: string, tell: (name: string) => void): () => void {
     const known = this.tellers.get(name)
     if (known !== undefined) return known

@@ -1,18 +1,18 @@
-/** The turn of a worker: what its lanes have ready, and the heads of its topics. Where no topic is used, that is a turn of lanes and nothing more. */
+/** The turn of a worker: what its queues have ready, and the heads of its topics. Where no topic is used, that is a turn of queues and nothing more. */
 import { Load } from '../load.ts'
 import type { Claim, ClaimedJob, Grant, Reply, Request, Throttle } from '../protocol/index.ts'
 import { claimHeads, type HeadsGrant, partitionsOf } from '../sql/heads.ts'
-import type { LaneClaim } from '../sql/limited.ts'
+import type { QueueClaim } from '../sql/limited.ts'
 import { atomically, type Plan, read } from '../sql/plan.ts'
-import { grant, grantPicked, readGrant, type TurnRow, turnLanes } from './claim.ts'
+import { grant, grantPicked, readGrant, type TurnRow, turnQueues } from './claim.ts'
 
 export const turn = (request: Request<'job.turn'>): Plan<Reply<'job.turn'>> =>
-  request.claims.some(({ partitions }) => partitions !== undefined) ? turnWithTopics(request) : turnLanes(request)
+  request.claims.some(({ partitions }) => partitions !== undefined) ? turnWithTopics(request) : turnQueues(request)
 
 function* turnWithTopics({ settlements, claims, resend }: Request<'job.turn'>): Plan<Reply<'job.turn'>> {
   // The ends are committed by then, so that the next of each line is its head.
-  const lanes = claims.map((claim) => (isTopicFirst(claim) ? { ...claim, limit: 0 } : claim))
-  const { grants, ...settled } = yield* turnLanes({ settlements, claims: lanes, resend })
+  const queues = claims.map((claim) => (isTopicFirst(claim) ? { ...claim, limit: 0 } : claim))
+  const { grants, ...settled } = yield* turnQueues({ settlements, claims: queues, resend })
   const all: Grant[] = []
   for (const [index, first] of grants.entries()) {
     const claim = claims[index]
@@ -22,9 +22,9 @@ function* turnWithTopics({ settlements, claims, resend }: Request<'job.turn'>): 
   return { ...settled, grants: all }
 }
 
-/** Its other lanes are served behind it. */
+/** Its other queues are served behind it. */
 function isTopicFirst(claim: Claim): boolean {
-  const [isFirst, ...others] = claim.lanes.map((lane) => partitionsOf(claim, lane) !== null)
+  const [isFirst, ...others] = claim.queues.map((queue) => partitionsOf(claim, queue) !== null)
   return isFirst === true && others.includes(false)
 }
 
@@ -34,14 +34,14 @@ function* withHeads(claim: Claim, first: Grant): Plan<Grant> {
   const load = new Load(claim.bytes)
   for (const { payload } of jobs) load.add(payload.length)
   let { more } = first
-  // What other lanes give behind them is counted from 0.
+  // What other queues give behind them is counted from 0.
   const firstOrdinal = isTopicFirst(claim) ? claim.limit : 0
-  for (const lane of claim.lanes) {
-    if (partitionsOf(claim, lane) === null) continue
+  for (const queue of claim.queues) {
+    if (partitionsOf(claim, queue) === null) continue
     const wanted = load.isFull ? 0 : claim.limit - jobs.length
     // Without room all there is to know is whether there is more.
     if (wanted === 0 && more) break
-    const given = yield* claimTopic({ claim, lane, wanted, ordinal: firstOrdinal + jobs.length, load })
+    const given = yield* claimTopic({ claim, queue, wanted, ordinal: firstOrdinal + jobs.length, load })
     jobs.push(...given.jobs)
     more ||= given.more
     if (given.throttle !== null) throttled.push(given.throttle)
@@ -59,15 +59,15 @@ function* withHeads(claim: Claim, first: Grant): Plan<Grant> {
   }
 }
 
-function* claimTopic(laneClaim: LaneClaim): Plan<HeadsGrant> {
-  const { claim, lane, wanted, ordinal, load } = laneClaim
+function* claimTopic(queueClaim: QueueClaim): Plan<HeadsGrant> {
+  const { claim, queue, wanted, ordinal, load } = queueClaim
   const args = {
-    ...{ lane, partitions: partitionsOf(claim, lane), limit: wanted, ordinal },
+    ...{ queue, partitions: partitionsOf(claim, queue), limit: wanted, ordinal },
     ...{ worker_id: claim.workerId, nonce: claim.nonce, lease_ms: claim.leaseMs },
     ...{ types: claim.types ?? null, bytes: load.rest.bytes ?? null },
   }
   const seen = yield* readGrant(yield* read<TurnRow>('head_claim', [args]))
-  if (seen.isBlocked) return yield* atomically(() => claimHeads(laneClaim, grantPicked), true)
+  if (seen.isBlocked) return yield* atomically(() => claimHeads(queueClaim, grantPicked), true)
   for (const { payload } of seen.grant.jobs) load.add(payload.length)
   return { jobs: seen.grant.jobs, more: seen.grant.more, throttle: null }
 }

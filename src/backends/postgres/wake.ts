@@ -11,7 +11,7 @@ const PASS_ON_MS = 50
 
 interface Subscriber {
   /** By the marks that others give them. */
-  readonly lanes: ReadonlyMap<string, string>
+  readonly queues: ReadonlyMap<string, string>
   readonly listener: HintListener
   readonly onCancel: CancelListener | undefined
   isWanted: boolean
@@ -22,7 +22,7 @@ interface Subscriber {
 export interface WakeOptions {
   readonly clock: Clock
   /** Tells other processes; null: they are not told. */
-  readonly notifier: { tell(lane: string | null): void; tellCancelled(): void; close(): void } | null
+  readonly notifier: { tell(queue: string | null): void; tellCancelled(): void; close(): void } | null
   /** Hears other processes; null: they are not heard. */
   readonly listener: { readonly isReliable: boolean; start(): void; close(): Promise<void> } | null
 }
@@ -31,17 +31,17 @@ export class Wake {
   private readonly options: WakeOptions
   private readonly subscribers = new Set<Subscriber>()
   private readonly passedAt = new Map<string, number>()
-  /** Lanes whose partitions the workers share: one alone takes a job there, and nobody here knows which, so all are told. */
+  /** Queues whose partitions the workers share: one alone takes a job there, and nobody here knows which, so all are told. */
   private readonly topics = new Set<string>()
 
   constructor(options: WakeOptions) {
     this.options = options
   }
 
-  subscribe(lanes: readonly string[], listener: HintListener, onCancel?: CancelListener): HintSubscription {
+  subscribe(queues: readonly string[], listener: HintListener, onCancel?: CancelListener): HintSubscription {
     const { options, subscribers } = this
-    const marks = new Map(lanes.map((lane) => [markOf(lane), lane]))
-    const subscriber: Subscriber = { lanes: marks, listener, onCancel, isWanted: false, hasMissed: false }
+    const marks = new Map(queues.map((queue) => [markOf(queue), queue]))
+    const subscriber: Subscriber = { queues: marks, listener, onCancel, isWanted: false, hasMissed: false }
     subscribers.add(subscriber)
     options.listener?.start()
     return {
@@ -62,18 +62,18 @@ export class Wake {
     }
   }
 
-  /** Jobs of this process became ready; null stands for some lane. */
-  ready(lane: string | null): void {
-    const mark = lane === null ? null : markOf(lane)
-    const isForOne = lane === null ? this.topics.size > 0 : this.topics.has(lane)
-    const isIdle = ({ isWanted, lanes }: Subscriber) => isWanted && (mark === null || lanes.has(mark))
+  /** Jobs of this process became ready; null stands for some queue. */
+  ready(queue: string | null): void {
+    const mark = queue === null ? null : markOf(queue)
+    const isForOne = queue === null ? this.topics.size > 0 : this.topics.has(queue)
+    const isIdle = ({ isWanted, queues }: Subscriber) => isWanted && (mark === null || queues.has(mark))
     const idle = isForOne ? undefined : [...this.subscribers].find(isIdle)
     if (idle !== undefined) {
-      idle.listener(lane)
+      idle.listener(queue)
       return
     }
     this.wakeAll(mark === null ? null : [mark])
-    this.options.notifier?.tell(lane)
+    this.options.notifier?.tell(queue)
   }
 
   /** A worker of this process claims from these topics. */
@@ -82,17 +82,17 @@ export class Wake {
   }
 
   /** A claim of this process met jobs for workers with other handlers: the one that was woken for them may have been the wrong one. */
-  passedOver(lane: string): void {
-    this.wakeAll([markOf(lane)])
-    this.options.notifier?.tell(lane)
+  passedOver(queue: string): void {
+    this.wakeAll([markOf(queue)])
+    this.options.notifier?.tell(queue)
   }
 
   /** A claim of this process left work behind, which others may take. */
-  left(lane: string): void {
+  left(queue: string): void {
     const now = this.options.clock.monotonic()
-    if (now - (this.passedAt.get(lane) ?? Number.NEGATIVE_INFINITY) < PASS_ON_MS) return
-    this.passedAt.set(lane, now)
-    this.options.notifier?.tell(lane)
+    if (now - (this.passedAt.get(queue) ?? Number.NEGATIVE_INFINITY) < PASS_ON_MS) return
+    this.passedAt.set(queue, now)
+    this.options.notifier?.tell(queue)
   }
 
   /** This process cancelled what runs somewhere. */
@@ -104,7 +104,7 @@ export class Wake {
     for (const { onCancel } of this.subscribers) onCancel?.()
   }
 
-  /** Other processes said so; their marks stand for lanes. */
+  /** Other processes said so; their marks stand for queues. */
   heard(marks: readonly string[] | null): void {
     this.wakeAll(marks)
   }
@@ -116,9 +116,9 @@ export class Wake {
 
   private wakeAll(marks: readonly string[] | null): void {
     for (const subscriber of this.subscribers) {
-      const lanes = marks?.flatMap((mark) => subscriber.lanes.get(mark) ?? []) ?? [null]
-      if (lanes.length === 0) continue
-      if (subscriber.isWanted) for (const lane of lanes) subscriber.listener(lane)
+      const queues = marks?.flatMap((mark) => subscriber.queues.get(mark) ?? []) ?? [null]
+      if (queues.length === 0) continue
+      if (subscriber.isWanted) for (const queue of queues) subscriber.listener(queue)
       else subscriber.hasMissed = true
     }
   }

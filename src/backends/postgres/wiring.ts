@@ -28,7 +28,7 @@ export const LIMITS: Limits = {
 
 /**
  * Connections of a caller's pool or behind a pooler have none of our settings. Without them the transaction of a process that stands still
- * would hold its locks for as long as that lasts, and a limited lane with them.
+ * would hold its locks for as long as that lasts, and a limited queue with them.
  */
 export const beginning = ({ statementMs, lockMs, idleMs }: Limits): string =>
   [

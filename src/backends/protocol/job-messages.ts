@@ -19,9 +19,9 @@ import type { KeepDead, ThrottleReason } from './store-messages.ts'
 
 /**
  * `created` is also the answer when the very same id is sent again, so that an enqueue may be repeated after a lost reply.
- * `deduplicated`: the lane has a job with the same idempotency key, whose id and state are given.
- * `refused`: the lane accepts no more for now; nothing was stored. Entries count one by one, in their order.
- * `misplaced`: a job with a `keyHash` for a lane that is no topic, or one without for a topic; nothing was stored, whatever its idempotency key.
+ * `deduplicated`: the queue has a job with the same idempotency key, whose id and state are given.
+ * `refused`: the queue accepts no more for now; nothing was stored. Entries count one by one, in their order.
+ * `misplaced`: a job with a `keyHash` for a queue that is no topic, or one without for a topic; nothing was stored, whatever its idempotency key.
  */
 export type EnqueueResult =
   | {
@@ -134,8 +134,8 @@ export interface Claim extends KeepDead {
   readonly workerId: string
   /** Unique to this claim; a turn sent again under the same nonce gets the jobs it was given the first time. */
   readonly nonce: string
-  /** In the order in which they are to be looked at; paused lanes give nothing. */
-  readonly lanes: readonly string[]
+  /** In the order in which they are to be looked at; paused queues give nothing. */
+  readonly queues: readonly string[]
   readonly limit: number
   /**
    * No more is granted once the payloads come to so many bytes, so that the first job always goes; absent: any number. A store may look at a few jobs
@@ -149,7 +149,7 @@ export interface Claim extends KeepDead {
    */
   readonly types?: readonly string[]
   /**
-   * Those of `lanes` that are topics, with the partitions to be looked at; absent: none, and a topic among `lanes` gives nothing. Of each
+   * Those of `queues` that are topics, with the partitions to be looked at; absent: none, and a topic among `queues` gives nothing. Of each
    * partition at most its head is granted, and only while it is not running; one of another type than `types` stays the head.
    */
   readonly partitions?: Readonly<Record<string, readonly number[]>>
@@ -161,7 +161,7 @@ export interface Claim extends KeepDead {
 export interface ClaimedJob {
   readonly id: JobId
   readonly type: string
-  readonly lane: string
+  readonly queue: string
   readonly payload: Payload
   readonly token: LeaseToken
   readonly attempt: number
@@ -183,9 +183,9 @@ export interface ClaimedJob {
   readonly resumed?: true
 }
 
-/** A lane that gave less than was asked for and waits, because of a limit. */
+/** A queue that gave less than was asked for and waits, because of a limit. */
 export interface Throttle {
-  readonly lane: string
+  readonly queue: string
   readonly reason: ThrottleReason
   /** Time until its rate permits the next start; null: nobody knows. */
   readonly inMs: number | null
@@ -193,17 +193,17 @@ export interface Throttle {
 
 export interface Grant {
   readonly jobs: readonly ClaimedJob[]
-  /** True when the lanes may hold more that could run now. */
+  /** True when the queues may hold more that could run now. */
   readonly more: boolean
-  /** Time until the next delayed job of these lanes is due; null: none is waiting. */
+  /** Time until the next delayed job of these queues is due; null: none is waiting. */
   readonly dueInMs: number | null
   /** Jobs that were found past their deadline and are in the dead letters now. */
   readonly deadlined: readonly JobId[]
   /** Absent: no limit held anything back. */
   readonly throttled?: readonly Throttle[]
-  /** Lanes that were looked at and are under limits, so that an end of an attempt there may let another begin; absent: none. */
+  /** Queues that were looked at and are under limits, so that an end of an attempt there may let another begin; absent: none. */
   readonly limited?: readonly string[]
-  /** Lanes where this claim set jobs aside for workers with other handlers, which may be idle; absent: none, or the store has told them. */
+  /** Queues where this claim set jobs aside for workers with other handlers, which may be idle; absent: none, or the store has told them. */
   readonly forOthers?: readonly string[]
 }
 
@@ -232,7 +232,7 @@ export type PromoteOutcome = 'promoted' | 'invalid_state' | 'not_found'
 export type RemoveOutcome = 'removed' | 'running' | 'not_found'
 
 /** A record as a store holds it: values still encoded. */
-export interface StoredJob extends Omit<JobRecord, 'progress' | 'scheduleId' | 'scheduledFor'> {
+export interface StoredJob extends Omit<JobRecord, 'lane' | 'progress' | 'scheduleId' | 'scheduledFor'> {
   /** As it was enqueued with. */
   readonly keyHash?: number
   /** Of a `waiting` job: the parents that it still waits for. Only from `job.get`. */
@@ -247,7 +247,7 @@ export interface StoredJob extends Omit<JobRecord, 'progress' | 'scheduleId' | '
 }
 
 export interface ListQuery {
-  readonly lane: string | null
+  readonly queue: string | null
   readonly states: readonly JobState[] | null
   readonly type: string | null
   readonly limit: number
@@ -328,7 +328,7 @@ export interface JobProtocol {
     request: { readonly ids: readonly JobId[]; readonly childrenAfter?: JobId }
     reply: { readonly jobs: readonly (StoredJob | null)[] }
   }
-  /** How many ready jobs of its lane come before each, `limit` standing for so many or more; null: it is not ready, or goes by its key. */
+  /** How many ready jobs of its queue come before each, `limit` standing for so many or more; null: it is not ready, or goes by its key. */
   'job.ahead': {
     request: { readonly ids: readonly JobId[]; readonly limit: number }
     reply: { readonly ahead: readonly (number | null)[] }

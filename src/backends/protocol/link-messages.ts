@@ -18,7 +18,7 @@ export interface Link {
 
 export interface ParentStanding {
   readonly state: JobState
-  /** It ended badly, and a replay of it in its lane has ended well since, or a replay of that replay. */
+  /** It ended badly, and a replay of it in its queue has ended well since, or a replay of that replay. */
   readonly isMadeGood: boolean
   /** That replay, whose output stands for the one of this job. Given with `isMadeGood`. */
   readonly madeGoodBy?: JobId

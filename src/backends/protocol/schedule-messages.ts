@@ -33,7 +33,7 @@ export interface ScheduleChange {
 
 /**
  * `applied`: also when this very change was applied before. `conflict`: somebody else changed it; nothing was written.
- * `refused`: a lane takes none of these jobs for now; nothing was written. A store that writes in two steps takes them later instead.
+ * `refused`: a queue takes none of these jobs for now; nothing was written. A store that writes in two steps takes them later instead.
  */
 export type ScheduleOutcome = 'applied' | 'conflict' | 'refused'
 

@@ -1,4 +1,4 @@
-/** The messages about lanes and the store as a whole: counts, policies, maintenance, health. */
+/** The messages about queues and the store as a whole: counts, policies, maintenance, health. */
 import type { JobId, JobState, TerminalState } from '../../core/job.ts'
 
 export interface DueCounts {
@@ -6,8 +6,8 @@ export interface DueCounts {
   readonly retry_wait: number
 }
 
-export interface LaneStats {
-  readonly lane: string
+export interface QueueStats {
+  readonly queue: string
   readonly paused: boolean
   readonly counts: Readonly<Record<JobState, number>>
   /**
@@ -27,50 +27,50 @@ export interface RateLimit {
 }
 
 /** null: not limited. */
-export interface LaneLimits {
-  /** Running jobs of the lane, over all workers. */
+export interface QueueLimits {
+  /** Running jobs of the queue, over all workers. */
   readonly maxInFlight: number | null
   /** Starts. */
   readonly rate: RateLimit | null
-  /** Running jobs of the lane that have the same concurrency key. */
+  /** Running jobs of the queue that have the same concurrency key. */
   readonly maxPerKey: number | null
   /** Accepted jobs. */
   readonly enqueueRate: RateLimit | null
 }
 
-/** Who paused a lane and why, as they said it. */
+/** Who paused a queue and why, as they said it. */
 export interface PauseNote {
   readonly by: string | null
   readonly reason: string | null
 }
 
-export interface LanePolicy extends LaneLimits {
-  readonly lane: string
+export interface QueuePolicy extends QueueLimits {
+  readonly queue: string
   readonly paused: boolean
-  /** Of a lane that is paused; `since` in epoch milliseconds of the store. Absent: it was paused by a release that did not keep it. */
+  /** Of a queue that is paused; `since` in epoch milliseconds of the store. Absent: it was paused by a release that did not keep it. */
   readonly pause?: PauseNote & { readonly since: number }
 }
 
 /** Retention of jobs that are found past their deadline; null: for ever. */
 export interface KeepDead {
   readonly keepDeadMs: number | null
-  /** Of lanes that have their own. */
+  /** Of queues that have their own. */
   readonly keepDeadMsOf?: Readonly<Record<string, number | null>>
 }
 
-/** The most ended jobs of each state that a lane keeps, those that came first removed; null: any number. */
+/** The most ended jobs of each state that a queue keeps, those that came first removed; null: any number. */
 export type StateCounts = Readonly<Record<TerminalState, number | null>>
 
 export interface KeepCounts {
   readonly all: StateCounts
-  /** Lanes that have their own. */
-  readonly lanes: Readonly<Record<string, StateCounts>>
+  /** Queues that have their own. */
+  readonly queues: Readonly<Record<string, StateCounts>>
 }
 
 /** What is not named stays as it is. */
-export interface PolicyChange extends Partial<LaneLimits> {
-  readonly lane: string
-  /** Of a lane that is paused already only `pause` becomes another one, not since when it is. */
+export interface PolicyChange extends Partial<QueueLimits> {
+  readonly queue: string
+  /** Of a queue that is paused already only `pause` becomes another one, not since when it is. */
   readonly paused?: boolean
   /** Only with `paused: true`; absent: nobody, for no reason that was told. */
   readonly pause?: PauseNote
@@ -81,7 +81,7 @@ const THROTTLE_REASONS = ['IN_FLIGHT_EXCEEDED', 'RATE_EXCEEDED', 'KEY_LIMIT_EXCE
 /** Why a claim was given less than it could have run, or an enqueue was refused. */
 export type ThrottleReason = (typeof THROTTLE_REASONS)[number]
 
-/** How often a limit of the lane held something back. Times are the store's. */
+/** How often a limit of the queue held something back. Times are the store's. */
 export interface ThrottleCount {
   readonly reason: ThrottleReason
   readonly count: number
@@ -89,9 +89,9 @@ export interface ThrottleCount {
   readonly lastAt: number
 }
 
-export interface LaneUsage {
-  readonly lane: string
-  /** Leases of the lane. */
+export interface QueueUsage {
+  readonly queue: string
+  /** Leases of the queue. */
   readonly inFlight: number
   /** Starts that the rate permits now; null: no rate. */
   readonly tokens: number | null
@@ -101,24 +101,24 @@ export interface LaneUsage {
   readonly fullKeys: readonly string[]
   /** Queued jobs that were set aside since their key is, or was, at its limit. */
   readonly parked: number
-  /** Since the lane has had limits, by reason, those that occurred. */
+  /** Since the queue has had limits, by reason, those that occurred. */
   readonly throttles: readonly ThrottleCount[]
 }
 
 export const FULL_KEYS_MAX = 100
 
-/** A type of jobs in a lane. */
-export interface LaneType {
-  readonly lane: string
+/** A type of jobs in a queue. */
+export interface QueueType {
+  readonly queue: string
   readonly type: string
 }
 
 /** What somebody who looked at the live workers says of types that a reply of `store.maintain` named as set aside. */
 export interface TypeRoll {
-  /** A live worker of the lane has a handler for these: nothing is remembered of them. */
-  readonly known: readonly LaneType[]
+  /** A live worker of the queue has a handler for these: nothing is remembered of them. */
+  readonly known: readonly QueueType[]
   /** The store remembers since when they are, and when that was last said. */
-  readonly unknown: readonly LaneType[]
+  readonly unknown: readonly QueueType[]
   /** What was said longer ago than this proves nothing of the time between: then a type is unknown since now. */
   readonly gapMs: number
   /**
@@ -131,9 +131,9 @@ export interface TypeRoll {
 /** Types that one reply of `store.maintain` names. */
 export const ASIDE_TYPES_MAX = 500
 
-/** One bounded step through the jobs of a lane. */
+/** One bounded step through the jobs of a queue. */
 export interface Purge {
-  readonly lane: string
+  readonly queue: string
   /** `running` matches nothing. */
   readonly states: readonly JobState[]
   /** Since they ended, or were enqueued if they have not. */
@@ -145,20 +145,20 @@ export interface Purge {
 }
 
 export interface StoreProtocol {
-  /** `lanes` null: all lanes that have a job or a policy. */
+  /** `queues` null: all queues that have a job or a policy. */
   'queue.stats': {
     /** `atMost`: a count of jobs that would have to be counted one by one may end behind this number, as one more than it. */
-    request: { readonly lanes: readonly string[] | null; readonly atMost?: number }
-    reply: { readonly lanes: readonly LaneStats[] }
+    request: { readonly queues: readonly string[] | null; readonly atMost?: number }
+    reply: { readonly queues: readonly QueueStats[] }
   }
-  /** Sets policies, then gives those of all lanes that have one, and how much of them is used in the lanes of `usage`. */
+  /** Sets policies, then gives those of all queues that have one, and how much of them is used in the queues of `usage`. */
   'queue.policy': {
     request: { readonly changes: readonly PolicyChange[]; readonly usage?: readonly string[] }
-    reply: { readonly policies: readonly LanePolicy[]; readonly usage: readonly LaneUsage[] }
+    reply: { readonly policies: readonly QueuePolicy[]; readonly usage: readonly QueueUsage[] }
   }
   /** Removes jobs as `job.remove` does. The last step gives no cursor. */
   'queue.purge': { request: Purge; reply: { readonly removed: number; readonly cursor: string | null } }
-  /** Removes up to `limit` terminal jobs and outputs whose time is over or that are too many; moves due jobs and passed deadlines of all lanes. */
+  /** Removes up to `limit` terminal jobs and outputs whose time is over or that are too many; moves due jobs and passed deadlines of all queues. */
   'store.maintain': {
     request: KeepDead & {
       readonly limit: number
@@ -176,7 +176,7 @@ export interface StoreProtocol {
       readonly overdue?: readonly JobId[]
       readonly more: boolean
       /** Types of jobs that were set aside by claims that were not for them; absent: none. */
-      readonly aside?: readonly LaneType[]
+      readonly aside?: readonly QueueType[]
       /** What became a dead letter because of `types`; absent: nothing. */
       readonly unknownDead?: readonly JobId[]
     }

@@ -2,6 +2,7 @@
  * The messages about streams: events in partitions, kept in the order in which they were committed, read as often as somebody likes, and shared by
  * groups, each of which has its own place in every partition.
  */
+import type { LaneAlias } from '../../core/lane-aliases.ts'
 import type { JobId, JobState, Payload, TerminalState } from '../../core/job.ts'
 
 export interface NewEvent {
@@ -182,14 +183,14 @@ export interface StreamProtocol {
 
 /**
  * The stream to which the store itself writes how jobs end, in the step that ends them, and which `store.maintain` prunes, also ahead of groups. All events of a job are in
- * one partition. No other stream or lane can have this name.
+ * one partition. No other stream or queue can have this name.
  */
 export const FEED = '$jobs'
 
 /** The value of an event in `FEED`; its type is the state, and its key the id. */
-export interface JobChange {
+export interface JobChange extends LaneAlias {
   readonly id: JobId
-  readonly lane: string
+  readonly queue: string
   readonly type: string
   readonly state: JobState
   /** How many it has had, with the one that runs. */
@@ -207,5 +208,5 @@ export interface EndedJob extends JobChange {
 /** The events of a feed with `changes: 'all'`: `hf.stream<JobChanges>('$jobs')`. */
 export type JobChanges = Readonly<Record<JobState, JobChange>>
 
-/** The name under which `Backend.awaitEnds` gives hints that events were published; no lane can have it. */
+/** The name under which `Backend.awaitEnds` gives hints that events were published; no queue can have it. */
 export const streamHint = (stream: string): string => `$${stream}`

@@ -1,11 +1,11 @@
-/** The message about topics: lanes whose jobs run in strict order by key, in partitions. */
+/** The message about topics: queues whose jobs run in strict order by key, in partitions. */
 import type { JobId, JobState } from '../../core/job.ts'
 
 export interface TopicChange {
   readonly topic: string
   readonly partitions: number
   /**
-   * `register`: only if the lane is no topic and holds no unfinished job; else nothing changes. `repartition`: only if it is a topic in which
+   * `register`: only if the queue is no topic and holds no unfinished job; else nothing changes. `repartition`: only if it is a topic in which
    * nothing is left of an earlier number; else nothing changes.
    */
   readonly kind: 'register' | 'repartition'

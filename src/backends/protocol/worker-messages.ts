@@ -7,11 +7,11 @@ import type { SeriesNumbers } from '../../core/series.ts'
 /** What a worker says of itself. */
 export interface WorkerBeat {
   readonly id: string
-  readonly lanes: readonly string[]
+  readonly queues: readonly string[]
   /** The job types that it has handlers for, `moreTypes` not listed. */
   readonly types: readonly string[]
   readonly moreTypes: number
-  readonly moreLanes: number
+  readonly moreQueues: number
   readonly concurrency: number
   /** Handlers that run now. */
   readonly running: number
@@ -36,9 +36,9 @@ export interface WorkerBeat {
   readonly steps?: readonly { readonly id: string; readonly name: string; readonly forMs: number }[]
 }
 
-/** What ended since the last beat of a worker, of one type in one lane; both empty: of all that it does not name. */
+/** What ended since the last beat of a worker, of one type in one queue; both empty: of all that it does not name. */
 export interface SeriesPoint {
-  readonly lane: string
+  readonly queue: string
   readonly type: string
   /** See `core/series.ts`: a store adds them up one by one. */
   readonly numbers: SeriesNumbers

@@ -1,4 +1,4 @@
-/** How many ready jobs come before one: only the head of its lane is read, so the price is bounded however many wait. */
+/** How many ready jobs come before one: only the head of its queue is read, so the price is bounded however many wait. */
 import type { JobId } from '../../core/job.ts'
 import type { Reply, Request } from '../protocol/index.ts'
 import { readJobs } from './read.ts'
@@ -28,14 +28,14 @@ export async function ahead(session: RedisSession, { ids, limit }: Request<'job.
 async function aheadOf(session: RedisSession, id: JobId, limit: number): Promise<number | null> {
   const name = localId(id)
   if (name === null) return null
-  const head = await headOf(session, name.lane, limit)
+  const head = await headOf(session, name.queue, limit)
   const place = head.findIndex(({ entry }) => entry.slice(PREFIX_CHARS) === name.local)
   return place === -1 ? limit : Math.min(place, limit)
 }
 
 /** The ready jobs in order, those without a priority and all others merged; at least the first `limit`. */
-async function headOf(session: RedisSession, lane: string, limit: number): Promise<readonly Waiting[]> {
-  const keys = session.keys(lane)
+async function headOf(session: RedisSession, queue: string, limit: number): Promise<readonly Waiting[]> {
+  const keys = session.keys(queue)
   const [meta, fifo, ready] = [keys.key('meta'), keys.key('fifo'), keys.key('ready')]
   // Places of jobs that were cancelled.
   const gaps = optionalNumber(await session.servers.command('HGET', meta, [meta, 'removed'])) ?? 0

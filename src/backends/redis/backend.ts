@@ -113,7 +113,7 @@ export class RedisBackend implements Backend {
     const wake = new Wake({ session, clock, timers, random })
     const placesOf = (stream: string) => store.streams.placesOf(stream)
     const ends = new Ends({ session, clock, timers, placesOf })
-    const store = new RedisStore(session, { clock, timers, lanes: wake, onEnded: (lane) => ends.ended(lane) })
+    const store = new RedisStore(session, { clock, timers, queues: wake, onEnded: (queue) => ends.ended(queue) })
     const { login, ...plain } = location
     const leases = openLeaseThread({ kind: 'redis', location: plain, namespace }, { ...options, timers, login })
     return new RedisBackend({ servers, store, wake, ends, leases, location })
@@ -126,12 +126,12 @@ export class RedisBackend implements Backend {
     return handler(request)
   }
 
-  subscribe(lanes: readonly string[], listener: HintListener): HintSubscription {
-    return this.parts.wake.subscribe(lanes, listener)
+  subscribe(queues: readonly string[], listener: HintListener): HintSubscription {
+    return this.parts.wake.subscribe(queues, listener)
   }
 
-  awaitEnds(lane: string, listener: () => void): () => void {
-    return this.parts.ends.add(lane, listener)
+  awaitEnds(queue: string, listener: () => void): () => void {
+    return this.parts.ends.add(queue, listener)
   }
 
   onChange(listener: () => Promise<void>): () => void {

@@ -8,7 +8,7 @@ import type { RedisReply } from './servers.ts'
 
 /** Who claims, and when by the server's clock. */
 export interface Grantee {
-  readonly lane: string
+  readonly queue: string
   readonly workerId: string
   readonly nonce: string
   /** Of the first job. */
@@ -18,7 +18,7 @@ export interface Grantee {
 
 interface Granted {
   readonly id: string
-  readonly lane: string
+  readonly queue: string
   readonly token: string
   readonly attempt: number
   readonly crashes: number
@@ -37,7 +37,7 @@ function claimedJob(definition: ClaimedDefinition, granted: Granted): ClaimedJob
   const job: ClaimedJob = {
     id: granted.id,
     type: definition.type,
-    lane: granted.lane,
+    queue: granted.queue,
     payload: definition.payload,
     token: granted.token,
     attempt: granted.attempt,
@@ -65,7 +65,7 @@ export interface ReadGrant {
 
 /** `ids, definitions, runs before, terms`, the last two empty when no job ran before. */
 export function readGrant(reply: readonly RedisReply[], grantee: Grantee): ReadGrant {
-  const { lane, workerId, nonce, ordinal, nowUs } = grantee
+  const { queue, workerId, nonce, ordinal, nowUs } = grantee
   const [ids = [], definitions, before, terms] = reply.map(listOf)
   const nowMs = Math.floor(nowUs / 1000)
   const jobs: ClaimedJob[] = []
@@ -78,8 +78,8 @@ export function readGrant(reply: readonly RedisReply[], grantee: Grantee): ReadG
     try {
       jobs.push(
         claimedJob(unpackClaimed(bufferOf(definitions?.[index])), {
-          id: `${lane}/${local}`,
-          lane,
+          id: `${queue}/${local}`,
+          queue,
           token,
           attempt: (run?.attempts ?? 0) + 1,
           crashes: run?.crashes ?? 0,
@@ -105,13 +105,13 @@ function termsOf(reply: RedisReply | undefined): Terms | null {
 /** A job whose lease is known already: what an earlier claim was given. */
 export function readHeld(
   parts: readonly [id: RedisReply, definition: RedisReply, run: RedisReply, terms: RedisReply],
-  at: { readonly lane: string; readonly nowMs: number; readonly isResumed: boolean },
+  at: { readonly queue: string; readonly nowMs: number; readonly isResumed: boolean },
 ): ClaimedJob {
   const [id, definition, runText, terms] = parts
   const run: Run = parseRun(textOf(runText))
   return claimedJob(unpackClaimed(bufferOf(definition)), {
-    id: `${at.lane}/${textOf(id)}`,
-    lane: at.lane,
+    id: `${at.queue}/${textOf(id)}`,
+    queue: at.queue,
     token: run.token,
     attempt: run.attempts,
     crashes: run.crashes,

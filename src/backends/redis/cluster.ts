@@ -105,7 +105,7 @@ export class Cluster implements RedisServers {
   }
 
   facts(): ServerFacts {
-    // Also while no node is known: what is done lane by lane must not be done for all lanes at once.
+    // Also while no node is known: what is done queue by queue must not be done for all queues at once.
     return { ...weakest(this.nodes.reports(), this.waitReplicas), isCluster: true }
   }
 

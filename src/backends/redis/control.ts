@@ -5,18 +5,18 @@ import { countsIn, keepDeadIn } from '../kept.ts'
 import {
   ASIDE_TYPES_MAX,
   type CancelOutcome,
-  type LaneType,
+  type QueueType,
   type PromoteOutcome,
   type Reply,
   type Request,
   type StateCounts,
 } from '../protocol/index.ts'
 import { KEYSPACE_VERSION } from './keyspace.ts'
-import type { LaneRegistry } from './lane-registry.ts'
+import type { QueueRegistry } from './lane-registry.ts'
 import { hasMissing, listOf, meaningOf, numberOf, textOf } from './reply.ts'
 import { missingRights } from './rights.ts'
 import type { RedisArgument } from './servers.ts'
-import { BATCH, chunksOf, groupByLane, type RedisSession, serverTimeMs } from './session.ts'
+import { BATCH, chunksOf, groupByQueue, type RedisSession, serverTimeMs } from './session.ts'
 import { DEADLINE_PASSED } from './settlement.ts'
 import { keepTypes } from './unknown-types.ts'
 
@@ -50,15 +50,15 @@ const asDead = (dead: Failure, keepMs: number | null): readonly RedisArgument[] 
 export async function cancel(
   session: RedisSession,
   { ids, force, keepMs, dead }: Request<'job.cancel'>,
-  onReady: (lane: string) => void,
+  onReady: (queue: string) => void,
 ): Promise<Reply<'job.cancel'>> {
   const outcomes: CancelOutcome[] = ids.map(() => 'not_found')
-  for (const { lane, items } of groupByLane(ids, (id) => id)) {
+  for (const { queue, items } of groupByQueue(ids, (id) => id)) {
     for (const chunk of chunksOf(items, BATCH.moves, () => 0)) {
       const how = dead === undefined ? [force ? 1 : 0, keepMs ?? '', BY_FORCE] : asDead(dead, keepMs)
       const args = [...how, ...chunk.map(({ local }) => local)]
-      const letters = textOf(await session.runNamed('job_cancel', lane, args, hasMissing))
-      if ((force || session.isTopic(lane)) && letters.includes('c')) onReady(lane)
+      const letters = textOf(await session.runNamed('job_cancel', queue, args, hasMissing))
+      if ((force || session.isTopic(queue)) && letters.includes('c')) onReady(queue)
       chunk.forEach(({ item, index }, place) => {
         outcomes[index] = sound(meaningOf(CANCELLED, letters[place]), item)
       })
@@ -67,24 +67,24 @@ export async function cancel(
   return { outcomes, ...session.links.news() }
 }
 
-/** `onReady` is told of lanes that have something to run now. */
+/** `onReady` is told of queues that have something to run now. */
 export async function promote(
   session: RedisSession,
   { ids }: Request<'job.promote'>,
-  onReady: (lane: string) => void,
+  onReady: (queue: string) => void,
 ): Promise<Reply<'job.promote'>> {
   const outcomes: PromoteOutcome[] = ids.map(() => 'not_found')
-  for (const { lane, items } of groupByLane(ids, (id) => id)) {
+  for (const { queue, items } of groupByQueue(ids, (id) => id)) {
     for (const chunk of chunksOf(items, BATCH.moves, () => 0)) {
       const letters = textOf(
         await session.runNamed(
           'job_promote',
-          lane,
+          queue,
           chunk.map(({ local }) => local),
           hasMissing,
         ),
       )
-      if (letters.includes('p')) onReady(lane)
+      if (letters.includes('p')) onReady(queue)
       chunk.forEach(({ item, index }, place) => {
         outcomes[index] = sound(meaningOf(PROMOTED, letters[place]), item)
       })
@@ -95,54 +95,54 @@ export async function promote(
 
 export interface ControlContext {
   readonly session: RedisSession
-  readonly registry: LaneRegistry
-  readonly onReady: (lane: string) => void
+  readonly registry: QueueRegistry
+  readonly onReady: (queue: string) => void
 }
 
-/** One bounded step over all lanes. */
+/** One bounded step over all queues. */
 export async function maintain(
   { session, registry, onReady }: ControlContext,
   request: Request<'store.maintain'>,
 ): Promise<Reply<'store.maintain'>> {
   const { limit, keepCounts } = request
   const total = { pruned: 0, outputsDropped: 0, promoted: 0, deadlined: 0, more: false }
-  const aside: LaneType[] = []
+  const aside: QueueType[] = []
   const unknownDead: JobId[] = []
   const overdue: JobId[] = []
-  for (const lane of await registry.list()) {
+  for (const queue of await registry.list()) {
     const left = limit - total.pruned - total.outputsDropped
     if (left <= 0) {
       total.more = true
       break
     }
     const dead = overdue.length + unknownDead.length
-    const reply = listOf(await session.end('lane_maintain', lane, () => [Math.min(left, BATCH.settlements)]))
+    const reply = listOf(await session.end('lane_maintain', queue, () => [Math.min(left, BATCH.settlements)]))
     const [pruned = 0, dropped = 0, promoted = 0, isMore = 0, hasDeadlines = 0, hasAside = 0] = reply.map(numberOf)
     total.pruned += pruned
     total.outputsDropped += dropped
     total.promoted += promoted
     total.more ||= isMore === 1 || promoted >= PROMOTED_MAX
-    if (promoted > 0) onReady(lane)
+    if (promoted > 0) onReady(queue)
     const room = Math.min(left - pruned - dropped, BATCH.settlements)
-    const trimmed = await trim(session, lane, { counts: countsIn(keepCounts, lane), limit: room })
+    const trimmed = await trim(session, queue, { counts: countsIn(keepCounts, queue), limit: room })
     total.pruned += trimmed
     total.more ||= trimmed > 0 && trimmed >= room
     if (hasDeadlines === 1) {
       const buried = listOf(
-        await session.end('lane_bury', lane, () => [BATCH.buried, keepDeadIn(request, lane) ?? '', DEADLINE_PASSED]),
+        await session.end('lane_bury', queue, () => [BATCH.buried, keepDeadIn(request, queue) ?? '', DEADLINE_PASSED]),
       )
       total.deadlined += buried.length
-      overdue.push(...buried.map((id) => `${lane}/${textOf(id)}`))
+      overdue.push(...buried.map((id) => `${queue}/${textOf(id)}`))
       total.more ||= buried.length >= BATCH.buried
     }
     if (hasAside === 1) {
-      const unknown = await keepTypes(session, lane, request, limit - unknownDead.length)
+      const unknown = await keepTypes(session, queue, request, limit - unknownDead.length)
       aside.push(...unknown.types)
       unknownDead.push(...unknown.dead)
       total.more ||= unknown.dead.length >= BATCH.buried
     }
     const hasFreed = overdue.length + unknownDead.length > dead
-    if (session.isTopic(lane) && ((await mend(session, lane)) || hasFreed)) onReady(lane)
+    if (session.isTopic(queue) && ((await mend(session, queue)) || hasFreed)) onReady(queue)
   }
   if (!total.more) await registry.dropUnused(await serverTimeMs(session))
   return {
@@ -162,11 +162,11 @@ interface Trim {
   readonly limit: number
 }
 
-async function trim(session: RedisSession, lane: string, { counts, limit }: Trim): Promise<number> {
+async function trim(session: RedisSession, queue: string, { counts, limit }: Trim): Promise<number> {
   if (counts === null || limit <= 0) return 0
   const { completed, cancelled, dlq } = counts
   if (completed === null && cancelled === null && dlq === null) return 0
-  return numberOf(await session.end('lane_trim', lane, () => [completed ?? '', cancelled ?? '', dlq ?? '', limit]))
+  return numberOf(await session.end('lane_trim', queue, () => [completed ?? '', cancelled ?? '', dlq ?? '', limit]))
 }
 
 /** As in `lane_maintain.lua`, for each of both sets. */

@@ -1,6 +1,6 @@
 /**
- * Hints that jobs have ended, told only while somebody waits for results: who waits says so in the lane itself, for a while and again
- * while it lasts; a turn that settles in such a lane is told, and says so on a channel of the namespace. So ending a job costs
+ * Hints that jobs have ended, told only while somebody waits for results: who waits says so in the queue itself, for a while and again
+ * while it lasts; a turn that settles in such a queue is told, and says so on a channel of the namespace. So ending a job costs
  * nothing more while nobody waits, and a lost word costs the time of a poll. Events of streams are told in the same way, by their partitions.
  */
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
@@ -12,14 +12,14 @@ import type { RedisSession } from './session.ts'
 
 const SAY_AGAIN_MS = 10_000
 const REMEMBERED_MS = 30_000
-/** How often this process tells of one lane. */
+/** How often this process tells of one queue. */
 const TELL_MS = 20
 
 export interface EndsOptions {
   readonly session: RedisSession
   readonly clock: Clock
   readonly timers: Timers
-  /** The partitions of a stream, as if each were a lane. */
+  /** The partitions of a stream, as if each were a queue. */
   readonly placesOf: (stream: string) => Promise<readonly string[]>
 }
 
@@ -42,19 +42,19 @@ export class Ends {
   }
 
   /** Returns a function that removes the listener. */
-  add(lane: string, listener: () => void): () => void {
+  add(queue: string, listener: () => void): () => void {
     const { session } = this.options
     session.servers.listen(endsChannel(session.namespace), (heard) => {
       this.listeners.tell(heard === null ? null : [heard])
     })
-    this.say(lane)
+    this.say(queue)
     this.arm()
-    return this.listeners.add(lane, listener)
+    return this.listeners.add(queue, listener)
   }
 
-  /** Jobs of a lane in which somebody waits have ended here. Those of a moment are told together. */
-  ended(lane: string): void {
-    this.told.add(lane)
+  /** Jobs of a queue in which somebody waits have ended here. Those of a moment are told together. */
+  ended(queue: string): void {
+    this.told.add(queue)
     if (this.isTelling) return
     this.isTelling = true
     this.tell()
@@ -72,26 +72,26 @@ export class Ends {
       return
     }
     const channel = endsChannel(session.namespace)
-    for (const lane of this.told) {
+    for (const queue of this.told) {
       // Refused or lost: whoever waits polls.
-      session.servers.command('PUBLISH', channel, [channel, lane]).catch(() => {})
+      session.servers.command('PUBLISH', channel, [channel, queue]).catch(() => {})
     }
     this.told.clear()
     timers.set(() => this.tell(), TELL_MS, true)
   }
 
-  private say(lane: string): void {
-    if (lane.startsWith(STREAM)) this.sayInStream(lane.slice(STREAM.length)).catch(() => {})
-    else this.sayIn(lane)
+  private say(queue: string): void {
+    if (queue.startsWith(STREAM)) this.sayInStream(queue.slice(STREAM.length)).catch(() => {})
+    else this.sayIn(queue)
   }
 
   private async sayInStream(stream: string): Promise<void> {
     for (const place of await this.options.placesOf(stream)) this.sayIn(place)
   }
 
-  private sayIn(lane: string): void {
+  private sayIn(queue: string): void {
     const { session } = this.options
-    session.servers.run(this.wait, session.keys(lane).of(session.scripts.lane_wait), [REMEMBERED_MS]).catch(() => {})
+    session.servers.run(this.wait, session.keys(queue).of(session.scripts.lane_wait), [REMEMBERED_MS]).catch(() => {})
   }
 
   private arm(): void {
@@ -101,7 +101,7 @@ export class Ends {
       () => {
         this.isArmed = false
         if (!this.listeners.isAwaited) return
-        for (const lane of this.listeners.awaited) this.say(lane)
+        for (const queue of this.listeners.awaited) this.say(queue)
         this.arm()
       },
       SAY_AGAIN_MS,

@@ -1,11 +1,11 @@
 /**
- * Packs the jobs of one lane and cuts them into calls, where it can between graphs: what waits for each other and is stored by one script needs no
+ * Packs the jobs of one queue and cuts them into calls, where it can between graphs: what waits for each other and is stored by one script needs no
  * entries of its own for that, and nobody has to ask how it stands. Each part is given as soon as it is full, so that the server has it while the next is packed.
  */
 import type { JobDefinition, JobId } from '../../core/job.ts'
 import { packDefinition, packSpec } from './definition.ts'
 import type { RedisArgument } from './servers.ts'
-import { BATCH, type LaneGroup } from './session.ts'
+import { BATCH, type QueueGroup } from './session.ts'
 
 export interface Packed {
   readonly index: number
@@ -22,7 +22,7 @@ const LINK_BYTES = 100
 export const bytesOf = ({ body, links }: Packed): number =>
   (typeof body === 'number' ? 8 : body.length) + links * LINK_BYTES
 
-type Items = LaneGroup<JobDefinition>['items']
+type Items = QueueGroup<JobDefinition>['items']
 
 export const packed = ({ item, local, index }: Items[number]): Packed => ({
   index,

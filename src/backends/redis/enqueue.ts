@@ -1,4 +1,4 @@
-/** Stores new jobs, lane by lane. Sending the same ids again creates nothing twice, so a call that fails in part is simply repeated. */
+/** Stores new jobs, queue by queue. Sending the same ids again creates nothing twice, so a call that fails in part is simply repeated. */
 import { HoldfastError } from '../../core/errors.ts'
 import type { JobDefinition, JobState } from '../../core/job.ts'
 import type { EnqueueResult, Reply, Request } from '../protocol/index.ts'
@@ -6,19 +6,19 @@ import { packDefinition, packSpec } from './definition.ts'
 import { bytesOf, type Packed, packed, partsOf } from './enqueue-parts.ts'
 import { replyWordOf } from './errors.ts'
 import { hasLinks, isHeld, linkArguments } from './job-links.ts'
-import type { LaneListener } from './lane-listener.ts'
-import type { LaneRegistry } from './lane-registry.ts'
+import type { QueueListener } from './lane-listener.ts'
+import type { QueueRegistry } from './lane-registry.ts'
 import { listOf, numberOf, textOf } from './reply.ts'
 import type { RedisArgument, RedisReply } from './servers.ts'
-import { BATCH, chunksOf, groupByLane, localId, type RedisSession } from './session.ts'
+import { BATCH, chunksOf, groupByQueue, localId, type RedisSession } from './session.ts'
 import { together } from './together.ts'
 
 export interface EnqueueContext {
   readonly session: RedisSession
-  readonly registry: LaneRegistry
+  readonly registry: QueueRegistry
   /** States of jobs by id, for answers about jobs that were there before. */
   readonly statesOf: (ids: readonly string[]) => Promise<readonly (JobState | null)[]>
-  readonly lanes: LaneListener
+  readonly queues: QueueListener
 }
 
 export function enqueue(context: EnqueueContext, request: Request<'job.enqueue'>): Promise<Reply<'job.enqueue'>> {
@@ -28,35 +28,35 @@ export function enqueue(context: EnqueueContext, request: Request<'job.enqueue'>
 
 /** A plain job by itself takes a script of half the work: one awaited enqueue is mostly what it costs while both sides sleep between. */
 async function enqueueOne(context: EnqueueContext, job: JobDefinition): Promise<Reply<'job.enqueue'>> {
-  const { id, lane } = job
-  const slash = lane.length
-  if (job.keyHash !== undefined || hasLinks(job) || context.session.isTopic(lane))
+  const { id, queue } = job
+  const slash = queue.length
+  if (job.keyHash !== undefined || hasLinks(job) || context.session.isTopic(queue))
     return enqueueMany(context, { jobs: [job] })
-  if (packSpec(job) !== '' || id[slash] !== '/' || !id.startsWith(lane)) return enqueueMany(context, { jobs: [job] })
-  const noted = context.registry.note(lane)
+  if (packSpec(job) !== '' || id[slash] !== '/' || !id.startsWith(queue)) return enqueueMany(context, { jobs: [job] })
+  const noted = context.registry.note(queue)
   if (noted !== null) await noted
-  const list = context.lanes.listFor(lane)
-  const answer = textOf(await context.session.run('job_add', lane, [id.slice(slash + 1), packDefinition(job)], list))
+  const list = context.queues.listFor(queue)
+  const answer = textOf(await context.session.run('job_add', queue, [id.slice(slash + 1), packDefinition(job)], list))
   if (!answer.startsWith('q')) return enqueueMany(context, { jobs: [job] })
-  if (list === null && answer.includes('w')) context.lanes.ready(lane)
-  if (answer.includes('n')) await context.registry.isFirst(lane)
+  if (list === null && answer.includes('w')) context.queues.ready(queue)
+  if (answer.includes('n')) await context.registry.isFirst(queue)
   return { results: [{ outcome: 'created', id, state: 'queued' }] }
 }
 
 async function enqueueMany(context: EnqueueContext, { jobs }: Request<'job.enqueue'>): Promise<Reply<'job.enqueue'>> {
-  for (const { id, lane } of jobs) {
-    if (localId(id)?.lane !== lane)
-      throw new HoldfastError('INTERNAL', `the id ${id} does not belong to lane ${lane}`, {
+  for (const { id, queue } of jobs) {
+    if (localId(id)?.queue !== queue)
+      throw new HoldfastError('INTERNAL', `the id ${id} does not belong to queue ${queue}`, {
         details: { outcome: 'refused' },
       })
   }
   const results: (EnqueueResult | null)[] = jobs.map(() => null)
-  const calls = groupByLane(jobs, ({ id }) => id).flatMap(({ lane, items }) => {
+  const calls = groupByQueue(jobs, ({ id }) => id).flatMap(({ queue, items }) => {
     const storing: Promise<void>[] = []
     const ordered = items.filter(({ item }) => item.keyHash !== undefined)
     const others = ordered.length === 0 ? items : items.filter(({ item }) => item.keyHash === undefined)
-    for (const chunk of partsOf(others)) storing.push(store(context, lane, { chunk, jobs, results }))
-    if (ordered.length > 0) storing.push(storeInOrder(context, lane, { chunk: ordered.map(packed), jobs, results }))
+    for (const chunk of partsOf(others)) storing.push(store(context, queue, { chunk, jobs, results }))
+    if (ordered.length > 0) storing.push(storeInOrder(context, queue, { chunk: ordered.map(packed), jobs, results }))
     return storing
   })
   await together(calls)
@@ -69,10 +69,10 @@ interface Storing {
   readonly results: (EnqueueResult | null)[]
 }
 
-/** With what is said of links, if any job has some: then the lane must be found by whoever looks for what is left over. */
+/** With what is said of links, if any job has some: then the queue must be found by whoever looks for what is left over. */
 async function send(
   { session, registry }: EnqueueContext,
-  lane: string,
+  queue: string,
   {
     jobs,
     args,
@@ -84,10 +84,10 @@ async function send(
   },
 ): Promise<RedisReply> {
   const links = jobs.some(hasLinks) ? linkArguments(jobs) : null
-  if (links === null) return session.run(session.isTopic(lane) ? 'topic_enqueue' : 'job_enqueue', lane, args, further)
-  const noted = registry.noteLinks(lane)
+  if (links === null) return session.run(session.isTopic(queue) ? 'topic_enqueue' : 'job_enqueue', queue, args, further)
+  const noted = registry.noteLinks(queue)
   if (noted !== null) await noted
-  return session.enqueueLinked(lane, [...args, ...links])
+  return session.enqueueLinked(queue, [...args, ...links])
 }
 
 const jobsOf = ({ chunk, jobs }: Storing): readonly JobDefinition[] =>
@@ -101,44 +101,44 @@ function argumentsOf(chunk: readonly Packed[]): readonly RedisArgument[] {
 }
 
 /** One script. What was there before is answered later, since its state must be read. */
-async function store(context: EnqueueContext, lane: string, storing: Storing): Promise<void> {
-  const { session, registry, lanes } = context
-  if (session.isTopic(lane)) return misplace(context, storing, true)
-  const noted = registry.note(lane)
+async function store(context: EnqueueContext, queue: string, storing: Storing): Promise<void> {
+  const { session, registry, queues } = context
+  if (session.isTopic(queue)) return misplace(context, storing, true)
+  const noted = registry.note(queue)
   if (noted !== null) await noted
   const args = argumentsOf(storing.chunk)
   const stored = jobsOf(storing)
-  const list = stored.some(hasLinks) ? null : lanes.listFor(lane)
+  const list = stored.some(hasLinks) ? null : queues.listFor(queue)
   let reply: readonly RedisReply[]
   try {
-    reply = listOf(await send(context, lane, { jobs: stored, args, further: list }))
+    reply = listOf(await send(context, queue, { jobs: stored, args, further: list }))
   } catch (error) {
     if (replyWordOf(error) !== 'HOLDFAST_TOPIC') throw error
-    session.metTopic(lane)
+    session.metTopic(queue)
     return misplace(context, storing, true)
   }
-  readStored(reply, lane, storing)
+  readStored(reply, queue, storing)
   const flags = textOf(reply[2])
-  if (list === null && flags.includes('w')) lanes.ready(lane)
-  if (flags.includes('n')) await registry.isFirst(lane)
+  if (list === null && flags.includes('w')) queues.ready(queue)
+  if (flags.includes('n')) await registry.isFirst(queue)
 }
 
 /** Jobs of a topic: one script after the other, so that none is stored before those in front of it. */
-async function storeInOrder(context: EnqueueContext, lane: string, all: Storing): Promise<void> {
-  const { session, lanes } = context
+async function storeInOrder(context: EnqueueContext, queue: string, all: Storing): Promise<void> {
+  const { session, queues } = context
   const { jobs, results } = all
   for (const chunk of chunksOf(all.chunk, BATCH.enqueueJobs, bytesOf)) {
-    if (!(await session.learnTopic(lane))) return misplace(context, all, false)
+    if (!(await session.learnTopic(queue))) return misplace(context, all, false)
     const orders = chunk.flatMap(({ index }) => {
       const { keyHash = 0, replayOf = null } = jobs[index] ?? {}
       const source = replayOf === null ? null : localId(replayOf)
-      return [keyHash, source?.lane === lane ? source.local : '']
+      return [keyHash, source?.queue === queue ? source.local : '']
     })
     const args = argumentsOf(chunk)
     const stored = jobsOf({ ...all, chunk })
-    const reply = listOf(await send(context, lane, { jobs: stored, args: [...args, ...orders], further: null }))
-    readStored(reply, lane, { chunk, jobs, results })
-    if (textOf(reply[2]).includes('w')) lanes.ready(lane)
+    const reply = listOf(await send(context, queue, { jobs: stored, args: [...args, ...orders], further: null }))
+    readStored(reply, queue, { chunk, jobs, results })
+    if (textOf(reply[2]).includes('w')) queues.ready(queue)
   }
 }
 
@@ -157,7 +157,7 @@ function stateOf(letter: string, job: JobDefinition | undefined): JobState {
   return job !== undefined && isHeld(job) ? 'waiting' : 'scheduled'
 }
 
-function readStored(reply: readonly RedisReply[], lane: string, { chunk, jobs, results }: Storing): void {
+function readStored(reply: readonly RedisReply[], queue: string, { chunk, jobs, results }: Storing): void {
   const letters = textOf(reply[0])
   const owners = listOf(reply[1])
   let owner = 0
@@ -168,7 +168,7 @@ function readStored(reply: readonly RedisReply[], lane: string, { chunk, jobs, r
     else if (letter === 'q' || letter === 's')
       results[index] = { outcome: 'created', id, state: stateOf(letter, jobs[index]) }
     else if (letter === 'd') {
-      results[index] = { outcome: 'deduplicated', id: `${lane}/${textOf(owners[owner])}`, state: 'queued' }
+      results[index] = { outcome: 'deduplicated', id: `${queue}/${textOf(owners[owner])}`, state: 'queued' }
       owner += 1
     } else if (letter === 'm') results[index] = { outcome: 'misplaced', id, isTopic: false }
     else if (letter === 'r') results[index] = { outcome: 'refused', id, retryAfterMs: numberOf(reply[3]) }

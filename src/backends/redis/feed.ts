@@ -1,12 +1,13 @@
 /**
- * The feed on Redis. A script that ends jobs can write to the slot of its lane alone, so each lane has a list of its own (`feed`), from which any process carries
- * it over to the partitions of the stream and cuts it then. A partition knows how far it has each lane: what is carried twice is there once.
+ * The feed on Redis. A script that ends jobs can write to the slot of its queue alone, so each queue has a list of its own (`feed`), from which any process carries
+ * it over to the partitions of the stream and cuts it then. A partition knows how far it has each queue: what is carried twice is there once.
  */
+import { toStored } from '../../core/lane-aliases.ts'
 import type { Clock, Timers } from '../../core/clock.ts'
 import type { JobState } from '../../core/job.ts'
 import { hashOfKey, partitionOf } from '../../partitions/partition.ts'
 import { FEED, type JobChange, streamHint } from '../protocol/index.ts'
-import type { LaneRegistry } from './lane-registry.ts'
+import type { QueueRegistry } from './lane-registry.ts'
 import { ENDED } from './linked-lanes.ts'
 import { listOf, meaningOf, numberOf, textOf } from './reply.ts'
 import type { RedisArgument, RedisReply } from './servers.ts'
@@ -16,7 +17,7 @@ import type { StreamRecords } from './stream-record.ts'
 
 export interface FeedOptions {
   readonly session: RedisSession
-  readonly registry: LaneRegistry
+  readonly registry: QueueRegistry
   readonly records: StreamRecords
   readonly clock: Clock
   readonly timers: Timers
@@ -33,7 +34,7 @@ const STATES: Readonly<Record<string, JobState>> = {
   W: 'retry_wait',
 }
 
-/** Entries of a lane that are carried at once, each with the jobs that one call has ended. */
+/** Entries of a queue that are carried at once, each with the jobs that one call has ended. */
 const ENTRIES = 20
 /** How long ends of this process wait for others that are carried with them. */
 const SOON_MS = 20
@@ -42,9 +43,9 @@ const LOOK_MS = 1_000
 
 export class Feed {
   private readonly options: FeedOptions
-  /** Lanes of which this process has ended jobs since they were carried. */
+  /** Queues of which this process has ended jobs since they were carried. */
   private readonly dirty = new Set<string>()
-  /** By lane the last carrying that was asked for, and whether it has begun. */
+  /** By queue the last carrying that was asked for, and whether it has begun. */
   private readonly carrying = new Map<string, { readonly done: Promise<void>; hasBegun: boolean }>()
   private isArmed = false
   private running: Promise<void> | null = null
@@ -53,7 +54,7 @@ export class Feed {
 
   constructor(options: FeedOptions) {
     this.options = options
-    options.session.links.onFed = (lane) => this.isFed(lane)
+    options.session.links.onFed = (queue) => this.isFed(queue)
   }
 
   /** Resolves when whoever ends a job from now on tells of it, or nobody does. The same for moves; undefined: as it was. */
@@ -61,14 +62,14 @@ export class Feed {
     const { session, registry } = this.options
     await registry.feed(isOn, hasMoves)
     const moves = hasMoves === undefined ? '-' : Number(hasMoves)
-    const lanes = await registry.list()
-    await Promise.all(lanes.map((lane) => session.run('lane_feed', lane, [isOn ? 1 : 0, moves])))
+    const queues = await registry.list()
+    await Promise.all(queues.map((queue) => session.run('lane_feed', queue, [isOn ? 1 : 0, moves])))
     if (!isOn) await this.carry()
   }
 
   /** Resolves when all that had ended before is in the stream. */
   carry(): Promise<void> {
-    // One that is under way may have passed a lane already.
+    // One that is under way may have passed a queue already.
     if (this.running !== null) {
       this.next ??= this.running.catch(() => {}).then(() => this.start())
       return this.next
@@ -94,24 +95,24 @@ export class Feed {
 
   private async carryAll(): Promise<void> {
     this.dirty.clear()
-    const lanes = await this.options.registry.list()
-    await Promise.all(lanes.map((lane) => this.carryLane(lane)))
+    const queues = await this.options.registry.list()
+    await Promise.all(queues.map((queue) => this.carryQueue(queue)))
   }
 
   private async carryDirty(): Promise<void> {
-    const lanes = [...this.dirty]
+    const queues = [...this.dirty]
     this.dirty.clear()
-    await Promise.all(lanes.map((lane) => this.carryLane(lane)))
+    await Promise.all(queues.map((queue) => this.carryQueue(queue)))
   }
 
-  private isFed(lane: string): void {
-    this.dirty.add(lane)
+  private isFed(queue: string): void {
+    this.dirty.add(queue)
     if (this.isArmed) return
     this.isArmed = true
     this.options.timers.set(
       () => {
         this.isArmed = false
-        // What fails stays in its lane, for whoever looks next.
+        // What fails stays in its queue, for whoever looks next.
         this.carryDirty().catch(() => {})
       },
       SOON_MS,
@@ -120,37 +121,37 @@ export class Feed {
   }
 
   /** One after the other: two at once would both send what neither has cut yet, and the more so the busier the server is. */
-  private carryLane(lane: string): Promise<void> {
-    const before = this.carrying.get(lane)
+  private carryQueue(queue: string): Promise<void> {
+    const before = this.carrying.get(queue)
     if (before?.hasBegun === false) return before.done
     const begin = (): Promise<void> => {
       own.hasBegun = true
-      return this.drain(lane).finally(() => {
-        if (this.carrying.get(lane) === own) this.carrying.delete(lane)
+      return this.drain(queue).finally(() => {
+        if (this.carrying.get(queue) === own) this.carrying.delete(queue)
       })
     }
     const own = { done: (before?.done ?? Promise.resolve()).then(begin, begin), hasBegun: false }
-    this.carrying.set(lane, own)
+    this.carrying.set(queue, own)
     return own.done
   }
 
-  private async drain(lane: string): Promise<void> {
+  private async drain(queue: string): Promise<void> {
     const { session } = this.options
-    const key = session.keys(lane).key('feed')
+    const key = session.keys(queue).key('feed')
     for (;;) {
       const entries = listOf(await session.servers.command('XRANGE', key, [key, '-', '+', 'COUNT', ENTRIES])).map(
         listOf,
       )
       const last = entries.at(-1)
       if (last === undefined) return
-      await this.append(lane, entries)
+      await this.append(queue, entries)
       const [ms, nth] = textOf(last[0]).split('-')
       await session.servers.command('XTRIM', key, [key, 'MINID', `${ms}-${Number(nth) + 1}`])
       if (entries.length < ENTRIES) return
     }
   }
 
-  private async append(lane: string, entries: readonly (readonly RedisReply[])[]): Promise<void> {
+  private async append(queue: string, entries: readonly (readonly RedisReply[])[]): Promise<void> {
     const { session, records, onPublished } = this.options
     const count = (await records.find(FEED))?.partitions ?? 1
     const parts = new Map<number, RedisArgument[]>()
@@ -159,10 +160,10 @@ export class Feed {
       const order = sortable(place)
       const pairs = listOf(fields).map(textOf)
       for (let at = 0; at + 1 < pairs.length; at += 2) {
-        const job = readChange(lane, pairs[at] ?? '', { text: pairs[at + 1] ?? '', place })
+        const job = readChange(queue, pairs[at] ?? '', { text: pairs[at + 1] ?? '', place })
         const partition = partitionOf(hashOfKey(job.id), count)
-        const event = packEvent({ partition, type: job.state, key: job.id, payload: JSON.stringify(job) })
-        const args = parts.get(partition) ?? [lane]
+        const event = packEvent({ partition, type: job.state, key: job.id, payload: JSON.stringify(toStored(job)) })
+        const args = parts.get(partition) ?? [queue]
         parts.set(partition, args)
         args.push(order, ...event)
       }
@@ -183,15 +184,15 @@ const sortable = (id: string): string =>
 
 /** As `feed.lua` writes it. The place begins with the time. */
 function readChange(
-  lane: string,
+  queue: string,
   id: string,
   { text, place }: { readonly text: string; readonly place: string },
-): JobChange {
+): Omit<JobChange, 'lane'> {
   const [about = '', code = '', type = ''] = text.split('\n')
   const state = meaningOf(STATES, about[0])
   const at = Number.parseInt(place, 10)
-  const [whole, attempt] = [`${lane}/${id}`, Number(about.slice(1))]
+  const [whole, attempt] = [`${queue}/${id}`, Number(about.slice(1))]
   return code === ''
-    ? { id: whole, lane, type, state, attempt, at }
-    : { id: whole, lane, type, state, attempt, code, at }
+    ? { id: whole, queue, type, state, attempt, at }
+    : { id: whole, queue, type, state, attempt, code, at }
 }

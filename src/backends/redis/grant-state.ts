@@ -1,10 +1,10 @@
-/** What one claim has been granted so far, and what its lanes have said of themselves. */
+/** What one claim has been granted so far, and what its queues have said of themselves. */
 import type { JobId } from '../../core/job.ts'
 import { Load } from '../load.ts'
 import type { Claim, ClaimedJob, Grant, Throttle } from '../protocol/index.ts'
 
-/** What is left of a lane after a turn on it. */
-export interface LaneView {
+/** What is left of a queue after a turn on it. */
+export interface QueueView {
   readonly more: boolean
   readonly dueInMs: number | null
   readonly isDeadlined: boolean
@@ -48,8 +48,8 @@ export class GrantState {
     for (const { payload } of jobs) this.load.add(payload.length)
   }
 
-  limits(lane: string, { isLimited, throttle }: LaneView): void {
-    if (isLimited) this.limited.add(lane)
+  limits(queue: string, { isLimited, throttle }: QueueView): void {
+    if (isLimited) this.limited.add(queue)
     if (throttle !== null) this.throttled.push(throttle)
   }
 
@@ -58,7 +58,7 @@ export class GrantState {
     if (dueInMs !== null) this.dueInMs = Math.min(this.dueInMs ?? dueInMs, dueInMs)
   }
 
-  /** A lane was not looked at: it may hold more. */
+  /** A queue was not looked at: it may hold more. */
   unvisited(): void {
     this.more = true
   }

@@ -1,11 +1,11 @@
 /** Jobs that wait for others: notes them under their parents, and tells them how these have ended. A parent and its child may be in two slots. */
 import type { JobDefinition, JobId, JobState, ParentPolicy } from '../../core/job.ts'
 import type { Link, NewsOutcome, ParentNews, ParentStanding, Reply, Request } from '../protocol/index.ts'
-import type { LaneListener } from './lane-listener.ts'
+import type { QueueListener } from './lane-listener.ts'
 import type { LinkContext } from './links-due.ts'
 import { hasGone, listOf, meaningOf, textOf } from './reply.ts'
 import type { RedisArgument } from './servers.ts'
-import { BATCH, chunksOf, groupByLane, localId } from './session.ts'
+import { BATCH, chunksOf, groupByQueue, localId } from './session.ts'
 
 /** By the letters of `state.lua`. */
 export const STATES: Readonly<Record<string, JobState | null>> = {
@@ -25,21 +25,21 @@ export async function makeLinks(
   { links }: Request<'link.make'>,
 ): Promise<Reply<'link.make'>> {
   const parents: (ParentStanding | null)[] = links.map(() => null)
-  const calls = groupByLane(links, ({ parent }: Link) => parent).map(async ({ lane, items }) => {
+  const calls = groupByQueue(links, ({ parent }: Link) => parent).map(async ({ queue, items }) => {
     for (const chunk of chunksOf(items, BATCH.claimJobs, () => 0)) {
       const args = chunk.flatMap(({ item, local }) => [local, item.child])
       const isUnknown = (reply: unknown): boolean => listOf(reply as never).some((each) => textOf(each) === 'n')
-      const answers = listOf(await session.runNamed('link_make', lane, args, isUnknown)).map(textOf)
+      const answers = listOf(await session.runNamed('link_make', queue, args, isUnknown)).map(textOf)
       chunk.forEach(({ index }, place) => {
         const answer = answers[place] ?? ''
         const state = meaningOf(STATES, answer[0])
-        const by = answer.length > 1 && { madeGoodBy: `${lane}/${answer.slice(1)}` }
+        const by = answer.length > 1 && { madeGoodBy: `${queue}/${answer.slice(1)}` }
         parents[index] = state === null ? null : { state, isMadeGood: by !== false, ...by }
       })
-      // After the notes: a lane that nobody has is in no list, and those that wait ask anyway.
+      // After the notes: a queue that nobody has is in no list, and those that wait ask anyway.
       if (answers.some((answer) => answer !== 'n')) {
-        session.links.met(lane)
-        await registry.noteLinks(lane)
+        session.links.met(queue)
+        await registry.noteLinks(queue)
       }
     }
   })
@@ -66,28 +66,28 @@ function newsArguments(news: ParentNews): readonly RedisArgument[] {
 const bytesOf = (news: ParentNews): number => 200 + (news.ended === 'well' ? 0 : news.failure.message.length)
 
 export interface TellContext extends LinkContext {
-  readonly lanes: LaneListener
-  readonly onEnded: (lane: string) => void
+  readonly queues: QueueListener
+  readonly onEnded: (queue: string) => void
 }
 
 /** In their order: a job may be told of several parents. */
 export async function tellChildren(
-  { session, lanes, onEnded }: TellContext,
+  { session, queues, onEnded }: TellContext,
   { news, lostAfterMs }: Request<'link.tell'>,
 ): Promise<Reply<'link.tell'>> {
   const outcomes: NewsOutcome[] = news.map(() => 'gone')
-  const calls = groupByLane(news, ({ child }) => child).map(async ({ lane, items }) => {
+  const calls = groupByQueue(news, ({ child }) => child).map(async ({ queue, items }) => {
     for (const chunk of chunksOf(items, BATCH.news, ({ item }) => bytesOf(item))) {
       const args = chunk.flatMap(({ item, local }) => [local, ...newsArguments(item)])
-      const telling = session.runNamed('link_tell', lane, [lane, lostAfterMs, ...args], hasGone)
-      lanes.soon(lane)
+      const telling = session.runNamed('link_tell', queue, [queue, lostAfterMs, ...args], hasGone)
+      queues.soon(queue)
       const letters = textOf(await telling)
       chunk.forEach(({ index }, place) => {
         outcomes[index] = meaningOf(OUTCOMES, letters[place])
       })
       const hasEnded = /[cd]/.test(letters)
-      if (letters.includes('r') || (hasEnded && session.isTopic(lane))) lanes.ready(lane)
-      if (hasEnded) onEnded(lane)
+      if (letters.includes('r') || (hasEnded && session.isTopic(queue))) queues.ready(queue)
+      if (hasEnded) onEnded(queue)
     }
   })
   await Promise.all(calls)
@@ -102,25 +102,25 @@ export const isHeld = ({ after }: JobDefinition): boolean => after !== undefined
 export const hasLinks = (job: JobDefinition): boolean =>
   job.replayOf !== null || job.children !== undefined || job.after !== undefined
 
-const withinLane = (ids: readonly JobId[], lane: string): string =>
-  ids.map((id) => (id.startsWith(lane) && id[lane.length] === '/' ? id.slice(lane.length + 1) : id)).join(' ')
+const withinQueue = (ids: readonly JobId[], queue: string): string =>
+  ids.map((id) => (id.startsWith(queue) && id[queue.length] === '/' ? id.slice(queue.length + 1) : id)).join(' ')
 
 /** What `link_enqueue.lua` takes behind the arguments of the jobs; null: none of them has links. */
 export function linkArguments(jobs: readonly JobDefinition[]): readonly RedisArgument[] | null {
   const args: RedisArgument[] = []
   jobs.forEach((job, index) => {
     if (!hasLinks(job)) return
-    const { after, children = [], replayOf, lane, priority, delayMs, runAt } = job
+    const { after, children = [], replayOf, queue, priority, delayMs, runAt } = job
     const source = replayOf === null ? null : localId(replayOf)
-    const replayed = source?.lane === lane ? source.local : ''
+    const replayed = source?.queue === queue ? source.local : ''
     const parents = after?.parents ?? []
     if (replayed === '' && parents.length + children.length === 0) return
     if (after === undefined && replayed === '' && children.length === 1) {
-      args.push(`${index + 1}|${withinLane(children, lane)}`)
+      args.push(`${index + 1}|${withinQueue(children, queue)}`)
       return
     }
     const policy = after === undefined ? '-' : POLICIES[after.onFailure]
-    const others = `${withinLane(parents, lane)}|${withinLane(children, lane)}`
+    const others = `${withinQueue(parents, queue)}|${withinQueue(children, queue)}`
     args.push(`${index + 1} ${policy} ${priority} ${delayMs} ${runAt ?? '-'} ${replayed}|${others}`)
   })
   return args.length === 0 ? null : [...args, args.length]

@@ -1,6 +1,6 @@
 /**
- * The names of all keys. Those of a lane share the hash tag `{namespace:lane}`, so that a Cluster keeps them together; names of
- * lanes and namespaces have neither braces nor colons in them, so no two can meet. `docs/keyspace.md` describes each.
+ * The names of all keys. Those of a queue share the hash tag `{namespace:lane}`, so that a Cluster keeps them together; names of
+ * queues and namespaces have neither braces nor colons in them, so no two can meet. `docs/keyspace.md` describes each.
  */
 import type { LuaScript } from '../../lua/script.ts'
 
@@ -10,13 +10,13 @@ const PREFIX = 'hf:'
 export const registryKey = (namespace: string): string => `${PREFIX}{${namespace}}:lanes`
 /** Names of topics. */
 export const topicsKey = (namespace: string): string => `${PREFIX}{${namespace}}:topics`
-/** Names of lanes in which jobs wait for others, or others for them. */
+/** Names of queues in which jobs wait for others, or others for them. */
 export const linkedKey = (namespace: string): string => `${PREFIX}{${namespace}}:linked`
 /** Streams: partitions, what is kept, and groups. */
 export const streamsKey = (namespace: string): string => `${PREFIX}{${namespace}}:streams`
 /** Has the member `on` while the ends of jobs are written to the feed. */
 export const feedKey = (namespace: string): string => `${PREFIX}{${namespace}}:feed`
-/** Lanes and types of which something was counted. */
+/** Queues and types of which something was counted. */
 export const seriesNamesKey = (namespace: string): string => `${PREFIX}{${namespace}}:series_names`
 /** What ended in the while of `everyMs` that began at `at`. */
 export const seriesKey = (namespace: string, everyMs: number, at: number): string =>
@@ -25,16 +25,16 @@ export const keyspaceKey = (namespace: string): string => `${PREFIX}{${namespace
 /** Those of the namespace that a script declares: their roles are their names. */
 export const namespaceKeys = (namespace: string, { keys }: LuaScript): readonly string[] =>
   keys.map((role) => `${PREFIX}{${namespace}}:${role}`)
-export const wakeKey = (namespace: string, lane: string): string => `${PREFIX}{${namespace}}:wake:${lane}`
+export const wakeKey = (namespace: string, queue: string): string => `${PREFIX}{${namespace}}:wake:${queue}`
 
-/** Where one process interrupts its own wait, to wait for more lanes. */
+/** Where one process interrupts its own wait, to wait for more queues. */
 export const nudgeKey = (namespace: string, name: string): string => `${PREFIX}{${namespace}}:nudge:${name}`
 
-/** Where it is said of which lanes jobs have ended. */
+/** Where it is said of which queues jobs have ended. */
 export const endsChannel = (namespace: string): string => `${PREFIX}{${namespace}}:ends`
 
-/** The lane that a wake list belongs to. */
-export const laneOfWakeKey = (key: string): string => key.slice(key.lastIndexOf(':') + 1)
+/** The queue that a wake list belongs to. */
+export const queueOfWakeKey = (key: string): string => key.slice(key.lastIndexOf(':') + 1)
 
 /** What an ACL user must be allowed to touch: `~hf:{NAMESPACE:*` and `~hf:{NAMESPACE}:*`. */
 export const keyPatterns = (namespace: string): readonly string[] => [
@@ -43,19 +43,19 @@ export const keyPatterns = (namespace: string): readonly string[] => [
 ]
 
 /**
- * The keys of one lane, by role; each list that a script declares is made once. A topic has keys of its own below the same hash tag, so that
- * whoever knows no topics finds an empty lane.
+ * The keys of one queue, by role; each list that a script declares is made once. A topic has keys of its own below the same hash tag, so that
+ * whoever knows no topics finds an empty queue.
  */
-export class LaneKeys {
-  readonly lane: string
+export class QueueKeys {
+  readonly queue: string
   readonly isTopic: boolean
   private readonly tag: string
   private readonly lists = new Map<LuaScript, readonly string[]>()
 
-  constructor(namespace: string, lane: string, isTopic = false) {
-    this.lane = lane
+  constructor(namespace: string, queue: string, isTopic = false) {
+    this.queue = queue
     this.isTopic = isTopic
-    this.tag = `${PREFIX}{${namespace}:${lane}}:${isTopic ? 'topic:' : ''}`
+    this.tag = `${PREFIX}{${namespace}:${queue}}:${isTopic ? 'topic:' : ''}`
   }
 
   key(role: string): string {

@@ -1,6 +1,6 @@
 /**
- * The version of the keyspace of a namespace, and the steps from one version to the next. Each step is idempotent and works lane by
- * lane, so that a migrator that died half-way is simply followed by the next; one runs at a time, under a lock with an end.
+ * The version of the keyspace of a namespace, and the steps from one version to the next. Each step is idempotent and works queue by
+ * queue, so that a migrator that died half-way is simply followed by the next; one runs at a time, under a lock with an end.
  * Today's version is the first, so there are no steps yet.
  */
 import { delay, type Timers } from '../../core/clock.ts'

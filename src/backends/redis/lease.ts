@@ -2,14 +2,14 @@
 import type { ExpiredLease, RenewOutcome, Reply, Request, Verdict } from '../protocol/index.ts'
 import type { ControlContext } from './control.ts'
 import { unpackClaimed } from './definition.ts'
-import { type LaneKeys, registryKey } from './key.ts'
-import type { LaneRegistry } from './lane-registry.ts'
+import { type QueueKeys, registryKey } from './key.ts'
+import type { QueueRegistry } from './lane-registry.ts'
 import { isAnyLinkDue } from './links-due.ts'
 import { occupied } from './occupied.ts'
 import { parseRun, parseTerms } from './record.ts'
 import { bufferOf, hasGone, listOf, meaningOf, numberOf, optionalText, textOf } from './reply.ts'
 import type { RedisReply } from './servers.ts'
-import { BATCH, chunksOf, groupByLane, type RedisSession } from './session.ts'
+import { BATCH, chunksOf, groupByQueue, type RedisSession } from './session.ts'
 import { otherArguments, VERDICTS } from './settlement.ts'
 
 const RENEWED: Readonly<Record<string, RenewOutcome>> = {
@@ -24,10 +24,10 @@ export async function renew(
   { leases, leaseMs }: Request<'lease.renew'>,
 ): Promise<Reply<'lease.renew'>> {
   const outcomes: RenewOutcome[] = leases.map(() => 'gone')
-  const calls = groupByLane(leases, ({ id }) => id).flatMap(({ lane, items }) =>
+  const calls = groupByQueue(leases, ({ id }) => id).flatMap(({ queue, items }) =>
     chunksOf(items, BATCH.leases, () => 0).map(async (chunk) => {
       const args = chunk.flatMap(({ item, local }) => [local, item.token])
-      const letters = textOf(await session.runNamed('lease_renew', lane, [leaseMs, ...args], hasGone))
+      const letters = textOf(await session.runNamed('lease_renew', queue, [leaseMs, ...args], hasGone))
       chunk.forEach(({ index }, place) => {
         outcomes[index] = meaningOf(RENEWED, letters[place])
       })
@@ -37,95 +37,95 @@ export async function renew(
   return { outcomes }
 }
 
-/** All lanes of the namespace, those of the decisions first. */
+/** All queues of the namespace, those of the decisions first. */
 export async function reap(
   { session, registry, onReady }: ControlContext,
   { decisions, limit }: Request<'lease.reap'>,
 ): Promise<Reply<'lease.reap'>> {
   const verdicts: Verdict[] = decisions.map(() => 'gone')
-  for (const { lane, items } of groupByLane(decisions, ({ id }) => id)) {
+  for (const { queue, items } of groupByQueue(decisions, ({ id }) => id)) {
     for (const chunk of chunksOf(items, BATCH.otherSettlements, () => 0)) {
       const args = chunk.flatMap(({ item, local }) => otherArguments(item, local))
-      const reply = listOf(await session.end('lease_reap', lane, () => [0, args.length / 10, ...args]))
+      const reply = listOf(await session.end('lease_reap', queue, () => [0, args.length / 10, ...args]))
       const letters = textOf(reply[0])
       chunk.forEach(({ index }, place) => {
         verdicts[index] = meaningOf(VERDICTS, letters[place])
       })
       // What ran counts no more, and what is requeued can be taken.
-      if (/[ac]/.test(letters)) onReady(lane)
+      if (/[ac]/.test(letters)) onReady(queue)
     }
   }
   const expired: ExpiredLease[] = []
-  for (const lane of await expiredLanes(session, registry)) {
+  for (const queue of await expiredQueues(session, registry)) {
     if (expired.length >= limit) break
     const reply = listOf(
-      await session.end('lease_reap', lane, () => [Math.min(BATCH.reads, limit - expired.length), 0]),
+      await session.end('lease_reap', queue, () => [Math.min(BATCH.reads, limit - expired.length), 0]),
     )
-    expired.push(...readExpired(reply, lane))
+    expired.push(...readExpired(reply, queue))
   }
   const linksDue = await isAnyLinkDue(session, registry)
   return { verdicts, expired, ...session.links.news(), ...(linksDue && { linksDue }) }
 }
 
-/** On one server a single look tells which lanes have a lease that ran out, and whether there are lanes that are not known here. */
-async function expiredLanes(session: RedisSession, registry: LaneRegistry): Promise<readonly string[]> {
+/** On one server a single look tells which queues have a lease that ran out, and whether there are queues that are not known here. */
+async function expiredQueues(session: RedisSession, registry: QueueRegistry): Promise<readonly string[]> {
   if (session.servers.facts().isCluster) return registry.list()
-  const { lanes, looks } = await lookAtAll(session, registry)
-  return lanes.filter((_lane, index) => {
+  const { queues, looks } = await lookAtAll(session, registry)
+  return queues.filter((_queue, index) => {
     const expiresInMs = looks[index]?.expiresInMs ?? null
     return expiresInMs !== null && expiresInMs <= 0
   })
 }
 
-interface AllLanes {
-  readonly lanes: readonly string[]
-  readonly looks: readonly LaneLook[]
+interface AllQueues {
+  readonly queues: readonly string[]
+  readonly looks: readonly QueueLook[]
 }
 
-/** The mark was read before the list, so a list that lacks a lane has an old one. */
-async function lookAtAll(session: RedisSession, registry: LaneRegistry): Promise<AllLanes> {
+/** The mark was read before the list, so a list that lacks a queue has an old one. */
+async function lookAtAll(session: RedisSession, registry: QueueRegistry): Promise<AllQueues> {
   const { remembered } = registry
-  const first = await lookAtLeased(session, remembered?.lanes ?? [])
+  const first = await lookAtLeased(session, remembered?.queues ?? [])
   if (remembered !== null && remembered.mark === first.mark) return first
-  const lanes = await registry.list()
-  registry.remembered = { lanes, mark: first.mark }
-  return lookAtLeased(session, lanes)
+  const queues = await registry.list()
+  registry.remembered = { queues, mark: first.mark }
+  return lookAtLeased(session, queues)
 }
 
-async function lookAtLeased(session: RedisSession, all: readonly string[]): Promise<AllLanes & Probed> {
-  const lanes = await occupied(session, all, ['leases'])
-  return { lanes, ...(await probe(session, lanes)) }
+async function lookAtLeased(session: RedisSession, all: readonly string[]): Promise<AllQueues & Probed> {
+  const queues = await occupied(session, all, ['leases'])
+  return { queues, ...(await probe(session, queues)) }
 }
 
-export interface LaneLook {
+export interface QueueLook {
   readonly isReady: boolean
   readonly dueInMs: number | null
   readonly expiresInMs: number | null
 }
 
 const LOOKED_AT = ['meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases', 'deadlines', 'parked'] as const
-const LANES_A_PROBE = 200
+const QUEUES_A_PROBE = 200
 
 /** Of a topic its heads are what may be ready. */
-const keysToLookAt = (keys: LaneKeys): readonly string[] =>
+const keysToLookAt = (keys: QueueKeys): readonly string[] =>
   LOOKED_AT.map((role) => keys.key(role === 'ready' && keys.isTopic ? 'heads' : role))
 
 export interface Probed {
-  readonly looks: readonly LaneLook[]
-  /** Another one than before: a lane was added since. */
+  readonly looks: readonly QueueLook[]
+  /** Another one than before: a queue was added since. */
   readonly mark: string
 }
 
-/** What many lanes of one server could give, in one call each 200. Not for Clusters: the keys have many tags. */
-export async function probe(session: RedisSession, lanes: readonly string[]): Promise<Probed> {
-  const looks: LaneLook[] = []
+/** What many queues of one server could give, in one call each 200. Not for Clusters: the keys have many tags. */
+export async function probe(session: RedisSession, queues: readonly string[]): Promise<Probed> {
+  const looks: QueueLook[] = []
   let mark = ''
-  const parts = lanes.length === 0 ? [[]] : chunksOf(lanes, LANES_A_PROBE, () => 0)
+  const parts = queues.length === 0 ? [[]] : chunksOf(queues, QUEUES_A_PROBE, () => 0)
   for (const part of parts) {
-    const keys = part.flatMap((lane) => keysToLookAt(session.keys(lane)))
+    const keys = part.flatMap((queue) => keysToLookAt(session.keys(queue)))
     const all = [registryKey(session.namespace), ...keys]
     const reply = listOf(await session.servers.run(session.scripts.lane_probe, all, []))
-    part.forEach((_lane, index) => {
+    part.forEach((_queue, index) => {
       const [ready, due, expires] = reply.slice(index * 3, index * 3 + 3)
       looks.push({ isReady: numberOf(ready) === 1, dueInMs: spanOf(due), expiresInMs: spanOf(expires) })
     })
@@ -140,7 +140,7 @@ function spanOf(reply: RedisReply | undefined): number | null {
 }
 
 /** Of what the script could read; nothing can be decided about the rest. */
-function readExpired(reply: readonly RedisReply[], lane: string): readonly ExpiredLease[] {
+function readExpired(reply: readonly RedisReply[], queue: string): readonly ExpiredLease[] {
   const now = numberOf(reply[1])
   const [ids = [], expiries, definitions, runs, terms] = reply.slice(2).map(listOf)
   return ids.flatMap((id, index) => {
@@ -149,7 +149,7 @@ function readExpired(reply: readonly RedisReply[], lane: string): readonly Expir
       const run = parseRun(textOf(runs?.[index]))
       const termsText = optionalText(terms?.[index])
       return {
-        id: `${lane}/${textOf(id)}`,
+        id: `${queue}/${textOf(id)}`,
         token: run.token,
         workerId: run.workerId ?? '',
         attempt: run.attempts,

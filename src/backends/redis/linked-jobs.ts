@@ -2,7 +2,7 @@
 import { CHILDREN_MAX, CHILDREN_SEEN, type Reply, type Request, type StoredJob } from '../protocol/index.ts'
 import { type JobView, readJobs } from './read.ts'
 import { listOf, numberOf, textOf } from './reply.ts'
-import { BATCH, chunksOf, groupByLane, type RedisSession } from './session.ts'
+import { BATCH, chunksOf, groupByQueue, type RedisSession } from './session.ts'
 
 export async function getJobs(
   session: RedisSession,
@@ -14,10 +14,10 @@ export async function getJobs(
   if (linked.length === 0) return { jobs }
   const limit = childrenAfter === undefined ? CHILDREN_SEEN : CHILDREN_MAX
   const found = new Map<string, StoredJob>()
-  const calls = groupByLane(linked, ({ job }) => job.id).flatMap(({ lane, items }) =>
+  const calls = groupByQueue(linked, ({ job }) => job.id).flatMap(({ queue, items }) =>
     chunksOf(items, BATCH.values, () => 0).map(async (chunk) => {
       const locals = chunk.map(({ local }) => local)
-      const replies = listOf(await session.run('link_read', lane, [limit, childrenAfter ?? '', ...locals]))
+      const replies = listOf(await session.run('link_read', queue, [limit, childrenAfter ?? '', ...locals]))
       chunk.forEach(({ item: { job } }, place) => {
         const [open, count, children] = listOf(replies[place])
         found.set(job.id, {

@@ -1,36 +1,36 @@
 /** What is left over of links: parents nobody has told of, questions of those that wait, and parents that retention would remove. */
 import type { JobId } from '../../core/job.ts'
 import type { Reply, Request } from '../protocol/index.ts'
-import type { LaneRegistry } from './lane-registry.ts'
+import type { QueueRegistry } from './lane-registry.ts'
 import { readEnded } from './linked-lanes.ts'
 import { listOf, numberOf, textOf } from './reply.ts'
 import type { RedisReply } from './servers.ts'
-import { BATCH, chunksOf, groupByLane, type RedisSession } from './session.ts'
+import { BATCH, chunksOf, groupByQueue, type RedisSession } from './session.ts'
 
 export interface LinkContext {
   readonly session: RedisSession
-  readonly registry: LaneRegistry
+  readonly registry: QueueRegistry
 }
 
 const LOOKED_AT = ['untold', 'leaving', 'questions'] as const
-const LANES_A_PROBE = 200
+const QUEUES_A_PROBE = 200
 
-/** Of these lanes those where something is to be named. In a Cluster each lane is elsewhere. */
-async function dueLanes(session: RedisSession, lanes: readonly string[]): Promise<readonly string[]> {
-  const most = session.servers.facts().isCluster ? 1 : LANES_A_PROBE
-  const parts = chunksOf(lanes, most, () => 0).map(async (part) => {
-    const keys = part.flatMap((lane) => LOOKED_AT.map((role) => session.keys(lane).key(role)))
+/** Of these queues those where something is to be named. In a Cluster each queue is elsewhere. */
+async function dueQueues(session: RedisSession, queues: readonly string[]): Promise<readonly string[]> {
+  const most = session.servers.facts().isCluster ? 1 : QUEUES_A_PROBE
+  const parts = chunksOf(queues, most, () => 0).map(async (part) => {
+    const keys = part.flatMap((queue) => LOOKED_AT.map((role) => session.keys(queue).key(role)))
     const found = listOf(await session.servers.run(session.scripts.link_probe, keys, []))
-    return part.filter((_lane, index) => numberOf(found[index]) === 1)
+    return part.filter((_queue, index) => numberOf(found[index]) === 1)
   })
   return (await Promise.all(parts)).flat()
 }
 
-/** The lanes are those that the registry has listed last. */
-export const isAnyLinkDue = async (session: RedisSession, { linkedLanes }: LaneRegistry): Promise<boolean> =>
-  linkedLanes.length > 0 && (await dueLanes(session, linkedLanes)).length > 0
+/** The queues are those that the registry has listed last. */
+export const isAnyLinkDue = async (session: RedisSession, { linkedQueues }: QueueRegistry): Promise<boolean> =>
+  linkedQueues.length > 0 && (await dueQueues(session, linkedQueues)).length > 0
 
-/** Notes what is known, then goes from lane to lane until there is enough of each kind. */
+/** Notes what is known, then goes from queue to queue until there is enough of each kind. */
 export async function linksDue(
   { session, registry }: LinkContext,
   { told, forget, limit }: Request<'link.due'>,
@@ -42,20 +42,20 @@ export async function linksDue(
   const ended: Reply<'link.due'>['ended'][number][] = []
   const questions: Reply<'link.due'>['questions'][number][] = []
   const leaving: Reply<'link.due'>['leaving'][number][] = []
-  const lanes = [...(await dueLanes(session, registry.linkedLanes))]
-  for (const [index, lane] of lanes.entries()) {
+  const queues = [...(await dueQueues(session, registry.linkedQueues))]
+  for (const [index, queue] of queues.entries()) {
     // Where one look was not enough for all that ask, nothing else is named twice.
-    const wanted = lanes.indexOf(lane) < index ? [questions] : [ended, questions, leaving]
+    const wanted = queues.indexOf(queue) < index ? [questions] : [ended, questions, leaving]
     const left = [ended, questions, leaving].map((each) => (wanted.includes(each) ? limit - each.length : 0))
     if (left.every((each) => each <= 0)) break
-    const [over, asking, going, now, mayAsk] = listOf(await session.run('link_due', lane, left))
-    if (numberOf(mayAsk) === 1) lanes.push(lane)
-    const nameOf = (local: RedisReply | undefined): JobId => `${lane}/${textOf(local)}`
-    ended.push(...readEnded(lane, over))
+    const [over, asking, going, now, mayAsk] = listOf(await session.run('link_due', queue, left))
+    if (numberOf(mayAsk) === 1) queues.push(queue)
+    const nameOf = (local: RedisReply | undefined): JobId => `${queue}/${textOf(local)}`
+    ended.push(...readEnded(queue, over))
     for (const entry of listOf(asking)) {
       const [child, ...parents] = listOf(entry)
       // Somebody deleted these by hand.
-      if (parents.length === 0) await session.run('link_tell', lane, [lane, 0, textOf(child), '', 'w', '', '', '', ''])
+      if (parents.length === 0) await session.run('link_tell', queue, [queue, 0, textOf(child), '', 'w', '', '', '', ''])
       else questions.push({ child: nameOf(child), parents: parents.map(textOf) })
     }
     for (const entry of listOf(going)) {
@@ -69,11 +69,11 @@ export async function linksDue(
 
 async function noteTold(session: RedisSession, told: Request<'link.due'>['told']): Promise<void> {
   const pairs = told.flatMap(({ parent, children }) => children.map((child) => ({ parent, child })))
-  const calls = groupByLane(pairs, ({ parent }) => parent).flatMap(({ lane, items }) =>
+  const calls = groupByQueue(pairs, ({ parent }) => parent).flatMap(({ queue, items }) =>
     chunksOf(items, BATCH.claimJobs, () => 0).map((chunk) =>
       session.run(
         'link_told',
-        lane,
+        queue,
         chunk.flatMap(({ item, local }) => [local, item.child]),
       ),
     ),
@@ -85,10 +85,10 @@ async function noteTold(session: RedisSession, told: Request<'link.due'>['told']
 const NOTES_MAX = 1000
 
 async function forgetNotes(session: RedisSession, parents: readonly JobId[]): Promise<void> {
-  for (const { lane, items } of groupByLane(parents, (id) => id)) {
+  for (const { queue, items } of groupByQueue(parents, (id) => id)) {
     for (const chunk of chunksOf(items, BATCH.leases, () => 0)) {
       const ids = chunk.map(({ local }) => local)
-      while (numberOf(await session.run('link_forget', lane, ids)) >= NOTES_MAX);
+      while (numberOf(await session.run('link_forget', queue, ids)) >= NOTES_MAX);
     }
   }
 }

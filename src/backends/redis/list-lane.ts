@@ -1,4 +1,4 @@
-/** What is known of each lane while a page of jobs is put together, and the calls that tell more: `lane_newest` about many, `job_list` about one. */
+/** What is known of each queue while a page of jobs is put together, and the calls that tell more: `lane_newest` about many, `job_list` about one. */
 import type { JobState } from '../../core/job.ts'
 import type { Request } from '../protocol/index.ts'
 import type { ListPlace } from './list-place.ts'
@@ -54,7 +54,7 @@ export interface Candidate {
 }
 
 export interface Front {
-  readonly lane: string
+  readonly queue: string
   /** Jobs that fit and are on no page yet, newest first. */
   found: readonly Candidate[]
   /** What nobody has looked at comes before this sequence; 0: nothing is left. */
@@ -64,29 +64,29 @@ export interface Front {
 }
 
 /** So many are read without a look at which of them matter. */
-const FEW_LANES = 25
-const LANES_A_LOOK = 50
+const FEW_QUEUES = 25
+const QUEUES_A_LOOK = 50
 
-/** Lanes with something left behind the place; null: from the newest on. */
+/** Queues with something left behind the place; null: from the newest on. */
 export async function openFronts(
   session: RedisSession,
-  lanes: readonly string[],
+  queues: readonly string[],
   { place, sources }: { readonly place: ListPlace | null; readonly sources: string },
 ): Promise<readonly Front[]> {
-  const whole = (lane: string, before: number): Front => ({ lane, found: [], before, madeBy: Number.POSITIVE_INFINITY })
-  if (place === null && lanes.length <= FEW_LANES) return lanes.map((lane) => whole(lane, Number.MAX_SAFE_INTEGER))
-  if (place !== null && 'lanes' in place) return lanes.map((lane) => whole(lane, place.lanes.get(lane) ?? 0))
-  const most = session.servers.facts().isCluster ? 1 : LANES_A_LOOK
-  const parts = chunksOf(lanes, most, () => 0).map(async (part) => {
-    const keys = part.flatMap((lane) => LOOKED_AT.map((role) => session.keys(lane).key(role)))
-    const times = part.map((lane) => beforeIn(lane, place))
+  const whole = (queue: string, before: number): Front => ({ queue, found: [], before, madeBy: Number.POSITIVE_INFINITY })
+  if (place === null && queues.length <= FEW_QUEUES) return queues.map((queue) => whole(queue, Number.MAX_SAFE_INTEGER))
+  if (place !== null && 'queues' in place) return queues.map((queue) => whole(queue, place.queues.get(queue) ?? 0))
+  const most = session.servers.facts().isCluster ? 1 : QUEUES_A_LOOK
+  const parts = chunksOf(queues, most, () => 0).map(async (part) => {
+    const keys = part.flatMap((queue) => LOOKED_AT.map((role) => session.keys(queue).key(role)))
+    const times = part.map((queue) => beforeIn(queue, place))
     const found = listOf(await session.servers.run(session.scripts.lane_newest, keys, [sources, ...times])).map(
       numberOf,
     )
-    return part.map((lane, index): Front => {
-      if (lane === place?.lane) return { lane, found: [], before: place.before, madeBy: place.madeBy }
+    return part.map((queue, index): Front => {
+      if (queue === place?.queue) return { queue, found: [], before: place.before, madeBy: place.madeBy }
       const [sequence = 0, madeBy = 0] = found.slice(index * 2, index * 2 + 2)
-      return { lane, found: [], before: sequence === 0 ? 0 : sequence + 1, madeBy }
+      return { queue, found: [], before: sequence === 0 ? 0 : sequence + 1, madeBy }
     })
   })
   return (await Promise.all(parts)).flat()
@@ -94,9 +94,9 @@ export async function openFronts(
 
 const LOOKED_AT = ['defs', 'run', 'fifo', 'aside', 'leases', 'completed', 'cancelled', 'dlq'] as const
 
-/** What is left of a lane was made before this: of one moment, lanes that come first are on the page already. */
-const beforeIn = (lane: string, place: Exclude<ListPlace, { lanes: unknown }> | null): number =>
-  place === null ? Number.MAX_SAFE_INTEGER : place.madeBy + (lane > place.lane ? 1 : 0)
+/** What is left of a queue was made before this: of one moment, queues that come first are on the page already. */
+const beforeIn = (queue: string, place: Exclude<ListPlace, { queues: unknown }> | null): number =>
+  place === null ? Number.MAX_SAFE_INTEGER : place.madeBy + (queue > place.queue ? 1 : 0)
 
 export interface Look extends Sieve {
   /** Jobs that are wanted. */
@@ -110,19 +110,19 @@ export interface Look extends Sieve {
 /** Jobs that one call holds against a sieve: about two milliseconds of the server. */
 const LOOKS_MAX = 1_000
 
-/** Reads on in one lane; gives how many jobs were looked at. */
+/** Reads on in one queue; gives how many jobs were looked at. */
 export async function readOn(session: RedisSession, front: Front, look: Look): Promise<number> {
-  const { lane, before } = front
+  const { queue, before } = front
   const { count, since, sources, aside, type } = look
   const looks = look.isRare ? LOOKS_MAX : Math.min(count, LOOKS_MAX)
   const args = [before, since, count, looks, sources, aside, type]
   const isNothing = (reply: unknown): boolean =>
     numberOf(listOf(reply as never)[4]) === 0 && numberOf(listOf(reply as never)[6]) === 0
-  const reply = listOf(await session.runNamed('job_list', lane, args, isNothing))
+  const reply = listOf(await session.runNamed('job_list', queue, args, isNothing))
   const [ids = [], sequences = [], times = [], sizes = []] = reply.slice(0, 4).map(listOf)
   const [next = 0, madeBy = 0, looked = 0] = reply.slice(4).map(numberOf)
   front.found = ids.map((id, index) => ({
-    id: `${lane}/${textOf(id)}`,
+    id: `${queue}/${textOf(id)}`,
     sequence: numberOf(sequences[index]),
     madeAt: numberOf(times[index]),
     bytes: numberOf(sizes[index]),

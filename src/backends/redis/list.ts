@@ -1,5 +1,5 @@
 /**
- * Pages of jobs, newest first, of one lane or merged from all. Each lane has its own order: the one whose next job is youngest goes first, and of a lane
+ * Pages of jobs, newest first, of one queue or merged from all. Each queue has its own order: the one whose next job is youngest goes first, and of a queue
  * no more is read than may come onto the page.
  */
 import type { Clock } from '../../core/clock.ts'
@@ -17,12 +17,12 @@ export interface ListContext {
 export async function listJobs(
   { session, clock }: ListContext,
   query: Request<'job.list'>,
-  lanes: readonly string[],
+  queues: readonly string[],
 ): Promise<Reply<'job.list'>> {
   const endsAt = clock.monotonic() + (query.budgetMs ?? Number.POSITIVE_INFINITY)
   const sieve = sieveOf(query)
   const place = query.cursor === null ? null : readCursor(query.cursor)
-  const merge = new Merge(session, sieve, await openFronts(session, lanes, { place, sources: sieve.sources }))
+  const merge = new Merge(session, sieve, await openFronts(session, queues, { place, sources: sieve.sources }))
   const jobs: StoredJob[] = []
   let isOver = false
   do {
@@ -57,7 +57,7 @@ const FEW_LOOKS = 2_000
 const MANY_LOOKS = 10_000
 const SHARE_MIN = 10
 
-/** The order over all lanes, as far as it is known. */
+/** The order over all queues, as far as it is known. */
 class Merge {
   looked = 0
   private readonly session: RedisSession
@@ -72,7 +72,7 @@ class Merge {
     this.fronts = fronts.filter(({ before }) => before > 0)
   }
 
-  /** The lane whose next job is the youngest, the first by name of several; null: all are read to their ends. */
+  /** The queue whose next job is the youngest, the first by name of several; null: all are read to their ends. */
   get next(): Front | null {
     let best: Front | null = null
     for (const front of this.fronts) if (!isRead(front) && (best === null || ageOf(front) > ageOf(best))) best = front
@@ -101,7 +101,7 @@ class Merge {
     // Most of what is ready has never been aside, so that the first round counts on it to fit.
     const { type, sources } = this.sieve
     const isRare = isSieve(this.sieve) && (type !== '' || !sources.includes('f') || this.looked > 0)
-    // Twice its share of each lane: one that has more of the page is read on in the next round.
+    // Twice its share of each queue: one that has more of the page is read on in the next round.
     const share = Math.min(count, Math.max(SHARE_MIN, Math.ceil((2 * count) / open.length)))
     const look = { ...this.sieve, count: isRare ? count : share, since, isRare }
     const looks = await Promise.all(open.map((front) => readOn(this.session, front, look)))
@@ -116,8 +116,8 @@ class Merge {
     if (next === null) return null
     const open = this.fronts.filter((front) => !isRead(front))
     return writeCursor(
-      open.map((front) => [front.lane, placeOf(front)]),
-      { madeBy: ageOf(next), lane: next.lane, before: placeOf(next) },
+      open.map((front) => [front.queue, placeOf(front)]),
+      { madeBy: ageOf(next), queue: next.queue, before: placeOf(next) },
     )
   }
 }

@@ -1,16 +1,16 @@
 /**
- * Lanes that workers with different handlers share. A claim names its types to the store only where jobs for other workers were met of late:
- * elsewhere their types are seen here, as the jobs are read, and the lane pays nothing. What was met is given back and set aside by the next claim.
+ * Queues that workers with different handlers share. A claim names its types to the store only where jobs for other workers were met of late:
+ * elsewhere their types are seen here, as the jobs are read, and the queue pays nothing. What was met is given back and set aside by the next claim.
  */
 import type { Clock } from '../../core/clock.ts'
 import type { Claim, ClaimedJob } from '../protocol/index.ts'
 import { BATCH, chunksOf, localId, type RedisSession } from './session.ts'
 import { otherArguments } from './settlement.ts'
 
-/** A lane that is emptied again and again is not to be met anew each time. */
+/** A queue that is emptied again and again is not to be met anew each time. */
 const REMEMBERED_MS = 60_000
 
-export class MixedLanes {
+export class MixedQueues {
   private readonly clock: Clock
   private readonly metAt = new Map<string, number>()
 
@@ -18,23 +18,23 @@ export class MixedLanes {
     this.clock = clock
   }
 
-  met(lane: string): void {
-    this.metAt.set(lane, this.clock.monotonic())
+  met(queue: string): void {
+    this.metAt.set(queue, this.clock.monotonic())
   }
 
   /** Whether the claim must name its types there. */
-  isMixed({ types }: Claim, lane: string): boolean {
-    const at = types === undefined ? undefined : this.metAt.get(lane)
+  isMixed({ types }: Claim, queue: string): boolean {
+    const at = types === undefined ? undefined : this.metAt.get(queue)
     if (at === undefined) return false
     if (this.clock.monotonic() - at < REMEMBERED_MS) return true
-    this.metAt.delete(lane)
+    this.metAt.delete(queue)
     return false
   }
 
   /** Arguments of `job_claim`; none stand for all types, so one that no job has for no type. */
-  typesFor(claim: Claim, lane: string): readonly string[] {
+  typesFor(claim: Claim, queue: string): readonly string[] {
     const { types = [] } = claim
-    if (!this.isMixed(claim, lane)) return []
+    if (!this.isMixed(claim, queue)) return []
     return types.length === 0 ? [''] : types
   }
 }
@@ -54,7 +54,7 @@ export function strangeIn(jobs: readonly ClaimedJob[], { types }: Claim): readon
 }
 
 /** Uncharged, and to its place. */
-export async function giveBack(session: RedisSession, lane: string, jobs: readonly ClaimedJob[]): Promise<void> {
+export async function giveBack(session: RedisSession, queue: string, jobs: readonly ClaimedJob[]): Promise<void> {
   for (const part of chunksOf(jobs, BATCH.otherSettlements, () => 0)) {
     const args = part.flatMap(({ id, token }) =>
       otherArguments(
@@ -62,6 +62,6 @@ export async function giveBack(session: RedisSession, lane: string, jobs: readon
         localId(id)?.local ?? '',
       ),
     )
-    await session.end('job_turn', lane, () => [-1, '', '', 0, 0, 0, 0, 0, part.length, ...args])
+    await session.end('job_turn', queue, () => [-1, '', '', 0, 0, 0, 0, 0, part.length, ...args])
   }
 }

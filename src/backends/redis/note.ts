@@ -5,7 +5,7 @@ import type { LogQuery, Note, Reply, Request, StepEntry, StoredLine, Verdict } f
 import { STATES } from './job-links.ts'
 import { hasGone, hasMissing, hasNone, listOf, meaningOf, optionalText, storedValue, textOf } from './reply.ts'
 import type { RedisArgument } from './servers.ts'
-import { BATCH, chunksOf, groupByLane, type RedisSession } from './session.ts'
+import { BATCH, chunksOf, groupByQueue, type RedisSession } from './session.ts'
 
 const NOTED: Readonly<Record<string, Verdict>> = { a: 'applied', l: 'leaseLost', g: 'gone' }
 
@@ -60,12 +60,12 @@ export function valueArgument(value: string | Uint8Array): string | Uint8Array {
 
 export async function note(session: RedisSession, { notes }: Request<'job.note'>): Promise<Reply<'job.note'>> {
   const verdicts: Verdict[] = notes.map(() => 'gone')
-  const calls = groupByLane(notes, ({ id }) => id).flatMap(({ lane, items }) =>
+  const calls = groupByQueue(notes, ({ id }) => id).flatMap(({ queue, items }) =>
     chunksOf(items, BATCH.notes, ({ item }) => noteBytes(item)).map(async (chunk) => {
       // Every step comes this way, and flatMap is slow.
       const args: RedisArgument[] = [chunk.length]
       for (const { item, local } of chunk) args.push(...noteArguments(item, { local, token: item.token }))
-      const letters = textOf(await session.runNamed('job_note', lane, args, hasGone))
+      const letters = textOf(await session.runNamed('job_note', queue, args, hasGone))
       chunk.forEach(({ index }, place) => {
         verdicts[index] = meaningOf(NOTED, letters[place])
       })
@@ -79,10 +79,10 @@ const LINE = /^(\d+) (\d+) ([\s\S]*)$/
 
 export async function logs(session: RedisSession, { queries }: Request<'job.logs'>): Promise<Reply<'job.logs'>> {
   const found: (readonly StoredLine[])[] = queries.map(() => [])
-  const calls = groupByLane(queries, ({ id }) => id).flatMap(({ lane, items }) =>
+  const calls = groupByQueue(queries, ({ id }) => id).flatMap(({ queue, items }) =>
     chunksOf(items, BATCH.values, () => 0).map(async (chunk) => {
       const ids = chunk.map(({ local }) => local)
-      const texts = listOf(await session.runNamed('job_logs', lane, ids, hasNone))
+      const texts = listOf(await session.runNamed('job_logs', queue, ids, hasNone))
       chunk.forEach(({ item, index }, place) => {
         found[index] = linesOf(optionalText(texts[place]), item)
       })
@@ -119,10 +119,10 @@ export async function states(
   { ids, withProgress }: Request<'job.states'>,
 ): Promise<Reply<'job.states'>> {
   const found: (JobState | null)[] = ids.map(() => null)
-  const calls = groupByLane(ids, (id) => id).flatMap(({ lane, items }) =>
+  const calls = groupByQueue(ids, (id) => id).flatMap(({ queue, items }) =>
     chunksOf(items, BATCH.leases, () => 0).map(async (chunk) => {
       const args = chunk.map(({ local }) => local)
-      const letters = textOf(await session.runNamed('job_states', lane, args, hasMissing))
+      const letters = textOf(await session.runNamed('job_states', queue, args, hasMissing))
       chunk.forEach(({ index }, place) => {
         found[index] = meaningOf(STATES, letters[place])
       })
@@ -134,9 +134,9 @@ export async function states(
 
 async function progressOf(session: RedisSession, ids: readonly JobId[]): Promise<readonly (Payload | null)[]> {
   const found: (Payload | null)[] = ids.map(() => null)
-  const calls = groupByLane(ids, (id) => id).flatMap(({ lane, items }) =>
+  const calls = groupByQueue(ids, (id) => id).flatMap(({ queue, items }) =>
     chunksOf(items, BATCH.values, () => 0).map(async (chunk) => {
-      const key = session.keys(lane).key('progress')
+      const key = session.keys(queue).key('progress')
       const values = listOf(await session.servers.command('HMGET', key, [key, ...chunk.map(({ local }) => local)]))
       chunk.forEach(({ index }, place) => {
         found[index] = storedValue(values[place])

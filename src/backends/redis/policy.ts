@@ -1,9 +1,9 @@
-/** Policies of lanes: a change is one script in the slot of its lane, so that the claim sees it in the same step. */
+/** Policies of queues: a change is one script in the slot of its queue, so that the claim sees it in the same step. */
 import { NO_LIMITS } from '../limits.ts'
 import type {
-  LaneLimits,
-  LanePolicy,
-  LaneUsage,
+  QueueLimits,
+  QueuePolicy,
+  QueueUsage,
   PolicyChange,
   RateLimit,
   Reply,
@@ -22,16 +22,16 @@ export async function policy(
   { changes, usage = [] }: Request<'queue.policy'>,
 ): Promise<Reply<'queue.policy'>> {
   for (const change of changes) {
-    const noted = registry.note(change.lane)
+    const noted = registry.note(change.queue)
     if (noted !== null) await noted
-    await session.learnTopic(change.lane)
-    await session.run('lane_policy', change.lane, changeArguments(change))
-    if (change.paused !== true) onReady(change.lane)
+    await session.learnTopic(change.queue)
+    await session.run('lane_policy', change.queue, changeArguments(change))
+    if (change.paused !== true) onReady(change.queue)
   }
-  const policies = await Promise.all((await registry.list()).map((lane) => policyOf(session, lane)))
+  const policies = await Promise.all((await registry.list()).map((queue) => policyOf(session, queue)))
   return {
     policies: policies.flatMap((each) => each ?? []),
-    usage: await Promise.all(usage.map((lane) => usageOf(session, lane))),
+    usage: await Promise.all(usage.map((queue) => usageOf(session, queue))),
   }
 }
 
@@ -52,12 +52,12 @@ function changeArguments(change: PolicyChange): readonly string[] {
   ]
 }
 
-async function policyOf(session: RedisSession, lane: string): Promise<LanePolicy | null> {
-  const meta = session.keys(lane).key('meta')
+async function policyOf(session: RedisSession, queue: string): Promise<QueuePolicy | null> {
+  const meta = session.keys(queue).key('meta')
   const fields = listOf(await session.servers.command('HMGET', meta, [meta, 'paused', 'limits', 'gate']))
   const [paused, limits, gate] = fields.map(optionalText)
-  const policy: LanePolicy = {
-    ...{ lane, paused: paused !== null },
+  const policy: QueuePolicy = {
+    ...{ queue, paused: paused !== null },
     ...limitsOf(limits ?? null),
     enqueueRate: gateOf(gate ?? null),
     ...pauseOf(paused ?? null),
@@ -66,8 +66,8 @@ async function policyOf(session: RedisSession, lane: string): Promise<LanePolicy
   return isAny ? policy : null
 }
 
-/** None where it was paused by a release that only marks the lane. */
-function pauseOf(text: string | null): Pick<LanePolicy, 'pause'> {
+/** None where it was paused by a release that only marks the queue. */
+function pauseOf(text: string | null): Pick<QueuePolicy, 'pause'> {
   const [, since, note = ''] = /^(\d+) (.+)$/s.exec(text ?? '') ?? []
   if (since === undefined) return {}
   try {
@@ -78,7 +78,7 @@ function pauseOf(text: string | null): Pick<LanePolicy, 'pause'> {
   }
 }
 
-function limitsOf(text: string | null): LaneLimits {
+function limitsOf(text: string | null): QueueLimits {
   if (text === null) return NO_LIMITS
   const [maxInFlight, limit, perMs, burst, maxPerKey] = text.split(' ').map(numberOrNull)
   const rate = limit == null || perMs == null || burst == null ? null : { limit, perMs, burst }
@@ -101,11 +101,11 @@ const REASONS: readonly ThrottleReason[] = [
   'ENQUEUE_RATE_EXCEEDED',
 ]
 
-async function usageOf(session: RedisSession, lane: string): Promise<LaneUsage> {
-  const reply = listOf(await session.run('lane_usage', lane, [FULL_KEYS_MAX]))
+async function usageOf(session: RedisSession, queue: string): Promise<QueueUsage> {
+  const reply = listOf(await session.run('lane_usage', queue, [FULL_KEYS_MAX]))
   const [inFlight, parked, tokens, enqueueTokens, full, ...counts] = reply
   return {
-    lane,
+    queue,
     inFlight: numberOf(inFlight),
     tokens: optionalNumber(tokens),
     enqueueTokens: optionalNumber(enqueueTokens),

@@ -6,14 +6,14 @@ import { NEVER, unpackDefinition } from './definition.ts'
 import { parseAttempts, parseFailure, parseRun, parseTerms, type Run } from './record.ts'
 import { bufferOf, hasNone, listOf, numberOf, optionalNumber, optionalText, storedValue, textOf } from './reply.ts'
 import type { RedisReply } from './servers.ts'
-import { BATCH, chunksOf, groupByLane, type RedisSession } from './session.ts'
+import { BATCH, chunksOf, groupByQueue, type RedisSession } from './session.ts'
 
 /** A job and its attempts, from one look at its columns. */
 export interface JobView {
   readonly job: StoredJob
   readonly sequence: number
   readonly attempts: readonly AttemptRecord[]
-  /** Jobs of its lane have links. Only where values are read. */
+  /** Jobs of its queue have links. Only where values are read. */
   readonly hasLinks: boolean
 }
 
@@ -43,12 +43,12 @@ const partitionOf = (place: string | null): number | null =>
 
 interface Named {
   readonly id: string
-  readonly lane: string
+  readonly queue: string
   /** Where it stands in its topic; null: it is in none. */
   readonly place: string | null
 }
 
-function viewOf({ id, lane, place: standing }: Named, reply: readonly RedisReply[]): JobView {
+function viewOf({ id, queue, place: standing }: Named, reply: readonly RedisReply[]): JobView {
   const [definition, run, place, placedAt, lease, failure, terms, output, progress, history, behind, linked] = reply
   const runText = optionalText(run)
   const parsed = runText === null ? null : parseRun(runText)
@@ -68,7 +68,7 @@ function viewOf({ id, lane, place: standing }: Named, reply: readonly RedisReply
   const job: StoredJob = {
     id,
     type: stored.type,
-    lane,
+    queue,
     state: columns.state,
     priority: stored.priority,
     createdAt: stored.createdAt,
@@ -148,14 +148,14 @@ export async function readJobs(
   sizeOf: (id: string) => number = () => 0,
 ): Promise<readonly (JobView | null)[]> {
   const views: (JobView | null)[] = ids.map(() => null)
-  const calls = groupByLane(ids, (id) => id).flatMap(({ lane, items }) =>
+  const calls = groupByQueue(ids, (id) => id).flatMap(({ queue, items }) =>
     chunksOf(items, READS[columns].count, ({ item }) => sizeOf(item)).map(async (chunk) => {
       const locals = chunk.map(({ local }) => local)
-      const reply = listOf(await session.runNamed('job_read', lane, [READS[columns].letter, ...locals], hasNone))
-      const places = session.isTopic(lane) ? await placesOf(session, lane, locals) : []
+      const reply = listOf(await session.runNamed('job_read', queue, [READS[columns].letter, ...locals], hasNone))
+      const places = session.isTopic(queue) ? await placesOf(session, queue, locals) : []
       chunk.forEach(({ item, index }, at) => {
         const columns = reply[at]
-        const named = { id: item, lane, place: places[at] ?? null }
+        const named = { id: item, queue, place: places[at] ?? null }
         views[index] = columns === null || columns === undefined ? null : viewOf(named, listOf(columns))
       })
     }),
@@ -166,9 +166,9 @@ export async function readJobs(
 
 async function placesOf(
   session: RedisSession,
-  lane: string,
+  queue: string,
   locals: readonly string[],
 ): Promise<readonly (string | null)[]> {
-  const key = session.keys(lane).key('places')
+  const key = session.keys(queue).key('places')
   return listOf(await session.servers.command('HMGET', key, [key, ...locals])).map(optionalText)
 }

@@ -1,9 +1,9 @@
-/** Removes jobs that do not run: those named, and step by step those of a lane that are old enough. */
+/** Removes jobs that do not run: those named, and step by step those of a queue that are old enough. */
 import type { JobState } from '../../core/job.ts'
 import { cursorAt, placeAt, SET_BACK_MS } from '../cursor.ts'
 import type { RemoveOutcome, Reply, Request } from '../protocol/index.ts'
 import { hasMissing, listOf, meaningOf, numberOf, textOf } from './reply.ts'
-import { BATCH, chunksOf, groupByLane, type RedisSession } from './session.ts'
+import { BATCH, chunksOf, groupByQueue, type RedisSession } from './session.ts'
 
 const REMOVED: Readonly<Record<string, RemoveOutcome>> = { m: 'removed', r: 'running', n: 'not_found' }
 
@@ -11,18 +11,18 @@ const REMOVED: Readonly<Record<string, RemoveOutcome>> = { m: 'removed', r: 'run
 export async function remove(
   session: RedisSession,
   { ids }: Request<'job.remove'>,
-  onEnded: (lane: string) => void,
+  onEnded: (queue: string) => void,
 ): Promise<Reply<'job.remove'>> {
   const outcomes: RemoveOutcome[] = ids.map(() => 'not_found')
-  for (const { lane, items } of groupByLane(ids, (id) => id)) {
+  for (const { queue, items } of groupByQueue(ids, (id) => id)) {
     for (const chunk of chunksOf(items, BATCH.moves, () => 0)) {
       const args = chunk.map(({ local }) => local)
-      const letters = textOf(await session.runNamed('job_remove', lane, args, hasMissing))
+      const letters = textOf(await session.runNamed('job_remove', queue, args, hasMissing))
       chunk.forEach(({ index }, place) => {
         outcomes[index] = meaningOf(REMOVED, letters[place])
       })
     }
-    onEnded(lane)
+    onEnded(queue)
   }
   return { outcomes }
 }
@@ -44,8 +44,8 @@ const LETTERS: Readonly<Partial<Record<JobState, string>>> = {
 
 export async function purge(
   session: RedisSession,
-  { lane, states, olderThanMs, limit, cursor }: Request<'queue.purge'>,
-  onEnded: (lane: string) => void,
+  { queue, states, olderThanMs, limit, cursor }: Request<'queue.purge'>,
+  onEnded: (queue: string) => void,
 ): Promise<Reply<'queue.purge'>> {
   const { order, after } = placeAt(cursor)
   const sources = SOURCES.filter(([, there]) => there.some((state) => states.includes(state)))
@@ -55,9 +55,9 @@ export async function purge(
   const letters = states.map((state) => LETTERS[state] ?? '').join('')
   const args = [source, after, most, olderThanMs, SET_BACK_MS, letters]
   const [removed, last] = listOf(
-    await session.runNamed('lane_purge', lane, args, (reply) => numberOf(listOf(reply)[0]) === 0),
+    await session.runNamed('lane_purge', queue, args, (reply) => numberOf(listOf(reply)[0]) === 0),
   )
-  if (numberOf(removed) > 0) onEnded(lane)
+  if (numberOf(removed) > 0) onEnded(queue)
   const next = textOf(last) === '' ? { order: order + 1, after: 0 } : { order, after: numberOf(last) }
   return { removed: numberOf(removed), cursor: next.order < sources.length ? cursorAt(next) : null }
 }

@@ -25,8 +25,8 @@ const nameOf = (form: string): string => form.replace(/ .*/, '')
 export const NEEDED_COMMANDS: readonly string[] = FORMS.map(nameOf)
 export const STREAM_COMMANDS: readonly string[] = STREAM_FORMS.map(nameOf)
 
-/** A lane that nobody has; with it the pattern of all keys of lanes is tried. */
-const NO_LANE = 'holdfast.doctor'
+/** A queue that nobody has; with it the pattern of all keys of queues is tried. */
+const NO_QUEUE = 'holdfast.doctor'
 
 /** Each such as `+blpop, +zadd`; empty: nothing is missing. */
 export interface MissingRights {
@@ -36,7 +36,7 @@ export interface MissingRights {
 
 export async function missingRights(session: RedisSession): Promise<MissingRights> {
   const script = session.scripts.rights_check
-  const keys = [registryKey(session.namespace), session.keys(NO_LANE).key('meta')]
+  const keys = [registryKey(session.namespace), session.keys(NO_QUEUE).key('meta')]
   const replies = await Promise.all(keys.map((key) => session.servers.run(script, [key], ALL_FORMS)))
   const missing = new Set(replies.flatMap((reply) => listOf(reply).map(textOf)))
   const among = (names: readonly string[]): string =>

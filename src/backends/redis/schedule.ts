@@ -1,8 +1,9 @@
 /**
- * Schedules of a namespace, all in its own slot, while their jobs go to those of their lanes. So a change keeps its jobs beside the schedules
+ * Schedules of a namespace, all in its own slot, while their jobs go to those of their queues. So a change keeps its jobs beside the schedules
  * until they are enqueued. Whoever made it enqueues them at once; where that fails, the next who looks at the schedule does, or at any after AGAIN_MS,
  * and until then it has no other jobs.
  */
+import { fromStored, type StoredWithLane, toStored } from '../../core/lane-aliases.ts'
 import type { Clock } from '../../core/clock.ts'
 import type { JobDefinition } from '../../core/job.ts'
 import type {
@@ -39,7 +40,7 @@ export async function changeSchedules(
   context: ScheduleContext,
   { changes }: Request<'schedule.change'>,
 ): Promise<Reply<'schedule.change'>> {
-  const closed = await closedLanes(context, changes)
+  const closed = await closedQueues(context, changes)
   const isRefused = ({ jobs = [] }: ScheduleChange): boolean => jobs.some((job) => closed.has(placeOf(job)))
   const outcomes = new Map<ScheduleChange, ScheduleOutcome>()
   for (const batch of batchesOf(changes.filter((one) => !isRefused(one)))) {
@@ -72,17 +73,17 @@ async function applyTogether(
 
 const OUTCOMES: Readonly<Record<string, ScheduleOutcome>> = { a: 'applied', e: 'applied', c: 'conflict', r: 'refused' }
 
-const placeOf = ({ lane, keyHash }: JobDefinition): string => `${keyHash === undefined ? 'plain' : 'ordered'} ${lane}`
+const placeOf = ({ queue, keyHash }: JobDefinition): string => `${keyHash === undefined ? 'plain' : 'ordered'} ${queue}`
 
 /** Where jobs would be misplaced: asked before, since a change that is made cannot be taken back. */
-async function closedLanes(
+async function closedQueues(
   { session }: ScheduleContext,
   changes: readonly ScheduleChange[],
 ): Promise<ReadonlySet<string>> {
   const jobs = new Map(changes.flatMap((change) => change.jobs ?? []).map((job) => [placeOf(job), job]))
   const closed = new Set<string>()
-  const look = async ([place, { lane, keyHash }]: readonly [string, JobDefinition]): Promise<void> => {
-    if ((await session.learnTopic(lane)) !== (keyHash !== undefined)) closed.add(place)
+  const look = async ([place, { queue, keyHash }]: readonly [string, JobDefinition]): Promise<void> => {
+    if ((await session.learnTopic(queue)) !== (keyHash !== undefined)) closed.add(place)
   }
   await Promise.all([...jobs].map(look))
   return closed
@@ -126,11 +127,11 @@ function readRecord(id: string, reply: RedisReply | undefined): StoredSchedule {
 }
 
 /** Bytes of a payload are in `base64`, in its place. */
-type PackedJob = JobDefinition & { readonly base64?: string }
+type PackedJob = StoredWithLane<JobDefinition> & { readonly base64?: string }
 
 function packJobs(jobs: readonly JobDefinition[]): string {
   if (jobs.length === 0) return ''
-  const packed = jobs.map((job): PackedJob => {
+  const packed = jobs.map(toStored).map((job): PackedJob => {
     const { payload } = job
     return typeof payload === 'string' ? job : { ...job, payload: '', base64: Buffer.from(payload).toString('base64') }
   })
@@ -142,7 +143,7 @@ function readJobs(text: string): readonly JobDefinition[] | null {
   if (text === '') return []
   try {
     const packed = JSON.parse(text) as readonly PackedJob[]
-    return packed.map(({ base64, ...job }) =>
+    return packed.map(fromStored).map(({ base64, ...job }) =>
       base64 === undefined ? job : { ...job, payload: Uint8Array.from(Buffer.from(base64, 'base64')) },
     )
   } catch {
@@ -150,7 +151,7 @@ function readJobs(text: string): readonly JobDefinition[] | null {
   }
 }
 
-/** Enqueues jobs and forgets them, as far as their lanes take them. Whatever fails is tried again by others. */
+/** Enqueues jobs and forgets them, as far as their queues take them. Whatever fails is tried again by others. */
 async function enqueueLeft(context: ScheduleContext, all: readonly Left[]): Promise<void> {
   if (all.length === 0) return
   try {

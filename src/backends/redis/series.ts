@@ -1,5 +1,5 @@
 /**
- * What ended on the namespace, in buckets of time under its own tag: each is a hash that goes by itself. The names of all lanes and types are kept once
+ * What ended on the namespace, in buckets of time under its own tag: each is a hash that goes by itself. The names of all queues and types are kept once
  * beside them, so that a bucket is read by them.
  */
 import { type Reply, type Request, SERIES_BUCKETS, type SeriesBucket, type SeriesPoint } from '../protocol/index.ts'
@@ -11,7 +11,7 @@ import { chunksOf, type RedisSession, serverTimeMs } from './session.ts'
 export async function addSeries(session: RedisSession, points: readonly SeriesPoint[]): Promise<void> {
   const { servers, scripts, namespace } = session
   const nowMs = await serverTimeMs(session)
-  const args = points.flatMap(({ lane, type, numbers }) => [lane, type, numbers.join(' ')])
+  const args = points.flatMap(({ queue, type, numbers }) => [queue, type, numbers.join(' ')])
   const added = SERIES_BUCKETS.map(({ everyMs, keepMs }) => {
     const keys = [seriesNamesKey(namespace), seriesKey(namespace, everyMs, nowMs - (nowMs % everyMs))]
     return servers.run(scripts.series_add, keys, [keepMs + everyMs, ...args])
@@ -47,7 +47,7 @@ export async function readSeries(
 function pointsOf(names: readonly (readonly string[])[], sums: RedisReply | undefined): readonly SeriesPoint[] {
   if (sums === null || sums === undefined) return []
   return listOf(sums).flatMap((sum, index) => {
-    const [numbers, [lane = '', type = ''] = []] = [optionalText(sum), names[index]]
-    return numbers === null ? [] : { lane, type, numbers: numbers.split(' ').map(Number) }
+    const [numbers, [queue = '', type = ''] = []] = [optionalText(sum), names[index]]
+    return numbers === null ? [] : { queue, type, numbers: numbers.split(' ').map(Number) }
   })
 }

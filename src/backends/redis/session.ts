@@ -1,10 +1,10 @@
-/** What the messages of the Redis store share: the connections, the scripts, the keys of each lane, and how ids split into both. */
+/** What the messages of the Redis store share: the connections, the scripts, the keys of each queue, and how ids split into both. */
 import { chunksOf as inChunks } from '../../core/chunks.ts'
 import { type LuaCatalog, loadCatalog, loadLinkCatalog, loadTopicCatalog, type ScriptName } from '../../lua/catalog.ts'
 import type { LuaScript } from '../../lua/script.ts'
 import { replyWordOf } from './errors.ts'
-import { LaneKeys, namespaceKeys, registryKey } from './key.ts'
-import { LinkedLanes } from './linked-lanes.ts'
+import { QueueKeys, namespaceKeys, registryKey } from './key.ts'
+import { LinkedQueues } from './linked-lanes.ts'
 import { listOf, numberOf } from './reply.ts'
 import type { RedisArgument, RedisReply, RedisServers } from './servers.ts'
 
@@ -30,63 +30,63 @@ export class RedisSession {
   readonly servers: RedisServers
   readonly namespace: string
   readonly scripts: LuaCatalog = loadCatalog()
-  readonly links = new LinkedLanes()
-  private readonly lanes = new Map<string, LaneKeys>()
+  readonly links = new LinkedQueues()
+  private readonly queues = new Map<string, QueueKeys>()
 
   constructor(servers: RedisServers, namespace: string) {
     this.servers = servers
     this.namespace = namespace
   }
 
-  keys(lane: string): LaneKeys {
-    let keys = this.lanes.get(lane)
+  keys(queue: string): QueueKeys {
+    let keys = this.queues.get(queue)
     if (keys === undefined) {
-      keys = new LaneKeys(this.namespace, lane)
-      this.lanes.set(lane, keys)
+      keys = new QueueKeys(this.namespace, queue)
+      this.queues.set(queue, keys)
     }
     return keys
   }
 
-  /** Whether this process knows that the lane is a topic. */
-  isTopic(lane: string): boolean {
-    return this.keys(lane).isTopic
+  /** Whether this process knows that the queue is a topic. */
+  isTopic(queue: string): boolean {
+    return this.keys(queue).isTopic
   }
 
   /** What is a topic once is one for ever. */
-  metTopic(lane: string): void {
-    if (!this.isTopic(lane)) this.lanes.set(lane, new LaneKeys(this.namespace, lane, true))
+  metTopic(queue: string): void {
+    if (!this.isTopic(queue)) this.queues.set(queue, new QueueKeys(this.namespace, queue, true))
   }
 
   /** Asks the store where this process does not know. */
-  async learnTopic(lane: string): Promise<boolean> {
-    if (this.isTopic(lane)) return true
-    const meta = new LaneKeys(this.namespace, lane, true).key('meta')
-    if (numberOf(await this.servers.command('HEXISTS', meta, [meta, 'partitions'])) === 1) this.metTopic(lane)
-    return this.isTopic(lane)
+  async learnTopic(queue: string): Promise<boolean> {
+    if (this.isTopic(queue)) return true
+    const meta = new QueueKeys(this.namespace, queue, true).key('meta')
+    if (numberOf(await this.servers.command('HEXISTS', meta, [meta, 'partitions'])) === 1) this.metTopic(queue)
+    return this.isTopic(queue)
   }
 
-  /** As `run`, about jobs by their names: where some are missing, the lane may be a topic that this process has not met. */
+  /** As `run`, about jobs by their names: where some are missing, the queue may be a topic that this process has not met. */
   async runNamed(
     name: ScriptName,
-    lane: string,
+    queue: string,
     args: readonly RedisArgument[] | (() => readonly RedisArgument[]),
     isMissing: (reply: RedisReply) => boolean,
   ): Promise<RedisReply> {
-    const wasTopic = this.isTopic(lane)
+    const wasTopic = this.isTopic(queue)
     const argsOf = typeof args === 'function' ? args : () => args
-    const reply = await this.end(name, lane, argsOf)
-    if (wasTopic || !isMissing(reply) || !(await this.learnTopic(lane))) return reply
-    return this.end(name, lane, argsOf)
+    const reply = await this.end(name, queue, argsOf)
+    if (wasTopic || !isMissing(reply) || !(await this.learnTopic(queue))) return reply
+    return this.end(name, queue, argsOf)
   }
 
   /** Runs a script that may end jobs. One that does not mind links does nothing where there are some: so this process learns of them. */
-  async end(name: ScriptName, lane: string, argsOf: () => readonly RedisArgument[]): Promise<RedisReply> {
+  async end(name: ScriptName, queue: string, argsOf: () => readonly RedisArgument[]): Promise<RedisReply> {
     try {
-      return await this.run(name, lane, argsOf())
+      return await this.run(name, queue, argsOf())
     } catch (error) {
       if (replyWordOf(error) !== 'HOLDFAST_LINKED') throw error
-      this.links.met(lane)
-      return this.run(name, lane, argsOf())
+      this.links.met(queue)
+      return this.run(name, queue, argsOf())
     }
   }
 
@@ -96,34 +96,34 @@ export class RedisSession {
     return this.servers.run(script, namespaceKeys(this.namespace, script), args)
   }
 
-  /** Runs a script on the keys of a lane; `further` is the optional one of a script that has it. */
+  /** Runs a script on the keys of a queue; `further` is the optional one of a script that has it. */
   run(
     name: ScriptName,
-    lane: string,
+    queue: string,
     args: readonly RedisArgument[],
     further: string | null = null,
   ): Promise<RedisReply> {
-    const lanes = this.keys(lane)
-    if (this.links.has(lane) || name === 'link_tell') {
-      const minding = loadLinkCatalog(lanes.isTopic).ending.get(name)
-      if (minding !== undefined) return this.runMinding(minding, lanes, args)
+    const queues = this.keys(queue)
+    if (this.links.has(queue) || name === 'link_tell') {
+      const minding = loadLinkCatalog(queues.isTopic).ending.get(name)
+      if (minding !== undefined) return this.runMinding(minding, queues, args)
     }
-    const script = lanes.isTopic ? (loadTopicCatalog().get(name) ?? this.scripts[name]) : this.scripts[name]
-    const keys = lanes.of(script)
+    const script = queues.isTopic ? (loadTopicCatalog().get(name) ?? this.scripts[name]) : this.scripts[name]
+    const keys = queues.of(script)
     return this.servers.run(script, further === null ? keys : [...keys, further], args)
   }
 
   /** Stores jobs of which some have links; what these are stands behind the arguments of the others. */
-  enqueueLinked(lane: string, args: readonly RedisArgument[]): Promise<RedisReply> {
-    const keys = this.keys(lane)
+  enqueueLinked(queue: string, args: readonly RedisArgument[]): Promise<RedisReply> {
+    const keys = this.keys(queue)
     const script = loadLinkCatalog(keys.isTopic).enqueue
-    this.links.met(lane)
+    this.links.met(queue)
     return this.servers.run(script, keys.of(script), args)
   }
 
-  private async runMinding(script: LuaScript, keys: LaneKeys, args: readonly RedisArgument[]): Promise<RedisReply> {
+  private async runMinding(script: LuaScript, keys: QueueKeys, args: readonly RedisArgument[]): Promise<RedisReply> {
     const [answer = null, ...heard] = listOf(await this.servers.run(script, keys.of(script), args))
-    this.links.hear(keys.lane, heard)
+    this.links.hear(keys.queue, heard)
     return answer
   }
 }
@@ -134,37 +134,37 @@ export async function serverTimeMs({ servers, namespace }: RedisSession): Promis
   return numberOf(seconds) * 1_000 + Math.floor(numberOf(microseconds) / 1_000)
 }
 
-/** What a job is called within its lane. An id without a slash belongs to no lane and names no job. */
+/** What a job is called within its queue. An id without a slash belongs to no queue and names no job. */
 export interface LocalId {
-  readonly lane: string
+  readonly queue: string
   readonly local: string
 }
 
 export function localId(id: string): LocalId | null {
   const slash = id.indexOf('/')
-  return slash <= 0 ? null : { lane: id.slice(0, slash), local: id.slice(slash + 1) }
+  return slash <= 0 ? null : { queue: id.slice(0, slash), local: id.slice(slash + 1) }
 }
 
-/** Items of each lane with their places in the whole, so that answers can be put back in order. */
-export interface LaneGroup<T> {
-  readonly lane: string
+/** Items of each queue with their places in the whole, so that answers can be put back in order. */
+export interface QueueGroup<T> {
+  readonly queue: string
   readonly items: { readonly item: T; readonly local: string; readonly index: number }[]
 }
 
-/** Groups by lane; what names no job is left out. */
-export function groupByLane<T>(items: readonly T[], idOf: (item: T) => string): readonly LaneGroup<T>[] {
-  const groups = new Map<string, LaneGroup<T>>()
-  let group: LaneGroup<T> | undefined
+/** Groups by queue; what names no job is left out. */
+export function groupByQueue<T>(items: readonly T[], idOf: (item: T) => string): readonly QueueGroup<T>[] {
+  const groups = new Map<string, QueueGroup<T>>()
+  let group: QueueGroup<T> | undefined
   let prefix = ''
   for (const [index, item] of items.entries()) {
     const id = idOf(item)
-    // Nearly all are of the lane of the one before.
+    // Nearly all are of the queue of the one before.
     if (group === undefined || !id.startsWith(prefix)) {
       const name = localId(id)
       if (name === null) continue
-      prefix = `${name.lane}/`
-      group = groups.get(name.lane) ?? { lane: name.lane, items: [] }
-      groups.set(name.lane, group)
+      prefix = `${name.queue}/`
+      group = groups.get(name.queue) ?? { queue: name.queue, items: [] }
+      groups.set(name.queue, group)
     }
     group.items.push({ item, local: id.slice(prefix.length), index })
   }

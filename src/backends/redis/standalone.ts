@@ -19,7 +19,7 @@ export class Standalone implements RedisServers {
   private readonly changes: Changes
   private readonly waitReplicas: number
   private readonly timeoutMs: number
-  /** A service behind one address keeps its keys in several places, and a script reaches those of one lane alone. */
+  /** A service behind one address keeps its keys in several places, and a script reaches those of one queue alone. */
   private isSharded = false
   /** Of the last report; asked for with each enqueue. */
   private known: { readonly report: ServerReport | undefined; readonly facts: ServerFacts } | undefined
@@ -59,7 +59,7 @@ export class Standalone implements RedisServers {
     const { server } = this.link
     return new HoldfastError(
       'STORE_UNAVAILABLE',
-      `Redis at ${server} is sharded: its lanes are asked one by one from now on`,
+      `Redis at ${server} is sharded: its queues are asked one by one from now on`,
       {
         details: { outcome: 'notDone', server },
         cause,

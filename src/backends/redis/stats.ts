@@ -1,64 +1,64 @@
-/** Counts of lanes: the sizes of their sets, of many lanes in one call where one server has them. */
+/** Counts of queues: the sizes of their sets, of many queues in one call where one server has them. */
 import { dueField } from '../due-counts.ts'
-import type { LaneStats, Reply, Request } from '../protocol/index.ts'
-import type { LaneRegistry } from './lane-registry.ts'
+import type { QueueStats, Reply, Request } from '../protocol/index.ts'
+import type { QueueRegistry } from './lane-registry.ts'
 import { listOf, numberOf, optionalNumber } from './reply.ts'
 import type { RedisReply } from './servers.ts'
 import { chunksOf, type RedisSession } from './session.ts'
 
 export async function readStats(
-  { session, registry }: { readonly session: RedisSession; readonly registry: LaneRegistry },
-  { lanes }: Request<'queue.stats'>,
+  { session, registry }: { readonly session: RedisSession; readonly registry: QueueRegistry },
+  { queues }: Request<'queue.stats'>,
 ): Promise<Reply<'queue.stats'>> {
   // Which of them are topics is known from there.
-  if (lanes === null) return { lanes: await statsOf(session, await registry.list()) }
-  const found = await statsOf(session, lanes)
-  return { lanes: await Promise.all(found.map((stats) => ofTopic(session, stats))) }
+  if (queues === null) return { queues: await statsOf(session, await registry.list()) }
+  const found = await statsOf(session, queues)
+  return { queues: await Promise.all(found.map((stats) => ofTopic(session, stats))) }
 }
 
-/** A topic leaves a paused lane to those who do not know it. */
-async function ofTopic(session: RedisSession, stats: LaneStats): Promise<LaneStats> {
-  const { lane, paused } = stats
-  if (!paused || session.isTopic(lane) || !(await session.learnTopic(lane))) return stats
-  return topicStats(session, lane)
+/** A topic leaves a paused queue to those who do not know it. */
+async function ofTopic(session: RedisSession, stats: QueueStats): Promise<QueueStats> {
+  const { queue, paused } = stats
+  if (!paused || session.isTopic(queue) || !(await session.learnTopic(queue))) return stats
+  return topicStats(session, queue)
 }
 
 const COUNTED = [
   ...['meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases'],
   ...['completed', 'cancelled', 'dlq', 'parked', 'waits'],
 ] as const
-const LANES_A_CALL = 100
+const QUEUES_A_CALL = 100
 const NUMBERS = 14
 
-async function statsOf(session: RedisSession, lanes: readonly string[]): Promise<readonly LaneStats[]> {
+async function statsOf(session: RedisSession, queues: readonly string[]): Promise<readonly QueueStats[]> {
   const { servers, scripts } = session
-  const found = new Map<string, LaneStats>()
-  const most = servers.facts().isCluster ? 1 : LANES_A_CALL
-  const ordinary = lanes.filter((lane) => !session.isTopic(lane))
+  const found = new Map<string, QueueStats>()
+  const most = servers.facts().isCluster ? 1 : QUEUES_A_CALL
+  const ordinary = queues.filter((queue) => !session.isTopic(queue))
   await Promise.all([
     ...chunksOf(ordinary, most, () => 0).map(async (part) => {
-      const keys = part.flatMap((lane) => COUNTED.map((role) => session.keys(lane).key(role)))
+      const keys = part.flatMap((queue) => COUNTED.map((role) => session.keys(queue).key(role)))
       const counts = listOf(await servers.run(scripts.lane_stats, keys, []))
-      part.forEach((lane, index) => {
-        found.set(lane, statsFrom(lane, counts.slice(index * NUMBERS, (index + 1) * NUMBERS)))
+      part.forEach((queue, index) => {
+        found.set(queue, statsFrom(queue, counts.slice(index * NUMBERS, (index + 1) * NUMBERS)))
       })
     }),
-    ...lanes
-      .filter((lane) => session.isTopic(lane))
-      .map(async (lane) => found.set(lane, await topicStats(session, lane))),
+    ...queues
+      .filter((queue) => session.isTopic(queue))
+      .map(async (queue) => found.set(queue, await topicStats(session, queue))),
   ])
-  return lanes.flatMap((lane) => found.get(lane) ?? [])
+  return queues.flatMap((queue) => found.get(queue) ?? [])
 }
 
-const topicStats = async (session: RedisSession, topic: string): Promise<LaneStats> =>
+const topicStats = async (session: RedisSession, topic: string): Promise<QueueStats> =>
   statsFrom(topic, listOf(await session.run('topic_stats', topic, [])))
 
-function statsFrom(lane: string, reply: readonly RedisReply[]): LaneStats {
+function statsFrom(queue: string, reply: readonly RedisReply[]): QueueStats {
   const [paused, , queued, scheduled, retryWait, running, completed, cancelled, dlq, oldest, now, waiting] = reply
   const [dueScheduled, dueRetryWait] = reply.slice(-2)
   const oldestAt = optionalNumber(oldest)
   return {
-    lane,
+    queue,
     paused: numberOf(paused) === 1,
     counts: {
       waiting: numberOf(waiting),

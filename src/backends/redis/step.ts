@@ -16,16 +16,16 @@ import { stepArguments, stepBytes, valueArgument } from './note.ts'
 import { parseJson } from './record.ts'
 import { bufferOf, hasMissing, hasNone, listOf, meaningOf, numberOf, storedValue, textOf } from './reply.ts'
 import type { RedisArgument, RedisReply } from './servers.ts'
-import { BATCH, chunksOf, groupByLane, type RedisSession } from './session.ts'
+import { BATCH, chunksOf, groupByQueue, type RedisSession } from './session.ts'
 
 export async function steps(session: RedisSession, { queries }: Request<'job.steps'>): Promise<Reply<'job.steps'>> {
   const jobs: (JobSteps | null)[] = queries.map(() => null)
   let nowMs = 0
-  const calls = groupByLane(queries, ({ id }) => id).map(async ({ lane, items }) => {
+  const calls = groupByQueue(queries, ({ id }) => id).map(async ({ queue, items }) => {
     for (let done = 0; done < items.length; ) {
       const asked = items.slice(done, done + BATCH.reads)
       const args = [STEPS_PAGE, BATCH.bytes, ...asked.flatMap(({ item, local }) => [local, item.after])]
-      const [now, ...pages] = listOf(await session.runNamed('job_steps', lane, args, hasNone))
+      const [now, ...pages] = listOf(await session.runNamed('job_steps', queue, args, hasNone))
       asked.slice(0, pages.length).forEach(({ index }, place) => {
         jobs[index] = pages[place] === null ? null : pageOf(listOf(pages[place]))
       })
@@ -80,22 +80,22 @@ const SIGNALLED: Readonly<Record<string, Extract<SignalOutcome, string> | 'damag
   x: 'damaged',
 }
 
-/** One script after the other, so that signals keep their order. `onReady` is told of lanes in which a job was woken. */
+/** One script after the other, so that signals keep their order. `onReady` is told of queues in which a job was woken. */
 export async function signal(
   session: RedisSession,
   { signals }: Request<'job.signal'>,
-  onReady: (lane: string) => void,
+  onReady: (queue: string) => void,
 ): Promise<Reply<'job.signal'>> {
   const outcomes: SignalOutcome[] = signals.map(() => 'not_found')
-  for (const { lane, items } of groupByLane(signals, ({ id }) => id)) {
+  for (const { queue, items } of groupByQueue(signals, ({ id }) => id)) {
     for (const chunk of chunksOf(items, BATCH.moves, ({ item }) => item.value.length)) {
       const args = chunk.flatMap(({ item, local }) => [local, ...signalArguments(item)])
-      const letters = textOf(await session.runNamed('job_signal', lane, [SIGNALS_MAX, ...args], hasMissing))
-      if (letters.includes('d')) onReady(lane)
+      const letters = textOf(await session.runNamed('job_signal', queue, [SIGNALS_MAX, ...args], hasMissing))
+      if (letters.includes('d')) onReady(queue)
       for (const [place, { item, local, index }] of chunk.entries()) {
         const outcome = sound(meaningOf(SIGNALLED, letters[place]), item.id)
         outcomes[index] =
-          outcome === 'already_terminal' ? await signalFinished(session, lane, local, item.key) : outcome
+          outcome === 'already_terminal' ? await signalFinished(session, queue, local, item.key) : outcome
       }
     }
   }
@@ -108,8 +108,8 @@ const signalArguments = ({ key, name, value }: Omit<NewSignal, 'id'>): readonly 
   valueArgument(value),
 ]
 
-async function signalFinished(session: RedisSession, lane: string, local: string, key: string): Promise<SignalOutcome> {
-  const [isDuplicate, ...replays] = listOf(await session.run('signal_finished', lane, [local, key]))
+async function signalFinished(session: RedisSession, queue: string, local: string, key: string): Promise<SignalOutcome> {
+  const [isDuplicate, ...replays] = listOf(await session.run('signal_finished', queue, [local, key]))
   return outcomeWhenFinished(replays.map(textOf), isDuplicate === 1)
 }
 
@@ -121,25 +121,25 @@ export async function enqueueWithSteps(
   request: Request<'job.enqueue'>,
 ): Promise<Reply<'job.enqueue'>> {
   const { session, registry } = context
-  const heirs = groupByLane(request.jobs, ({ id }) => id).flatMap(({ lane, items }) =>
-    items.filter(({ item }) => inheritsSteps(item)).map((each) => ({ lane, ...each })),
+  const heirs = groupByQueue(request.jobs, ({ id }) => id).flatMap(({ queue, items }) =>
+    items.filter(({ item }) => inheritsSteps(item)).map((each) => ({ queue, ...each })),
   )
-  for (const { lane, local, item } of heirs) {
-    if (!(await session.learnTopic(lane))) await registry.note(lane)
+  for (const { queue, local, item } of heirs) {
+    if (!(await session.learnTopic(queue))) await registry.note(queue)
     for (const chunk of chunksOf(item.steps ?? [], STEPS_PAGE, stepBytes))
-      await session.run('job_inherit', lane, [local, ...chunk.flatMap(stepArguments)])
+      await session.run('job_inherit', queue, [local, ...chunk.flatMap(stepArguments)])
     for (const chunk of chunksOf(item.signals ?? [], BATCH.moves, ({ value }) => value.length))
-      await session.run('signal_inherit', lane, [local, ...chunk.flatMap(signalArguments)])
+      await session.run('signal_inherit', queue, [local, ...chunk.flatMap(signalArguments)])
     // Recorded first, so that no replay runs without receiving signals. A replay that is never stored is not found later.
-    for (const source of groupByLane(item.replayOf === null ? [] : [item.replayOf], (id) => id)) {
+    for (const source of groupByQueue(item.replayOf === null ? [] : [item.replayOf], (id) => id)) {
       const args = [...source.items.map((each) => each.local), item.id]
-      await session.runNamed('signal_forward', source.lane, args, (reply) => reply === 0)
+      await session.runNamed('signal_forward', source.queue, args, (reply) => reply === 0)
     }
   }
   const reply = await enqueue(context, request)
-  for (const { lane, local, index } of heirs) {
+  for (const { queue, local, index } of heirs) {
     // What was stored must be answered, whatever becomes of this: upkeep does the same later.
-    if (reply.results[index]?.outcome !== 'created') await session.run('job_inherit', lane, [local]).catch(() => null)
+    if (reply.results[index]?.outcome !== 'created') await session.run('job_inherit', queue, [local]).catch(() => null)
   }
   return reply
 }

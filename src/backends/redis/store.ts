@@ -1,19 +1,19 @@
-/** The Redis store as the table of messages: each is one or a few atomic scripts, in the slot of its lane. */
+/** The Redis store as the table of messages: each is one or a few atomic scripts, in the slot of its queue. */
 
 import type { Clock, Timers } from '../../core/clock.ts'
-import { lanesLeftBy, topicsToHandOver } from '../freed.ts'
+import { queuesLeftBy, topicsToHandOver } from '../freed.ts'
 import type { BackendHandlers } from '../protocol/index.ts'
 import { ahead } from './ahead.ts'
 import { cancel, health, maintain, promote } from './control.ts'
 import { enqueue } from './enqueue.ts'
 import { makeLinks, tellChildren } from './job-links.ts'
-import type { LaneListener } from './lane-listener.ts'
-import { LaneRegistry } from './lane-registry.ts'
+import type { QueueListener } from './lane-listener.ts'
+import { QueueRegistry } from './lane-registry.ts'
 import { reap, renew } from './lease.ts'
 import { getJobs } from './linked-jobs.ts'
 import { linksDue } from './links-due.ts'
 import { listJobs } from './list.ts'
-import { MixedLanes } from './mixed-lanes.ts'
+import { MixedQueues } from './mixed-lanes.ts'
 import { logs, note, states } from './note.ts'
 import { policy } from './policy.ts'
 import { readJobs } from './read.ts'
@@ -31,42 +31,42 @@ import { beat, listWorkers } from './worker.ts'
 export interface RedisStoreOptions {
   readonly clock: Clock
   readonly timers: Timers
-  readonly lanes: LaneListener
-  /** Told of lanes in which somebody waits for ends, when there are some, and of streams in the same way. */
-  readonly onEnded: (lane: string) => void
+  readonly queues: QueueListener
+  /** Told of queues in which somebody waits for ends, when there are some, and of streams in the same way. */
+  readonly onEnded: (queue: string) => void
 }
 
 export class RedisStore {
   readonly session: RedisSession
-  readonly registry: LaneRegistry
+  readonly registry: QueueRegistry
   readonly streams: Streams
-  private readonly lanes: LaneListener
+  private readonly queues: QueueListener
   private readonly clock: Clock
   private readonly enqueuing: ScheduleContext
   private readonly turns: TurnListener
 
-  constructor(session: RedisSession, { clock, timers, lanes, onEnded }: RedisStoreOptions) {
+  constructor(session: RedisSession, { clock, timers, queues, onEnded }: RedisStoreOptions) {
     this.session = session
-    this.registry = new LaneRegistry(session, clock)
+    this.registry = new QueueRegistry(session, clock)
     this.streams = new Streams({ session, timers, clock, registry: this.registry, onPublished: onEnded })
-    this.lanes = lanes
+    this.queues = queues
     this.clock = clock
-    this.enqueuing = { session, registry: this.registry, statesOf: this.statesOf, lanes, clock }
+    this.enqueuing = { session, registry: this.registry, statesOf: this.statesOf, queues, clock }
     this.turns = {
-      left: (lane, isClaimed) => lanes.left(lane, isClaimed),
-      freed: (lane) => lanes.ready(lane),
+      left: (queue, isClaimed) => queues.left(queue, isClaimed),
+      freed: (queue) => queues.ready(queue),
       ended: onEnded,
-      strange: (lane) => lanes.strange(lane),
-      mixed: new MixedLanes(clock),
+      strange: (queue) => queues.strange(queue),
+      mixed: new MixedQueues(clock),
     }
   }
 
-  private readonly onReady = (lane: string): void => this.lanes.ready(lane)
+  private readonly onReady = (queue: string): void => this.queues.ready(queue)
 
-  private readonly onRemoved = (lane: string): void => {
-    this.turns.ended(lane)
+  private readonly onRemoved = (queue: string): void => {
+    this.turns.ended(queue)
     // What stood behind it can start.
-    if (this.session.isTopic(lane)) this.lanes.ready(lane)
+    if (this.session.isTopic(queue)) this.queues.ready(queue)
   }
 
   private readonly statesOf = async (ids: readonly string[]) => (await states(this.session, { ids })).states
@@ -94,8 +94,8 @@ export class RedisStore {
     'job.get': (request) => getJobs(this.session, request),
     'job.ahead': (request) => ahead(this.session, request),
     'job.list': async (request) => {
-      const lanes = request.lane === null ? await this.registry.list() : [request.lane]
-      return listJobs({ session: this.session, clock: this.clock }, request, lanes)
+      const queues = request.queue === null ? await this.registry.list() : [request.queue]
+      return listJobs({ session: this.session, clock: this.clock }, request, queues)
     },
     'job.history': async ({ ids }) => ({
       attempts: (await readJobs(this.session, ids, 'attempts')).map((view) => view?.attempts ?? []),
@@ -112,11 +112,11 @@ export class RedisStore {
     'schedule.change': (request) => changeSchedules(this.enqueuing, request),
     'schedule.list': (request) => listSchedules(this.enqueuing, request),
     'link.make': (request) => makeLinks(this.context, request),
-    'link.tell': (request) => tellChildren({ ...this.context, lanes: this.lanes, onEnded: this.turns.ended }, request),
+    'link.tell': (request) => tellChildren({ ...this.context, queues: this.queues, onEnded: this.turns.ended }, request),
     'link.due': (request) => linksDue(this.context, request),
     'worker.beat': async (request) => {
       const reply = await beat(this.session, request)
-      for (const lane of lanesLeftBy(request)) this.lanes.strange(lane)
+      for (const queue of queuesLeftBy(request)) this.queues.strange(queue)
       return reply
     },
     'worker.list': (request) => listWorkers(this.session, request),

@@ -18,7 +18,7 @@ import type { RedisArgument, RedisReply } from './servers.ts'
 import type { RedisSession } from './session.ts'
 import type { Member } from './stream-record.ts'
 
-/** What stands for a lane in the names of its keys. No lane can have it. */
+/** What stands for a queue in the names of its keys. No queue can have it. */
 export const placeOf = (stream: string, partition: number): string => `${streamHint(stream)}/${partition}`
 
 /** The two arguments of an event. */

@@ -12,7 +12,7 @@ import {
 import { feedPruning } from '../pruning.ts'
 import { Feed } from './feed.ts'
 import { HeldEpochs } from './held-epochs.ts'
-import type { LaneRegistry } from './lane-registry.ts'
+import type { QueueRegistry } from './lane-registry.ts'
 import { listOf, numberOf } from './reply.ts'
 import { type RedisSession, serverTimeMs } from './session.ts'
 import { GroupCall } from './stream-group.ts'
@@ -25,7 +25,7 @@ export interface StreamsOptions {
   readonly session: RedisSession
   readonly timers: Timers
   readonly clock: Clock
-  readonly registry: LaneRegistry
+  readonly registry: QueueRegistry
   /** Told of streams whose events somebody waits for, when there are some. */
   readonly onPublished: (hint: string) => void
 }

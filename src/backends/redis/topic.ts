@@ -1,7 +1,7 @@
 /** Topics of the Redis store: registers them, changes how many partitions they have, and tells how these stand. */
 import type { PartitionLine, Reply, Request, Topic, TopicChange } from '../protocol/index.ts'
-import { LaneKeys } from './key.ts'
-import type { LaneRegistry } from './lane-registry.ts'
+import { QueueKeys } from './key.ts'
+import type { QueueRegistry } from './lane-registry.ts'
 import { readJobs } from './read.ts'
 import { listOf, numberOf, optionalNumber, textOf } from './reply.ts'
 import type { RedisReply } from './servers.ts'
@@ -9,7 +9,7 @@ import type { RedisSession } from './session.ts'
 
 export interface TopicContext {
   readonly session: RedisSession
-  readonly registry: LaneRegistry
+  readonly registry: QueueRegistry
 }
 
 export async function lookAtTopics(
@@ -24,7 +24,7 @@ export async function lookAtTopics(
   return { topics: topics.flatMap((topic) => topic ?? []) }
 }
 
-/** What may be left in a lane without unfinished jobs. */
+/** What may be left in a queue without unfinished jobs. */
 const KEPT = [
   ...['meta', 'defs', 'run', 'failures', 'terms', 'history', 'outputs', 'progress', 'logs', 'idempotency', 'keyed'],
   ...['concurrency', 'completed', 'cancelled', 'dlq', 'keep', 'keep_outputs', 'steps', 'stepped'],
@@ -35,9 +35,9 @@ const KEPT = [
 async function register({ session, registry }: TopicContext, { topic, partitions }: TopicChange): Promise<void> {
   const { namespace, scripts, servers } = session
   if (!(await session.learnTopic(topic))) {
-    const [lane, own] = [new LaneKeys(namespace, topic), new LaneKeys(namespace, topic, true)]
-    const named = ['meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases', 'parked'].map((role) => lane.key(role))
-    const moved = KEPT.flatMap((role) => [lane.key(role), own.key(role)])
+    const [queue, own] = [new QueueKeys(namespace, topic), new QueueKeys(namespace, topic, true)]
+    const named = ['meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases', 'parked'].map((role) => queue.key(role))
+    const moved = KEPT.flatMap((role) => [queue.key(role), own.key(role)])
     await servers.run(scripts.topic_register, [...named, own.key('meta'), ...moved], [partitions])
     if (!(await session.learnTopic(topic))) return
   }

@@ -1,5 +1,5 @@
 /**
- * The turn: settlements by lane first, then what each claim may have. One lane, one script: the usual turn of a worker with one lane
+ * The turn: settlements by queue first, then what each claim may have. One queue, one script: the usual turn of a worker with one queue
  * is a single call. Settlements may be repeated freely; a claim whose answer was lost is looked up by its nonce before it claims anew.
  */
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
@@ -8,13 +8,13 @@ import { keepDeadIn } from '../kept.ts'
 import type { Claim, ClaimedJob, Grant, Reply, Request, Throttle, ThrottleReason, Verdict } from '../protocol/index.ts'
 import { type Grantee, readGrant, readHeld } from './claim.ts'
 import { NEVER } from './definition.ts'
-import { GrantState, type LaneView } from './grant-state.ts'
+import { GrantState, type QueueView } from './grant-state.ts'
 import { probe } from './lease.ts'
-import { giveBack, type MixedLanes, strangeIn } from './mixed-lanes.ts'
+import { giveBack, type MixedQueues, strangeIn } from './mixed-lanes.ts'
 import { occupied, WAITING } from './occupied.ts'
 import { listOf, meaningOf, numberOf, optionalNumber, optionalText, textOf } from './reply.ts'
 import type { RedisArgument, RedisReply } from './servers.ts'
-import { BATCH, chunksOf, groupByLane, type RedisSession } from './session.ts'
+import { BATCH, chunksOf, groupByQueue, type RedisSession } from './session.ts'
 import {
   DEADLINE_PASSED,
   type LocalSettlement,
@@ -24,25 +24,25 @@ import {
   VERDICTS,
 } from './settlement.ts'
 
-/** A claim on one lane: how many, and where its ordinals go on. */
-interface LaneClaim {
+/** A claim on one queue: how many, and where its ordinals go on. */
+interface QueueClaim {
   readonly claim: Claim
-  readonly lane: string
+  readonly queue: string
   readonly limit: number
   readonly ordinal: number
 }
 
-/** Told of lanes that others want to hear of. */
+/** Told of queues that others want to hear of. */
 export interface TurnListener {
   /** Work is left that somebody else could do. */
-  left(lane: string, isClaimed: boolean): void
+  left(queue: string, isClaimed: boolean): void
   /** An attempt has ended in a topic, and the next job is for another worker. */
-  freed(lane: string): void
+  freed(queue: string): void
   /** Attempts were settled, and somebody waits for ends. */
-  ended(lane: string): void
+  ended(queue: string): void
   /** A job was set aside for workers with other handlers, of a type of which there were none. */
-  strange(lane: string): void
-  readonly mixed: MixedLanes
+  strange(queue: string): void
+  readonly mixed: MixedQueues
 }
 
 export class Turn {
@@ -61,10 +61,10 @@ export class Turn {
   async take(): Promise<Reply<'job.turn'>> {
     const { claims, resend } = this.request
     const topics = claims.flatMap(({ partitions }) => Object.keys(partitions ?? {}))
-    for (const lane of topics) if (!this.session.isTopic(lane)) await this.session.learnTopic(lane)
+    for (const queue of topics) if (!this.session.isTopic(queue)) await this.session.learnTopic(queue)
     const [first] = claims
     const isOnly = first !== undefined && claims.length === 1 && !resend
-    const only = isOnly && !this.listener.mixed.isMixed(first, first.lanes[0] ?? '') ? first : null
+    const only = isOnly && !this.listener.mixed.isMixed(first, first.queues[0] ?? '') ? first : null
     const joined = await this.settle(only)
     const grants: Grant[] = []
     try {
@@ -79,83 +79,83 @@ export class Turn {
   private afterSomething(error: unknown): unknown {
     const { settlements, claims } = this.request
     if (!isHoldfastError(error) || error.details.outcome !== 'notDone') return error
-    if (settlements.length === 0 && claims.length === 1 && claims[0]?.lanes.length === 1) return error
+    if (settlements.length === 0 && claims.length === 1 && claims[0]?.queues.length === 1) return error
     return new HoldfastError(error.code, error.message, {
       details: { ...error.details, outcome: 'unknown' },
       cause: error,
     })
   }
 
-  /** Settles all lanes; the last call on the first lane of the only claim claims too. */
-  private async settle(only: Claim | null): Promise<LaneView | null> {
-    const lane = only?.lanes[0]
-    const groups = groupByLane(this.request.settlements, ({ id }) => id)
-    const ofClaim = groups.find((group) => group.lane === lane)
+  /** Settles all queues; the last call on the first queue of the only claim claims too. */
+  private async settle(only: Claim | null): Promise<QueueView | null> {
+    const queue = only?.queues[0]
+    const groups = groupByQueue(this.request.settlements, ({ id }) => id)
+    const ofClaim = groups.find((group) => group.queue === queue)
     await Promise.all(
-      groups.filter((group) => group !== ofClaim).map(({ lane, items }) => this.settleLane(lane, items)),
+      groups.filter((group) => group !== ofClaim).map(({ queue, items }) => this.settleQueue(queue, items)),
     )
     if (ofClaim === undefined) return null
-    const last = await this.settleLane(ofClaim.lane, ofClaim.items, only)
+    const last = await this.settleQueue(ofClaim.queue, ofClaim.items, only)
     return last
   }
 
-  private async settleLane(
-    lane: string,
+  private async settleQueue(
+    queue: string,
     items: readonly LocalSettlement[],
     claim: Claim | null = null,
-  ): Promise<LaneView | null> {
+  ): Promise<QueueView | null> {
     const rounds = withoutRepeats(items).flatMap((round) => chunksOf(round, BATCH.settlements, settlementBytes))
-    const hadLinks = this.session.links.has(lane)
-    let view: LaneView | null = null
+    const hadLinks = this.session.links.has(queue)
+    let view: QueueView | null = null
     for (const [index, round] of rounds.entries()) {
       const isLast = claim !== null && index === rounds.length - 1
       const limit = isLast ? Math.min(claim.limit, BATCH.claimJobs) : -1
-      view = await this.call(lane, round, isLast ? { claim, lane, limit, ordinal: 0 } : null)
-      if (isLast || !view.more || this.session.isTopic(lane)) continue
+      view = await this.call(queue, round, isLast ? { claim, queue, limit, ordinal: 0 } : null)
+      if (isLast || !view.more || this.session.isTopic(queue)) continue
       // Where completions let nothing start, what is left is no news: a busy worker would make a third call for each two.
       const mayFree =
-        view.isLimited || hadLinks || this.session.links.has(lane) || round.some(({ item }) => item.kind !== 'complete')
-      this.listener.left(lane, claim !== null || !mayFree)
+        view.isLimited || hadLinks || this.session.links.has(queue) || round.some(({ item }) => item.kind !== 'complete')
+      this.listener.left(queue, claim !== null || !mayFree)
     }
     return view
   }
 
   /** One script. Verdicts go to their places. */
-  private async call(lane: string, items: readonly LocalSettlement[], claim: LaneClaim | null): Promise<LaneView> {
+  private async call(queue: string, items: readonly LocalSettlement[], claim: QueueClaim | null): Promise<QueueView> {
     const { workerId = '', nonce = '', leaseMs = 0 } = claim?.claim ?? {}
     const ordinal = claim?.ordinal ?? 0
-    const isTopic = this.session.isTopic(lane)
-    const limit = isTopic ? limitInTopic(claim ?? this.laterClaim(lane)) : (claim?.limit ?? -1)
+    const isTopic = this.session.isTopic(queue)
+    const limit = isTopic ? limitInTopic(claim ?? this.laterClaim(queue)) : (claim?.limit ?? -1)
     const asked = [limit, workerId, nonce, leaseMs, ordinal]
-    const types = claim === null ? [] : this.listener.mixed.typesFor(claim.claim, lane)
+    const types = claim === null ? [] : this.listener.mixed.typesFor(claim.claim, queue)
     const reply = listOf(
       items.length === 0 && !isTopic
-        ? await this.session.run('job_claim', lane, [...asked, ...types])
-        : await this.settleAnd(lane, items, asked),
+        ? await this.session.run('job_claim', queue, [...asked, ...types])
+        : await this.settleAnd(queue, items, asked),
     )
     const nowUs = numberOf(reply[1])
-    return this.view(reply, { lane, workerId, nonce, ordinal, nowUs }, claim?.claim ?? null)
+    return this.view(reply, { queue, workerId, nonce, ordinal, nowUs }, claim?.claim ?? null)
   }
 
   /** What this turn claims of a topic after it has settled: then the next jobs of these partitions are not for others. */
-  private laterClaim(lane: string): LaneClaim | null {
-    const claim = this.request.claims.find(({ partitions }) => partitions?.[lane] !== undefined)
-    return claim === undefined ? null : { claim, lane, limit: 0, ordinal: 0 }
+  private laterClaim(queue: string): QueueClaim | null {
+    const claim = this.request.claims.find(({ partitions }) => partitions?.[queue] !== undefined)
+    return claim === undefined ? null : { claim, queue, limit: 0, ordinal: 0 }
   }
 
   private async settleAnd(
-    lane: string,
+    queue: string,
     items: readonly LocalSettlement[],
     asked: readonly RedisArgument[],
   ): Promise<RedisReply> {
-    let sections = new SettlementSections(items, this.session.links.has(lane))
+    let sections = new SettlementSections(items, this.session.links.has(queue))
     const argsOf = (): readonly RedisArgument[] => {
-      if (sections.hasLinks !== this.session.links.has(lane))
+      if (sections.hasLinks !== this.session.links.has(queue))
         sections = new SettlementSections(items, !sections.hasLinks)
       return [...asked, ...sections.counts, ...sections.arguments]
     }
     const isGone = (answer: RedisReply): boolean => textOf(listOf(answer)[0]).includes('g')
-    const reply = await this.session.runNamed('job_turn', lane, argsOf, isGone)
+    const reply = await this.session.runNamed('job_turn', queue, argsOf, isGone)
     const letters = textOf(listOf(reply)[0])
     sections.order.forEach((index, place) => {
       this.verdicts[index] = meaningOf(VERDICTS, letters[place])
@@ -163,37 +163,37 @@ export class Turn {
     return reply
   }
 
-  private async view(reply: readonly RedisReply[], grantee: Grantee, claim: Claim | null): Promise<LaneView> {
+  private async view(reply: readonly RedisReply[], grantee: Grantee, claim: Claim | null): Promise<QueueView> {
     const flags = textOf(reply[2])
     const nextAt = optionalNumber(reply[3])
     const dueAt = nextAt === NEVER ? null : nextAt
-    if (flags.includes('w')) this.listener.ended(grantee.lane)
+    if (flags.includes('w')) this.listener.ended(grantee.queue)
     const { jobs, damaged } = readGrant(reply.slice(4, 8), grantee)
-    if (damaged.length > 0) await this.bury(grantee.lane, damaged)
-    if (flags.includes('t')) this.listener.mixed.met(grantee.lane)
-    if (flags.includes('a')) this.listener.strange(grantee.lane)
-    if (flags.includes('o')) this.listener.freed(grantee.lane)
+    if (damaged.length > 0) await this.bury(grantee.queue, damaged)
+    if (flags.includes('t')) this.listener.mixed.met(grantee.queue)
+    if (flags.includes('a')) this.listener.strange(grantee.queue)
+    if (flags.includes('o')) this.listener.freed(grantee.queue)
     const strange = claim === null ? [] : strangeIn(jobs, claim)
-    if (strange.length > 0) await this.refuse(grantee.lane, strange)
+    if (strange.length > 0) await this.refuse(grantee.queue, strange)
     return {
       more: flags.includes('m') || strange.length > 0,
       isDeadlined: flags.includes('d'),
       dueInMs: dueAt === null ? null : Math.max(0, dueAt - Math.floor(grantee.nowUs / 1000)),
       isLimited: flags.includes('l'),
-      throttle: throttleOf(grantee.lane, optionalText(reply[8])),
+      throttle: throttleOf(grantee.queue, optionalText(reply[8])),
       grant: strange.length === 0 ? jobs : jobs.filter((job) => !strange.includes(job)),
     }
   }
 
   /** The next claim sets them aside. */
-  private async refuse(lane: string, strange: readonly ClaimedJob[]): Promise<void> {
-    this.listener.mixed.met(lane)
-    await giveBack(this.session, lane, strange)
+  private async refuse(queue: string, strange: readonly ClaimedJob[]): Promise<void> {
+    this.listener.mixed.met(queue)
+    await giveBack(this.session, queue, strange)
   }
 
-  /** Jobs that cannot be read must not hold up their lane for ever. */
+  /** Jobs that cannot be read must not hold up their queue for ever. */
   private async bury(
-    lane: string,
+    queue: string,
     damaged: readonly { readonly local: string; readonly token: string }[],
   ): Promise<void> {
     const failure = { code: 'STORE_CORRUPT', message: 'the record of the job is damaged' }
@@ -203,37 +203,37 @@ export class Turn {
         local,
       ),
     )
-    await this.session.end('job_turn', lane, () => [-1, '', '', 0, 0, 0, 0, 0, damaged.length, ...args])
+    await this.session.end('job_turn', queue, () => [-1, '', '', 0, 0, 0, 0, 0, damaged.length, ...args])
   }
 
-  private async claim(claim: Claim, joined: LaneView | null): Promise<Grant> {
+  private async claim(claim: Claim, joined: QueueView | null): Promise<Grant> {
     const held = this.request.resend ? await this.heldBy(claim) : []
     const state = new GrantState(claim, held)
-    const [first, ...others] = claim.lanes
-    // An idle worker with many lanes looks at all of them in one call; one that has just settled has seen the first.
+    const [first, ...others] = claim.queues
+    // An idle worker with many queues looks at all of them in one call; one that has just settled has seen the first.
     const isFirstSeen = joined !== null || others.length === 0 || state.isFull
-    if (first !== undefined && isFirstSeen) await this.claimLane(first, state, joined)
-    if (others.length > 0) await this.claimLanes(isFirstSeen ? others : claim.lanes, state)
+    if (first !== undefined && isFirstSeen) await this.claimQueue(first, state, joined)
+    if (others.length > 0) await this.claimQueues(isFirstSeen ? others : claim.queues, state)
     return state.grant()
   }
 
-  /** In growing parts: where the first lanes fill the claim, the others cost nothing. */
-  private async claimLanes(lanes: readonly string[], state: GrantState): Promise<void> {
-    for (let from = 0, size = FIRST_LANES; from < lanes.length; from += size, size *= 4) {
-      for (const lane of await this.worthwhile(lanes.slice(from, from + size), state)) {
+  /** In growing parts: where the first queues fill the claim, the others cost nothing. */
+  private async claimQueues(queues: readonly string[], state: GrantState): Promise<void> {
+    for (let from = 0, size = FIRST_QUEUES; from < queues.length; from += size, size *= 4) {
+      for (const queue of await this.worthwhile(queues.slice(from, from + size), state)) {
         if (state.isFull) return state.unvisited()
-        await this.claimLane(lane, state, null)
+        await this.claimQueue(queue, state, null)
       }
     }
   }
 
-  /** Of several lanes on one server, a look at all of them in one call tells which can give something. */
+  /** Of several queues on one server, a look at all of them in one call tells which can give something. */
   private async worthwhile(all: readonly string[], state: GrantState): Promise<readonly string[]> {
     if (all.length < 2 || state.isFull || this.session.servers.facts().isCluster) return all
-    const lanes = await occupied(this.session, all, WAITING)
-    if (lanes.length === 0) return lanes
-    const { looks } = await probe(this.session, lanes)
-    return lanes.filter((_lane, index) => {
+    const queues = await occupied(this.session, all, WAITING)
+    if (queues.length === 0) return queues
+    const { looks } = await probe(this.session, queues)
+    return queues.filter((_queue, index) => {
       const look = looks[index]
       if (look === undefined || look.isReady) return true
       state.look(false, look.dueInMs)
@@ -241,45 +241,45 @@ export class Turn {
     })
   }
 
-  private async claimLane(lane: string, state: GrantState, joined: LaneView | null): Promise<void> {
+  private async claimQueue(queue: string, state: GrantState, joined: QueueView | null): Promise<void> {
     let view = joined
     for (let round = 0; ; round += 1) {
       const limit = Math.min(state.left, BATCH.claimJobs)
-      view ??= await this.call(lane, [], { claim: state.claim, lane, limit, ordinal: state.count })
+      view ??= await this.call(queue, [], { claim: state.claim, queue, limit, ordinal: state.count })
       state.add(view.grant)
-      state.limits(lane, view)
+      state.limits(queue, view)
       const { isDeadlined, more, dueInMs } = view
       view = null
       if (isDeadlined) {
-        state.deadlined.push(...(await this.buryDeadlined(lane, keepDeadIn(state.claim, lane))))
+        state.deadlined.push(...(await this.buryDeadlined(queue, keepDeadIn(state.claim, queue))))
         if (round < ROUNDS_MAX) continue
       }
       if (more && state.left > 0 && round < ROUNDS_MAX) continue
       state.look(more, dueInMs)
-      if (more && !this.session.isTopic(lane)) this.listener.left(lane, true)
+      if (more && !this.session.isTopic(queue)) this.listener.left(queue, true)
       return
     }
   }
 
-  private async buryDeadlined(lane: string, keepMs: number | null): Promise<readonly JobId[]> {
-    const ids = await this.session.end('lane_bury', lane, () => [BATCH.buried, keepMs ?? '', DEADLINE_PASSED])
-    return listOf(ids).map((id) => `${lane}/${textOf(id)}`)
+  private async buryDeadlined(queue: string, keepMs: number | null): Promise<readonly JobId[]> {
+    const ids = await this.session.end('lane_bury', queue, () => [BATCH.buried, keepMs ?? '', DEADLINE_PASSED])
+    return listOf(ids).map((id) => `${queue}/${textOf(id)}`)
   }
 
   /** What this very claim was given when it was first sent, in the same order. */
   private async heldBy(claim: Claim): Promise<readonly ClaimedJob[]> {
-    const { lanes, workerId, nonce } = claim
+    const { queues, workerId, nonce } = claim
     const owner = `:${workerId}:${nonce}.`
     const found: ClaimedJob[] = []
-    for (const lane of lanes) {
+    for (const queue of queues) {
       for (let from = 0; ; from += BATCH.leases) {
-        const reply = listOf(await this.session.run('lease_find', lane, [owner, from, BATCH.leases]))
+        const reply = listOf(await this.session.run('lease_find', queue, [owner, from, BATCH.leases]))
         const nowMs = Math.floor(numberOf(reply[0]) / 1000)
         const [ids = [], definitions, runs, terms, stepped] = reply.slice(2).map(listOf)
         ids.forEach((id, index) => {
           found.push(
             readHeld([id, definitions?.[index] ?? null, runs?.[index] ?? null, terms?.[index] ?? null], {
-              lane,
+              queue,
               nowMs,
               isResumed: stepped?.[index] !== null,
             }),
@@ -289,27 +289,27 @@ export class Turn {
       }
     }
     const strange = strangeIn(found, claim)
-    for (const lane of new Set(strange.map((job) => job.lane)))
+    for (const queue of new Set(strange.map((job) => job.queue)))
       await this.refuse(
-        lane,
-        strange.filter((job) => job.lane === lane),
+        queue,
+        strange.filter((job) => job.queue === queue),
       )
     return found.filter((job) => !strange.includes(job)).sort((a, b) => ordinalOf(a) - ordinalOf(b))
   }
 }
 
-/** Looks at one lane in one turn: each moves or removes something, the next turn goes on. */
+/** Looks at one queue in one turn: each moves or removes something, the next turn goes on. */
 const ROUNDS_MAX = 100
-const FIRST_LANES = 32
+const FIRST_QUEUES = 32
 
 const ordinalOf = ({ token }: ClaimedJob): number => Number(token.slice(token.lastIndexOf('.') + 1))
 
 /** As `topic_pick.lua` reads it: how many, the partitions, and the types. */
-function limitInTopic(wanted: LaneClaim | null): string {
+function limitInTopic(wanted: QueueClaim | null): string {
   if (wanted === null) return '-1'
-  const { claim, lane, limit } = wanted
+  const { claim, queue, limit } = wanted
   const { partitions, types } = claim
-  const named = (partitions?.[lane] ?? []).map((number) => `,${number.toString(16).padStart(2, '0')}`)
+  const named = (partitions?.[queue] ?? []).map((number) => `,${number.toString(16).padStart(2, '0')}`)
   const known = types?.length === 0 ? [''] : (types ?? [])
   return [limit, ...named, ...known.map((type) => `\n${type}`)].join('')
 }
@@ -327,7 +327,7 @@ const REASONS: Readonly<Record<string, ThrottleReason>> = {
 }
 
 /** A letter, and behind that of a rate when the next may start. */
-function throttleOf(lane: string, text: string | null): Throttle | null {
+function throttleOf(queue: string, text: string | null): Throttle | null {
   if (text === null) return null
-  return { lane, reason: meaningOf(REASONS, text[0]), inMs: text.length > 1 ? Number(text.slice(1)) : null }
+  return { queue, reason: meaningOf(REASONS, text[0]), inMs: text.length > 1 ? Number(text.slice(1)) : null }
 }

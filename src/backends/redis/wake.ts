@@ -1,14 +1,14 @@
 /**
- * Wakes one idle worker, not all. A lane that became ready leaves one token in its wake list; of all processes that wait there, one
+ * Wakes one idle worker, not all. A queue that became ready leaves one token in its wake list; of all processes that wait there, one
  * takes it. A worker that leaves work behind passes a token on. Everything here is a hint: a lost token costs the time of a poll.
- * States: `idle` (no worker wants hints), `waiting` (one blocking pop for all wanted lanes), `backing off` (the pop failed).
+ * States: `idle` (no worker wants hints), `waiting` (one blocking pop for all wanted queues), `backing off` (the pop failed).
  */
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
 import { nonce, type Random } from '../../core/random.ts'
 import type { LuaScript } from '../../lua/script.ts'
 import type { HintListener, HintSubscription } from '../backend.ts'
-import { laneOfWakeKey, nudgeKey, wakeKey } from './key.ts'
-import type { LaneListener } from './lane-listener.ts'
+import { queueOfWakeKey, nudgeKey, wakeKey } from './key.ts'
+import type { QueueListener } from './lane-listener.ts'
 import { numberOf } from './reply.ts'
 import type { RedisSession } from './session.ts'
 
@@ -26,11 +26,11 @@ const STRANGE_WAKES = 16
 const UNTAKEN = 2
 /** How often a busy worker passes on that there is more. */
 const PASS_ON_MS = 20
-/** Whoever has more lanes than this takes all their tokens at once, after so many one by one. */
+/** Whoever has more queues than this takes all their tokens at once, after so many one by one. */
 const TOKENS_ONE_BY_ONE = 32
 
 interface Subscriber {
-  readonly lanes: ReadonlySet<string>
+  readonly queues: ReadonlySet<string>
   readonly lists: readonly string[]
   readonly listener: HintListener
   isWanted: boolean
@@ -45,7 +45,7 @@ export interface WakeOptions {
   readonly random: Random
 }
 
-export class Wake implements LaneListener {
+export class Wake implements QueueListener {
   private readonly options: WakeOptions
   private readonly subscribers = new Set<Subscriber>()
   private readonly passedAt = new Map<string, number>()
@@ -67,78 +67,78 @@ export class Wake implements LaneListener {
     this.nudge = nudgeKey(options.session.namespace, nonce(options.random))
   }
 
-  /** The namespace's keys are in another slot than the lane's, so in a Cluster no script can reach both. */
-  listFor(lane: string): string | null {
+  /** The namespace's keys are in another slot than the queue's, so in a Cluster no script can reach both. */
+  listFor(queue: string): string | null {
     const { namespace, servers } = this.options.session
-    if (this.options.session.isTopic(lane)) return null
-    return servers.facts().isCluster || this.hasIdle(lane) ? null : wakeKey(namespace, lane)
+    if (this.options.session.isTopic(queue)) return null
+    return servers.facts().isCluster || this.hasIdle(queue) ? null : wakeKey(namespace, queue)
   }
 
   /** A job of a topic is taken by one worker alone, and nobody here knows by which. */
-  ready(lane: string): void {
-    const isWoken = this.wakeOwn(lane)
-    if (this.options.session.isTopic(lane)) void this.tellAll(lane)
-    else if (!isWoken) this.push(lane)
+  ready(queue: string): void {
+    const isWoken = this.wakeOwn(queue)
+    if (this.options.session.isTopic(queue)) void this.tellAll(queue)
+    else if (!isWoken) this.push(queue)
   }
 
   /** Whoever has just settled is not idle before this turn of the event loop is over. */
-  soon(lane: string): void {
-    this.options.timers.defer(() => this.wakeOwn(lane))
+  soon(queue: string): void {
+    this.options.timers.defer(() => this.wakeOwn(queue))
   }
 
-  private async tellAll(lane: string): Promise<void> {
-    const isTelling = this.telling.has(lane)
-    this.telling.set(lane, isTelling)
+  private async tellAll(queue: string): Promise<void> {
+    const isTelling = this.telling.has(queue)
+    this.telling.set(queue, isTelling)
     if (isTelling) return
     const { namespace, servers } = this.options.session
     try {
       for (let woken = 0; woken < STRANGE_WAKES; woken += 1) {
-        const tokens = numberOf(await servers.run(this.hint, [wakeKey(namespace, lane)], [UNTAKEN]))
+        const tokens = numberOf(await servers.run(this.hint, [wakeKey(namespace, queue)], [UNTAKEN]))
         if (tokens >= UNTAKEN) break
       }
     } catch {
       // As for one token: a poll finds the work.
     }
-    const isAgain = this.telling.get(lane) === true
-    this.telling.delete(lane)
-    if (isAgain && !this.isClosed) await this.tellAll(lane)
+    const isAgain = this.telling.get(queue) === true
+    this.telling.delete(queue)
+    if (isAgain && !this.isClosed) await this.tellAll(queue)
   }
 
-  left(lane: string, isClaimed: boolean): void {
+  left(queue: string, isClaimed: boolean): void {
     const now = this.options.clock.monotonic()
-    if (isClaimed && now - (this.passedAt.get(lane) ?? Number.NEGATIVE_INFINITY) < PASS_ON_MS) return
-    this.passedAt.set(lane, now)
-    this.push(lane)
+    if (isClaimed && now - (this.passedAt.get(queue) ?? Number.NEGATIVE_INFINITY) < PASS_ON_MS) return
+    this.passedAt.set(queue, now)
+    this.push(queue)
   }
 
   /** The next one that is woken may have no handler either, so several are. */
-  strange(lane: string): void {
-    for (const { isWanted, lanes, listener } of [...this.subscribers]) if (isWanted && lanes.has(lane)) listener(lane)
-    for (let woken = 0; woken < STRANGE_WAKES; woken += 1) this.push(lane)
+  strange(queue: string): void {
+    for (const { isWanted, queues, listener } of [...this.subscribers]) if (isWanted && queues.has(queue)) listener(queue)
+    for (let woken = 0; woken < STRANGE_WAKES; woken += 1) this.push(queue)
   }
 
-  private hasIdle(lane: string): boolean {
-    return [...this.subscribers].some(({ isWanted, lanes }) => isWanted && lanes.has(lane))
+  private hasIdle(queue: string): boolean {
+    return [...this.subscribers].some(({ isWanted, queues }) => isWanted && queues.has(queue))
   }
 
   /** An idle worker of this process needs no token. */
-  private wakeOwn(lane: string): boolean {
-    const idle = [...this.subscribers].filter(({ isWanted, lanes }) => isWanted && lanes.has(lane))
-    const woken = this.options.session.isTopic(lane) ? idle : idle.slice(0, 1)
-    for (const { listener } of woken) listener(lane)
+  private wakeOwn(queue: string): boolean {
+    const idle = [...this.subscribers].filter(({ isWanted, queues }) => isWanted && queues.has(queue))
+    const woken = this.options.session.isTopic(queue) ? idle : idle.slice(0, 1)
+    for (const { listener } of woken) listener(queue)
     return woken.length > 0
   }
 
-  private push(lane: string): void {
+  private push(queue: string): void {
     const { session } = this.options
-    session.servers.run(this.hint, [wakeKey(session.namespace, lane)], [TOKENS_MAX]).catch(() => {
+    session.servers.run(this.hint, [wakeKey(session.namespace, queue)], [TOKENS_MAX]).catch(() => {
       // The poll of whoever is idle finds the work.
     })
   }
 
-  subscribe(lanes: readonly string[], listener: HintListener): HintSubscription {
-    const lists = lanes.map((lane) => wakeKey(this.options.session.namespace, lane))
-    const subscriber: Subscriber = { lanes: new Set(lanes), lists, listener, isWanted: false, tokens: 0 }
+  subscribe(queues: readonly string[], listener: HintListener): HintSubscription {
+    const lists = queues.map((queue) => wakeKey(this.options.session.namespace, queue))
+    const subscriber: Subscriber = { queues: new Set(queues), lists, listener, isWanted: false, tokens: 0 }
     this.subscribers.add(subscriber)
     const { servers } = this.options.session
     return {
@@ -153,15 +153,15 @@ export class Wake implements LaneListener {
     }
   }
 
-  /** Starts the blocking pop; one that stands and lacks a lane is interrupted. */
+  /** Starts the blocking pop; one that stands and lacks a queue is interrupted. */
   private wait(): void {
     if (this.isClosed || this.timer !== null) return
-    const idle = [...this.subscribers].filter(({ isWanted, lanes }) => isWanted && lanes.size > 0)
+    const idle = [...this.subscribers].filter(({ isWanted, queues }) => isWanted && queues.size > 0)
     if (idle.length === 0) return
     if (this.popping !== null) {
       const { popping } = this
-      const isAwaited = (lane: string): boolean => popping.some(({ lanes }) => lanes.has(lane))
-      if (!idle.every((each) => popping.includes(each) || [...each.lanes].every(isAwaited))) this.interrupt()
+      const isAwaited = (queue: string): boolean => popping.some(({ queues }) => queues.has(queue))
+      if (!idle.every((each) => popping.includes(each) || [...each.queues].every(isAwaited))) this.interrupt()
       return
     }
     this.popping = idle
@@ -169,7 +169,7 @@ export class Wake implements LaneListener {
     const all = [this.nudge].concat(...idle.map((each) => each.lists))
     const lists = idle.length === 1 ? all : [...new Set(all)]
     session.servers.pop(lists, WAIT_MS).then(
-      (popped) => this.popped(popped === null || popped.list === this.nudge ? null : laneOfWakeKey(popped.list)),
+      (popped) => this.popped(popped === null || popped.list === this.nudge ? null : queueOfWakeKey(popped.list)),
       () => this.failed(),
     )
   }
@@ -186,29 +186,29 @@ export class Wake implements LaneListener {
     })
   }
 
-  private popped(lane: string | null): void {
+  private popped(queue: string | null): void {
     this.popping = null
     this.isNudged = false
     this.failures = 0
-    if (lane !== null) this.takeAllTokens(lane)
+    if (queue !== null) this.takeAllTokens(queue)
     // Whoever wanted it is busy by now: somebody else may be idle.
-    if (lane !== null && !this.wakeOwn(lane)) this.push(lane)
+    if (queue !== null && !this.wakeOwn(queue)) this.push(queue)
     // The woken worker claims first; it is probably busy then and wants no more of this.
-    if (lane === null) this.wait()
+    if (queue === null) this.wait()
     else this.timer = this.options.timers.set(() => this.waitAgain(), REARM_MS, true)
   }
 
   /**
    * While all were busy, a token may have been left in each of thousands of lists, and every pop names them all to take one. Now and then they
-   * go together, and their worker looks at all its lanes. Those of topics may be for somebody else.
+   * go together, and their worker looks at all its queues. Those of topics may be for somebody else.
    */
-  private takeAllTokens(lane: string): void {
-    const taker = [...this.subscribers].find(({ isWanted, lanes }) => isWanted && lanes.has(lane))
-    if (taker === undefined || taker.lanes.size <= TOKENS_ONE_BY_ONE) return
+  private takeAllTokens(queue: string): void {
+    const taker = [...this.subscribers].find(({ isWanted, queues }) => isWanted && queues.has(queue))
+    if (taker === undefined || taker.queues.size <= TOKENS_ONE_BY_ONE) return
     taker.tokens += 1
     if (taker.tokens % TOKENS_ONE_BY_ONE !== 0) return
     const { session } = this.options
-    const lists = taker.lists.filter((list) => !session.isTopic(laneOfWakeKey(list)))
+    const lists = taker.lists.filter((list) => !session.isTopic(queueOfWakeKey(list)))
     const look = (): void => taker.listener(null)
     if (lists.length > 0) session.servers.command('DEL', this.nudge, lists).then(look, look)
   }

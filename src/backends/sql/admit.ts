@@ -1,4 +1,4 @@
-/** Accepts jobs of lanes that count what they accept, entry by entry in the order of the call, inside a transaction that has the count. */
+/** Accepts jobs of queues that count what they accept, entry by entry in the order of the call, inside a transaction that has the count. */
 import type { JobDefinition } from '../../core/job.ts'
 import { nextTokenInMs, taken, tokensAt } from '../limits.ts'
 import type { EnqueueResult } from '../protocol/index.ts'
@@ -24,15 +24,15 @@ interface Ways {
 export function admit(jobs: readonly JobDefinition[], ways: Ways): Plan<Results> {
   return atomically(function* () {
     const results = new Map<JobDefinition, EnqueueResult>()
-    const lanes = [...new Set(jobs.map(({ lane }) => lane))].sort()
+    const queues = [...new Set(jobs.map(({ queue }) => queue))].sort()
     const gates = yield* read<GateRow>(
       'gate_lock',
-      lanes.map((lane) => ({ lane })),
+      queues.map((queue) => ({ queue })),
     )
-    for (const lane of lanes) {
-      const ofLane = jobs.filter((job) => job.lane === lane)
-      const gate = gates.find((row) => row.lane === lane)
-      for (const [job, result] of yield* admitTo(gate, ofLane, ways)) results.set(job, result)
+    for (const queue of queues) {
+      const ofQueue = jobs.filter((job) => job.queue === queue)
+      const gate = gates.find((row) => row.lane === queue)
+      for (const [job, result] of yield* admitTo(gate, ofQueue, ways)) results.set(job, result)
     }
     return results
   })
@@ -73,11 +73,11 @@ function* admitTo(
   if (rate === null) return results
   if (created.size > 0) {
     bucket = taken(rate, bucket, gate.now, created.size)
-    yield* change(isTopic ? 'topic_rate' : 'gate_set', [{ ...gate, rate_debt: bucket.debt, rate_at: bucket.at }])
+    yield* change(isTopic ? 'topic_rate' : 'gate_set', [{ ...gate, queue: gate.lane, rate_debt: bucket.debt, rate_at: bucket.at }])
   }
   const refused = jobs.filter((job) => !results.has(job))
   if (refused.length === 0) return results
-  yield* change('throttle_add', [{ lane: gate.lane, reason: 'ENQUEUE_RATE_EXCEEDED', count: refused.length }])
+  yield* change('throttle_add', [{ queue: gate.lane, reason: 'ENQUEUE_RATE_EXCEEDED', count: refused.length }])
   const retryAfterMs = Math.max(1, nextTokenInMs(rate, bucket, gate.now))
   for (const job of refused) results.set(job, { outcome: 'refused', id: job.id, retryAfterMs })
   return results

@@ -26,13 +26,13 @@ export const pauseAfter = (count: number): number =>
 export const isWaiting = ({ after }: JobDefinition): boolean => after !== undefined && after.parents.length > 0
 
 /** Of a job that was just stored. */
-export function holdRow({ id, lane, after, runAt, delayMs }: JobDefinition): Row {
+export function holdRow({ id, queue, after, runAt, delayMs }: JobDefinition): Row {
   const waits: Waits = {
     parents: after?.parents ?? [],
     onFailure: after?.onFailure ?? 'cancel',
     delayMs: runAt === null ? delayMs : null,
   }
-  return { id, lane, waits: writeObject(waits), in_ms: pauseAfter(0) }
+  return { id, queue, waits: writeObject(waits), in_ms: pauseAfter(0) }
 }
 
 export const openParentsIn = (text: string | null, id: JobId): readonly JobId[] => waitsIn(text, id).parents

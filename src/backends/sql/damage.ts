@@ -1,4 +1,4 @@
-/** A job whose row cannot be read becomes a dead letter, so that it cannot hold up its lane for ever. */
+/** A job whose row cannot be read becomes a dead letter, so that it cannot hold up its queue for ever. */
 import type { JobId } from '../../core/job.ts'
 import { ENDING } from './ending.ts'
 import { end } from './parent.ts'

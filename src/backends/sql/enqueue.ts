@@ -1,6 +1,6 @@
 /** Accepts jobs. An id or key that is known, live or archived, is answered with the job that has it. */
 import type { JobDefinition } from '../../core/job.ts'
-import { laneOf } from '../kept.ts'
+import { queueOf } from '../kept.ts'
 import type { EnqueueResult, Reply, Request } from '../protocol/index.ts'
 import { admit, isForTopic, type Results, type Stored } from './admit.ts'
 import { holdRow, isWaiting } from './child.ts'
@@ -13,7 +13,7 @@ import { continueSources } from './step.ts'
 /** A key cannot change hands in every try. */
 const TRIES_MAX = 10
 
-/** `isAdmitted`: whatever the lanes count, as in a transaction of the caller's. */
+/** `isAdmitted`: whatever the queues count, as in a transaction of the caller's. */
 export function* enqueue({ jobs, resend }: Request<'job.enqueue'>, isAdmitted = false): Plan<Reply<'job.enqueue'>> {
   const how = { isAnySent: resend !== false, isAdmitted, triesLeft: TRIES_MAX }
   // The same id twice in one call: the second is told what became of the first.
@@ -59,7 +59,7 @@ function* afterVanished(jobs: readonly JobDefinition[], how: How): Plan<Results>
   return results
 }
 
-/** Writes what is new. `left`: known already, of a lane that counts what it accepts, or misplaced. */
+/** Writes what is new. `left`: known already, of a queue that counts what it accepts, or misplaced. */
 function store(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<Stored> {
   return jobs.some(isLinked) ? atomically(() => storeLinked(jobs, isAdmitted)) : storeAll(jobs, isAdmitted)
 }
@@ -122,7 +122,7 @@ const runAtOf = ({ runAt, delayMs }: JobDefinition, now: number): number => runA
 export function enqueueRow(job: JobDefinition, isAdmitted: boolean): Row {
   return {
     id: job.id,
-    lane: job.lane,
+    queue: job.queue,
     key: job.idempotencyKey,
     type: job.type,
     priority: job.priority,
@@ -146,8 +146,8 @@ export function enqueueRow(job: JobDefinition, isAdmitted: boolean): Row {
 
 /** What `topic_enqueue` is given. A replay stands where its `source` stood. */
 function topicRow(job: JobDefinition, isAdmitted: boolean): Row {
-  const { keyHash, replayOf, lane } = job
-  const source = replayOf !== null && laneOf(replayOf) === lane ? replayOf : null
+  const { keyHash, replayOf, queue } = job
+  const source = replayOf !== null && queueOf(replayOf) === queue ? replayOf : null
   return { ...enqueueRow(job, isAdmitted), key_hash: keyHash, source }
 }
 
@@ -202,17 +202,17 @@ function* findKnown(jobs: readonly JobDefinition[]): Plan<Results> {
   const keyed = jobs.filter((job) => !results.has(job))
   const found = yield* read<KeyRow>(
     'job_find_key',
-    keyed.map(({ lane, idempotencyKey: key }) => ({ lane, key })),
+    keyed.map(({ queue, idempotencyKey: key }) => ({ queue, key })),
   )
   const first = found.filter((row): row is HeldKeyRow => row.state !== null)
   // What has vanished is tried again, and the key is free then. On SQLite it goes with the row.
   yield* change(
     'key_free',
-    found.filter(({ state }) => state === null).map(({ lane, key, id }) => ({ lane, key, id })),
+    found.filter(({ state }) => state === null).map(({ lane, key, id }) => ({ queue: lane, key, id })),
   )
   const holders = new Map(first.map((row) => [nameOf(row.lane, row.key), row]))
   for (const job of keyed) {
-    const holder = holders.get(nameOf(job.lane, job.idempotencyKey))
+    const holder = holders.get(nameOf(job.queue, job.idempotencyKey))
     // A job in the wrong place is told so, whatever its key.
     if (holder === undefined || (holder.is_topic === 1) !== isForTopic(job)) continue
     results.set(job, { outcome: 'deduplicated', id: holder.id, state: readState(holder.state, holder.id) })
@@ -220,7 +220,7 @@ function* findKnown(jobs: readonly JobDefinition[]): Plan<Results> {
   return results
 }
 
-const nameOf = (lane: string, key: string | null): string => JSON.stringify([lane, key])
+const nameOf = (queue: string, key: string | null): string => JSON.stringify([queue, key])
 
 function unanswered({ id }: JobDefinition): never {
   throw corrupt('index: a job was refused as known that is not there', { id })

@@ -97,7 +97,7 @@ const READS: ReadonlySet<MessageType> = new Set<MessageType>([
 /** True when the message writes nothing, so it need not wait for writers. */
 export function isRead<T extends MessageType>(type: T, request: Request<T>): boolean {
   if (READS.has(type)) return true
-  // An idle system looks for expired leases and lane policies all the time.
+  // An idle system looks for expired leases and queue policies all the time.
   if ('decisions' in request) return request.decisions.length === 0
   return 'changes' in request && request.changes.length === 0
 }

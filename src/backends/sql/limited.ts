@@ -1,5 +1,5 @@
 /**
- * A claim on a lane under limits, inside a transaction that holds the lane's policy: one after the other, so that what is counted is still so
+ * A claim on a queue under limits, inside a transaction that holds the queue's policy: one after the other, so that what is counted is still so
  * when the grant is written. What runs is counted from the leases. A job whose key is at its limit is parked when a claim meets it, and
  * met again only under its key, when that has a free place. A job that the claim may not have, since its worker has no handler for the type, is
  * parked under its type, and met again only by claims for that.
@@ -13,7 +13,7 @@ import type { Load } from '../load.ts'
 import type { Claim, ClaimedJob, Throttle } from '../protocol/index.ts'
 import { change, type Plan, read } from './plan.ts'
 import { holdersOf, isAnyParked } from './policy.ts'
-import { bucketOf, type GateRow, gateRateOf, type LaneRow, limitsOf } from './policy-row.ts'
+import { bucketOf, type GateRow, gateRateOf, type QueueRow, limitsOf } from './policy-row.ts'
 import { BEHIND_LABELS, isLabel, labelOf } from './type-label.ts'
 
 /** Keys with parked jobs that one claim looks at; the next one goes on behind them. */
@@ -38,9 +38,9 @@ export interface Candidate {
   readonly place?: string
 }
 
-export interface LaneClaim {
+export interface QueueClaim {
   readonly claim: Claim
-  readonly lane: string
+  readonly queue: string
   readonly wanted: number
   /** Of the first job that is granted. */
   readonly ordinal: number
@@ -48,7 +48,7 @@ export interface LaneClaim {
   readonly load: Load
 }
 
-export interface LaneGrant {
+export interface QueueGrant {
   readonly jobs: readonly ClaimedJob[]
   readonly more: boolean
   readonly throttle: Throttle | null
@@ -58,62 +58,62 @@ export interface LaneGrant {
   readonly isForOthers: boolean
 }
 
-const NOTHING: LaneGrant = { jobs: [], more: false, throttle: null, isLimited: false, isForOthers: false }
+const NOTHING: QueueGrant = { jobs: [], more: false, throttle: null, isLimited: false, isForOthers: false }
 
-/** The first claim that meets jobs for other workers in a lane: from then on claims look at what is set aside there. */
+/** The first claim that meets jobs for other workers in a queue: from then on claims look at what is set aside there. */
 export function* claimMixed(
-  laneClaim: LaneClaim,
-  grant: (picked: readonly Candidate[], laneClaim: LaneClaim) => Plan<readonly ClaimedJob[]>,
-): Plan<LaneGrant> {
-  yield* change('lane_mix', [{ lane: laneClaim.lane }])
-  return yield* claimLimited(laneClaim, grant)
+  queueClaim: QueueClaim,
+  grant: (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>,
+): Plan<QueueGrant> {
+  yield* change('lane_mix', [{ queue: queueClaim.queue }])
+  return yield* claimLimited(queueClaim, grant)
 }
 
 /** `grant` gives leases to what was picked, in that order. */
 export function* claimLimited(
-  laneClaim: LaneClaim,
-  grant: (picked: readonly Candidate[], laneClaim: LaneClaim) => Plan<readonly ClaimedJob[]>,
-): Plan<LaneGrant> {
-  const { lane, wanted } = laneClaim
-  const [row] = yield* read<LaneRow>('limit_lock', [{ lane }])
+  queueClaim: QueueClaim,
+  grant: (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>,
+): Plan<QueueGrant> {
+  const { queue, wanted } = queueClaim
+  const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
   // Somebody paused it, or took its limits away: the next claim sees it as it is.
   if (row === undefined || row.paused === 1 || row.limited === 0) return { ...NOTHING, more: row?.paused !== 1 }
   const limits = limitsOf(row, undefined)
-  const { inFlight, keys } = yield* holdersOf(lane)
+  const { inFlight, keys } = yield* holdersOf(queue)
   const allowance = allowanceOf(limits, bucketOf(row), inFlight, row.now)
   const allowed = Math.min(wanted, allowance.slots, allowance.tokens)
-  const picking = new Picking(laneClaim, keys, limits.maxPerKey ?? Number.POSITIVE_INFINITY)
+  const picking = new Picking(queueClaim, keys, limits.maxPerKey ?? Number.POSITIVE_INFINITY)
   const after = allowed > 0 ? yield* picking.pick(allowed, row.parked_after) : row.parked_after
-  const jobs = picking.picked.length > 0 ? yield* grant(picking.picked, laneClaim) : []
-  const isReady = (yield* read('ready_keys', [{ lane, limit: 1, offset: 0 }])).length > 0
+  const jobs = picking.picked.length > 0 ? yield* grant(picking.picked, queueClaim) : []
+  const isReady = (yield* read('ready_keys', [{ queue, limit: 1, offset: 0 }])).length > 0
   const hasReady = isReady || picking.isCut
-  const hasParked = yield* isAnyParked(lane, BEHIND_LABELS)
+  const hasParked = yield* isAnyParked(queue, BEHIND_LABELS)
   const outcome = { wanted, granted: picking.picked.length, hasReady, hasParked }
   let bucket = bucketOf(row)
   if (limits.rate !== null && jobs.length > 0) bucket = taken(limits.rate, bucket, row.now, jobs.length)
   const reason = throttleOf(allowance, outcome)
-  if (reason !== null) yield* change('throttle_add', [{ lane, reason, count: 1 }])
+  if (reason !== null) yield* change('throttle_add', [{ queue, reason, count: 1 }])
   const staysLimited = limitsClaims(limits) || hasParked
-  if (!staysLimited && !(yield* isAnyParked(lane))) yield* tidy(lane)
+  if (!staysLimited && !(yield* isAnyParked(queue))) yield* tidy(queue)
   else if (bucket.at !== row.rate_at || bucket.debt !== row.rate_debt || after !== row.parked_after)
-    yield* change('limit_use', [{ lane, rate_debt: bucket.debt, rate_at: bucket.at, parked_after: after }])
+    yield* change('limit_use', [{ queue, rate_debt: bucket.debt, rate_at: bucket.at, parked_after: after }])
   const inMs = reason === 'RATE_EXCEEDED' && limits.rate !== null ? nextTokenInMs(limits.rate, bucket, row.now) : null
-  const throttle = reason === null ? null : { lane, reason, inMs }
+  const throttle = reason === null ? null : { queue, reason, inMs }
   const isLimited = staysLimited || picking.hadKeys
   return { jobs, more: mayGiveMore(allowance, outcome), throttle, isLimited, isForOthers: picking.isForOthers }
 }
 
-/** Lets go of what an unlimited lane with nothing parked does not need. */
-function* tidy(lane: string): Plan<void> {
-  yield* change('lane_drop', [{ lane }])
+/** Lets go of what an unlimited queue with nothing parked does not need. */
+function* tidy(queue: string): Plan<void> {
+  yield* change('lane_drop', [{ queue }])
   const gates = yield* read<GateRow>('gate_list', [{}])
-  if (!gates.some((gate) => gate.lane === lane && gateRateOf(gate) !== null)) yield* change('throttle_drop', [{ lane }])
+  if (!gates.some((gate) => gate.lane === queue && gateRateOf(gate) !== null)) yield* change('throttle_drop', [{ queue }])
 }
 
 /** Chooses what a claim gets, in the order in which jobs run, and parks what it must pass over. */
 class Picking {
   readonly picked: Candidate[] = []
-  private readonly lane: string
+  private readonly queue: string
   /** null: it may have all. */
   private readonly types: ReadonlySet<string> | null
   private readonly keys: Map<string, number>
@@ -128,8 +128,8 @@ class Picking {
   private readyPicked = 0
   private toPark: { readonly seq: number; readonly label: string | null }[] = []
 
-  constructor({ lane, claim, load }: LaneClaim, keys: Map<string, number>, max: number) {
-    this.lane = lane
+  constructor({ queue, claim, load }: QueueClaim, keys: Map<string, number>, max: number) {
+    this.queue = queue
     this.load = load
     this.types = claim.types === undefined ? null : new Set(claim.types)
     this.keys = keys
@@ -158,7 +158,7 @@ class Picking {
   /** Keys and labels of parked jobs. */
   private *parkedPlaces(after: string): Plan<readonly string[]> {
     const find = (from: string, limit: number): Plan<readonly { readonly key: string }[]> =>
-      read<{ key: string }>('parked_keys', [{ lane: this.lane, after: from, limit }])
+      read<{ key: string }>('parked_keys', [{ queue: this.queue, after: from, limit }])
     const keys = (yield* find(after, KEYS_MAX)).map(({ key }) => key)
     if (after === '' || keys.length === KEYS_MAX) return keys
     const before = (yield* find('', KEYS_MAX - keys.length)).map(({ key }) => key).filter((key) => key <= after)
@@ -179,7 +179,7 @@ class Picking {
     const rows = places.flatMap((key) => {
       const free = isLabel(key) ? allowed : Math.min(allowed, this.max - this.held(key))
       this.isCut ||= free > most && !isLabel(key)
-      return free > 0 ? [{ lane: this.lane, key, limit: Math.min(free, most) }] : []
+      return free > 0 ? [{ queue: this.queue, key, limit: Math.min(free, most) }] : []
     })
     const found = yield* read<Omit<Candidate, 'isParked'>>('parked_first', rows)
     this.aside = found.map((row) => ({ ...row, isParked: true })).sort(byReadiness)
@@ -189,7 +189,7 @@ class Picking {
   }
 
   private *readReady(limit: number): Plan<readonly Candidate[]> {
-    const row = { lane: this.lane, limit, offset: this.readyPicked }
+    const row = { queue: this.queue, limit, offset: this.readyPicked }
     const rows = yield* read<Omit<Candidate, 'isParked'>>('ready_keys', [row])
     return rows.map((each) => ({ ...each, isParked: false }))
   }

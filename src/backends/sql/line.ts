@@ -6,7 +6,7 @@ import { PARTITIONS_MAX, partitionsBefore } from '../../partitions/partition.ts'
 import type { GateRow } from './policy-row.ts'
 
 export interface TopicLines {
-  readonly lane: string
+  readonly queue: string
   readonly partitions: number
   /** The number before, as long as something may be left of it. */
   readonly before: number | null
@@ -18,8 +18,8 @@ export interface TopicLines {
 /** null: it is no topic. */
 export function linesIn(gate: GateRow | undefined): TopicLines | null {
   if (gate === undefined || gate.partitions === null) return null
-  const { lane, partitions, partitions_before: before, first_line, now } = gate
-  return { lane, partitions, before, firstLine: first_line ?? 0, now }
+  const { lane: queue, partitions, partitions_before: before, first_line, now } = gate
+  return { queue, partitions, before, firstLine: first_line ?? 0, now }
 }
 
 export const partitionIn = (line: number): number => line % PARTITIONS_MAX

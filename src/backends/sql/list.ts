@@ -42,29 +42,29 @@ interface Sieve {
 }
 
 const LIVE_STATES = JOB_STATES.filter((state) => !isTerminal(state))
-/** The names of all lanes lie between these. */
-const ALL_LANES = { first: '', last: '~' } as const
+/** The names of all queues lie between these. */
+const ALL_QUEUES = { first: '', last: '~' } as const
 
 function* sieveOf(query: ListQuery): Plan<Sieve> {
-  const { states, lane } = query
+  const { states, queue } = query
   const live = states?.filter((state) => !isTerminal(state)) ?? null
   const ended = TERMINAL_STATES.filter((state) => states === null || states.includes(state))
   if (live?.length === 0) return { query, live, ended, few: [] }
-  if (live === null && lane === null) return { query, live, ended, few: null }
-  const lanes = lane === null ? ALL_LANES : { first: lane, last: lane }
-  const row = { ...lanes, states: JSON.stringify(live ?? LIVE_STATES), limit: FEW }
+  if (live === null && queue === null) return { query, live, ended, few: null }
+  const queues = queue === null ? ALL_QUEUES : { first: queue, last: queue }
+  const row = { ...queues, states: JSON.stringify(live ?? LIVE_STATES), limit: FEW }
   const [found] = yield* read<{ seqs: string | null }>('list_few', [row])
   return { query, live, ended, few: JSON.parse(found?.seqs ?? 'null') as readonly number[] | null }
 }
 
 /** True when many jobs may have to be looked at for one that fits. */
-function isSlow({ query: { type, lane }, live, few }: Sieve): boolean {
-  return type !== null || (few === null && (lane !== null || live !== null))
+function isSlow({ query: { type, queue }, live, few }: Sieve): boolean {
+  return type !== null || (few === null && (queue !== null || live !== null))
 }
 
 /** False when it is not slow whatever the store holds. */
-export function maySearch({ type, lane, states }: ListQuery): boolean {
-  return type !== null || (states?.some((state) => !isTerminal(state) && state !== 'running') ?? lane !== null)
+export function maySearch({ type, queue, states }: ListQuery): boolean {
+  return type !== null || (states?.some((state) => !isTerminal(state) && state !== 'running') ?? queue !== null)
 }
 
 interface Limits {
@@ -95,14 +95,14 @@ function* listWithin(sieve: Sieve, { before: first, endsAt, clock }: Limits): Pl
 }
 
 /** Whether it goes through all ended jobs, by no index. */
-const readsEvery = ({ query, ended }: Sieve): boolean => query.lane === null && ended.includes('completed')
+const readsEvery = ({ query, ended }: Sieve): boolean => query.queue === null && ended.includes('completed')
 
 /** One more than the number of the next job that would be looked at. */
 function* behindNext(sieve: Sieve, before: number): Plan<number> {
   const bounds = { before, floor: 0, limit: 1 }
   const query = { ...sieve.query, type: null }
   const rows = [
-    ...(yield* liveRows({ ...sieve, query: { ...query, lane: null }, live: null }, bounds)),
+    ...(yield* liveRows({ ...sieve, query: { ...query, queue: null }, live: null }, bounds)),
     ...(yield* archivedRows({ ...sieve, query, ended: readsEvery(sieve) ? TERMINAL_STATES : sieve.ended }, bounds)),
   ]
   return Math.max(0, ...rows.map(({ seq }) => seq)) + 1
@@ -111,7 +111,7 @@ function* behindNext(sieve: Sieve, before: number): Plan<number> {
 function* countBetween(sieve: Sieve, before: number, floor: number): Plan<number> {
   const { query, ended, few } = sieve
   const every = readsEvery(sieve)
-  const row = { lane: query.lane, before, floor, live: few === null ? 1 : 0, every: every ? 1 : 0 }
+  const row = { queue: query.queue, before, floor, live: few === null ? 1 : 0, every: every ? 1 : 0 }
   const [looked] = yield* read<{ jobs: number }>('list_look', [{ ...row, states: JSON.stringify(every ? [] : ended) }])
   return (looked?.jobs ?? 0) + between(few ?? [], { before, floor }).length
 }
@@ -134,20 +134,20 @@ function* rowsOf(sieve: Sieve, bounds: Bounds): Plan<readonly JobRow[]> {
   return rows.sort((a, b) => b.seq - a.seq).slice(0, bounds.limit)
 }
 
-function* liveRows({ query: { lane, type }, live, few }: Sieve, bounds: Bounds): Plan<readonly JobRow[]> {
-  const row = { ...bounds, lane, type, states: live === null ? null : JSON.stringify(live) }
+function* liveRows({ query: { queue, type }, live, few }: Sieve, bounds: Bounds): Plan<readonly JobRow[]> {
+  const row = { ...bounds, queue, type, states: live === null ? null : JSON.stringify(live) }
   if (few === null) return yield* read<JobRow>('job_list', [row])
   const seqs = between(few, bounds)
   return seqs.length === 0 ? [] : yield* read<JobRow>('job_list_few', [{ ...row, seqs: JSON.stringify(seqs) }])
 }
 
 /** Takes the index that fits the question; ended jobs may be millions. */
-function* archivedRows({ query: { lane, type }, ended }: Sieve, bounds: Bounds): Plan<readonly JobRow[]> {
+function* archivedRows({ query: { queue, type }, ended }: Sieve, bounds: Bounds): Plan<readonly JobRow[]> {
   const row = { ...bounds, type }
-  if (lane !== null)
+  if (queue !== null)
     return yield* read<JobRow>(
       'archive_list_lane',
-      ended.map((state) => ({ ...row, lane, state })),
+      ended.map((state) => ({ ...row, queue, state })),
     )
   if (ended.length === TERMINAL_STATES.length) return yield* read<JobRow>('archive_list', [{ ...row, state: null }])
   // Most of the archive has completed, so from the newest on; the others have an index of their own.

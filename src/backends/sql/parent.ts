@@ -3,7 +3,7 @@
  * ends all others; they end in a transaction that also notes who is to be told.
  */
 import type { JobId, TerminalState } from '../../core/job.ts'
-import { laneOf } from '../kept.ts'
+import { queueOf } from '../kept.ts'
 import { CHILDREN_MAX, type EndedParent, type Link } from '../protocol/index.ts'
 import { type Ending, endRow } from './ending.ts'
 import { atomically, byId, change, missed, type Plan, type Row, read, type Written, write } from './plan.ts'
@@ -115,7 +115,7 @@ function parentRow({ id, to, isRemoval, output, ...ending }: Ending): Row {
   const isLeaving = leaveMs < Number.POSITIVE_INFINITY
   return {
     id,
-    lane: laneOf(id),
+    queue: queueOf(id),
     state: to,
     keep_ms: keepMs,
     keep_output_ms: keepOutputMs,
@@ -131,7 +131,7 @@ function* makeGood(replay: Replay): Plan<readonly ParentRow[]> {
   let next = replay
   for (let count = 0; count < REPLAYS_MAX; count += 1) {
     const source = next.replay_of
-    if (source === null || laneOf(source) !== laneOf(next.id)) break
+    if (source === null || queueOf(source) !== queueOf(next.id)) break
     const [found] = yield* read<SourceRow>('parent_look', [{ id: source }])
     if (found?.state !== 'dlq' && found?.state !== 'cancelled') break
     yield* change('parent_mend', [{ id: source, by: replay.id }])

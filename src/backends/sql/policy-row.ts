@@ -1,9 +1,9 @@
 /** The rows in which policies are kept, and what they say. */
 import { type Bucket, NO_LIMITS } from '../limits.ts'
-import type { LaneLimits, LanePolicy, RateLimit } from '../protocol/index.ts'
+import type { QueueLimits, QueuePolicy, RateLimit } from '../protocol/index.ts'
 import type { Row } from './plan.ts'
 
-export interface LaneRow {
+export interface QueueRow {
   readonly lane: string
   readonly paused: number
   readonly max_in_flight: number | null
@@ -19,7 +19,7 @@ export interface LaneRow {
   readonly pause_since: number | null
   readonly pause_by: string | null
   readonly pause_reason: string | null
-  /** Only in lists: the row stands for a topic, and the policy of its lane has another one. */
+  /** Only in lists: the row stands for a topic, and the policy of its queue has another one. */
   readonly is_topic?: number
   readonly now: number
 }
@@ -30,7 +30,7 @@ export interface GateRow {
   readonly rate_per_ms: number
   readonly rate_debt: number
   readonly rate_at: number
-  /** null: an ordinary lane. */
+  /** null: an ordinary queue. */
   readonly partitions: number | null
   /** null: nothing is left of another number. */
   readonly partitions_before: number | null
@@ -48,12 +48,12 @@ export const gateRateOf = ({ rate_limit: limit, rate_per_ms: perMs }: GateRow): 
   limit === 0 ? null : { limit, perMs, burst: limit }
 
 /** What `gate_set` is given, and `topic_rate` of a topic. */
-export function gateRow(lane: string, rate: RateLimit | null, bucket: Bucket): Row {
+export function gateRow(queue: string, rate: RateLimit | null, bucket: Bucket): Row {
   const { limit, perMs } = rate ?? { limit: 0, perMs: 1 }
-  return { lane, rate_limit: limit, rate_per_ms: perMs, rate_debt: bucket.debt, rate_at: bucket.at }
+  return { queue, rate_limit: limit, rate_per_ms: perMs, rate_debt: bucket.debt, rate_at: bucket.at }
 }
 
-export function limitsOf(row: LaneRow | undefined, gate: GateRow | undefined): LaneLimits {
+export function limitsOf(row: QueueRow | undefined, gate: GateRow | undefined): QueueLimits {
   const enqueueRate = gate === undefined ? null : gateRateOf(gate)
   if (row === undefined) return { ...NO_LIMITS, enqueueRate }
   const { rate_limit: limit, rate_per_ms: perMs, rate_burst: burst } = row
@@ -61,16 +61,16 @@ export function limitsOf(row: LaneRow | undefined, gate: GateRow | undefined): L
   return { maxInFlight: row.max_in_flight, rate, maxPerKey: row.max_per_key, enqueueRate }
 }
 
-/** Who paused the lane; null: nobody has, or nobody knows. */
-export function pauseOf(row: LaneRow | undefined): NonNullable<LanePolicy['pause']> | null {
+/** Who paused the queue; null: nobody has, or nobody knows. */
+export function pauseOf(row: QueueRow | undefined): NonNullable<QueuePolicy['pause']> | null {
   if (row === undefined || row.paused === 0 || row.pause_since === null) return null
   return { by: row.pause_by, reason: row.pause_reason, since: row.pause_since }
 }
 
 /** What `lane_set` is given. */
-export function laneRow({ lane, paused, pause, maxInFlight, rate, maxPerKey }: LanePolicy, bucket: Bucket): Row {
+export function queueRow({ queue, paused, pause, maxInFlight, rate, maxPerKey }: QueuePolicy, bucket: Bucket): Row {
   return {
-    lane,
+    queue,
     paused: paused ? 1 : 0,
     max_in_flight: maxInFlight,
     rate_limit: rate?.limit ?? null,

@@ -1,12 +1,12 @@
 /**
- * Policies of lanes, set and read. A change is made behind a fence: no claim that began before it ends after it, so that nothing of a lane
+ * Policies of queues, set and read. A change is made behind a fence: no claim that began before it ends after it, so that nothing of a queue
  * is claimed once its pause was answered, and what runs under a limit is all that runs.
  */
 import { bucketUnder, changed, FULL_BUCKET, isLimited, limitsClaims, NO_LIMITS, tokensAt } from '../limits.ts'
-import type { LanePolicy, LaneUsage, PolicyChange, Reply, Request, ThrottleCount } from '../protocol/index.ts'
+import type { QueuePolicy, QueueUsage, PolicyChange, Reply, Request, ThrottleCount } from '../protocol/index.ts'
 import { FULL_KEYS_MAX } from '../protocol/index.ts'
 import { atomically, change, type Plan, read } from './plan.ts'
-import { bucketOf, type GateRow, gateRateOf, gateRow, type LaneRow, laneRow, limitsOf, pauseOf } from './policy-row.ts'
+import { bucketOf, type GateRow, gateRateOf, gateRow, type QueueRow, queueRow, limitsOf, pauseOf } from './policy-row.ts'
 
 export function* policy(
   { changes, usage = [] }: Request<'queue.policy'>,
@@ -15,69 +15,69 @@ export function* policy(
   if (changes.length > 0) {
     yield* atomically(function* () {
       if (fence !== null) yield* fence()
-      for (const one of changes) yield* changeLane(one)
+      for (const one of changes) yield* changeQueue(one)
     })
   }
-  const rows = yield* read<LaneRow>('lane_list', [{}])
+  const rows = yield* read<QueueRow>('lane_list', [{}])
   const gates = yield* read<GateRow>('gate_list', [{}])
-  const used: LaneUsage[] = []
-  for (const lane of usage) {
-    const same = (row: { readonly lane: string }): boolean => row.lane === lane
-    used.push(yield* usageOf(lane, rows.find(same), gates.find(same)))
+  const used: QueueUsage[] = []
+  for (const queue of usage) {
+    const same = (row: { readonly lane: string }): boolean => row.lane === queue
+    used.push(yield* usageOf(queue, rows.find(same), gates.find(same)))
   }
   return { policies: policiesOf(rows, gates), usage: used }
 }
 
-function policiesOf(rows: readonly LaneRow[], gates: readonly GateRow[]): readonly LanePolicy[] {
-  const lanes = [...new Set([...rows, ...gates].map(({ lane }) => lane))]
-  return lanes.flatMap((lane) => {
-    const row = rows.find((each) => each.lane === lane)
+function policiesOf(rows: readonly QueueRow[], gates: readonly GateRow[]): readonly QueuePolicy[] {
+  const queues = [...new Set([...rows, ...gates].map(({ lane }) => lane))]
+  return queues.flatMap((queue) => {
+    const row = rows.find((each) => each.lane === queue)
     const limits = limitsOf(
       row,
-      gates.find((each) => each.lane === lane),
+      gates.find((each) => each.lane === queue),
     )
     const paused = row?.paused === 1
     const pause = pauseOf(row)
-    return paused || isLimited(limits) ? [{ lane, paused, ...(pause !== null && { pause }), ...limits }] : []
+    return paused || isLimited(limits) ? [{ queue, paused, ...(pause !== null && { pause }), ...limits }] : []
   })
 }
 
 const NOW = 0
 
-/** Of a lane that is paused again the words are new and the time is not. */
-function pauseAfter(row: LaneRow | undefined, { paused, pause }: PolicyChange): Pick<LanePolicy, 'pause'> {
+/** Of a queue that is paused again the words are new and the time is not. */
+function pauseAfter(row: QueueRow | undefined, { paused, pause }: PolicyChange): Pick<QueuePolicy, 'pause'> {
   const before = pauseOf(row)
   if (paused === undefined) return before === null ? {} : { pause: before }
   return paused ? { pause: { by: null, reason: null, ...pause, since: before?.since ?? NOW } } : {}
 }
 
-function* changeLane(wanted: PolicyChange): Plan<void> {
-  const { lane, paused } = wanted
-  const [row] = yield* read<LaneRow>('limit_lock', [{ lane }])
-  const [gate] = yield* read<GateRow>('gate_lock', [{ lane }])
+function* changeQueue(wanted: PolicyChange): Plan<void> {
+  const { queue, paused } = wanted
+  const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
+  const [gate] = yield* read<GateRow>('gate_lock', [{ queue }])
   const before = limitsOf(row, gate)
   const after = changed(before, wanted)
   const isPaused = paused ?? row?.paused === 1
-  const hasParked = row?.limited === 1 && (yield* isAnyParked(lane))
+  const hasParked = row?.limited === 1 && (yield* isAnyParked(queue))
   const mustLook = limitsClaims(after) || hasParked
   if (isPaused || mustLook) {
     const bucket = row === undefined ? FULL_BUCKET : bucketUnder(before.rate, after.rate, bucketOf(row))
-    const policy = { lane, paused: isPaused, ...pauseAfter(row, wanted), ...after }
-    const set = { ...laneRow(policy, bucket), limited: mustLook ? 1 : 0 }
+    const policy = { queue, paused: isPaused, ...pauseAfter(row, wanted), ...after }
+    const set = { ...queueRow(policy, bucket), limited: mustLook ? 1 : 0 }
     yield* change('lane_set', [set])
-  } else if (row !== undefined) yield* change('lane_drop', [{ lane }])
+  } else if (row !== undefined) yield* change('lane_drop', [{ queue }])
   const isTopic = (gate?.partitions ?? null) !== null
   if (after.enqueueRate !== null || isTopic) {
     const rate = after.enqueueRate
     const bucket = gate === undefined ? FULL_BUCKET : bucketUnder(before.enqueueRate, rate, bucketOf(gate))
-    yield* change(isTopic ? 'topic_rate' : 'gate_set', [gateRow(lane, rate, bucket)])
-  } else if (gate !== undefined) yield* change('gate_drop', [{ lane }])
-  if (!isLimited(after) && !hasParked && isLimited(before)) yield* change('throttle_drop', [{ lane }])
+    yield* change(isTopic ? 'topic_rate' : 'gate_set', [gateRow(queue, rate, bucket)])
+  } else if (gate !== undefined) yield* change('gate_drop', [{ queue }])
+  if (!isLimited(after) && !hasParked && isLimited(before)) yield* change('throttle_drop', [{ queue }])
 }
 
 /** `after`: only those whose key comes after it. */
-export function* isAnyParked(lane: string, after = ''): Plan<boolean> {
-  return (yield* read('parked_keys', [{ lane, after, limit: 1 }])).length > 0
+export function* isAnyParked(queue: string, after = ''): Plan<boolean> {
+  return (yield* read('parked_keys', [{ queue, after, limit: 1 }])).length > 0
 }
 
 interface HolderRow {
@@ -85,9 +85,9 @@ interface HolderRow {
   readonly jobs: number
 }
 
-/** How many jobs of a lane run, and how many with each key. */
-export function* holdersOf(lane: string): Plan<{ readonly inFlight: number; readonly keys: Map<string, number> }> {
-  const rows = yield* read<HolderRow>('holder_count', [{ lane }])
+/** How many jobs of a queue run, and how many with each key. */
+export function* holdersOf(queue: string): Plan<{ readonly inFlight: number; readonly keys: Map<string, number> }> {
+  const rows = yield* read<HolderRow>('holder_count', [{ queue }])
   const keys = new Map<string, number>()
   for (const { key, jobs } of rows) if (key !== null) keys.set(key, jobs)
   return { inFlight: rows.reduce((sum, { jobs }) => sum + jobs, 0), keys }
@@ -100,15 +100,15 @@ interface ThrottleRow {
   readonly last_at: number
 }
 
-function* usageOf(lane: string, row: LaneRow | undefined, gate: GateRow | undefined): Plan<LaneUsage> {
+function* usageOf(queue: string, row: QueueRow | undefined, gate: GateRow | undefined): Plan<QueueUsage> {
   const { rate, maxPerKey } = row === undefined ? NO_LIMITS : limitsOf(row, gate)
-  const { inFlight, keys } = yield* holdersOf(lane)
+  const { inFlight, keys } = yield* holdersOf(queue)
   const full = [...keys].filter(([, held]) => maxPerKey !== null && held >= maxPerKey).map(([key]) => key)
-  const [parked] = yield* read<{ jobs: number }>('parked_count', [{ lane }])
+  const [parked] = yield* read<{ jobs: number }>('parked_count', [{ queue }])
   const enqueueRate = gate === undefined ? null : gateRateOf(gate)
-  const throttles = yield* read<ThrottleRow>('throttle_list', [{ lane }])
+  const throttles = yield* read<ThrottleRow>('throttle_list', [{ queue }])
   return {
-    lane,
+    queue,
     inFlight,
     tokens: row === undefined || rate === null ? null : tokensAt(rate, bucketOf(row), row.now),
     enqueueTokens: gate === undefined || enqueueRate === null ? null : tokensAt(enqueueRate, bucketOf(gate), gate.now),

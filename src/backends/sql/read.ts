@@ -33,7 +33,7 @@ function* childrenOf(id: JobId, after: JobId | undefined): Plan<NonNullable<Stor
   return { count: row?.children ?? 0, ids: links.map(({ child }) => child) }
 }
 
-/** Only the head of the lane is looked at: what is not in it has `limit` jobs or more ahead. */
+/** Only the head of the queue is looked at: what is not in it has `limit` jobs or more ahead. */
 export function* ahead({ ids, limit }: Request<'job.ahead'>): Plan<Reply<'job.ahead'>> {
   const rows = yield* read<{ id: string; ahead: number }>(
     'job_ahead',

@@ -68,16 +68,16 @@ const ordersOf = (states: readonly JobState[]): readonly JobState[] => [
 ]
 
 export function* purge(request: Request<'queue.purge'>): Plan<Reply<'queue.purge'>> {
-  const { lane, states, olderThanMs, limit } = request
+  const { queue, states, olderThanMs, limit } = request
   const { order, after } = placeAt(request.cursor)
   const orders = ordersOf(states)
   const state = orders[order]
   if (state === undefined) return { removed: 0, cursor: null }
   const rows = yield* isTerminal(state)
-    ? read<ScannedRow>('archive_scan', [{ lane, state, after, limit }])
+    ? read<ScannedRow>('archive_scan', [{ queue, state, after, limit }])
     : read<ScannedRow>('job_scan', [{ after, limit }])
   const old = rows.filter(
-    (row) => row.lane === lane && row.age_ms >= olderThanMs && states.includes(readState(row.state, row.id)),
+    (row) => row.lane === queue && row.age_ms >= olderThanMs && states.includes(readState(row.state, row.id)),
   )
   const removed = yield* removeFound(old)
   const last = rows.at(-1)

@@ -15,7 +15,7 @@ export type ClaimRow = readonly [
   seq: number,
   id: string,
   type: string,
-  lane: string,
+  queue: string,
   payload: unknown,
   attempts: number,
   maxAttempts: number,
@@ -73,7 +73,7 @@ export interface JobRow {
   readonly dlq_code: string | null
   readonly progress: unknown
   readonly output: unknown
-  /** null: of an ordinary lane. */
+  /** null: of an ordinary queue. */
   readonly line: number | null
   readonly key_hash: number | null
 }
@@ -136,11 +136,11 @@ export interface Granted {
 
 /** Throws when the row is damaged, so decode before the lease is written. */
 export function readClaimed(row: ClaimRow | TimedRow, { token, attempt, now }: Granted): ClaimedJob {
-  const [, id, type, lane, payload, , maxAttempts, fixed, crashes, maxCrashes, retry, timeoutMs, deadlineAt] = row
+  const [, id, type, queue, payload, , maxAttempts, fixed, crashes, maxCrashes, retry, timeoutMs, deadlineAt] = row
   const job = {
     id,
     type,
-    lane,
+    queue,
     payload: readPayload(payload, id, 'payload'),
     token,
     attempt,
@@ -165,7 +165,7 @@ export function readJob(row: JobRow): StoredJob {
   return {
     id,
     type: row.type,
-    lane: row.lane,
+    queue: row.lane,
     state: readState(row.state, id),
     priority: row.priority,
     createdAt: row.created_at,

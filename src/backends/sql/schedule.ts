@@ -28,7 +28,7 @@ export function* changeSchedules({ changes }: Request<'schedule.change'>): Plan<
 
 const REFUSED: readonly ScheduleOutcome[] = ['refused']
 
-/** Runs in a transaction. null: a lane does not take all the jobs, and nothing was written. */
+/** Runs in a transaction. null: a queue does not take all the jobs, and nothing was written. */
 function* apply(changes: readonly ScheduleChange[]): Plan<readonly ScheduleOutcome[] | null> {
   const held = yield* read<{ id: string; revision: string }>('schedule_lock', byId(changes.map(({ id }) => id)))
   const revisions = new Map(held.map(({ id, revision }) => [id, revision]))

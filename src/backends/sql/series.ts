@@ -1,4 +1,4 @@
-/** What ended in buckets of time, as workers count it: one row for each type of jobs in a lane and bucket, added to by their beats. */
+/** What ended in buckets of time, as workers count it: one row for each type of jobs in a queue and bucket, added to by their beats. */
 import { addNumbers } from '../../core/series.ts'
 import { type Reply, type Request, SERIES_BUCKETS, type SeriesBucket, type SeriesPoint } from '../protocol/index.ts'
 import { change, type Plan, read } from './plan.ts'
@@ -8,21 +8,21 @@ import { corrupt } from './row.ts'
 export function* addSeries(points: readonly SeriesPoint[]): Plan<void> {
   const sums = summed(points)
   const rows = SERIES_BUCKETS.flatMap(({ everyMs, keepMs }) =>
-    sums.map(({ lane, type, numbers }, index) => ({
+    sums.map(({ queue, type, numbers }, index) => ({
       every_ms: everyMs,
       keep_ms: index === 0 ? keepMs : null,
-      ...{ lane, type, numbers: JSON.stringify(numbers) },
+      ...{ queue, type, numbers: JSON.stringify(numbers) },
     })),
   )
   yield* change('series_add', rows)
 }
 
-/** One for each type of a lane: a statement can write a row once. */
+/** One for each type of a queue: a statement can write a row once. */
 function summed(points: readonly SeriesPoint[]): readonly SeriesPoint[] {
   const sums = new Map<string, SeriesPoint & { readonly numbers: number[] }>()
-  for (const { lane, type, numbers } of points) {
-    const name = `${lane}\n${type}`
-    const sum = sums.get(name) ?? { lane, type, numbers: [] }
+  for (const { queue, type, numbers } of points) {
+    const name = `${queue}\n${type}`
+    const sum = sums.get(name) ?? { queue, type, numbers: [] }
     sums.set(name, sum)
     addNumbers(sum.numbers, numbers)
   }
@@ -41,12 +41,12 @@ interface SeriesRow {
 export function* listSeries({ everyMs, since }: Request<'store.series'>): Plan<Reply<'store.series'>> {
   const rows = yield* read<SeriesRow>('series_list', [{ every_ms: everyMs, since }])
   const buckets: (SeriesBucket & { readonly points: SeriesPoint[] })[] = []
-  for (const { at, lane, type, numbers } of rows) {
+  for (const { at, lane: queue, type, numbers } of rows) {
     if (at === null) continue
     const last = buckets.at(-1)
     const bucket = last?.at === at ? last : { at, points: [] }
     if (bucket !== last) buckets.push(bucket)
-    bucket.points.push({ lane, type, numbers: readNumbers(numbers, at) })
+    bucket.points.push({ queue, type, numbers: readNumbers(numbers, at) })
   }
   return { buckets, nowMs: rows[0]?.now ?? 0 }
 }

@@ -10,7 +10,7 @@ import { readState } from './row.ts'
 export function* lookAtTopics({ changes, lines }: Request<'topic.look'>): Plan<Reply<'topic.look'>> {
   for (const one of changes) yield* atomically(() => (one.kind === 'register' ? register(one) : repartition(one)))
   const topics: Topic[] = []
-  for (const topic of yield* listTopics()) topics.push(yield* show(topic, lines === null || lines.includes(topic.lane)))
+  for (const topic of yield* listTopics()) topics.push(yield* show(topic, lines === null || lines.includes(topic.queue)))
   return { topics }
 }
 
@@ -18,26 +18,26 @@ export function* listTopics(): Plan<readonly TopicLines[]> {
   return (yield* read<GateRow>('gate_list', [{}])).flatMap((gate) => linesIn(gate) ?? [])
 }
 
-function* find(lane: string): Plan<TopicLines | null> {
-  return linesIn((yield* read<GateRow>('gate_lock', [{ lane }]))[0])
+function* find(queue: string): Plan<TopicLines | null> {
+  return linesIn((yield* read<GateRow>('gate_lock', [{ queue }]))[0])
 }
 
-function* register({ topic: lane, partitions }: TopicChange): Plan<void> {
-  if ((yield* find(lane)) !== null) return
+function* register({ topic: queue, partitions }: TopicChange): Plan<void> {
+  if ((yield* find(queue)) !== null) return
   const counts = yield* read<{ state: string; jobs: number }>('stats_count', [
-    { wanted: JSON.stringify([lane]), limit: 1 },
+    { wanted: JSON.stringify([queue]), limit: 1 },
   ])
-  if (counts.some(({ state, jobs }) => jobs > 0 && !isTerminal(readState(state, lane)))) return
-  yield* change('topic_add', [{ lane, partitions }])
-  yield* change('topic_close', [{ lane }])
+  if (counts.some(({ state, jobs }) => jobs > 0 && !isTerminal(readState(state, queue)))) return
+  yield* change('topic_add', [{ queue, partitions }])
+  yield* change('topic_close', [{ queue }])
 }
 
-function* repartition({ topic: lane, partitions }: TopicChange): Plan<void> {
-  const topic = yield* find(lane)
+function* repartition({ topic: queue, partitions }: TopicChange): Plan<void> {
+  const topic = yield* find(queue)
   if (topic === null || topic.partitions === partitions) return
-  if ((yield* linesOf(lane)).some(({ line }) => isOld(topic, line))) return
+  if ((yield* linesOf(queue)).some(({ line }) => isOld(topic, line))) return
   const next = { partitions_before: topic.partitions, first_line: nextLines(topic) }
-  yield* change('topic_set', [{ lane, partitions, ...next }])
+  yield* change('topic_set', [{ queue, partitions, ...next }])
 }
 
 interface LineRow {
@@ -45,19 +45,19 @@ interface LineRow {
   readonly depth: number
 }
 
-const countLines = (lane: string): Plan<readonly LineRow[]> => read<LineRow>('line_list', [{ lane }])
+const countLines = (queue: string): Plan<readonly LineRow[]> => read<LineRow>('line_list', [{ queue }])
 /** Those that have a job. */
-const linesOf = (lane: string) => read<Pick<LineRow, 'line'>>('line_numbers', [{ lane }])
+const linesOf = (queue: string) => read<Pick<LineRow, 'line'>>('line_numbers', [{ queue }])
 
 function* show(topic: TopicLines, isWanted: boolean): Plan<Topic> {
-  const { lane, partitions, before } = topic
-  const counts = isWanted ? yield* countLines(lane) : []
-  const held = isWanted || before === null ? counts : yield* linesOf(lane)
+  const { queue, partitions, before } = topic
+  const counts = isWanted ? yield* countLines(queue) : []
+  const held = isWanted || before === null ? counts : yield* linesOf(queue)
   const isDraining = held.some(({ line }) => isOld(topic, line))
-  const shown = { topic: lane, partitions, partitionsBefore: isDraining ? before : null }
+  const shown = { topic: queue, partitions, partitionsBefore: isDraining ? before : null }
   if (!isWanted) return shown
   const heads = yield* headsIn(
-    lane,
+    queue,
     counts.map(({ line }) => line),
   )
   const depths = new Map(counts.map(({ line, depth }) => [line, depth]))
@@ -81,21 +81,21 @@ function lineOf(head: HeadRow, line: Pick<PartitionLine, 'isOld' | 'depth'>): Pa
 }
 
 /** The head of each partition of a topic that has jobs. */
-export function* allHeads(lane: string): Plan<readonly HeadRow[]> {
-  const lines = (yield* linesOf(lane)).map(({ line }) => line)
-  return yield* headsIn(lane, lines)
+export function* allHeads(queue: string): Plan<readonly HeadRow[]> {
+  const lines = (yield* linesOf(queue)).map(({ line }) => line)
+  return yield* headsIn(queue, lines)
 }
 
 /** The heads of a topic that are ready. */
-export function* readyHeads(lane: string): Plan<readonly HeadRow[]> {
-  return (yield* allHeads(lane)).filter(({ state }) => state === 'queued')
+export function* readyHeads(queue: string): Plan<readonly HeadRow[]> {
+  return (yield* allHeads(queue)).filter(({ state }) => state === 'queued')
 }
 
 /** Jobs that a transaction had put into lines that are over when it ended go to those of now. On SQLite nobody else writes meanwhile. */
 export function* moveLate(topic: TopicLines): Plan<void> {
-  const late = (yield* linesOf(topic.lane)).filter(({ line }) => isLate(topic, line))
+  const late = (yield* linesOf(topic.queue)).filter(({ line }) => isLate(topic, line))
   yield* change(
     'line_move',
-    late.map(({ line }) => ({ lane: topic.lane, line })),
+    late.map(({ line }) => ({ queue: topic.queue, line })),
   )
 }

@@ -14,7 +14,7 @@ interface Range {
 }
 
 export class Trim {
-  /** What calls that reached their limit have left, by lane, state and count. */
+  /** What calls that reached their limit have left, by queue, state and count. */
   readonly #left = new Map<string, Range>()
 
   /** Another maintenance begins. */
@@ -22,14 +22,14 @@ export class Trim {
     this.#left.clear()
   }
 
-  /** Removes what is too many of its lane and state, those that came first; up to `limit` of all. */
+  /** Removes what is too many of its queue and state, those that came first; up to `limit` of all. */
   *run(counts: KeepCounts, limit: number): Plan<number> {
     let trimmed = 0
-    for (const { lane } of yield* read<{ lane: string }>('archive_lanes', [{}])) {
-      const most = countsIn(counts, lane)
+    for (const { lane: queue } of yield* read<{ lane: string }>('archive_lanes', [{}])) {
+      const most = countsIn(counts, queue)
       for (const state of TERMINAL_STATES) {
         const count = most?.[state] ?? null
-        if (count !== null && trimmed < limit) trimmed += yield* this.#some({ lane, state, count }, limit - trimmed)
+        if (count !== null && trimmed < limit) trimmed += yield* this.#some({ queue, state, count }, limit - trimmed)
       }
     }
     return trimmed

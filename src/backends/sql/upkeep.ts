@@ -1,7 +1,7 @@
 /** The upkeep of the store: what retention gives up, what time does to waiting jobs, and jobs of types that no live worker knows. */
 import type { JobId } from '../../core/job.ts'
 import { keepDeadIn } from '../kept.ts'
-import { ASIDE_TYPES_MAX, type LaneType, type Reply, type Request, type TypeRoll } from '../protocol/index.ts'
+import { ASIDE_TYPES_MAX, type QueueType, type Reply, type Request, type TypeRoll } from '../protocol/index.ts'
 import { unknownTypeFailure } from '../rules.ts'
 import { buryDeadlined, promoteDue } from './due.ts'
 import { ENDING } from './ending.ts'
@@ -9,7 +9,7 @@ import { pruneFeed } from './group.ts'
 import type { TopicLines } from './line.ts'
 import { end } from './parent.ts'
 import { change, type Plan, read } from './plan.ts'
-import type { LaneRow } from './policy-row.ts'
+import type { QueueRow } from './policy-row.ts'
 import { listTopics, moveLate, readyHeads } from './topic.ts'
 import type { Trim } from './trim.ts'
 import { isLabel, labelOf, typeIn } from './type-label.ts'
@@ -23,29 +23,29 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim): Plan<
   const room = limit - pruned - outputsDropped
   if (keepCounts !== undefined && room > 0) pruned += yield* trim.run(keepCounts, room)
   let promoted = 0
-  for (const { lane } of yield* read<{ lane: string }>('due_lanes', [{}])) {
-    if (promoted < limit) promoted += yield* promoteDue([lane], limit - promoted)
+  for (const { lane: queue } of yield* read<{ lane: string }>('due_lanes', [{}])) {
+    if (promoted < limit) promoted += yield* promoteDue([queue], limit - promoted)
   }
   const overdue: JobId[] = []
-  for (const { lane } of yield* read<{ lane: string }>('deadline_lanes', [{}])) {
+  for (const { lane: queue } of yield* read<{ lane: string }>('deadline_lanes', [{}])) {
     if (overdue.length < limit)
-      overdue.push(...(yield* buryDeadlined({ lanes: [lane], limit: limit - overdue.length, keepDead: request })))
+      overdue.push(...(yield* buryDeadlined({ queues: [queue], limit: limit - overdue.length, keepDead: request })))
   }
   const deadlined = overdue.length
-  const lanes = yield* read<LaneRow>('lane_list', [{}])
+  const queues = yield* read<QueueRow>('lane_list', [{}])
   // An earlier release that ends a pause leaves the words about it.
   yield* change(
     'pause_drop',
-    lanes.filter(({ paused, pause_since }) => paused === 0 && pause_since !== null).map(({ lane }) => ({ lane })),
+    queues.filter(({ paused, pause_since }) => paused === 0 && pause_since !== null).map(({ lane }) => ({ queue: lane })),
   )
-  const topics = lanes.some(({ is_topic }) => is_topic === 1) ? yield* listTopics() : []
+  const topics = queues.some(({ is_topic }) => is_topic === 1) ? yield* listTopics() : []
   yield* change(
     'topic_close',
-    topics.map(({ lane }) => ({ lane })),
+    topics.map(({ queue }) => ({ queue })),
   )
   for (const topic of topics) yield* moveLate(topic)
-  const aside = [...(yield* typesAside(lanes)), ...(yield* typesOfHeads(topics))].slice(0, ASIDE_TYPES_MAX)
-  const now = (lanes[0] ?? topics[0])?.now
+  const aside = [...(yield* typesAside(queues)), ...(yield* typesOfHeads(topics))].slice(0, ASIDE_TYPES_MAX)
+  const now = (queues[0] ?? topics[0])?.now
   const { types } = request
   const unknownDead = types === undefined || now === undefined ? [] : yield* buryUnknown(request, types, now)
   const isFeedLong = yield* pruneFeed()
@@ -59,14 +59,14 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim): Plan<
   }
 }
 
-/** Types whose jobs are parked under their label. Only lanes where claims look at what is set aside have any. */
-function* typesAside(lanes: readonly LaneRow[]): Plan<readonly LaneType[]> {
-  const aside: LaneType[] = []
-  for (const { lane, limited } of lanes) {
+/** Types whose jobs are parked under their label. Only queues where claims look at what is set aside have any. */
+function* typesAside(queues: readonly QueueRow[]): Plan<readonly QueueType[]> {
+  const aside: QueueType[] = []
+  for (const { lane: queue, limited } of queues) {
     const limit = ASIDE_TYPES_MAX - aside.length
     if (limited === 0 || limit === 0) continue
-    const keys = yield* read<{ key: string }>('parked_keys', [{ lane, after: '', limit }])
-    for (const { key } of keys) if (isLabel(key)) aside.push({ lane, type: typeIn(key) })
+    const keys = yield* read<{ key: string }>('parked_keys', [{ queue, after: '', limit }])
+    for (const { key } of keys) if (isLabel(key)) aside.push({ queue, type: typeIn(key) })
   }
   return aside
 }
@@ -74,16 +74,16 @@ function* typesAside(lanes: readonly LaneRow[]): Plan<readonly LaneType[]> {
 /** A head stays where it is, whoever passes over it, so those that have been ready for so long are asked about. */
 const HEAD_WAITS_MS = 10_000
 
-function* typesOfHeads(topics: readonly TopicLines[]): Plan<readonly LaneType[]> {
-  const found: LaneType[] = []
-  for (const { lane } of topics) {
-    const old = (yield* readyHeads(lane)).filter(({ now, updated_at }) => now - updated_at >= HEAD_WAITS_MS)
-    for (const type of new Set(old.map((head) => head.type))) found.push({ lane, type })
+function* typesOfHeads(topics: readonly TopicLines[]): Plan<readonly QueueType[]> {
+  const found: QueueType[] = []
+  for (const { queue } of topics) {
+    const old = (yield* readyHeads(queue)).filter(({ now, updated_at }) => now - updated_at >= HEAD_WAITS_MS)
+    for (const type of new Set(old.map((head) => head.type))) found.push({ queue, type })
   }
   return found
 }
 
-interface UnknownRow extends LaneType {
+interface UnknownRow extends QueueType {
   readonly since: number
   readonly said_at: number
 }
@@ -92,20 +92,20 @@ interface UnknownRow extends LaneType {
 function* buryUnknown(request: Request<'store.maintain'>, roll: TypeRoll, now: number): Plan<readonly JobId[]> {
   yield* change(
     'type_drop',
-    roll.known.map(({ lane, type }) => ({ lane, type })),
+    roll.known.map(({ queue, type }) => ({ queue, type })),
   )
   if (roll.unknown.length === 0) return []
   const before = yield* read<UnknownRow>('type_list', [{}])
-  const rows = roll.unknown.map(({ lane, type }) => {
-    const last = before.find((row) => row.lane === lane && row.type === type)
-    return { lane, type, since: last === undefined || now - last.said_at > roll.gapMs ? now : last.since, said_at: now }
+  const rows = roll.unknown.map(({ queue, type }) => {
+    const last = before.find((row) => row.queue === queue && row.type === type)
+    return { queue, type, since: last === undefined || now - last.said_at > roll.gapMs ? now : last.since, said_at: now }
   })
   yield* change('type_set', rows)
   const dead: JobId[] = []
-  for (const { lane, type, since } of rows)
+  for (const { queue, type, since } of rows)
     if (now - since >= roll.deadAfterMs && dead.length < request.limit)
       dead.push(
-        ...(yield* buryType({ lane, type }, request, {
+        ...(yield* buryType({ queue, type }, request, {
           before: now - roll.deadAfterMs,
           limit: request.limit - dead.length,
         })),
@@ -114,18 +114,18 @@ function* buryUnknown(request: Request<'store.maintain'>, roll: TypeRoll, now: n
 }
 
 function* buryType(
-  { lane, type }: LaneType,
+  { queue, type }: QueueType,
   request: Request<'store.maintain'>,
   old: { readonly before: number; readonly limit: number },
 ): Plan<readonly JobId[]> {
-  const parked = yield* read<{ id: JobId; token: string | null }>('parked_old', [{ lane, key: labelOf(type), ...old }])
-  const heads = (yield* readyHeads(lane)).filter((head) => head.type === type && head.updated_at <= old.before)
+  const parked = yield* read<{ id: JobId; token: string | null }>('parked_old', [{ queue, key: labelOf(type), ...old }])
+  const heads = (yield* readyHeads(queue)).filter((head) => head.type === type && head.updated_at <= old.before)
   const rows = [...parked, ...heads.map(({ id, token }) => ({ id, token }))].slice(0, old.limit)
   const failureIfNone = unknownTypeFailure(type)
   const how = {
     from: 'queued',
     to: 'dlq',
-    keepMs: keepDeadIn(request, lane),
+    keepMs: keepDeadIn(request, queue),
     failureIfNone,
     dlqCode: failureIfNone.code,
   } as const

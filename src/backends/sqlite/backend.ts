@@ -14,7 +14,7 @@ import type {
 } from '../backend.ts'
 import type { Capabilities } from '../capabilities.ts'
 import { EndListeners, streamsWritten } from '../end-listeners.ts'
-import { LimitedLanes } from '../freed.ts'
+import { LimitedQueues } from '../freed.ts'
 import { LeaseBoards } from '../lease/lease-boards.ts'
 import type { LeaseTerms } from '../lease/lease-policy.ts'
 import { everyHint, neverChanges } from '../local.ts'
@@ -66,7 +66,7 @@ export class SqliteBackend implements Backend {
   readonly limits = { enqueueJobs: 1_000, turnSettlements: 1_000, claimJobs: 1_000 }
   readonly onChange = neverChanges
   private readonly options: SqliteBackendOptions
-  private readonly limited = new LimitedLanes()
+  private readonly limited = new LimitedQueues()
   private readonly listeners = new Set<HintListener>()
   private readonly cancelListeners = new Set<CancelListener>()
   private readonly ends = new EndListeners()
@@ -146,15 +146,15 @@ export class SqliteBackend implements Backend {
 
   private hintAfter<T extends MessageType>(type: T, request: Request<T>, reply: Reply<T>): void {
     if (this.listeners.size === 0) return
-    for (const lane of hintsOf(type, request, reply)) this.hint(lane)
-    for (const lane of this.limited.freedBy(type, request, reply)) this.hint(lane)
+    for (const queue of hintsOf(type, request, reply)) this.hint(queue)
+    for (const queue of this.limited.freedBy(type, request, reply)) this.hint(queue)
   }
 
-  private hint(lane: string | null): void {
-    for (const listener of this.listeners) listener(lane)
+  private hint(queue: string | null): void {
+    for (const listener of this.listeners) listener(queue)
   }
 
-  subscribe(_lanes: readonly string[], listener: HintListener, onCancel?: CancelListener): HintSubscription {
+  subscribe(_queues: readonly string[], listener: HintListener, onCancel?: CancelListener): HintSubscription {
     this.watchFor(() => this.listeners.add(listener))
     if (onCancel !== undefined) this.cancelListeners.add(onCancel)
     const subscription = everyHint(() => {
@@ -165,10 +165,10 @@ export class SqliteBackend implements Backend {
   }
 
   /** What this client itself ends it knows; here it is about others who write to the file. */
-  awaitEnds(lane: string, listener: () => void): () => void {
+  awaitEnds(queue: string, listener: () => void): () => void {
     let remove = (): void => {}
     this.watchFor(() => {
-      remove = this.ends.add(lane, listener)
+      remove = this.ends.add(queue, listener)
     })
     return () => this.watchFor(remove)
   }

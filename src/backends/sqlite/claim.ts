@@ -1,5 +1,5 @@
 /**
- * The turn on SQLite: settles what ended, then grants what the lanes have ready, row by row under the write lock. A lane is
+ * The turn on SQLite: settles what ended, then grants what the queues have ready, row by row under the write lock. A queue is
  * first brought up to the store's time: what is due becomes ready, what is past its deadline goes to the dead letters.
  */
 import { isHoldfastError } from '../../core/errors.ts'
@@ -12,14 +12,14 @@ import { buryDamaged } from '../sql/damage.ts'
 import { buryDeadlined, MOVED_PER_CLAIM_MAX, promoteDue } from '../sql/due.ts'
 import { claimHeads, partitionsOf } from '../sql/heads.ts'
 import { heldBy } from '../sql/held.ts'
-import { type Candidate, claimLimited, claimMixed, type LaneClaim } from '../sql/limited.ts'
+import { type Candidate, claimLimited, claimMixed, type QueueClaim } from '../sql/limited.ts'
 import { change, type Plan, type Row, read, write } from '../sql/plan.ts'
 import { type ClaimRow, type Granted, readClaimed } from '../sql/row.ts'
 import { settle } from '../sql/settle.ts'
 
-/** A claim on more lanes ends when it is full, and passes over the empty ones once the first have not filled it. */
-const FEW_LANES = 32
-const FIRST_LANES = 4
+/** A claim on more queues ends when it is full, and passes over the empty ones once the first have not filled it. */
+const FEW_QUEUES = 32
+const FIRST_QUEUES = 4
 
 /** `now`: the store's time of the message at hand. */
 export function turnAt(now: () => number): (request: Request<'job.turn'>) => Plan<Reply<'job.turn'>> {
@@ -40,40 +40,40 @@ function* grant(claim: Claim, { now, resend }: { now: number; resend: boolean })
   let more = false
   const limited: string[] = []
   const throttled: Throttle[] = []
-  const isMany = claim.lanes.length > FEW_LANES
+  const isMany = claim.queues.length > FEW_QUEUES
   let occupied: ReadonlySet<string> | null = null
-  for (const [index, lane] of claim.lanes.entries()) {
+  for (const [index, queue] of claim.queues.entries()) {
     if (load.isFull || (isMany && jobs.length >= limit)) {
       more = true
       break
     }
-    if (isMany && index === FIRST_LANES) occupied = yield* occupiedLanes(claim)
-    if (occupied?.has(lane) === false) continue
-    const [policy] = yield* read<{ paused: number; limited: number }>('lane_find', [{ lane }])
+    if (isMany && index === FIRST_QUEUES) occupied = yield* occupiedQueues(claim)
+    if (occupied?.has(queue) === false) continue
+    const [policy] = yield* read<{ paused: number; limited: number }>('lane_find', [{ queue }])
     if (policy?.paused === 1) continue
-    const firstDueAt = yield* nextDueAt(lane)
-    if (firstDueAt !== null && firstDueAt <= now) yield* promoteDue([lane], MOVED_PER_CLAIM_MAX)
-    const burial = { lanes: [lane], limit: MOVED_PER_CLAIM_MAX, keepDead: claim }
+    const firstDueAt = yield* nextDueAt(queue)
+    if (firstDueAt !== null && firstDueAt <= now) yield* promoteDue([queue], MOVED_PER_CLAIM_MAX)
+    const burial = { queues: [queue], limit: MOVED_PER_CLAIM_MAX, keepDead: claim }
     deadlined.push(...(yield* buryDeadlined(burial)))
-    if (partitionsOf(claim, lane) !== null) {
-      const laneClaim = { claim, lane, wanted: limit - jobs.length, ordinal: jobs.length, load }
-      const given = yield* claimHeads(laneClaim, (picked, of) => leasePicked(picked, of, now))
+    if (partitionsOf(claim, queue) !== null) {
+      const queueClaim = { claim, queue, wanted: limit - jobs.length, ordinal: jobs.length, load }
+      const given = yield* claimHeads(queueClaim, (picked, of) => leasePicked(picked, of, now))
       jobs.push(...given.jobs)
       if (given.throttle !== null) throttled.push(given.throttle)
       more ||= given.more
     }
     const isLimited = policy?.limited === 1
-    if (isLimited || !(yield* claimReady({ claim, lane, now, limit, load }, jobs))) {
-      const laneClaim = { claim, lane, wanted: limit - jobs.length, ordinal: jobs.length, load }
-      const claimLane = isLimited ? claimLimited : claimMixed
-      const given = yield* claimLane(laneClaim, (picked, of) => leasePicked(picked, of, now))
+    if (isLimited || !(yield* claimReady({ claim, queue, now, limit, load }, jobs))) {
+      const queueClaim = { claim, queue, wanted: limit - jobs.length, ordinal: jobs.length, load }
+      const claimQueue = isLimited ? claimLimited : claimMixed
+      const given = yield* claimQueue(queueClaim, (picked, of) => leasePicked(picked, of, now))
       jobs.push(...given.jobs)
-      if (given.isLimited) limited.push(lane)
+      if (given.isLimited) limited.push(queue)
       if (given.throttle !== null) throttled.push(given.throttle)
       more ||= given.more
-    } else more ||= (yield* read('ready_first', [{ lane }])).length > 0
-    const laneDueAt = yield* nextDueAt(lane)
-    if (laneDueAt !== null) dueAt = Math.min(dueAt ?? laneDueAt, laneDueAt)
+    } else more ||= (yield* read('ready_first', [{ queue }])).length > 0
+    const queueDueAt = yield* nextDueAt(queue)
+    if (queueDueAt !== null) dueAt = Math.min(dueAt ?? queueDueAt, queueDueAt)
   }
   return {
     jobs,
@@ -85,20 +85,20 @@ function* grant(claim: Claim, { now, resend }: { now: number; resend: boolean })
   }
 }
 
-/** With the topics of the claim. null: the namespace has jobs in so many lanes that to find them costs more than it saves. */
-function* occupiedLanes({ lanes, partitions = {} }: Claim): Plan<ReadonlySet<string> | null> {
-  const limit = 4 * lanes.length
+/** With the topics of the claim. null: the namespace has jobs in so many queues that to find them costs more than it saves. */
+function* occupiedQueues({ queues, partitions = {} }: Claim): Plan<ReadonlySet<string> | null> {
+  const limit = 4 * queues.length
   const rows = yield* read<{ lane: string }>('occupied_lanes', [{ limit }])
   return rows.length >= limit ? null : new Set([...rows.map(({ lane }) => lane), ...Object.keys(partitions)])
 }
 
-function* nextDueAt(lane: string): Plan<number | null> {
-  return (yield* read<{ run_at: number }>('due_next', [{ lane }]))[0]?.run_at ?? null
+function* nextDueAt(queue: string): Plan<number | null> {
+  return (yield* read<{ run_at: number }>('due_next', [{ queue }]))[0]?.run_at ?? null
 }
 
-interface LaneReady {
+interface QueueReady {
   readonly claim: Claim
-  readonly lane: string
+  readonly queue: string
   readonly now: number
   readonly limit: number
   readonly load: Load
@@ -106,13 +106,13 @@ interface LaneReady {
 
 /**
  * Adds to `jobs` until `limit`; false: it has met jobs for other workers. A damaged row is put aside before it is leased, so that it cannot
- * hold up its lane for ever.
+ * hold up its queue for ever.
  */
-function* claimReady({ claim, lane, now, limit, load }: LaneReady, jobs: ClaimedJob[]): Plan<boolean> {
+function* claimReady({ claim, queue, now, limit, load }: QueueReady, jobs: ClaimedJob[]): Plan<boolean> {
   const { types } = claim
   while (jobs.length < limit && !load.isFull) {
     const wanted = load.next(limit - jobs.length)
-    const rows = yield* read<ClaimRow>('ready_list', [{ lane, limit: wanted }])
+    const rows = yield* read<ClaimRow>('ready_list', [{ queue, limit: wanted }])
     if (types !== undefined && !rows.every((row) => types.includes(row[2]))) return false
     yield* lease(rows, { claim, now }, jobs)
     for (const row of rows) load.add(sizeOf(row[4]))
@@ -123,8 +123,8 @@ function* claimReady({ claim, lane, now, limit, load }: LaneReady, jobs: Claimed
 
 const sizeOf = (payload: unknown): number => (payload as { readonly length?: number }).length ?? 0
 
-/** What was picked under the limits of a lane. */
-function* leasePicked(picked: readonly Candidate[], { claim, ordinal }: LaneClaim, now: number): Plan<ClaimedJob[]> {
+/** What was picked under the limits of a queue. */
+function* leasePicked(picked: readonly Candidate[], { claim, ordinal }: QueueClaim, now: number): Plan<ClaimedJob[]> {
   const seqs = (candidates: readonly Candidate[]): readonly Row[] => candidates.map(({ seq }) => ({ seq }))
   yield* change('job_unpark', seqs(picked.filter(({ isParked }) => isParked)))
   const jobs: ClaimedJob[] = []

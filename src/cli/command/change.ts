@@ -35,7 +35,7 @@ export const replayCommand: Command = {
   options: {
     'from-step': { type: 'string', meaning: 'keep the steps before this one; do it and all later ones again' },
     resume: { type: 'boolean', meaning: 'keep all steps that went well; do only the rest' },
-    queue: { type: 'string', meaning: 'the lane of the new job; default: that of the old one' },
+    queue: { type: 'string', meaning: 'the queue of the new job; default: that of the old one' },
     'run-at': { type: 'string', meaning: 'not before this instant, or span from now' },
     input: { type: 'string', meaning: 'another input, as JSON; - reads standard input, @FILE a file' },
     children: { type: 'boolean', meaning: 'also replay the jobs that were cancelled because it failed' },

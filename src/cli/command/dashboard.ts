@@ -22,7 +22,7 @@ const NO_KEY = 'Open the link that holdfast dashboard has printed, with its ?key
 export const dashboardCommand: Command = {
   name: 'dashboard',
   usage: 'dashboard [--port 3003] [--host 127.0.0.1]',
-  summary: 'show lanes, jobs and dead letters in a browser',
+  summary: 'show queues, jobs and dead letters in a browser',
   options: {
     port: { type: 'string', meaning: `default: ${PORT}, or the next that is free; 0 takes any` },
     host: { type: 'string', meaning: 'the address to listen on; default: only this machine' },

@@ -94,10 +94,10 @@ async function runDemo(demo: Demo): Promise<ExitCode> {
   const { context, store, input, url } = demo
   const startedAt = performance.now()
   const run = await findOrStartRun(store, input)
-  const before = await store.stats(run.lane)
+  const before = await store.stats(run.queue)
   const worker = await store.worker<DemoContext>({
     handlers: demoHandlers,
-    lanes: [run.lane],
+    queues: [run.queue],
     concurrency: SLOTS,
     context: { store },
     lease: LEASE,
@@ -108,7 +108,7 @@ async function runDemo(demo: Demo): Promise<ExitCode> {
   if (last === null) {
     context.bar.clear()
     await worker.stop({ deadline: STOP_DEADLINE })
-    return sayHowToGoOn(demo, await store.stats(run.lane))
+    return sayHowToGoOn(demo, await store.stats(run.queue))
   }
   const report = await reportOf(store, run)
   await worker.stop({ deadline: STOP_DEADLINE })
@@ -120,7 +120,7 @@ async function runDemo(demo: Demo): Promise<ExitCode> {
     elapsedMs: performance.now() - startedAt,
     doneBefore: endedOf(before),
   }
-  const result = toResult({ session, report, stats: await store.stats(run.lane) })
+  const result = toResult({ session, report, stats: await store.stats(run.queue) })
   const stories = await Promise.all(
     ['flaky', 'poison'].map(async (name) => {
       const id = report.extras[name]?.id
@@ -137,7 +137,7 @@ const endedOf = ({ counts }: Stats): number => counts.completed + counts.cancell
 /** Waits until nothing of the run is live; null: a signal came first. */
 async function untilDone({ context, store, signals }: Demo, run: Run): Promise<Stats | null> {
   for (;;) {
-    const stats = await store.stats(run.lane)
+    const stats = await store.stats(run.queue)
     const ended = endedOf(stats)
     const { running, retry_wait: retrying, scheduled, dlq } = stats.counts
     const note = `${running} running, ${retrying} retrying, ${scheduled} scheduled, ${dlq} dead`
@@ -154,7 +154,7 @@ async function reportOf(store: Holdfast, run: Run) {
   if (scan !== null && scan.state !== 'completed') {
     throw new Error(`the folder could not be scanned: ${scan.lastFailure?.message ?? scan.state}`)
   }
-  const handle = await store.enqueue(reportJob, null, { queue: run.lane, idempotencyKey: 'report' })
+  const handle = await store.enqueue(reportJob, null, { queue: run.queue, idempotencyKey: 'report' })
   try {
     return await handle.result({ timeout: REPORT_TIMEOUT })
   } catch (error) {

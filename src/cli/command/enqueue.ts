@@ -27,8 +27,8 @@ export const enqueueCommand: Command = {
   summary: 'store one job',
   options: {
     input: { type: 'string', meaning: 'the input as JSON, in place of the second word' },
-    queue: { type: 'string', meaning: 'the lane to wait in; default `default`' },
-    topic: { type: 'string', meaning: 'the topic in whose order it runs, in place of a lane; needs --key' },
+    queue: { type: 'string', meaning: 'the queue to wait in; default `default`' },
+    topic: { type: 'string', meaning: 'the topic in whose order it runs, in place of a queue; needs --key' },
     priority: { type: 'string', meaning: 'higher runs first; default 0' },
     delay: { type: 'string', meaning: 'not before this span has passed: 30s, 2h' },
     'run-at': { type: 'string', meaning: 'not before this instant, or span from now' },
@@ -42,10 +42,10 @@ export const enqueueCommand: Command = {
       type: 'string',
       meaning: 'with --topic: jobs of one key run in order; else the same as --idempotency-key',
     },
-    'idempotency-key': { type: 'string', meaning: 'while a job with it is kept in the lane no other is made' },
+    'idempotency-key': { type: 'string', meaning: 'while a job with it is kept in the queue no other is made' },
     'concurrency-key': {
       type: 'string',
-      meaning: 'such as a tenant, of which the lane may run only some jobs at once',
+      meaning: 'such as a tenant, of which the queue may run only some jobs at once',
     },
     after: { type: 'string', meaning: 'start it when this job has ended well; several ids with commas' },
     'on-parent-failure': {
@@ -83,15 +83,15 @@ export const enqueueCommand: Command = {
 }
 
 /** What to say when live workers leave the job alone; null: nothing. That they cannot be asked does not matter here. */
-async function whoTakes(store: Holdfast, type: string, lane: string): Promise<string | null> {
+async function whoTakes(store: Holdfast, type: string, queue: string): Promise<string | null> {
   const workers = await store.workers().catch(() => [])
   const live = workers.filter(({ isAlive, isStopping }) => isAlive && !isStopping)
   // What a worker does not list it may have.
   const able = live.filter(({ types, moreTypes }) => types.includes(type) || moreTypes > 0)
-  if (live.length === 0 || able.some(({ lanes, moreLanes }) => lanes.includes(lane) || moreLanes > 0)) return null
+  if (live.length === 0 || able.some(({ queues, moreQueues }) => queues.includes(queue) || moreQueues > 0)) return null
   if (able.length > 0) {
-    const lanes = [...new Set(able.flatMap((worker) => worker.lanes))].join(', ')
-    return `it waits: no live worker takes ${type} from the lane ${lane}, but from ${lanes}; cancel it and add --queue`
+    const queues = [...new Set(able.flatMap((worker) => worker.queues))].join(', ')
+    return `it waits: no live worker takes ${type} from the queue ${queue}, but from ${queues}; cancel it and add --queue`
   }
   const near = nearest(
     type,

@@ -1,4 +1,5 @@
 /** `holdfast help [COMMAND]` and the texts that point to it. */
+import { withAlias } from '../../core/lane-aliases.ts'
 import type { Command } from '../command.ts'
 import type { Output } from '../output.ts'
 
@@ -10,7 +11,7 @@ const GLOBAL_FLAGS = [
 ] as const
 
 export function showHelp(output: Output, commands: readonly Command[]): void {
-  const names = commands.map(({ name, summary }) => ({ name, summary }))
+  const names = commands.flatMap(({ name, summary }) => withAlias(name).map((each) => ({ name: each, summary })))
   output.result({ commands: names }, () => {
     output.line('holdfast: jobs that survive crashes')
     output.line('')
@@ -26,7 +27,7 @@ export function showHelp(output: Output, commands: readonly Command[]): void {
 }
 
 export function showCommandHelp(output: Output, { name, usage, summary, options }: Command): void {
-  const flags = Object.keys(options).map((flag) => `--${flag}`)
+  const flags = Object.keys(options).flatMap(withAlias).map((flag) => `--${flag}`)
   output.result({ name, usage: `holdfast ${usage}`, summary, flags }, () => {
     output.line({ text: `usage: holdfast ${usage}`, style: 'bold' })
     output.line(summary)

@@ -12,14 +12,14 @@ import {
   UsageError,
 } from '../arguments.ts'
 import { type Command, type CommandContext, type ExitCode, withStore } from '../command.ts'
-import { findLane } from '../find-lane.ts'
+import { findQueue } from '../find-lane.ts'
 import type { Cell } from '../output.ts'
 import { replayAll } from '../replay-all.ts'
 import { stateCell } from '../story.ts'
 import { shorten, showNumber, showSpan } from '../text.ts'
 
 const FLAGS = {
-  lane: { type: 'string', meaning: 'only jobs of this lane' },
+  queue: { type: 'string', meaning: 'only jobs of this queue' },
   type: { type: 'string', meaning: 'only jobs of this type' },
   key: { type: 'string', meaning: 'only jobs with this concurrency or idempotency key' },
   worker: { type: 'string', meaning: 'only jobs that this worker runs, or ran last' },
@@ -30,7 +30,7 @@ const FLAGS = {
   cursor: { type: 'string', meaning: 'where the page before ended' },
 } as const
 const USAGE =
-  '[--lane NAME] [--type TYPE] [--key KEY] [--worker ID] [--meta NAME=VALUE] [--since 2h] [--until 1h] [--limit N] [--cursor CURSOR]'
+  '[--queue NAME] [--type TYPE] [--key KEY] [--worker ID] [--meta NAME=VALUE] [--since 2h] [--until 1h] [--limit N] [--cursor CURSOR]'
 /** Where hardly any job is meant, somebody who waits is told how far it looked. */
 const WITHIN = '10s' as const
 
@@ -79,7 +79,7 @@ async function replay(context: CommandContext): Promise<ExitCode> {
   const chosen = chosenBy(flags)
   const result = await withStore(context, async (store) => {
     const { jobs } = await store.list({ ...chosen, state: 'dlq', limit: 1 })
-    if (jobs.length === 0 && chosen.lane !== undefined) await findLane(context, store, chosen.lane)
+    if (jobs.length === 0 && chosen.queue !== undefined) await findQueue(context, store, chosen.queue)
     return replayAll(context, store, chosen, {
       overMs: durationFlag(flags, 'over') ?? 0,
       children: flags.children === true,
@@ -87,7 +87,7 @@ async function replay(context: CommandContext): Promise<ExitCode> {
   })
   const { replayed, skipped, failed } = result
   output.result(result, () => {
-    const kept = replayed === 0 ? '' : '; the dead letters stay until holdfast purge LANE --state dlq'
+    const kept = replayed === 0 ? '' : '; the dead letters stay until holdfast purge QUEUE --state dlq'
     output.line(`${showNumber(replayed)} replayed${kept}`)
     if (skipped > 0) output.line(`${showNumber(skipped)} left alone: they were replayed before, or have changed`)
     if (failed > 0) output.line(`${showNumber(failed)} cannot be replayed; holdfast replay ID says why`)
@@ -98,7 +98,7 @@ async function replay(context: CommandContext): Promise<ExitCode> {
 async function readPage(context: CommandContext, state: readonly JobState[] | undefined): Promise<JobPage> {
   const { flags } = context
   const chosen = chosenBy(flags)
-  const { lane } = chosen
+  const { queue } = chosen
   const options: ListOptions = defined({
     ...{ ...chosen, state, within: WITHIN },
     limit: numberFlag(flags, 'limit'),
@@ -106,14 +106,14 @@ async function readPage(context: CommandContext, state: readonly JobState[] | un
   })
   return withStore(context, async (store) => {
     const page = await store.list(options)
-    if (page.jobs.length === 0 && page.cursor === null && lane !== undefined) await findLane(context, store, lane)
+    if (page.jobs.length === 0 && page.cursor === null && queue !== undefined) await findQueue(context, store, queue)
     return page
   })
 }
 
 const chosenBy = (flags: FlagValues): ListOptions =>
   defined({
-    lane: nameFlag(flags, 'lane'),
+    queue: nameFlag(flags, 'queue'),
     type: textFlag(flags, 'type'),
     key: textFlag(flags, 'key'),
     worker: textFlag(flags, 'worker'),

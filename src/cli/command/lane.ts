@@ -1,8 +1,8 @@
-/** Commands about lanes: `lanes`, `stats`, `pause`, `resume`. */
-import { JOB_STATES, type LanePolicy, type LaneStats } from '../../index.ts'
+/** Commands about queues: `queues`, `stats`, `pause`, `resume`. */
+import { JOB_STATES, type QueuePolicy, type QueueStats } from '../../index.ts'
 import { defined, nameFlag } from '../arguments.ts'
 import { type Command, type CommandContext, type ExitCode, withStore } from '../command.ts'
-import { findLane } from '../find-lane.ts'
+import { findQueue } from '../find-lane.ts'
 import type { Cell, Output } from '../output.ts'
 import { stateCell } from '../story.ts'
 import { shorten, showNumber, showSpan } from '../text.ts'
@@ -11,57 +11,57 @@ import { limitsLine, pauseText, showPolicy } from './limit.ts'
 
 const PAUSE_CHARS = 80
 
-export const lanesCommand: Command = {
-  name: 'lanes',
-  usage: 'lanes',
-  summary: 'list lanes with the number of jobs in each state',
+export const queuesCommand: Command = {
+  name: 'queues',
+  usage: 'queues',
+  summary: 'list queues with the number of jobs in each state',
   options: {},
   words: [0, 0],
   async run(context) {
-    const [lanes, policies] = await withStore(context, (store) => Promise.all([store.lanes(), store.policies()]))
-    context.output.result({ lanes, policies }, () => showLanes(context.output, lanes, policies))
+    const [queues, policies] = await withStore(context, (store) => Promise.all([store.queues(), store.policies()]))
+    context.output.result({ queues, policies }, () => showQueues(context.output, queues, policies))
     return 0
   },
 }
 
-/** Lanes of Holdfast's own, such as that of `doctor`, are worth a line only with jobs in them. */
-const isWorthALine = ({ lane, counts }: LaneStats): boolean =>
-  !lane.startsWith('holdfast.') || JOB_STATES.some((state) => counts[state] > 0)
+/** Queues of Holdfast's own, such as that of `doctor`, are worth a line only with jobs in them. */
+const isWorthALine = ({ queue, counts }: QueueStats): boolean =>
+  !queue.startsWith('holdfast.') || JOB_STATES.some((state) => counts[state] > 0)
 
-function showLanes(output: Output, all: readonly LaneStats[], policies: readonly LanePolicy[]): void {
-  const lanes = all.filter(isWorthALine)
-  if (lanes.length === 0) {
-    output.line('No lanes.')
+function showQueues(output: Output, all: readonly QueueStats[], policies: readonly QueuePolicy[]): void {
+  const queues = all.filter(isWorthALine)
+  if (queues.length === 0) {
+    output.line('No queues.')
     return
   }
-  const states = JOB_STATES.filter((state) => lanes.some(({ counts }) => counts[state] > 0))
-  const limits = new Map(policies.map((policy) => [policy.lane, limitsLine(policy)]))
-  const pauses = new Map(policies.map((policy) => [policy.lane, pauseText(policy)]))
+  const states = JOB_STATES.filter((state) => queues.some(({ counts }) => counts[state] > 0))
+  const limits = new Map(policies.map((policy) => [policy.queue, limitsLine(policy)]))
+  const pauses = new Map(policies.map((policy) => [policy.queue, pauseText(policy)]))
   const isAnyLimited = [...limits.values()].some((line) => line !== '')
-  const row = ({ lane, paused, counts, oldestReadyMs }: LaneStats): readonly Cell[] => [
-    lane,
-    paused ? { text: shorten(pauses.get(lane) || 'paused', PAUSE_CHARS), style: 'yellow' } : 'open',
+  const row = ({ queue, paused, counts, oldestReadyMs }: QueueStats): readonly Cell[] => [
+    queue,
+    paused ? { text: shorten(pauses.get(queue) || 'paused', PAUSE_CHARS), style: 'yellow' } : 'open',
     ...states.map((state) => showNumber(counts[state])),
     oldestReadyMs === null ? '-' : showSpan(oldestReadyMs),
-    ...(isAnyLimited ? [limits.get(lane) || '-'] : []),
+    ...(isAnyLimited ? [limits.get(queue) || '-'] : []),
   ]
   const head = ['LANE', 'IS', ...states.map((state) => state.toUpperCase()), 'OLDEST READY']
-  output.table(isAnyLimited ? [...head, 'LIMITS'] : head, lanes.map(row))
+  output.table(isAnyLimited ? [...head, 'LIMITS'] : head, queues.map(row))
 }
 
 export const statsCommand: Command = {
   name: 'stats',
-  usage: 'stats [LANE]',
-  summary: 'count the jobs of one lane, or of all',
+  usage: 'stats [QUEUE]',
+  summary: 'count the jobs of one queue, or of all',
   options: {},
   words: [0, 1],
-  wordFlag: 'lane',
+  wordFlag: 'queue',
   async run(context) {
     const { output } = context
     const [typed] = context.words
     const [stats, policy] = await withStore(context, async (store) => {
-      const lane = typed === undefined ? undefined : await findLane(context, store, typed)
-      return Promise.all([store.stats(lane), lane === undefined ? null : store.policy(lane)])
+      const queue = typed === undefined ? undefined : await findQueue(context, store, typed)
+      return Promise.all([store.stats(queue), queue === undefined ? null : store.policy(queue)])
     })
     output.result(policy === null ? stats : { ...stats, policy }, () => {
       output.table(
@@ -79,38 +79,38 @@ export const statsCommand: Command = {
 
 async function setPaused(context: CommandContext, paused: boolean): Promise<ExitCode> {
   const { flags } = context
-  const lane = await withStore(context, async (store) => {
-    const found = await findLane(context, store, context.words[0] ?? '', { hasCreate: true })
+  const queue = await withStore(context, async (store) => {
+    const found = await findQueue(context, store, context.words[0] ?? '', { hasCreate: true })
     const note = defined({ reason: nameFlag(flags, 'reason'), by: nameFlag(flags, 'by') ?? userName() })
     await (paused ? store.pause(found, note) : store.resume(found))
     return found
   })
-  context.output.result({ lane, paused }, () => context.output.line(`lane ${lane} is ${paused ? 'paused' : 'open'}`))
+  context.output.result({ queue, paused }, () => context.output.line(`queue ${queue} is ${paused ? 'paused' : 'open'}`))
   return 0
 }
 
 export const pauseCommand: Command = {
   name: 'pause',
-  usage: 'pause LANE [--reason TEXT] [--by NAME] [--create]',
-  summary: 'stop taking jobs from a lane; what runs goes on',
+  usage: 'pause QUEUE [--reason TEXT] [--by NAME] [--create]',
+  summary: 'stop taking jobs from a queue; what runs goes on',
   options: {
-    reason: { type: 'string', meaning: 'why, for those who look at the lane or its jobs' },
+    reason: { type: 'string', meaning: 'why, for those who look at the queue or its jobs' },
     by: { type: 'string', meaning: 'whom to ask; default: your name on this machine' },
-    create: { type: 'boolean', meaning: 'take the name as it is, although another lane has nearly that one' },
+    create: { type: 'boolean', meaning: 'take the name as it is, although another queue has nearly that one' },
   },
   words: [1, 1],
-  wordFlag: 'lane',
+  wordFlag: 'queue',
   run: (context) => setPaused(context, true),
 }
 
 export const resumeCommand: Command = {
   name: 'resume',
-  usage: 'resume LANE [--create]',
-  summary: 'take jobs from a paused lane again',
+  usage: 'resume QUEUE [--create]',
+  summary: 'take jobs from a paused queue again',
   options: {
-    create: { type: 'boolean', meaning: 'take the name as it is, although another lane has nearly that one' },
+    create: { type: 'boolean', meaning: 'take the name as it is, although another queue has nearly that one' },
   },
   words: [1, 1],
-  wordFlag: 'lane',
+  wordFlag: 'queue',
   run: (context) => setPaused(context, false),
 }

@@ -1,25 +1,25 @@
-/** `holdfast limit LANE`: sets limits of a lane, takes them away, and shows how much of them is used. */
-import type { LanePolicy, LanePolicyReport, RateLimit, StartRate } from '../../index.ts'
+/** `holdfast limit QUEUE`: sets limits of a queue, takes them away, and shows how much of them is used. */
+import type { QueuePolicy, QueuePolicyReport, RateLimit, StartRate } from '../../index.ts'
 import { defined, type FlagValues, nameFlag, readDuration, UsageError } from '../arguments.ts'
 import { type Command, withStore } from '../command.ts'
-import { findLane } from '../find-lane.ts'
+import { findQueue } from '../find-lane.ts'
 import type { Output } from '../output.ts'
 import { showExactSpan, showNumber, showSpan } from '../text.ts'
 
 export const limitCommand: Command = {
   name: 'limit',
   usage:
-    'limit LANE [--max-in-flight N] [--rate N/1m[/BURST]] [--per-key N] [--enqueue-rate N/1m] [--create]  (none takes one away)',
-  summary: 'limit what runs, starts or is accepted in a lane; without flags show the limits',
+    'limit QUEUE [--max-in-flight N] [--rate N/1m[/BURST]] [--per-key N] [--enqueue-rate N/1m] [--create]  (none takes one away)',
+  summary: 'limit what runs, starts or is accepted in a queue; without flags show the limits',
   options: {
     'max-in-flight': { type: 'string', meaning: 'how many of its jobs run at once' },
     rate: { type: 'string', meaning: 'how many start in a time, and how many of them at once: 100/1m, 100/1m/20' },
     'per-key': { type: 'string', meaning: 'how many with one concurrency key run at once' },
     'enqueue-rate': { type: 'string', meaning: 'how many are accepted in a time: 1000/1h' },
-    create: { type: 'boolean', meaning: 'take the name as it is, although another lane has nearly that one' },
+    create: { type: 'boolean', meaning: 'take the name as it is, although another queue has nearly that one' },
   },
   words: [1, 1],
-  wordFlag: 'lane',
+  wordFlag: 'queue',
   async run(context) {
     const { flags, output } = context
     const policy = defined({
@@ -29,9 +29,9 @@ export const limitCommand: Command = {
       enqueueRate: rateFlag(flags, 'enqueue-rate'),
     })
     const report = await withStore(context, async (store) => {
-      const lane = await findLane(context, store, context.words[0] ?? '', { hasCreate: true })
-      if (Object.keys(policy).length > 0) await store.setPolicy(lane, policy)
-      return store.policy(lane)
+      const queue = await findQueue(context, store, context.words[0] ?? '', { hasCreate: true })
+      if (Object.keys(policy).length > 0) await store.setPolicy(queue, policy)
+      return store.policy(queue)
     })
     output.result(report, () => showPolicy(output, report))
     return 0
@@ -64,8 +64,8 @@ function rateFlag(flags: FlagValues, name: 'rate' | 'enqueue-rate'): StartRate |
 const showRate = ({ limit, perMs, burst }: RateLimit): string =>
   `${showNumber(limit)} in ${showExactSpan(perMs)}${burst === limit ? '' : `, ${showNumber(burst)} at once`}`
 
-/** The limits of a lane in one line; empty: it has none. */
-export function limitsLine({ maxInFlight, rate, maxPerKey, enqueueRate }: LanePolicy): string {
+/** The limits of a queue in one line; empty: it has none. */
+export function limitsLine({ maxInFlight, rate, maxPerKey, enqueueRate }: QueuePolicy): string {
   return [
     maxInFlight === null ? [] : [`${showNumber(maxInFlight)} in flight`],
     rate === null ? [] : [`starts ${showRate(rate)}`],
@@ -77,16 +77,16 @@ export function limitsLine({ maxInFlight, rate, maxPerKey, enqueueRate }: LanePo
 }
 
 /** `paused for 3 h by anna: provider down`; empty: it is not paused. */
-export function pauseText({ paused, pause }: LanePolicy): string {
+export function pauseText({ paused, pause }: QueuePolicy): string {
   if (!paused || pause === undefined) return paused ? 'paused' : ''
   const { by, reason, since } = pause
   const who = by === null ? '' : ` by ${by}`
   return `paused for ${showSpan(Math.max(0, Date.now() - since))}${who}${reason === null ? '' : `: ${reason}`}`
 }
 
-export function showPolicy(output: Output, report: LanePolicyReport): void {
+export function showPolicy(output: Output, report: QueuePolicyReport): void {
   output.line(
-    `lane ${report.lane}: ${[limitsLine(report) || 'no limits', pauseText(report)].filter((text) => text !== '').join('; ')}`,
+    `queue ${report.queue}: ${[limitsLine(report) || 'no limits', pauseText(report)].filter((text) => text !== '').join('; ')}`,
   )
   const tokens = report.tokens === null ? '' : `, ${showNumber(report.tokens)} more may start now`
   const enqueues = report.enqueueTokens === null ? '' : `, ${showNumber(report.enqueueTokens)} more are accepted now`

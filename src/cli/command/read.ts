@@ -66,7 +66,7 @@ function showJob({ output }: CommandContext, job: JobDetail, attempts: readonly 
   output.fields([
     ['job', { text: job.id, style: 'id' }],
     ['type', job.type],
-    ['lane', job.lane],
+    ['queue', job.queue],
     ...(job.partition === null ? [] : [['partition', String(job.partition)] as const]),
     ['state', stateCell(job.state)],
     ['attempts', `${job.attempts} of ${job.maxAttempts}${gone === 0 ? '' : `, ${gone} no longer kept`}`],

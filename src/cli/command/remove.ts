@@ -1,7 +1,7 @@
 /** Commands that delete jobs: `remove`, `purge`. */
 import { durationFlag, statesFlag, textFlag, UsageError } from '../arguments.ts'
 import { type Command, withJob, withStore } from '../command.ts'
-import { findLane } from '../find-lane.ts'
+import { findQueue } from '../find-lane.ts'
 import { showNumber } from '../text.ts'
 
 export const removeCommand: Command = {
@@ -23,14 +23,14 @@ export const removeCommand: Command = {
 
 export const purgeCommand: Command = {
   name: 'purge',
-  usage: 'purge LANE --state STATE[,STATE] [--older-than 30d]',
-  summary: 'delete the jobs of a lane that are in a state, all or the old ones',
+  usage: 'purge QUEUE --state STATE[,STATE] [--older-than 30d]',
+  summary: 'delete the jobs of a queue that are in a state, all or the old ones',
   options: {
     state: { type: 'string', multiple: true, meaning: 'which jobs go: completed, dlq, …; all states but running' },
     'older-than': { type: 'string', meaning: 'only those that ended so long ago, or wait for so long: 30d' },
   },
   words: [1, 1],
-  wordFlag: 'lane',
+  wordFlag: 'queue',
   async run(context) {
     const { flags, output, words } = context
     const state = statesFlag(flags, 'state')
@@ -41,8 +41,8 @@ export const purgeCommand: Command = {
       throw new UsageError('--older-than: expected a unit, such as 30d or 12h')
     const olderThan = durationFlag(flags, 'older-than') ?? 0
     const result = await withStore(context, async (store) => {
-      const lane = await findLane(context, store, words[0] ?? '')
-      return { lane, removed: await store.purge(lane, { state, olderThan }) }
+      const queue = await findQueue(context, store, words[0] ?? '')
+      return { queue, removed: await store.purge(queue, { state, olderThan }) }
     })
     output.result(result, () => output.line(`${showNumber(result.removed)} removed`))
     return 0

@@ -6,7 +6,7 @@
 import type { Duration, Handler, Holdfast, Worker } from '../../index.ts'
 import { defined, durationFlag, listFlag, numberFlag } from '../arguments.ts'
 import { type Command, type CommandContext, type ExitCode, withStore } from '../command.ts'
-import { findLane } from '../find-lane.ts'
+import { findQueue } from '../find-lane.ts'
 import { loadHandlers, type ModuleOptions } from '../handler-module.ts'
 import { metricsAddress, withMetrics } from '../metrics-server.ts'
 import { catchSignals, endForCertain } from '../signals.ts'
@@ -15,13 +15,13 @@ export const workCommand: Command = {
   name: 'work',
   runsHandlers: true,
   usage:
-    'work MODULE [--lanes A,B] [--concurrency N] [--lease 30s] [--stop-deadline 20s] [--until-empty] [--metrics-port N] [--metrics-host HOST]',
+    'work MODULE [--queues A,B] [--concurrency N] [--lease 30s] [--stop-deadline 20s] [--until-empty] [--metrics-port N] [--metrics-host HOST]',
   summary: "run the handlers that a module's default export holds",
   options: {
-    lanes: {
+    queues: {
       type: 'string',
       multiple: true,
-      meaning: "the lanes to take jobs from; default: those of the handlers' contracts",
+      meaning: "the queues to take jobs from; default: those of the handlers' contracts",
     },
     concurrency: { type: 'string', meaning: 'how many handlers run at once' },
     lease: { type: 'string', meaning: 'how long a job stays with a worker that says nothing of it' },
@@ -42,7 +42,7 @@ export const workCommand: Command = {
     const options: ModuleOptions = {
       ...(await loadHandlers(context.words[0] ?? '')),
       ...defined({
-        lanes: listFlag(flags, 'lanes'),
+        queues: listFlag(flags, 'queues'),
         concurrency: numberFlag(flags, 'concurrency'),
         lease: durationFlag(flags, 'lease'),
       }),
@@ -86,7 +86,7 @@ async function workUntilEmpty({ context, store, options, deadline }: Work): Prom
     running.catch(() => undefined)
     const taken = await Promise.race([running, signals.first.then(() => null)])
     if (taken === null) await store.close({ deadline })
-    if (taken === 0) for (const lane of listFlag(context.flags, 'lanes') ?? []) await findLane(context, store, lane)
+    if (taken === 0) for (const queue of listFlag(context.flags, 'queues') ?? []) await findQueue(context, store, queue)
     context.output.result({ taken, stopped: taken === null }, () => {
       context.output.line(
         taken === null ? 'stopped' : `${taken} ${taken === 1 ? 'run' : 'runs'}; nothing is left that can run now`,
@@ -123,7 +123,7 @@ async function workUntilStopped({ context, store, options, deadline }: Work): Pr
       context.bar.update({ done: counts.completed, total: null, note: `completed, ${counts.failed} failed attempts` })
     }
     worker.on('completed', count('completed')).on('failed', count('failed')).on('dead', count('dead'))
-    context.bar.update({ done: 0, total: null, note: `jobs done; lanes ${worker.lanes.join(', ')}` })
+    context.bar.update({ done: 0, total: null, note: `jobs done; queues ${worker.queues.join(', ')}` })
     const problem = await Promise.race([signals.first.then(() => null), whenStuck(worker, store)])
     context.bar.clear()
     if (problem !== null) context.warn(`the worker stops: ${problem}`)

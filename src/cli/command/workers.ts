@@ -9,7 +9,7 @@ const NAMES_CHARS = 60
 export const workersCommand: Command = {
   name: 'workers',
   usage: 'workers',
-  summary: 'list the workers with their lanes, their types and their last sign of life',
+  summary: 'list the workers with their queues, their types and their last sign of life',
   options: {},
   words: [0, 0],
   async run(context) {
@@ -34,15 +34,15 @@ function showWorkers(output: Output, workers: readonly WorkerInfo[]): void {
 }
 
 function rowOf(worker: WorkerInfo): readonly Cell[] {
-  const { id, concurrency, running, lastBeatMs, startedAt, lanes, types, version, nodeVersion } = worker
+  const { id, concurrency, running, lastBeatMs, startedAt, queues, types, version, nodeVersion } = worker
   return [
     id,
     presenceOf(worker),
     `${showNumber(running)}/${showNumber(concurrency)}`,
     `${showSpan(lastBeatMs)} ago`,
     showSpan(Math.max(0, Date.now() - startedAt)),
-    // A consumer has a group of a stream, and no lane.
-    namesOf([...lanes, ...(worker.groups ?? [])], worker.moreLanes),
+    // A consumer has a group of a stream, and no queue.
+    namesOf([...queues, ...(worker.groups ?? [])], worker.moreQueues),
     namesOf(types, worker.moreTypes),
     version,
     nodeVersion,

@@ -1,6 +1,6 @@
 /**
- * The job types of the demo and what they carry. All jobs of one run wait in one lane, whose name is made of the folder and
- * the number of the run, so that every process finds the same run and its counts are those of the lane.
+ * The job types of the demo and what they carry. All jobs of one run wait in one queue, whose name is made of the folder and
+ * the number of the run, so that every process finds the same run and its counts are those of the queue.
  */
 import { defineJob, type JobId, type JobState, retry } from '../../index.ts'
 

@@ -36,25 +36,25 @@ export const demoHandlers: readonly Handler<DemoContext>[] = [
     throw new Error('a job past its deadline was run')
   }),
   handle(delayedJob, () => 'came when it was due'),
-  handle(reportJob, (_input, { context, lane, signal }: JobContext<DemoContext>) =>
-    makeReport(context.store, lane, signal),
+  handle(reportJob, (_input, { context, queue, signal }: JobContext<DemoContext>) =>
+    makeReport(context.store, queue, signal),
   ),
   inThread(fileJob, new URL('./digest-file.js', import.meta.url)),
   inThread(poisonJob, new URL('./poison.js', import.meta.url)),
 ]
 
-async function scan(input: ScanInput, { context, lane, signal }: JobContext<DemoContext>): Promise<ScanOutput> {
+async function scan(input: ScanInput, { context, queue, signal }: JobContext<DemoContext>): Promise<ScanOutput> {
   const { store } = context
   const enqueueAll = async (requests: readonly EnqueueRequest[]): Promise<number> => {
     signal.throwIfAborted()
     return new Set((await store.enqueueMany(requests)).map(({ id }) => id)).size
   }
-  let accepted = await enqueueAll(extras(lane))
+  let accepted = await enqueueAll(extras(queue))
   let files = 0
   let batch: EnqueueRequest[] = []
   for await (const bytes of listFiles(input)) {
     files += 1
-    batch.push(toRequest(input.folder, bytes, lane))
+    batch.push(toRequest(input.folder, bytes, queue))
     if (batch.length < BATCH_JOBS) continue
     accepted += await enqueueAll(batch)
     batch = []
@@ -63,15 +63,15 @@ async function scan(input: ScanInput, { context, lane, signal }: JobContext<Demo
   return { files, accepted }
 }
 
-function toRequest(folder: string, bytes: Buffer, lane: string): EnqueueRequest {
+function toRequest(folder: string, bytes: Buffer, queue: string): EnqueueRequest {
   // A path may be longer than a key and hold any byte.
   const key = `file:${createHash('sha256').update(bytes).digest('hex')}`
   const input = { folder, ...readablePath(bytes) }
-  return { job: fileJob as EnqueueRequest['job'], input, options: { queue: lane, idempotencyKey: key } }
+  return { job: fileJob as EnqueueRequest['job'], input, options: { queue, idempotencyKey: key } }
 }
 
-function extras(lane: string): readonly EnqueueRequest[] {
-  const at = (key: string) => ({ queue: lane, idempotencyKey: key, priority: 1 })
+function extras(queue: string): readonly EnqueueRequest[] {
+  const at = (key: string) => ({ queue, idempotencyKey: key, priority: 1 })
   return [
     { job: flakyJob as EnqueueRequest['job'], input: { failures: 2 }, options: at('flaky') },
     { job: poisonJob as EnqueueRequest['job'], input: null, options: at('poison') },

@@ -1,5 +1,5 @@
 /**
- * Makes the report of a run from the store alone: pages through the jobs of its lane, reads the outputs in small batches and
+ * Makes the report of a run from the store alone: pages through the jobs of its queue, reads the outputs in small batches and
  * keeps only sums, so that memory does not grow with the number of files.
  */
 import type { Holdfast, JobRecord } from '../../index.ts'
@@ -119,13 +119,13 @@ function topExtensions(all: ReadonlyMap<string, Sums>): RunReport['extensions'] 
   return [...sorted.slice(0, EXTENSIONS_SHOWN), { ...rest, extension: 'other' }]
 }
 
-/** Reads the whole lane once. `signal` stops it between pages. */
-export async function makeReport(store: Holdfast, lane: string, signal: AbortSignal): Promise<RunReport> {
+/** Reads the whole queue once. `signal` stops it between pages. */
+export async function makeReport(store: Holdfast, queue: string, signal: AbortSignal): Promise<RunReport> {
   const tally = new Tally()
   let cursor: string | null = null
   do {
     signal.throwIfAborted()
-    const page: Awaited<ReturnType<Holdfast['list']>> = await store.list({ lane, limit: PAGE_JOBS, cursor })
+    const page: Awaited<ReturnType<Holdfast['list']>> = await store.list({ queue, limit: PAGE_JOBS, cursor })
     for (const job of page.jobs) tally.record(job)
     for (let from = 0; from < page.jobs.length; from += READS) {
       await Promise.all(page.jobs.slice(from, from + READS).map((job) => readJob(store, job, tally)))

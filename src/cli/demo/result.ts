@@ -7,7 +7,7 @@ import { maskStoreUrl, shorten, showBytes, showNumber, showSpan } from '../text.
 import type { RunReport, Sums } from './contracts.ts'
 import type { Run } from './run.ts'
 
-/** The scan and the report themselves, which the lane counts too. */
+/** The scan and the report themselves, which the queue counts too. */
 const MACHINERY_JOBS = 2
 const PATH_CHARS = 60
 
@@ -26,7 +26,7 @@ export interface DemoResult {
   readonly url: string
   readonly folder: string
   readonly run: number
-  readonly lane: string
+  readonly queue: string
   /** True when the run was there already: its process was stopped, or still works on it. */
   readonly resumed: boolean
   readonly doneBefore: number
@@ -65,7 +65,7 @@ export function toResult({ session, report, stats }: ResultParts): DemoResult {
     url: maskStoreUrl(url),
     folder,
     run: run.number,
-    lane: run.lane,
+    queue: run.queue,
     resumed: run.isResumed,
     doneBefore,
     files,

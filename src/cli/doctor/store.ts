@@ -4,7 +4,7 @@ import { type CommandContext, existingOnly, OpenError, openStore } from '../comm
 import { describeError } from '../failure.ts'
 import { maskStoreUrl, showBytes, showSpan } from '../text.ts'
 import { type Attempt, type Check, note, ok, wrong } from './check.ts'
-import { checkWork, TRIAL_LANE } from './work.ts'
+import { checkWork, TRIAL_QUEUE } from './work.ts'
 
 /** Leases and delays go by the store's clock; a time that a producer gives goes by its own. */
 const CLOCK_NOTE_MS = 1_000
@@ -134,7 +134,7 @@ function checkDetails({
 
 /** A job that nobody can claim is stored, cancelled and so removed; with `keepCancelled: 0` nothing of it is left. */
 async function checkWritable(store: Holdfast): Promise<Check> {
-  const trial = await store.enqueue('holdfast.doctor', null, { queue: TRIAL_LANE, delay: '1d' })
+  const trial = await store.enqueue('holdfast.doctor', null, { queue: TRIAL_QUEUE, delay: '1d' })
   await store.cancel(trial.id)
   return ok('writable', 'a trial job was stored and removed')
 }

@@ -1,5 +1,5 @@
 /** What the doctor looks at in the work itself: who does it, what waits for nobody, leases that ran out, dead letters. */
-import { type Holdfast, type LaneStats, type ScheduleInfo, VERSION, type WorkerInfo } from '../../index.ts'
+import { type Holdfast, type QueueStats, type ScheduleInfo, VERSION, type WorkerInfo } from '../../index.ts'
 import { showNumber, showSpan } from '../text.ts'
 import { type Attempt, type Check, note, ok, wrong } from './check.ts'
 
@@ -11,7 +11,7 @@ const PAGES_MAX = 20
 const NEWEST_MAX = 10
 const NAMES_MAX = 5
 /** Of the trial job, which comes and goes while the rest is looked at. */
-export const TRIAL_LANE = 'holdfast.doctor'
+export const TRIAL_QUEUE = 'holdfast.doctor'
 
 /** All at once, so that a store that answers nothing is told of after one deadline. `now` is the store's. */
 export function checkWork(store: Holdfast, now: number, attempt: Attempt): readonly Promise<Check>[] {
@@ -19,7 +19,7 @@ export function checkWork(store: Holdfast, now: number, attempt: Attempt): reado
   return [
     attempt('workers', async () => checkWorkers(await workers)),
     attempt('versions', async () => checkVersions(await workers)),
-    attempt('lanes', async () => checkLanes(await store.lanes(), await workers)),
+    attempt('lanes', async () => checkQueues(await store.queues(), await workers)),
     ...(store.capabilities.schedules
       ? [attempt('schedules', async () => checkSchedules(await store.schedules(), await workers, now))]
       : []),
@@ -46,28 +46,28 @@ function checkVersions(workers: readonly WorkerInfo[]): Check {
   return note('versions', text, 'in a rolling upgrade that passes; else bring all processes to one version')
 }
 
-/** A lane that is paused waits because somebody wants it to. */
-function checkLanes(all: readonly LaneStats[], workers: readonly WorkerInfo[]): Check {
-  const lanes = all
-    .filter(({ lane }) => lane !== TRIAL_LANE)
+/** A queue that is paused waits because somebody wants it to. */
+function checkQueues(all: readonly QueueStats[], workers: readonly WorkerInfo[]): Check {
+  const queues = all
+    .filter(({ queue }) => queue !== TRIAL_QUEUE)
     .map((stats) => ({
       ...stats,
       ready: stats.counts.queued + (stats.due?.scheduled ?? 0) + (stats.due?.retry_wait ?? 0),
     }))
   const live = workers.filter(({ isAlive, isStopping }) => isAlive && !isStopping)
-  const isServed = (lane: string): boolean => live.some((each) => each.lanes.includes(lane) || each.moreLanes > 0)
-  const waiting = lanes.filter(({ paused, ready }) => !paused && ready > 0)
-  const lonely = waiting.filter(({ lane }) => !isServed(lane))
-  const paused = lanes.filter((lane) => lane.paused && lane.ready > 0)
+  const isServed = (queue: string): boolean => live.some((each) => each.queues.includes(queue) || each.moreQueues > 0)
+  const waiting = queues.filter(({ paused, ready }) => !paused && ready > 0)
+  const lonely = waiting.filter(({ queue }) => !isServed(queue))
+  const paused = queues.filter((queue) => queue.paused && queue.ready > 0)
   if (lonely.length > 0) {
-    const text = `no live worker for ${names(lonely.map(({ lane, ready }) => `${lane} (${showNumber(ready)} ready)`))}`
+    const text = `no live worker for ${names(lonely.map(({ queue, ready }) => `${queue} (${showNumber(ready)} ready)`))}`
     const oldestMs = Math.max(...lonely.map(({ oldestReadyMs }) => oldestReadyMs ?? 0))
     const make = oldestMs > WAITED_LONG_MS ? wrong : note
-    return make('lanes', `${text}, the oldest since ${showSpan(oldestMs)}`, 'start workers for these lanes')
+    return make('lanes', `${text}, the oldest since ${showSpan(oldestMs)}`, 'start workers for these queues')
   }
-  if (paused.length === 0) return ok('lanes', `${showNumber(lanes.length)}, none with ready jobs and no worker`)
-  const text = `paused with ready jobs: ${names(paused.map(({ lane, ready }) => `${lane} (${showNumber(ready)})`))}`
-  return note('lanes', text, 'holdfast resume LANE when what they were paused for is over')
+  if (paused.length === 0) return ok('lanes', `${showNumber(queues.length)}, none with ready jobs and no worker`)
+  const text = `paused with ready jobs: ${names(paused.map(({ queue, ready }) => `${queue} (${showNumber(ready)})`))}`
+  return note('lanes', text, 'holdfast resume QUEUE when what they were paused for is over')
 }
 
 /** Any live worker fires them. With one a tick that has come may still wait, for a run to end. */
@@ -107,7 +107,7 @@ async function checkLeases(store: Holdfast, now: number): Promise<Check> {
 
 async function checkNewest(store: Holdfast, now: number): Promise<Check> {
   const { jobs } = await store.list({ limit: NEWEST_MAX })
-  const newest = jobs.find(({ lane }) => lane !== TRIAL_LANE)
+  const newest = jobs.find(({ queue }) => queue !== TRIAL_QUEUE)
   if (newest === undefined) return ok('newest job', 'none')
   const aheadMs = newest.createdAt - now
   const found = new Date(newest.createdAt).toISOString()

@@ -16,13 +16,13 @@ export const routeBy = (given: Go): void => {
   route = given
 }
 
-/** `/lanes/mail` as the browser needs it. */
+/** `/queues/mail` as the browser needs it. */
 export const to = (path: string): string => `${BASE}${path}`
 
-/** Names in an address: `path('lanes', lane)` is `/lanes/a%2Fb`. */
+/** Names in an address: `path('queues', queue)` is `/queues/a%2Fb`. */
 export const path = (...names: readonly string[]): string => `/${names.map(encodeURIComponent).join('/')}`
 
-/** The page of a job by its id, `<lane>/<ulid>`. */
+/** The page of a job by its id, `<queue>/<ulid>`. */
 export function jobPath(id: string): string {
   const slash = id.lastIndexOf('/')
   return path('jobs', id.slice(0, slash), id.slice(slash + 1))

@@ -6,8 +6,8 @@ import { CauseScreen } from './screens/cause.tsx'
 import { DeadScreen } from './screens/dead.tsx'
 import { JobScreen } from './screens/job.tsx'
 import { JobsScreen } from './screens/jobs.tsx'
-import { LaneScreen } from './screens/lane.tsx'
-import { LanesScreen } from './screens/lanes.tsx'
+import { QueueScreen } from './screens/lane.tsx'
+import { QueuesScreen } from './screens/lanes.tsx'
 import { OperationScreen } from './screens/operation.tsx'
 import { OverviewScreen } from './screens/overview.tsx'
 import { SchedulesScreen } from './screens/schedules.tsx'
@@ -24,13 +24,13 @@ export interface Screen {
 
 export const SCREENS: readonly Screen[] = [
   { path: '/', component: OverviewScreen, nav: { name: 'Overview', icon: 'overview', letter: 'o' } },
-  { path: '/lanes', component: LanesScreen, nav: { name: 'Lanes', icon: 'lanes', letter: 'l' } },
-  { path: '/lanes/:lane', component: LaneScreen },
+  { path: '/queues', component: QueuesScreen, nav: { name: 'Queues', icon: 'queues', letter: 'q' } },
+  { path: '/queues/:queue', component: QueueScreen },
   { path: '/jobs', component: JobsScreen, nav: { name: 'Jobs', icon: 'jobs', letter: 'j' } },
-  { path: '/jobs/:lane/:id', component: JobScreen },
+  { path: '/jobs/:queue/:id', component: JobScreen },
   { path: '/dead', component: DeadScreen, nav: { name: 'Dead letters', icon: 'dead', letter: 'd' } },
   { path: '/dead/:cause', component: CauseScreen },
-  { path: '/operations/:lane/:id', component: OperationScreen },
+  { path: '/operations/:queue/:id', component: OperationScreen },
   { path: '/schedules', component: SchedulesScreen, nav: { name: 'Schedules', icon: 'schedules', letter: 's' } },
   { path: '/topics', component: TopicsScreen, nav: { name: 'Topics', icon: 'topics', letter: 't' } },
   { path: '/streams', component: StreamsScreen, nav: { name: 'Streams', icon: 'streams', letter: 'r' } },

@@ -15,7 +15,7 @@ for (let turn = 0; ; turn += 1) {
   const claim = {
     workerId: `churn-${process.pid}`,
     nonce: `${process.pid}-${turn}`,
-    lanes: ['default'],
+    queues: ['default'],
     limit: 7,
     leaseMs: Number(args[0]),
     keepDeadMs: null,

@@ -5,7 +5,7 @@ const backend = await openRaw()
 const claim = {
   workerId: 'child',
   nonce: `child-${process.pid}`,
-  lanes: ['default'],
+  queues: ['default'],
   limit: 1,
   leaseMs: Number(args[0]),
   keepDeadMs: null,

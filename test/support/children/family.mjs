@@ -29,7 +29,7 @@ function look() {
 const keyOf = (number) => `${name}-${number}`
 const startedAgo = (count) => started[Math.max(0, started.length - 1 - count)]
 
-function requestOf({ number, lane, after, onFailure, input }) {
+function requestOf({ number, queue, after, onFailure, input }) {
   const parents = isLate ? [...new Set(after.map(startedAgo))] : after.map(keyOf)
   const waits = parents.length > 0 ? { after: parents, onParentFailure: onFailure } : {}
   const metadata = { after: parents, onFailure }
@@ -37,7 +37,7 @@ function requestOf({ number, lane, after, onFailure, input }) {
     job: task,
     input,
     as: keyOf(number),
-    options: { queue: lane, idempotencyKey: keyOf(number), metadata, ...waits },
+    options: { queue, idempotencyKey: keyOf(number), metadata, ...waits },
   }
 }
 

@@ -5,9 +5,9 @@ import { setTimeout } from 'node:timers/promises'
 import { args, connect, holdfast, say, told } from './store.mjs'
 
 const [ledger, name, options] = args
-// The lanes are taken in turn; without any, all jobs go to the default one. So are the types, whose jobs have no options and never fail.
+// The queues are taken in turn; without any, all jobs go to the default one. So are the types, whose jobs have no options and never fail.
 // Those of a topic are for its customers in turn, who have no other producer.
-const { from, to, batch, everyMs, lanes, types, topic } = JSON.parse(options)
+const { from, to, batch, everyMs, queues, types, topic } = JSON.parse(options)
 const file = openSync(ledger, 'a')
 const task = holdfast.defineJob('task', {
   maxCrashes: 1_000,
@@ -19,7 +19,7 @@ const delayOf = (n) => (n % 10 === 3 ? 100 + (n % 1_000) : 0)
 
 const placeOf = (n) => {
   if (topic !== undefined) return { topic: topic.name, key: `${name}-${n % topic.customers}` }
-  return lanes === undefined ? {} : { queue: lanes[n % lanes.length] }
+  return queues === undefined ? {} : { queue: queues[n % queues.length] }
 }
 
 const hf = await connect()

@@ -8,7 +8,7 @@ say('ready')
 for (let n = 0; ; n += 1) {
   const id = `default/01${name}${String(n).padStart(23, '0')}`
   const job = {
-    ...{ id, type: 'task', lane: 'default', payload: `"${'x'.repeat(200)}"`, priority: 0, runAt: null, delayMs: 0 },
+    ...{ id, type: 'task', queue: 'default', payload: `"${'x'.repeat(200)}"`, priority: 0, runAt: null, delayMs: 0 },
     ...{ deadlineAt: null, timeoutMs: null, maxAttempts: 7, maxAttemptsFixed: false, retry: null, maxCrashes: 3 },
     ...{ idempotencyKey: null, metadata: null, traceId: null, keepResultMs: null, replayOf: null },
   }
@@ -17,7 +17,7 @@ for (let n = 0; ; n += 1) {
   const claim = {
     workerId: name,
     nonce: `${name}-${n}`,
-    lanes: ['default'],
+    queues: ['default'],
     limit: 1,
     leaseMs: 60_000,
     keepDeadMs: null,

@@ -22,7 +22,7 @@ open AS MATERIALIZED (
   SELECT input.lane, input.i FROM unnest($2::text[]) WITH ORDINALITY AS input (lane, i)
   WHERE input.lane NOT IN (SELECT policy.lane FROM policy WHERE policy.paused)
 ),
--- Where jobs wait under limits or are set aside, the lane is claimed apart (`limited.ts`). Those behind the first such lane wait for their turn.
+-- Where jobs wait under limits or are set aside, the queue is claimed apart (`limited.ts`). Those behind the first such queue wait for their turn.
 lane AS MATERIALIZED (
   SELECT open.lane FROM open
   WHERE open.lane NOT IN (SELECT policy.lane FROM policy) AND (open.i > (

@@ -1,5 +1,5 @@
 -- The granted jobs, then what the claim saw in the columns of a job: whether chores come first, whether more is ready, when the
--- next is due; the lanes that have limits, and those that are claimed apart; and a lane where jobs are ready for other workers, which are granted nothing.
+-- next is due; the queues that have limits, and those that are claimed apart; and a queue where jobs are ready for other workers, which are granted nothing.
 --@include granted_jobs
 UNION ALL
 SELECT 2, NULL, NULL,

@@ -1,4 +1,4 @@
--- Jobs that are ready, of `given` lanes or of all: from lane to lane in each index, and there no further than the limit. The jobs of a topic are parked
+-- Jobs that are ready, of `given` queues or of all: from queue to queue in each index, and there no further than the limit. The jobs of a topic are parked
 -- without a key: most of them are not ready. What is counted has an order, so that no other index looks as good. The oldest job is the first of some
 -- priority; behind a hundred of these it is looked for among the rest.
 ready (lane) AS (
@@ -36,7 +36,7 @@ level (lane, priority, number) AS (
   ) AS next
   WHERE level.number <= 100
 ),
--- Lane by lane, a page of the table that has not been vacuumed is read once for each lane that it has a job of. So where the limits of all lanes
+-- Queue by queue, a page of the table that has not been vacuumed is read once for each queue that it has a job of. So where the limits of all queues
 -- come to ten jobs a page, all are counted in one pass, in no order (`|| ''`).
 way AS MATERIALIZED (
   SELECT $2::text IS NULL AND count(lane) * $3::bigint::numeric >= greatest(100000, 10 * pg_relation_size('holdfast.job'::regclass) / 8192) AS is_one_pass

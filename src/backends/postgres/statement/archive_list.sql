@@ -1,4 +1,4 @@
--- From lane to lane in the index, the newest of each, in place of sorting all that is kept.
+-- From queue to queue in the index, the newest of each, in place of sorting all that is kept.
 --! args: before bigint, type text, limit bigint, state text, floor bigint
 WITH RECURSIVE lanes AS (
   (SELECT lane FROM holdfast.archive WHERE ns = $1 ORDER BY lane LIMIT 1)

@@ -1,6 +1,6 @@
--- So that a look has an end where hardly anything fits, it takes what an index has in order: of a lane the records of all states, since most
--- have completed, and of another state those of all lanes.
---! args: lane text, state text, after bigint, limit bigint
+-- So that a look has an end where hardly anything fits, it takes what an index has in order: of a queue the records of all states, since most
+-- have completed, and of another state those of all queues.
+--! args: queue text, state text, after bigint, limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 looked AS (
   (

@@ -1,5 +1,5 @@
 -- The latest record that is one too many. The counters tell at once that there is none.
---! args: lane text, state text, count bigint
+--! args: queue text, state text, count bigint
 SELECT kept.seq FROM holdfast.archive AS kept
 WHERE kept.ns = $1 AND kept.lane = $2::text AND kept.state = $3::text
   AND (SELECT sum(jobs) FROM holdfast.counter WHERE ns = $1 AND lane = $2::text AND state = $3::text) > $4::bigint

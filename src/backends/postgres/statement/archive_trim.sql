@@ -1,5 +1,5 @@
 -- Of two at the same time each removes only what is older than all that stay.
---! args: lane text, state text, last bigint, limit bigint, after bigint
+--! args: queue text, state text, last bigint, limit bigint, after bigint
 -- Those that others wait for stay, and are looked at next.
 WITH parent AS (
   UPDATE holdfast.parent AS parent SET keep_until = clock.now, look_at = clock.now

@@ -1,5 +1,5 @@
 -- A job that was just stored, and waits for others. An earlier release may have ended it before, and left its row here.
---! rows: id text, lane text, in_ms bigint, waits json
+--! rows: id text, queue text, in_ms bigint, waits json
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 held AS (
   INSERT INTO holdfast.child (ns, id, lane, ask_at, asked, waits)

@@ -1,4 +1,4 @@
---! rows: lane text, limit bigint
+--! rows: queue text, limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 SELECT late.* FROM clock, unnest($2::text[], $3::bigint[]) AS input (lane, "limit")
 CROSS JOIN LATERAL (

@@ -1,5 +1,5 @@
 -- Written by primary key alone, as in a claim.
---! rows: lane text, limit bigint
+--! rows: queue text, limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 due AS MATERIALIZED (
   SELECT first.seq FROM clock, unnest($2::text[], $3::bigint[]) AS input (lane, "limit")

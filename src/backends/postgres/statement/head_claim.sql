@@ -1,7 +1,7 @@
--- Grants heads of a topic. Where its lane has limits, or its number of partitions changes, it grants nothing and says so: then claims come one after
+-- Grants heads of a topic. Where its queue has limits, or its number of partitions changes, it grants nothing and says so: then claims come one after
 -- the other, see `heads.ts`. Read by position in `claim.ts`, as `job_claim`.
 --! arrays
---! args: lane text, partitions integer[], limit bigint, worker_id text, nonce text, lease_ms bigint, ordinal bigint, types text[], bytes bigint
+--! args: queue text, partitions integer[], limit bigint, worker_id text, nonce text, lease_ms bigint, ordinal bigint, types text[], bytes bigint
 WITH clock AS MATERIALIZED (
   SELECT us / 1000 AS now, us AS now_us
   FROM (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000000)::bigint AS us) AS tick

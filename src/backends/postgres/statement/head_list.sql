@@ -1,5 +1,5 @@
 -- Of a line: who was started, else the first by place.
---! rows: lane text, line integer
+--! rows: queue text, line integer
 SELECT head.*, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
 FROM unnest($2::text[], $3::integer[]) AS input (lane, line) CROSS JOIN LATERAL (
   SELECT job.line, job.seq, job.id, job.type, job.own_key AS key, job.priority, job.run_at,

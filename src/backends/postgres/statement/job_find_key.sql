@@ -1,5 +1,5 @@
 -- No state: somebody deleted the job by hand.
---! rows: lane text, key text
+--! rows: queue text, key text
 SELECT key.lane, key.key, key.id, coalesce(
   (SELECT job.state FROM holdfast.job AS job WHERE job.ns = $1 AND job.id = key.id),
   (SELECT archive.state FROM holdfast.archive AS archive WHERE archive.ns + 0 = $1 AND archive.id = key.id LIMIT 1)

@@ -1,4 +1,4 @@
--- Grants jobs that were picked under the limits of their lane. Read by position in `claim.ts`, as `job_claim`.
+-- Grants jobs that were picked under the limits of their queue. Read by position in `claim.ts`, as `job_claim`.
 --! arrays
 --! args: seqs bigint[], ordinal bigint, worker_id text, nonce text, lease_ms bigint
 WITH clock AS MATERIALIZED (

@@ -1,4 +1,4 @@
---! args: before bigint, type text, lane text, states text, limit bigint, floor bigint
+--! args: before bigint, type text, queue text, states text, limit bigint, floor bigint
 SELECT seq, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts, max_attempts,
   max_attempts_fixed::integer, crashes, max_crashes, retry::text, idempotency_key, CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END AS concurrency_key,
   metadata::text, trace_id, replay_of,

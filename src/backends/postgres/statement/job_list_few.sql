@@ -1,5 +1,5 @@
 -- As `job_list`, among the numbers of `seqs`, a JSON list.
---! args: seqs text, type text, lane text, states text, limit bigint
+--! args: seqs text, type text, queue text, states text, limit bigint
 SELECT seq, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts, max_attempts,
   max_attempts_fixed::integer, crashes, max_crashes, retry::text, idempotency_key, CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END AS concurrency_key,
   metadata::text, trace_id, replay_of,

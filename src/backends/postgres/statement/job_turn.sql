@@ -2,7 +2,7 @@
 -- whose end concerns others, and all where a feed hears of each, are left to job_end: what these need would cost every turn, though few do. Read by position in `claim.ts`.
 -- Found by id: `|| ''` keeps the planner from an index by which it would read all jobs in that state for each row.
 --! arrays
---! args: lanes text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint, types text[], bytes bigint
+--! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint, types text[], bytes bigint
 --! rows: id text, token text, keep_ms bigint, duration_ms float, output value, keep_output_ms bigint
 WITH clock AS MATERIALIZED (
   SELECT us / 1000 AS now, us AS now_us

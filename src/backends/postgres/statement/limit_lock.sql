@@ -1,5 +1,5 @@
 -- One claim after the other, until the transaction ends. The time is read when the lock is held.
---! rows: lane text
+--! rows: queue text
 SELECT lane, paused::integer, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited::integer,
   parked_after, pause_since, pause_by, pause_reason, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
 FROM (

@@ -1,2 +1,2 @@
---! args: lane text
+--! args: queue text
 SELECT line, count(*) AS depth FROM holdfast.job WHERE ns = $1 AND lane = $2::text AND line IS NOT NULL GROUP BY line ORDER BY line

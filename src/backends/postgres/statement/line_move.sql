@@ -1,4 +1,4 @@
---! rows: lane text, line integer
+--! rows: queue text, line integer
 UPDATE holdfast.job AS job SET line = topic.first_line + (job.key_hash % topic.partitions)::integer
 FROM unnest($2::text[], $3::integer[]) AS input (lane, line)
 JOIN holdfast.topic AS topic ON topic.ns = $1 AND topic.lane = input.lane

@@ -1,5 +1,5 @@
 -- The lines that have a job. One look-up a line, however many stand in it.
---! args: lane text
+--! args: queue text
 WITH RECURSIVE lines (line) AS (
   (SELECT line FROM holdfast.job WHERE ns = $1 AND lane = $2::text AND line IS NOT NULL ORDER BY line LIMIT 1)
   UNION ALL

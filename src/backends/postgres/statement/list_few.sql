@@ -1,4 +1,4 @@
--- The numbers of the live jobs in `states` and in the lanes from `first` to `last`, as a JSON list, by the indexes of these states. null: as many
+-- The numbers of the live jobs in `states` and in the queues from `first` to `last`, as a JSON list, by the indexes of these states. null: as many
 -- as the limit wait. Of running jobs there are never many. Each part has an order, so that no other index looks as good.
 --! args: states text, first text, last text, limit bigint
 WITH found AS MATERIALIZED (

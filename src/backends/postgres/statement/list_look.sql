@@ -1,5 +1,5 @@
 -- How many jobs a list looks at between two numbers: each part as the statement that lists it finds them.
---! args: live integer, every integer, states text, lane text, before bigint, floor bigint
+--! args: live integer, every integer, states text, queue text, before bigint, floor bigint
 WITH RECURSIVE lanes AS (
   (SELECT lane FROM holdfast.archive WHERE ns = $1 ORDER BY lane LIMIT 1)
   UNION ALL

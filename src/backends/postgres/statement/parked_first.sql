@@ -1,4 +1,4 @@
---! rows: lane text, key text, limit bigint
+--! rows: queue text, key text, limit bigint
 SELECT first.* FROM unnest($2::text[], $3::text[], $4::bigint[]) AS input (lane, key, "limit")
 CROSS JOIN LATERAL (
   SELECT job.seq, job.id, job.type, CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END AS key,

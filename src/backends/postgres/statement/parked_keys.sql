@@ -1,5 +1,5 @@
 -- One look-up a key, however many jobs it has.
---! args: lane text, after text, limit bigint
+--! args: queue text, after text, limit bigint
 WITH RECURSIVE keys AS (
   (
     SELECT concurrency_key AS key, 1 AS n FROM holdfast.job

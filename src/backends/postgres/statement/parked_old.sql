@@ -1,5 +1,5 @@
 -- Parked jobs of a key, or label, that have been ready since `before` or longer.
---! args: lane text, key text, before bigint, limit bigint
+--! args: queue text, key text, before bigint, limit bigint
 SELECT id, token FROM holdfast.job
 WHERE ns = $1 AND lane = $2::text AND concurrency_key = $3::text AND state = 'queued' AND parked AND updated_at <= $4::bigint
 LIMIT $5::bigint

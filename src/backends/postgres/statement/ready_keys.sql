@@ -1,4 +1,4 @@
---! args: lane text, limit bigint, offset bigint
+--! args: queue text, limit bigint, offset bigint
 SELECT seq, id, type, CASE WHEN concurrency_key < E'\x02' THEN own_key ELSE concurrency_key END AS key, priority, run_at,
   coalesce(pg_column_size(payload), pg_column_size(payload_bytes)) AS bytes
 FROM holdfast.job

@@ -1,6 +1,6 @@
 -- With the first row of each kind of bucket those go whose time is over: more than one beat brings, so none are left behind.
 -- Rows that another beat has in hand are skipped.
---! rows: every_ms bigint, keep_ms bigint, lane text, type text, numbers text
+--! rows: every_ms bigint, keep_ms bigint, queue text, type text, numbers text
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (
   SELECT * FROM unnest($2::bigint[], $3::bigint[], $4::text[], $5::text[], $6::text[]) AS row (every_ms, keep_ms, lane, type, numbers)

@@ -1,4 +1,4 @@
---! rows: lane text, reason text, count bigint
+--! rows: queue text, reason text, count bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 INSERT INTO holdfast.throttle AS throttle (ns, lane, reason, count, first_at, last_at)
 SELECT $1, lane, reason, count, clock.now, clock.now

@@ -1,4 +1,4 @@
---! rows: lane text, partitions integer
+--! rows: queue text, partitions integer
 INSERT INTO holdfast.topic (ns, lane, partitions, first_line, rate_limit, rate_per_ms, rate_debt, rate_at)
 SELECT $1, input.lane, input.partitions, 0, coalesce(gate.rate_limit, 0), coalesce(gate.rate_per_ms, 1), coalesce(gate.rate_debt, 0),
   coalesce(gate.rate_at, 0)

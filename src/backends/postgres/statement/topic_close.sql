@@ -1,5 +1,5 @@
 -- Its bucket is empty until the end of time; an earlier release may have opened it.
---! rows: lane text
+--! rows: queue text
 INSERT INTO holdfast.gate (ns, lane, rate_limit, rate_per_ms, rate_debt, rate_at, topic)
 SELECT $1, input.lane, 1, 3600000, 3600000, 8640000000000000, true FROM unnest($2::text[]) AS input (lane)
 WHERE NOT EXISTS (

@@ -1,6 +1,6 @@
 -- Jobs of topics, as in job_enqueue. A replay stands where its `source` stood, also in the line of a number of partitions before while that is not
 -- empty, and before all that waits if the source is not kept.
---! rows: id text, lane text, key text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint, timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json, metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text, admitted integer, key_hash bigint, source text
+--! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint, timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json, metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text, admitted integer, key_hash bigint, source text
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (
   SELECT input.*, coalesce(input.run_at, clock.now + input.delay_ms) AS eligible_at, clock.now, topic.first_line, topic.partitions

@@ -1,3 +1,3 @@
---! args: lane text, partitions integer, partitions_before integer, first_line integer
+--! args: queue text, partitions integer, partitions_before integer, first_line integer
 UPDATE holdfast.topic SET partitions = $3::integer, partitions_before = $4::integer, first_line = $5::integer
 WHERE ns = $1 AND lane = $2::text

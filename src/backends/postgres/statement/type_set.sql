@@ -1,4 +1,4 @@
---! rows: lane text, type text, since bigint, said_at bigint
+--! rows: queue text, type text, since bigint, said_at bigint
 INSERT INTO holdfast.unknown_type (ns, lane, type, since, said_at)
 SELECT $1, lane, type, since, said_at
 FROM unnest($2::text[], $3::text[], $4::bigint[], $5::bigint[]) AS input (lane, type, since, said_at)

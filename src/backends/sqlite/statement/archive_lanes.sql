@@ -1,4 +1,4 @@
--- One look-up a lane, however many jobs ended in it.
+-- One look-up a queue, however many jobs ended in it.
 WITH RECURSIVE lanes (lane) AS (
   SELECT * FROM (
     SELECT lane FROM holdfast_archive INDEXED BY holdfast_archive_lane WHERE ns = :ns ORDER BY lane LIMIT 1

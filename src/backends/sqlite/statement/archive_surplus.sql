@@ -1,2 +1,2 @@
 SELECT seq FROM holdfast_archive INDEXED BY holdfast_archive_lane
-WHERE ns = :ns AND lane = :lane AND state = :state ORDER BY seq DESC LIMIT 1 OFFSET :count
+WHERE ns = :ns AND lane = :queue AND state = :state ORDER BY seq DESC LIMIT 1 OFFSET :count

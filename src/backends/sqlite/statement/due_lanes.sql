@@ -1,4 +1,4 @@
--- One look-up a lane, however many jobs wait in it.
+-- One look-up a queue, however many jobs wait in it.
 WITH RECURSIVE lanes (lane) AS (
   SELECT * FROM (
     SELECT lane FROM holdfast_job INDEXED BY holdfast_job_due

@@ -1,5 +1,5 @@
 -- Hot: bound by position. Of a line: who was started, else the first by place.
---! bind: now, ns, ns, lane, line, ns, lane, line
+--! bind: now, ns, ns, queue, line, ns, queue, line
 SELECT line, seq, id, type, own_key AS key, priority, run_at, octet_length(payload) AS bytes, state, token, created_at, updated_at,
   worker_id, lease_epoch, ? AS now
 FROM holdfast_job WHERE ns = ? AND seq = coalesce(

@@ -1,7 +1,7 @@
 -- Hot: bound by position.
 -- `seq`: above every job that is there, live or archived.
--- Nothing is written when the lane counts what it accepts, unless this one was `admitted`, or when it is a topic, nor when the id or the key is known, live or archived.
---! bind: ns, id, lane, key, type, priority, deadline_at, timeout_ms, max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, concurrency_key, payload, run_at, delay_ms, now, ns, id, ns, lane, key, ns, lane, admitted
+-- Nothing is written when the queue counts what it accepts, unless this one was `admitted`, or when it is a topic, nor when the id or the key is known, live or archived.
+--! bind: ns, id, queue, key, type, priority, deadline_at, timeout_ms, max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, concurrency_key, payload, run_at, delay_ms, now, ns, id, ns, queue, key, ns, queue, admitted
 INSERT INTO holdfast_job (
   seq, ns, id, lane, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms,
   max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, concurrency_key, payload,

@@ -5,6 +5,6 @@ SELECT seq, id, lane, state, type, priority, created_at, updated_at, run_at, dea
   lease_epoch, worker_id, started_at, cancel_requested, last_failure, progress, line, key_hash,
   lease_expires_at, NULL AS finished_at, NULL AS dlq_code, '' AS payload, NULL AS output
 FROM holdfast_job NOT INDEXED
-WHERE seq < :before AND seq >= :floor AND ns = :ns AND (:lane IS NULL OR lane = :lane) AND (:type IS NULL OR type = :type)
+WHERE seq < :before AND seq >= :floor AND ns = :ns AND (:queue IS NULL OR lane = :queue) AND (:type IS NULL OR type = :type)
   AND (:states IS NULL OR state IN (SELECT value FROM json_each(:states)))
 ORDER BY seq DESC LIMIT :limit

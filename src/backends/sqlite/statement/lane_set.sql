@@ -3,7 +3,7 @@ INSERT INTO holdfast_lane (
   ns, lane, paused, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited,
   pause_since, pause_by, pause_reason
 ) VALUES (
-  :ns, :lane, :paused, :max_in_flight, :rate_limit, :rate_per_ms, :rate_burst, :rate_debt, :rate_at, :max_per_key, :limited,
+  :ns, :queue, :paused, :max_in_flight, :rate_limit, :rate_per_ms, :rate_burst, :rate_debt, :rate_at, :max_per_key, :limited,
   CASE WHEN :pause_since = 0 THEN :now ELSE :pause_since END, :pause_by, :pause_reason
 )
 ON CONFLICT (ns, lane) DO UPDATE SET

@@ -1,2 +1,2 @@
 SELECT line, count(*) AS depth FROM holdfast_job INDEXED BY holdfast_job_line
-WHERE ns = :ns AND lane = :lane AND line IS NOT NULL GROUP BY line ORDER BY line
+WHERE ns = :ns AND lane = :queue AND line IS NOT NULL GROUP BY line ORDER BY line

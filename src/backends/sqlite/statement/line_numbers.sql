@@ -1,9 +1,9 @@
 -- The lines that have a job. One look-up a line, however many stand in it.
 WITH RECURSIVE lines (line) AS (
-  SELECT min(line) FROM holdfast_job INDEXED BY holdfast_job_line WHERE ns = :ns AND lane = :lane AND line IS NOT NULL
+  SELECT min(line) FROM holdfast_job INDEXED BY holdfast_job_line WHERE ns = :ns AND lane = :queue AND line IS NOT NULL
   UNION ALL
   SELECT (
-    SELECT min(job.line) FROM holdfast_job AS job INDEXED BY holdfast_job_line WHERE job.ns = :ns AND job.lane = :lane AND job.line > lines.line
+    SELECT min(job.line) FROM holdfast_job AS job INDEXED BY holdfast_job_line WHERE job.ns = :ns AND job.lane = :queue AND job.line > lines.line
   ) FROM lines WHERE lines.line IS NOT NULL
 )
 SELECT line FROM lines WHERE line IS NOT NULL

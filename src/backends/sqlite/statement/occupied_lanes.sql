@@ -1,4 +1,4 @@
--- Lanes in which a claim has something to do, some more than once. One look-up a lane, however many jobs wait in it.
+-- Queues in which a claim has something to do, some more than once. One look-up a queue, however many jobs wait in it.
 WITH RECURSIVE ready (lane) AS (
   SELECT ''
   UNION ALL

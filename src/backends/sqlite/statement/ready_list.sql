@@ -1,5 +1,5 @@
 -- Hot. Read by position in `row.ts`.
---! bind: ns, lane, limit
+--! bind: ns, queue, limit
 --! arrays
 SELECT seq, id, type, lane, payload, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes, retry, timeout_ms,
   deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at, recorded

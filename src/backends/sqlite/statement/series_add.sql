@@ -5,7 +5,7 @@ DELETE FROM holdfast_series WHERE ns = :ns AND every_ms = :every_ms AND (at, lan
 );
 
 INSERT INTO holdfast_series AS series (ns, every_ms, at, lane, type, numbers)
-VALUES (:ns, :every_ms, :now - :now % :every_ms, :lane, :type, :numbers)
+VALUES (:ns, :every_ms, :now - :now % :every_ms, :queue, :type, :numbers)
 ON CONFLICT (ns, every_ms, at, lane, type) DO UPDATE SET numbers = (
   SELECT json_group_array(total) FROM (
     SELECT sum(value) AS total FROM (

@@ -1,4 +1,4 @@
--- Of `wanted` (a JSON list) or of all: from lane to lane in each index, and there no further than the limit. Of running jobs there are never many. Several
+-- Of `wanted` (a JSON list) or of all: from queue to queue in each index, and there no further than the limit. Of running jobs there are never many. Several
 -- rows may be of one state. The jobs of a topic are parked without a key: most of them are not ready. The oldest job that is ready is the first of some
 -- priority. Behind a hundred of these it is looked for among the rest. What may be millions is counted without a subquery where there is no limit: a third less.
 -- `due` counts the delayed jobs whose time has come. In a topic they have no age here, because only a head can start.

@@ -1,1 +1,1 @@
-DELETE FROM holdfast_throttle WHERE ns = :ns AND lane = :lane
+DELETE FROM holdfast_throttle WHERE ns = :ns AND lane = :queue

@@ -1,6 +1,6 @@
 INSERT INTO holdfast_topic (ns, lane, partitions, first_line, rate_limit, rate_per_ms, rate_debt, rate_at)
-SELECT :ns, :lane, :partitions, 0, coalesce(gate.rate_limit, 0), coalesce(gate.rate_per_ms, 1), coalesce(gate.rate_debt, 0),
+SELECT :ns, :queue, :partitions, 0, coalesce(gate.rate_limit, 0), coalesce(gate.rate_per_ms, 1), coalesce(gate.rate_debt, 0),
   coalesce(gate.rate_at, 0)
-FROM (SELECT 1) LEFT JOIN holdfast_gate AS gate ON gate.ns = :ns AND gate.lane = :lane
+FROM (SELECT 1) LEFT JOIN holdfast_gate AS gate ON gate.ns = :ns AND gate.lane = :queue
 WHERE true
 ON CONFLICT DO NOTHING

@@ -6,14 +6,14 @@ INSERT INTO holdfast_job (
   attempts, crashes, lease_epoch, cancel_requested, recorded, parked, key_hash, place, line
 )
 SELECT
-  eligible.seq, :ns, :id, :lane, :key, CASE WHEN eligible.run_at > :now THEN 'scheduled' ELSE 'queued' END, :type, :priority,
+  eligible.seq, :ns, :id, :queue, :key, CASE WHEN eligible.run_at > :now THEN 'scheduled' ELSE 'queued' END, :type, :priority,
   :now, :now, eligible.run_at, :deadline_at, :timeout_ms,
   :max_attempts, :max_attempts_fixed, :max_crashes, :retry, :metadata, :trace_id, :replay_of, :keep_result_ms, :concurrency_key, :payload,
   0, 0, 0, 0, 0, 1, :key_hash,
   CASE WHEN :source IS NULL THEN eligible.seq ELSE coalesce(source.place, source.seq, 0) END,
   CASE
     WHEN source.line < topic.first_line AND EXISTS (
-      SELECT 1 FROM holdfast_job AS other WHERE other.ns = :ns AND other.lane = :lane AND other.line = source.line
+      SELECT 1 FROM holdfast_job AS other WHERE other.ns = :ns AND other.lane = :queue AND other.line = source.line
     ) THEN source.line
     ELSE topic.first_line + :key_hash % topic.partitions
   END
@@ -23,9 +23,9 @@ FROM (
     coalesce((SELECT max(seq) FROM holdfast_archive), 0)
   ) + 1 AS seq
 ) AS eligible
-JOIN holdfast_topic AS topic ON topic.ns = :ns AND topic.lane = :lane
+JOIN holdfast_topic AS topic ON topic.ns = :ns AND topic.lane = :queue
 LEFT JOIN holdfast_archive AS source ON source.ns = :ns AND source.id = :source
 WHERE (:admitted <> 0 OR topic.rate_limit = 0)
   AND NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE ns = :ns AND id = :id)
-  AND NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE ns = :ns AND lane = :lane AND idempotency_key = :key)
+  AND NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE ns = :ns AND lane = :queue AND idempotency_key = :key)
 ON CONFLICT DO NOTHING

@@ -1,1 +1,1 @@
-DELETE FROM holdfast_unknown_type WHERE ns = :ns AND lane = :lane AND type = :type
+DELETE FROM holdfast_unknown_type WHERE ns = :ns AND lane = :queue AND type = :type

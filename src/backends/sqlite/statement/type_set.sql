@@ -1,2 +1,2 @@
-INSERT INTO holdfast_unknown_type (ns, lane, type, since, said_at) VALUES (:ns, :lane, :type, :since, :said_at)
+INSERT INTO holdfast_unknown_type (ns, lane, type, since, said_at) VALUES (:ns, :queue, :type, :since, :said_at)
 ON CONFLICT (ns, lane, type) DO UPDATE SET since = excluded.since, said_at = excluded.said_at

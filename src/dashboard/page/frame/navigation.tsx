@@ -11,7 +11,7 @@ import { useSummary } from './freshness.tsx'
 type Entry = Required<Screen>
 
 const ENTRIES = SCREENS.filter((screen): screen is Entry => screen.nav !== undefined)
-const THUMB = new Set(['/', '/jobs', '/dead', '/lanes'])
+const THUMB = new Set(['/', '/jobs', '/dead', '/queues'])
 const RARE = ENTRIES.filter(({ path }) => !THUMB.has(path))
 
 /** Whether the viewer is on it, or on something that it leads to. */

@@ -1,4 +1,4 @@
-/** One field for an id, a key, a type, metadata or a lane. What is certain opens at once, and so does a single job; the rest is a list of jobs. */
+/** One field for an id, a key, a type, metadata or a queue. What is certain opens at once, and so does a single job; the rest is a list of jobs. */
 import { useSignal } from '@preact/signals'
 import type { Jobs } from '../../job-api.ts'
 import { askOnce } from '../ask.ts'

@@ -91,12 +91,12 @@ const List = ({ family: { members }, own }: { family: Family; own: JobId }) => (
 )
 
 function Member({ id, state, isOwn }: { id: JobId; state: JobState | null; isOwn: boolean }) {
-  const lane = id.slice(0, id.lastIndexOf('/'))
+  const queue = id.slice(0, id.lastIndexOf('/'))
   const text = (
     <>
       {state !== null && <StateSign state={state} />}
       <span class="whom">
-        <Text>{lane}</Text> <span class="id">…{id.slice(-6)}</span>
+        <Text>{queue}</Text> <span class="id">…{id.slice(-6)}</span>
       </span>
     </>
   )

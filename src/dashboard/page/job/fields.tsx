@@ -11,7 +11,7 @@ import { zone } from '../settings.ts'
 type Record = Job['job']
 
 const LINKS: Readonly<Partial<{ [Name in keyof Record]: (value: string) => string }>> = {
-  lane: (lane) => path('lanes', lane),
+  queue: (queue) => path('queues', queue),
   type: (type) => `/jobs?type=${encodeURIComponent(type)}`,
   replayOf: jobPath,
   workerId: (worker) => `/jobs?worker=${encodeURIComponent(worker)}`,

@@ -1,7 +1,7 @@
 /** What a list of jobs is chosen by: a chip for each state with its count, one for each other filter, and a field for one more. */
 import { useSignal } from '@preact/signals'
 import { JOB_STATES, type JobState } from '../../../core/job.ts'
-import type { Counts, LaneDetail } from '../../api.ts'
+import type { Counts, QueueDetail } from '../../api.ts'
 import { chosenIn, statesIn, withParam } from '../../job-address.ts'
 import { useAnswer } from '../ask.ts'
 import { useSummary } from '../frame/freshness.tsx'
@@ -25,7 +25,7 @@ const ORDER: readonly JobState[] = [
 
 const FIELDS = {
   type: { name: 'Type', hint: 'mail.send' },
-  lane: { name: 'Lane', hint: 'mail' },
+  queue: { name: 'Queue', hint: 'mail' },
   text: { name: 'Text', hint: 'in id, key, metadata or error' },
   key: { name: 'Key', hint: 'order-4711' },
   meta: { name: 'Metadata', hint: 'tenant=42' },
@@ -41,15 +41,15 @@ const show = (query: URLSearchParams, param: string, value: string | null): void
 
 export function Filters({ query }: { query: URLSearchParams }) {
   const chosen = chosenIn(query)
-  const lane = query.get('lane')
-  // Counters know states and lanes, and nothing else.
-  const isCounted = chosen.every(({ param }) => param === 'lane')
+  const queue = query.get('queue')
+  // Counters know states and queues, and nothing else.
+  const isCounted = chosen.every(({ param }) => param === 'queue')
   return (
     <div class="filters">
-      {lane === null ? (
+      {queue === null ? (
         <AllStates query={query} isCounted={isCounted} />
       ) : (
-        <LaneStates query={query} lane={lane} isCounted={isCounted} />
+        <QueueStates query={query} queue={queue} isCounted={isCounted} />
       )}
       <div class="chips">
         {chosen.map(({ param, value }) => (
@@ -80,9 +80,9 @@ interface StatesProps {
 
 const AllStates = (props: StatesProps) => <States {...props} counts={useSummary()?.counts ?? null} />
 
-function LaneStates({ lane, ...props }: StatesProps & { lane: string }) {
-  const look = useAnswer<LaneDetail>(path('lanes', lane).slice(1), { everyMs: 5_000 })
-  return <States {...props} counts={look.data?.lane.counts ?? null} />
+function QueueStates({ queue, ...props }: StatesProps & { queue: string }) {
+  const look = useAnswer<QueueDetail>(path('queues', queue).slice(1), { everyMs: 5_000 })
+  return <States {...props} counts={look.data?.queue.counts ?? null} />
 }
 
 function States({ query, counts, isCounted }: StatesProps & { counts: Counts | null }) {

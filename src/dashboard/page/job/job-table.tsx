@@ -1,4 +1,4 @@
-/** Jobs as rows: state, type and lane, what there is to say about it, when, and how often it was tried. */
+/** Jobs as rows: state, type and queue, what there is to say about it, when, and how often it was tried. */
 
 import type { ComponentChildren } from 'preact'
 import type { JobId } from '../../../core/job.ts'
@@ -55,16 +55,16 @@ const StateOf = ({ job: { state, progress } }: { job: JobRow }) => (
 
 const COLUMNS: readonly Column<JobRow>[] = [
   {
-    head: 'Type and lane',
+    head: 'Type and queue',
     phone: 'above',
-    cell: ({ id, type, lane }) => (
+    cell: ({ id, type, queue }) => (
       <span class="whose">
         <RowLink place={jobPath(id)}>
           <Text>{type}</Text>
           <span class="for-ears"> {id.slice(-6)}</span>
         </RowLink>{' '}
         <span class="second">
-          <Text>{lane}</Text>
+          <Text>{queue}</Text>
         </span>
       </span>
     ),

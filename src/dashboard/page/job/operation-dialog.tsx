@@ -28,7 +28,7 @@ export const suits = (action: Action, state: JobState): boolean =>
 
 const WHAT: Readonly<Record<Action, string>> = {
   replay:
-    'Each gets a new job with the same input. A dead letter that was replayed here or by the command line is skipped while that replay is kept. It runs again if it was replayed into another lane, or by a program without “once”. The old ones stay until somebody removes them.',
+    'Each gets a new job with the same input. A dead letter that was replayed here or by the command line is skipped while that replay is kept. It runs again if it was replayed into another queue, or by a program without “once”. The old ones stay until somebody removes them.',
   retry: 'They do not wait for their time any more, and run as soon as workers are free.',
   cancel:
     'Those that wait will not run. Workers are asked to stop those that run; what has been done already is not undone.',

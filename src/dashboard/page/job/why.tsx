@@ -64,12 +64,12 @@ const hasFailed = ({ state }: Job['parents'][number]): boolean => state === 'dlq
 
 const link = (place: string, text: string) => <a href={to(place)}>{text}</a>
 
-const jobsIn = (lane: string, filter: string): string => `/jobs?lane=${encodeURIComponent(lane)}&${filter}`
+const jobsIn = (queue: string, filter: string): string => `/jobs?queue=${encodeURIComponent(queue)}&${filter}`
 
-function cureOf(blocker: Blocker, { id, lane, state }: Job['job']): ComponentChildren {
+function cureOf(blocker: Blocker, { id, queue, state }: Job['job']): ComponentChildren {
   switch (blocker.kind) {
     case 'paused':
-      return may('pause') ? <Act label="Resume" about={lane} does={() => resume(lane)} /> : laneLink(lane)
+      return may('pause') ? <Act label="Resume" about={queue} does={() => resume(queue)} /> : queueLink(queue)
     case 'no_worker':
     case 'no_handler':
     case 'mixed_handlers':
@@ -87,17 +87,17 @@ function cureOf(blocker: Blocker, { id, lane, state }: Job['job']): ComponentChi
       return jobLinks([blocker.jobId])
     case 'limit':
     case 'rate':
-      return laneLink(lane)
+      return queueLink(queue)
     case 'busy':
-      return link(jobsIn(lane, 'state=running'), 'What runs')
+      return link(jobsIn(queue, 'state=running'), 'What runs')
     case 'behind':
-      return link(jobsIn(lane, 'state=queued'), 'What is ready')
+      return link(jobsIn(queue, 'state=queued'), 'What is ready')
     default:
       return blocker satisfies never
   }
 }
 
-const laneLink = (lane: string) => link(path('lanes', lane), 'Lane')
+const queueLink = (queue: string) => link(path('queues', queue), 'Queue')
 
 function jobLinks(ids: readonly string[]): ComponentChildren {
   const named = ids.slice(0, NAMED_MAX)
@@ -113,7 +113,7 @@ function jobLinks(ids: readonly string[]): ComponentChildren {
   )
 }
 
-async function resume(lane: string): Promise<void> {
-  await act(path('lanes', lane).slice(1), { paused: false })
-  tell(`Lane ${lane} goes on`, { undo: () => act(path('lanes', lane).slice(1), { paused: true }) })
+async function resume(queue: string): Promise<void> {
+  await act(path('queues', queue).slice(1), { paused: false })
+  tell(`Queue ${queue} goes on`, { undo: () => act(path('queues', queue).slice(1), { paused: true }) })
 }

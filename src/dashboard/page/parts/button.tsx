@@ -11,7 +11,7 @@ export interface ButtonProps {
   readonly kind?: 'plain' | 'main' | 'danger' | undefined
   readonly icon?: IconName | undefined
   readonly isOff?: boolean | undefined
-  /** What it is about, where that is plain to the eye only: `Resume` of the lane `mail`. */
+  /** What it is about, where that is plain to the eye only: `Resume` of the queue `mail`. */
   readonly about?: string | undefined
 }
 

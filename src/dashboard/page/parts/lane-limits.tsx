@@ -1,7 +1,7 @@
-/** The limits of a lane: what is allowed, what of it is used, how often each held something back, and a dialog that changes them. */
+/** The limits of a queue: what is allowed, what of it is used, how often each held something back, and a dialog that changes them. */
 import { signal } from '@preact/signals'
 import type { RateLimit, ThrottleCount } from '../../../backends/protocol/index.ts'
-import type { LaneDetail } from '../../api.ts'
+import type { QueueDetail } from '../../api.ts'
 import { act, may } from '../ask.ts'
 import { path } from '../place.ts'
 import { Act } from './act.tsx'
@@ -21,13 +21,13 @@ const HELD: Readonly<Record<ThrottleCount['reason'], string>> = {
 const rateText = (rate: RateLimit | null): string =>
   rate === null ? 'no limit' : `${number(rate.limit)} every ${span(rate.perMs)}`
 
-export function LaneLimits({ detail: { lane, usage } }: { detail: LaneDetail }) {
-  const { policy } = lane
+export function QueueLimits({ detail: { queue, usage } }: { detail: QueueDetail }) {
+  const { policy } = queue
   if (usage === null)
     return (
       <section>
         <h2>Limits</h2>
-        <p class="second">This store has no limits for lanes.</p>
+        <p class="second">This store has no limits for queues.</p>
       </section>
     )
   const rows = [
@@ -48,7 +48,7 @@ export function LaneLimits({ detail: { lane, usage } }: { detail: LaneDetail }) 
     <section>
       <div class="section-head">
         <h2>Limits</h2>
-        {may('limit') && <Act label="Change…" about="limits" does={() => askForLimits(lane.lane, policy)} />}
+        {may('limit') && <Act label="Change…" about="limits" does={() => askForLimits(queue.queue, policy)} />}
       </div>
       <dl class="facts">
         {rows.map(({ name, text, used }) => (
@@ -99,9 +99,9 @@ function rateField(rate: RateLimit | null): RateField {
   return { limit: rate === null ? '' : String(rate.limit), per: per ?? '1s', kept: per === undefined ? rate : null }
 }
 
-type Policy = LaneDetail['lane']['policy']
+type Policy = QueueDetail['queue']['policy']
 
-function askForLimits(lane: string, policy: Policy): void {
+function askForLimits(queue: string, policy: Policy): void {
   fields.value = {
     maxInFlight: policy.maxInFlight === null ? '' : String(policy.maxInFlight),
     maxPerKey: policy.maxPerKey === null ? '' : String(policy.maxPerKey),
@@ -110,7 +110,7 @@ function askForLimits(lane: string, policy: Policy): void {
   }
   const before = fields.value
   openDialog({
-    title: `Limits of ${lane}`,
+    title: `Limits of ${queue}`,
     body: (
       <>
         <p>They hold for all workers together, from the next start on. An empty field is no limit.</p>
@@ -124,8 +124,8 @@ function askForLimits(lane: string, policy: Policy): void {
     does: async () => {
       const limits = changed(before, fields.value)
       if (Object.keys(limits).length === 0) return
-      await act(path('lanes', lane).slice(1), { limits })
-      tell(`The limits of ${lane} are set.`)
+      await act(path('queues', queue).slice(1), { limits })
+      tell(`The limits of ${queue} are set.`)
     },
   })
 }

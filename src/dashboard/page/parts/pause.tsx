@@ -1,38 +1,38 @@
-/** Pausing and resuming a lane, wherever that is offered: a pause asks for the reason that everybody will see, and either can be undone. */
+/** Pausing and resuming a queue, wherever that is offered: a pause asks for the reason that everybody will see, and either can be undone. */
 import { signal } from '@preact/signals'
-import type { LaneDetail } from '../../api.ts'
+import type { QueueDetail } from '../../api.ts'
 import { act, askOnce } from '../ask.ts'
 import { path } from '../place.ts'
 import { openDialog } from './dialog.tsx'
 import { tell } from './toast.tsx'
 
-const place = (lane: string): string => path('lanes', lane).slice(1)
+const place = (queue: string): string => path('queues', queue).slice(1)
 
-async function pause(lane: string, reason: string | null): Promise<void> {
-  await act(place(lane), { paused: true, ...(reason && { reason }) })
-  tell(`${lane} is paused. What runs ends; nothing new starts.`, { undo: () => resumeLane(lane) })
+async function pause(queue: string, reason: string | null): Promise<void> {
+  await act(place(queue), { paused: true, ...(reason && { reason }) })
+  tell(`${queue} is paused. What runs ends; nothing new starts.`, { undo: () => resumeQueue(queue) })
 }
 
-export async function resumeLane(lane: string): Promise<void> {
-  // Undo gives the lane its reason back.
-  const { lane: before } = await askOnce<LaneDetail>(place(lane))
-  await act(place(lane), { paused: false })
-  tell(`${lane} is resumed.`, { undo: () => pause(lane, before.policy.pause?.reason ?? null) })
+export async function resumeQueue(queue: string): Promise<void> {
+  // Undo gives the queue its reason back.
+  const { queue: before } = await askOnce<QueueDetail>(place(queue))
+  await act(place(queue), { paused: false })
+  tell(`${queue} is resumed.`, { undo: () => pause(queue, before.policy.pause?.reason ?? null) })
 }
 
 const reason = signal('')
 
-export function askToPause(lane: string): void {
+export function askToPause(queue: string): void {
   reason.value = ''
   openDialog({
-    title: `Pause ${lane}?`,
+    title: `Pause ${queue}?`,
     body: (
       <>
         <p>
-          Its running jobs end as usual. No other starts until somebody resumes the lane. New jobs are still taken in.
+          Its running jobs end as usual. No other starts until somebody resumes the queue. New jobs are still taken in.
         </p>
         <label class="field">
-          <span>Why? Everybody who looks at the lane sees this.</span>
+          <span>Why? Everybody who looks at the queue sees this.</span>
           <input
             value={reason.value}
             placeholder="The mail provider is down"
@@ -45,6 +45,6 @@ export function askToPause(lane: string): void {
       </>
     ),
     label: 'Pause',
-    does: () => pause(lane, reason.value.trim() || null),
+    does: () => pause(queue, reason.value.trim() || null),
   })
 }

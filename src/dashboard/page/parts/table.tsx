@@ -27,7 +27,7 @@ export interface TableProps<Row> {
   readonly columns: readonly Column<Row>[]
   readonly rows: readonly Row[]
   readonly keyOf: (row: Row) => string
-  /** The place that a row opens, such as `/lanes/mail`. */
+  /** The place that a row opens, such as `/queues/mail`. */
   readonly opens?: (row: Row) => string | null
   /** What a row shows below itself once it is pressed. */
   readonly details?: (row: Row) => ComponentChildren

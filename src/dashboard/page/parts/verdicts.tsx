@@ -5,7 +5,7 @@ import { may } from '../ask.ts'
 import { to } from '../place.ts'
 import { Act } from './act.tsx'
 import { Icon } from './icon.tsx'
-import { resumeLane } from './pause.tsx'
+import { resumeQueue } from './pause.tsx'
 import { Text } from './text.tsx'
 import { Clock } from './time.tsx'
 
@@ -73,5 +73,5 @@ function Cure({ cure, subject }: { cure: VerdictAct; subject: string }) {
         <span class="for-ears"> {subject}</span>
       </a>
     )
-  return may('pause') ? <Act label="Resume" about={subject} kind="main" does={() => resumeLane(cure.lane)} /> : null
+  return may('pause') ? <Act label="Resume" about={subject} kind="main" does={() => resumeQueue(cure.queue)} /> : null
 }

@@ -1,11 +1,11 @@
-/** What is said of a worker in a few words, and workers as short rows for the page of a lane. */
+/** What is said of a worker in a few words, and workers as short rows for the page of a queue. */
 import type { WorkerInfo } from '../../../worker/worker-list.ts'
 import { Table } from './table.tsx'
 import { age, number } from './words.ts'
 
 export function WorkerState({ worker: { isAlive, isStopping, lastBeatMs } }: { worker: WorkerInfo }) {
-  if (!isAlive) return <span class="lane-state is-bad">silent for {age(lastBeatMs)}</span>
-  return isStopping ? <span class="lane-state is-warn">stopping</span> : <span class="lane-state is-good">alive</span>
+  if (!isAlive) return <span class="queue-state is-bad">silent for {age(lastBeatMs)}</span>
+  return isStopping ? <span class="queue-state is-warn">stopping</span> : <span class="queue-state is-good">alive</span>
 }
 
 export const Slots = ({ worker }: { worker: Pick<WorkerInfo, 'running' | 'concurrency'> }) => (

@@ -33,8 +33,8 @@ const pauseAfter = (look: Job | null): number => {
   return look.job.state === 'running' ? RUNNING_EVERY_MS : WAITING_EVERY_MS
 }
 
-export function JobScreen({ params: { lane = '', id = '' } }: ScreenProps) {
-  const whole = `${lane}/${id}`
+export function JobScreen({ params: { queue = '', id = '' } }: ScreenProps) {
+  const whole = `${queue}/${id}`
   return <Opened key={whole} id={whole} />
 }
 

@@ -1,18 +1,18 @@
-/** One lane: what it does and why, what can be done about it, and the figures that show it. */
-import type { LaneDetail, LaneRow } from '../../api.ts'
+/** One queue: what it does and why, what can be done about it, and the figures that show it. */
+import type { QueueDetail, QueueRow } from '../../api.ts'
 import type { Jobs, Operation, OperationWish } from '../../job-api.ts'
 import { act, may, useAnswer } from '../ask.ts'
-import { laneState, laneStory } from '../lane-state.ts'
+import { queueState, queueStory } from '../lane-state.ts'
 import { Act } from '../parts/act.tsx'
 import { LazyChart } from '../parts/charts.tsx'
 import { openDialog } from '../parts/dialog.tsx'
 import { Head } from '../parts/head.tsx'
 import { Icon } from '../parts/icon.tsx'
 import { JobLink } from '../parts/job-link.tsx'
-import { LaneLimits } from '../parts/lane-limits.tsx'
+import { QueueLimits } from '../parts/lane-limits.tsx'
 import { Menu } from '../parts/menu.tsx'
 import { Shown } from '../parts/notice.tsx'
-import { askToPause, resumeLane } from '../parts/pause.tsx'
+import { askToPause, resumeQueue } from '../parts/pause.tsx'
 import { STATE_WORDS, State, StateSign } from '../parts/state.tsx'
 import { Table } from '../parts/table.tsx'
 import { Text } from '../parts/text.tsx'
@@ -28,24 +28,24 @@ const STATES = ['queued', 'running', 'scheduled', 'waiting', 'retry_wait', 'dlq'
 /** What has not started, or not again. */
 const PENDING = ['queued', 'scheduled', 'waiting', 'retry_wait'] as const
 
-export function LaneScreen({ params }: ScreenProps) {
-  const name = params.lane ?? ''
-  const look = useAnswer<LaneDetail>(path('lanes', name).slice(1), { everyMs: EVERY_MS })
+export function QueueScreen({ params }: ScreenProps) {
+  const name = params.queue ?? ''
+  const look = useAnswer<QueueDetail>(path('queues', name).slice(1), { everyMs: EVERY_MS })
   return (
     <>
-      <Head title={name} above={{ name: 'Lanes', place: '/lanes' }}>
-        {look.data && <Actions lane={look.data.lane} nowMs={look.data.nowMs} />}
+      <Head title={name} above={{ name: 'Queues', place: '/queues' }}>
+        {look.data && <Actions queue={look.data.queue} nowMs={look.data.nowMs} />}
       </Head>
       <Shown look={look} lines={10}>
         {(detail) => (
           <>
             <Story detail={detail} />
-            <Counts lane={detail.lane} />
+            <Counts queue={detail.queue} />
             <div class="charts">
               <LazyChart title="Ended a second" data={detail.chart} says={rate} unit="/s" />
             </div>
             <div class="columns is-two">
-              <LaneLimits detail={detail} />
+              <QueueLimits detail={detail} />
               <section>
                 <h2>Workers that take its jobs</h2>
                 {detail.workers.length === 0 ? (
@@ -55,7 +55,7 @@ export function LaneScreen({ params }: ScreenProps) {
                 )}
               </section>
               <Types detail={detail} />
-              <Newest lane={name} />
+              <Newest queue={name} />
             </div>
           </>
         )}
@@ -64,28 +64,28 @@ export function LaneScreen({ params }: ScreenProps) {
   )
 }
 
-function Story({ detail: { lane, nowMs } }: { detail: LaneDetail }) {
-  const { level } = laneState(lane, nowMs)
+function Story({ detail: { queue, nowMs } }: { detail: QueueDetail }) {
+  const { level } = queueState(queue, nowMs)
   return (
     <p class={`story is-${level}`}>
       <Icon name={level === 'bad' || level === 'warn' ? 'warn' : 'check'} />
       <span>
-        <Text>{laneStory(lane, nowMs)}</Text>
+        <Text>{queueStory(queue, nowMs)}</Text>
       </span>
     </p>
   )
 }
 
-function Actions({ lane, nowMs }: { lane: LaneRow; nowMs: number }) {
-  const pending = PENDING.reduce((sum, state) => sum + lane.counts[state].count, 0)
-  const isMore = PENDING.some((state) => lane.counts[state].isMore)
+function Actions({ queue, nowMs }: { queue: QueueRow; nowMs: number }) {
+  const pending = PENDING.reduce((sum, state) => sum + queue.counts[state].count, 0)
+  const isMore = PENDING.some((state) => queue.counts[state].isMore)
   return (
     <>
       {may('pause') &&
-        (lane.policy.paused ? (
-          <Act label="Resume" icon="play" kind="main" does={() => resumeLane(lane.lane)} />
+        (queue.policy.paused ? (
+          <Act label="Resume" icon="play" kind="main" does={() => resumeQueue(queue.queue)} />
         ) : (
-          <Act label="Pause…" icon="pause" does={() => askToPause(lane.lane)} />
+          <Act label="Pause…" icon="pause" does={() => askToPause(queue.queue)} />
         ))}
       {may('cancel') && pending > 0 && (
         <Menu
@@ -95,7 +95,7 @@ function Actions({ lane, nowMs }: { lane: LaneRow; nowMs: number }) {
             {
               label: `Cancel what waits: ${count({ count: pending, isMore })}…`,
               isDangerous: true,
-              does: () => askToCancel(lane.lane, { pending, isMore, nowMs }),
+              does: () => askToCancel(queue.queue, { pending, isMore, nowMs }),
             },
           ]}
         />
@@ -105,18 +105,18 @@ function Actions({ lane, nowMs }: { lane: LaneRow; nowMs: number }) {
 }
 
 function askToCancel(
-  lane: string,
+  queue: string,
   { pending, isMore, nowMs }: { pending: number; isMore: boolean; nowMs: number },
 ): void {
   const wish: Omit<OperationWish, 'requestId'> = {
     action: 'cancel',
-    filter: { lane, states: PENDING },
+    filter: { queue, states: PENDING },
     asOf: nowMs,
     expect: isMore ? null : pending,
     overMs: 0,
   }
   openDialog({
-    title: `Cancel ${count({ count: pending, isMore })} jobs of ${lane}?`,
+    title: `Cancel ${count({ count: pending, isMore })} jobs of ${queue}?`,
     body: <p>They will never run. What runs now goes on, and so does what is enqueued from now on.</p>,
     label: 'Cancel them',
     isDangerous: true,
@@ -128,11 +128,11 @@ function askToCancel(
   })
 }
 
-const Counts = ({ lane: { lane, counts } }: { lane: LaneRow }) => (
+const Counts = ({ queue: { queue, counts } }: { queue: QueueRow }) => (
   <ul class="counts">
     {STATES.map((state) => (
       <li key={state} class={counts[state].count === 0 ? 'is-none' : undefined}>
-        <a class="quiet-link" href={to(`/jobs?lane=${encodeURIComponent(lane)}&state=${state}`)}>
+        <a class="quiet-link" href={to(`/jobs?queue=${encodeURIComponent(queue)}&state=${state}`)}>
           <StateSign state={state} />
           <b>{count(counts[state])}</b> <span>{STATE_WORDS[state]}</span>
         </a>
@@ -141,7 +141,7 @@ const Counts = ({ lane: { lane, counts } }: { lane: LaneRow }) => (
   </ul>
 )
 
-const Types = ({ detail: { types, lane } }: { detail: LaneDetail }) => (
+const Types = ({ detail: { types, queue } }: { detail: QueueDetail }) => (
   <section>
     <h2>Types in the last hour</h2>
     {types.length === 0 ? (
@@ -152,7 +152,7 @@ const Types = ({ detail: { types, lane } }: { detail: LaneDetail }) => (
         name="Types"
         rows={types}
         keyOf={({ type }) => type}
-        opens={({ type }) => `/jobs?lane=${encodeURIComponent(lane.lane)}&type=${encodeURIComponent(type)}`}
+        opens={({ type }) => `/jobs?queue=${encodeURIComponent(queue.queue)}&type=${encodeURIComponent(type)}`}
         columns={[
           { head: 'type', isWide: true, cell: ({ type }) => type },
           { head: 'a second', isNumber: true, cell: ({ perSecond }) => rate(perSecond) },
@@ -164,12 +164,12 @@ const Types = ({ detail: { types, lane } }: { detail: LaneDetail }) => (
   </section>
 )
 
-function Newest({ lane }: { lane: string }) {
-  const look = useAnswer<Jobs>(`jobs?lane=${encodeURIComponent(lane)}&limit=${NEWEST}`, { everyMs: JOBS_EVERY_MS })
+function Newest({ queue }: { queue: string }) {
+  const look = useAnswer<Jobs>(`jobs?queue=${encodeURIComponent(queue)}&limit=${NEWEST}`, { everyMs: JOBS_EVERY_MS })
   return (
     <section>
       <h2>
-        <a href={to(`/jobs?lane=${encodeURIComponent(lane)}`)}>Newest jobs</a>
+        <a href={to(`/jobs?queue=${encodeURIComponent(queue)}`)}>Newest jobs</a>
       </h2>
       <Shown look={look}>
         {({ jobs }) =>

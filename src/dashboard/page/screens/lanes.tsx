@@ -1,9 +1,9 @@
-/** Every lane, those that need somebody first. */
+/** Every queue, those that need somebody first. */
 import { useSignal } from '@preact/signals'
-import type { LaneRow, Lanes } from '../../api.ts'
+import type { QueueRow, Queues } from '../../api.ts'
 import type { Count } from '../../job-api.ts'
 import { useAnswer } from '../ask.ts'
-import { doneIn, type LaneState, laneState } from '../lane-state.ts'
+import { doneIn, type QueueState, queueState } from '../lane-state.ts'
 import { Head } from '../parts/head.tsx'
 import { Empty, Shown } from '../parts/notice.tsx'
 import { Spark } from '../parts/spark.tsx'
@@ -16,24 +16,24 @@ const FILTER_FROM = 12
 /** More are found by name. */
 const SHOWN_MAX = 200
 
-type Row = LaneRow & { readonly state: LaneState }
+type Row = QueueRow & { readonly state: QueueState }
 
-export function LanesScreen() {
-  const look = useAnswer<Lanes>('lanes', { everyMs: EVERY_MS })
+export function QueuesScreen() {
+  const look = useAnswer<Queues>('queues', { everyMs: EVERY_MS })
   const wanted = useSignal('')
   return (
     <Shown look={look}>
-      {({ lanes, nowMs }) => {
-        const rows = lanes.map((lane) => ({ ...lane, state: laneState(lane, nowMs) }))
-        const found = rows.filter(({ lane }) => lane.toLowerCase().includes(wanted.value.trim().toLowerCase()))
+      {({ queues, nowMs }) => {
+        const rows = queues.map((queue) => ({ ...queue, state: queueState(queue, nowMs) }))
+        const found = rows.filter(({ queue }) => queue.toLowerCase().includes(wanted.value.trim().toLowerCase()))
         return (
           <>
-            <Head title={headline(rows)} note={rows.length === 0 ? null : `${many(rows.length, 'lane')} in all`}>
+            <Head title={headline(rows)} note={rows.length === 0 ? null : `${many(rows.length, 'queue')} in all`}>
               {rows.length > FILTER_FROM && (
                 <input
                   type="search"
-                  aria-label="Show lanes whose name has this"
-                  placeholder="Name of a lane"
+                  aria-label="Show queues whose name has this"
+                  placeholder="Name of a queue"
                   value={wanted.value}
                   onInput={(event) => {
                     wanted.value = event.currentTarget.value
@@ -42,20 +42,20 @@ export function LanesScreen() {
               )}
             </Head>
             {rows.length === 0 ? (
-              <NoLanes />
+              <NoQueues />
             ) : found.length === 0 ? (
-              <Empty title="No lane has that in its name" />
+              <Empty title="No queue has that in its name" />
             ) : (
               <Table
-                name="Lanes"
+                name="Queues"
                 columns={COLUMNS}
                 rows={found.slice(0, SHOWN_MAX)}
-                keyOf={({ lane }) => lane}
-                opens={({ lane }) => path('lanes', lane)}
+                keyOf={({ queue }) => queue}
+                opens={({ queue }) => path('queues', queue)}
               />
             )}
             {found.length > SHOWN_MAX && (
-              <p class="second">{many(found.length - SHOWN_MAX, 'more lane')}: find them by their names.</p>
+              <p class="second">{many(found.length - SHOWN_MAX, 'more queue')}: find them by their names.</p>
             )}
           </>
         )
@@ -65,17 +65,17 @@ export function LanesScreen() {
 }
 
 function headline(rows: readonly Row[]): string {
-  if (rows.length === 0) return 'Lanes'
-  const needy = rows.filter(({ state }) => state.level === 'bad' || state.level === 'warn').map(({ lane }) => lane)
-  if (needy.length === 0) return 'All lanes get along'
-  const others = needy.length > 3 ? [many(needy.length - 3, 'more lane')] : []
+  if (rows.length === 0) return 'Queues'
+  const needy = rows.filter(({ state }) => state.level === 'bad' || state.level === 'warn').map(({ queue }) => queue)
+  if (needy.length === 0) return 'All queues get along'
+  const others = needy.length > 3 ? [many(needy.length - 3, 'more queue')] : []
   return `${listed([...needy.slice(0, 3), ...others])} ${needy.length === 1 ? 'needs' : 'need'} you`
 }
 
-const NoLanes = () => (
-  <Empty title="There are no lanes yet">
+const NoQueues = () => (
+  <Empty title="There are no queues yet">
     <p>
-      A lane is there with its first job. Jobs without a <code>queue</code> of their own are in <code>default</code>:
+      A queue is there with its first job. Jobs without a <code>queue</code> of their own are in <code>default</code>:
     </p>
     <pre>
       <code>await hf.enqueue(greet, {"{ name: 'Ada' }"})</code>
@@ -87,15 +87,15 @@ const orNone = (value: Count) => (value.count === 0 ? <None /> : count(value))
 
 const COLUMNS: readonly Column<Row>[] = [
   {
-    head: 'lane',
+    head: 'queue',
     phone: 'above',
     isWide: true,
-    cell: ({ lane }) => <RowLink place={path('lanes', lane)}>{lane}</RowLink>,
+    cell: ({ queue }) => <RowLink place={path('queues', queue)}>{queue}</RowLink>,
   },
   {
     head: 'state',
     phone: 'above',
-    cell: ({ state }) => <span class={`lane-state is-${state.level}`}>{state.text}</span>,
+    cell: ({ state }) => <span class={`queue-state is-${state.level}`}>{state.text}</span>,
   },
   { head: 'ready', isNumber: true, cell: ({ ready }) => orNone(ready) },
   {

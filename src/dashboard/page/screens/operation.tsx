@@ -21,8 +21,8 @@ const isOpen = ({ state }: Operation): boolean => state === 'waiting' || state =
 const pauseAfter = (operation: Operation | null): number =>
   operation === null || isOpen(operation) ? EVERY_MS : Infinity
 
-export function OperationScreen({ params: { lane = '', id = '' } }: ScreenProps) {
-  const api = `operations/${encodeURIComponent(`${lane}/${id}`)}`
+export function OperationScreen({ params: { queue = '', id = '' } }: ScreenProps) {
+  const api = `operations/${encodeURIComponent(`${queue}/${id}`)}`
   const look = useAnswer<Operation>(api, { everyMs: pauseAfter })
   return <Shown look={look}>{(operation) => <Progress operation={operation} api={api} />}</Shown>
 }

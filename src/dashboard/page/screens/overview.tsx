@@ -115,7 +115,7 @@ function Charts({ overview, hours }: { overview: Overview; hours: number }) {
       </nav>
       <LazyChart title="Ended a second" data={charts.ended} says={rate} unit="/s" marks={releases} />
       <LazyChart title="Wait for a start" data={charts.wait} says={span} marks={releases} />
-      <LazyChart title="Ready, by lane" data={charts.ready} says={short} marks={releases} />
+      <LazyChart title="Ready, by queue" data={charts.ready} says={short} marks={releases} />
     </section>
   )
 }
@@ -166,7 +166,7 @@ const Slowest = ({ types }: { types: Overview['slowest'] }) => (
         isNarrow
         name="Slowest types"
         rows={types}
-        keyOf={({ lane, type }) => `${lane} ${type}`}
+        keyOf={({ queue, type }) => `${queue} ${type}`}
         opens={({ type }) => `/jobs?type=${encodeURIComponent(type)}`}
         columns={[
           {

@@ -108,7 +108,7 @@ const COLUMNS: readonly Column<Row>[] = [
     head: 'next',
     phone: 'above',
     cell: ({ isPaused, nextAt }) =>
-      isPaused ? <span class="lane-state is-warn">paused</span> : nextAt === null ? <None /> : <Time at={nextAt} />,
+      isPaused ? <span class="queue-state is-warn">paused</span> : nextAt === null ? <None /> : <Time at={nextAt} />,
   },
   {
     head: 'last run',
@@ -137,7 +137,7 @@ const COLUMNS: readonly Column<Row>[] = [
 ]
 
 function Details({ schedule }: { schedule: Row }) {
-  const { next, timeZone, cron, overlap, catchUp, type, lane, last } = schedule
+  const { next, timeZone, cron, overlap, catchUp, type, queue, last } = schedule
   const isElsewhere = timeZone !== null && timeZone !== zone.value
   return (
     <div class="columns is-two">
@@ -159,7 +159,7 @@ function Details({ schedule }: { schedule: Row }) {
             <dt>Enqueues</dt>
             <dd>
               <span>
-                {type} in <a href={to(path('lanes', lane))}>{lane}</a>
+                {type} in <a href={to(path('queues', queue))}>{queue}</a>
               </span>
             </dd>
           </div>

@@ -120,9 +120,9 @@ const GROUPS: readonly Column<Row>[] = [
     head: 'state',
     phone: 'above',
     cell: (row) => {
-      if (hasStopped(row)) return <span class="lane-state is-bad">stopped</span>
-      if (row.lag === 0) return <span class="lane-state is-good">has read all</span>
-      return <span class={`lane-state is-${(row.waitsMs ?? 0) >= SLOW_MS ? 'warn' : 'quiet'}`}>behind</span>
+      if (hasStopped(row)) return <span class="queue-state is-bad">stopped</span>
+      if (row.lag === 0) return <span class="queue-state is-good">has read all</span>
+      return <span class={`queue-state is-${(row.waitsMs ?? 0) >= SLOW_MS ? 'warn' : 'quiet'}`}>behind</span>
     },
   },
   { head: 'events behind', isNumber: true, cell: ({ lag }) => (lag === 0 ? <None /> : number(lag)) },
@@ -139,7 +139,7 @@ const PLACES: readonly Column<Place>[] = [
     head: 'consumer',
     isWide: true,
     cell: ({ consumer, isStopped }) =>
-      isStopped ? <span class="lane-state is-bad">stopped</span> : (consumer ?? <None />),
+      isStopped ? <span class="queue-state is-bad">stopped</span> : (consumer ?? <None />),
   },
 ]
 

@@ -122,13 +122,13 @@ const COLUMNS: readonly Column<Row>[] = [
     head: 'for',
     isNumber: true,
     cell: (row) =>
-      row.head === null ? <None /> : <span class={`lane-state is-${levelOf(row)}`}>{age(row.head.ageMs)}</span>,
+      row.head === null ? <None /> : <span class={`queue-state is-${levelOf(row)}`}>{age(row.head.ageMs)}</span>,
   },
   { head: 'behind it', isNumber: true, cell: ({ depth }) => (depth < 2 ? <None /> : number(depth - 1)) },
   {
     head: 'worker',
     isWide: true,
-    cell: ({ owner }) => owner ?? <span class="lane-state is-warn">nobody</span>,
+    cell: ({ owner }) => owner ?? <span class="queue-state is-warn">nobody</span>,
   },
   {
     head: 'actions',

@@ -97,10 +97,10 @@ const COLUMNS: readonly Column<WorkerRow>[] = [
   { head: 'state', phone: 'above', cell: (worker) => <WorkerState worker={worker} /> },
   { head: 'slots', cell: (worker) => <Slots worker={worker} /> },
   {
-    head: 'lanes',
+    head: 'queues',
     isWide: true,
     phone: 'none',
-    cell: ({ lanes, moreLanes }) => `${lanes.join(', ')}${moreLanes > 0 ? ` and ${moreLanes} more` : ''}`,
+    cell: ({ queues, moreQueues }) => `${queues.join(', ')}${moreQueues > 0 ? ` and ${moreQueues} more` : ''}`,
   },
   { head: 'up for', isNumber: true, cell: ({ startedAt }) => <Since at={startedAt} /> },
   { head: 'heard of', isNumber: true, phone: 'none', cell: ({ lastBeatMs }) => `${age(lastBeatMs)} ago` },
@@ -108,7 +108,7 @@ const COLUMNS: readonly Column<WorkerRow>[] = [
 ]
 
 function Details({ worker }: { worker: WorkerRow }) {
-  const { jobs, types, moreTypes, lanes, host, pid, nodeVersion, version, running } = worker
+  const { jobs, types, moreTypes, queues, host, pid, nodeVersion, version, running } = worker
   return (
     <div class="columns is-two">
       <section>
@@ -137,8 +137,8 @@ function Details({ worker }: { worker: WorkerRow }) {
         <h2>What it is</h2>
         <dl class="facts">
           <div>
-            <dt>Lanes</dt>
-            <dd>{lanes.join(', ') || 'none'}</dd>
+            <dt>Queues</dt>
+            <dd>{queues.join(', ') || 'none'}</dd>
           </div>
           <div>
             <dt>Types</dt>

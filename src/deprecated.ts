@@ -1,0 +1,22 @@
+/** The type names of releases before 0.3.0, which called a queue a lane. */
+import type { QueueStats } from './client/store-operations.ts'
+import type { QueuePolicy, QueuePolicyOptions, QueuePolicyReport } from './contract/lane-policy.ts'
+import type { QueueRetention, QueueRetentionOptions } from './contract/retention.ts'
+
+/** @deprecated Use `QueuePolicy`. */
+export type LanePolicy = QueuePolicy
+
+/** @deprecated Use `QueuePolicyOptions`. */
+export type LanePolicyOptions = QueuePolicyOptions
+
+/** @deprecated Use `QueuePolicyReport`. */
+export type LanePolicyReport = QueuePolicyReport
+
+/** @deprecated Use `QueueRetention`. */
+export type LaneRetention = QueueRetention
+
+/** @deprecated Use `QueueRetentionOptions`. */
+export type LaneRetentionOptions = QueueRetentionOptions
+
+/** @deprecated Use `QueueStats`. */
+export type LaneStats = QueueStats

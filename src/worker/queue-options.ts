@@ -1,0 +1,52 @@
+/** Parses the `queues` option of a worker: which queues it claims from, and their retry policies. */
+import { type Handler, parseRetryPolicy, type RetryOption } from '../contract/contract.ts'
+import { parseName, refuseUnknown } from '../core/config.ts'
+import { invalidArgument } from '../core/errors.ts'
+
+interface QueueOptions {
+  /** The retry policy for jobs of this queue that have none of their own or from their job definition. */
+  readonly retry?: RetryOption
+}
+
+type QueueList = readonly (string | (QueueOptions & { readonly name: string }))[]
+
+export type QueueChoice = QueueList | Readonly<Record<string, QueueOptions>>
+
+interface ParsedQueues {
+  readonly queues: readonly string[]
+  readonly queueRetry: ReadonlyMap<string, RetryOption>
+}
+
+const QUEUE_OPTIONS = new Set(['retry'])
+const EXPECTED = "expected an array of at least one queue, such as ['mail']"
+
+const isList = (value: unknown): value is QueueList => Array.isArray(value)
+
+export const toRetry = (value: RetryOption, field: string): RetryOption =>
+  typeof value === 'function' ? value : parseRetryPolicy(value, field)
+
+export function parseQueues(
+  { queues = {}, lanes }: { readonly queues?: QueueChoice; readonly lanes?: readonly string[] },
+  handlers: ReadonlyMap<string, Handler<unknown>>,
+): ParsedQueues {
+  if (typeof queues !== 'object' || queues === null) throw invalidArgument('queues', EXPECTED)
+  if (lanes !== undefined && (!Array.isArray(lanes) || lanes.length === 0)) throw invalidArgument('lanes', EXPECTED)
+  const entries = isList(queues) ? queues.map(toEntry) : Object.entries(queues)
+  const queueRetry = new Map<string, RetryOption>()
+  for (const [queue, options] of entries) {
+    parseName(queue, 'queues')
+    refuseUnknown(options, QUEUE_OPTIONS, `queues.${queue}`)
+    if (options.retry !== undefined) queueRetry.set(queue, toRetry(options.retry, `queues.${queue}.retry`))
+  }
+  const names =
+    isList(queues) && queues.length > 0
+      ? entries.map(([name]) => name)
+      : (lanes?.map((name, index) => parseName(name, `lanes[${index}]`)) ??
+        [...handlers.values()].map(({ contract }) => contract.queue))
+  return { queues: [...new Set(names)], queueRetry }
+}
+
+function toEntry(entry: QueueList[number], index: number): readonly [string, QueueOptions] {
+  const { name, ...options } = typeof entry === 'object' && entry !== null ? entry : { name: entry }
+  return [parseName(name, `queues[${index}]`), options]
+}
