@@ -110,7 +110,7 @@ any more.
 function keysOfScripts() {
   const scripts = Object.values(loadCatalog()).filter(
     ({ name }) =>
-      !/^(?:lane_register|lane_probe|lane_newest|lane_stats|wake_push|keyspace_step|rights_check|topic_register|schedule_\w+|series_\w+|stream_make|stream_join|worker_\w+)$/.test(
+      !/^(?:queue_register|queue_probe|queue_newest|queue_stats|wake_push|keyspace_step|rights_check|topic_register|schedule_\w+|series_\w+|stream_make|stream_join|worker_\w+)$/.test(
         name,
       ),
   )

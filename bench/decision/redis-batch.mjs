@@ -53,7 +53,7 @@ async function enqueue(count, spec) {
 async function claim(count, leaseMs = HOUR) {
   const held = []
   while (held.length < count) {
-    const reply = await run('job_turn', [count - held.length, WORKER, 'nonce', leaseMs, 0, 0, 0, 0, 0])
+    const reply = await run('job_ack_and_claim', [count - held.length, WORKER, 'nonce', leaseMs, 0, 0, 0, 0, 0])
     const runs = await redis.hmget(keys.key('run'), ...reply[4])
     held.push(...reply[4].map((id, index) => [id, runs[index].slice(1).split('|')[0]]))
   }
@@ -66,7 +66,7 @@ async function take(count, leaseMs) {
 }
 
 const turn = (limit, [forgotten, kept, others], args) => [
-  'job_turn',
+  'job_ack_and_claim',
   [limit, WORKER, 'n2', HOUR, 0, 0, forgotten, kept, others, ...args],
 ]
 const keptArgs = (held, keepMs) => [
@@ -97,20 +97,20 @@ const CASES = {
       index % 2 === 0 ? `5   ${Date.now() + HOUR} key-${id}` : `0 ${Date.now() + HOUR}   key-${id}`
     return ['job_enqueue', ids.flatMap((id, index) => [id, spec(id, index), body()])]
   },
-  'job_turn: claims': async (n) => turn(n, [0, 0, 0], []),
-  'job_turn: claims from priorities': async (n) => {
+  'job_ack_and_claim: claims': async (n) => turn(n, [0, 0, 0], []),
+  'job_ack_and_claim: claims from priorities': async (n) => {
     await enqueue(n, '9    ')
     return turn(n, [0, 0, 0], [])
   },
-  'job_turn: completions not kept, claims': async (n) => {
+  'job_ack_and_claim: completions not kept, claims': async (n) => {
     const held = await take(n)
     return turn(n, [n, 0, 0], held.flat())
   },
-  'job_turn: completions kept, claims': async (n) => {
+  'job_ack_and_claim: completions kept, claims': async (n) => {
     const held = await take(n)
     return turn(n, [0, 1, 0], keptArgs(held, HOUR))
   },
-  'job_turn: retries': async (n) => {
+  'job_ack_and_claim: retries': async (n) => {
     const held = await take(n)
     return turn(
       -1,
@@ -118,7 +118,7 @@ const CASES = {
       held.flatMap((each) => otherArgs('retry', each, HOUR)),
     )
   },
-  'job_turn: dead': async (n) => {
+  'job_ack_and_claim: dead': async (n) => {
     const held = await take(n)
     return turn(
       -1,
@@ -127,17 +127,17 @@ const CASES = {
     )
   },
   lease_renew: async (n) => ['lease_renew', [HOUR, ...(await take(n)).flat()]],
-  job_note: async (n) => [
-    'job_note',
+  job_update: async (n) => [
+    'job_update',
     [n, ...(await take(n)).flatMap(([id, token]) => [id, token, `j"${'x'.repeat(bytes)}"`, 0, 0])],
   ],
-  'job_note: a line to each log of 100': async (n) => {
+  'job_update: a line to each log of 100': async (n) => {
     const held = await take(n)
     const epochOf = (token) => token.slice(0, token.indexOf(':'))
     const lines = (token) => Array.from({ length: 100 }, (_, at) => `${epochOf(token)} ${at + 1} ${'x'.repeat(150)}`)
-    for (const [id, token] of held) await run('job_note', [1, id, token, '', 100, 100, ...lines(token)])
+    for (const [id, token] of held) await run('job_update', [1, id, token, '', 100, 100, ...lines(token)])
     const more = held.flatMap(([id, token]) => [id, token, '', 100, 1, `${epochOf(token)} 101 ${'x'.repeat(150)}`])
-    return ['job_note', [n, ...more]]
+    return ['job_update', [n, ...more]]
   },
   job_states: async (n) => ['job_states', await enqueue(n)],
   'lease_reap: decisions': async (n) => {
@@ -161,23 +161,23 @@ const CASES = {
     await enqueue(n)
     return ['job_list', [Number.MAX_SAFE_INTEGER, n, 'falckd']]
   },
-  'lane_maintain: retention': async (n) => {
+  'queue_maintain: retention': async (n) => {
     const held = await take(n)
     await run(...turn(-1, [0, 1, 0], keptArgs(held, -1)))
-    return ['lane_maintain', [n]]
+    return ['queue_maintain', [n]]
   },
-  'lane_maintain: due jobs': async (n) => {
+  'queue_maintain: due jobs': async (n) => {
     const ids = await enqueue(n, `0 ${Date.now() + HOUR}   `)
     const due = await redis.zrange(keys.key('scheduled'), 0, -1)
     await redis.zadd(
       keys.key('scheduled'),
       ...due.filter((member) => ids.includes(member.slice(member.indexOf(':') + 1))).flatMap((member) => [1, member]),
     )
-    return ['lane_maintain', [1]]
+    return ['queue_maintain', [1]]
   },
-  lane_bury: async (n) => {
+  queue_expire_deadlines: async (n) => {
     await enqueue(n, `0   ${Date.now() - 1000} `)
-    return ['lane_bury', [n, '', '{"code":"DEADLINE_EXCEEDED"}']]
+    return ['queue_expire_deadlines', [n, '', '{"code":"DEADLINE_EXCEEDED"}']]
   },
 }
 
@@ -185,16 +185,16 @@ const CASES = {
 const LARGEST = {
   'job_enqueue: plain': () => fitting(BATCH.enqueueJobs),
   'job_enqueue: priority, delay, deadline, key': () => fitting(BATCH.enqueueJobs),
-  'job_turn: claims': () => BATCH.claimJobs,
-  'job_turn: claims from priorities': () => BATCH.claimJobs,
-  'job_turn: completions not kept, claims': () => BATCH.settlements,
-  'job_turn: completions kept, claims': () => fitting(BATCH.settlements),
-  'job_turn: retries': () => BATCH.otherSettlements,
-  'job_turn: dead': () => BATCH.otherSettlements,
+  'job_ack_and_claim: claims': () => BATCH.claimJobs,
+  'job_ack_and_claim: claims from priorities': () => BATCH.claimJobs,
+  'job_ack_and_claim: completions not kept, claims': () => BATCH.settlements,
+  'job_ack_and_claim: completions kept, claims': () => fitting(BATCH.settlements),
+  'job_ack_and_claim: retries': () => BATCH.otherSettlements,
+  'job_ack_and_claim: dead': () => BATCH.otherSettlements,
   lease_renew: () => BATCH.leases,
-  job_note: () => fitting(BATCH.notes),
+  job_update: () => fitting(BATCH.notes),
   // As note.ts reckons a log that is full.
-  'job_note: a line to each log of 100': () => Math.floor(BATCH.bytes / (100 * (150 + 40))),
+  'job_update: a line to each log of 100': () => Math.floor(BATCH.bytes / (100 * (150 + 40))),
   job_states: () => BATCH.leases,
   'lease_reap: decisions': () => BATCH.otherSettlements,
   'lease_reap: names': () => BATCH.reads,
@@ -205,9 +205,9 @@ const LARGEST = {
   'job_read: values': () => BATCH.values,
   'job_read: no values': () => BATCH.reads,
   job_list: () => BATCH.reads,
-  'lane_maintain: retention': () => BATCH.settlements,
-  'lane_maintain: due jobs': () => 500,
-  lane_bury: () => BATCH.buried,
+  'queue_maintain: retention': () => BATCH.settlements,
+  'queue_maintain: due jobs': () => 500,
+  queue_expire_deadlines: () => BATCH.buried,
 }
 
 const fitting = (count) => Math.min(count, Math.floor(BATCH.bytes / bytes))

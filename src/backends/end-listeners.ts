@@ -32,15 +32,15 @@ export class EndListeners {
 const NONE: ReadonlySet<string> = new Set()
 /** Whoever reads the feed hears of queues as those do who wait for a result. */
 const FED = streamHint(FEED)
-const ENDING: ReadonlySet<MessageType> = new Set<MessageType>(['job.turn', 'lease.reap', 'job.cancel', 'job.remove'])
+const ENDING: ReadonlySet<MessageType> = new Set<MessageType>(['job.ackAndClaim', 'lease.reap', 'job.cancel', 'job.remove'])
 
 /** null: it may be any. */
 export function queuesEnded(type: MessageType, request: object): ReadonlySet<string> | null {
   if (type === 'store.maintain') return null
   if (type === 'stream.publish') return new Set([streamHint((request as Request<'stream.publish'>).stream)])
   if (type === 'queue.purge') return new Set([(request as Request<'queue.purge'>).queue, FED])
-  if (type === 'link.tell')
-    return new Set((request as Request<'link.tell'>).news.map(({ child }) => queueOf(child))).add(FED)
+  if (type === 'dependency.notify')
+    return new Set((request as Request<'dependency.notify'>).news.map(({ child }) => queueOf(child))).add(FED)
   const { settlements, decisions, ids } = request as {
     readonly settlements?: readonly { readonly id: string }[]
     readonly decisions?: readonly { readonly id: string }[]

@@ -14,8 +14,8 @@ const queuesOf = (jobs: readonly { readonly id: JobId }[]): ReadonlySet<string> 
 
 export function freedQueues<T extends MessageType>(type: T, request: Request<T>, reply: Reply<T>): ReadonlySet<string> {
   switch (type) {
-    case 'job.turn': {
-      const { settlements } = request as Request<'job.turn'>
+    case 'job.ackAndClaim': {
+      const { settlements } = request as Request<'job.ackAndClaim'>
       return queuesOf(settlements)
     }
     case 'lease.reap': {
@@ -27,15 +27,15 @@ export function freedQueues<T extends MessageType>(type: T, request: Request<T>,
       const { outcomes } = reply as Reply<'job.cancel'>
       return force ? new Set(ids.filter((_, index) => outcomes[index] === 'cancelled').map(queueOf)) : NONE
     }
-    case 'worker.beat':
-      return queuesLeftBy(request as Request<'worker.beat'>)
+    case 'worker.heartbeat':
+      return queuesLeftBy(request as Request<'worker.heartbeat'>)
     default:
       return NONE
   }
 }
 
 /** Of workers that have topics and win no partition from now on. */
-export function queuesLeftBy({ workers }: Request<'worker.beat'>): ReadonlySet<string> {
+export function queuesLeftBy({ workers }: Request<'worker.heartbeat'>): ReadonlySet<string> {
   const leaving = workers.filter(({ topics }) => topics?.length === 0)
   return leaving.length === 0 ? NONE : new Set(leaving.flatMap(({ queues }) => queues))
 }
@@ -46,8 +46,8 @@ export function queuesLeftBy({ workers }: Request<'worker.beat'>): ReadonlySet<s
  * prevents workers from waking each other forever over a job that none of them can run.
  */
 export function topicsToHandOver(
-  { settlements, claims }: Request<'job.turn'>,
-  { grants }: Reply<'job.turn'>,
+  { settlements, claims }: Request<'job.ackAndClaim'>,
+  { grants }: Reply<'job.ackAndClaim'>,
 ): readonly string[] {
   if (settlements.length === 0 || claims.every(({ sharedTopics }) => sharedTopics === undefined)) return []
   const claimed = grants.flatMap(({ jobs }) => jobs)
@@ -64,14 +64,14 @@ export class LimitedQueues {
   /** Takes note of a turn; then gives the queues in which somebody may wait for what a message has ended. */
   freedBy<T extends MessageType>(type: T, request: Request<T>, reply: Reply<T>): readonly string[] {
     // Nobody else tells of what was taken by force or reaped, and both are rare.
-    if (type !== 'job.turn') return [...freedQueues(type, request, reply)]
-    this.note(request as Request<'job.turn'>, reply as Reply<'job.turn'>)
-    const topics = topicsToHandOver(request as Request<'job.turn'>, reply as Reply<'job.turn'>)
+    if (type !== 'job.ackAndClaim') return [...freedQueues(type, request, reply)]
+    this.note(request as Request<'job.ackAndClaim'>, reply as Reply<'job.ackAndClaim'>)
+    const topics = topicsToHandOver(request as Request<'job.ackAndClaim'>, reply as Reply<'job.ackAndClaim'>)
     if (this.queues.size === 0) return topics
     return [...topics, ...[...freedQueues(type, request, reply)].filter((queue) => this.queues.has(queue))]
   }
 
-  private note({ claims }: Request<'job.turn'>, { grants }: Reply<'job.turn'>): void {
+  private note({ claims }: Request<'job.ackAndClaim'>, { grants }: Reply<'job.ackAndClaim'>): void {
     claims.forEach(({ queues }, index) => {
       const limited = grants[index]?.limited
       if (limited === undefined && this.queues.size === 0) return

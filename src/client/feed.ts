@@ -13,7 +13,7 @@ const EVENTS = 1_000_000
 export async function switchFeed(backend: BackendActor, { isOn, changes, keepMs, max }: ParsedFeed): Promise<void> {
   if (isOn) refuseWithout('streams', backend.backend, 'streams')
   else if (!backend.backend.capabilities.streams) return
-  const { streams } = await backend.ask('stream.look', { changes: [], names: [FEED] })
+  const { streams } = await backend.ask('stream.describe', { changes: [], names: [FEED] })
   const stored = streams[0]?.keep
   if (!isOn && stored === undefined) return
   const keep = {
@@ -21,7 +21,7 @@ export async function switchFeed(backend: BackendActor, { isOn, changes, keepMs,
     events: max === null ? (stored?.events ?? EVENTS / PARTITIONS) : Math.ceil(max / PARTITIONS),
   }
   const moves = changes === null ? {} : { hasMoves: changes === 'all' }
-  await backend.ask('stream.look', {
+  await backend.ask('stream.describe', {
     changes: [{ stream: FEED, partitions: PARTITIONS, keep: isOn ? keep : null, isFed: isOn, ...moves }],
     names: [],
   })

@@ -58,7 +58,7 @@ export async function makeLinks(
 ): Promise<readonly (ParentStanding | null)[]> {
   const standings: (ParentStanding | null)[] = []
   for (const some of chunksOf(links, () => 1, { size: LINKS_AT_ONCE }))
-    standings.push(...(await backend.ask('link.make', { links: some })).parents)
+    standings.push(...(await backend.ask('dependency.create', { links: some })).parents)
   return standings
 }
 

@@ -230,7 +230,7 @@ export class StoreOperations {
   }
 
   #claimingHealth(): Health['claiming'] {
-    const turns = this.#context.backend.contact('job.turn')
+    const turns = this.#context.backend.contact('job.ackAndClaim')
     const all = this.#context.workers()
     const each = all.map((worker) => worker.health())
     const fatal = all.find((worker) => worker.fatal !== null)?.fatal ?? null

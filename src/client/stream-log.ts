@@ -70,7 +70,7 @@ export class StreamLog {
   }
 
   async #requireFeed(): Promise<void> {
-    const { streams } = await this.#context.backend.ask('stream.look', { changes: [], names: [FEED] })
+    const { streams } = await this.#context.backend.ask('stream.describe', { changes: [], names: [FEED] })
     if (streams.length > 0) return
     const problem = 'nothing writes how jobs end: say feed: true in the connect of one process'
     throw new HoldfastError('INVALID_STATE', problem, { details: { stream: FEED } })
@@ -82,8 +82,8 @@ export class StreamLog {
     return this.#look([])
   }
 
-  async #look(changes: Request<'stream.look'>['changes']): Promise<Stream> {
-    const { streams } = await this.#context.backend.ask('stream.look', { changes, names: [this.name] })
+  async #look(changes: Request<'stream.describe'>['changes']): Promise<Stream> {
+    const { streams } = await this.#context.backend.ask('stream.describe', { changes, names: [this.name] })
     if (streams[0] !== undefined) return streams[0]
     throw new HoldfastError('INTERNAL', `the store does not know the stream ${this.name}, which was made`)
   }

@@ -140,7 +140,7 @@ export class StreamOperations {
 
   async list(): Promise<readonly StreamInfo[]> {
     this.#require()
-    const { streams } = await this.#context.backend.ask('stream.look', { changes: [], names: null })
+    const { streams } = await this.#context.backend.ask('stream.describe', { changes: [], names: null })
     return streams.map((found) => ({
       stream: found.stream,
       keep: found.keep,

@@ -72,7 +72,7 @@ export class TopicOperations {
   async #look(changes: readonly TopicChange[], lines: readonly string[] | null): Promise<readonly Topic[]> {
     const { backend } = this.#context
     requirePartitions(backend)
-    const { topics } = await backend.ask('topic.look', { changes, lines })
+    const { topics } = await backend.ask('topic.describe', { changes, lines })
     for (const { topic } of topics) this.#known.add(topic)
     return topics
   }

@@ -80,7 +80,7 @@ async function policyOf(
 
 /** The head of its partition, or of one from before a change of their number that has to be empty first; null: it is the head. */
 async function headBefore({ id, queue }: StoredJob, partition: number, backend: BackendActor): Promise<Head | null> {
-  const { topics } = await backend.ask('topic.look', { changes: [], lines: [queue] })
+  const { topics } = await backend.ask('topic.describe', { changes: [], lines: [queue] })
   const topic = topics.find((each) => each.topic === queue)
   const lines = topic?.lines ?? []
   const own = lines.find((line) => line.partition === partition && line.head.id === id) ?? null
@@ -101,7 +101,7 @@ async function holdersOf(queue: string, key: string, backend: BackendActor): Pro
 }
 
 async function aheadOf({ id }: StoredJob, backend: BackendActor): Promise<ExplainContext['ahead']> {
-  const { ahead } = await backend.ask('job.ahead', { ids: [id], limit: AHEAD_MAX })
+  const { ahead } = await backend.ask('job.position', { ids: [id], limit: AHEAD_MAX })
   const count = ahead[0] ?? null
   return count === null ? null : { count, max: AHEAD_MAX }
 }

@@ -41,7 +41,7 @@ export const FOR_TOPICS: Substitutes = new Map([
   ['waiting', 'topic_waiting'],
 ])
 /** What a script tries on a topic before anything else. It may return an answer; what it names is unknown behind it. */
-export const TOPIC_FIRST: Substitutes = new Map([['job_turn', 'topic_next']])
+export const TOPIC_FIRST: Substitutes = new Map([['job_ack_and_claim', 'topic_next']])
 /** What is around such a script, and the keys of a topic beside those of every queue. */
 export const TOPIC_FRAME = 'topic_frame'
 const TOPIC_KEYS = ['line', 'heads', 'places']

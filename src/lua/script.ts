@@ -1,6 +1,6 @@
 /** What a Lua script is to those who run it: its text with includes put in, its digest, and what its header declares. */
 export interface LuaScript {
-  /** `job_turn` for `script/job_turn.lua`. */
+  /** `job_ack_and_claim` for `script/job_ack_and_claim.lua`. */
   readonly name: string
   readonly source: string
   /** As EVALSHA wants it. */

@@ -48,7 +48,7 @@ const READERS: { readonly [T in MessageType]?: (kept: Kept, request: Request<T>,
       count.value += 1
     })
   },
-  'job.turn': (kept, { claims, settlements }, { grants, verdicts }) => {
+  'job.ackAndClaim': (kept, { claims, settlements }, { grants, verdicts }) => {
     settlements.forEach((settlement, index) => {
       if (settlement.kind === 'dead' && verdicts[index] === 'applied') dead(kept, settlement.id, settlement.code)
     })
@@ -69,7 +69,7 @@ const READERS: { readonly [T in MessageType]?: (kept: Kept, request: Request<T>,
     for (const id of overdue) dead(kept, id, 'DEADLINE_EXCEEDED')
     for (const id of unknownDead) dead(kept, id, 'UNKNOWN_JOB_TYPE')
   },
-  'link.tell': (kept, { news }, { outcomes }) => {
+  'dependency.notify': (kept, { news }, { outcomes }) => {
     news.forEach(({ child }, index) => {
       if (outcomes[index] === 'dead') dead(kept, child, 'PARENT_LOST')
     })

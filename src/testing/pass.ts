@@ -120,13 +120,13 @@ export class Pass implements RunWatcher {
   /** What the store is sent in place of a request. Of a run that was killed it hears only that the job is free, which charges nothing. */
   #sent(type: string, request: unknown): unknown {
     if (type === 'job.enqueue') this.#enqueued ??= request as Request<'job.enqueue'>
-    if (type === 'job.note' && this.#first !== null && this.#options.crash !== undefined) {
-      const steps = (request as Request<'job.note'>).notes.flatMap((note) => note.steps ?? [])
+    if (type === 'job.update' && this.#first !== null && this.#options.crash !== undefined) {
+      const steps = (request as Request<'job.update'>).notes.flatMap((note) => note.steps ?? [])
       if (steps.map(headOf).some((head) => head.outcome !== 'open' && !isReceipts(head))) this.#run?.kill()
     }
-    if (type === 'job.turn' && (request as Request<'job.turn'>).settlements.length > 0) this.#run?.end()
-    if (type !== 'job.turn' || this.#run?.isKilled !== true || this.#problem !== null) return request
-    const turn = request as Request<'job.turn'>
+    if (type === 'job.ackAndClaim' && (request as Request<'job.ackAndClaim'>).settlements.length > 0) this.#run?.end()
+    if (type !== 'job.ackAndClaim' || this.#run?.isKilled !== true || this.#problem !== null) return request
+    const turn = request as Request<'job.ackAndClaim'>
     const released = ({ id, token, durationMs }: Settlement): Settlement => ({
       kind: 'release',
       id,

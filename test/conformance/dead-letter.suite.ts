@@ -28,7 +28,7 @@ export function deadLetterSuite({ harness, capabilities }: SuiteContext): void {
       const fail = async (times: number): Promise<void> => {
         for (let time = 0; time < times; time += 1) {
           const settlements = [{ ...retryIn(job, 0), maxAttempts: 1_000 } as const]
-          const reply = await raw.call('job.turn', { settlements, claims: [claimOf()], resend: false })
+          const reply = await raw.call('job.ackAndClaim', { settlements, claims: [claimOf()], resend: false })
           job = reply.grants[0]?.jobs[0] ?? (await claimOne(raw))
         }
       }

@@ -286,7 +286,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       )
       await announce(raw, [beatOf('b', { running: 2 })])
       expect(kindsOf(await explainChecked(hf, urgent.id))).toEqual([])
-      const { ahead } = await raw.call('job.ahead', { ids: [low.id, cancelled.id, urgent.id, 'x/none'], limit: 2 })
+      const { ahead } = await raw.call('job.position', { ids: [low.id, cancelled.id, urgent.id, 'x/none'], limit: 2 })
       expect(ahead).toEqual([2, null, 0, null])
     })
 
@@ -331,7 +331,7 @@ export function explainSuite({ harness }: SuiteContext): void {
 
     it('128 a store that refuses to tell of workers and queues still explains the job', async () => {
       const refuse = new HoldfastError('STORE_DENIED', 'not yours', { details: { outcome: 'refused' } })
-      const types = ['worker.list', 'queue.policy', 'job.ahead']
+      const types = ['worker.list', 'queue.policy', 'job.position']
       const hf = await harness().connect({
         wrap: (backend) =>
           over(backend, {

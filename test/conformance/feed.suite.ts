@@ -88,7 +88,7 @@ export function feedSuite({ capabilities, harness }: SuiteContext): void {
   it('113 jobs that no worker knows are in the feed when they are given up', async () => {
     const [hf, raw] = [await harness().connect({ feed: true }), await harness().raw()]
     const { id } = await put(raw, { type: 'nobody' })
-    await raw.call('job.turn', {
+    await raw.call('job.ackAndClaim', {
       settlements: [],
       claims: [
         { workerId: 'w', nonce: 'n', queues: ['default'], limit: 1, leaseMs: 1_000, keepDeadMs: null, types: ['task'] },

@@ -192,8 +192,8 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
       for (let n = 0; n < 5; n += 1) await put(raw)
       const same = claimOf({ limit: 3 })
       const turn = { settlements: [], claims: [same], resend: false }
-      const first = (await raw.call('job.turn', turn)).grants[0]
-      const again = (await raw.call('job.turn', { ...turn, resend: true })).grants[0]
+      const first = (await raw.call('job.ackAndClaim', turn)).grants[0]
+      const again = (await raw.call('job.ackAndClaim', { ...turn, resend: true })).grants[0]
       expect(first?.jobs).toHaveLength(3)
       expect(again?.jobs.map(({ id, token, attempt }) => ({ id, token, attempt }))).toEqual(
         first?.jobs.map(({ id, token, attempt }) => ({ id, token, attempt })),
@@ -201,7 +201,7 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
       const [ended] = first?.jobs ?? []
       if (ended === undefined) throw new Error('nothing was given')
       expect(await settle(raw, complete(ended))).toBe('applied')
-      const third = (await raw.call('job.turn', { ...turn, resend: true })).grants[0]
+      const third = (await raw.call('job.ackAndClaim', { ...turn, resend: true })).grants[0]
       expect(third?.jobs.map(({ id }) => id)).not.toContain(ended.id)
       expect(await stored(raw, ended.id)).toMatchObject({ state: 'completed', attempts: 1 })
       expect(await history(raw, ended.id)).toHaveLength(1)
@@ -210,7 +210,7 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
     it('37 a worker whose every reply is lost once still calls each handler once', async () => {
       let turns = 0
       const wrap = (backend: Parameters<typeof losingReplies>[0]) =>
-        losingReplies(backend, (type) => type === 'job.turn' && ++turns % 2 === 1)
+        losingReplies(backend, (type) => type === 'job.ackAndClaim' && ++turns % 2 === 1)
       const hf = await harness().connect({ wrap })
       const calm = await harness().connect()
       const jobs = await calm.enqueueMany(Array.from({ length: 20 }, (_, n) => ({ job: task, input: n })))

@@ -164,7 +164,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
           expect(await settle(raw, { ...release(first), started: false } as Settlement)).toBe('applied')
           const second = await claimOne(raw)
           const settlements = [{ ...complete(first), keepMs }]
-          const { verdicts } = await raw.call('job.turn', { settlements, claims, resend: false })
+          const { verdicts } = await raw.call('job.ackAndClaim', { settlements, claims, resend: false })
           expect([keepMs, claims.length, verdicts]).toEqual([keepMs, claims.length, ['leaseLost']])
           expect((await stored(raw, id)).state).toBe('running')
           expect(await settle(raw, { ...complete(second), keepMs })).toBe('applied')

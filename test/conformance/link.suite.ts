@@ -31,9 +31,9 @@ const stateOf = async (raw: Backend, { id }: { readonly id: string }): Promise<s
   (await raw.call('job.states', { ids: [id] })).states[0]
 
 /** Claims the only job that is ready and ends its attempt; gives the reply. */
-async function endNext(raw: Backend, make: typeof complete, changes: object = {}): Promise<Reply<'job.turn'>> {
+async function endNext(raw: Backend, make: typeof complete, changes: object = {}): Promise<Reply<'job.ackAndClaim'>> {
   const settlements = [{ ...make(await claimOne(raw)), ...changes }]
-  const reply = await raw.call('job.turn', { settlements, claims: [], resend: false })
+  const reply = await raw.call('job.ackAndClaim', { settlements, claims: [], resend: false })
   expect(reply.verdicts).toEqual(['applied'])
   return reply
 }
@@ -110,7 +110,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       }
       const parents = { queues: ['parents'] }
       const turn = async (make: typeof dead): Promise<unknown> =>
-        raw.call('job.turn', { settlements: [make(await claimOne(raw, parents))], claims: [], resend: false })
+        raw.call('job.ackAndClaim', { settlements: [make(await claimOne(raw, parents))], claims: [], resend: false })
       const cancel = ({ id }: JobDefinition, force = false): Promise<unknown> =>
         raw.call('job.cancel', { ids: [id], force, keepMs: null })
       expect(await endedBy(() => turn(dead))).toBe('dlq')
@@ -241,7 +241,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       }
       expect((await stored(raw, parent.id)).children).toEqual({ count: 1, ids: [child.id] })
       const settlements = [dead(await claimOne(raw))]
-      for (const resend of [false, true]) await raw.call('job.turn', { settlements, claims: [], resend })
+      for (const resend of [false, true]) await raw.call('job.ackAndClaim', { settlements, claims: [], resend })
       expect((await due(raw)).ended).toHaveLength(1)
       expect(await tell(raw, parent.id, child.id, 'badly')).toBe('released')
       expect(await tell(raw, parent.id, child.id, 'badly')).toBe('gone')
@@ -404,14 +404,14 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
     if (capabilities.partitions) {
       it('98 a head that waits for another job blocks its partition', async () => {
         const raw = await harness().raw()
-        await raw.call('topic.look', { changes: [{ topic: 'orders', partitions: 1, kind: 'register' }], lines: null })
+        await raw.call('topic.describe', { changes: [{ topic: 'orders', partitions: 1, kind: 'register' }], lines: null })
         const topic = { queue: 'orders', keyHash: 7 }
         const heads = { queues: ['orders'], partitions: { orders: [0] }, limit: 5 }
         const parent = await put(raw)
         const head = await putAfter(raw, [parent], topic)
         const follower = await put(raw, topic)
         expect(await claim(raw, heads)).toEqual([])
-        const [line] = (await raw.call('topic.look', { changes: [], lines: ['orders'] })).topics[0]?.lines ?? []
+        const [line] = (await raw.call('topic.describe', { changes: [], lines: ['orders'] })).topics[0]?.lines ?? []
         expect(line).toMatchObject({ depth: 2, head: { id: head.id, state: 'waiting' } })
         expect(await tell(raw, parent.id, head.id, 'well')).toBe('released')
         expect((await claim(raw, heads)).map(({ id }) => id)).toEqual([head.id])
@@ -436,7 +436,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
         const endParents = async (): Promise<void> => {
           for (const jobs of inParts(leases, random)) {
             const settlements = jobs.map((job) => complete(job))
-            const { endedParents = [] } = await worker.call('job.turn', { settlements, claims: [], resend: false })
+            const { endedParents = [] } = await worker.call('job.ackAndClaim', { settlements, claims: [], resend: false })
             if (endedParents.length === 0 || isLost()) continue
             await tellAll(worker, endedParents.flatMap(newsFrom))
             if (!isLost()) await due(worker, { told: endedParents })
@@ -446,7 +446,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
           for (const some of inParts(parents, random)) {
             const jobs = some.map(({ id }) => definition({ after: { parents: [id], onFailure: 'cancel' } }))
             const links = jobs.map((job, index) => ({ parent: some[index]?.id ?? '', child: job.id }))
-            if (!isLost()) await client.call('link.make', { links })
+            if (!isLost()) await client.call('dependency.create', { links })
             await client.call('job.enqueue', { jobs })
             if (!isLost()) await answer(client, links)
           }
@@ -481,7 +481,7 @@ function inParts<T>(all: readonly T[], random: SeededRandom): readonly (readonly
 
 /** Asks how the parents stand, and tells the children of those that have ended. */
 async function answer(raw: Backend, links: readonly Link[]): Promise<void> {
-  const { parents } = await raw.call('link.make', { links })
+  const { parents } = await raw.call('dependency.create', { links })
   const news = links.flatMap(({ parent, child }, index) =>
     parents[index]?.state === 'completed' ? [newsOf(parent, child, 'well')] : [],
   )

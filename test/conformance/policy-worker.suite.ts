@@ -109,7 +109,7 @@ export function policyWorkerSuite(context: SuiteContext): void {
       const wrap = (backend: Backend): Backend =>
         over(backend, {
           call: (type, request) => {
-            if ('claims' in request) asked.push(...(request as Request<'job.turn'>).claims.map(({ limit }) => limit))
+            if ('claims' in request) asked.push(...(request as Request<'job.ackAndClaim'>).claims.map(({ limit }) => limit))
             return backend.call(type, request)
           },
         })
@@ -261,7 +261,7 @@ export function policyWorkerSuite(context: SuiteContext): void {
         over(backend, {
           call: async (type, request) => {
             const reply = await backend.call(type, request)
-            if (type !== 'job.turn' || !isFirst) return reply
+            if (type !== 'job.ackAndClaim' || !isFirst) return reply
             isFirst = false
             claimed.open()
             await paused.passed

@@ -141,7 +141,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       let held = await claimOne(raw)
       for (const end of [complete, release, dead]) {
         const turn = { settlements: [end(held)], claims: [claimOf({ limit: 3 })], resend: false }
-        const { grants } = await raw.call('job.turn', turn)
+        const { grants } = await raw.call('job.ackAndClaim', turn)
         expect(grants[0]?.jobs).toHaveLength(1)
         held = grants[0]?.jobs[0] ?? held
       }
@@ -312,8 +312,8 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       await fill(raw, 5)
       await limit(raw, { maxInFlight: 2, rate: per(100, 1_000) })
       const asked = { settlements: [], claims: [claimOf({ limit: 4 })] }
-      const first = await raw.call('job.turn', { ...asked, resend: false })
-      const second = await raw.call('job.turn', { ...asked, resend: true })
+      const first = await raw.call('job.ackAndClaim', { ...asked, resend: false })
+      const second = await raw.call('job.ackAndClaim', { ...asked, resend: true })
       expect(second.grants[0]?.jobs).toEqual(first.grants[0]?.jobs)
       expect(await usageOf(raw)).toMatchObject({ inFlight: 2 })
     })

@@ -31,7 +31,7 @@ export function scheduleFireSuite({ capabilities, harness }: SuiteContext): void
   it('83 a tick has jobs in several queues, in a topic too, and those that are there stand by id or key', async () => {
     const raw = await harness().raw()
     if (capabilities.partitions)
-      await raw.call('topic.look', { changes: [{ topic: 'orders', partitions: 1, kind: 'register' }], lines: null })
+      await raw.call('topic.describe', { changes: [{ topic: 'orders', partitions: 1, kind: 'register' }], lines: null })
     const placed = capabilities.partitions ? [jobOf('s', 1, { queue: 'orders', keyHash: 0 })] : []
     const known = jobOf('s', 2, { idempotencyKey: 'k' })
     await raw.call('job.enqueue', { jobs: [known] })
@@ -79,7 +79,7 @@ export function scheduleFireSuite({ capabilities, harness }: SuiteContext): void
       expect(await changeSchedules(raw, tick)).toEqual(['applied'])
     } else {
       expect(
-        (await raw.call('worker.beat', { workers: [beatOf('w')], gone: [], forgetAfterMs: SECOND })).scheduleInMs,
+        (await raw.call('worker.heartbeat', { workers: [beatOf('w')], gone: [], forgetAfterMs: SECOND })).scheduleInMs,
       ).toBe(0)
       await raw.call('schedule.list', { due: true, after: null, limit: 1 })
     }

@@ -69,7 +69,7 @@ function pauses({ harness }: SuiteContext): void {
 const point = (queue: string, type: string, ...numbers: readonly number[]): SeriesPoint => ({ queue, type, numbers })
 
 const beat = (raw: Backend, series: readonly SeriesPoint[], workers: readonly string[] = ['w']) =>
-  raw.call('worker.beat', { workers: workers.map((id) => beatOf(id)), gone: [], forgetAfterMs: 300_000, series })
+  raw.call('worker.heartbeat', { workers: workers.map((id) => beatOf(id)), gone: [], forgetAfterMs: 300_000, series })
 
 /** Without zeros at the ends of numbers, in the order of the names. */
 const toldOf = (buckets: readonly SeriesBucket[]): readonly (readonly SeriesPoint[])[] =>

@@ -74,7 +74,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       const [asked, answered] = [gate(), gate()]
       const wrap = (backend: Backend): Backend => {
         const call: Backend['call'] = async (type, request) => {
-          if (type === 'job.note') {
+          if (type === 'job.update') {
             asked.open()
             await answered.passed
           }

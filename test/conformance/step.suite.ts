@@ -42,7 +42,7 @@ async function write(
   { id, token }: LeaseRef,
   ...steps: readonly StepEntry[]
 ): Promise<Verdict | undefined> {
-  return (await raw.call('job.note', { notes: [{ id, token, ...NOTE, steps }] })).verdicts[0]
+  return (await raw.call('job.update', { notes: [{ id, token, ...NOTE, steps }] })).verdicts[0]
 }
 
 async function read(raw: Backend, id: string, after = 0): Promise<JobSteps> {

@@ -19,7 +19,7 @@ const MINUTE = 60_000
 let nonces = 0
 
 const make = (raw: Backend, partitions = 2) =>
-  raw.call('stream.look', { changes: [{ stream: STREAM, partitions, keep: null }], names: [STREAM] })
+  raw.call('stream.describe', { changes: [{ stream: STREAM, partitions, keep: null }], names: [STREAM] })
 
 const event = (n: number, partition = 0): NewEvent => ({
   ...{ partition, type: 'created', payload: JSON.stringify(n) },
@@ -151,7 +151,7 @@ export function streamSuite({ capabilities, harness }: SuiteContext): void {
     await group(raw, 'mail', { kind: 'join', from: 'start' })
     if (capabilities.durableJobs) await harness().restart()
     const again = capabilities.durableJobs ? await harness().raw() : raw
-    const { streams } = await again.call('stream.look', { changes: [], names: null })
+    const { streams } = await again.call('stream.describe', { changes: [], names: null })
     expect(streams).toMatchObject([{ stream: STREAM, keep: { ageMs: null, events: null } }])
     expect(streams[0]?.groups.map((each) => [each.group, each.positions.map(({ offset }) => offset)])).toEqual([
       ['billing', [2, 0]],

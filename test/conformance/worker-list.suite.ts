@@ -20,7 +20,7 @@ const find = (hf: Holdfast, id: string): Promise<WorkerInfo> =>
 const deaf = (backend: Backend): Backend =>
   over(backend, {
     call: (type, request) =>
-      type === 'worker.beat'
+      type === 'worker.heartbeat'
         ? Promise.reject(new HoldfastError('STORE_DENIED', 'no beats here', { details: { outcome: 'refused' } }))
         : backend.call(type, request),
   })

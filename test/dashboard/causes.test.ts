@@ -67,7 +67,7 @@ test('2,000 dead letters of three errors are three causes, which choose their jo
     const failure = (failures[index % 4 === 3 ? 0 : index % 4] as (typeof failures)[0])(index)
     return { ...protocol.dead(job), kind: 'dead', code: 'MAX_ATTEMPTS_EXCEEDED', crashes: 0, failure } as const
   })
-  await store.call('job.turn', { settlements, claims: [], resend: false })
+  await store.call('job.ackAndClaim', { settlements, claims: [], resend: false })
   const reply = await eventually(
     async () => {
       const causes = await ask<Causes>(served, 'GET causes')

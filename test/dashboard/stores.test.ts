@@ -35,7 +35,7 @@ test.each(['postgres', 'redis'])('on %s', async (name) => {
     const failure = index < 40 ? FAILURE : { code: 'TIMEOUT', message: 'too long' }
     return { ...protocol.dead(job), kind: 'dead', code: 'MAX_ATTEMPTS_EXCEEDED', crashes: 0, failure } as const
   })
-  await store.call('job.turn', { settlements, claims: [], resend: false })
+  await store.call('job.ackAndClaim', { settlements, claims: [], resend: false })
   const { causes } = await eventually(async () => {
     const reply = await ask<Causes>(served, 'GET causes')
     return reply.isOver && reply

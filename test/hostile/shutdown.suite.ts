@@ -18,7 +18,7 @@ function flaky(where: 'before' | 'after') {
   const wrap = (backend: Backend): Backend =>
     over(backend, {
       call: async (type, request) => {
-        if (type !== 'job.turn') return backend.call(type, request)
+        if (type !== 'job.ackAndClaim') return backend.call(type, request)
         if (isCut && where === 'before') {
           counts.lost += 1
           throw away()

@@ -38,9 +38,9 @@ const list = (answer: Answer | undefined): readonly Answer[] => answer as readon
 const verdict = (answer: Answer): Answer | undefined => list(answer)[0]
 const claimed = async (limit = 10): Promise<readonly Answer[]> => list(list(await queue.turn({}, limit))[4])
 const afterUpkeep = async (): Promise<readonly Answer[]> => {
-  await queue.run('lane_maintain', [10])
+  await queue.run('queue_maintain', [10])
   // What upkeep made ready is given without a look at what is due.
-  const looked = list(await queue.run('lane_stats', []))
+  const looked = list(await queue.run('queue_stats', []))
   return looked[3] === 0 && looked[4] === 0 ? claimed() : []
 }
 const flags = async (limit: number): Promise<Answer | undefined> => list(await queue.turn({}, limit))[2]
@@ -56,7 +56,7 @@ describe('a token', () => {
   test.each(PARTS)('is compared to its end (%#)', async (partOf) => {
     const part = partOf(of('r1'))
     expect(await queue.run('lease_renew', [HOUR, 'r1', part])).toBe('l')
-    expect(await queue.run('job_note', [1, 'r1', part, 'j9', 9, 0])).toBe('l')
+    expect(await queue.run('job_update', [1, 'r1', part, 'j9', 9, 0])).toBe('l')
     expect(verdict(await queue.turn({ forgotten: ['r1', part] }))).toBe('l')
     expect(verdict(await queue.turn({ kept: [HOUR, '', 1, 'r1', part, 7, ''] }))).toBe('l')
     expect(verdict(await queue.turn({ others: [other('release', 'r1', part)] }))).toBe('l')
@@ -68,7 +68,7 @@ describe('a token', () => {
   test.each(['c1', 'k1', 'd1', 'w1'])('of the attempt that is over holds nothing: %s', async (id) => {
     const before = await runOf(id)
     expect(await queue.run('lease_renew', [HOUR, id, of(id)])).toBe('l')
-    expect(await queue.run('job_note', [1, id, of(id), 'j9', 9, 0])).toBe('l')
+    expect(await queue.run('job_update', [1, id, of(id), 'j9', 9, 0])).toBe('l')
     expect(verdict(await queue.turn({ others: [other('release', id, of(id))] }))).not.toBe('a')
     expect(verdict(await queue.turn({ others: [other('dead', id, of(id), { extra: 'X' })] }))).not.toBe('a')
     expect(await runOf(id)).toEqual(before)
@@ -145,11 +145,11 @@ describe('the exact millisecond', () => {
     await queue.enqueue(['limited', `0   ${now + 1000} `], ['other', ''])
     at(999)
     expect(await flags(0)).toBe('m')
-    expect(await queue.run('lane_bury', [10, '', '{}'])).toEqual([])
+    expect(await queue.run('queue_expire_deadlines', [10, '', '{}'])).toEqual([])
     at(1000)
     expect(await flags(5)).toBe('dm')
-    expect(list(await queue.run('lane_maintain', [10]))[4]).toBe(1)
-    expect(await queue.run('lane_bury', [10, '', '{}'])).toEqual(['limited'])
+    expect(list(await queue.run('queue_maintain', [10]))[4]).toBe(1)
+    expect(await queue.run('queue_expire_deadlines', [10, '', '{}'])).toEqual(['limited'])
   })
 
   test('of a retention', async () => {
@@ -160,7 +160,7 @@ describe('the exact millisecond', () => {
     })
     const upkeep = async (ms: number) => {
       at(ms)
-      return list(await queue.run('lane_maintain', [10])).slice(0, 2)
+      return list(await queue.run('queue_maintain', [10])).slice(0, 2)
     }
     expect(await upkeep(999)).toEqual([0, 0])
     expect(await upkeep(1000)).toEqual([0, 1])
@@ -199,7 +199,7 @@ describe('an order', () => {
   test('goes past jobs that were cancelled while they waited, and counts without them', async () => {
     await queue.enqueue(...['1', '2', '3', '4', '5'].map((id) => [id, ''] as const))
     await queue.run('job_cancel', [0, '0', '{}', '1', '2', '4'])
-    const queued = async () => list(await queue.run('lane_stats', []))[2]
+    const queued = async () => list(await queue.run('queue_stats', []))[2]
     expect(await queued()).toBe(2)
     expect(await claimed(1)).toEqual(['3'])
     expect(await queued()).toBe(1)
@@ -213,7 +213,7 @@ describe('an order', () => {
     tokens = await queue.claim(1)
     await queue.turn({ others: [other('retry', 'retry', of('retry'), { extra: 1000 })] })
     at(1000)
-    await queue.run('lane_maintain', [10])
+    await queue.run('queue_maintain', [10])
     expect(await queue.run('job_cancel', [0, '0', '{}', 'retry'])).toBe('c')
     expect(await queue.redis.exists(queue.key('ready'))).toBe(0)
   })
@@ -224,9 +224,9 @@ describe('an order', () => {
     await queue.turn({ others: [other('retry', 'retry', of('retry'), { extra: 1000 })] })
     await queue.enqueue(['delayed', '0  2000  '])
     expect(list(await queue.turn({}, 1))[3]).toBe(String(now + 1000))
-    expect(list(await queue.run('lane_probe', [])).slice(0, 2)).toEqual([0, '1000'])
+    expect(list(await queue.run('queue_probe', [])).slice(0, 2)).toEqual([0, '1000'])
     at(1000)
-    expect(list(await queue.run('lane_probe', []))[0]).toBe(1)
+    expect(list(await queue.run('queue_probe', []))[0]).toBe(1)
   })
 })
 
@@ -241,16 +241,16 @@ describe('what stays', () => {
 
   test('of a granted job: no deadline', async () => {
     await queue.enqueue(['limited', `9   ${now + HOUR} `])
-    await queue.run('lane_bury', [10, '', '{}'])
+    await queue.run('queue_expire_deadlines', [10, '', '{}'])
     expect(await claimed(1)).toEqual(['limited'])
     expect(await queue.redis.zscore(queue.key('deadlines'), 'limited')).toBeNull()
   })
 
   test('of jobs that are not kept: nothing, under whatever key they were', async () => {
-    await queue.run('lane_bury', [10, '', '{}'])
+    await queue.run('queue_expire_deadlines', [10, '', '{}'])
     await queue.enqueue(['keyed', '9    its key'])
     const token = (await queue.claim(1)).get('keyed') ?? ''
-    await queue.run('job_note', [1, 'keyed', token, 'j1', 9, 1, '7 1 {}'])
+    await queue.run('job_update', [1, 'keyed', token, 'j1', 9, 1, '7 1 {}'])
     await queue.turn({ others: [other('retry', 'keyed', token, { extra: 0 })] })
     const again = (await queue.claim(1)).get('keyed') ?? ''
     await queue.turn({ forgotten: ['keyed', again] })

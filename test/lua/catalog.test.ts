@@ -39,31 +39,31 @@ const ROLES = new Set(catalog.flatMap(({ keys }) => keys).filter((key) => !key.s
 
 /** Scripts that go on when the server is at maxmemory, and why: what they write is less than what they free, or must not wait. */
 const DRAINING: Readonly<Record<string, string>> = {
-  feed_carry: 'what it appends is cut off a queue then, and only here it can be pruned',
+  feed_relay: 'what it appends is cut off a queue then, and only here it can be pruned',
   job_cancel: 'ends jobs',
   job_claim: 'a worker must get at the jobs that fill the memory',
-  job_note: 'a handler waits for it; one bounded value, a bounded log and bounded steps for each job that runs',
+  job_update: 'a handler waits for it; one bounded value, a bounded log and bounded steps for each job that runs',
   job_promote: 'moves jobs towards their end',
   job_remove: 'removes jobs',
-  job_turn: 'ends jobs, and a worker must get at the jobs that fill the memory',
+  job_ack_and_claim: 'ends jobs, and a worker must get at the jobs that fill the memory',
   keyspace_step: 'a migration that began must come to its end; one number',
-  lane_bury: 'ends jobs',
-  lane_drop: 'removes what an empty queue has',
-  lane_feed: 'two fields',
-  lane_forget: 'removes a queue from the registry',
-  lane_maintain: 'removes what retention has given up',
-  lane_policy: 'an operator may want it just then; a few fields',
-  lane_purge: 'removes jobs',
-  lane_register: 'a queue must be known before it is paused or its jobs are moved; one short name',
-  lane_trim: 'removes ended jobs that are too many',
-  lane_types: 'removes what nobody can run',
+  queue_expire_deadlines: 'ends jobs',
+  queue_drop: 'removes what an empty queue has',
+  queue_feed: 'two fields',
+  queue_forget: 'removes a queue from the registry',
+  queue_maintain: 'removes what retention has given up',
+  queue_policy: 'an operator may want it just then; a few fields',
+  queue_purge: 'removes jobs',
+  queue_register: 'a queue must be known before it is paused or its jobs are moved; one short name',
+  queue_trim: 'removes ended jobs that are too many',
+  queue_types: 'removes what nobody can run',
   lease_reap: 'ends attempts whose worker is gone',
   lease_renew: 'a worker must keep the lease of what it runs; changes a score in place',
-  link_due: 'jobs that wait for others must go on; numbers and times in place',
-  link_forget: 'lets retention remove jobs',
-  link_make: 'jobs that wait ask by it, and must go on; one short member a link',
-  link_tell: 'jobs that wait must go on, or end',
-  link_told: 'one letter in place',
+  dependency_due: 'jobs that wait for others must go on; numbers and times in place',
+  dependency_forget: 'lets retention remove jobs',
+  dependency_create: 'jobs that wait ask by it, and must go on; one short member a link',
+  dependency_notify: 'jobs that wait must go on, or end',
+  dependency_notified: 'one letter in place',
   schedule_confirm: 'removes jobs that are in their queues',
   schedule_left: 'changes a score in place, for jobs that are there already',
   stream_group: 'what a consumer has done with can be pruned; one short place a group and partition',
@@ -71,9 +71,9 @@ const DRAINING: Readonly<Record<string, string>> = {
   stream_leave: 'removes the place of a group',
   stream_make: 'who reads a stream, and prunes it, says first what it is; one short line a stream',
   stream_prune: 'removes events',
-  topic_mend: 'what stands behind a line without a head could not leave',
+  topic_repair: 'what stands behind a line without a head could not leave',
   wake_push: 'tells a worker that there is something to take away; one byte a queue',
-  worker_beat: 'who works must be known just then; one short record a worker, written in place',
+  worker_heartbeat: 'who works must be known just then; one short record a worker, written in place',
   worker_gone: 'removes workers that have left',
 }
 
@@ -191,7 +191,7 @@ describe('commands', () => {
       if (!isBatch) expect(command, whole).toMatch(/^'[A-Z]+'$/)
       if (KEYLESS.includes(command.slice(1, -1))) continue
       const isProbe =
-        ['lane_newest', 'lane_probe', 'lane_stats', 'link_probe', 'series_read', 'topic_register'].includes(name) &&
+        ['queue_newest', 'queue_probe', 'queue_stats', 'dependency_probe', 'series_read', 'topic_register'].includes(name) &&
         /^KEYS\[at( \+ (?:\d+|place))?\]$/.test(key)
       const isList =
         (name === 'sound' && key === 'unpack(keys)') ||

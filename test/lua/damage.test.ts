@@ -176,13 +176,13 @@ describe('records that are damaged in one place', () => {
   ] as const
 
   test.each([
-    'job_turn',
+    'job_ack_and_claim',
     'job_claim',
     'lease_reap',
     'job_cancel',
     'job_promote',
-    'lane_bury',
-    'lane_maintain',
+    'queue_expire_deadlines',
+    'queue_maintain',
   ] as const)(
     '%s writes all or nothing, wherever it is',
     async (name) => {

@@ -50,23 +50,23 @@ export class Queue {
   }
 
   keysOf(name: ScriptName): readonly string[] {
-    if (name === 'lane_probe')
+    if (name === 'queue_probe')
       return ['lanes', 'meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases', 'deadlines', 'parked'].map((role) =>
         this.key(role),
       )
-    if (name === 'lane_stats')
+    if (name === 'queue_stats')
       return [
         ...['meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases'],
         ...['completed', 'cancelled', 'dlq', 'parked', 'waits'],
       ].map((role) => this.key(role))
-    if (name === 'lane_newest')
+    if (name === 'queue_newest')
       return ['defs', 'run', 'fifo', 'aside', 'leases', 'completed', 'cancelled', 'dlq'].map((role) => this.key(role))
     if (name === 'topic_register') {
       const free = (role: string): string => new QueueKeys(NAMESPACE, 'free').key(role)
       const named = ['meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases', 'parked', 'topic:meta']
       return [...named, 'defs', 'topic:defs'].map(free)
     }
-    if (name === 'link_probe') return ['untold', 'leaving', 'questions'].map((role) => this.linked.key(role))
+    if (name === 'dependency_probe') return ['untold', 'leaving', 'questions'].map((role) => this.linked.key(role))
     if (this.scripts[name].keys.includes('positions') || this.scripts[name].keys.includes('events'))
       return this.partition.of(this.scripts[name])
     if (name.startsWith('link_')) return this.linked.of(this.scripts[name])
@@ -114,7 +114,7 @@ export class Queue {
   turn(settlements: { forgotten?: Argument[]; kept?: Argument[]; others?: Argument[][] }, limit = -1): Promise<Answer> {
     const { forgotten = [], kept = [], others = [] } = settlements
     const counts = [0, forgotten.length / 2, kept.length > 0 ? 1 : 0, others.length]
-    return this.run('job_turn', [
+    return this.run('job_ack_and_claim', [
       ...[limit, WORKER, 'n2', 60_000, 0],
       ...counts,
       ...forgotten,
@@ -139,7 +139,7 @@ export class Queue {
         other('retry', 'w1', of('w1'), { extra: 60_000 }),
       ],
     })
-    await this.run('job_note', [1, 'r1', of('r1'), 'j1', 9, 1, `${of('r1').split(':')[0]} 1 {}`])
+    await this.run('job_update', [1, 'r1', of('r1'), 'j1', 9, 1, `${of('r1').split(':')[0]} 1 {}`])
     await this.run('job_signal', [9, 'r1', 'key', '"go"', 'j1'])
     await this.enqueue(
       ['f1', ''],
@@ -240,7 +240,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     other('release', 'x1', of('x1')),
   ]
   const calls: Record<ScriptName, readonly Argument[]> = {
-    feed_carry: [QUEUE, '1', 'completed\nmail/a', 'j{}', '2', 'dlq\nmail/b', 'j{}'],
+    feed_relay: [QUEUE, '1', 'completed\nmail/a', 'j{}', '2', 'dlq\nmail/b', 'j{}'],
     job_add: ['n9', 't\n\nu'],
     job_cancel: [1, '', '{}', ...everyId],
     job_claim: [5, WORKER, 'n3', 60_000, 0],
@@ -258,7 +258,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     job_inherit: ['n9', 1, '', '{}\nj1', 3, '', '{}\nu'],
     job_list: [Number.MAX_SAFE_INTEGER, 0, 50, 50, 'falckd', 'q', 'type'],
     job_logs: everyId,
-    job_note: [
+    job_update: [
       ...[3, 'r1', of('r1'), 'j2', 2, '2+1', '7 1 {}', '7 2 {}', 1, 1, '{}\nj1'],
       ...['none', '', 'j', 0, 0],
       ...['f1', '', 'j', 9, 1, '7 1 {}'],
@@ -272,7 +272,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     signal_forward: ['r1', 'lane/n9'],
     signal_inherit: ['n9', 'key', '"go"', 'j1'],
     job_steps: [9, 1000, ...everyId.flatMap((id) => [id, 0])],
-    job_turn: [
+    job_ack_and_claim: [
       ...[5, WORKER, 'n3', 60_000, 0],
       ...[1, 1, 1, settlements.length],
       ...['r2', of('r2'), '', 9, 1, '7 1 {}'],
@@ -281,30 +281,30 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
       ...settlements.flat(),
     ],
     keyspace_step: ['token', '1', '2'],
-    lane_bury: [100, '', '{}'],
-    lane_drop: [],
-    lane_feed: [1, 1],
-    lane_forget: [QUEUE, 0],
-    lane_maintain: [100],
-    lane_newest: ['falckd', Date.now()],
-    lane_policy: [1, 2, '10 1000 10', '', '3 1000', '[null,null]'],
-    lane_probe: [],
-    lane_purge: ['a', 0, 100, 0, 0, 'qsw'],
-    lane_register: [QUEUE],
-    lane_stats: [],
-    lane_trim: [0, '', 0, 100],
-    lane_types: [100, '', 100, 60_000, 0, 1, 'a', 't', '{}'],
-    lane_usage: [100],
-    lane_wait: [1000],
+    queue_expire_deadlines: [100, '', '{}'],
+    queue_drop: [],
+    queue_feed: [1, 1],
+    queue_forget: [QUEUE, 0],
+    queue_maintain: [100],
+    queue_newest: ['falckd', Date.now()],
+    queue_policy: [1, 2, '10 1000 10', '', '3 1000', '[null,null]'],
+    queue_probe: [],
+    queue_purge: ['a', 0, 100, 0, 0, 'qsw'],
+    queue_register: [QUEUE],
+    queue_stats: [],
+    queue_trim: [0, '', 0, 100],
+    queue_types: [100, '', 100, 60_000, 0, 1, 'a', 't', '{}'],
+    queue_usage: [100],
+    queue_wait: [1000],
     lease_find: [`:${WORKER}:nonce.`, 0, 100],
     lease_reap: [100, settlements.length, ...settlements.flat()],
     lease_renew: [60_000, 'r1', of('r1'), 'x1', of('x1'), 'f1', ''],
-    link_due: [9, 9, 9],
-    link_forget: ['o1', 'none'],
-    link_make: ['o1', 'linked/l2', 'o1', 'far/c', 'l1', 'far/c', 'none', 'far/c'],
-    link_probe: [],
-    link_read: [9, '', 'o1', 'l1', 'none'],
-    link_tell: [
+    dependency_due: [9, 9, 9],
+    dependency_forget: ['o1', 'none'],
+    dependency_create: ['o1', 'linked/l2', 'o1', 'far/c', 'l1', 'far/c', 'none', 'far/c'],
+    dependency_probe: [],
+    dependency_read: [9, '', 'o1', 'l1', 'none'],
+    dependency_notify: [
       'linked',
       0,
       ...['l1', 'far/a', 'w', '', '', 'X', '{}'],
@@ -312,7 +312,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
       ...['l3', 'linked/o1', 'b', 0, '', 'X', '{}'],
       ...['l4', 'linked/o1', 'u', '', '', 'X', '{}'],
     ],
-    link_told: ['o1', 'linked/l2', 'none', 'far/c'],
+    dependency_notified: ['o1', 'linked/l2', 'none', 'far/c'],
     rights_check: ['get K', 'zadd K K K', 'flushall'],
     schedule_change: [
       ...[10_000, 'known', 'r1', 'r2', 9, 'r2 9 u', 'r2', '[]', 'other', '', 'r1', '', 'r1  u', 'r1', ''],
@@ -326,18 +326,18 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     stream_group: ['billing', 1, '', 's', 'hold', '', 60_000, 'w', 'seek', '', 'end', '', 'ack', '', 2, ''],
     stream_join: ['orders', 'billing', ''],
     stream_leave: ['billing', 9],
-    stream_look: ['billing', 'none'],
+    stream_describe: ['billing', 'none'],
     stream_make: ['orders', 3, '1000 -'],
     stream_prune: [3, '', 0, 100, 2, 'billing', 1, 's'],
     stream_publish: ['n1', 0, 'type\nkey', 'j1', 'type', 'u'],
     topic_change: [8],
     topic_enqueue: ['t4', '0  9000  key', 't\n\nu', 't5', '', 't\n\nu', 4, 't1', 7, 'none'],
-    topic_look: [1],
-    topic_mend: [10],
+    topic_describe: [1],
+    topic_repair: [10],
     topic_register: [4],
     topic_stats: [],
     wake_push: [1],
-    worker_beat: [60_000, 'w1', '{}', 'w2', '{}'],
+    worker_heartbeat: [60_000, 'w1', '{}', 'w2', '{}'],
     worker_gone: ['gone', 'w2'],
     worker_list: [60_000, 10],
   }

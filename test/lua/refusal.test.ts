@@ -48,7 +48,7 @@ describe.each(SCRIPT_NAMES)('%s', (name) => {
     const before = await queue.digest()
     await queue.run(name, callOf(name, tokens))
     const changes = (await queue.digest()) !== before
-    expect(changes).toBe(queue.scripts[name].isWriting && !['lane_drop', 'lane_forget'].includes(name))
+    expect(changes).toBe(queue.scripts[name].isWriting && !['queue_drop', 'queue_forget'].includes(name))
   })
 
   test('refuses another number of keys', async () => {
@@ -69,7 +69,7 @@ describe.each(SCRIPT_NAMES)('%s', (name) => {
     const named = listed.filter((each) => !each.startsWith('...')).length
     if (named > 0) expect(await refused(name, args.slice(0, named - 1))).toContain('HOLDFAST_ARGUMENTS')
     if (!isOpen(listed)) expect(await refused(name, [...args, 'more'])).toContain('HOLDFAST_ARGUMENTS')
-    const isGrouped = ['job_enqueue', 'job_note', 'job_turn', 'lease_reap', 'lease_renew'].includes(name)
+    const isGrouped = ['job_enqueue', 'job_update', 'job_ack_and_claim', 'lease_reap', 'lease_renew'].includes(name)
     if (!isGrouped) return
     expect(await refused(name, args.slice(0, -1))).toContain('HOLDFAST_ARGUMENTS')
     expect(await refused(name, [...args, 'more'])).toContain('HOLDFAST_ARGUMENTS')
@@ -140,7 +140,7 @@ describe('a right that was withdrawn', () => {
       const token = (await queue.claim(1)).get('a') ?? ''
       return [...claim, 0, 1, 0, 0, 'a', token]
     }
-    expect(await refusalsOf('job_turn', fill)).toBe(5)
+    expect(await refusalsOf('job_ack_and_claim', fill)).toBe(5)
     expect(await refusalsOf('job_claim', async () => (await fill()).slice(0, 5))).toBe(3)
   })
 })
@@ -152,7 +152,7 @@ describe('settlements that cannot be', () => {
     ['a delay that is no number', 9, 'later'],
   ])('%s is refused with all others of the call', async (_what, place, value) => {
     await fillAndWait()
-    for (const name of ['job_turn', 'lease_reap'] as const) {
+    for (const name of ['job_ack_and_claim', 'lease_reap'] as const) {
       const args = [...callOf(name, tokens)]
       const first = args.indexOf('retry')
       args[first + place] = value
@@ -162,10 +162,10 @@ describe('settlements that cannot be', () => {
 
   test('a group of kept completions with a wrong count is refused', async () => {
     await fillAndWait()
-    const args = [...callOf('job_turn', tokens)]
+    const args = [...callOf('job_ack_and_claim', tokens)]
     for (const count of [0, 2, 'many']) {
       args[args.indexOf('3600000') + 2] = count
-      await refused('job_turn', args)
+      await refused('job_ack_and_claim', args)
     }
   })
 

@@ -108,7 +108,7 @@ describe('job_add', () => {
   })
 })
 
-describe('job_turn', () => {
+describe('job_ack_and_claim', () => {
   test('settles: a, then s; l for another token, g for no job', async () => {
     const settle = () =>
       queue.turn({
@@ -149,7 +149,7 @@ describe('job_turn', () => {
 
   test('claims by priority, time and order of arrival, and says what is left', async () => {
     clock.set(HOUR)
-    await queue.run('lane_bury', [10, '', '{}'])
+    await queue.run('queue_expire_deadlines', [10, '', '{}'])
     const answer = list(await queue.turn({}, 3))
     expect(answer[4]).toEqual(['p1', 'f1', 'f2'])
     expect(answer[2]).toBe('m')
@@ -201,11 +201,11 @@ describe('leases', () => {
     expect(list(await queue.run('lease_find', [':w:nonc.', 0, 9]))[2]).toEqual([])
   })
 
-  test('job_note: a, l, g', async () => {
+  test('job_update: a, l, g', async () => {
     const none = [9, 0]
     const first = [4, 'r1', of('r1'), 'j5', ...none, 'f1', '', 'j', ...none]
     const args = [...first, 'r2', of('r1'), 'j', ...none, 'none', '', 'j', ...none]
-    expect(await queue.run('job_note', args)).toBe('allg')
+    expect(await queue.run('job_update', args)).toBe('allg')
     expect(await queue.redis.hget(queue.key('progress'), 'r1')).toBe('j5')
     expect(await queue.redis.hlen(queue.key('progress'))).toBe(1)
   })
@@ -229,50 +229,50 @@ describe('operators', () => {
     expect(await queue.redis.zcard(queue.key('scheduled'))).toBe(0)
   })
 
-  test('lane_bury: only what is past its deadline, once', async () => {
-    expect(await queue.run('lane_bury', [10, '', '{"code":"D"}'])).toEqual(['dl'])
+  test('queue_expire_deadlines: only what is past its deadline, once', async () => {
+    expect(await queue.run('queue_expire_deadlines', [10, '', '{"code":"D"}'])).toEqual(['dl'])
     expect(await state('dl')).toBe('D')
-    expect(await queue.run('lane_bury', [10, '', '{"code":"D"}'])).toEqual([])
+    expect(await queue.run('queue_expire_deadlines', [10, '', '{"code":"D"}'])).toEqual([])
   })
 
-  test('lane_bury does not name what it could not read', async () => {
+  test('queue_expire_deadlines does not name what it could not read', async () => {
     await queue.redis.hset(queue.key('defs'), 'dl', 'damaged')
-    expect(await queue.run('lane_bury', [10, '', '{}'])).toEqual([])
+    expect(await queue.run('queue_expire_deadlines', [10, '', '{}'])).toEqual([])
     expect(await queue.redis.zcard(queue.key('deadlines'))).toBe(0)
   })
 
-  test('lane_maintain: outputs first go, then jobs, and due jobs are made ready', async () => {
-    expect(await queue.run('lane_maintain', [100])).toEqual([0, 0, 0, 0, 1, 0])
+  test('queue_maintain: outputs first go, then jobs, and due jobs are made ready', async () => {
+    expect(await queue.run('queue_maintain', [100])).toEqual([0, 0, 0, 0, 1, 0])
     clock.set(120_000)
-    expect(await queue.run('lane_maintain', [100])).toEqual([0, 1, 2, 0, 1, 0])
+    expect(await queue.run('queue_maintain', [100])).toEqual([0, 1, 2, 0, 1, 0])
     expect(await queue.redis.hexists(queue.key('outputs'), 'c1')).toBe(0)
     clock.set(2 * HOUR)
-    expect(await queue.run('lane_maintain', [1])).toEqual([1, 0, 0, 1, 1, 0])
+    expect(await queue.run('queue_maintain', [1])).toEqual([1, 0, 0, 1, 1, 0])
     expect(await queue.redis.hexists(queue.key('defs'), 'c1')).toBe(0)
-    expect(await queue.run('lane_maintain', [1])).toEqual([0, 0, 0, 0, 1, 0])
+    expect(await queue.run('queue_maintain', [1])).toEqual([0, 0, 0, 0, 1, 0])
   })
 
-  test('lane_maintain drops a member that names no job, and counts it', async () => {
+  test('queue_maintain drops a member that names no job, and counts it', async () => {
     await queue.redis.zadd(queue.key('scheduled'), '1', 'junk')
-    expect(list(await queue.run('lane_maintain', [100]))[2]).toBe(1)
-    expect(list(await queue.run('lane_stats', []))[1]).toBe(1)
+    expect(list(await queue.run('queue_maintain', [100]))[2]).toBe(1)
+    expect(list(await queue.run('queue_stats', []))[1]).toBe(1)
     expect(await queue.redis.zscore(queue.key('scheduled'), 'junk')).toBeNull()
   })
 
-  test('lane_stats counts each state', async () => {
-    const [paused, orphans, ...counts] = list(await queue.run('lane_stats', []))
+  test('queue_stats counts each state', async () => {
+    const [paused, orphans, ...counts] = list(await queue.run('queue_stats', []))
     expect([paused, orphans]).toEqual([0, 0])
     expect(counts.slice(0, 7)).toEqual([6, 1, 1, 5, 1, 1, 1])
   })
 
-  test('lane_probe: ready, next due, next expiry', async () => {
-    const [ready, due, expires] = list(await queue.run('lane_probe', []))
+  test('queue_probe: ready, next due, next expiry', async () => {
+    const [ready, due, expires] = list(await queue.run('queue_probe', []))
     expect(ready).toBe(1)
     expect(Number(due)).toBeGreaterThan(0)
     expect(Number(expires)).toBeGreaterThan(0)
     const none = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'].map((name) => `hf:{lua:none}:${name}`)
-    expect(list(await queue.run('lane_probe', [], [queue.key('lanes'), ...none])).slice(0, 3)).toEqual([0, '', ''])
-    const mark = async () => list(await queue.run('lane_probe', [], [queue.key('lanes')]))
+    expect(list(await queue.run('queue_probe', [], [queue.key('lanes'), ...none])).slice(0, 3)).toEqual([0, '', ''])
+    const mark = async () => list(await queue.run('queue_probe', [], [queue.key('lanes')]))
     expect(await mark()).toEqual(['0 '])
     await queue.redis.zadd(queue.key('lanes'), 5, 'a', 6, 'b')
     expect(await mark()).toEqual(['2 6'])
@@ -282,30 +282,30 @@ describe('operators', () => {
     await queue.redis.del(queue.key('lanes'))
   })
 
-  test('lane_drop: 0 with jobs or a policy, 1 for a queue without', async () => {
-    expect(await queue.run('lane_drop', [])).toBe(0)
+  test('queue_drop: 0 with jobs or a policy, 1 for a queue without', async () => {
+    expect(await queue.run('queue_drop', [])).toBe(0)
     await queue.redis.del(queue.key('defs'))
     await queue.redis.hset(queue.key('meta'), 'paused', '1')
-    expect(await queue.run('lane_drop', [])).toBe(0)
+    expect(await queue.run('queue_drop', [])).toBe(0)
     await queue.redis.hdel(queue.key('meta'), 'paused')
-    expect(await queue.run('lane_drop', [])).toBe(1)
+    expect(await queue.run('queue_drop', [])).toBe(1)
     expect(await queue.redis.exists(queue.key('meta'))).toBe(0)
-    expect(await queue.run('lane_drop', [])).toBe(1)
+    expect(await queue.run('queue_drop', [])).toBe(1)
   })
 
-  test('lane_forget: a queue noted before a time, and not one noted since', async () => {
-    await queue.run('lane_register', ['a queue'])
+  test('queue_forget: a queue noted before a time, and not one noted since', async () => {
+    await queue.run('queue_register', ['a queue'])
     const at = Number(await queue.redis.zscore(queue.key('lanes'), 'a queue'))
-    expect(await queue.run('lane_forget', ['a queue', at - 1])).toBe(0)
-    expect(await queue.run('lane_forget', ['none', at])).toBe(0)
+    expect(await queue.run('queue_forget', ['a queue', at - 1])).toBe(0)
+    expect(await queue.run('queue_forget', ['none', at])).toBe(0)
     expect(await queue.redis.zscore(queue.key('lanes'), 'a queue')).not.toBeNull()
-    expect(await queue.run('lane_forget', ['a queue', at])).toBe(1)
+    expect(await queue.run('queue_forget', ['a queue', at])).toBe(1)
     expect(await queue.redis.zscore(queue.key('lanes'), 'a queue')).toBeNull()
   })
 
-  test('lane_register and wake_push: again changes nothing but the time', async () => {
-    await queue.run('lane_register', ['a queue'])
-    await queue.run('lane_register', ['a queue'])
+  test('queue_register and wake_push: again changes nothing but the time', async () => {
+    await queue.run('queue_register', ['a queue'])
+    await queue.run('queue_register', ['a queue'])
     expect(await queue.redis.zrange(queue.key('lanes'), '0', '-1')).toEqual(['a queue'])
     expect([
       await queue.run('wake_push', [1]),
@@ -314,21 +314,21 @@ describe('operators', () => {
     ]).toEqual([1, 1, 2])
   })
 
-  test('worker_beat, worker_gone, worker_list: who was heard of lately, and nothing of those who were not', async () => {
+  test('worker_heartbeat, worker_gone, worker_list: who was heard of lately, and nothing of those who were not', async () => {
     await queue.redis.del(queue.key('workers'), queue.key('beats'), queue.key('schedule_looks'))
     const ask = async (ms: number) => list(await queue.run('worker_list', [ms, 10])).slice(1)
     expect(await ask(60_000)).toEqual([])
-    expect(await queue.run('worker_beat', [60_000, 'a', '{"n":1}', 'b', ''])).toEqual([2, ''])
-    expect(await queue.run('worker_beat', [60_000, 'a', '{"n":2}'])).toEqual([2, ''])
+    expect(await queue.run('worker_heartbeat', [60_000, 'a', '{"n":1}', 'b', ''])).toEqual([2, ''])
+    expect(await queue.run('worker_heartbeat', [60_000, 'a', '{"n":2}'])).toEqual([2, ''])
     const at = Number(await queue.redis.zscore(queue.key('beats'), 'a'))
     expect(await ask(60_000)).toContain('{"n":2}')
     await queue.redis.zadd(queue.key('beats'), at - 70_000, 'a')
     expect((await ask(60_000)).filter((each) => each === 'a')).toEqual([])
     expect((await ask(80_000)).slice(-3)).toEqual(['a', `${at - 70_000}`, '{"n":2}'])
-    await queue.run('worker_beat', [60_000, 'c', '{}'])
+    await queue.run('worker_heartbeat', [60_000, 'c', '{}'])
     expect((await queue.redis.hkeys(queue.key('workers'))).sort()).toEqual(['b', 'c'])
     await queue.redis.zadd(queue.key('beats'), at + 3_600_000, 'b')
-    expect(await queue.run('worker_beat', [60_000, 'c', '{}'])).toEqual([1, ''])
+    expect(await queue.run('worker_heartbeat', [60_000, 'c', '{}'])).toEqual([1, ''])
     for (const role of ['workers', 'beats']) {
       const leftMs = await queue.redis.pttl(queue.key(role))
       expect(leftMs).toBeGreaterThan(60_000)

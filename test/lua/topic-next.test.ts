@@ -12,7 +12,7 @@ const HOUR = 3_600_000
 const STEPS = 120
 const PARTITIONS = 5
 const topic = new QueueKeys('lua', 'default', true)
-const turn = loadTopicCatalog().get('job_turn') as LuaScript
+const turn = loadTopicCatalog().get('job_ack_and_claim') as LuaScript
 const slow: LuaScript = { ...turn, source: turn.source.replace('local answer = next_heads()', 'local answer = nil') }
 
 let clock: ServerClock

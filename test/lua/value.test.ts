@@ -85,7 +85,7 @@ describe('values', () => {
     expect(Buffer.from(definition.slice(definition.indexOf('\n') + 1), 'latin1').equals(body)).toBe(true)
     const [a, b] = [await queue.token('a'), await queue.token('b')]
     const reported = Buffer.concat([Buffer.from('b'), bytes])
-    await queue.run('job_note', [1, 'a', a, reported, 9, 0])
+    await queue.run('job_update', [1, 'a', a, reported, 9, 0])
     expect((await queue.redis.hgetBuffer(queue.key('progress'), 'a'))?.equals(reported)).toBe(true)
     const failed = other('retry', 'b', b, { extra: 0 })
     failed[7] = bytes
@@ -121,7 +121,7 @@ describe('numbers of 16 digits', () => {
     )
     expect(await queue.redis.zscore(queue.key('scheduled'), '000000000000010:s')).toBe(String(LARGE))
     expect(await queue.run('job_cancel', [0, '', '{}', 's', 'q'])).toBe('cc')
-    const answer = list(await queue.run('job_turn', [2, 'w', 'n', LARGE, 0, 0, 0, 0, 0]))
+    const answer = list(await queue.run('job_ack_and_claim', [2, 'w', 'n', LARGE, 0, 0, 0, 0, 0]))
     expect(answer[4]).toEqual(['p', 'd'])
     const [p, d] = [await queue.token('p'), await queue.token('d')]
     const verdicts = await queue.turn({
@@ -140,14 +140,14 @@ describe('batches', () => {
     await queue.fill()
     const before = await queue.digest()
     expect(await queue.run('job_enqueue', [])).toEqual(['', [], ''])
-    expect(await queue.run('job_note', [0])).toBe('')
+    expect(await queue.run('job_update', [0])).toBe('')
     expect(await queue.run('job_promote', [])).toBe('')
     expect(await queue.run('job_cancel', [0, '', '{}'])).toBe('')
     expect(await queue.run('job_read', [1])).toEqual([])
     expect(await queue.run('lease_renew', [1000])).toBe('')
     expect(list(await queue.run('lease_reap', [0, 0]))[0]).toBe('')
     expect(list(await queue.turn({}, -1))[0]).toBe('')
-    expect(await queue.run('lane_bury', [0, '', '{}'])).toEqual([])
+    expect(await queue.run('queue_expire_deadlines', [0, '', '{}'])).toEqual([])
     expect(await queue.digest()).toBe(before)
   })
 
@@ -164,7 +164,7 @@ describe('batches', () => {
     const kept = ids.slice(half).flatMap((id) => [id, tokens.get(id) ?? '', 1, '=j1'])
     const settled = await queue.turn({ forgotten: pairs.slice(0, size), kept: [0, '', half, ...kept] })
     expect(list(settled)[0]).toBe('a'.repeat(size))
-    expect(list(await queue.run('lane_maintain', [size]))[0]).toBe(half)
+    expect(list(await queue.run('queue_maintain', [size]))[0]).toBe(half)
     expect(await queue.redis.keys('hf:{lua:default}:*')).toEqual([queue.key('meta')])
   })
 })

@@ -219,7 +219,7 @@ function compareTokens(store: MemoryStore, state: spec.Spec, tokens: readonly st
     if (isHeld || decided === null) continue
     const message = { kind: decided, job, grant: index + 1 }
     const settlements = [settlement(message, tokens[index] ?? '')]
-    const { verdicts } = store.handlers['job.turn']({ settlements, claims: [], resend: true })
+    const { verdicts } = store.handlers['job.ackAndClaim']({ settlements, claims: [], resend: true })
     const verdict = row?.recognised === index + 1 ? 'alreadyApplied' : 'leaseLost'
     if (verdicts[0] !== verdict) return `grant ${index + 1}: ${decided} again would be ${verdicts[0]}, not ${verdict}`
   }
@@ -236,10 +236,10 @@ function claimMove(next: spec.Spec, worker: number): Move {
     leaseMs: spec.LEASE_MS,
     keepDeadMs: null,
   }
-  const given = (reply: unknown) => (reply as Reply<'job.turn'>).grants[0]?.jobs ?? []
+  const given = (reply: unknown) => (reply as Reply<'job.ackAndClaim'>).grants[0]?.jobs ?? []
   return {
     step: `claim by ${worker}`,
-    call: { type: 'job.turn', settlements: [], claims: [claim], resend: false },
+    call: { type: 'job.ackAndClaim', settlements: [], claims: [claim], resend: false },
     expect: (reply) =>
       differ(
         job === null ? [] : [idOf(job)],
@@ -269,7 +269,7 @@ function callOf(message: spec.Message, token: string): BackendMessage {
   }
   return message.kind === 'requeue' && item.kind !== 'complete' && item.kind !== 'wait'
     ? { type: 'lease.reap', decisions: [item], limit: 0 }
-    : { type: 'job.turn', settlements: [item], claims: [], resend: false }
+    : { type: 'job.ackAndClaim', settlements: [item], claims: [], resend: false }
 }
 
 function deliverMove(next: spec.Spec, { index, keep, tokens }: Delivery): Move {
@@ -278,7 +278,7 @@ function deliverMove(next: spec.Spec, { index, keep, tokens }: Delivery): Move {
   if (!keep) next.inFlight = next.inFlight.filter((_, other) => other !== index)
   const want = spec.deliver(next, message)
   const answer = (reply: unknown): unknown =>
-    message.kind === 'renew' ? (reply as Reply<'lease.renew'>).outcomes[0] : (reply as Reply<'job.turn'>).verdicts[0]
+    message.kind === 'renew' ? (reply as Reply<'lease.renew'>).outcomes[0] : (reply as Reply<'job.ackAndClaim'>).verdicts[0]
   return {
     step: `deliver ${message.kind} of grant ${message.grant}${keep ? ', once more to come' : ''}`,
     call: callOf(message, tokens[message.grant - 1] ?? ''),

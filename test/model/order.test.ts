@@ -94,9 +94,9 @@ class Pair {
     expect(grants[0]?.more).toBe(due.length > taken.length)
   }
 
-  private turn(settlements: readonly Settlement[], limit: number): Reply<'job.turn'> {
+  private turn(settlements: readonly Settlement[], limit: number): Reply<'job.ackAndClaim'> {
     const claim = { workerId: 'w', nonce: `n${this.claims}`, queues: [QUEUE], limit, leaseMs: 1e9, keepDeadMs: null }
-    return this.store.handlers['job.turn']({ settlements, claims: limit === 0 ? [] : [claim], resend: false })
+    return this.store.handlers['job.ackAndClaim']({ settlements, claims: limit === 0 ? [] : [claim], resend: false })
   }
 
   private putBack(next: Extract<Step, { kind: 'retry' | 'release' }>): void {

@@ -181,7 +181,7 @@ const turn = fc
         })
         pair.lastClaim = claims.at(-1) ?? pair.lastClaim
         const settlements = wish.settlements.flatMap((make) => make(pair) ?? [])
-        const { grants } = await pair.send('job.turn', { settlements, claims, resend })
+        const { grants } = await pair.send('job.ackAndClaim', { settlements, claims, resend })
         for (const { id, token } of grants.flatMap(({ jobs }) => jobs)) pair.leases.push({ id, token })
       },
   )
@@ -200,7 +200,7 @@ const renew = fc.record({ targets, leaseMs: fc.constantFrom(20, 1_000) }).map(
 const note = fc.record({ targets, notes: fc.array(said, { minLength: 3, maxLength: 3 }) }).map(
   ({ targets, notes }): Command =>
     async (pair) => {
-      await pair.send('job.note', {
+      await pair.send('job.update', {
         notes: leaseRefs(pair, targets).flatMap((lease, index) => {
           const one = notes[index]
           return one === undefined ? [] : { ...lease, ...noteOf(pair, lease.token, one) }
@@ -334,7 +334,7 @@ const maintain = fc.record({ keepDeadMs: keepMs, ofA: keepMs, keepCounts, wants:
 const ahead = fc.record({ targets, limit: fc.constantFrom(1, 2, 1_000) }).map(
   ({ targets, limit }): Command =>
     async (pair) => {
-      await pair.send('job.ahead', { ids: idsOf(pair, targets), limit })
+      await pair.send('job.position', { ids: idsOf(pair, targets), limit })
     },
 )
 
@@ -349,7 +349,7 @@ const workers = fc.record({ present: workerIds, gone: workerIds, running: fc.nat
       const beats = present
         .filter((id) => !gone.includes(id))
         .map((id) => beatOf(id, { running, types: ['send', 'ü'] }))
-      await pair.send('worker.beat', {
+      await pair.send('worker.heartbeat', {
         workers: beats,
         gone,
         forgetAfterMs: 5_000,

@@ -99,8 +99,8 @@ export class Pair {
     const answers = { type, request, actual, expected } as unknown as Answers
     const excused = this.subject.excuse?.(answers) ?? actual
     expect(normal(excused), this.story).toEqual(normal(expected))
-    if (type === 'job.turn' && this.subject.isBehind?.(answers) === true)
-      await this.catchUp(request as Request<'job.turn'>)
+    if (type === 'job.ackAndClaim' && this.subject.isBehind?.(answers) === true)
+      await this.catchUp(request as Request<'job.ackAndClaim'>)
     return actual
   }
 
@@ -115,7 +115,7 @@ export class Pair {
   }
 
   /** Due jobs become ready and passed deadlines count in both; who had done it already does not matter. */
-  private async catchUp({ claims }: Request<'job.turn'>): Promise<void> {
+  private async catchUp({ claims }: Request<'job.ackAndClaim'>): Promise<void> {
     const request = { limit: 1_000, keepDeadMs: claims[0]?.keepDeadMs ?? null }
     const { pruned, outputsDropped, more } = this.ask('store.maintain', request)
     expect(await this.subject.call('store.maintain', request), this.story).toMatchObject({
@@ -145,7 +145,7 @@ export class Pair {
     await this.send('queue.stats', { queues: null })
     await this.send('queue.stats', { queues: ['a', 'b', 'none'] })
     await this.send('queue.policy', { changes: [], usage: ['a', 'b', 'c', 'none'] })
-    if (this.hasTopics) await this.send('topic.look', { changes: [], lines: null })
+    if (this.hasTopics) await this.send('topic.describe', { changes: [], lines: null })
     if (this.subject.hasSeries === true)
       for (const { everyMs } of SERIES_BUCKETS) await this.send('store.series', { everyMs, since: 0 })
     await this.send('lease.reap', { decisions: [], limit: 1_000 })

@@ -24,7 +24,7 @@ async function pastOf(pair: Pair): Promise<Past> {
   if (known !== undefined) return known
   const past = { published: [], epochs: new Map(), publishedAt: 0, isSteady: true }
   pasts.set(pair, past)
-  await pair.send('stream.look', { changes: [{ stream: 's', partitions: PARTITIONS, keep: null }], names: ['s'] })
+  await pair.send('stream.describe', { changes: [{ stream: 's', partitions: PARTITIONS, keep: null }], names: ['s'] })
   return past
 }
 
@@ -135,7 +135,7 @@ const look = fc.record({ made: fc.constantFrom(null, 's', 'u'), partitions: fc.c
   ({ made, ...how }): Command =>
     async (pair) => {
       await pastOf(pair)
-      await pair.send('stream.look', { changes: made === null ? [] : [{ stream: made, ...how }], names: null })
+      await pair.send('stream.describe', { changes: made === null ? [] : [{ stream: made, ...how }], names: null })
     },
 )
 

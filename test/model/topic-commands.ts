@@ -17,7 +17,7 @@ const whereThereAreTopics =
   async (pair) => {
     if (!pair.hasTopics) return
     const register = { topic: TOPIC, partitions: PARTITIONS, kind: 'register' } as const
-    if (!registered.has(pair)) await pair.send('topic.look', { changes: [register], lines: [] })
+    if (!registered.has(pair)) await pair.send('topic.describe', { changes: [register], lines: [] })
     registered.add(pair)
     await command(pair)
   }
@@ -74,9 +74,9 @@ const claimWith = (settlement: fc.Arbitrary<(pair: Pair) => Settlement | null>) 
         const nonce = `n${pair.claims}`
         const claim: Claim = { ...wish, workerId: 'w1', nonce, keepDeadMs: 100, partitions: { [TOPIC]: partitions } }
         const settlements = makers.flatMap((make) => make(pair) ?? [])
-        const { grants } = await pair.send('job.turn', { settlements, claims: [claim], resend: false })
+        const { grants } = await pair.send('job.ackAndClaim', { settlements, claims: [claim], resend: false })
         for (const { id, token } of grants.flatMap(({ jobs }) => jobs)) pair.leases.push({ id, token })
-        await pair.send('topic.look', { changes: [], lines: null })
+        await pair.send('topic.describe', { changes: [], lines: null })
       }),
     )
 
@@ -96,7 +96,7 @@ const policy = limits.map((change) =>
 
 const repartition = fc.integer({ min: 1, max: 4 }).map((partitions) =>
   whereThereAreTopics(async (pair) => {
-    await pair.send('topic.look', { changes: [{ topic: TOPIC, partitions, kind: 'repartition' }], lines: [TOPIC] })
+    await pair.send('topic.describe', { changes: [{ topic: TOPIC, partitions, kind: 'repartition' }], lines: [TOPIC] })
   }),
 )
 

@@ -412,7 +412,7 @@ export const MUTANTS = [
   },
   {
     name: 'sqlite-end-without-token',
-    file: `${SQLITE}/job_end.sql`,
+    file: `${SQLITE}/job_finish.sql`,
     find: 'ELSE own_key END\nFROM holdfast_job\nWHERE ns = :ns AND id = :id AND state = :from AND token IS :token',
     replace: 'ELSE own_key END\nFROM holdfast_job\nWHERE ns = :ns AND id = :id AND state = :from',
     suites: [SQLITE_MODEL],

@@ -96,7 +96,7 @@ export const LIVE_MUTANTS = [
   },
   {
     name: 'redis-dead-workers-stay',
-    file: 'src/lua/script/worker_beat.lua',
+    file: 'src/lua/script/worker_heartbeat.lua',
     find: "forget('-inf', string.format('(%.0f', now - forget_ms))",
     replace: '',
     suites: [SCRIPTS],

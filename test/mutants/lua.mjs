@@ -232,7 +232,7 @@ export const LUA_MUTANTS = [
   },
   {
     name: 'lua-keys-looked-at-after-the-first-write',
-    file: `${SCRIPT}/job_turn.lua`,
+    file: `${SCRIPT}/job_ack_and_claim.lua`,
     find: `local paused, removed, limits, waited = check_keys()
 if limits then limited_claims(limits) end
 if #asked > 0 or has_later or has_ready or removed > 0 or limits then permit(meta, MOVES) else permit(meta, PLAIN_MOVES) end
@@ -247,7 +247,7 @@ if limits then limited_claims(limits) end`,
   },
   {
     name: 'lua-settlements-read-after-the-first-write',
-    file: `${SCRIPT}/job_turn.lua`,
+    file: `${SCRIPT}/job_ack_and_claim.lua`,
     find: `local asked = read_others(tonumber(others))
 args_read = first_argument
 local paused, removed, limits, waited = check_keys()
@@ -371,7 +371,7 @@ local asked = read_others(tonumber(others))`,
   },
   {
     name: 'lua-upkeep-promotes-no-retries',
-    file: `${SCRIPT}/lane_maintain.lua`,
+    file: `${SCRIPT}/queue_maintain.lua`,
     find: 'promote_due(scheduled, 500) + promote_due(retrying, 500)',
     replace: 'promote_due(scheduled, 500)',
     suites: [BOUNDS],
@@ -459,7 +459,7 @@ local asked = read_others(tonumber(others))`,
   },
   {
     name: 'lua-turn-refused-when-memory-is-full',
-    file: `${SCRIPT}/job_turn.lua`,
+    file: `${SCRIPT}/job_ack_and_claim.lua`,
     find: '--! flags: allow-oom\n',
     replace: '',
     suites: [CATALOG],
@@ -475,7 +475,7 @@ local asked = read_others(tonumber(others))`,
   },
   {
     name: 'lua-probe-passes-due-jobs-by',
-    file: `${SCRIPT}/lane_probe.lua`,
+    file: `${SCRIPT}/queue_probe.lua`,
     find: 'local has_due = next_due and next_due <= now or deadline and deadline <= now',
     replace: 'local has_due = deadline and deadline <= now',
     suites: [BOUNDS],
@@ -483,7 +483,7 @@ local asked = read_others(tonumber(others))`,
   },
   {
     name: 'lua-lane-with-jobs-dropped',
-    file: `${SCRIPT}/lane_drop.lua`,
+    file: `${SCRIPT}/queue_drop.lua`,
     find: "redis.call('EXISTS', defs, parents, waits) > 0 or ",
     replace: '',
     suites: [SCRIPTS],
@@ -521,7 +521,7 @@ local asked = read_others(tonumber(others))`,
   },
   {
     name: 'lua-no-progress-when-full',
-    file: `${SCRIPT}/job_note.lua`,
+    file: `${SCRIPT}/job_update.lua`,
     find: '--! flags: allow-oom\n',
     replace: '',
     suites: [CATALOG],

@@ -120,7 +120,7 @@ export const POLICY_MUTANTS = [
   },
   {
     name: 'postgres-policy-without-fence',
-    file: `${POSTGRES}/statement/lane_fence.sql`,
+    file: `${POSTGRES}/statement/queue_fence.sql`,
     find: 'LOCK TABLE holdfast.lane IN EXCLUSIVE MODE',
     replace: 'LOCK TABLE holdfast.lane IN ACCESS SHARE MODE',
     suites: [FENCE],

@@ -66,13 +66,13 @@ export const POSTGRES_MUTANTS = [
   },
   {
     name: 'postgres-job-turn-without-token',
-    file: `${STATEMENT}/job_turn.sql`,
+    file: `${STATEMENT}/job_ack_and_claim.sql`,
     find: TOKEN,
     replace: '',
     suites: ['test/postgres/statement.test.ts'],
     only: 'a turn ends no job',
   },
-  ...['job_retry', 'job_release', 'job_requeue', 'lease_renew', 'job_note'].map((name) => ({
+  ...['job_retry', 'job_release', 'job_requeue', 'lease_renew', 'job_update'].map((name) => ({
     name: `postgres-${name.replace('_', '-')}-without-token`,
     file: `${STATEMENT}/${name}.sql`,
     find: TOKEN,
@@ -81,7 +81,7 @@ export const POSTGRES_MUTANTS = [
   })),
   {
     name: 'postgres-job-end-without-token',
-    file: `${STATEMENT}/job_end.sql`,
+    file: `${STATEMENT}/job_finish.sql`,
     find: TOKEN_OR_NONE,
     replace: '',
     suites: [MODEL],
@@ -265,7 +265,7 @@ export const POSTGRES_MUTANTS = [
     replace: 'WHERE true',
     suites: [MODEL],
   },
-  ...['job_add', 'job_enqueue', 'job_write', 'lease_renew', 'job_retry', 'job_claim', 'job_turn'].map((name) => ({
+  ...['job_add', 'job_enqueue', 'job_write', 'lease_renew', 'job_retry', 'job_claim', 'job_ack_and_claim'].map((name) => ({
     name: `postgres-${name.replace('_', '-')}-by-the-begin-of-the-transaction`,
     file: `${STATEMENT}/${name}.sql`,
     find: 'clock_timestamp()',
@@ -317,7 +317,7 @@ export const POSTGRES_MUTANTS = [
   {
     name: 'sql-copy-not-withdrawn',
     file: `${SQL}/enqueue.js`,
-    find: "yield* write('job_end', rows);",
+    find: "yield* write('job_finish', rows);",
     replace: '',
     suites: ['test/postgres/enqueue-again.test.ts'],
   },

@@ -56,7 +56,7 @@ export const REDIS_STREAM_MUTANTS = [
   },
   {
     name: 'redis-feed-carried-twice',
-    file: `${SCRIPT}/feed_carry.lua`,
+    file: `${SCRIPT}/feed_relay.lua`,
     find: 'ARGV[at] > last',
     replace: 'true',
     suites: ['test/redis/feed.test.ts'],

@@ -67,7 +67,7 @@ export const RESULT_MUTANTS = [
   },
   {
     name: 'sqlite-one-line-too-few',
-    file: `${SQLITE}/job_note.sql`,
+    file: `${SQLITE}/job_update.sql`,
     find: 'OFFSET :room',
     replace: 'OFFSET max(0, :room - 1)',
     suites: [SQLITE_MODEL],
@@ -102,7 +102,7 @@ export const RESULT_MUTANTS = [
   },
   {
     name: 'lua-ends-told-to-nobody-in-particular',
-    file: `${LUA}/script/job_turn.lua`,
+    file: `${LUA}/script/job_ack_and_claim.lua`,
     find: 'if waited > now then',
     replace: 'if waited >= 0 then',
     suites: [REDIS_ENDS],

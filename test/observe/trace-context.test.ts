@@ -72,7 +72,7 @@ it('suppresses tracing for background calls to the store, but not for enqueues a
     span.end()
   })
   calls.length = 0
-  await eventually(() => calls.some(({ type }) => type === 'job.turn'), 'a poll')
+  await eventually(() => calls.some(({ type }) => type === 'job.ackAndClaim'), 'a poll')
   expect(calls.filter(({ isTraced }) => isTraced)).toEqual([])
 
   const { id } = await hf.enqueue(probe, null)

@@ -25,12 +25,12 @@ afterAll(async () => {
 it.each([null, 'k'])('with the key %s', async (idempotencyKey) => {
   const queue = `lane-${idempotencyKey}`
   const feed = { stream: '$jobs', partitions: 1, keep: null, isFed: true, hasMoves: true }
-  await backend.call('stream.look', { changes: [feed], names: [] })
+  await backend.call('stream.describe', { changes: [feed], names: [] })
   const sent = await put(backend, { queue, idempotencyKey })
   const { id, token } = await claimOne(backend, { queues: [queue] })
   const ending = await server.connect()
   const { rows } = await ending.query("SELECT ns FROM holdfast.namespace WHERE name = 'again'")
-  const end = new Statements('holdfast').get('job_end')
+  const end = new Statements('holdfast').get('job_finish')
   const row = endRow({ ...ENDING, id, from: 'running', token, to: 'completed', keepMs: null })
   await ending.query('BEGIN')
   await ending.query(end.text, valuesFor(end, rows[0].ns, { rows: [row] }) as unknown[])
@@ -64,7 +64,7 @@ it('a batch that was never sent before is written in its order; one of an id tha
   const running = { outcome: 'created', id: held.id, state: 'running' }
   expect(results).toEqual([...fresh, ...known].map((each) => (each.id === held.id ? running : created(each))))
   const claims = [claim({ queues: [queue], limit: 100, nonce: 'rest' })]
-  const { grants } = await backend.call('job.turn', { settlements: [], claims, resend: false })
+  const { grants } = await backend.call('job.ackAndClaim', { settlements: [], claims, resend: false })
   const ready = jobs.filter(({ id, delayMs }) => id !== held.id && delayMs === 0)
   expect(grants[0]?.jobs.map(({ id }) => id)).toEqual(ready.map(({ id }) => id))
 })

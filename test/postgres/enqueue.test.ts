@@ -102,7 +102,7 @@ it('keeps the order of the batch', async () => {
   await enqueue(jobs)
   const order: string[] = []
   for (let n = 0; n < jobs.length; n += 50) {
-    const { grants } = await backend.call('job.turn', {
+    const { grants } = await backend.call('job.ackAndClaim', {
       settlements: [],
       claims: [{ workerId: 'w', nonce: `nonce-${n}`, queues: ['order'], limit: 50, leaseMs: 60_000, keepDeadMs: null }],
       resend: false,

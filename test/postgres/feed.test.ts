@@ -1,4 +1,4 @@
-/** The feed of PostgreSQL begins at one point in time: whoever is ending a job has done so before `stream.look` answers, and whoever ends one after that writes it. */
+/** The feed of PostgreSQL begins at one point in time: whoever is ending a job has done so before `stream.describe` answers, and whoever ends one after that writes it. */
 import { randomBytes } from 'node:crypto'
 import { connect } from 'holdfast'
 import { afterAll, beforeAll, expect, it } from 'vitest'
@@ -23,7 +23,7 @@ afterAll(() => server.stop())
 const isWaiting = async (): Promise<boolean> =>
   Number((await server.query('SELECT count(*) AS n FROM pg_locks WHERE NOT granted'))[0]?.n) > 0
 
-it.each(['job_turn', 'job_delete', 'job_end'] as const)('a %s under way ends before the feed is on', async (name) => {
+it.each(['job_ack_and_claim', 'job_delete', 'job_finish'] as const)('a %s under way ends before the feed is on', async (name) => {
   const namespace = `feed-${randomBytes(6).toString('hex')}`
   const [raw, other] = [await openBackend(server.url, namespace), await server.connect()]
   const ns = Number((await other.query('SELECT ns FROM holdfast.namespace WHERE name = $1', [namespace])).rows[0].ns)
@@ -33,7 +33,7 @@ it.each(['job_turn', 'job_delete', 'job_end'] as const)('a %s under way ends bef
   const ending = { ...ENDING, id, token, from: 'running', to: 'completed', keepMs: null } as const
   const completion = { id, token, keep_ms: null, duration_ms: 1, output: null, keep_output_ms: null }
   const claim = { queues: [], limit: 0, worker_id: 'w', nonce: 'n', lease_ms: 1, force: 1, ordinal: 0 }
-  const row = { job_turn: completion, job_delete: { id, token, from: 'running' }, job_end: endRow(ending) }[name]
+  const row = { job_ack_and_claim: completion, job_delete: { id, token, from: 'running' }, job_finish: endRow(ending) }[name]
   await other.query('BEGIN')
   const statement = statements.get(name)
   const { rows } = await other.query(statement.text, valuesFor(statement, ns, { rows: [row], args: claim }))
@@ -41,7 +41,7 @@ it.each(['job_turn', 'job_delete', 'job_end'] as const)('a %s under way ends bef
 
   let isOn = false
   const change = { stream: '$jobs', partitions: 1, keep: null, isFed: true }
-  const turnedOn = raw.call('stream.look', { changes: [change], names: [] }).then(() => {
+  const turnedOn = raw.call('stream.describe', { changes: [change], names: [] }).then(() => {
     isOn = true
   })
   await eventually(isWaiting, 'the feed to wait')

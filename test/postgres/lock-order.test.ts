@@ -27,12 +27,12 @@ const ack =
       settlements: leases.map((lease) => settlementOf(lease)),
       claims: Array.from({ length: claims }, () => claimOf()),
     }
-    return (await backend.call('job.turn', { ...request, resend: false })).verdicts
+    return (await backend.call('job.ackAndClaim', { ...request, resend: false })).verdicts
   }
 const renew: Send = async (backend, leases) => (await backend.call('lease.renew', { leases, leaseMs: 30_000 })).outcomes
 const update: Send = async (backend, leases) => {
   const notes = leases.map((lease) => ({ ...lease, progress: '1', lines: [], keepLines: 10 }))
-  return (await backend.call('job.note', { notes })).verdicts
+  return (await backend.call('job.update', { notes })).verdicts
 }
 
 it.each<readonly [string, Send, string]>([

@@ -39,9 +39,9 @@ it.each([true, false])(
     await other.query('BEGIN')
     await other.query('SELECT 1 FROM holdfast.job WHERE id = $1 FOR UPDATE', [id])
     const settlements = [{ ...complete(job), note }]
-    const ended = backend.call('job.turn', { settlements, claims: isClaiming ? [claimOf()] : [], resend: false })
+    const ended = backend.call('job.ackAndClaim', { settlements, claims: isClaiming ? [claimOf()] : [], resend: false })
     await waiting(1)
-    const late = elsewhere.call('job.note', { notes: [{ id, token: job.token, ...note, progress: '1' }] })
+    const late = elsewhere.call('job.update', { notes: [{ id, token: job.token, ...note, progress: '1' }] })
     await waiting(2)
     await other.query('COMMIT')
     expect((await ended).verdicts).toEqual(['applied'])

@@ -42,7 +42,7 @@ it('what fails before any write, or in a transaction, was not', async () => {
 it('a claim counts as a write', () => {
   const statements = new Statements('holdfast')
   const writing = (name: Parameters<Statements['get']>[0]): boolean | undefined => statements.get(name).isWriting
-  expect([writing('job_claim'), writing('job_turn'), writing('lease_renew'), writing('job_get')]).toEqual([
+  expect([writing('job_claim'), writing('job_ack_and_claim'), writing('lease_renew'), writing('job_get')]).toEqual([
     true,
     true,
     true,

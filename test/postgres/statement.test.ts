@@ -18,7 +18,7 @@ import { openBackend } from './support.ts'
 const NAMES: readonly StatementName[] = [...SHARED_STATEMENTS, ...POSTGRES_STATEMENTS]
 const statements = new Statements('holdfast')
 /** Commands of the server's own, which take no values. */
-const COMMANDS: readonly StatementName[] = ['lane_fence', 'savepoint_set', 'savepoint_undo']
+const COMMANDS: readonly StatementName[] = ['queue_fence', 'savepoint_set', 'savepoint_undo']
 
 let server: PostgresServer
 let client: Client
@@ -132,7 +132,7 @@ describe('statements of PostgreSQL', () => {
     await settle(backend, { ...release(first), started: false } as Settlement)
     const second = await claimOne(backend, { queues })
     const end = (job: ClaimedJob) =>
-      backend.call('job.turn', { settlements: [complete(job)], claims: [claimOf({ queues })], resend: false })
+      backend.call('job.ackAndClaim', { settlements: [complete(job)], claims: [claimOf({ queues })], resend: false })
     expect((await end(first)).verdicts).toEqual(['leaseLost'])
     expect((await end(second)).verdicts).toEqual(['applied'])
   })

@@ -28,7 +28,7 @@ afterAll(async () => {
 beforeEach(async () => {
   const namespace = `stream-${randomBytes(6).toString('hex')}`
   backends = [await openBackend(server.url, namespace), await openBackend(server.url, namespace)]
-  await backends[0].call('stream.look', { changes: [{ stream: STREAM, partitions: 1, keep: null }], names: [] })
+  await backends[0].call('stream.describe', { changes: [{ stream: STREAM, partitions: 1, keep: null }], names: [] })
   return () => Promise.all(backends.map((each) => each.close()))
 })
 
@@ -118,7 +118,7 @@ it(`what overlapping transactions publish has offsets without a gap, and none co
     first.slice(index).some((later) => (seen.get(later) ?? 0) < (written.get(name) ?? 0)),
   )
   expect(overtaken).toEqual([])
-  const { streams } = await backends[0].call('stream.look', { changes: [], names: null })
+  const { streams } = await backends[0].call('stream.describe', { changes: [], names: null })
   expect(streams[0]?.partitions).toEqual([{ first: 1, end: committed.length }])
 })
 
@@ -162,7 +162,7 @@ it(`many who publish, prune and move groups at once never wait in a circle, and 
   const random = new SeededRandom(seed)
   const stream = 'wide'
   const partitions = 4
-  await backends[0].call('stream.look', { changes: [{ stream, partitions, keep: null }], names: [] })
+  await backends[0].call('stream.describe', { changes: [{ stream, partitions, keep: null }], names: [] })
   const given: string[] = []
   let committed = 0
   const any = () => random.integer(0, partitions - 1)
@@ -197,7 +197,7 @@ it(`many who publish, prune and move groups at once never wait in a circle, and 
     }),
   )
   expect(new Set(given).size).toBe(given.length)
-  const { streams } = await backends[0].call('stream.look', { changes: [], names: [stream] })
+  const { streams } = await backends[0].call('stream.describe', { changes: [], names: [stream] })
   const ends = streams[0]?.partitions.map(({ end }) => end) ?? []
   expect(ends.reduce((sum, end) => sum + end, 0)).toBe(given.length + committed)
   const health = await Promise.all(backends.map((each) => each.call('store.health', {})))

@@ -54,7 +54,7 @@ const add = (count: number) =>
 
 async function take(limit: number) {
   const nonce = `n${made}`
-  const { grants } = await store.call('job.turn', { settlements: [], claims: [claim({ limit, nonce })], resend: false })
+  const { grants } = await store.call('job.ackAndClaim', { settlements: [], claims: [claim({ limit, nonce })], resend: false })
   return grants[0]?.jobs ?? []
 }
 
@@ -65,7 +65,7 @@ async function churn(): Promise<void> {
   for (let n = 0; n < BATCHES; n += 1) {
     await add(BATCH)
     const settlements = (await take(BATCH)).map(({ id, token }) => ({ id, token, ...ENDING }))
-    await store.call('job.turn', { settlements, claims: [], resend: false })
+    await store.call('job.ackAndClaim', { settlements, claims: [], resend: false })
   }
 }
 
@@ -99,7 +99,7 @@ describe('F38 C062 a snapshot that is held for long', () => {
     await store.call('job.enqueue', { jobs: [job('later', { delayMs: 60_000 }), job('urgent', { priority: 5 })] })
     expect(await pagesOfClaim()).toBeGreaterThan(5 * first)
     const feed = { stream: '$jobs', partitions: 1, keep: null, isFed: true, hasMoves: true }
-    await store.call('stream.look', { changes: [feed], names: [] })
+    await store.call('stream.describe', { changes: [feed], names: [] })
     const before = [await everyRow(), await dumpTables(admin)]
     expect(await sweep().run()).toBe(true)
     // Rows that are put back are no new jobs to the feed.
@@ -108,7 +108,7 @@ describe('F38 C062 a snapshot that is held for long', () => {
     expect(await pagesOfClaim()).toBeLessThan(2 * first)
     // Leases, order and new sequences go on from where they were.
     const settlements = held.map(({ id, token }) => ({ id, token, ...ENDING }))
-    const { verdicts } = await store.call('job.turn', { settlements, claims: [], resend: false })
+    const { verdicts } = await store.call('job.ackAndClaim', { settlements, claims: [], resend: false })
     expect(verdicts).toEqual(held.map(() => 'applied'))
     await add(1)
     const ids = (await take(100)).map(({ id }) => id)

@@ -125,7 +125,7 @@ it('a role that does not own the tables keeps what it ends, and goes on when the
 
 it('lines of a log go with the record of their job, and stray ones are swept', async () => {
   const say = async (id: string, token: string) =>
-    backend.call('job.note', {
+    backend.call('job.update', {
       notes: [{ id, token, progress: null, lines: [{ number: 1, text: '{}' }], keepLines: 9 }],
     })
   await put(backend, { id: 'mail/1', queue: 'mail' })

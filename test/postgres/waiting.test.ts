@@ -31,7 +31,7 @@ beforeEach(async () => {
 })
 
 const turn = (raw: PostgresBackend, jobs: readonly ClaimedJob[]) =>
-  raw.call('job.turn', { settlements: jobs.map((job) => complete(job)), claims: [], resend: false })
+  raw.call('job.ackAndClaim', { settlements: jobs.map((job) => complete(job)), claims: [], resend: false })
 
 it('a child from a transaction that commits late holds up nobody, and asks by itself', async () => {
   const [raw] = backends
@@ -67,10 +67,10 @@ it('those who note, end, tell and confirm in other orders never wait in a circle
     )
     const linksOf = (): readonly Link[] =>
       shuffled(parents.flatMap(({ id }) => children.map((child) => ({ parent: id, child: child.id }))))
-    const make = (raw: PostgresBackend) => raw.call('link.make', { links: linksOf() })
+    const make = (raw: PostgresBackend) => raw.call('dependency.create', { links: linksOf() })
     const [, , { endedParents = [] }] = await Promise.all([make(second), make(third), turn(first, shuffled(leases))])
     await second.call('job.enqueue', { jobs: children })
-    const { parents: standings } = await second.call('link.make', { links: linksOf() })
+    const { parents: standings } = await second.call('dependency.create', { links: linksOf() })
     expect({ seed, open: standings.filter((each) => each?.state !== 'completed') }).toEqual({ seed, open: [] })
     const news = linksOf().map(({ parent, child }) => ({
       parent,
@@ -100,7 +100,7 @@ it('whoever notes children under several parents holds none of them while it wai
   await admin.query('BEGIN')
   await lock(1)
   const links = parents.map(({ id }) => ({ parent: id, child: definition().id }))
-  const made = raw.call('link.make', { links })
+  const made = raw.call('dependency.create', { links })
   await eventually(async () => {
     const [row] = await server.query("SELECT count(*)::int AS n FROM pg_stat_activity WHERE wait_event_type = 'Lock'")
     return row?.n === 1
@@ -115,7 +115,7 @@ it('the record of a parent leaves its day while somebody waits for it, and goes 
   const week = 7 * 86_400_000
   const parent = await put(raw)
   const settlements = [{ ...complete(await claimOne(raw)), keepMs: week }]
-  await raw.call('job.turn', { settlements, claims: [], resend: false })
+  await raw.call('job.ackAndClaim', { settlements, claims: [], resend: false })
   const dayOf = async (): Promise<readonly unknown[]> => {
     const { rows } = await admin.query('SELECT expiry_day, keep_until FROM holdfast.archive WHERE id = $1', [parent.id])
     return [rows[0].expiry_day > 0, rows[0].keep_until !== null]

@@ -63,9 +63,9 @@ test('among 2,000 queues scripts look only near those that have jobs, and miss n
     jobs: [at('l1999'), at('l700', { priority: 3 }), at('l1200', { delayMs: 3_600_000 })],
   })
   const lookedAt = (): number =>
-    servers.sent.splice(0).reduce((sum, { name, keys }) => sum + (name === 'lane_probe' ? (keys.length - 1) / 8 : 0), 0)
+    servers.sent.splice(0).reduce((sum, { name, keys }) => sum + (name === 'queue_probe' ? (keys.length - 1) / 8 : 0), 0)
   const claims = [claim({ queues, limit: 5, leaseMs: 1_000 })]
-  const [grant] = (await store.handlers['job.turn']({ settlements: [], claims, resend: false })).grants
+  const [grant] = (await store.handlers['job.ackAndClaim']({ settlements: [], claims, resend: false })).grants
   expect(grant?.jobs.map(({ queue }) => queue)).toEqual(['l700', 'l1999'])
   expect(grant?.dueInMs).toBeGreaterThan(3_000_000)
   expect(lookedAt()).toBeLessThanOrEqual(4 * 32)
@@ -97,9 +97,9 @@ describe('a call that was done in part', () => {
     const { answer } = servers
     failing(servers, ({ name, keys }) => name === 'job_claim' && keys[0]?.includes(':b}') === true)
     const request = { settlements: [], claims: [claim({ queues: ['a', 'b'] })], resend: false }
-    expect(await failureOf(store.handlers['job.turn'](request))).toMatchObject({ outcome: 'unknown' })
+    expect(await failureOf(store.handlers['job.ackAndClaim'](request))).toMatchObject({ outcome: 'unknown' })
     servers.answer = answer
-    const { grants } = await store.handlers['job.turn']({ ...request, resend: true })
+    const { grants } = await store.handlers['job.ackAndClaim']({ ...request, resend: true })
     expect(grants[0]?.jobs.map(({ id }) => id)).toContain('a/1')
   })
 
@@ -108,7 +108,7 @@ describe('a call that was done in part', () => {
     servers.answer = ({ name, keys }) =>
       keys[0]?.includes('hf:{') && keys[0].includes(':b}')
         ? notDone()
-        : Promise.resolve(({ job_add: ADDED, lane_register: 0 } as Record<string, RedisReply>)[name] ?? STORED)
+        : Promise.resolve(({ job_add: ADDED, queue_register: 0 } as Record<string, RedisReply>)[name] ?? STORED)
     const both = store.handlers['job.enqueue']({ jobs: [inQueue('a', '1'), inQueue('b', '2')] })
     expect(await failureOf(both)).toMatchObject({ outcome: 'unknown' })
     const none = store.handlers['job.enqueue']({ jobs: [inQueue('b', '3')] })
@@ -118,7 +118,7 @@ describe('a call that was done in part', () => {
   test('is not: a turn on one queue that did not come through', async () => {
     const { servers, store } = scripted()
     servers.answer = notDone
-    const turn = store.handlers['job.turn']({ settlements: [], claims: [claim({ queues: ['a'] })], resend: false })
+    const turn = store.handlers['job.ackAndClaim']({ settlements: [], claims: [claim({ queues: ['a'] })], resend: false })
     expect(await failureOf(turn)).toMatchObject({ outcome: 'notDone' })
   })
 })
@@ -128,22 +128,22 @@ describe('the order of calls', () => {
     const { servers, store } = scripted()
     const noted = gate()
     servers.answer = async ({ name }) => {
-      if (name !== 'lane_register') return ADDED
+      if (name !== 'queue_register') return ADDED
       await noted.passed
       return 0
     }
     const first = store.handlers['job.enqueue']({ jobs: [inQueue('a', '1')] })
-    await eventually(() => servers.count('lane_register') === 1, 'the note')
+    await eventually(() => servers.count('queue_register') === 1, 'the note')
     expect(servers.count('job_add')).toBe(0)
     noted.open()
     await first
     await store.handlers['job.enqueue']({ jobs: [inQueue('a', '2')] })
-    expect(namesOf(servers)).toEqual(['lane_register', 'job_add', 'job_add'])
+    expect(namesOf(servers)).toEqual(['queue_register', 'job_add', 'job_add'])
   })
 
   test('a queue that could not be noted gets no job', async () => {
     const { servers, store } = scripted()
-    servers.answer = ({ name }) => (name === 'lane_register' ? notDone() : Promise.resolve(STORED))
+    servers.answer = ({ name }) => (name === 'queue_register' ? notDone() : Promise.resolve(STORED))
     const enqueued = store.handlers['job.enqueue']({ jobs: [inQueue('a', '1')] })
     expect(await failureOf(enqueued)).toMatchObject({ outcome: 'notDone' })
     expect(servers.count('job_add')).toBe(0)
@@ -155,15 +155,15 @@ describe('the order of calls', () => {
     servers.settled = () => dealtWith.passed
     servers.answer = ({ args }) =>
       Promise.resolve(args[0] === -1 ? [Buffer.from('a'), ...(NOTHING_DUE as RedisReply[]).slice(1)] : NOTHING_DUE)
-    const claiming = store.handlers['job.turn']({ settlements: [], claims: [claim()], resend: false })
+    const claiming = store.handlers['job.ackAndClaim']({ settlements: [], claims: [claim()], resend: false })
     const done = { kind: 'complete', id: 'mail/1', token: '1:w:n.0', durationMs: 1, output: null } as const
-    const { verdicts } = await store.handlers['job.turn']({
+    const { verdicts } = await store.handlers['job.ackAndClaim']({
       settlements: [{ ...done, keepMs: 0, keepOutputMs: null }],
       claims: [],
       resend: false,
     })
     expect(verdicts).toEqual(['applied'])
-    expect(servers.count('job_turn')).toBe(1)
+    expect(servers.count('job_ack_and_claim')).toBe(1)
     expect(servers.count('job_claim')).toBe(0)
     dealtWith.open()
     await claiming
@@ -177,7 +177,7 @@ describe('a claim that is sent again', () => {
     const ids = Array.from({ length: 1_100 }, (_, number) => `${number}`)
     await store.handlers['job.enqueue']({ jobs: ids.map((id) => job(id)) })
     const ask = (nonce: string, limit: number, resend: boolean) =>
-      store.handlers['job.turn']({ settlements: [], claims: [claim({ nonce, limit })], resend })
+      store.handlers['job.ackAndClaim']({ settlements: [], claims: [claim({ nonce, limit })], resend })
     const tokensOf = ({ grants }: Awaited<ReturnType<typeof ask>>) => grants[0]?.jobs.map(({ token }) => token)
     await ask('other', 520, false)
     const first = tokensOf(await ask('mine', 530, false))
@@ -198,7 +198,7 @@ describe('the clock of the server alone counts', () => {
     const { jobs } = await store.handlers['job.get']({ ids: ['mail/later'] })
     expect(jobs[0]?.state).toBe('scheduled')
     expect(Math.abs((jobs[0]?.runAt ?? 0) - serverMs - 60_000)).toBeLessThan(10_000)
-    const { grants } = await store.handlers['job.turn']({ settlements: [], claims: [claim()], resend: false })
+    const { grants } = await store.handlers['job.ackAndClaim']({ settlements: [], claims: [claim()], resend: false })
     expect(Math.abs((grants[0]?.dueInMs ?? 0) - 60_000)).toBeLessThan(10_000)
     expect(Math.abs((grants[0]?.jobs[0]?.deadlineInMs ?? 0) - 60_000)).toBeLessThan(10_000)
   })
@@ -212,7 +212,7 @@ describe('the clock of the server alone counts', () => {
     clock.set(49 * 3_600_000)
     await store.handlers['store.maintain']({ limit: 10, keepDeadMs: null })
     expect(await listed()).toEqual([])
-    expect(servers.count('lane_drop')).toBe(1)
+    expect(servers.count('queue_drop')).toBe(1)
   })
 })
 
@@ -222,7 +222,7 @@ describe('a look for leases that ran out', () => {
     const [{ servers, store }, other] = [await faulty(namespace), await faulty(namespace)]
     const put = (queue: string) => other.store.handlers['job.enqueue']({ jobs: [inQueue(queue, '1')] })
     const take = (queue: string) =>
-      other.store.handlers['job.turn']({
+      other.store.handlers['job.ackAndClaim']({
         settlements: [],
         claims: [claim({ queues: [queue], leaseMs: 1 })],
         resend: false,

@@ -59,7 +59,7 @@ describe('ends', () => {
       await own.stop()
     })
     const stream = 'orders'
-    await telling.call('stream.look', { changes: [{ stream, partitions: 3, keep: null }], names: [] })
+    await telling.call('stream.describe', { changes: [{ stream, partitions: 3, keep: null }], names: [] })
     let sent = 0
     const publish = () => {
       const events = [{ partition: 2, type: 'made', key: null, payload: '1' }]

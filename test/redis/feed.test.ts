@@ -53,7 +53,7 @@ function processOf(broken: { name: string }): RedisStore {
 const look = { changes: [{ stream: FEED, partitions: 2, keep: null, isFed: true }], names: [FEED] }
 
 async function keysIn({ handlers }: RedisStore): Promise<readonly (string | null)[]> {
-  await handlers['stream.look']({ changes: [], names: [FEED] })
+  await handlers['stream.describe']({ changes: [], names: [FEED] })
   const reads = [0, 1].map((partition) => ({ stream: FEED, partition, after: 0, limit: 1_000 }))
   const { parts } = await handlers['stream.read']({ reads })
   return parts.flatMap((part) => part?.events.map(({ key }) => key) ?? []).sort()
@@ -62,9 +62,9 @@ async function keysIn({ handlers }: RedisStore): Promise<readonly (string | null
 it('what was carried and not cut comes once; what was cut nowhere comes', async () => {
   const broken = { name: '' }
   const [one, other] = [processOf(broken), processOf({ name: '' })]
-  await one.handlers['stream.look'](look)
+  await one.handlers['stream.describe'](look)
   const ids: string[] = []
-  for (const name of ['XTRIM', 'feed_carry', 'XRANGE', 'XTRIM']) {
+  for (const name of ['XTRIM', 'feed_relay', 'XRANGE', 'XTRIM']) {
     const some = Array.from({ length: 60 }, (_, index) => job(`${ids.length + index}`))
     await other.handlers['job.enqueue']({ jobs: some })
     // An entry for each, so that there are several rounds.
@@ -80,7 +80,7 @@ it('what was carried and not cut comes once; what was cut nowhere comes', async 
 
 it('a process sends an event once, though it reads and looks at the same time', async () => {
   const one = processOf({ name: '' })
-  await one.handlers['stream.look'](look)
+  await one.handlers['stream.describe'](look)
   const ended = job('1')
   await one.handlers['job.enqueue']({ jobs: [ended] })
   await one.handlers['job.cancel']({ ids: [ended.id], force: false, keepMs: 0 })
@@ -93,21 +93,21 @@ it('a process sends an event once, though it reads and looks at the same time', 
   })
   const reads = [{ stream: FEED, partition: 0, after: 0, limit: 1 }]
   await Promise.all([one.handlers['stream.read']({ reads }), keysIn(one)])
-  expect(run.mock.calls.filter(([{ name }]) => name === 'feed_carry')).toHaveLength(1)
+  expect(run.mock.calls.filter(([{ name }]) => name === 'feed_relay')).toHaveLength(1)
 })
 
 it('a queue that was dropped and comes again goes on telling', async () => {
   const [one, other] = [processOf({ name: '' }), processOf({ name: '' })]
-  await one.handlers['stream.look'](look)
+  await one.handlers['stream.describe'](look)
   const end = async ({ handlers }: RedisStore, id: string) => {
     const again = job(id, { id: `again/${id}`, queue: 'again' })
     await handlers['job.enqueue']({ jobs: [again] })
     await handlers['job.cancel']({ ids: [again.id], force: false, keepMs: 0 })
   }
   await end(one, '1')
-  expect(await one.session.run('lane_drop', 'again', [])).toBe(0)
+  expect(await one.session.run('queue_drop', 'again', [])).toBe(0)
   expect(await keysIn(one)).toEqual(['again/1'])
-  expect(await one.session.run('lane_drop', 'again', [])).toBe(1)
+  expect(await one.session.run('queue_drop', 'again', [])).toBe(1)
   await end(other, '2')
   expect(await keysIn(one)).toEqual(['again/1', 'again/2'])
 })

@@ -54,7 +54,7 @@ class Side {
     const own = new Set(jobs.map(({ id }) => id))
     const links = jobs.flatMap(({ id, after }) => (after?.parents ?? []).map((parent) => ({ parent, child: id })))
     const foreign = links.filter(({ parent }) => !own.has(parent))
-    if (foreign.length > 0) await this.call('link.make', { links: foreign })
+    if (foreign.length > 0) await this.call('dependency.create', { links: foreign })
     const size = Math.ceil(jobs.length / parts)
     for (let from = 0; from < jobs.length; from += size)
       await this.call('job.enqueue', { jobs: jobs.slice(from, from + size), resend: false })
@@ -64,11 +64,11 @@ class Side {
   /** Claims all that can run, and ends what `endOf` says. */
   async work(endOf: (id: JobId, token: string) => Settlement | null): Promise<void> {
     const claims = [claimOf({ queues: ['a', 'b'], limit: 200 })]
-    for (const { jobs } of (await this.call('job.turn', { settlements: [], claims, resend: false })).grants)
+    for (const { jobs } of (await this.call('job.ackAndClaim', { settlements: [], claims, resend: false })).grants)
       for (const { id, token } of jobs) this.tokens.set(id, token)
     const settlements = [...this.tokens].sort().flatMap(([id, token]) => endOf(id, token) ?? [])
     for (const { id } of settlements) this.tokens.delete(id)
-    const reply = await this.call('job.turn', { settlements, claims: [], resend: false })
+    const reply = await this.call('job.ackAndClaim', { settlements, claims: [], resend: false })
     await this.tell(reply.endedParents)
   }
 
@@ -76,12 +76,12 @@ class Side {
   async tell(parents: readonly EndedParent[] = []): Promise<void> {
     for (let ended = parents; ended.length > 0; ) {
       await this.send(ended.flatMap(newsFrom))
-      ended = (await this.call('link.due', { told: ended, forget: [], limit: 100 })).ended
+      ended = (await this.call('dependency.due', { told: ended, forget: [], limit: 100 })).ended
     }
   }
 
   async look(): Promise<void> {
-    const { ended, questions, leaving } = await this.call('link.due', { told: [], forget: [], limit: 100 })
+    const { ended, questions, leaving } = await this.call('dependency.due', { told: [], forget: [], limit: 100 })
     await this.tell(ended)
     await this.answer(questions.flatMap(({ child, parents }) => parents.map((parent) => ({ parent, child }))))
     const free: JobId[] = []
@@ -89,12 +89,12 @@ class Side {
       const { states } = await this.call('job.states', { ids: children })
       if (states.every((state) => state === null || isTerminal(state))) free.push(parent)
     }
-    if (free.length > 0) await this.call('link.due', { told: [], forget: free, limit: 0 })
+    if (free.length > 0) await this.call('dependency.due', { told: [], forget: free, limit: 0 })
   }
 
   private async answer(links: readonly { readonly parent: JobId; readonly child: JobId }[]): Promise<void> {
     if (links.length === 0) return
-    const { parents } = await this.call('link.make', { links })
+    const { parents } = await this.call('dependency.create', { links })
     await this.send(
       links.flatMap(({ parent, child }, index) => {
         const standing = parents[index] ?? null
@@ -107,7 +107,7 @@ class Side {
 
   private async send(news: readonly ParentNews[]): Promise<void> {
     if (news.length > 0)
-      await this.tell((await this.call('link.tell', { news, lostAfterMs: LOST_AFTER_MS })).endedParents)
+      await this.tell((await this.call('dependency.notify', { news, lostAfterMs: LOST_AFTER_MS })).endedParents)
   }
 
   /** Of each job what can be read. When one that nobody waits for any more is taken away is each store's own affair. */

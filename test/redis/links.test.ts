@@ -44,7 +44,7 @@ it('a process that knows of no links learns of them before it ends a parent, whi
   const parent = await put(worker)
   const lease = await claimOne(worker)
   const child = await putAfter(producer, [parent], { queue: 'far' })
-  const reply = await worker.call('job.turn', { settlements: [completeUnkept(lease)], claims: [], resend: false })
+  const reply = await worker.call('job.ackAndClaim', { settlements: [completeUnkept(lease)], claims: [], resend: false })
   const ended = { parent: parent.id, state: 'completed', isMadeGood: false, children: [child.id] }
   expect(reply).toMatchObject({ verdicts: ['applied'], endedParents: [ended] })
   expect(await stored(worker, parent.id)).toMatchObject({ state: 'completed', output: '"done"' })
@@ -56,7 +56,7 @@ it('a queue without links any more is as it was', async () => {
   const parent = await put(backend)
   const child = await putAfter(backend, [parent])
   const lease = await claimOne(backend)
-  const { endedParents = [] } = await backend.call('job.turn', {
+  const { endedParents = [] } = await backend.call('job.ackAndClaim', {
     ...{ settlements: [completeUnkept(lease)], claims: [], resend: false },
   })
   await tellAll(backend, endedParents.flatMap(newsFrom))
@@ -74,7 +74,7 @@ it('parents that are kept for their children alone go with the last of them', as
   const parents = [await put(backend), await put(backend)]
   const children = [await putAfter(backend, parents), await putAfter(backend, parents)]
   const settlements = (await claim(backend, { limit: 2 })).map(completeUnkept)
-  const { endedParents = [] } = await backend.call('job.turn', { settlements, claims: [], resend: false })
+  const { endedParents = [] } = await backend.call('job.ackAndClaim', { settlements, claims: [], resend: false })
   await tellAll(backend, endedParents.flatMap(newsFrom))
   const statesOf = async (jobs: readonly JobDefinition[]) =>
     (await backend.call('job.states', { ids: jobs.map(({ id }) => id) })).states
@@ -146,7 +146,7 @@ it('a child whose note a failover has lost asks for itself', async () => {
   const child = await putAfter(backend, [parent])
   await server.command('DEL', ...['parents', 'children'].map((role) => key(role, 'far')))
   const lease = await claimOne(backend, { queues: ['far'] })
-  const reply = await backend.call('job.turn', { settlements: [dead(lease)], claims: [], resend: false })
+  const reply = await backend.call('job.ackAndClaim', { settlements: [dead(lease)], claims: [], resend: false })
   expect(reply.endedParents).toBeUndefined()
   expect(await note(backend, parent.id, child.id)).toEqual({ state: 'dlq', isMadeGood: false })
   expect(await tell(backend, parent.id, child.id, 'badly')).toBe('cancelled')
@@ -177,10 +177,10 @@ it('parents hold up retention by number for nobody else', async () => {
   const backend = await open()
   const parents = await Promise.all(Array.from({ length: 30 }, () => put(backend)))
   const links = parents.map(({ id }) => ({ parent: id, child: 'far/child' }))
-  await backend.call('link.make', { links })
+  await backend.call('dependency.create', { links })
   const others = await Promise.all(Array.from({ length: 30 }, () => put(backend)))
   const leases = await claim(backend, { limit: 60 })
-  await backend.call('job.turn', { settlements: leases.map((each) => complete(each)), claims: [], resend: false })
+  await backend.call('job.ackAndClaim', { settlements: leases.map((each) => complete(each)), claims: [], resend: false })
   const keepCounts = { all: { completed: 0, cancelled: null, dlq: null }, queues: {} }
   const request = { limit: 10, keepDeadMs: null, keepCounts }
   const replies = []
@@ -200,7 +200,7 @@ it('a queue that becomes a topic keeps what is noted under its jobs', async () =
   const child = await putAfter(backend, [parent], { queue: 'far' })
   await settle(backend, complete(await claimOne(backend)))
   const register = { kind: 'register', topic: 'default', partitions: 2 } as const
-  await backend.call('topic.look', { changes: [register], lines: null })
+  await backend.call('topic.describe', { changes: [register], lines: null })
   const { ended } = await due(backend)
   expect(ended).toMatchObject([{ parent: parent.id, children: [child.id] }])
   expect(await note(await open(), parent.id, child.id)).toMatchObject({ state: 'completed' })
@@ -211,7 +211,7 @@ it('a queue in which a job waits does not become a topic', async () => {
   const backend = await open()
   await putAfter(backend, [definition({ queue: 'far' })])
   const register = { kind: 'register', topic: 'default', partitions: 2 } as const
-  expect((await backend.call('topic.look', { changes: [register], lines: null })).topics).toEqual([])
+  expect((await backend.call('topic.describe', { changes: [register], lines: null })).topics).toEqual([])
 })
 
 /** How many commands the scripts of one message sent, for each of them. */
@@ -239,14 +239,14 @@ it('C144 no script has much to do for a parent of 10,000 children', async () => 
   for (let at = 0; at < jobs.length; at += 1_000) {
     const part = jobs.slice(at, at + 1_000)
     const links = part.map(({ id }) => ({ parent: parent.id, child: id }))
-    await cost(() => backend.call('link.make', { links }))
+    await cost(() => backend.call('dependency.create', { links }))
     await cost(() => backend.call('job.enqueue', { jobs: part }))
   }
   const lease = await claimOne(backend)
   let ended: readonly EndedParent[] = []
   const turn = { settlements: [complete(lease)], claims: [], resend: false }
   await cost(async () => {
-    ended = (await backend.call('job.turn', turn)).endedParents ?? []
+    ended = (await backend.call('job.ackAndClaim', turn)).endedParents ?? []
   })
   while (ended.length > 0) {
     await cost(() => tellAll(backend, ended.flatMap(newsFrom)))

@@ -58,15 +58,15 @@ const isRecord = (value: unknown): value is Record<string, unknown> =>
 
 function excuse({ actual: told, ...others }: Answers): Reply<MessageType> {
   const { type, request, expected } = others
-  const actual = ['queue.policy', 'job.turn'].includes(type) ? (alike(told, expected) as Reply<MessageType>) : told
+  const actual = ['queue.policy', 'job.ackAndClaim'].includes(type) ? (alike(told, expected) as Reply<MessageType>) : told
   if (type === 'job.get') return excuseJobs(replyOf(type, actual), replyOf(type, expected))
   if (type === 'job.list') {
     const [reply, wanted] = [replyOf(type, actual), replyOf(type, expected)]
     if (isNewestFirst(wanted.jobs) && !isNewestFirst(reply.jobs)) return actual
     return excuseJobs({ ...reply, jobs: likewise(reply.jobs, wanted.jobs) }, wanted)
   }
-  return type === 'job.turn'
-    ? excuseTurn(request as Request<'job.turn'>, replyOf(type, actual), replyOf(type, expected))
+  return type === 'job.ackAndClaim'
+    ? excuseTurn(request as Request<'job.ackAndClaim'>, replyOf(type, actual), replyOf(type, expected))
     : actual
 }
 
@@ -83,18 +83,18 @@ function excuseJobs<R extends { readonly jobs: readonly (StoredJob | null)[] }>(
 const isNewestFirst = (jobs: readonly StoredJob[]): boolean =>
   jobs.every(({ createdAt }, index) => (jobs[index - 1]?.createdAt ?? createdAt) >= createdAt)
 
-type Turn = Reply<'job.turn'>
+type Turn = Reply<'job.ackAndClaim'>
 
 /** Whether a claim of several queues may have passed one by. */
-function mayPassBy({ claims }: Request<'job.turn'>): boolean {
+function mayPassBy({ claims }: Request<'job.ackAndClaim'>): boolean {
   return claims.some(({ queues }) => queues.length > 1)
 }
 
 function isBehind({ type, request }: Answers): boolean {
-  return type === 'job.turn' && mayPassBy(request as Request<'job.turn'>)
+  return type === 'job.ackAndClaim' && mayPassBy(request as Request<'job.ackAndClaim'>)
 }
 
-function excuseTurn(request: Request<'job.turn'>, actual: Turn, expected: Turn): Turn {
+function excuseTurn(request: Request<'job.ackAndClaim'>, actual: Turn, expected: Turn): Turn {
   if (!mayPassBy(request)) return actual
   const buried = (turn: Turn): readonly string[] => turn.grants.flatMap(({ deadlined }) => deadlined)
   const [mine, theirs] = [buried(actual), buried(expected)]

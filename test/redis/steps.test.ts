@@ -31,7 +31,7 @@ const localOf = (id: string): string => id.slice('default/'.length)
 const records = (count: number, value = '1'): StepEntry[] =>
   Array.from({ length: count }, (_, index) => ({ number: index + 1, head: '{}', value }))
 const write = ({ id, token }: LeaseRef, steps: readonly StepEntry[]) =>
-  raw.call('job.note', { notes: [{ id, token, progress: null, lines: [], keepLines: 0, steps }] })
+  raw.call('job.update', { notes: [{ id, token, progress: null, lines: [], keepLines: 0, steps }] })
 const read = async (...ids: string[]) =>
   (await raw.call('job.steps', { queries: ids.map((id) => ({ id, after: 0 })) })).jobs
 const send = async (id: string, ...names: string[]) =>
@@ -41,7 +41,7 @@ const wait = ({ id, token }: LeaseRef, seen = 0): Settlement => ({
 })
 const maintain = () => raw.call('store.maintain', { limit: 100, keepDeadMs: null })
 const makeTopic = () =>
-  raw.call('topic.look', { changes: [{ kind: 'register', topic: 'default', partitions: 1 }], lines: [] })
+  raw.call('topic.describe', { changes: [{ kind: 'register', topic: 'default', partitions: 1 }], lines: [] })
 const stepKeys = () => server.command('KEYS', '*:step*')
 
 async function isSound(): Promise<void> {
@@ -104,7 +104,7 @@ describe.each(['a queue', 'a queue with limits', 'a queue with links', 'a topic'
       [
         'is not kept',
         (job) =>
-          raw.call('job.turn', {
+          raw.call('job.ackAndClaim', {
             settlements: [{ ...complete(job), keepMs: 0 }],
             claims: [claimOf(wanted)],
             resend: false,
@@ -154,7 +154,7 @@ it('a claim whose answer was lost says again that there are steps', async () => 
   clock.advance(2 * HOUR)
   const claims = [claimOf()]
   for (const resend of [false, true])
-    expect((await raw.call('job.turn', { settlements: [], claims, resend })).grants[0]?.jobs).toMatchObject([
+    expect((await raw.call('job.ackAndClaim', { settlements: [], claims, resend })).grants[0]?.jobs).toMatchObject([
       { resumed: true },
     ])
 })

@@ -31,7 +31,7 @@ const keyOf = (role: string, partition = 0): string =>
   new QueueKeys(stage.namespace, `$${STREAM}/${partition}`).key(role)
 
 const make = (raw: RedisBackend, partitions = 1) =>
-  raw.call('stream.look', { changes: [{ stream: STREAM, partitions, keep: null }], names: [STREAM] })
+  raw.call('stream.describe', { changes: [{ stream: STREAM, partitions, keep: null }], names: [STREAM] })
 
 let nonces = 0
 async function publish(
@@ -195,7 +195,7 @@ describe('in a Cluster', () => {
     const proxy = await stage.proxy(node)
     const natMap = { [`127.0.0.1:${node.port}`]: { host: '127.0.0.1', port: proxy.port } }
     const raw = await open({ ...parseRedisUrl(cluster.url), driver: { natMap } })
-    await raw.call('stream.look', { changes: [], names: null })
+    await raw.call('stream.describe', { changes: [], names: null })
     proxy.set('blackhole')
     const begun = await group(raw, { ...hold, partition })
     expect([begun.outcomes, begun.positions.length]).toEqual([['done'], PARTITIONS.length])

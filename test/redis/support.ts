@@ -64,7 +64,7 @@ export async function wholeLife(backend: RedisBackend, name: string): Promise<vo
   })
   await backend.call('job.enqueue', { jobs: [job(of('g')), job(of('h'))] })
   await backend.call('job.cancel', { ids: [`mail/${of('h')}`], force: false, keepMs: 1 })
-  const first = await backend.call('job.turn', { settlements: [], claims: [claim(6)], resend: false })
+  const first = await backend.call('job.ackAndClaim', { settlements: [], claims: [claim(6)], resend: false })
   const held = first.grants[0]?.jobs ?? []
   const base = held.map(({ id, token }) => ({ id, token, durationMs: 1, keepMs: null }))
   const [high, a, b, c, d, e] = base
@@ -72,14 +72,14 @@ export async function wholeLife(backend: RedisBackend, name: string): Promise<vo
   await backend.call('lease.renew', { leases: [a, { id: 'mail/none', token: '1:w:n.0' }], leaseMs: 60_000 })
   await backend.call('job.signal', { signals: [{ id: a.id, name: 'go', key: 'k', value: '1' }] })
   const steps = [{ number: 1, head: '{}', value: '1', takes: 1 }]
-  await backend.call('job.note', {
+  await backend.call('job.update', {
     notes: [{ ...a, progress: '1', lines: [{ number: 1, text: '{}' }], keepLines: 9, steps }],
   })
   await backend.call('job.steps', { queries: [{ id: a.id, after: 0 }] })
   await backend.call('job.logs', { queries: [{ id: a.id, after: null, limit: 9 }] })
   await backend.call('job.states', { ids: [a.id] })
   await backend.call('job.cancel', { ids: [e.id], force: false, keepMs: null })
-  await backend.call('job.turn', {
+  await backend.call('job.ackAndClaim', {
     settlements: [
       { ...high, kind: 'complete', output: null, keepMs: 0, keepOutputMs: null },
       { ...a, kind: 'complete', output: '1', keepMs: 1, keepOutputMs: 1 },
@@ -95,19 +95,19 @@ export async function wholeLife(backend: RedisBackend, name: string): Promise<vo
   await backend.call('job.get', { ids: [b.id, c.id] })
   await backend.call('job.history', { ids: [b.id] })
   await backend.call('job.list', { queue: null, states: null, type: null, limit: 10, cursor: null })
-  await backend.call('job.turn', { settlements: [], claims: [claim(50, 1)], resend: false })
+  await backend.call('job.ackAndClaim', { settlements: [], claims: [claim(50, 1)], resend: false })
   await backend.call('lease.reap', { decisions: [], limit: 10 })
   await backend.call('job.enqueue', { jobs: [job(of('i'), { deadlineAt: now - 1000 })] })
-  await backend.call('job.turn', { settlements: [], claims: [claim(5)], resend: true })
-  await backend.call('job.turn', { settlements: [], claims: [claim(1, 1000, ['mail', 'x', 'y', 'z'])], resend: false })
+  await backend.call('job.ackAndClaim', { settlements: [], claims: [claim(5)], resend: true })
+  await backend.call('job.ackAndClaim', { settlements: [], claims: [claim(1, 1000, ['mail', 'x', 'y', 'z'])], resend: false })
   await backend.call('queue.policy', { changes: [{ queue: 'mail', paused: true }] })
   await backend.call('queue.policy', { changes: [{ queue: 'mail', paused: false }] })
   const limits = { maxInFlight: 9, maxPerKey: 1, enqueueRate: { limit: 9, perMs: 1_000, burst: 9 } }
   await backend.call('queue.policy', { changes: [{ queue: 'shared', ...limits }] })
   const shared = (id: string) => ({ ...job(of(id), { queue: 'shared', concurrencyKey: 't' }), id: `shared/${of(id)}` })
   await backend.call('job.enqueue', { jobs: [shared('j'), shared('k'), shared('l')] })
-  await backend.call('job.turn', { settlements: [], claims: [claim(3, 60_000, ['shared'])], resend: false })
-  await backend.call('job.turn', { settlements: [], claims: [claim(3, 60_000, ['shared'])], resend: false })
+  await backend.call('job.ackAndClaim', { settlements: [], claims: [claim(3, 60_000, ['shared'])], resend: false })
+  await backend.call('job.ackAndClaim', { settlements: [], claims: [claim(3, 60_000, ['shared'])], resend: false })
   await backend.call('job.cancel', { ids: [shared('k').id], force: false, keepMs: null })
   const none = { maxInFlight: null, maxPerKey: null, enqueueRate: null }
   await backend.call('queue.policy', { changes: [{ queue: 'shared', ...none }], usage: ['shared'] })
@@ -117,13 +117,13 @@ export async function wholeLife(backend: RedisBackend, name: string): Promise<vo
   await announce(backend, [beatOf(of('worker'))])
   await announce(backend, [], [of('worker')])
   await backend.call('worker.list', { forgetAfterMs: 60_000, limit: 10 })
-  await backend.call('job.ahead', { ids: [`mail/${of('a')}`, `mail/${of('high')}`], limit: 10 })
+  await backend.call('job.position', { ids: [`mail/${of('a')}`, `mail/${of('high')}`], limit: 10 })
   await lifeOfStream(backend, of('stream'))
 }
 
 /** Events from their publishing to their end, and a group that reads them. */
 async function lifeOfStream(backend: RedisBackend, stream: string): Promise<void> {
-  await backend.call('stream.look', { changes: [{ stream, partitions: 2, keep: null }], names: null })
+  await backend.call('stream.describe', { changes: [{ stream, partitions: 2, keep: null }], names: null })
   const events = [0, 1].map((partition) => ({ partition, type: 't', key: null, payload: '1' }))
   await backend.call('stream.publish', { stream, nonce: 'n', resend: false, events })
   const hold = { kind: 'hold', partition: 0, holder: 'w', leaseMs: 60_000, epoch: null, from: 'start' } as const

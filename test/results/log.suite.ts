@@ -220,7 +220,7 @@ export function logSuite({ harness }: SuiteContext): void {
         await within(job.result(), 'the job ends', 20_000)
         const intervals = (performance.now() - startedAt) / 250
         await worker.stop()
-        expect(counts.get('job.note') ?? 0).toBeLessThanOrEqual(2 + 2 * intervals)
+        expect(counts.get('job.update') ?? 0).toBeLessThanOrEqual(2 + 2 * intervals)
         expect((await hf.get(job.id))?.progress).toEqual({ done: 99_999 })
       })
     }
@@ -279,11 +279,11 @@ export function logSuite({ harness }: SuiteContext): void {
         handlers: [handle(task, (input, ctx) => (input === 'x' ? input : ctx.log.info('a word')))],
       })
       await (await hf.enqueue(task, 'x')).result()
-      expect([counts.get('job.note'), counts.get('noted turn')]).toEqual([undefined, undefined])
+      expect([counts.get('job.update'), counts.get('noted turn')]).toEqual([undefined, undefined])
       const job = await hf.enqueue(task, 'speak')
       await job.result()
       await worker.stop()
-      expect([counts.get('job.note'), counts.get('noted turn')]).toEqual([undefined, 1])
+      expect([counts.get('job.update'), counts.get('noted turn')]).toEqual([undefined, 1])
       expect(await hf.logs(job.id)).toHaveLength(1)
     })
   })

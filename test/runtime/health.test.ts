@@ -81,7 +81,7 @@ async function healthOf({ client, world }: VirtualClient) {
 }
 
 const isClaim = (type: string, request: object): boolean =>
-  type === 'job.turn' && (request as Request<'job.turn'>).claims.length > 0
+  type === 'job.ackAndClaim' && (request as Request<'job.ackAndClaim'>).claims.length > 0
 
 describe('health()', () => {
   it('is not made well by settlements that work while claims do not', async () => {

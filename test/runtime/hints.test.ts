@@ -17,7 +17,7 @@ function hinted(isReliable: () => boolean = () => false) {
   let hint: HintListener = () => {}
   const virtual = virtualClient((store) => ({
     call: (type, request) => {
-      if (type === 'job.turn') turns += 1
+      if (type === 'job.ackAndClaim') turns += 1
       return store.call(type, request)
     },
     subscribe: (queues, listener) => {

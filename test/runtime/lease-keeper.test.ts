@@ -52,7 +52,7 @@ async function scene(options: SceneOptions = {}): Promise<Scene> {
       if (type === 'lease.renew') await renewing
       const reply = await store.call(type, request)
       if ('grants' in reply) granted += reply.grants.flatMap((each) => each.jobs).length
-      if (isFar && type === 'job.turn') await new Promise<void>((resolve) => known.process?.set(resolve, LEASE_MS / 5))
+      if (isFar && type === 'job.ackAndClaim') await new Promise<void>((resolve) => known.process?.set(resolve, LEASE_MS / 5))
       return reply
     },
     keepLeases: (terms) => {
@@ -141,7 +141,7 @@ describe('after a gap', () => {
     expect([...here.calls, here.ran()]).toEqual(['lease.renew', 1])
     answer.open()
     await pass(here, 500)
-    expect(here.calls).toEqual(expect.arrayContaining(['job.turn', 'lease.reap']))
+    expect(here.calls).toEqual(expect.arrayContaining(['job.ackAndClaim', 'lease.reap']))
     expect([here.ran(), (await ends(here)).sort()]).toEqual([
       2,
       ['completed after 1', 'queued after 0', 'running after 1'],

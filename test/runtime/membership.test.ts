@@ -35,8 +35,8 @@ function hearing(): VirtualClient & {
   const beats: { at: number; workers: number; gone: number; ended: number }[] = []
   const virtual = virtualClient((store) => ({
     call: async (type, request) => {
-      if (type !== 'worker.beat') return store.call(type, request)
-      const { workers, gone, series = [] } = request as Request<'worker.beat'>
+      if (type !== 'worker.heartbeat') return store.call(type, request)
+      const { workers, gone, series = [] } = request as Request<'worker.heartbeat'>
       const ended = series.reduce((sum, { numbers }) => sum + outcomeIn(numbers, 'completed'), 0)
       beats.push({ at: virtual.world.time, workers: workers.length, gone: gone.length, ended })
       const { answer } = told

@@ -19,14 +19,14 @@ function watched(fails: () => HoldfastError | null = () => null) {
   const written: Written[] = []
   const virtual: VirtualClient = virtualClient((store) => ({
     call: async (type, request) => {
-      if (type === 'job.note') {
-        const { notes } = request as Request<'job.note'>
+      if (type === 'job.update') {
+        const { notes } = request as Request<'job.update'>
         written.push(...notes.map((note) => ({ at: virtual.world.time, via: 'note' as const, note })))
         const error = fails()
         if (error !== null) throw error
       }
-      if (type === 'job.turn') {
-        const { settlements } = request as Request<'job.turn'>
+      if (type === 'job.ackAndClaim') {
+        const { settlements } = request as Request<'job.ackAndClaim'>
         for (const { note } of settlements)
           if (note !== undefined) written.push({ at: virtual.world.time, via: 'turn', note })
       }

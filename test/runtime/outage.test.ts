@@ -144,7 +144,7 @@ it('a store that is slow but answers is told of everything, however long that ta
   const virtual = virtualClient((store) => ({
     limits: { enqueueJobs: 10, turnSettlements: 1, claimJobs: 10 },
     call: async (type, request) => {
-      if (type !== 'job.turn') return store.call(type, request)
+      if (type !== 'job.ackAndClaim') return store.call(type, request)
       turns += 1
       await new Promise<void>((resolve) => {
         virtual.process.set(resolve, 300)
@@ -298,7 +298,7 @@ it('a store without room says so at once to whoever brings a job, and is asked a
   let isFull = false
   const virtual = virtualClient((store) => ({
     call: (type, request) =>
-      isFull && (type === 'job.enqueue' || type === 'job.turn')
+      isFull && (type === 'job.enqueue' || type === 'job.ackAndClaim')
         ? Promise.reject(new HoldfastError('STORE_FULL', 'full', { details: { outcome: 'notDone' } }))
         : store.call(type, request),
   }))

@@ -37,8 +37,8 @@ function watched() {
 /** Ends a job past the client, as another process would. */
 async function complete({ store }: VirtualClient): Promise<void> {
   const claim = { workerId: 'w', nonce: 'n', queues: ['default'], limit: 1, leaseMs: 1_000, keepDeadMs: null }
-  const turn = (request: Partial<Request<'job.turn'>>): Promise<Reply<'job.turn'>> =>
-    store.call('job.turn', { settlements: [], claims: [], resend: false, ...request })
+  const turn = (request: Partial<Request<'job.ackAndClaim'>>): Promise<Reply<'job.ackAndClaim'>> =>
+    store.call('job.ackAndClaim', { settlements: [], claims: [], resend: false, ...request })
   const [job] = (await turn({ claims: [claim] })).grants[0]?.jobs ?? []
   if (job === undefined) throw new Error('no job')
   const ending = { durationMs: 1, keepMs: null, output: '7', keepOutputMs: null }

@@ -44,8 +44,8 @@ function stage(options: ConnectOptions = {}, overlapsTurns = false) {
       overlapsTurns,
       call: async (type, request) => {
         if (type === 'lease.renew' && renewals !== null) await renewals.passed
-        if (type !== 'job.turn') return store.call(type, request)
-        const { settlements, claims: asked } = request as Request<'job.turn'>
+        if (type !== 'job.ackAndClaim') return store.call(type, request)
+        const { settlements, claims: asked } = request as Request<'job.ackAndClaim'>
         if (asked.some(({ workerId }) => workerId !== 'dead')) claims.push(scene.world.time)
         await new Promise<void>((resolve) => {
           scene.process.set(resolve, 1)
@@ -68,7 +68,7 @@ function stage(options: ConnectOptions = {}, overlapsTurns = false) {
     for (const nonce of ['a', 'b']) {
       const claim = { workerId: 'dead', nonce, queues: ['default'], limit: jobs.length, leaseMs: 1, keepDeadMs: null }
       const turn = { settlements: [], claims: [claim], resend: false }
-      const { grants } = (await store.call('job.turn', turn)) as Reply<'job.turn'>
+      const { grants } = (await store.call('job.ackAndClaim', turn)) as Reply<'job.ackAndClaim'>
       expect(grants[0]?.jobs).toHaveLength(jobs.length)
       await world.run(world.time + 10)
       expect((await client.maintain()).reaped).toBe(jobs.length)

@@ -6,8 +6,8 @@ import { eventually, type Gate, gate } from '../support/event.ts'
 import { silent } from '../support/silent.ts'
 import { virtualClient } from '../support/virtual-client.ts'
 
-type Turn = Request<'job.turn'>
-type Turned = Reply<'job.turn'>
+type Turn = Request<'job.ackAndClaim'>
+type Turned = Reply<'job.ackAndClaim'>
 
 const task = defineJob<number>('task')
 const SLOTS = 4
@@ -25,7 +25,7 @@ function watched({ overlapsTurns = true, onTurn = async (_: Turn): Promise<void>
   const virtual = virtualClient((store) => ({
     overlapsTurns,
     call: async (type, request) => {
-      if (type !== 'job.turn') return store.call(type, request)
+      if (type !== 'job.ackAndClaim') return store.call(type, request)
       const turn = request as Turn
       story.push(turn.claims.length > 0 ? 'claim' : 'settle')
       turns.push({ turn, inFlight: [...inFlight] })
@@ -143,7 +143,7 @@ function answeringLate() {
     subscribe: (queues) => store.subscribe(queues, () => undefined),
     call: async (type, request) => {
       const reply = await store.call(type, request)
-      if (type === 'job.turn') turned()
+      if (type === 'job.ackAndClaim') turned()
       await new Promise<void>((resolve) => {
         virtual.process.set(resolve, 5)
       })

@@ -81,7 +81,7 @@ export class ScenarioClient {
   }
 
   /** Settles some of what is held, in one queue where the network may cut, and claims. */
-  turn(isWhole = false): Request<'job.turn'> {
+  turn(isWhole = false): Request<'job.ackAndClaim'> {
     const { random } = this
     const queue = random.pick(QUEUES)
     const mine = [...this.held.values()].filter(
@@ -125,7 +125,7 @@ export class ScenarioClient {
   }
 
   /** The first held job reports, and logs a line more each time. */
-  note(): Request<'job.note'> {
+  note(): Request<'job.update'> {
     const [lease] = this.held.values()
     if (lease === undefined) return { notes: [] }
     this.lines += 1
@@ -164,7 +164,7 @@ export class ScenarioClient {
   }
 
   /** Takes in what a turn was given; returns only what is new. */
-  take({ grants }: Reply<'job.turn'>): readonly Held[] {
+  take({ grants }: Reply<'job.ackAndClaim'>): readonly Held[] {
     const fresh: Held[] = []
     for (const { id, token, attempt, crashes } of grants.flatMap(({ jobs }) => jobs)) {
       if (this.held.get(id)?.token === token) continue

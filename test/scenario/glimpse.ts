@@ -53,8 +53,8 @@ export function factsOfUnheard(unheard: Unheard): readonly Fact[] {
   switch (unheard.type) {
     case 'job.enqueue':
       return enqueueFacts(unheard as Unheard<'job.enqueue'>)
-    case 'job.turn':
-      return turnFacts(unheard as Unheard<'job.turn'>)
+    case 'job.ackAndClaim':
+      return turnFacts(unheard as Unheard<'job.ackAndClaim'>)
     case 'lease.reap':
       return settleFacts(unheard, (unheard.request as Request<'lease.reap'>).decisions, 'reap')
     case 'lease.renew':
@@ -98,7 +98,7 @@ function settleFacts(
   })
 }
 
-function turnFacts(unheard: Unheard<'job.turn'>): Fact[] {
+function turnFacts(unheard: Unheard<'job.ackAndClaim'>): Fact[] {
   const { request, before, after, at, storeNow } = unheard
   const settled = settleFacts(unheard, request.settlements, 'turn')
   const settledIds = new Set(settled.map(({ job }) => job))

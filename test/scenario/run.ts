@@ -153,7 +153,7 @@ export class ScenarioRun {
     this.isRepeatOfUnknown = isUnknown
     this.count(`repeated ${type}`)
     const mayBeDone = isUnknown || ('resend' in request && request.resend === true)
-    const again = type === 'job.turn' || type === 'job.enqueue' ? { ...request, resend: mayBeDone } : request
+    const again = type === 'job.ackAndClaim' || type === 'job.enqueue' ? { ...request, resend: mayBeDone } : request
     await this.send(party, type, again as Request<typeof type>)
   }
 
@@ -165,7 +165,7 @@ export class ScenarioRun {
     else if (point < 0.82) await this.send(party, 'lease.reap', client.reap())
     else if (point < 0.88) await this.send(party, 'job.cancel', client.cancel())
     else if (point < 0.91) await this.send(party, 'job.promote', client.promote())
-    else if (point < 0.93) await this.send(party, 'job.note', client.note())
+    else if (point < 0.93) await this.send(party, 'job.update', client.note())
     else if (point < 0.96) {
       const change = { queue: this.random.pick(QUEUES), paused: this.random.chance(0.4) }
       await this.send(party, 'queue.policy', { changes: [change] })
@@ -182,12 +182,12 @@ export class ScenarioRun {
     await this.send(party, 'job.enqueue', request)
   }
 
-  private async turn(party: Party, request: Request<'job.turn'>): Promise<void> {
+  private async turn(party: Party, request: Request<'job.ackAndClaim'>): Promise<void> {
     for (const { id: job, token, kind } of request.settlements) {
       const result = kind === 'complete' ? 'returned' : 'threw'
       this.effects.push({ kind: 'end', at: this.at, job, attempt: 0, epoch: epochOf(token), result })
     }
-    await this.send(party, 'job.turn', request)
+    await this.send(party, 'job.ackAndClaim', request)
   }
 
   /** One call and what became of it. */
@@ -285,7 +285,7 @@ export class ScenarioRun {
         this.heard.add(id)
       })
     }
-    if (type === 'job.turn') this.hearTurn(client, request as Request<'job.turn'>, reply as Reply<'job.turn'>)
+    if (type === 'job.ackAndClaim') this.hearTurn(client, request as Request<'job.ackAndClaim'>, reply as Reply<'job.ackAndClaim'>)
     if (type === 'lease.renew') {
       const { outcomes } = reply as Reply<'lease.renew'>
       ;(request as Request<'lease.renew'>).leases.forEach(({ id, token }, index) => {
@@ -297,7 +297,7 @@ export class ScenarioRun {
     if (type === 'lease.reap') client.expired = (reply as Reply<'lease.reap'>).expired
   }
 
-  private hearTurn(client: ScenarioClient, request: Request<'job.turn'>, reply: Reply<'job.turn'>): void {
+  private hearTurn(client: ScenarioClient, request: Request<'job.ackAndClaim'>, reply: Reply<'job.ackAndClaim'>): void {
     const settled = this.facts.slice(-(request.settlements.length + 100))
     this.prune(
       settled.filter((fact) => fact.at === this.at),
@@ -418,6 +418,6 @@ export class ScenarioRun {
 const ALL_JOBS = { queue: null, states: null, type: null, cursor: null }
 
 function settlementsOf<T extends MessageType>(type: T, request: Request<T>): readonly Settlement[] {
-  if (type === 'job.turn') return (request as Request<'job.turn'>).settlements
+  if (type === 'job.ackAndClaim') return (request as Request<'job.ackAndClaim'>).settlements
   return type === 'lease.reap' ? (request as Request<'lease.reap'>).decisions : []
 }

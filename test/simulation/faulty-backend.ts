@@ -74,7 +74,7 @@ export class SimulatedStore {
 
   execute<T extends MessageType>(type: T, request: Request<T>, from: { origin: string; copy: number }): Reply<T> {
     const storeNow = this.clock.now()
-    if (type === 'job.turn') this.noteMerge(request as Request<'job.turn'>)
+    if (type === 'job.ackAndClaim') this.noteMerge(request as Request<'job.ackAndClaim'>)
     try {
       const reply = (this.store.handlers[type] as (request: Request<T>) => Reply<T>)(request)
       this.facts.push(...factsOf({ at: this.world.time, ...from, type, request, reply }, storeNow))
@@ -88,7 +88,7 @@ export class SimulatedStore {
     }
   }
 
-  private noteMerge({ claims, settlements }: Request<'job.turn'>): void {
+  private noteMerge({ claims, settlements }: Request<'job.ackAndClaim'>): void {
     if (claims.length > 1) this.count('merged claims')
     const owners = new Set(settlements.map(({ token }) => token.split(':')[1]))
     if (owners.size > 1) this.count('merged settlements')

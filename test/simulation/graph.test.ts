@@ -41,8 +41,8 @@ class WatchedStore extends SimulatedStore {
   ): Reply<T> {
     if (type === 'job.enqueue') for (const job of (request as Request<'job.enqueue'>).jobs) this.jobs.set(job.id, job)
     const reply = super.execute(type, request, from)
-    if (type === 'job.turn') {
-      for (const { id } of (reply as Reply<'job.turn'>).grants.flatMap(({ jobs }) => jobs))
+    if (type === 'job.ackAndClaim') {
+      for (const { id } of (reply as Reply<'job.ackAndClaim'>).grants.flatMap(({ jobs }) => jobs))
         if (this.parentsOf(id).some((state) => !this.isEnough(id, state))) this.early.push(id)
     }
     return reply

@@ -131,7 +131,7 @@ const translators: Translators = {
         { kind: 'enqueue', at, storeNow, job: job.id, outcome, result: id, queue, key, ref, eligibleAt, deadlineAt },
       ]
     }),
-  'job.turn': ({ at, request, reply }, storeNow) => [
+  'job.ackAndClaim': ({ at, request, reply }, storeNow) => [
     ...settlementFacts({ at, storeNow, via: 'turn' }, request.settlements, reply.verdicts),
     ...reply.grants.flatMap((grant, index) => grantFacts({ at, storeNow }, request, { grant, index })),
   ],
@@ -143,7 +143,7 @@ const translators: Translators = {
     }),
   'lease.reap': ({ at, request, reply }, storeNow) =>
     settlementFacts({ at, storeNow, via: 'reap' }, request.decisions, reply.verdicts),
-  'job.note': ({ at, request, reply }, storeNow) =>
+  'job.update': ({ at, request, reply }, storeNow) =>
     request.notes.flatMap(({ id, token }, index) => {
       const verdict = reply.verdicts[index]
       return verdict === undefined ? [] : [{ kind: 'progress', at, storeNow, job: id, token, verdict }]
@@ -182,8 +182,8 @@ function settlementFacts(
 
 function grantFacts(
   { at, storeNow }: { readonly at: number; readonly storeNow: number },
-  request: Request<'job.turn'>,
-  { grant, index }: { readonly grant: Reply<'job.turn'>['grants'][number]; readonly index: number },
+  request: Request<'job.ackAndClaim'>,
+  { grant, index }: { readonly grant: Reply<'job.ackAndClaim'>['grants'][number]; readonly index: number },
 ): Fact[] {
   const claim = request.claims[index]
   if (claim === undefined) return []

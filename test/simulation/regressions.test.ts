@@ -67,7 +67,7 @@ async function outcomeOf(answers: readonly Answer[]) {
   const turn = { settlements: [], claims: [], resend: false }
   let outcome: unknown = 'pending'
   caller
-    .call('job.turn', turn, 1_000, (same, mayBeDone) => ({ ...same, resend: mayBeDone }))
+    .call('job.ackAndClaim', turn, 1_000, (same, mayBeDone) => ({ ...same, resend: mayBeDone }))
     .then(
       () => (outcome = 'ok'),
       (error: HoldfastError) => (outcome = error.details.outcome),
@@ -129,11 +129,11 @@ function connectAt(distance: (type: MessageType, request: unknown) => { there: n
   return { world, store, client, broken, process }
 }
 
-const isSettling = (request: unknown): boolean => (request as Request<'job.turn'>).settlements.length > 0
+const isSettling = (request: unknown): boolean => (request as Request<'job.ackAndClaim'>).settlements.length > 0
 
 test('a job granted to a worker that is stopping is given back once, also when its cancellation is asked for meanwhile', async () => {
   const { world, store, client, broken } = connectAt((type, request) =>
-    type !== 'job.turn'
+    type !== 'job.ackAndClaim'
       ? { there: 1, back: 1 }
       : isSettling(request)
         ? { there: 900, back: 1 }
@@ -159,7 +159,7 @@ test('a job granted to a worker that is stopping is given back once, also when i
 test('a claim that arrives after its repetition gives no worker more than it has slots', async () => {
   let claims = 0
   const { world, store, client } = connectAt((type) => {
-    if (type !== 'job.turn') return { there: 1, back: 1 }
+    if (type !== 'job.ackAndClaim') return { there: 1, back: 1 }
     claims += 1
     // The first claim wanders for longer than a call may take. Its repetition overtakes it, but is not heard; the third hears of both.
     if (claims === 1) return { there: 15_000, back: 1 }

@@ -19,7 +19,7 @@ export class StepStore extends SimulatedStore {
     request: Request<T>,
     from: { origin: string; copy: number },
   ): Reply<T> {
-    const { notes = [], settlements = [] } = request as Partial<Request<'job.note'> & Request<'job.turn'>>
+    const { notes = [], settlements = [] } = request as Partial<Request<'job.update'> & Request<'job.ackAndClaim'>>
     const before = [...notes, ...settlements].map(({ id }) => ({
       id,
       count: this.stepsOf(id)?.steps.length,
@@ -41,8 +41,8 @@ export class StepStore extends SimulatedStore {
 
   #note(type: MessageType, request: unknown, reply: unknown): void {
     if (type === 'job.enqueue') for (const { id } of (request as Request<'job.enqueue'>).jobs) this.ids.add(id)
-    if (type === 'job.turn')
-      for (const { id, token } of (reply as Reply<'job.turn'>).grants.flatMap(({ jobs }) => jobs))
+    if (type === 'job.ackAndClaim')
+      for (const { id, token } of (reply as Reply<'job.ackAndClaim'>).grants.flatMap(({ jobs }) => jobs))
         this.#tokens.set(id, token)
     if (type !== 'job.signal') return
     const { outcomes } = reply as Reply<'job.signal'>

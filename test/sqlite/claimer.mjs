@@ -13,7 +13,7 @@ const claimed = []
 let settlements = []
 for (;;) {
   const claim = { workerId, nonce: nonce(systemRandom), queues: ['mail'], limit: 7, leaseMs: 60_000, keepDeadMs: null }
-  const { verdicts, grants } = await backend.call('job.turn', { settlements, claims: [claim], resend: false })
+  const { verdicts, grants } = await backend.call('job.ackAndClaim', { settlements, claims: [claim], resend: false })
   if (verdicts.some((verdict) => verdict !== 'applied')) throw new Error(`verdicts: ${verdicts.join()}`)
   const jobs = grants[0]?.jobs ?? []
   if (jobs.length === 0) break

@@ -40,11 +40,11 @@ const LOOK_UPS: Partial<Record<StatementName, string>> = {
   event_take: 'SEARCH holdfast_part USING INDEX sqlite_autoindex_holdfast_part_1 (stream_id=? AND partition=?)',
   group_keep: 'SEARCH held USING PRIMARY KEY (stream_id=? AND name=? AND partition=?)',
   sent_add: 'SEARCH holdfast_sent USING COVERING INDEX holdfast_sent_at (at<?)',
-  worker_beat: 'SEARCH holdfast_schedule USING COVERING INDEX holdfast_schedule_look (ns=? AND look_at>?)',
+  worker_heartbeat: 'SEARCH holdfast_schedule USING COVERING INDEX holdfast_schedule_look (ns=? AND look_at>?)',
   child_ask: 'SEARCH child USING INDEX holdfast_child_ask (ns=? AND ask_at<?)',
   child_find: 'SEARCH child USING PRIMARY KEY (ns=? AND id=?)',
-  link_untold: 'SEARCH holdfast_link USING PRIMARY KEY (ns=? AND parent=?)',
-  link_due: 'SEARCH holdfast_child USING COVERING INDEX holdfast_child_ask (ns=? AND ask_at<?)',
+  dependency_pending: 'SEARCH holdfast_link USING PRIMARY KEY (ns=? AND parent=?)',
+  dependency_due: 'SEARCH holdfast_child USING COVERING INDEX holdfast_child_ask (ns=? AND ask_at<?)',
   parent_find: 'SEARCH holdfast_job USING INDEX holdfast_job_id (ns=? AND id=?)',
   parent_leaving: 'SEARCH holdfast_parent USING INDEX holdfast_parent_leaving (ns=? AND look_at<?)',
   archive_trim: 'SEARCH holdfast_parent USING INDEX holdfast_parent_record (ns=? AND lane=? AND state=? AND seq<?)',
@@ -55,12 +55,12 @@ const LOOK_UPS: Partial<Record<StatementName, string>> = {
   lease_grant: 'SEARCH holdfast_job USING INTEGER PRIMARY KEY (rowid=?)',
   lease_renew: 'SEARCH holdfast_job USING INDEX holdfast_job_id (ns=? AND id=?)',
   job_delete: 'SEARCH holdfast_job USING INDEX holdfast_job_id (ns=? AND id=?)',
-  job_end: 'SEARCH holdfast_job USING INDEX holdfast_job_id (ns=? AND id=?)',
+  job_finish: 'SEARCH holdfast_job USING INDEX holdfast_job_id (ns=? AND id=?)',
   job_find_key: 'SEARCH holdfast_job USING INDEX holdfast_job_key (ns=? AND lane=? AND idempotency_key=?)',
   archive_prune: 'SEARCH holdfast_archive USING COVERING INDEX holdfast_archive_keep (ns=? AND keep_until<?)',
   output_drop: 'SEARCH holdfast_archive USING COVERING INDEX holdfast_archive_output (ns=? AND output_until<?)',
   archive_list: 'SEARCH holdfast_archive USING INTEGER PRIMARY KEY (rowid>? AND rowid<?)',
-  archive_list_lane:
+  archive_list_queue:
     'SEARCH holdfast_archive USING INDEX holdfast_archive_lane (ns=? AND lane=? AND state=? AND rowid>? AND rowid<?)',
   archive_list_state:
     'SEARCH holdfast_archive USING INDEX holdfast_archive_unsuccessful (ns=? AND state=? AND rowid>? AND rowid<?)',
@@ -114,8 +114,8 @@ test('statistics of a lopsided store do not change the plans', () => {
 test('a write after the claim names the whole token', () => {
   const guarded: readonly StatementName[] = [
     'job_delete',
-    'job_end',
-    'job_note',
+    'job_finish',
+    'job_update',
     'job_release',
     'job_requeue',
     'job_retry',

@@ -8,7 +8,7 @@ test.each(SERIES_BUCKETS)('a bucket of $everyMs ms is kept for $keepMs ms, and w
   const clock = new ManualClock()
   const store = openStore({}, clock)
   const beat = (): unknown =>
-    store.call('worker.beat', {
+    store.call('worker.heartbeat', {
       workers: [],
       gone: [],
       forgetAfterMs: 1,

@@ -13,13 +13,13 @@ it('an event of a transaction has its offset at once, which is free again after 
   const database = new Database(path)
   try {
     const change = { stream: 'orders', partitions: 3, keep: null }
-    await backend.call('stream.look', { changes: [change], names: [] })
+    await backend.call('stream.describe', { changes: [change], names: [] })
     let hints = 0
     const stop = backend.awaitEnds(streamHint('orders'), () => {
       hints += 1
     })
     // The thread watches by the time that it answers.
-    await backend.call('stream.look', { changes: [], names: [] })
+    await backend.call('stream.describe', { changes: [], names: [] })
     const publish = (type: string, stream = 'orders'): TransactionalPublished | null => {
       const event = { stream, hash: 4_000_000_001, type, key: 'k', payload: '1' }
       const steps = backend.transactional?.publish([event])

@@ -19,16 +19,16 @@ beforeEach(() => {
 })
 
 const after = { parents: ['mail/parent'], onFailure: 'cancel' } as const
-const due = (overrides: Partial<Request<'link.due'>> = {}): Reply<'link.due'> =>
-  store.call('link.due', { told: [], forget: [], limit: 100, ...overrides })
+const due = (overrides: Partial<Request<'dependency.due'>> = {}): Reply<'dependency.due'> =>
+  store.call('dependency.due', { told: [], forget: [], limit: 100, ...overrides })
 const note = (child: string) =>
-  store.call('link.make', { links: [{ parent: 'mail/parent', child }] }).parents[0] ?? null
+  store.call('dependency.create', { links: [{ parent: 'mail/parent', child }] }).parents[0] ?? null
 
 /** As a release ends a job that knows of nobody who waits. */
 function endUnseen(ending: Pick<Ending, 'id' | 'from' | 'to' | 'keepMs'>): void {
   const { connection } = store
   const ns = connection.database.prepare('SELECT ns FROM holdfast_namespace').pluck().get() as number
-  const plan = write('job_end', [endRow({ ...ENDING, token: null, ...ending }, true)])
+  const plan = write('job_finish', [endRow({ ...ENDING, token: null, ...ending }, true)])
   expect(connection.write(() => connection.sql.run(plan, { ns, now: clock.now() })).written).toEqual([true])
 }
 
@@ -49,7 +49,7 @@ test('the first child that asks for a parent that such a process has ended finds
   const { ended } = due()
   expect(ended).toEqual([{ parent: 'mail/parent', state: 'completed', isMadeGood: false, children }])
   const news = children.map((child) => newsOf('mail/parent', child, 'well'))
-  expect(store.call('link.tell', { news, lostAfterMs: 1 }).outcomes).toEqual(['released', 'released', 'released'])
+  expect(store.call('dependency.notify', { news, lostAfterMs: 1 }).outcomes).toEqual(['released', 'released', 'released'])
   due({ told: ended })
   // From now on its record is kept for those who waited.
   clock.advance(10_000)
@@ -71,14 +71,14 @@ test('a child that such a process has cancelled asks nothing and is not counted 
 test('whatever is removed by hand leaves nothing behind', () => {
   store.call('job.enqueue', { jobs: [job('parent', { children: ['mail/a'] }), job('a', { after })] })
   expect(store.call('job.remove', { ids: ['mail/a'] }).outcomes).toEqual(['removed'])
-  const [lease] = store.call('job.turn', {
+  const [lease] = store.call('job.ackAndClaim', {
     settlements: [],
     claims: [{ workerId: 'w', nonce: 'n', queues: ['mail'], limit: 1, leaseMs: 1_000, keepDeadMs: null }],
     resend: false,
   }).grants[0]?.jobs ?? [{ id: '', token: '' }]
   const { id, token } = lease ?? { id: '', token: '' }
   const end = { kind: 'complete', id, token, durationMs: 1, keepMs: null, output: '1', keepOutputMs: null } as const
-  expect(store.call('job.turn', { settlements: [end], claims: [], resend: false }).endedParents).toBeUndefined()
+  expect(store.call('job.ackAndClaim', { settlements: [end], claims: [], resend: false }).endedParents).toBeUndefined()
   expect(rowsLeft()).toEqual([0, 1, 1])
   expect(
     store.call('queue.purge', { queue: 'mail', states: ['completed'], olderThanMs: 0, limit: 10, cursor: null }),
@@ -100,7 +100,7 @@ test('a job in the transaction of a caller waits for others, and others for it, 
   const { jobs } = file.call('job.get', { ids: ['mail/parent', 'mail/a'] })
   expect(jobs).toMatchObject([{ children: { count: 1, ids: ['mail/a'] } }, { openParents: ['mail/parent'] }])
   file.call('job.cancel', { ids: ['mail/parent'], force: false, keepMs: null })
-  expect(file.call('link.due', { told: [], forget: [], limit: 1 }).ended).toHaveLength(1)
+  expect(file.call('dependency.due', { told: [], forget: [], limit: 1 }).ended).toHaveLength(1)
   database.close()
   file.close()
 })

@@ -53,7 +53,7 @@ export function watchingIdleness(backend: Backend): { readonly backend: Backend;
   let isWanted = false
   const watched = over(backend, {
     call: async (type, request) => {
-      const count = type === 'job.turn' ? 1 : 0
+      const count = type === 'job.ackAndClaim' ? 1 : 0
       turns += count
       try {
         return await backend.call(type, request)

@@ -26,18 +26,18 @@ export const newsFrom = ({ parent, state, isMadeGood, children }: EndedParent): 
   children.map((child) => newsOf(parent, child, state === 'completed' || isMadeGood ? 'well' : 'badly'))
 
 export async function note(raw: Backend, parent: JobId, child: JobId): Promise<ParentStanding | null | undefined> {
-  return (await raw.call('link.make', { links: [{ parent, child }] })).parents[0]
+  return (await raw.call('dependency.create', { links: [{ parent, child }] })).parents[0]
 }
 
-export const tellAll = (raw: Backend, news: readonly ParentNews[]): Promise<Reply<'link.tell'>> =>
-  raw.call('link.tell', { news, lostAfterMs: LOST_AFTER_MS })
+export const tellAll = (raw: Backend, news: readonly ParentNews[]): Promise<Reply<'dependency.notify'>> =>
+  raw.call('dependency.notify', { news, lostAfterMs: LOST_AFTER_MS })
 
 export async function tell(raw: Backend, ...news: Parameters<typeof newsOf>): Promise<NewsOutcome | undefined> {
   return (await tellAll(raw, [newsOf(...news)])).outcomes[0]
 }
 
-export const due = (raw: Backend, overrides: Partial<Request<'link.due'>> = {}): Promise<Reply<'link.due'>> =>
-  raw.call('link.due', { told: [], forget: [], limit: 100, ...overrides })
+export const due = (raw: Backend, overrides: Partial<Request<'dependency.due'>> = {}): Promise<Reply<'dependency.due'>> =>
+  raw.call('dependency.due', { told: [], forget: [], limit: 100, ...overrides })
 
 /** Stores a job that waits for these, noted under each that is there. */
 export async function putAfter(
@@ -47,6 +47,6 @@ export async function putAfter(
 ): Promise<JobDefinition> {
   const { onFailure = 'cancel', ...rest } = overrides
   const child = definition({ ...rest, after: { parents: parents.map(({ id }) => id), onFailure } })
-  await raw.call('link.make', { links: parents.map(({ id }) => ({ parent: id, child: child.id })) })
+  await raw.call('dependency.create', { links: parents.map(({ id }) => ({ parent: id, child: child.id })) })
   return put(raw, child)
 }

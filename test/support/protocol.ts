@@ -67,7 +67,7 @@ export const claimOf = (overrides: Partial<Claim> = {}): Claim => ({
 })
 
 export async function grantOf(backend: Backend, overrides: Partial<Claim> = {}): Promise<Grant> {
-  const { grants } = await backend.call('job.turn', { settlements: [], claims: [claimOf(overrides)], resend: false })
+  const { grants } = await backend.call('job.ackAndClaim', { settlements: [], claims: [claimOf(overrides)], resend: false })
   const [grant] = grants
   if (grant === undefined) throw new Error('the claim was not answered')
   return grant
@@ -85,7 +85,7 @@ export async function claimOne(backend: Backend, overrides: Partial<Claim> = {})
 }
 
 export async function settle(backend: Backend, settlement: Settlement): Promise<Verdict> {
-  const { verdicts } = await backend.call('job.turn', { settlements: [settlement], claims: [], resend: false })
+  const { verdicts } = await backend.call('job.ackAndClaim', { settlements: [settlement], claims: [], resend: false })
   const [verdict] = verdicts
   if (verdict === undefined) throw new Error('the settlement was not answered')
   return verdict
@@ -154,7 +154,7 @@ export async function renew(backend: Backend, job: LeaseRef, leaseMs = 30_000): 
 
 export async function progress(backend: Backend, job: LeaseRef): Promise<Verdict | undefined> {
   const notes = [{ id: job.id, token: job.token, progress: '0.5', lines: [], keepLines: 0 }]
-  return (await backend.call('job.note', { notes })).verdicts[0]
+  return (await backend.call('job.update', { notes })).verdicts[0]
 }
 
 /** What a worker says of itself, with nothing special about it. */
@@ -180,4 +180,4 @@ export const announce = (
   backend: Backend,
   workers: readonly WorkerBeat[],
   gone: readonly string[] = [],
-): Promise<{ readonly noted: number }> => backend.call('worker.beat', { workers, gone, forgetAfterMs: 300_000 })
+): Promise<{ readonly noted: number }> => backend.call('worker.heartbeat', { workers, gone, forgetAfterMs: 300_000 })

@@ -116,7 +116,7 @@ export class NoteWriter implements NoteOwner {
       return
     }
     this.isWriting = true
-    this.options.backend.ask('job.note', { notes }).then(
+    this.options.backend.ask('job.update', { notes }).then(
       ({ verdicts }) => this.written(writing, verdicts),
       (error: HoldfastError) => this.failed(writing, error),
     )

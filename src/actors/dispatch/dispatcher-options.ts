@@ -37,5 +37,5 @@ export type DispatcherMessage =
   | { readonly type: 'wake' }
   | { readonly type: 'heldTooLong' }
   | { readonly type: 'over'; readonly actor: JobActor; readonly settlement: Settlement | null }
-  | { readonly type: 'turned'; readonly turn: SentTurn; readonly reply: Reply<'job.turn'> }
+  | { readonly type: 'turned'; readonly turn: SentTurn; readonly reply: Reply<'job.ackAndClaim'> }
   | { readonly type: 'notTurned'; readonly turn: SentTurn; readonly error: HoldfastError }

@@ -199,7 +199,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     if (endings[0]?.actor.isInThread) this.prefetch.rest(env.timers, this.concurrency, () => this.schedule())
     if (claim !== null) this.pulse.sent()
     backend
-      .ask('job.turn', {
+      .ask('job.ackAndClaim', {
         settlements: endings.map(({ settlement }) => settlement),
         claims: claim === null ? [] : [claim],
         resend: unanswered !== null,

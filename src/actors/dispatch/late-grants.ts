@@ -13,5 +13,5 @@ export function returnGrants(
 ): void {
   const settlements = grants.flatMap(({ jobs }) => jobs).map((job) => settleRelease(env, job, null))
   if (settlements.length === 0) return
-  backend.ask('job.turn', { settlements, claims: [], resend: false }).catch(() => undefined)
+  backend.ask('job.ackAndClaim', { settlements, claims: [], resend: false }).catch(() => undefined)
 }

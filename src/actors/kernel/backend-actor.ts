@@ -55,8 +55,8 @@ export interface BackendActorOptions {
 
 type Enqueue = Request<'job.enqueue'>
 type Enqueued = Reply<'job.enqueue'>
-type Turn = Request<'job.turn'>
-type Turned = Reply<'job.turn'>
+type Turn = Request<'job.ackAndClaim'>
+type Turned = Reply<'job.ackAndClaim'>
 
 export class BackendActor {
   readonly backend: Backend
@@ -151,7 +151,7 @@ export class BackendActor {
       }),
       split: splitTurned,
       call: (request) =>
-        this.caller.call('job.turn', request, this.deadlineMs, (same, mayBeDone) => this.revised(same, mayBeDone)),
+        this.caller.call('job.ackAndClaim', request, this.deadlineMs, (same, mayBeDone) => this.revised(same, mayBeDone)),
     })
   }
 
@@ -180,7 +180,7 @@ export class BackendActor {
   private send<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>>
   private send(type: MessageType, request: unknown): Promise<unknown> {
     if (this.isClosed) return Promise.reject(closed())
-    if (type === 'job.turn') {
+    if (type === 'job.ackAndClaim') {
       const turn = request as Turn
       return (turn.claims.length === 0 ? this.settlements : this.claims).send(turn)
     }

@@ -1,6 +1,6 @@
 /**
  * Tells jobs that wait for others how those have ended, answers their questions, and lets parents go that nobody waits for any more.
- * A store names an ended parent in the reply of the very call that ended it; what is lost on the way comes back with `link.due`, which the
+ * A store names an ended parent in the reply of the very call that ended it; what is lost on the way comes back with `dependency.due`, which the
  * reaper asks for. Calls are made one after the other: what ends meanwhile is told together. Where no job waits for another, nothing is called.
  */
 import { queueOf } from '../../backends/kept.ts'
@@ -30,8 +30,8 @@ export interface LinkNewsOptions {
   readonly onEnded: (id: JobId, state: 'cancelled' | 'dlq', failure: Failure) => void
 }
 
-type Told = Request<'link.due'>['told'][number]
-type Leaving = Reply<'link.due'>['leaving'][number]
+type Told = Request<'dependency.due'>['told'][number]
+type Leaving = Reply<'dependency.due'>['leaving'][number]
 
 /** A child for which a parent has been unknown for so long is a dead letter. */
 const LOST_AFTER_MS = 60_000
@@ -151,7 +151,7 @@ export class LinkNews {
     const request = { told, forget: this.#forget, limit: isMore ? LIMIT : 0 }
     this.#forget = []
     this.#isDue = false
-    const { ended, questions, leaving } = await this.#options.backend.ask('link.due', request)
+    const { ended, questions, leaving } = await this.#options.backend.ask('dependency.due', request)
     this.#ended.push(...ended)
     if (isMore && [ended, questions, leaving].some(({ length }) => length >= LIMIT)) this.#isDue = true
     await this.#answer(questions.flatMap(({ child, parents }) => parents.map((parent) => ({ parent, child }))))
@@ -169,7 +169,7 @@ export class LinkNews {
 
   async #send(news: readonly ParentNews[]): Promise<void> {
     for (const some of chunksOf(news, () => 1, { size: AT_ONCE })) {
-      const { outcomes } = await this.#options.backend.ask('link.tell', { news: some, lostAfterMs: LOST_AFTER_MS })
+      const { outcomes } = await this.#options.backend.ask('dependency.notify', { news: some, lostAfterMs: LOST_AFTER_MS })
       some.forEach((one, index) => {
         const outcome = outcomes[index]
         if (one.ended === 'well' || (outcome !== 'cancelled' && outcome !== 'dead')) return
@@ -195,7 +195,7 @@ export class LinkNews {
   /** Notes children under their parents once more, and tells them of those that have ended or are not there. */
   async #answer(links: readonly Link[]): Promise<void> {
     for (const some of chunksOf(links, () => 1, { size: AT_ONCE })) {
-      const { parents } = await this.#options.backend.ask('link.make', { links: some })
+      const { parents } = await this.#options.backend.ask('dependency.create', { links: some })
       const news = some.flatMap(({ parent, child }, index) => {
         const standing = parents[index] ?? null
         if (standing !== null && !isTerminal(standing.state)) return []

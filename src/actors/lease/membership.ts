@@ -42,11 +42,11 @@ export interface MembershipOptions {
   /** What the worker does now. */
   readonly look: () => Pick<WorkerBeat, 'concurrency' | 'running' | 'isStopping' | 'topics' | 'groups' | 'steps'>
   /** Told after each beat, also one that the store did not take: then there is no answer. */
-  readonly onBeat?: (answer: Reply<'worker.beat'> | null) => void
+  readonly onBeat?: (answer: Reply<'worker.heartbeat'> | null) => void
 }
 
 type MembershipMessage =
-  { readonly type: 'beat' } | { readonly type: 'over'; readonly answer: Reply<'worker.beat'> | HoldfastError }
+  { readonly type: 'beat' } | { readonly type: 'over'; readonly answer: Reply<'worker.heartbeat'> | HoldfastError }
 
 export class Membership extends Actor<MembershipMessage> {
   private readonly options: MembershipOptions
@@ -90,11 +90,11 @@ export class Membership extends Actor<MembershipMessage> {
     await this.say([], [this.options.identity.id])
   }
 
-  private say(workers: readonly WorkerBeat[], gone: readonly string[]): Promise<Reply<'worker.beat'>> {
+  private say(workers: readonly WorkerBeat[], gone: readonly string[]): Promise<Reply<'worker.heartbeat'>> {
     const { backend, ends } = this.options
     const series: readonly SeriesPoint[] = ends.take()
     const request = { workers, gone, forgetAfterMs: DEFAULTS.workerForgetMs, ...(series.length > 0 && { series }) }
-    return backend.ask('worker.beat', request).catch((error: unknown) => {
+    return backend.ask('worker.heartbeat', request).catch((error: unknown) => {
       ends.putBack(series)
       throw error
     })
@@ -117,12 +117,12 @@ export class Membership extends Actor<MembershipMessage> {
     )
   }
 
-  private ended(answer: Reply<'worker.beat'> | HoldfastError): void {
+  private ended(answer: Reply<'worker.heartbeat'> | HoldfastError): void {
     this.underWay = null
     this.tell({ type: 'over', answer })
   }
 
-  private over(answer: Reply<'worker.beat'> | HoldfastError): void {
+  private over(answer: Reply<'worker.heartbeat'> | HoldfastError): void {
     const error = answer instanceof HoldfastError ? answer : null
     // Once for each outage: a role that may not do it would say so for ever.
     if (error !== null && !this.hasFailed && this.state === 'active')

@@ -104,7 +104,7 @@ export class TopicShares {
   private async look(): Promise<void> {
     const { backend, clock, queues, takesAll, onChange } = this.options
     this.lookedAt = clock.monotonic()
-    const { topics } = await backend.ask('topic.look', { changes: [], lines: [] })
+    const { topics } = await backend.ask('topic.describe', { changes: [], lines: [] })
     const own = topics.filter(({ topic }) => queues.includes(topic))
     this.isKnown = true
     this.topics = [...new Set([...this.options.declared, ...own.map(({ topic }) => topic)])]

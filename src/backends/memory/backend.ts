@@ -35,7 +35,7 @@ const FILLING: ReadonlySet<MessageType> = new Set<MessageType>([
   'job.signal',
   'queue.policy',
   'schedule.change',
-  'link.tell',
+  'dependency.notify',
 ])
 
 interface Shared {
@@ -82,14 +82,14 @@ export class MemoryBackend implements Backend {
       const reply = handler(request)
       if (this.shared.ends.isAwaited) this.shared.ends.tell(queuesEnded(type, request))
       if (FILLING.has(type)) this.hint(null)
-      else if (type !== 'job.turn' || this.shared.store.hasHadPolicies) {
+      else if (type !== 'job.ackAndClaim' || this.shared.store.hasHadPolicies) {
         // What follows in a topic goes to the same worker as a rule, which asks as it settles.
-        const isTaken = type !== 'job.turn'
+        const isTaken = type !== 'job.ackAndClaim'
         for (const queue of freedQueues(type, request, reply))
           if (this.shared.store.isLimited(queue) || (isTaken && this.shared.store.isTopic(queue))) this.hint(queue)
       }
-      if (type === 'job.turn')
-        for (const topic of topicsToHandOver(request as Request<'job.turn'>, reply as Reply<'job.turn'>))
+      if (type === 'job.ackAndClaim')
+        for (const topic of topicsToHandOver(request as Request<'job.ackAndClaim'>, reply as Reply<'job.ackAndClaim'>))
           this.hint(topic)
       if (type === 'job.cancel') for (const listener of this.shared.cancelListeners) listener()
       return Promise.resolve(reply)

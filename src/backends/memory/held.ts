@@ -37,7 +37,7 @@ export class HeldRows {
     return [...(this.held.get(id)?.open ?? [])]
   }
 
-  tell({ news, lostAfterMs }: Request<'link.tell'>, now: number): readonly NewsOutcome[] {
+  tell({ news, lostAfterMs }: Request<'dependency.notify'>, now: number): readonly NewsOutcome[] {
     return news.map((each) => this.hear(each, lostAfterMs, now))
   }
 
@@ -81,7 +81,7 @@ export class HeldRows {
     return this.questions.isDue(now)
   }
 
-  due(limit: number, now: number): Reply<'link.due'>['questions'] {
+  due(limit: number, now: number): Reply<'dependency.due'>['questions'] {
     return this.questions.take(now, limit).map((child) => ({ child, parents: this.openParentsOf(child) }))
   }
 }

@@ -44,15 +44,15 @@ export class Links {
     this.notes.removed(id)
   }
 
-  make(request: Request<'link.make'>): Reply<'link.make'> {
+  make(request: Request<'dependency.create'>): Reply<'dependency.create'> {
     return this.notes.make(request)
   }
 
-  tell(request: Request<'link.tell'>, now: number): Reply<'link.tell'> {
+  tell(request: Request<'dependency.notify'>, now: number): Reply<'dependency.notify'> {
     return this.withNews({ outcomes: this.held.tell(request, now) })
   }
 
-  due(request: Request<'link.due'>, now: number): Reply<'link.due'> {
+  due(request: Request<'dependency.due'>, now: number): Reply<'dependency.due'> {
     return { ...this.notes.due(request, now), questions: this.held.due(request.limit, now) }
   }
 
@@ -62,7 +62,7 @@ export class Links {
     return endedParents.length === 0 ? reply : { ...reply, endedParents }
   }
 
-  /** Whether `link.due` has something to name. */
+  /** Whether `dependency.due` has something to name. */
   isDue(now: number): boolean {
     return this.notes.isDue(now) || this.held.isDue(now)
   }

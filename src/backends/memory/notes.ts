@@ -38,7 +38,7 @@ export class Notes {
     for (const child of children) this.note(id, child, null)
   }
 
-  make({ links }: Request<'link.make'>): Reply<'link.make'> {
+  make({ links }: Request<'dependency.create'>): Reply<'dependency.create'> {
     const parents = links.map(({ parent, child }) => {
       const row = this.jobs.get(parent)
       if (row === undefined) return null
@@ -120,7 +120,7 @@ export class Notes {
     return this.unheard.size > 0 || this.leaving.isDue(now)
   }
 
-  due({ told, forget, limit }: Request<'link.due'>, now: number): Pick<Reply<'link.due'>, 'ended' | 'leaving'> {
+  due({ told, forget, limit }: Request<'dependency.due'>, now: number): Pick<Reply<'dependency.due'>, 'ended' | 'leaving'> {
     for (const { parent, children } of told) this.heard(parent, children)
     for (const parent of forget) this.drop(parent)
     const leaving = this.leaving.take(now, limit).map((parent) => ({

@@ -23,7 +23,7 @@ function takeNote(row: JobRow, { progress, lines, keepLines, steps }: Note, now:
   run.log = keepLines === 0 ? null : [...(run.log ?? []), ...fresh].slice(-keepLines)
 }
 
-export function note(jobs: ReadonlyMap<JobId, JobRow>, { notes }: Request<'job.note'>, now: number): Reply<'job.note'> {
+export function note(jobs: ReadonlyMap<JobId, JobRow>, { notes }: Request<'job.update'>, now: number): Reply<'job.update'> {
   const verdicts = notes.map(({ id, token, ...each }) => {
     const row = jobs.get(id)
     if (row === undefined) return 'gone' as const

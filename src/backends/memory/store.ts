@@ -77,10 +77,10 @@ export class MemoryStore {
 
   readonly handlers = {
     'job.enqueue': (request) => this.enqueue(request),
-    'job.turn': (request) => this.turn(request),
+    'job.ackAndClaim': (request) => this.turn(request),
     'lease.renew': (request) => this.renew(request),
     'lease.reap': (request) => this.reap(request),
-    'job.note': (request) => note(this.jobs, request, this.clock.now()),
+    'job.update': (request) => note(this.jobs, request, this.clock.now()),
     'job.logs': ({ queries }) => ({ logs: queries.map((query) => linesOf(this.jobs.get(query.id), query)) }),
     'job.cancel': (request) => this.links.withNews(cancel(this.kept, request, this.clock.now())),
     'job.remove': ({ ids }) => ({
@@ -93,7 +93,7 @@ export class MemoryStore {
     'job.get': ({ ids, childrenAfter }) => ({
       jobs: ids.map((id) => viewOf(this.jobs.get(id), (row) => this.links.view(row, childrenAfter)) ?? null),
     }),
-    'job.ahead': ({ ids, limit }) => ({
+    'job.position': ({ ids, limit }) => ({
       ahead: ids.map((id) => aheadOf(this.jobs.get(id), this.queues, limit)),
     }),
     'job.list': (request) => listOf(this.queues, request),
@@ -105,19 +105,19 @@ export class MemoryStore {
       return purge(this.jobs.values(), request, { now, remove: (row) => remove(this.kept, row, now) })
     },
     'store.maintain': (request) => maintain(this.kept, request, this.clock.now()),
-    'topic.look': (request) => lookAtTopics(this.kept, request, this.clock.now()),
+    'topic.describe': (request) => lookAtTopics(this.kept, request, this.clock.now()),
     'schedule.change': (request) => this.schedules.change(request, this.kept, this.clock.now()),
     'schedule.list': (request) => this.schedules.list(request, this.clock.now()),
-    'link.make': (request) => this.links.make(request),
-    'link.tell': (request) => this.links.tell(request, this.clock.now()),
-    'link.due': (request) => this.links.due(request, this.clock.now()),
-    'worker.beat': (request) => {
+    'dependency.create': (request) => this.links.make(request),
+    'dependency.notify': (request) => this.links.tell(request, this.clock.now()),
+    'dependency.due': (request) => this.links.due(request, this.clock.now()),
+    'worker.heartbeat': (request) => {
       if (request.series !== undefined) this.series.add(request.series, this.clock.now())
       return this.workers.beat(request, this.clock.now(), this.schedules)
     },
     'worker.list': (request) => this.workers.list(request, this.clock.now()),
     'store.series': (request) => this.series.read(request, this.clock.now()),
-    'stream.look': (request) => this.streams.look(request, this.clock.now()),
+    'stream.describe': (request) => this.streams.look(request, this.clock.now()),
     'stream.publish': (request) => this.streams.publish(request, this.clock.now()),
     'stream.read': (request) => this.streams.read(request),
     'stream.group': (request) => this.streams.group(request, this.clock.now()),
@@ -167,7 +167,7 @@ export class MemoryStore {
     return { results }
   }
 
-  private turn({ settlements, claims, resend }: Request<'job.turn'>): Reply<'job.turn'> {
+  private turn({ settlements, claims, resend }: Request<'job.ackAndClaim'>): Reply<'job.ackAndClaim'> {
     const now = this.clock.now()
     const verdicts = settlements.map((settlement) => this.settle(settlement, now))
     const grants = claims.map((claim) => this.claim(claim, now, resend))

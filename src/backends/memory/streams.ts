@@ -46,7 +46,7 @@ export class Streams {
   private fed: Log | null = null
   private hasMoves = false
 
-  look({ changes, names }: Request<'stream.look'>, now: number): Reply<'stream.look'> {
+  look({ changes, names }: Request<'stream.describe'>, now: number): Reply<'stream.describe'> {
     for (const change of changes) this.change(change)
     const wanted = names ?? [...this.logs.keys()].sort(compare)
     return {

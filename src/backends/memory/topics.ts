@@ -14,9 +14,9 @@ interface Content {
 
 export function lookAtTopics(
   content: Content,
-  { changes, lines }: Request<'topic.look'>,
+  { changes, lines }: Request<'topic.describe'>,
   now: number,
-): Reply<'topic.look'> {
+): Reply<'topic.describe'> {
   for (const { topic, partitions, kind } of changes) {
     const queue = content.queue(topic)
     if (kind === 'repartition') queue.topic?.repartition(partitions)

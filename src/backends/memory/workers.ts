@@ -12,10 +12,10 @@ export class Workers {
   private readonly heard = new Map<string, Heard>()
 
   beat(
-    { workers, gone, forgetAfterMs }: Request<'worker.beat'>,
+    { workers, gone, forgetAfterMs }: Request<'worker.heartbeat'>,
     now: number,
     schedules: Pick<Schedules, 'nextInMs'>,
-  ): Reply<'worker.beat'> {
+  ): Reply<'worker.heartbeat'> {
     for (const [id, { at }] of this.heard) if (Math.abs(now - at) > forgetAfterMs) this.heard.delete(id)
     for (const id of gone) this.heard.delete(id)
     for (const worker of workers) {

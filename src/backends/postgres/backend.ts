@@ -141,7 +141,7 @@ export class PostgresBackend implements Backend {
     if (this.refusal !== null) throw this.refusal
     if (type === 'store.health') return (await this.health(request as Request<'store.health'>)) as Reply<T>
     if (type === 'store.maintain') return (await this.maintain(request as Request<'store.maintain'>)) as Reply<T>
-    if (type !== 'job.turn') return this.answer(type, request)
+    if (type !== 'job.ackAndClaim') return this.answer(type, request)
     const { sweep, options } = this.parts
     const { clock } = options
     const startedAt = clock.monotonic()
@@ -155,7 +155,7 @@ export class PostgresBackend implements Backend {
     const { wake, ends } = this.parts
     if (type === 'stream.publish') ends.published(streamHint((request as Request<'stream.publish'>).stream))
     else if (ends.isAwaited) ends.ended(queuesEnded(type, request))
-    if (type === 'job.turn') wake.shares(topicsOf(request as Request<'job.turn'>))
+    if (type === 'job.ackAndClaim') wake.shares(topicsOf(request as Request<'job.ackAndClaim'>))
     for (const queue of hintsOf(type, request, reply as Reply<T>)) wake.ready(queue)
     for (const queue of this.limited.freedBy(type, request, reply as Reply<T>)) wake.ready(queue)
     for (const queue of queuesLeft(request, reply as Reply<T>)) wake.left(queue)
@@ -228,21 +228,21 @@ function stopsOwners({ force }: Request<'job.cancel'>, { outcomes }: Reply<'job.
   return outcomes.some((outcome) => outcome === 'requested' || (force && outcome === 'cancelled'))
 }
 
-const topicsOf = ({ claims }: Request<'job.turn'>): readonly string[] =>
+const topicsOf = ({ claims }: Request<'job.ackAndClaim'>): readonly string[] =>
   claims.flatMap(({ partitions }) => (partitions === undefined ? [] : Object.keys(partitions)))
 
 /** The queues of claims that left work behind which others may take. */
 function queuesLeft(request: object, reply: object): readonly string[] {
   if (!('claims' in request && 'grants' in reply)) return []
-  const { claims } = request as Request<'job.turn'>
-  const { grants } = reply as Reply<'job.turn'>
+  const { claims } = request as Request<'job.ackAndClaim'>
+  const { grants } = reply as Reply<'job.ackAndClaim'>
   const othersOf = ({ queues, partitions = {} }: Claim) => queues.filter((queue) => partitions[queue] === undefined)
   return claims.flatMap((claim, index) => (grants[index]?.more === true ? othersOf(claim) : []))
 }
 
 /** The queues where claims met jobs for workers with other handlers. */
 const queuesForOthers = (reply: object): readonly string[] =>
-  'grants' in reply ? (reply as Reply<'job.turn'>).grants.flatMap(({ forOthers = [] }) => forOthers) : []
+  'grants' in reply ? (reply as Reply<'job.ackAndClaim'>).grants.flatMap(({ forOthers = [] }) => forOthers) : []
 
 const HEALTH = {
   name: 'health',

@@ -20,18 +20,18 @@ import { readClaimed, type TimedRow } from '../sql/row.ts'
 import { type Complete, settle, tellsProgress } from '../sql/settle.ts'
 import { inClaimOrder } from './lock-order.ts'
 
-/** What a row of `job_claim` or `job_turn` is. */
+/** What a row of `job_claim` or `job_ack_and_claim` is. */
 const ENDED = 0
 const GRANTED = 1
 const SEEN = 2
 
 export type TurnRow = readonly [kind: number, i: number | null, ...TimedRow]
 
-export function* turnQueues({ settlements, claims, resend }: Request<'job.turn'>): Plan<Reply<'job.turn'>> {
+export function* turnQueues({ settlements, claims, resend }: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> {
   const [claim] = claims
   const completes = settlements.filter((one): one is Complete => one.kind === 'complete' && !tellsProgress(one))
   const isPlain = claims.length === 1 && !resend && completes.length > 0 && isDistinct(settlements)
-  // `job_turn` reports jobs by their position, and the runner sends them in claim order.
+  // `job_ack_and_claim` reports jobs by their position, and the runner sends them in claim order.
   if (claim !== undefined && isPlain) return yield* turnAtOnce(settlements, inClaimOrder(completes), claim)
   const { verdicts, endedParents } = yield* settle(settlements)
   const grants: Grant[] = []
@@ -46,7 +46,7 @@ function* turnAtOnce(
   settlements: readonly Settlement[],
   completes: readonly Complete[],
   claim: Claim,
-): Plan<Reply<'job.turn'>> {
+): Plan<Reply<'job.ackAndClaim'>> {
   const verdicts = new Map<Settlement, Verdict>()
   const atOnce = new Set<Settlement>(completes)
   const others = settlements.filter((one) => !atOnce.has(one))
@@ -55,7 +55,7 @@ function* turnAtOnce(
     verdicts.set(settlement, settled.verdicts[index] ?? 'leaseLost')
   })
   yield* noteLast(completes)
-  const rows = yield* read<TurnRow>('job_turn', completes.map(completionRow), claimArgs(claim, claim.limit, false))
+  const rows = yield* read<TurnRow>('job_ack_and_claim', completes.map(completionRow), claimArgs(claim, claim.limit, false))
   for (const place of listIn(rows.find(([kind]) => kind === ENDED)?.[3] ?? null)) {
     const settlement = completes[Number(place) - 1]
     if (settlement !== undefined) verdicts.set(settlement, 'applied')
@@ -114,7 +114,7 @@ export function* grant(claim: Claim, held: readonly ClaimedJob[]): Plan<Grant> {
     return { ...granted, jobs: [...held, ...granted.jobs] }
   }
   // A paused queue stays as it is.
-  const rows = yield* read<QueueRow>('lane_list', [{}])
+  const rows = yield* read<QueueRow>('queue_list', [{}])
   const policies = new Map(rows.flatMap((row) => (row.is_topic === 1 ? [] : [[row.lane, row]])))
   const queues = claim.queues.filter((queue) => policies.get(queue)?.paused !== 1)
   yield* promoteDue(queues, MOVED_PER_CLAIM_MAX)
@@ -190,7 +190,7 @@ export function* grantPicked(picked: readonly Candidate[], { claim, ordinal }: Q
 }
 
 /** Until the transaction ends nobody claims; whoever claims then sees what it did. */
-export const fence = (): Plan<number> => change('lane_fence', [{}])
+export const fence = (): Plan<number> => change('queue_fence', [{}])
 
 interface Seen {
   readonly isBlocked: boolean

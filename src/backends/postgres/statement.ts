@@ -43,7 +43,7 @@ function columnsOf(file: string, field: 'args' | 'rows'): readonly Column[] {
   })
 }
 
-const CLAIMING: ReadonlySet<StatementName> = new Set(['head_claim', 'job_claim', 'job_grant', 'job_turn'])
+const CLAIMING: ReadonlySet<StatementName> = new Set(['head_claim', 'job_claim', 'job_grant', 'job_ack_and_claim'])
 
 const files = new Map<StatementName, Omit<Statement, 'name'>>(
   [...SHARED_STATEMENTS, ...POSTGRES_STATEMENTS].map((name) => {

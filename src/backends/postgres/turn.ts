@@ -6,10 +6,10 @@ import type { QueueClaim } from '../sql/limited.ts'
 import { atomically, type Plan, read } from '../sql/plan.ts'
 import { grant, grantPicked, readGrant, type TurnRow, turnQueues } from './claim.ts'
 
-export const turn = (request: Request<'job.turn'>): Plan<Reply<'job.turn'>> =>
+export const turn = (request: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> =>
   request.claims.some(({ partitions }) => partitions !== undefined) ? turnWithTopics(request) : turnQueues(request)
 
-function* turnWithTopics({ settlements, claims, resend }: Request<'job.turn'>): Plan<Reply<'job.turn'>> {
+function* turnWithTopics({ settlements, claims, resend }: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> {
   // The ends are committed by then, so that the next of each line is its head.
   const queues = claims.map((claim) => (isTopicFirst(claim) ? { ...claim, limit: 0 } : claim))
   const { grants, ...settled } = yield* turnQueues({ settlements, claims: queues, resend })

@@ -266,7 +266,7 @@ export interface JobProtocol {
     request: { readonly jobs: readonly JobDefinition[]; readonly resend?: boolean }
     reply: { readonly results: readonly EnqueueResult[] }
   }
-  'job.turn': {
+  'job.ackAndClaim': {
     /** `resend`: this very turn was sent before and its outcome is not known. */
     request: {
       readonly settlements: readonly Settlement[]
@@ -285,11 +285,11 @@ export interface JobProtocol {
     reply: WithEndedParents & {
       readonly verdicts: readonly Verdict[]
       readonly expired: readonly ExpiredLease[]
-      /** `link.due` has something to name; absent: nothing. */
+      /** `dependency.due` has something to name; absent: nothing. */
       readonly linksDue?: true
     }
   }
-  'job.note': {
+  'job.update': {
     request: { readonly notes: readonly (LeaseRef & Note)[] }
     reply: { readonly verdicts: readonly Verdict[] }
   }
@@ -329,7 +329,7 @@ export interface JobProtocol {
     reply: { readonly jobs: readonly (StoredJob | null)[] }
   }
   /** How many ready jobs of its queue come before each, `limit` standing for so many or more; null: it is not ready, or goes by its key. */
-  'job.ahead': {
+  'job.position': {
     request: { readonly ids: readonly JobId[]; readonly limit: number }
     reply: { readonly ahead: readonly (number | null)[] }
   }

@@ -2,12 +2,12 @@
  * The messages about jobs that wait for others. The side of the child decides: what a parent tells at its end is a hint, however durable, and a
  * child asks for as long as it waits. So every step can be repeated, and none that is lost leaves a child behind.
  *
- * 1. `link.make` notes the child under its parents and says how they stand.
+ * 1. `dependency.create` notes the child under its parents and says how they stand.
  * 2. `job.enqueue` stores the child as `waiting`.
- * 3. `link.make` again: a parent may have ended in between.
- * 4. A parent that ends with children noted under it is given in the reply, until `link.due` has heard that they were told. Those of a parent that
- *    completes a store may tell by itself in the same step, as `link.tell` does: then they are not named.
- * 5. `link.due` gives what is left over: such parents, children whose next question is due, and parents that retention would remove.
+ * 3. `dependency.create` again: a parent may have ended in between.
+ * 4. A parent that ends with children noted under it is given in the reply, until `dependency.due` has heard that they were told. Those of a parent that
+ *    completes a store may tell by itself in the same step, as `dependency.notify` does: then they are not named.
+ * 5. `dependency.due` gives what is left over: such parents, children whose next question is due, and parents that retention would remove.
  */
 import type { Failure, JobId, JobState, TerminalState } from '../../core/job.ts'
 
@@ -72,7 +72,7 @@ export type NewsOutcome = 'waits' | 'released' | 'cancelled' | 'dead' | 'gone'
 
 export interface LinkProtocol {
   /** null: there is no such job, and nothing was noted. */
-  'link.make': {
+  'dependency.create': {
     request: { readonly links: readonly Link[] }
     reply: { readonly parents: readonly (ParentStanding | null)[] }
   }
@@ -80,7 +80,7 @@ export interface LinkProtocol {
    * A parent that ended well is one less to wait for, also one that ended badly where the child's policy is `run`; by `cancel` the child is cancelled,
    * by `wait` it goes on waiting for it. A child for which a parent has been unknown for `lostAfterMs` becomes a dead letter with PARENT_LOST.
    */
-  'link.tell': {
+  'dependency.notify': {
     request: { readonly news: readonly ParentNews[]; readonly lostAfterMs: number }
     reply: WithEndedParents & { readonly outcomes: readonly NewsOutcome[] }
   }
@@ -89,7 +89,7 @@ export interface LinkProtocol {
    * applies to them. Then names up to `limit` of each kind, and puts off the next question of each child that it names, and the next look at each
    * parent that is to go: by 2 s at first, then twice as long each time, up to an hour.
    */
-  'link.due': {
+  'dependency.due': {
     request: {
       readonly told: readonly { readonly parent: JobId; readonly children: readonly JobId[] }[]
       readonly forget: readonly JobId[]

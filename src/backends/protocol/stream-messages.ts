@@ -140,7 +140,7 @@ export interface StreamPrune {
 
 export interface StreamProtocol {
   /** Makes changes, then tells of streams: of those named, of all (null). What came of a change is seen from what is told. */
-  'stream.look': {
+  'stream.describe': {
     request: { readonly changes: readonly StreamChange[]; readonly names: readonly string[] | null }
     reply: { readonly streams: readonly Stream[]; readonly nowMs: number }
   }

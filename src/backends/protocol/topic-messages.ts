@@ -43,7 +43,7 @@ export interface Topic {
 
 export interface TopicProtocol {
   /** Makes changes in their order, then tells of all topics. What came of a change is seen from their numbers. `lines` null: of all topics. */
-  'topic.look': {
+  'topic.describe': {
     request: { readonly changes: readonly TopicChange[]; readonly lines: readonly string[] | null }
     reply: { readonly topics: readonly Topic[] }
   }

@@ -69,7 +69,7 @@ export interface SeriesBucket {
 
 export interface WorkerProtocol {
   /** Notes workers as heard of now, forgets those that have left, and those not heard of for `forgetAfterMs`. */
-  'worker.beat': {
+  'worker.heartbeat': {
     request: {
       readonly workers: readonly WorkerBeat[]
       readonly gone: readonly string[]

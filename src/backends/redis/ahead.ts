@@ -16,7 +16,7 @@ interface Waiting {
   readonly entry: string
 }
 
-export async function ahead(session: RedisSession, { ids, limit }: Request<'job.ahead'>): Promise<Reply<'job.ahead'>> {
+export async function ahead(session: RedisSession, { ids, limit }: Request<'job.position'>): Promise<Reply<'job.position'>> {
   const views = await readJobs(session, ids, 'plain')
   const isReady = (index: number): boolean =>
     views[index]?.job.state === 'queued' &&

@@ -116,7 +116,7 @@ export async function maintain(
       break
     }
     const dead = overdue.length + unknownDead.length
-    const reply = listOf(await session.end('lane_maintain', queue, () => [Math.min(left, BATCH.settlements)]))
+    const reply = listOf(await session.end('queue_maintain', queue, () => [Math.min(left, BATCH.settlements)]))
     const [pruned = 0, dropped = 0, promoted = 0, isMore = 0, hasDeadlines = 0, hasAside = 0] = reply.map(numberOf)
     total.pruned += pruned
     total.outputsDropped += dropped
@@ -129,7 +129,7 @@ export async function maintain(
     total.more ||= trimmed > 0 && trimmed >= room
     if (hasDeadlines === 1) {
       const buried = listOf(
-        await session.end('lane_bury', queue, () => [BATCH.buried, keepDeadIn(request, queue) ?? '', DEADLINE_PASSED]),
+        await session.end('queue_expire_deadlines', queue, () => [BATCH.buried, keepDeadIn(request, queue) ?? '', DEADLINE_PASSED]),
       )
       total.deadlined += buried.length
       overdue.push(...buried.map((id) => `${queue}/${textOf(id)}`))
@@ -155,7 +155,7 @@ export async function maintain(
 
 /** True when a line of the topic had lost its head: what stands there can start again. */
 const mend = async (session: RedisSession, topic: string): Promise<boolean> =>
-  numberOf(await session.run('topic_mend', topic, [BATCH.leases])) > 0
+  numberOf(await session.run('topic_repair', topic, [BATCH.leases])) > 0
 
 interface Trim {
   readonly counts: StateCounts | null
@@ -166,10 +166,10 @@ async function trim(session: RedisSession, queue: string, { counts, limit }: Tri
   if (counts === null || limit <= 0) return 0
   const { completed, cancelled, dlq } = counts
   if (completed === null && cancelled === null && dlq === null) return 0
-  return numberOf(await session.end('lane_trim', queue, () => [completed ?? '', cancelled ?? '', dlq ?? '', limit]))
+  return numberOf(await session.end('queue_trim', queue, () => [completed ?? '', cancelled ?? '', dlq ?? '', limit]))
 }
 
-/** As in `lane_maintain.lua`, for each of both sets. */
+/** As in `queue_maintain.lua`, for each of both sets. */
 const PROMOTED_MAX = 500
 
 export async function health(

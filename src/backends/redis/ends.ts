@@ -38,7 +38,7 @@ export class Ends {
 
   constructor(options: EndsOptions) {
     this.options = options
-    this.wait = { ...options.session.scripts.lane_wait, isWriting: false }
+    this.wait = { ...options.session.scripts.queue_wait, isWriting: false }
   }
 
   /** Returns a function that removes the listener. */
@@ -91,7 +91,7 @@ export class Ends {
 
   private sayIn(queue: string): void {
     const { session } = this.options
-    session.servers.run(this.wait, session.keys(queue).of(session.scripts.lane_wait), [REMEMBERED_MS]).catch(() => {})
+    session.servers.run(this.wait, session.keys(queue).of(session.scripts.queue_wait), [REMEMBERED_MS]).catch(() => {})
   }
 
   private arm(): void {

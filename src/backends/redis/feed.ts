@@ -63,7 +63,7 @@ export class Feed {
     await registry.feed(isOn, hasMoves)
     const moves = hasMoves === undefined ? '-' : Number(hasMoves)
     const queues = await registry.list()
-    await Promise.all(queues.map((queue) => session.run('lane_feed', queue, [isOn ? 1 : 0, moves])))
+    await Promise.all(queues.map((queue) => session.run('queue_feed', queue, [isOn ? 1 : 0, moves])))
     if (!isOn) await this.carry()
   }
 
@@ -169,7 +169,7 @@ export class Feed {
       }
     }
     const replies = await Promise.all(
-      [...parts].map(([partition, args]) => session.run('feed_carry', placeOf(FEED, partition), args)),
+      [...parts].map(([partition, args]) => session.run('feed_relay', placeOf(FEED, partition), args)),
     )
     if (replies.some((reply) => numberOf(listOf(reply)[1]) === 1)) onPublished(streamHint(FEED))
   }

@@ -22,14 +22,14 @@ export const STATES: Readonly<Record<string, JobState | null>> = {
 
 export async function makeLinks(
   { session, registry }: LinkContext,
-  { links }: Request<'link.make'>,
-): Promise<Reply<'link.make'>> {
+  { links }: Request<'dependency.create'>,
+): Promise<Reply<'dependency.create'>> {
   const parents: (ParentStanding | null)[] = links.map(() => null)
   const calls = groupByQueue(links, ({ parent }: Link) => parent).map(async ({ queue, items }) => {
     for (const chunk of chunksOf(items, BATCH.claimJobs, () => 0)) {
       const args = chunk.flatMap(({ item, local }) => [local, item.child])
       const isUnknown = (reply: unknown): boolean => listOf(reply as never).some((each) => textOf(each) === 'n')
-      const answers = listOf(await session.runNamed('link_make', queue, args, isUnknown)).map(textOf)
+      const answers = listOf(await session.runNamed('dependency_create', queue, args, isUnknown)).map(textOf)
       chunk.forEach(({ index }, place) => {
         const answer = answers[place] ?? ''
         const state = meaningOf(STATES, answer[0])
@@ -73,13 +73,13 @@ export interface TellContext extends LinkContext {
 /** In their order: a job may be told of several parents. */
 export async function tellChildren(
   { session, queues, onEnded }: TellContext,
-  { news, lostAfterMs }: Request<'link.tell'>,
-): Promise<Reply<'link.tell'>> {
+  { news, lostAfterMs }: Request<'dependency.notify'>,
+): Promise<Reply<'dependency.notify'>> {
   const outcomes: NewsOutcome[] = news.map(() => 'gone')
   const calls = groupByQueue(news, ({ child }) => child).map(async ({ queue, items }) => {
     for (const chunk of chunksOf(items, BATCH.news, ({ item }) => bytesOf(item))) {
       const args = chunk.flatMap(({ item, local }) => [local, ...newsArguments(item)])
-      const telling = session.runNamed('link_tell', queue, [queue, lostAfterMs, ...args], hasGone)
+      const telling = session.runNamed('dependency_notify', queue, [queue, lostAfterMs, ...args], hasGone)
       queues.soon(queue)
       const letters = textOf(await telling)
       chunk.forEach(({ index }, place) => {

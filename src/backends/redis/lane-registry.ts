@@ -51,13 +51,13 @@ export class QueueRegistry {
     const at = this.clock.monotonic()
     // Whoever turns the feed on looks for queues after that was noted: so a new queue is known there, or this is seen here.
     const fed = numberOf(await this.register(this.key, queue))
-    if (fed > 0) await this.session.run('lane_feed', queue, [1, fed === 2 ? 1 : '-'])
+    if (fed > 0) await this.session.run('queue_feed', queue, [1, fed === 2 ? 1 : '-'])
     this.noted.set(queue, at)
   }
 
   private register(key: string, name: string): Promise<RedisReply> {
     const { servers, scripts, namespace } = this.session
-    return servers.run(scripts.lane_register, [key, feedKey(namespace)], [name])
+    return servers.run(scripts.queue_register, [key, feedKey(namespace)], [name])
   }
 
   /**
@@ -95,7 +95,7 @@ export class QueueRegistry {
     const { servers, scripts, namespace } = this.session
     const feed = feedKey(namespace)
     if (isOn) await this.register(feed, mark)
-    else await servers.run(scripts.lane_forget, [feed], [mark, Number.MAX_SAFE_INTEGER])
+    else await servers.run(scripts.queue_forget, [feed], [mark, Number.MAX_SAFE_INTEGER])
   }
 
   /** As for topics: so every process finds the queue, and what is left over there. Null: it is noted already. */
@@ -146,13 +146,13 @@ export class QueueRegistry {
     const before = nowMs - DROPPED_AFTER_MS
     const unused = await servers.command('ZRANGEBYSCORE', this.key, [this.key, '-inf', before, 'LIMIT', 0, 100])
     for (const queue of listOf(unused).map(textOf)) {
-      const isDropped = numberOf(await this.session.run('lane_drop', queue, [])) === 1
-      if (isDropped) await servers.run(scripts.lane_forget, [this.key], [queue, before])
+      const isDropped = numberOf(await this.session.run('queue_drop', queue, [])) === 1
+      if (isDropped) await servers.run(scripts.queue_forget, [this.key], [queue, before])
     }
     for (const queue of this.linked) {
       const meta = this.session.keys(queue).key('meta')
       const hasLinks = numberOf(await servers.command('HEXISTS', meta, [meta, 'linked'])) === 1
-      if (!hasLinks) await servers.run(scripts.lane_forget, [linkedKey(namespace)], [queue, before])
+      if (!hasLinks) await servers.run(scripts.queue_forget, [linkedKey(namespace)], [queue, before])
     }
   }
 }

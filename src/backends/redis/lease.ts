@@ -124,7 +124,7 @@ export async function probe(session: RedisSession, queues: readonly string[]): P
   for (const part of parts) {
     const keys = part.flatMap((queue) => keysToLookAt(session.keys(queue)))
     const all = [registryKey(session.namespace), ...keys]
-    const reply = listOf(await session.servers.run(session.scripts.lane_probe, all, []))
+    const reply = listOf(await session.servers.run(session.scripts.queue_probe, all, []))
     part.forEach((_queue, index) => {
       const [ready, due, expires] = reply.slice(index * 3, index * 3 + 3)
       looks.push({ isReady: numberOf(ready) === 1, dueInMs: spanOf(due), expiresInMs: spanOf(expires) })

@@ -17,7 +17,7 @@ export async function getJobs(
   const calls = groupByQueue(linked, ({ job }) => job.id).flatMap(({ queue, items }) =>
     chunksOf(items, BATCH.values, () => 0).map(async (chunk) => {
       const locals = chunk.map(({ local }) => local)
-      const replies = listOf(await session.run('link_read', queue, [limit, childrenAfter ?? '', ...locals]))
+      const replies = listOf(await session.run('dependency_read', queue, [limit, childrenAfter ?? '', ...locals]))
       chunk.forEach(({ item: { job } }, place) => {
         const [open, count, children] = listOf(replies[place])
         found.set(job.id, {

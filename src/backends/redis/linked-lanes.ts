@@ -6,7 +6,7 @@ import type { RedisReply } from './servers.ts'
 
 export const ENDED: Readonly<Record<string, TerminalState>> = { C: 'completed', K: 'cancelled', D: 'dlq' }
 
-/** What is beyond is left to `link.due`. */
+/** What is beyond is left to `dependency.due`. */
 const KEPT_MAX = 1000
 
 /** Of each its id, the letter of its state and `g` when a replay made it good, and children. */

@@ -1,4 +1,4 @@
-/** What is known of each queue while a page of jobs is put together, and the calls that tell more: `lane_newest` about many, `job_list` about one. */
+/** What is known of each queue while a page of jobs is put together, and the calls that tell more: `queue_newest` about many, `job_list` about one. */
 import type { JobState } from '../../core/job.ts'
 import type { Request } from '../protocol/index.ts'
 import type { ListPlace } from './list-place.ts'
@@ -80,7 +80,7 @@ export async function openFronts(
   const parts = chunksOf(queues, most, () => 0).map(async (part) => {
     const keys = part.flatMap((queue) => LOOKED_AT.map((role) => session.keys(queue).key(role)))
     const times = part.map((queue) => beforeIn(queue, place))
-    const found = listOf(await session.servers.run(session.scripts.lane_newest, keys, [sources, ...times])).map(
+    const found = listOf(await session.servers.run(session.scripts.queue_newest, keys, [sources, ...times])).map(
       numberOf,
     )
     return part.map((queue, index): Front => {

@@ -62,6 +62,6 @@ export async function giveBack(session: RedisSession, queue: string, jobs: reado
         localId(id)?.local ?? '',
       ),
     )
-    await session.end('job_turn', queue, () => [-1, '', '', 0, 0, 0, 0, 0, part.length, ...args])
+    await session.end('job_ack_and_claim', queue, () => [-1, '', '', 0, 0, 0, 0, 0, part.length, ...args])
   }
 }

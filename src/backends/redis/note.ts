@@ -58,14 +58,14 @@ export function valueArgument(value: string | Uint8Array): string | Uint8Array {
   return Buffer.concat([Buffer.from('b'), value])
 }
 
-export async function note(session: RedisSession, { notes }: Request<'job.note'>): Promise<Reply<'job.note'>> {
+export async function note(session: RedisSession, { notes }: Request<'job.update'>): Promise<Reply<'job.update'>> {
   const verdicts: Verdict[] = notes.map(() => 'gone')
   const calls = groupByQueue(notes, ({ id }) => id).flatMap(({ queue, items }) =>
     chunksOf(items, BATCH.notes, ({ item }) => noteBytes(item)).map(async (chunk) => {
       // Every step comes this way, and flatMap is slow.
       const args: RedisArgument[] = [chunk.length]
       for (const { item, local } of chunk) args.push(...noteArguments(item, { local, token: item.token }))
-      const letters = textOf(await session.runNamed('job_note', queue, args, hasGone))
+      const letters = textOf(await session.runNamed('job_update', queue, args, hasGone))
       chunk.forEach(({ index }, place) => {
         verdicts[index] = meaningOf(NOTED, letters[place])
       })

@@ -25,7 +25,7 @@ export async function policy(
     const noted = registry.note(change.queue)
     if (noted !== null) await noted
     await session.learnTopic(change.queue)
-    await session.run('lane_policy', change.queue, changeArguments(change))
+    await session.run('queue_policy', change.queue, changeArguments(change))
     if (change.paused !== true) onReady(change.queue)
   }
   const policies = await Promise.all((await registry.list()).map((queue) => policyOf(session, queue)))
@@ -93,7 +93,7 @@ function gateOf(text: string | null): RateLimit | null {
   return { limit, perMs, burst: limit }
 }
 
-/** In the order of the reply of `lane_usage`. */
+/** In the order of the reply of `queue_usage`. */
 const REASONS: readonly ThrottleReason[] = [
   'IN_FLIGHT_EXCEEDED',
   'RATE_EXCEEDED',
@@ -102,7 +102,7 @@ const REASONS: readonly ThrottleReason[] = [
 ]
 
 async function usageOf(session: RedisSession, queue: string): Promise<QueueUsage> {
-  const reply = listOf(await session.run('lane_usage', queue, [FULL_KEYS_MAX]))
+  const reply = listOf(await session.run('queue_usage', queue, [FULL_KEYS_MAX]))
   const [inFlight, parked, tokens, enqueueTokens, full, ...counts] = reply
   return {
     queue,

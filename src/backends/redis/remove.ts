@@ -55,7 +55,7 @@ export async function purge(
   const letters = states.map((state) => LETTERS[state] ?? '').join('')
   const args = [source, after, most, olderThanMs, SET_BACK_MS, letters]
   const [removed, last] = listOf(
-    await session.runNamed('lane_purge', queue, args, (reply) => numberOf(listOf(reply)[0]) === 0),
+    await session.runNamed('queue_purge', queue, args, (reply) => numberOf(listOf(reply)[0]) === 0),
   )
   if (numberOf(removed) > 0) onEnded(queue)
   const next = textOf(last) === '' ? { order: order + 1, after: 0 } : { order, after: numberOf(last) }

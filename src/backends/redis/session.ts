@@ -104,7 +104,7 @@ export class RedisSession {
     further: string | null = null,
   ): Promise<RedisReply> {
     const queues = this.keys(queue)
-    if (this.links.has(queue) || name === 'link_tell') {
+    if (this.links.has(queue) || name === 'dependency_notify') {
       const minding = loadLinkCatalog(queues.isTopic).ending.get(name)
       if (minding !== undefined) return this.runMinding(minding, queues, args)
     }

@@ -38,7 +38,7 @@ async function statsOf(session: RedisSession, queues: readonly string[]): Promis
   await Promise.all([
     ...chunksOf(ordinary, most, () => 0).map(async (part) => {
       const keys = part.flatMap((queue) => COUNTED.map((role) => session.keys(queue).key(role)))
-      const counts = listOf(await servers.run(scripts.lane_stats, keys, []))
+      const counts = listOf(await servers.run(scripts.queue_stats, keys, []))
       part.forEach((queue, index) => {
         found.set(queue, statsFrom(queue, counts.slice(index * NUMBERS, (index + 1) * NUMBERS)))
       })

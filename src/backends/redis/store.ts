@@ -74,7 +74,7 @@ export class RedisStore {
   readonly handlers = {
     'job.enqueue': (request) =>
       (request.jobs.some(inheritsSteps) ? enqueueWithSteps : enqueue)(this.enqueuing, request),
-    'job.turn': async (request) => {
+    'job.ackAndClaim': async (request) => {
       // After a change of server what is held is renewed before anything is claimed.
       if (request.claims.length > 0) await this.session.servers.settled()
       const reply = await new Turn(this.session, request, this.turns).take()
@@ -83,7 +83,7 @@ export class RedisStore {
     },
     'lease.renew': (request) => renew(this.session, request),
     'lease.reap': (request) => reap(this.context, request),
-    'job.note': (request) => note(this.session, request),
+    'job.update': (request) => note(this.session, request),
     'job.logs': (request) => logs(this.session, request),
     'job.steps': (request) => steps(this.session, request),
     'job.signal': (request) => signal(this.session, request, this.onReady),
@@ -92,7 +92,7 @@ export class RedisStore {
     'job.remove': (request) => remove(this.session, request, this.onRemoved),
     'job.promote': (request) => promote(this.session, request, this.onReady),
     'job.get': (request) => getJobs(this.session, request),
-    'job.ahead': (request) => ahead(this.session, request),
+    'job.position': (request) => ahead(this.session, request),
     'job.list': async (request) => {
       const queues = request.queue === null ? await this.registry.list() : [request.queue]
       return listJobs({ session: this.session, clock: this.clock }, request, queues)
@@ -108,13 +108,13 @@ export class RedisStore {
       // Whatever is wrong with a stream, jobs come first.
       return reply.more ? reply : { ...reply, more: await this.streams.pruneFeed() }
     },
-    'topic.look': (request) => lookAtTopics(this.context, request),
+    'topic.describe': (request) => lookAtTopics(this.context, request),
     'schedule.change': (request) => changeSchedules(this.enqueuing, request),
     'schedule.list': (request) => listSchedules(this.enqueuing, request),
-    'link.make': (request) => makeLinks(this.context, request),
-    'link.tell': (request) => tellChildren({ ...this.context, queues: this.queues, onEnded: this.turns.ended }, request),
-    'link.due': (request) => linksDue(this.context, request),
-    'worker.beat': async (request) => {
+    'dependency.create': (request) => makeLinks(this.context, request),
+    'dependency.notify': (request) => tellChildren({ ...this.context, queues: this.queues, onEnded: this.turns.ended }, request),
+    'dependency.due': (request) => linksDue(this.context, request),
+    'worker.heartbeat': async (request) => {
       const reply = await beat(this.session, request)
       for (const queue of queuesLeftBy(request)) this.queues.strange(queue)
       return reply
@@ -122,7 +122,7 @@ export class RedisStore {
     'worker.list': (request) => listWorkers(this.session, request),
     'store.health': (request) => health(this.session, request),
     'store.series': (request) => readSeries(this.session, request),
-    'stream.look': (request) => this.streams.look(request),
+    'stream.describe': (request) => this.streams.look(request),
     'stream.publish': (request) => this.streams.publish(request),
     'stream.read': (request) => this.streams.read(request),
     'stream.group': (request) => this.streams.group(request),

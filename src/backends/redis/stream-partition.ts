@@ -66,7 +66,7 @@ export async function eventsAfter(
   return listOf(reply).map((entry) => readEvent(entry, partition))
 }
 
-/** How a partition stands, and where groups are in it, as `stream_look` tells both. */
+/** How a partition stands, and where groups are in it, as `stream_describe` tells both. */
 export interface PartitionView extends StreamPartition {
   readonly nowMs: number
   readonly places: readonly (string | null)[]
@@ -82,7 +82,7 @@ export function readView([now, end, first, places]: readonly RedisReply[]): Part
 }
 
 export const lookAt = async (session: RedisSession, place: string, groups: readonly string[]): Promise<PartitionView> =>
-  readView(listOf(await session.run('stream_look', place, groups)))
+  readView(listOf(await session.run('stream_describe', place, groups)))
 
 /** Where a group is. One without a place, or with that of an earlier time, will begin where it joined. */
 export function positionOf(

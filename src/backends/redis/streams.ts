@@ -50,7 +50,7 @@ export class Streams {
     this.feed = new Feed({ session, registry, clock, timers, onPublished, records: this.records })
   }
 
-  async look({ changes, names }: Request<'stream.look'>): Promise<Reply<'stream.look'>> {
+  async look({ changes, names }: Request<'stream.describe'>): Promise<Reply<'stream.describe'>> {
     for (const change of changes) {
       await this.records.make(change)
       if (change.isFed !== undefined) await this.feed.turn(change.isFed, change.isFed && change.hasMoves)

@@ -14,8 +14,8 @@ export interface TopicContext {
 
 export async function lookAtTopics(
   context: TopicContext,
-  { changes, lines }: Request<'topic.look'>,
-): Promise<Reply<'topic.look'>> {
+  { changes, lines }: Request<'topic.describe'>,
+): Promise<Reply<'topic.describe'>> {
   for (const change of changes) await (change.kind === 'register' ? register : repartition)(context, change)
   const names = await context.registry.topics()
   const topics = await Promise.all(
@@ -50,7 +50,7 @@ async function repartition({ session }: TopicContext, { topic, partitions }: Top
 
 /** null: somebody deleted it by hand. */
 async function topicOf(session: RedisSession, topic: string, isWanted: boolean): Promise<Topic | null> {
-  const reply = listOf(await session.run('topic_look', topic, [isWanted ? 1 : 0]))
+  const reply = listOf(await session.run('topic_describe', topic, [isWanted ? 1 : 0]))
   if (reply.length === 0) return null
   const counts = { partitions: numberOf(reply[0]), partitionsBefore: optionalNumber(reply[1]) }
   return isWanted ? { topic, ...counts, lines: await linesOf(session, topic, reply) } : { topic, ...counts }

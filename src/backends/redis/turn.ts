@@ -48,17 +48,17 @@ export interface TurnListener {
 export class Turn {
   private readonly session: RedisSession
   private readonly listener: TurnListener
-  private readonly request: Request<'job.turn'>
+  private readonly request: Request<'job.ackAndClaim'>
   private readonly verdicts: Verdict[]
 
-  constructor(session: RedisSession, request: Request<'job.turn'>, listener: TurnListener) {
+  constructor(session: RedisSession, request: Request<'job.ackAndClaim'>, listener: TurnListener) {
     this.session = session
     this.request = request
     this.listener = listener
     this.verdicts = request.settlements.map(() => 'gone')
   }
 
-  async take(): Promise<Reply<'job.turn'>> {
+  async take(): Promise<Reply<'job.ackAndClaim'>> {
     const { claims, resend } = this.request
     const topics = claims.flatMap(({ partitions }) => Object.keys(partitions ?? {}))
     for (const queue of topics) if (!this.session.isTopic(queue)) await this.session.learnTopic(queue)
@@ -155,7 +155,7 @@ export class Turn {
       return [...asked, ...sections.counts, ...sections.arguments]
     }
     const isGone = (answer: RedisReply): boolean => textOf(listOf(answer)[0]).includes('g')
-    const reply = await this.session.runNamed('job_turn', queue, argsOf, isGone)
+    const reply = await this.session.runNamed('job_ack_and_claim', queue, argsOf, isGone)
     const letters = textOf(listOf(reply)[0])
     sections.order.forEach((index, place) => {
       this.verdicts[index] = meaningOf(VERDICTS, letters[place])
@@ -203,7 +203,7 @@ export class Turn {
         local,
       ),
     )
-    await this.session.end('job_turn', queue, () => [-1, '', '', 0, 0, 0, 0, 0, damaged.length, ...args])
+    await this.session.end('job_ack_and_claim', queue, () => [-1, '', '', 0, 0, 0, 0, 0, damaged.length, ...args])
   }
 
   private async claim(claim: Claim, joined: QueueView | null): Promise<Grant> {
@@ -262,7 +262,7 @@ export class Turn {
   }
 
   private async buryDeadlined(queue: string, keepMs: number | null): Promise<readonly JobId[]> {
-    const ids = await this.session.end('lane_bury', queue, () => [BATCH.buried, keepMs ?? '', DEADLINE_PASSED])
+    const ids = await this.session.end('queue_expire_deadlines', queue, () => [BATCH.buried, keepMs ?? '', DEADLINE_PASSED])
     return listOf(ids).map((id) => `${queue}/${textOf(id)}`)
   }
 

@@ -27,7 +27,7 @@ export async function keepTypes(
     ...[knownHere.length, ...knownHere],
     ...typesIn(unknown).flatMap((type) => [type, JSON.stringify(unknownTypeFailure(type))]),
   ]
-  const [types, dead] = listOf(await session.end('lane_types', queue, () => args)).map(listOf)
+  const [types, dead] = listOf(await session.end('queue_types', queue, () => args)).map(listOf)
   return {
     types: (types ?? [])
       .map(textOf)

@@ -10,13 +10,13 @@ const BEATS_A_CALL = 50
 /** One command for the workers of a process. */
 export async function beat(
   session: RedisSession,
-  { workers, gone, forgetAfterMs, series }: Request<'worker.beat'>,
-): Promise<Reply<'worker.beat'>> {
+  { workers, gone, forgetAfterMs, series }: Request<'worker.heartbeat'>,
+): Promise<Reply<'worker.heartbeat'>> {
   if (gone.length > 0) await session.runShared('worker_gone', gone)
   let scheduleInMs: number | null = null
   for (const part of chunksOf(workers, BEATS_A_CALL, () => 0)) {
     const records = part.flatMap((worker) => [worker.id, writeWorker(worker)])
-    scheduleInMs = optionalNumber(listOf(await session.runShared('worker_beat', [forgetAfterMs, ...records]))[1])
+    scheduleInMs = optionalNumber(listOf(await session.runShared('worker_heartbeat', [forgetAfterMs, ...records]))[1])
   }
   // A chart with a gap is better than a worker that nobody has heard of.
   if (series !== undefined && series.length > 0) await addSeries(session, series).catch(() => {})

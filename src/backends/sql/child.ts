@@ -37,11 +37,11 @@ export function holdRow({ id, queue, after, runAt, delayMs }: JobDefinition): Ro
 
 export const openParentsIn = (text: string | null, id: JobId): readonly JobId[] => waitsIn(text, id).parents
 
-export const tell = ({ news, lostAfterMs }: Request<'link.tell'>): Plan<Reply<'link.tell'>> =>
+export const tell = ({ news, lostAfterMs }: Request<'dependency.notify'>): Plan<Reply<'dependency.notify'>> =>
   atomically(() => tellAll(news, lostAfterMs))
 
 /** Children are locked in the order of their ids, so that two who tell wait for one another in one order. */
-function* tellAll(news: readonly ParentNews[], lostAfterMs: number): Plan<Reply<'link.tell'>> {
+function* tellAll(news: readonly ParentNews[], lostAfterMs: number): Plan<Reply<'dependency.notify'>> {
   const ids = [...new Set(news.map(({ child }) => child))].sort()
   const rows = yield* read<ChildRow>('child_find', byId(ids))
   const children = new Map(rows.flatMap((row) => (row.state === 'waiting' ? [[row.id, new Child(row)]] : [])))

@@ -50,7 +50,7 @@ export const ENDING = {
 export const retainedOutput = (ending: Pick<Ending, 'output' | 'keepMs' | 'keepOutputMs'>): Payload | null =>
   ending.keepMs === 0 || ending.keepOutputMs === 0 ? null : ending.output
 
-/** What `job_end` is given for an ending. `isLinked`: also of a job whose end concerns others, see `parent.ts`. */
+/** What `job_finish` is given for an ending. `isLinked`: also of a job whose end concerns others, see `parent.ts`. */
 export function endRow({ attempt, ...ending }: Ending, isLinked = false): Row {
   const isKept = ending.keepMs === null || ending.keepMs > 0
   return {

@@ -79,7 +79,7 @@ function* storeLinked(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan
     parents.map(({ id }) => markRow(id)),
   )
   yield* change(
-    'link_add',
+    'dependency_add',
     parents.flatMap(({ id, children = [] }) => children.map((child) => ({ parent: id, child, told: 0 }))),
   )
   return stored
@@ -173,7 +173,7 @@ function* withdrawCopies(created: readonly JobDefinition[]): Plan<Results> {
   const rows = [...copies.keys()].flatMap(({ id }) =>
     ['queued', 'scheduled', 'waiting'].map((from) => endRow({ ...withdrawal, id, from }, true)),
   )
-  yield* write('job_end', rows)
+  yield* write('job_finish', rows)
   // SQLite has one writer, and so no copies.
   yield* change('feed_withdraw', byId([...copies.keys()].map(({ id }) => id)))
   yield* change('child_drop', byId([...copies.keys()].filter(isWaiting).map(({ id }) => id)))

@@ -31,7 +31,7 @@ export type Planned = { readonly [T in PlannedType]: (request: Request<T>) => Pl
 
 /** What a dialect does in its own way. */
 export interface Dialect {
-  turn(request: Request<'job.turn'>): Plan<Reply<'job.turn'>>
+  turn(request: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>>
   publish(request: Request<'stream.publish'>): Plan<Reply<'stream.publish'>>
   /** Until the transaction ends nobody claims or ends a job; whoever does then sees what it did. null: every message runs by itself as it is. */
   readonly fence: (() => Plan<unknown>) | null
@@ -42,10 +42,10 @@ export function plansOf({ turn, publish, fence, clock }: Dialect): Planned {
   const trim = new Trim()
   return {
     'job.enqueue': (request) => enqueue(request),
-    'job.turn': turn,
+    'job.ackAndClaim': turn,
     'lease.renew': renew,
     'lease.reap': reap,
-    'job.note': note,
+    'job.update': note,
     'job.logs': logs,
     'job.steps': steps,
     'job.signal': signal,
@@ -54,23 +54,23 @@ export function plansOf({ turn, publish, fence, clock }: Dialect): Planned {
     'job.remove': remove,
     'job.promote': promote,
     'job.get': get,
-    'job.ahead': ahead,
+    'job.position': ahead,
     'job.list': (request) => list(request, clock),
     'job.history': history,
     'queue.stats': stats,
     'queue.policy': (request) => policy(request, fence),
     'queue.purge': purge,
     'store.maintain': (request) => maintain(request, trim),
-    'topic.look': lookAtTopics,
+    'topic.describe': lookAtTopics,
     'schedule.change': changeSchedules,
     'schedule.list': listSchedules,
-    'link.make': make,
-    'link.tell': tell,
-    'link.due': due,
-    'worker.beat': beat,
+    'dependency.create': make,
+    'dependency.notify': tell,
+    'dependency.due': due,
+    'worker.heartbeat': beat,
     'worker.list': workers,
     'store.series': listSeries,
-    'stream.look': (request) => lookAtStreams(request, fence),
+    'stream.describe': (request) => lookAtStreams(request, fence),
     'stream.publish': publish,
     'stream.read': readEvents,
     'stream.group': changeGroups,
@@ -83,7 +83,7 @@ const READS: ReadonlySet<MessageType> = new Set<MessageType>([
   'job.steps',
   'job.states',
   'job.get',
-  'job.ahead',
+  'job.position',
   'job.list',
   'job.history',
   'queue.stats',

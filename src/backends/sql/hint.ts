@@ -23,7 +23,7 @@ function filledQueues<T extends MessageType>(type: T, request: Request<T>, reply
   if (type === 'job.promote' || type === 'job.signal') return ANY
   if (type === 'schedule.change')
     return firedQueues(request as Request<'schedule.change'>, reply as Reply<'schedule.change'>)
-  if (type === 'link.tell') return releasedQueues(request as Request<'link.tell'>, reply as Reply<'link.tell'>)
+  if (type === 'dependency.notify') return releasedQueues(request as Request<'dependency.notify'>, reply as Reply<'dependency.notify'>)
   if ('promoted' in reply && reply.promoted > 0) return ANY
   if (type === 'queue.policy') {
     const { changes } = request as Request<'queue.policy'>
@@ -32,7 +32,7 @@ function filledQueues<T extends MessageType>(type: T, request: Request<T>, reply
   return []
 }
 
-function releasedQueues({ news }: Request<'link.tell'>, { outcomes }: Reply<'link.tell'>): readonly string[] {
+function releasedQueues({ news }: Request<'dependency.notify'>, { outcomes }: Reply<'dependency.notify'>): readonly string[] {
   return [...new Set(news.filter((_, index) => outcomes[index] === 'released').map(({ child }) => queueOf(child)))]
 }
 

@@ -65,7 +65,7 @@ export function* claimMixed(
   queueClaim: QueueClaim,
   grant: (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>,
 ): Plan<QueueGrant> {
-  yield* change('lane_mix', [{ queue: queueClaim.queue }])
+  yield* change('queue_mix', [{ queue: queueClaim.queue }])
   return yield* claimLimited(queueClaim, grant)
 }
 
@@ -105,7 +105,7 @@ export function* claimLimited(
 
 /** Lets go of what an unlimited queue with nothing parked does not need. */
 function* tidy(queue: string): Plan<void> {
-  yield* change('lane_drop', [{ queue }])
+  yield* change('queue_drop', [{ queue }])
   const gates = yield* read<GateRow>('gate_list', [{}])
   if (!gates.some((gate) => gate.lane === queue && gateRateOf(gate) !== null)) yield* change('throttle_drop', [{ queue }])
 }

@@ -15,11 +15,11 @@ interface StandingRow {
   readonly made_good_by: JobId | null
 }
 
-const look = (ids: readonly JobId[]): Plan<readonly StandingRow[]> => read<StandingRow>('parent_look', byId(ids))
+const look = (ids: readonly JobId[]): Plan<readonly StandingRow[]> => read<StandingRow>('parent_check', byId(ids))
 
 const isLive = ({ state, id }: StandingRow): boolean => !isTerminal(readState(state, id))
 
-export function* make({ links }: Request<'link.make'>): Plan<Reply<'link.make'>> {
+export function* make({ links }: Request<'dependency.create'>): Plan<Reply<'dependency.create'>> {
   const ids = [...new Set(links.map(({ parent }) => parent))].sort()
   for (let count = 0; count < LOOKS_MAX; count += 1) {
     const { rows, busy } = yield* atomically(() => note(links, ids))
@@ -47,7 +47,7 @@ function* note(links: readonly Link[], ids: readonly JobId[]): Plan<Noted> {
   if (busy.length > 0) return { rows, busy }
   yield* change('parent_pin', byId([...fresh, ...again].filter((row) => !isLive(row)).map(({ id }) => id)))
   yield* change(
-    'link_add',
+    'dependency_add',
     links.toSorted(inOrder).flatMap((link) => linkRows(link, rows.get(link.parent))),
   )
   return { rows, busy }
@@ -71,10 +71,10 @@ const standingOf = (row: StandingRow | undefined): ParentStanding | null =>
         ...(row.made_good_by !== null && { madeGoodBy: row.made_good_by }),
       }
 
-export const due = ({ told, forget, limit }: Request<'link.due'>): Plan<Reply<'link.due'>> =>
+export const due = ({ told, forget, limit }: Request<'dependency.due'>): Plan<Reply<'dependency.due'>> =>
   atomically(function* () {
     yield* change(
-      'link_told',
+      'dependency_notified',
       told.flatMap(({ parent, children }) => children.map((child) => ({ parent, child }))).sort(inOrder),
     )
     yield* settleTold([...new Set(told.map(({ parent }) => parent))].sort())
@@ -84,7 +84,7 @@ export const due = ({ told, forget, limit }: Request<'link.due'>): Plan<Reply<'l
     return { ended: yield* ended(limit), questions: yield* questions(limit), leaving: yield* leaving(limit) }
   })
 
-function* ended(limit: number): Plan<Reply<'link.due'>['ended']> {
+function* ended(limit: number): Plan<Reply<'dependency.due'>['ended']> {
   const parents = yield* read<ParentRow>('parent_telling', [{ limit }])
   const named = yield* withChildren(parents)
   const isNamed = new Set(named.map(({ parent }) => parent))
@@ -99,7 +99,7 @@ interface AskingRow {
   readonly is_waiting: number
 }
 
-function* questions(limit: number): Plan<Reply<'link.due'>['questions']> {
+function* questions(limit: number): Plan<Reply<'dependency.due'>['questions']> {
   const rows = yield* read<AskingRow>('child_ask', [{ limit }])
   const waiting = rows.filter(({ is_waiting }) => is_waiting === 1)
   yield* change('child_drop', byId(rows.filter(({ is_waiting }) => is_waiting === 0).map(({ id }) => id)))
@@ -116,10 +116,10 @@ interface LeavingRow {
   readonly ended_ago_ms: number
 }
 
-function* leaving(limit: number): Plan<Reply<'link.due'>['leaving']> {
+function* leaving(limit: number): Plan<Reply<'dependency.due'>['leaving']> {
   const rows = yield* read<LeavingRow>('parent_leaving', [{ limit }])
   const links = yield* read<Link>(
-    'link_list',
+    'dependency_list',
     rows.map(({ id }) => ({ id, after: '', limit: CHILDREN_MAX })),
   )
   yield* change(
@@ -130,7 +130,7 @@ function* leaving(limit: number): Plan<Reply<'link.due'>['leaving']> {
   return rows.map(({ id, ended_ago_ms: endedAgoMs }) => ({ parent: id, endedAgoMs, children: children.get(id) ?? [] }))
 }
 
-/** Whether `link.due` has anything to name. */
+/** Whether `dependency.due` has anything to name. */
 export function* areLinksDue(): Plan<boolean> {
-  return (yield* read('link_due', [{}])).length > 0
+  return (yield* read('dependency_due', [{}])).length > 0
 }

@@ -112,7 +112,7 @@ function* countBetween(sieve: Sieve, before: number, floor: number): Plan<number
   const { query, ended, few } = sieve
   const every = readsEvery(sieve)
   const row = { queue: query.queue, before, floor, live: few === null ? 1 : 0, every: every ? 1 : 0 }
-  const [looked] = yield* read<{ jobs: number }>('list_look', [{ ...row, states: JSON.stringify(every ? [] : ended) }])
+  const [looked] = yield* read<{ jobs: number }>('list_probe', [{ ...row, states: JSON.stringify(every ? [] : ended) }])
   return (looked?.jobs ?? 0) + between(few ?? [], { before, floor }).length
 }
 
@@ -146,7 +146,7 @@ function* archivedRows({ query: { queue, type }, ended }: Sieve, bounds: Bounds)
   const row = { ...bounds, type }
   if (queue !== null)
     return yield* read<JobRow>(
-      'archive_list_lane',
+      'archive_list_queue',
       ended.map((state) => ({ ...row, queue, state })),
     )
   if (ended.length === TERMINAL_STATES.length) return yield* read<JobRow>('archive_list', [{ ...row, state: null }])

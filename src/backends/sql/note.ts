@@ -9,7 +9,7 @@ import { addSteps } from './step.ts'
 
 type LeasedNote = LeaseRef & Note
 
-export function* note({ notes }: Request<'job.note'>): Plan<Reply<'job.note'>> {
+export function* note({ notes }: Request<'job.update'>): Plan<Reply<'job.update'>> {
   const hasSteps = notes.some(({ steps }) => steps !== undefined)
   // Nobody may take the job between its note and the records of its steps.
   const applied = yield* hasSteps ? atomically(() => store(notes)) : store(notes)
@@ -43,7 +43,7 @@ function* store(notes: readonly LeasedNote[]): Plan<readonly boolean[]> {
     for (const one of notes) each.push(...(yield* store([one])))
     return each
   }
-  const outcome = yield* write('job_note', notes.map(noteRow))
+  const outcome = yield* write('job_update', notes.map(noteRow))
   const refused = new Set(missed(notes, outcome))
   const lines = notes.filter((one) => !refused.has(one)).flatMap(lineRows)
   yield* change('log_add', lines)

@@ -25,7 +25,7 @@ export interface Ended extends Written {
 
 export function* end(endings: readonly Ending[]): Plan<Ended> {
   const plain = yield* write(
-    'job_end',
+    'job_finish',
     endings.map((ending) => endRow(ending)),
   )
   const left = missed(endings, plain)
@@ -61,13 +61,13 @@ function* endLinked(endings: readonly Ending[], rows: ReadonlyMap<JobId, LinkedR
   // Its record stays until its children have ended, unless somebody removes it.
   const isHeld = (ending: Ending): boolean => isParent(ending) && ending.isRemoval !== true
   const outcome = yield* write(
-    'job_end',
+    'job_finish',
     endings.map((ending) => endRow(isHeld(ending) ? { ...ending, keepMs: null, keepOutputMs: null } : ending, true)),
   )
   const done = endings.filter((_, index) => outcome.written[index] === true)
   yield* change('child_drop', byId(done.filter(({ from }) => from === 'waiting').map(({ id }) => id)))
   const parents = done.filter(isParent)
-  yield* change('parent_end', parents.map(parentRow))
+  yield* change('parent_finish', parents.map(parentRow))
   const mended: ParentRow[] = []
   for (const { id, to } of done)
     if (to === 'completed') mended.push(...(yield* makeGood({ id, replay_of: rows.get(id)?.replay_of ?? null })))
@@ -88,14 +88,14 @@ interface Heard {
 function* release(parents: readonly JobId[]): Plan<Heard> {
   const limit = Math.max(1, Math.floor(AT_ONCE / Math.max(1, parents.length)))
   const links = yield* read<LinkRow>(
-    'link_untold',
+    'dependency_pending',
     parents.map((id) => ({ id, news: ENDED, limit })),
   )
   const children = childrenIn(links)
   const over = new Set(parents.filter((id) => (children.get(id)?.length ?? 0) < limit))
   if (links.length === 0) return { over, released: [] }
   const free = yield* lighten(links)
-  yield* change('link_told', links.map(({ parent, child }) => ({ parent, child })).sort(inOrder))
+  yield* change('dependency_notified', links.map(({ parent, child }) => ({ parent, child })).sort(inOrder))
   yield* settleTold([...children.keys()].sort())
   const [parent = ''] = parents
   const released: EndedParent = { parent, state: 'completed', isMadeGood: false, children: [], released: free }
@@ -132,9 +132,9 @@ function* makeGood(replay: Replay): Plan<readonly ParentRow[]> {
   for (let count = 0; count < REPLAYS_MAX; count += 1) {
     const source = next.replay_of
     if (source === null || queueOf(source) !== queueOf(next.id)) break
-    const [found] = yield* read<SourceRow>('parent_look', [{ id: source }])
+    const [found] = yield* read<SourceRow>('parent_check', [{ id: source }])
     if (found?.state !== 'dlq' && found?.state !== 'cancelled') break
-    yield* change('parent_mend', [{ id: source, by: replay.id }])
+    yield* change('parent_resolve', [{ id: source, by: replay.id }])
     mended.push({ id: source, state: found.state, news: MADE_GOOD })
     next = found
   }
@@ -149,7 +149,7 @@ interface LinkRow {
 /** Those with children that have not heard the news. */
 export function* withChildren(parents: readonly ParentRow[]): Plan<readonly EndedParent[]> {
   const links = yield* read<LinkRow>(
-    'link_untold',
+    'dependency_pending',
     parents.map(({ id, news }) => ({ id, news, limit: CHILDREN_MAX })),
   )
   const children = childrenIn(links)

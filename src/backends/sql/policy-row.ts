@@ -67,7 +67,7 @@ export function pauseOf(row: QueueRow | undefined): NonNullable<QueuePolicy['pau
   return { by: row.pause_by, reason: row.pause_reason, since: row.pause_since }
 }
 
-/** What `lane_set` is given. */
+/** What `queue_set` is given. */
 export function queueRow({ queue, paused, pause, maxInFlight, rate, maxPerKey }: QueuePolicy, bucket: Bucket): Row {
   return {
     queue,

@@ -18,7 +18,7 @@ export function* policy(
       for (const one of changes) yield* changeQueue(one)
     })
   }
-  const rows = yield* read<QueueRow>('lane_list', [{}])
+  const rows = yield* read<QueueRow>('queue_list', [{}])
   const gates = yield* read<GateRow>('gate_list', [{}])
   const used: QueueUsage[] = []
   for (const queue of usage) {
@@ -64,8 +64,8 @@ function* changeQueue(wanted: PolicyChange): Plan<void> {
     const bucket = row === undefined ? FULL_BUCKET : bucketUnder(before.rate, after.rate, bucketOf(row))
     const policy = { queue, paused: isPaused, ...pauseAfter(row, wanted), ...after }
     const set = { ...queueRow(policy, bucket), limited: mustLook ? 1 : 0 }
-    yield* change('lane_set', [set])
-  } else if (row !== undefined) yield* change('lane_drop', [{ queue }])
+    yield* change('queue_set', [set])
+  } else if (row !== undefined) yield* change('queue_drop', [{ queue }])
   const isTopic = (gate?.partitions ?? null) !== null
   if (after.enqueueRate !== null || isTopic) {
     const rate = after.enqueueRate

@@ -26,17 +26,17 @@ interface GotRow extends JobRow {
 }
 
 function* childrenOf(id: JobId, after: JobId | undefined): Plan<NonNullable<StoredJob['children']>> {
-  const [row] = yield* read<{ children: number }>('link_count', [{ id }])
-  const links = yield* read<{ child: JobId }>('link_list', [
+  const [row] = yield* read<{ children: number }>('dependency_count', [{ id }])
+  const links = yield* read<{ child: JobId }>('dependency_list', [
     { id, after: after ?? '', limit: after === undefined ? CHILDREN_SEEN : CHILDREN_MAX },
   ])
   return { count: row?.children ?? 0, ids: links.map(({ child }) => child) }
 }
 
 /** Only the head of the queue is looked at: what is not in it has `limit` jobs or more ahead. */
-export function* ahead({ ids, limit }: Request<'job.ahead'>): Plan<Reply<'job.ahead'>> {
+export function* ahead({ ids, limit }: Request<'job.position'>): Plan<Reply<'job.position'>> {
   const rows = yield* read<{ id: string; ahead: number }>(
-    'job_ahead',
+    'job_position',
     [...new Set(ids)].map((id) => ({ id, limit })),
   )
   const found = new Map(rows.map((row) => [row.id, row.ahead]))

@@ -53,6 +53,6 @@ export function* lighten(links: readonly Link[]): Plan<readonly JobId[]> {
 
 /** Of these parents what is told no more: all of their children have heard. */
 export function* settleTold(parents: readonly JobId[]): Plan<void> {
-  yield* change('parent_told', byId(parents))
+  yield* change('parent_notified', byId(parents))
   yield* change('parent_drop', byId(parents))
 }

@@ -10,7 +10,7 @@ import type { ClaimedJob, StoredJob } from '../protocol/index.ts'
 import { partitionIn } from './line.ts'
 import { isLabel } from './type-label.ts'
 
-/** The columns of `ready_list`, and the first ones of `lease_held`, `job_claim` and `job_turn`, in their order. */
+/** The columns of `ready_list`, and the first ones of `lease_held`, `job_claim` and `job_ack_and_claim`, in their order. */
 export type ClaimRow = readonly [
   seq: number,
   id: string,
@@ -35,7 +35,7 @@ export type ClaimRow = readonly [
   recorded: number,
 ]
 
-/** The columns of `lease_held`, and of the jobs that `job_claim` and `job_turn` grant: those of a claim, and the store's time. */
+/** The columns of `lease_held`, and of the jobs that `job_claim` and `job_ack_and_claim` grant: those of a claim, and the store's time. */
 export type TimedRow = readonly [...ClaimRow, now: number]
 
 export interface JobRow {

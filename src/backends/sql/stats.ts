@@ -14,7 +14,7 @@ const canStart = ({ state, run_at, now }: HeadRow): boolean =>
   state === 'queued' || ((state === 'scheduled' || state === 'retry_wait') && run_at <= now)
 
 export function* stats({ queues, atMost }: Request<'queue.stats'>): Plan<Reply<'queue.stats'>> {
-  const policies = yield* read<{ lane: string; paused: number }>('lane_list', [{}])
+  const policies = yield* read<{ lane: string; paused: number }>('queue_list', [{}])
   const paused = new Set(policies.filter((policy) => policy.paused === 1).map(({ lane }) => lane))
   const counts = new Map((queues ?? policies.map(({ lane }) => lane)).map((queue) => [queue, noJobs()]))
   const most = atMost === undefined ? Number.MAX_SAFE_INTEGER : atMost + 1

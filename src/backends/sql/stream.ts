@@ -6,9 +6,9 @@ import { atomically, change, type Plan, read } from './plan.ts'
 import { readPayload } from './row.ts'
 
 export function* lookAtStreams(
-  { changes, names }: Request<'stream.look'>,
+  { changes, names }: Request<'stream.describe'>,
   fence: (() => Plan<unknown>) | null,
-): Plan<Reply<'stream.look'>> {
+): Plan<Reply<'stream.describe'>> {
   for (const one of changes) {
     yield* apply(one)
     if (one.isFed !== undefined) yield* feed(one, fence)

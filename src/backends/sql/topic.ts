@@ -7,7 +7,7 @@ import { atomically, change, type Plan, read } from './plan.ts'
 import type { GateRow } from './policy-row.ts'
 import { readState } from './row.ts'
 
-export function* lookAtTopics({ changes, lines }: Request<'topic.look'>): Plan<Reply<'topic.look'>> {
+export function* lookAtTopics({ changes, lines }: Request<'topic.describe'>): Plan<Reply<'topic.describe'>> {
   for (const one of changes) yield* atomically(() => (one.kind === 'register' ? register(one) : repartition(one)))
   const topics: Topic[] = []
   for (const topic of yield* listTopics()) topics.push(yield* show(topic, lines === null || lines.includes(topic.queue)))

@@ -25,7 +25,7 @@ export class Trim {
   /** Removes what is too many of its queue and state, those that came first; up to `limit` of all. */
   *run(counts: KeepCounts, limit: number): Plan<number> {
     let trimmed = 0
-    for (const { lane: queue } of yield* read<{ lane: string }>('archive_lanes', [{}])) {
+    for (const { lane: queue } of yield* read<{ lane: string }>('archive_queues', [{}])) {
       const most = countsIn(counts, queue)
       for (const state of TERMINAL_STATES) {
         const count = most?.[state] ?? null

@@ -23,16 +23,16 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim): Plan<
   const room = limit - pruned - outputsDropped
   if (keepCounts !== undefined && room > 0) pruned += yield* trim.run(keepCounts, room)
   let promoted = 0
-  for (const { lane: queue } of yield* read<{ lane: string }>('due_lanes', [{}])) {
+  for (const { lane: queue } of yield* read<{ lane: string }>('due_queues', [{}])) {
     if (promoted < limit) promoted += yield* promoteDue([queue], limit - promoted)
   }
   const overdue: JobId[] = []
-  for (const { lane: queue } of yield* read<{ lane: string }>('deadline_lanes', [{}])) {
+  for (const { lane: queue } of yield* read<{ lane: string }>('deadline_queues', [{}])) {
     if (overdue.length < limit)
       overdue.push(...(yield* buryDeadlined({ queues: [queue], limit: limit - overdue.length, keepDead: request })))
   }
   const deadlined = overdue.length
-  const queues = yield* read<QueueRow>('lane_list', [{}])
+  const queues = yield* read<QueueRow>('queue_list', [{}])
   // An earlier release that ends a pause leaves the words about it.
   yield* change(
     'pause_drop',

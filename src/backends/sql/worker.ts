@@ -10,10 +10,10 @@ export function* beat({
   gone,
   forgetAfterMs,
   series = [],
-}: Request<'worker.beat'>): Plan<Reply<'worker.beat'>> {
+}: Request<'worker.heartbeat'>): Plan<Reply<'worker.heartbeat'>> {
   yield* change('worker_gone', byId(gone))
   const rows = yield* read<NextLookRow>(
-    'worker_beat',
+    'worker_heartbeat',
     workers.map((worker) => ({ id: worker.id, info: writeWorker(worker), forget_ms: forgetAfterMs })),
   )
   if (series.length > 0) yield* addSeries(series)

@@ -22,7 +22,7 @@ const FEW_QUEUES = 32
 const FIRST_QUEUES = 4
 
 /** `now`: the store's time of the message at hand. */
-export function turnAt(now: () => number): (request: Request<'job.turn'>) => Plan<Reply<'job.turn'>> {
+export function turnAt(now: () => number): (request: Request<'job.ackAndClaim'>) => Plan<Reply<'job.ackAndClaim'>> {
   return function* turn({ settlements, claims, resend }) {
     const { verdicts, endedParents } = yield* settle(settlements)
     const grants: Grant[] = []
@@ -49,7 +49,7 @@ function* grant(claim: Claim, { now, resend }: { now: number; resend: boolean })
     }
     if (isMany && index === FIRST_QUEUES) occupied = yield* occupiedQueues(claim)
     if (occupied?.has(queue) === false) continue
-    const [policy] = yield* read<{ paused: number; limited: number }>('lane_find', [{ queue }])
+    const [policy] = yield* read<{ paused: number; limited: number }>('queue_find', [{ queue }])
     if (policy?.paused === 1) continue
     const firstDueAt = yield* nextDueAt(queue)
     if (firstDueAt !== null && firstDueAt <= now) yield* promoteDue([queue], MOVED_PER_CLAIM_MAX)
@@ -88,7 +88,7 @@ function* grant(claim: Claim, { now, resend }: { now: number; resend: boolean })
 /** With the topics of the claim. null: the namespace has jobs in so many queues that to find them costs more than it saves. */
 function* occupiedQueues({ queues, partitions = {} }: Claim): Plan<ReadonlySet<string> | null> {
   const limit = 4 * queues.length
-  const rows = yield* read<{ lane: string }>('occupied_lanes', [{ limit }])
+  const rows = yield* read<{ lane: string }>('occupied_queues', [{ limit }])
   return rows.length >= limit ? null : new Set([...rows.map(({ lane }) => lane), ...Object.keys(partitions)])
 }
 

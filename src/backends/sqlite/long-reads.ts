@@ -25,7 +25,7 @@ function lengthOf({ type, request }: Call): Length {
       return request.atMost > AT_MOST.short ? 'middling' : 'short'
     case 'job.list':
       return maySearch(request) ? 'middling' : 'short'
-    case 'topic.look':
+    case 'topic.describe':
       return request.changes.length === 0 && request.lines === null ? 'middling' : 'short'
     case 'store.series':
       // Minutes are kept for hours, the others for days.

@@ -59,7 +59,7 @@ export interface Scope {
 }
 
 /** What takes jobs out of the hot table. */
-const ENDING: ReadonlySet<StatementName> = new Set(['job_delete', 'job_end'])
+const ENDING: ReadonlySet<StatementName> = new Set(['job_delete', 'job_finish'])
 
 /** Runs plans on one connection, inside the transaction that is open. */
 export class Statements {
@@ -81,7 +81,7 @@ export class Statements {
     const { kind, name, rows } = step
     if (name === 'stream_moves') this.database.exec(feedTriggers(scope.ns, rows[0]?.has_moves === 1))
     const isFed = ENDING.has(name) && this.isFed(scope)
-    // Only job_end tells of it.
+    // Only job_finish tells of it.
     if (isFed && name === 'job_delete') return { written: rows.map(() => false), now: 0 }
     const parts = isFed ? [...this.prepare('job_feed'), ...this.prepare(name)] : this.prepare(name)
     if (kind === 'read') {

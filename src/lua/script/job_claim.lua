@@ -1,7 +1,7 @@
 --! keys: meta defs run fifo ready scheduled retrying aside leases deadlines terms concurrency parked feed
 --! args: limit worker nonce lease_ms ordinal ...
 --! flags: allow-oom
---! returns: as job_turn, without verdicts
+--! returns: as job_ack_and_claim, without verdicts
 -- Claims up to `limit` jobs, of the types that are named or, with none, of all: a turn that settles nothing, as every idle worker makes it, and with a third of the work.
 --@include now
 --@include batch

@@ -1,7 +1,7 @@
 --! keys: meta events positions
 --! args: group join seen from ...4
 --! flags: allow-oom
---! returns: now, last and first offset as stream_look, where the group is and its crash record, a letter for each change: d done, h held, l lost, b beyond; or the join alone that is there in place of this one
+--! returns: now, last and first offset as stream_describe, where the group is and its crash record, a letter for each change: d done, h held, l lost, b beyond; or the join alone that is there in place of this one
 -- Changes where a group is in a partition, in order: kind, epoch, number and holder. Where it is: `join offset epoch until holder`.
 -- With `from` a group that is not there yet joins before that, and takes over the place of a later join if the caller has `seen` that and found it nowhere else:
 -- the namespace has lost it. It is never behind the end, should events have been lost.

@@ -1,7 +1,7 @@
 --! keys: meta scheduled retrying aside leases completed cancelled dlq heads waits line places
 --! args:
 --! flags: no-writes
---! returns: as lane_stats
+--! returns: as queue_stats
 -- Counts a topic by the sizes of its sets. Of what is ready only the heads can be the oldest.
 --@include now
 --@include count_due

@@ -20,7 +20,7 @@ for (let turn = 0; ; turn += 1) {
     leaseMs: Number(args[0]),
     keepDeadMs: null,
   }
-  const { grants } = await backend.call('job.turn', { settlements, claims: [claim], resend: false })
+  const { grants } = await backend.call('job.ackAndClaim', { settlements, claims: [claim], resend: false })
   held = grants[0].jobs
   say('turn', held.length)
 }

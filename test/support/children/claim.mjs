@@ -10,7 +10,7 @@ const claim = {
   leaseMs: Number(args[0]),
   keepDeadMs: null,
 }
-const { grants } = await backend.call('job.turn', { settlements: [], claims: [claim], resend: false })
+const { grants } = await backend.call('job.ackAndClaim', { settlements: [], claims: [claim], resend: false })
 const { id, token } = grants[0].jobs[0]
 say('claimed', id)
 await told('settle')
@@ -19,6 +19,6 @@ const settlements = [
   { ...base, kind: 'complete', output: '"of the child"', keepOutputMs: null },
   { ...base, kind: 'dead', code: 'PERMANENT_ERROR', failure: { code: 'PERMANENT_ERROR', message: 'no' }, crashes: 0 },
 ]
-const { verdicts } = await backend.call('job.turn', { settlements, claims: [], resend: false })
+const { verdicts } = await backend.call('job.ackAndClaim', { settlements, claims: [], resend: false })
 const { outcomes } = await backend.call('lease.renew', { leases: [{ id, token }], leaseMs: 60_000 })
 say('verdict', ...verdicts, ...outcomes)

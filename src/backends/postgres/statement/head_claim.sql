@@ -6,7 +6,7 @@ WITH clock AS MATERIALIZED (
   SELECT us / 1000 AS now, us AS now_us
   FROM (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000000)::bigint AS us) AS tick
 ),
--- As in every claim: `lane_fence` waits for it.
+-- As in every claim: `queue_fence` waits for it.
 fence AS MATERIALIZED (
   SELECT 1 FROM holdfast.lane AS policy WHERE policy.ns = $1 AND policy.lane = '' FOR KEY SHARE
 ),

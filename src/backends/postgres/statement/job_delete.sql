@@ -1,4 +1,4 @@
--- A job that ends without a trace; one with attempts or a key on record leaves more behind, others may wait for its end, and a feed hears of each, see job_end.
+-- A job that ends without a trace; one with attempts or a key on record leaves more behind, others may wait for its end, and a feed hears of each, see job_finish.
 --! rows: id text, from text, token text
 WITH
 --@include fence,

@@ -1,4 +1,4 @@
--- Before job_end, for the same row and only where that ends the job: what becomes of it is the next event of its partition.
+-- Before job_finish, for the same row and only where that ends the job: what becomes of it is the next event of its partition.
 UPDATE holdfast_part SET last = last + 1 WHERE (stream_id, partition) = (
   SELECT stream.stream_id, job.seq % stream.partitions
   FROM holdfast_job AS job JOIN holdfast_stream AS stream ON stream.ns = job.ns AND stream.stream = '$jobs'

@@ -1,7 +1,7 @@
 --! keys: untold leaving questions ...3
 --! args:
 --! flags: no-writes
---! returns: for each lane 1 when `link_due` has something to name there
+--! returns: for each lane 1 when `dependency_due` has something to name there
 -- Looks at many lanes of one server in one call, three keys a lane.
 --@include now
 local function is_due(set)

@@ -1,5 +1,5 @@
 -- Ends jobs that completed and grants what is ready, in one statement and one commit. Jobs with attempts or lines on record, those
--- whose end concerns others, and all where a feed hears of each, are left to job_end: what these need would cost every turn, though few do. Read by position in `claim.ts`.
+-- whose end concerns others, and all where a feed hears of each, are left to job_finish: what these need would cost every turn, though few do. Read by position in `claim.ts`.
 -- Found by id: `|| ''` keeps the planner from an index by which it would read all jobs in that state for each row.
 --! arrays
 --! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint, types text[], bytes bigint

@@ -6,7 +6,7 @@
 --@include note
 --@include permit
 local noted, has_records = note_arguments(tonumber(notes))
-if #ARGV ~= args_read + noted then return redis.error_reply('HOLDFAST_ARGUMENTS job_note') end
+if #ARGV ~= args_read + noted then return redis.error_reply('HOLDFAST_ARGUMENTS job_update') end
 redis.call('HLEN', defs)
 redis.call('HLEN', run)
 redis.call('HLEN', progress)

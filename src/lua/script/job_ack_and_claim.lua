@@ -13,7 +13,7 @@
 local noted = notes ~= '0' and note_arguments(tonumber(notes)) or 0
 local expected = args_read + noted + forgotten * 2
 for _ = 1, tonumber(kept) do expected = expected + 3 + 4 * ARGV[expected + 3] end
-if #ARGV ~= expected + others * 10 then return redis.error_reply('HOLDFAST_ARGUMENTS job_turn') end
+if #ARGV ~= expected + others * 10 then return redis.error_reply('HOLDFAST_ARGUMENTS job_ack_and_claim') end
 local first_argument = args_read
 args_read = expected
 local asked = read_others(tonumber(others))
