@@ -13,7 +13,7 @@ import type { TransactionalEnqueue } from './transactional.ts'
 /** How large one call may be; more is split by the backend actor. */
 export interface BackendLimits {
   readonly enqueueJobs: number
-  readonly turnSettlements: number
+  readonly acksPerCall: number
   readonly claimJobs: number
 }
 
@@ -53,7 +53,7 @@ export interface Backend {
    * True for a store elsewhere that works on one turn while the handlers of another run, and for which settling beside a claim costs
    * no more than settling with it. False where a turn costs a commit of its own or is answered at once.
    */
-  readonly overlapsTurns: boolean
+  readonly overlapsAcks: boolean
   call<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>>
   /** Hints about these queues; others may come too. */
   subscribe(queues: readonly string[], listener: HintListener, onCancel?: CancelListener): HintSubscription

@@ -41,13 +41,13 @@ export function queuesEnded(type: MessageType, request: object): ReadonlySet<str
   if (type === 'queue.purge') return new Set([(request as Request<'queue.purge'>).queue, FED])
   if (type === 'dependency.notify')
     return new Set((request as Request<'dependency.notify'>).news.map(({ child }) => queueOf(child))).add(FED)
-  const { settlements, decisions, ids } = request as {
-    readonly settlements?: readonly { readonly id: string }[]
+  const { acks, decisions, ids } = request as {
+    readonly acks?: readonly { readonly id: string }[]
     readonly decisions?: readonly { readonly id: string }[]
     readonly ids?: readonly string[]
   }
   if (!ENDING.has(type)) return NONE
-  const ended = (settlements ?? decisions)?.map(({ id }) => id) ?? ids ?? []
+  const ended = (acks ?? decisions)?.map(({ id }) => id) ?? ids ?? []
   return ended.length === 0 ? NONE : new Set(ended.map(queueOf)).add(FED)
 }
 

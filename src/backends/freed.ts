@@ -15,8 +15,8 @@ const queuesOf = (jobs: readonly { readonly id: JobId }[]): ReadonlySet<string> 
 export function freedQueues<T extends MessageType>(type: T, request: Request<T>, reply: Reply<T>): ReadonlySet<string> {
   switch (type) {
     case 'job.ackAndClaim': {
-      const { settlements } = request as Request<'job.ackAndClaim'>
-      return queuesOf(settlements)
+      const { acks } = request as Request<'job.ackAndClaim'>
+      return queuesOf(acks)
     }
     case 'lease.reap': {
       const { decisions } = request as Request<'lease.reap'>
@@ -46,15 +46,15 @@ export function queuesLeftBy({ workers }: Request<'worker.heartbeat'>): Readonly
  * prevents workers from waking each other forever over a job that none of them can run.
  */
 export function topicsToHandOver(
-  { settlements, claims }: Request<'job.ackAndClaim'>,
-  { grants }: Reply<'job.ackAndClaim'>,
+  { acks, claims }: Request<'job.ackAndClaim'>,
+  { claimResults }: Reply<'job.ackAndClaim'>,
 ): readonly string[] {
-  if (settlements.length === 0 || claims.every(({ sharedTopics }) => sharedTopics === undefined)) return []
-  const claimed = grants.flatMap(({ jobs }) => jobs)
+  if (acks.length === 0 || claims.every(({ sharedTopics }) => sharedTopics === undefined)) return []
+  const claimed = claimResults.flatMap(({ jobs }) => jobs)
   const countIn = (topic: string, jobs: readonly { readonly id: JobId }[]): number =>
     jobs.filter(({ id }) => queueOf(id) === topic).length
   const shared = new Set(claims.flatMap(({ sharedTopics = [] }) => sharedTopics))
-  return [...shared].filter((topic) => countIn(topic, settlements) > countIn(topic, claimed))
+  return [...shared].filter((topic) => countIn(topic, acks) > countIn(topic, claimed))
 }
 
 /** The queues under limits that the claims of this process have met. */
@@ -71,9 +71,9 @@ export class LimitedQueues {
     return [...topics, ...[...freedQueues(type, request, reply)].filter((queue) => this.queues.has(queue))]
   }
 
-  private note({ claims }: Request<'job.ackAndClaim'>, { grants }: Reply<'job.ackAndClaim'>): void {
+  private note({ claims }: Request<'job.ackAndClaim'>, { claimResults }: Reply<'job.ackAndClaim'>): void {
     claims.forEach(({ queues }, index) => {
-      const limited = grants[index]?.limited
+      const limited = claimResults[index]?.limited
       if (limited === undefined && this.queues.size === 0) return
       for (const queue of queues) {
         if (limited?.includes(queue) === true) this.queues.add(queue)

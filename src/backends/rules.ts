@@ -5,7 +5,7 @@
 
 import { type Failure, failureClass, type JobState, type RetryPolicy } from '../core/job.ts'
 import type { Random } from '../core/random.ts'
-import type { Settlement } from './protocol/index.ts'
+import type { Ack } from './protocol/index.ts'
 
 /** What the rules need to know of the attempt that ended. */
 export interface Budget {
@@ -103,7 +103,7 @@ export function leaseToken(epoch: number, workerId: string, nonce: string, ordin
 }
 
 /** States in which a job may be found after its own settlement of that kind was applied: then it is known as repeated. */
-export const STATES_AFTER: Readonly<Record<Settlement['kind'], readonly JobState[]>> = {
+export const STATES_AFTER: Readonly<Record<Ack['kind'], readonly JobState[]>> = {
   complete: ['completed'],
   retry: ['retry_wait', 'queued', 'cancelled'],
   dead: ['dlq'],

@@ -60,7 +60,7 @@ export interface ScheduleOperationsContext {
 }
 
 /** What becomes of a schedule: `to` null removes it, absent leaves it as it is. */
-interface Verdict<T> {
+interface AckResult<T> {
   readonly to?: Schedule | null
   readonly jobs?: readonly JobDefinition[]
   readonly answer: T
@@ -219,21 +219,21 @@ export class ScheduleOperations {
   /** Decides anew whenever somebody else was faster. */
   async #change<T>(
     id: string,
-    decide: (found: Found | null, now: number) => Verdict<T> | Promise<Verdict<T>>,
-  ): Promise<Verdict<T> & { readonly isRefused: boolean }> {
+    decide: (found: Found | null, now: number) => AckResult<T> | Promise<AckResult<T>>,
+  ): Promise<AckResult<T> & { readonly isRefused: boolean }> {
     this.#requireSchedules()
     const { backend, random, onChanged } = this.#context
     for (let tries = 0; tries < TRIES_MAX; tries += 1) {
       const { found, nowMs } = await readSchedule(backend, id)
-      const verdict = await decide(found, nowMs)
-      const { to, jobs = [] } = verdict
-      if (to === undefined) return { ...verdict, isRefused: false }
+      const ackResult = await decide(found, nowMs)
+      const { to, jobs = [] } = ackResult
+      if (to === undefined) return { ...ackResult, isRefused: false }
       const record = to === null ? null : toRecord(to, nonce(random), nowMs)
       const change = { id, from: found?.revision ?? null, to: record, jobs }
       const { outcomes } = await backend.ask('schedule.change', { changes: [change] })
       if (outcomes[0] === 'conflict') continue
       if (record !== null && record.lookAt !== null) onChanged(record.lookAt - nowMs)
-      return { ...verdict, isRefused: outcomes[0] === 'refused' }
+      return { ...ackResult, isRefused: outcomes[0] === 'refused' }
     }
     throw new HoldfastError('STORE_BUSY', `schedule ${id} is changed all the time by others`, { details: { id } })
   }

@@ -192,7 +192,7 @@ export class StoreOperations {
     await Promise.all(workers().map(({ keeper }) => keeper.afterGap()))
     // A worker of this client tells of those that die here, as of those that it finds itself.
     const deaths: LocalWorker['deaths'] = workers().find(({ fatal }) => fatal === null)?.deaths ?? {
-      reaped: ({ lease, settlement: { kind } }) => {
+      reaped: ({ lease, ack: { kind } }) => {
         if (kind === 'dead' || kind === 'cancel') onEnded(lease.id)
       },
       buried: (ids) => ids.forEach(onEnded),

@@ -1,7 +1,7 @@
 /** Counts what this process does, once somebody has asked for metrics. Nothing here ever falls or asks a store. */
 import type { Meter } from '../actors/kernel/meter.ts'
 import { queueOf } from '../backends/kept.ts'
-import type { ClaimedJob, MessageType, Reply, Request, SeriesPoint, Settlement } from '../backends/protocol/index.ts'
+import type { ClaimedJob, MessageType, Reply, Request, SeriesPoint, Ack } from '../backends/protocol/index.ts'
 import { type ErrorCode, isHoldfastError } from '../core/errors.ts'
 import { FAILURE_CLASSES, type JobState } from '../core/job.ts'
 import { classesIn, outcomeIn, SERIES_OUTCOMES } from '../core/series.ts'
@@ -48,19 +48,19 @@ const READERS: { readonly [T in MessageType]?: (kept: Kept, request: Request<T>,
       count.value += 1
     })
   },
-  'job.ackAndClaim': (kept, { claims, settlements }, { grants, verdicts }) => {
-    settlements.forEach((settlement, index) => {
-      if (settlement.kind === 'dead' && verdicts[index] === 'applied') dead(kept, settlement.id, settlement.code)
+  'job.ackAndClaim': (kept, { claims, acks }, { claimResults, ackResults }) => {
+    acks.forEach((ack, index) => {
+      if (ack.kind === 'dead' && ackResults[index] === 'applied') dead(kept, ack.id, ack.code)
     })
     claims.forEach((_, index) => {
-      const { jobs = [], deadlined = [] } = grants[index] ?? {}
+      const { jobs = [], deadlined = [] } = claimResults[index] ?? {}
       kept.holdfast_claims_total.at(jobs.length > 0 ? 'granted' : 'empty').value += 1
       for (const id of deadlined) dead(kept, id, 'DEADLINE_EXCEEDED')
     })
   },
-  'lease.reap': (kept, { decisions }, { verdicts }) => {
+  'lease.reap': (kept, { decisions }, { ackResults }) => {
     decisions.forEach((decision, index) => {
-      if (verdicts[index] !== 'applied' && verdicts[index] !== 'cancelled') return
+      if (ackResults[index] !== 'applied' && ackResults[index] !== 'cancelled') return
       kept.holdfast_leases_expired_total.at(queueOf(decision.id)).value += 1
       if (decision.kind === 'dead') dead(kept, decision.id, decision.code)
     })
@@ -151,11 +151,11 @@ export class Tally implements Meter {
     }
   }
 
-  ended({ queue, type, waitedMs }: ClaimedJob, settlement: Settlement, state: JobState): void {
-    if (settlement.kind === 'release' && !settlement.started) return
+  ended({ queue, type, waitedMs }: ClaimedJob, ack: Ack, state: JobState): void {
+    if (ack.kind === 'release' && !ack.started) return
     const kept = this.#kept
     kept.holdfast_attempts_total.at(queue, type, OUTCOMES[state] ?? 'released').value += 1
-    kept.holdfast_attempt_duration_seconds.at(queue, type).add(settlement.durationMs)
+    kept.holdfast_attempt_duration_seconds.at(queue, type).add(ack.durationMs)
     if (waitedMs !== undefined) kept.holdfast_job_wait_duration_seconds.at(queue).add(waitedMs)
   }
 

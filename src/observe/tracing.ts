@@ -6,7 +6,7 @@ import type { Attributes, Baggage, Context, Span } from '@opentelemetry/api'
 import type { Meter } from '../actors/kernel/meter.ts'
 import type { ConsumeAttempt, Spans, StepTry } from '../actors/kernel/spans.ts'
 import type { Backend } from '../backends/backend.ts'
-import type { ClaimedJob, Settlement, StoredEvent } from '../backends/protocol/index.ts'
+import type { ClaimedJob, Ack, StoredEvent } from '../backends/protocol/index.ts'
 import type { Clock } from '../core/clock.ts'
 import { toFailure } from '../core/failure.ts'
 import type { Failure, JobDefinition, JobState } from '../core/job.ts'
@@ -198,13 +198,13 @@ class OpenTelemetry implements Tracing {
     return context.with(active, () => this.#ending(span, call))
   }
 
-  ended(job: ClaimedJob, settlement: Settlement, state: JobState): void {
+  ended(job: ClaimedJob, ack: Ack, state: JobState): void {
     const attempt = this.#attempts.get(job)
     if (attempt === undefined) return
     const { span, startedAt } = attempt
     span.setAttribute('holdfast.job.state', state)
-    if ('failure' in settlement && state !== 'cancelled') this.#fail(span, settlement.failure)
-    span.end(startedAt + settlement.durationMs)
+    if ('failure' in ack && state !== 'cancelled') this.#fail(span, ack.failure)
+    span.end(startedAt + ack.durationMs)
   }
 
   lost(job: ClaimedJob): void {

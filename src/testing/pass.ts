@@ -3,7 +3,7 @@ import { isDeepStrictEqual, types } from 'node:util'
 import { isThenable } from '../actors/attempt/foreign-value.ts'
 import type { Backend } from '../backends/backend.ts'
 import { MemoryBackend } from '../backends/memory/backend.ts'
-import type { Request, Settlement } from '../backends/protocol/index.ts'
+import type { Request, Ack } from '../backends/protocol/index.ts'
 import { connectWith, type Holdfast } from '../client/client.ts'
 import type { InlineHandler } from '../contract/contract.ts'
 import type { StepRecord } from '../contract/step.ts'
@@ -124,10 +124,10 @@ export class Pass implements RunWatcher {
       const steps = (request as Request<'job.update'>).notes.flatMap((note) => note.steps ?? [])
       if (steps.map(headOf).some((head) => head.outcome !== 'open' && !isReceipts(head))) this.#run?.kill()
     }
-    if (type === 'job.ackAndClaim' && (request as Request<'job.ackAndClaim'>).settlements.length > 0) this.#run?.end()
+    if (type === 'job.ackAndClaim' && (request as Request<'job.ackAndClaim'>).acks.length > 0) this.#run?.end()
     if (type !== 'job.ackAndClaim' || this.#run?.isKilled !== true || this.#problem !== null) return request
     const turn = request as Request<'job.ackAndClaim'>
-    const released = ({ id, token, durationMs }: Settlement): Settlement => ({
+    const released = ({ id, token, durationMs }: Ack): Ack => ({
       kind: 'release',
       id,
       token,
@@ -135,7 +135,7 @@ export class Pass implements RunWatcher {
       keepMs: null,
       started: true,
     })
-    return { ...turn, settlements: turn.settlements.map(released) }
+    return { ...turn, acks: turn.acks.map(released) }
   }
 
   #fail(problem: HoldfastError): void {

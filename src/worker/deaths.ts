@@ -41,8 +41,8 @@ export class Deaths {
     this.workerId = workerId
   }
 
-  reaped({ lease, settlement }: Reaped): void {
-    const { kind } = settlement
+  reaped({ lease, ack }: Reaped): void {
+    const { kind } = ack
     this.engine.logger.warn(
       { job_id: lease.id, owner: lease.workerId, attempt: lease.attempt, outcome: kind },
       'a lease ran out',
@@ -50,7 +50,7 @@ export class Deaths {
     if (kind !== 'release') this.engine.ends.others(AFTER[kind])
     if (kind === 'dead' || kind === 'cancel') this.engine.onEnded(lease.id)
     if (kind === 'dead')
-      void this.tell([lease.id], { dlqCode: settlement.code, failure: expiryFailure(lease.workerId) })
+      void this.tell([lease.id], { dlqCode: ack.code, failure: expiryFailure(lease.workerId) })
   }
 
   /** Jobs that are dead letters without a run that ended them. */

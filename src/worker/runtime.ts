@@ -23,7 +23,7 @@ import { type LostSlot, LostSlots } from '../actors/pool/lost-slots.ts'
 import type { PoolActor } from '../actors/pool/pool-actor.ts'
 import { Scheduler } from '../actors/schedule/scheduler.ts'
 import { decodeValue } from '../backends/codec.ts'
-import type { Settlement, Verdict } from '../backends/protocol/index.ts'
+import type { Ack, AckResult } from '../backends/protocol/index.ts'
 import { delay } from '../core/clock.ts'
 import { DEFAULTS } from '../core/config.ts'
 import { HoldfastError } from '../core/errors.ts'
@@ -100,7 +100,7 @@ export class Runtime {
       namesAllQueues: settings.isPassing,
       partitions: () => this.shares.next(),
       mayClaim: () => this.mayClaim,
-      onSettled: (ending, verdict) => this.settled(ending, verdict),
+      onSettled: (ending, ackResult) => this.settled(ending, ackResult),
       onLost: (actor) => this.lost(actor),
       onDeadlined: (ids) => this.deaths.buried(ids, DEADLINE_PASSED),
       onError: (error) => this.failed(error),
@@ -255,20 +255,20 @@ export class Runtime {
     await delay(0, this.engine.timers)
   }
 
-  private settled({ actor, settlement }: Ending, verdict: Verdict): void {
+  private settled({ actor, ack }: Ending, ackResult: AckResult): void {
     // What lost its lease on trial is released, and is told as lost all the same.
-    const wasLost = settlement.kind === 'release' && settlement.started && actor.abortedBy?.code === 'LEASE_LOST'
-    if (verdict === 'leaseLost' || verdict === 'gone' || (wasLost && verdict === 'applied')) {
+    const wasLost = ack.kind === 'release' && ack.started && actor.abortedBy?.code === 'LEASE_LOST'
+    if (ackResult === 'leaseLost' || ackResult === 'gone' || (wasLost && ackResult === 'applied')) {
       this.lost(actor)
       return
     }
-    const state = actor.lifecycle.send(verdict === 'cancelled' ? 'cancel' : eventOf(settlement.kind))
-    this.engine.meter.on?.ended(actor.job, settlement, state)
-    this.engine.ends.ended(actor.job, settlement.durationMs, state)
-    if (this.isHeard(settlement.kind, state)) {
-      const fields = attemptFields(actor, settlement, state)
+    const state = actor.lifecycle.send(ackResult === 'cancelled' ? 'cancel' : eventOf(ack.kind))
+    this.engine.meter.on?.ended(actor.job, ack, state)
+    this.engine.ends.ended(actor.job, ack.durationMs, state)
+    if (this.isHeard(ack.kind, state)) {
+      const fields = attemptFields(actor, ack, state)
       logAttempt(this.engine.logger, fields)
-      this.events.ended(settlement.kind, fields)
+      this.events.ended(ack.kind, fields)
     }
     if (state !== 'completed' && state !== 'dlq' && state !== 'cancelled') return
     this.engine.onEnded(actor.job.id)
@@ -277,13 +277,13 @@ export class Runtime {
   }
 
   /** Nearly every attempt succeeds and nobody listens: then nothing is made for it. */
-  private isHeard(kind: Settlement['kind'], state: JobState): boolean {
+  private isHeard(kind: Ack['kind'], state: JobState): boolean {
     if (kind !== 'complete' || state !== 'completed') return true
     return this.events.has('completed') || this.engine.logger.isLevelEnabled('debug')
   }
 
   private reaped(reaped: Reaped): void {
-    const { kind } = reaped.settlement
+    const { kind } = reaped.ack
     if (kind === 'requeue' || kind === 'release') this.dispatcher.wake()
     this.deaths.reaped(reaped)
   }

@@ -1,5 +1,5 @@
 /** The events of a worker, and which of them the end of an attempt is. */
-import type { Settlement } from '../backends/protocol/index.ts'
+import type { Ack } from '../backends/protocol/index.ts'
 import type { HoldfastError } from '../core/errors.ts'
 import type { JobEventFields } from '../core/telemetry.ts'
 import { Listeners } from './listeners.ts'
@@ -70,7 +70,7 @@ export class WorkerListeners extends Listeners<WorkerEvents> {
   }
 
   /** An attempt was settled so. */
-  ended(kind: Settlement['kind'], fields: JobEventFields): void {
+  ended(kind: Ack['kind'], fields: JobEventFields): void {
     if (kind === 'retry' || kind === 'dead') this.emit('failed', fields)
     switch (fields.state) {
       case 'completed':

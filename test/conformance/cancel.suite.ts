@@ -121,8 +121,8 @@ export function cancelSuite({ harness }: SuiteContext): void {
       await harness().advance(60_001)
       // The reaper has decided to requeue when the request comes.
       expect(await hf.cancel(overtaken.id)).toBe('requested')
-      const { verdicts } = await raw.call('lease.reap', { decisions: [requeue(overtaken)], limit: 1 })
-      expect(verdicts).toEqual(['cancelled'])
+      const { ackResults } = await raw.call('lease.reap', { decisions: [requeue(overtaken)], limit: 1 })
+      expect(ackResults).toEqual(['cancelled'])
       expect((await hf.get(overtaken.id))?.state).toBe('cancelled')
       await harness().advance(86_400_000)
       expect(await claim(raw, { limit: 10 })).toEqual([])

@@ -27,9 +27,9 @@ export function deadLetterSuite({ harness, capabilities }: SuiteContext): void {
       let job = await claimOne(raw)
       const fail = async (times: number): Promise<void> => {
         for (let time = 0; time < times; time += 1) {
-          const settlements = [{ ...retryIn(job, 0), maxAttempts: 1_000 } as const]
-          const reply = await raw.call('job.ackAndClaim', { settlements, claims: [claimOf()], resend: false })
-          job = reply.grants[0]?.jobs[0] ?? (await claimOne(raw))
+          const acks = [{ ...retryIn(job, 0), maxAttempts: 1_000 } as const]
+          const reply = await raw.call('job.ackAndClaim', { acks, claims: [claimOf()], resend: false })
+          job = reply.claimResults[0]?.jobs[0] ?? (await claimOne(raw))
         }
       }
       const kept = async () => (await hf.attempts(id)).map(({ attempt }) => attempt)

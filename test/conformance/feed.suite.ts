@@ -89,7 +89,7 @@ export function feedSuite({ capabilities, harness }: SuiteContext): void {
     const [hf, raw] = [await harness().connect({ feed: true }), await harness().raw()]
     const { id } = await put(raw, { type: 'nobody' })
     await raw.call('job.ackAndClaim', {
-      settlements: [],
+      acks: [],
       claims: [
         { workerId: 'w', nonce: 'n', queues: ['default'], limit: 1, leaseMs: 1_000, keepDeadMs: null, types: ['task'] },
       ],

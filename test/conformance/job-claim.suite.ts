@@ -191,9 +191,9 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
       const raw = await harness().raw()
       for (let n = 0; n < 5; n += 1) await put(raw)
       const same = claimOf({ limit: 3 })
-      const turn = { settlements: [], claims: [same], resend: false }
-      const first = (await raw.call('job.ackAndClaim', turn)).grants[0]
-      const again = (await raw.call('job.ackAndClaim', { ...turn, resend: true })).grants[0]
+      const turn = { acks: [], claims: [same], resend: false }
+      const first = (await raw.call('job.ackAndClaim', turn)).claimResults[0]
+      const again = (await raw.call('job.ackAndClaim', { ...turn, resend: true })).claimResults[0]
       expect(first?.jobs).toHaveLength(3)
       expect(again?.jobs.map(({ id, token, attempt }) => ({ id, token, attempt }))).toEqual(
         first?.jobs.map(({ id, token, attempt }) => ({ id, token, attempt })),
@@ -201,7 +201,7 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
       const [ended] = first?.jobs ?? []
       if (ended === undefined) throw new Error('nothing was given')
       expect(await settle(raw, complete(ended))).toBe('applied')
-      const third = (await raw.call('job.ackAndClaim', { ...turn, resend: true })).grants[0]
+      const third = (await raw.call('job.ackAndClaim', { ...turn, resend: true })).claimResults[0]
       expect(third?.jobs.map(({ id }) => id)).not.toContain(ended.id)
       expect(await stored(raw, ended.id)).toMatchObject({ state: 'completed', attempts: 1 })
       expect(await history(raw, ended.id)).toHaveLength(1)

@@ -1,7 +1,7 @@
 /** How long a job stays its owner's, and what becomes of it after. Assertions 19–26. */
 import { defineJob, type Holdfast, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import type { Settlement } from '#dist/src/backends/protocol/index.js'
+import type { Ack } from '#dist/src/backends/protocol/index.js'
 import { eventsOf, eventually } from '../support/event.ts'
 import {
   announce,
@@ -95,8 +95,8 @@ export function leaseSuite({ harness }: SuiteContext): void {
       await harness().advance(LEASE_MS - 30_000)
       const before = await picture(raw, lease.id)
       expect((await hf.maintain()).reaped).toBe(0)
-      const { verdicts, expired } = await raw.call('lease.reap', { decisions: [requeue(lease)], limit: 10 })
-      expect([verdicts, expired]).toEqual([['leaseLost'], []])
+      const { ackResults, expired } = await raw.call('lease.reap', { decisions: [requeue(lease)], limit: 10 })
+      expect([ackResults, expired]).toEqual([['leaseLost'], []])
       expect(await picture(raw, lease.id)).toEqual(before)
     })
 
@@ -108,8 +108,8 @@ export function leaseSuite({ harness }: SuiteContext): void {
       const { expired } = await raw.call('lease.reap', { decisions: [], limit: 10 })
       expect(expired.map(({ token }) => token)).toEqual([lease.token])
       expect(await renew(raw, lease, LEASE_MS)).toBe('renewed')
-      const { verdicts } = await raw.call('lease.reap', { decisions: [requeue(lease)], limit: 10 })
-      expect(verdicts).toEqual(['leaseLost'])
+      const { ackResults } = await raw.call('lease.reap', { decisions: [requeue(lease)], limit: 10 })
+      expect(ackResults).toEqual(['leaseLost'])
       expect(await settle(raw, complete(lease))).toBe('applied')
     })
 
@@ -161,11 +161,11 @@ export function leaseSuite({ harness }: SuiteContext): void {
         for (const claims of [[], [claimOf({ queues: ['none'] })]]) {
           const { id } = await put(raw)
           const first = await claimOne(raw)
-          expect(await settle(raw, { ...release(first), started: false } as Settlement)).toBe('applied')
+          expect(await settle(raw, { ...release(first), started: false } as Ack)).toBe('applied')
           const second = await claimOne(raw)
-          const settlements = [{ ...complete(first), keepMs }]
-          const { verdicts } = await raw.call('job.ackAndClaim', { settlements, claims, resend: false })
-          expect([keepMs, claims.length, verdicts]).toEqual([keepMs, claims.length, ['leaseLost']])
+          const acks = [{ ...complete(first), keepMs }]
+          const { ackResults } = await raw.call('job.ackAndClaim', { acks, claims, resend: false })
+          expect([keepMs, claims.length, ackResults]).toEqual([keepMs, claims.length, ['leaseLost']])
           expect((await stored(raw, id)).state).toBe('running')
           expect(await settle(raw, { ...complete(second), keepMs })).toBe('applied')
         }
@@ -301,10 +301,10 @@ export function leaseSuite({ harness }: SuiteContext): void {
       await harness().advance(LEASE_MS + 1)
       const decide = { decisions: [requeue(lease)], limit: 10 }
       const replies = await Promise.all([one.call('lease.reap', decide), two.call('lease.reap', decide)])
-      expect(replies.map(({ verdicts }) => verdicts[0]).sort()).toEqual(['applied', 'leaseLost'])
+      expect(replies.map(({ ackResults }) => ackResults[0]).sort()).toEqual(['applied', 'leaseLost'])
       const again = await claimOne(two, { workerId: 'b' })
       const before = await picture(two, again.id)
-      expect((await one.call('lease.reap', decide)).verdicts).toEqual(['leaseLost'])
+      expect((await one.call('lease.reap', decide)).ackResults).toEqual(['leaseLost'])
       expect(await picture(two, again.id)).toEqual(before)
     })
   })

@@ -75,7 +75,7 @@ const REQUESTS: Readonly<Record<JobState, readonly ((raw: Backend, ref: LeaseRef
   queued: [
     (raw, ref) => settle(raw, release(ref)),
     async (raw, { id }) => (await raw.call('job.promote', { ids: [id] })).outcomes[0],
-    async (raw, ref) => (await raw.call('lease.reap', { decisions: [requeue(ref)], limit: 1 })).verdicts[0],
+    async (raw, ref) => (await raw.call('lease.reap', { decisions: [requeue(ref)], limit: 1 })).ackResults[0],
   ],
   running: [async (raw, { id }) => (await claim(raw, { queues: [id.split('/')[0] ?? ''] })).length],
   retry_wait: [(raw, ref) => settle(raw, retryIn(ref, 1_000))],

@@ -32,9 +32,9 @@ const stateOf = async (raw: Backend, { id }: { readonly id: string }): Promise<s
 
 /** Claims the only job that is ready and ends its attempt; gives the reply. */
 async function endNext(raw: Backend, make: typeof complete, changes: object = {}): Promise<Reply<'job.ackAndClaim'>> {
-  const settlements = [{ ...make(await claimOne(raw)), ...changes }]
-  const reply = await raw.call('job.ackAndClaim', { settlements, claims: [], resend: false })
-  expect(reply.verdicts).toEqual(['applied'])
+  const acks = [{ ...make(await claimOne(raw)), ...changes }]
+  const reply = await raw.call('job.ackAndClaim', { acks, claims: [], resend: false })
+  expect(reply.ackResults).toEqual(['applied'])
   return reply
 }
 
@@ -110,7 +110,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       }
       const parents = { queues: ['parents'] }
       const turn = async (make: typeof dead): Promise<unknown> =>
-        raw.call('job.ackAndClaim', { settlements: [make(await claimOne(raw, parents))], claims: [], resend: false })
+        raw.call('job.ackAndClaim', { acks: [make(await claimOne(raw, parents))], claims: [], resend: false })
       const cancel = ({ id }: JobDefinition, force = false): Promise<unknown> =>
         raw.call('job.cancel', { ids: [id], force, keepMs: null })
       expect(await endedBy(() => turn(dead))).toBe('dlq')
@@ -125,8 +125,8 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       const reaped = await endedBy(async () => {
         const lease = await claimOne(raw, parents)
         await harness().advance(60_000)
-        const { verdicts } = await raw.call('lease.reap', { decisions: [dead(lease)], limit: 1 })
-        expect(verdicts).toEqual(['applied'])
+        const { ackResults } = await raw.call('lease.reap', { decisions: [dead(lease)], limit: 1 })
+        expect(ackResults).toEqual(['applied'])
       })
       expect(reaped).toBe('dlq')
       const deadlineAt = harness().now() + HOUR
@@ -203,7 +203,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       const lease = await claimOne(raw)
       await harness().advance(60_000)
       const reply = await raw.call('lease.reap', { decisions: [requeue(lease)], limit: 1 })
-      expect([reply.verdicts, reply.endedParents]).toEqual([['applied'], undefined])
+      expect([reply.ackResults, reply.endedParents]).toEqual([['applied'], undefined])
       expect((await due(raw)).ended).toEqual([])
       expect(await stateOf(raw, child)).toBe('waiting')
     })
@@ -240,8 +240,8 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
         expect(await note(raw, parent.id, child.id)).toEqual({ state: 'queued', isMadeGood: false })
       }
       expect((await stored(raw, parent.id)).children).toEqual({ count: 1, ids: [child.id] })
-      const settlements = [dead(await claimOne(raw))]
-      for (const resend of [false, true]) await raw.call('job.ackAndClaim', { settlements, claims: [], resend })
+      const acks = [dead(await claimOne(raw))]
+      for (const resend of [false, true]) await raw.call('job.ackAndClaim', { acks, claims: [], resend })
       expect((await due(raw)).ended).toHaveLength(1)
       expect(await tell(raw, parent.id, child.id, 'badly')).toBe('released')
       expect(await tell(raw, parent.id, child.id, 'badly')).toBe('gone')
@@ -435,8 +435,8 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
 
         const endParents = async (): Promise<void> => {
           for (const jobs of inParts(leases, random)) {
-            const settlements = jobs.map((job) => complete(job))
-            const { endedParents = [] } = await worker.call('job.ackAndClaim', { settlements, claims: [], resend: false })
+            const acks = jobs.map((job) => complete(job))
+            const { endedParents = [] } = await worker.call('job.ackAndClaim', { acks, claims: [], resend: false })
             if (endedParents.length === 0 || isLost()) continue
             await tellAll(worker, endedParents.flatMap(newsFrom))
             if (!isLost()) await due(worker, { told: endedParents })

@@ -125,8 +125,8 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       expect(await claim(raw)).toEqual([])
       await harness().advance(101)
       expect(await claim(raw)).toEqual([])
-      const { verdicts } = await raw.call('lease.reap', { decisions: [requeue(last)], limit: 10 })
-      expect(verdicts).toEqual(['applied'])
+      const { ackResults } = await raw.call('lease.reap', { decisions: [requeue(last)], limit: 10 })
+      expect(ackResults).toEqual(['applied'])
       expect((await usageOf(raw)).inFlight).toBe(0)
       const again = await claimOne(raw)
       await raw.call('job.cancel', { ids: [again.id], force: true, keepMs: 0 })
@@ -140,10 +140,10 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       await raw.call('job.enqueue', { jobs })
       let held = await claimOne(raw)
       for (const end of [complete, release, dead]) {
-        const turn = { settlements: [end(held)], claims: [claimOf({ limit: 3 })], resend: false }
-        const { grants } = await raw.call('job.ackAndClaim', turn)
-        expect(grants[0]?.jobs).toHaveLength(1)
-        held = grants[0]?.jobs[0] ?? held
+        const turn = { acks: [end(held)], claims: [claimOf({ limit: 3 })], resend: false }
+        const { claimResults } = await raw.call('job.ackAndClaim', turn)
+        expect(claimResults[0]?.jobs).toHaveLength(1)
+        held = claimResults[0]?.jobs[0] ?? held
       }
       expect(await usageOf(raw)).toMatchObject({ inFlight: 1, fullKeys: ['t'] })
     })
@@ -311,10 +311,10 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       const raw = await harness().raw()
       await fill(raw, 5)
       await limit(raw, { maxInFlight: 2, rate: per(100, 1_000) })
-      const asked = { settlements: [], claims: [claimOf({ limit: 4 })] }
+      const asked = { acks: [], claims: [claimOf({ limit: 4 })] }
       const first = await raw.call('job.ackAndClaim', { ...asked, resend: false })
       const second = await raw.call('job.ackAndClaim', { ...asked, resend: true })
-      expect(second.grants[0]?.jobs).toEqual(first.grants[0]?.jobs)
+      expect(second.claimResults[0]?.jobs).toEqual(first.claimResults[0]?.jobs)
       expect(await usageOf(raw)).toMatchObject({ inFlight: 2 })
     })
 

@@ -6,11 +6,11 @@ import {
   type JobSteps,
   type LeaseRef,
   type NewSignal,
-  type Settlement,
+  type Ack,
   SIGNALS_MAX,
   STEPS_PAGE,
   type StepEntry,
-  type Verdict,
+  type AckResult,
 } from '#dist/src/backends/protocol/index.js'
 import {
   claim,
@@ -41,8 +41,8 @@ async function write(
   raw: Backend,
   { id, token }: LeaseRef,
   ...steps: readonly StepEntry[]
-): Promise<Verdict | undefined> {
-  return (await raw.call('job.update', { notes: [{ id, token, ...NOTE, steps }] })).verdicts[0]
+): Promise<AckResult | undefined> {
+  return (await raw.call('job.update', { notes: [{ id, token, ...NOTE, steps }] })).ackResults[0]
 }
 
 async function read(raw: Backend, id: string, after = 0): Promise<JobSteps> {
@@ -53,7 +53,7 @@ async function read(raw: Backend, id: string, after = 0): Promise<JobSteps> {
 
 const numbersOf = ({ steps }: JobSteps): readonly number[] => steps.map(({ number }) => number)
 
-const wait = ({ id, token }: LeaseRef, more: Partial<Extract<Settlement, { kind: 'wait' }>> = {}): Settlement => ({
+const wait = ({ id, token }: LeaseRef, more: Partial<Extract<Ack, { kind: 'wait' }>> = {}): Ack => ({
   ...{ id, token, kind: 'wait', durationMs: 5, keepMs: null, delayMs: HOUR, awaits: [], seen: 0 },
   ...more,
 })
@@ -182,7 +182,7 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
     it('162 a job that was never put away has the budget that it had; a sleeper has all of it again', async () => {
       const { raw, job } = await claimed()
       expect(job).not.toHaveProperty('resumed')
-      await settle(raw, { ...retryIn(job, 0), crashes: 2 } as Settlement)
+      await settle(raw, { ...retryIn(job, 0), crashes: 2 } as Ack)
       const second = await claimOne(raw)
       expect(second).toMatchObject({ attempt: 2, crashes: 2 })
       await settle(raw, wait(second, { delayMs: 0 }))

@@ -63,11 +63,11 @@ test('2,000 dead letters of three errors are three causes, which choose their jo
   const jobs = Array.from({ length: 2_000 }, (_, index) => protocol.definition({ type: `t${index % 2}` }))
   await store.call('job.enqueue', { jobs })
   const claimed = await protocol.claim(store, { limit: 2_000 })
-  const settlements = claimed.map((job, index) => {
+  const acks = claimed.map((job, index) => {
     const failure = (failures[index % 4 === 3 ? 0 : index % 4] as (typeof failures)[0])(index)
     return { ...protocol.dead(job), kind: 'dead', code: 'MAX_ATTEMPTS_EXCEEDED', crashes: 0, failure } as const
   })
-  await store.call('job.ackAndClaim', { settlements, claims: [], resend: false })
+  await store.call('job.ackAndClaim', { acks, claims: [], resend: false })
   const reply = await eventually(
     async () => {
       const causes = await ask<Causes>(served, 'GET causes')

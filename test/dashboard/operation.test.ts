@@ -41,7 +41,7 @@ async function deadLetters(
   for (let from = 0; from < count; from += 500) {
     await store.call('job.enqueue', { jobs: jobs.slice(from, from + 500) })
     const claimed = await protocol.claim(store, { queues: [queue], limit: 500 })
-    await store.call('job.ackAndClaim', { settlements: claimed.map(protocol.dead), claims: [], resend: false })
+    await store.call('job.ackAndClaim', { acks: claimed.map(protocol.dead), claims: [], resend: false })
   }
   return jobs.map(({ id }) => id)
 }

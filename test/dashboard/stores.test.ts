@@ -31,11 +31,11 @@ test.each(['postgres', 'redis'])('on %s', async (name) => {
   const { client, served, store } = boardOn(await openBackend(urls[name] ?? '', given))
   const jobs = Array.from({ length: 60 }, () => protocol.definition())
   await store.call('job.enqueue', { jobs })
-  const settlements = (await protocol.claim(store, { limit: 60 })).map((job, index) => {
+  const acks = (await protocol.claim(store, { limit: 60 })).map((job, index) => {
     const failure = index < 40 ? FAILURE : { code: 'TIMEOUT', message: 'too long' }
     return { ...protocol.dead(job), kind: 'dead', code: 'MAX_ATTEMPTS_EXCEEDED', crashes: 0, failure } as const
   })
-  await store.call('job.ackAndClaim', { settlements, claims: [], resend: false })
+  await store.call('job.ackAndClaim', { acks, claims: [], resend: false })
   const { causes } = await eventually(async () => {
     const reply = await ask<Causes>(served, 'GET causes')
     return reply.isOver && reply

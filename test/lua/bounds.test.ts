@@ -35,7 +35,7 @@ async function empty(): Promise<void> {
 const of = (id: string): string => tokens.get(id) ?? ''
 const at = (ms: number): void => clock.freeze(now + ms)
 const list = (answer: Answer | undefined): readonly Answer[] => answer as readonly Answer[]
-const verdict = (answer: Answer): Answer | undefined => list(answer)[0]
+const ackResult = (answer: Answer): Answer | undefined => list(answer)[0]
 const claimed = async (limit = 10): Promise<readonly Answer[]> => list(list(await queue.turn({}, limit))[4])
 const afterUpkeep = async (): Promise<readonly Answer[]> => {
   await queue.run('queue_maintain', [10])
@@ -57,11 +57,11 @@ describe('a token', () => {
     const part = partOf(of('r1'))
     expect(await queue.run('lease_renew', [HOUR, 'r1', part])).toBe('l')
     expect(await queue.run('job_update', [1, 'r1', part, 'j9', 9, 0])).toBe('l')
-    expect(verdict(await queue.turn({ forgotten: ['r1', part] }))).toBe('l')
-    expect(verdict(await queue.turn({ kept: [HOUR, '', 1, 'r1', part, 7, ''] }))).toBe('l')
-    expect(verdict(await queue.turn({ others: [other('release', 'r1', part)] }))).toBe('l')
+    expect(ackResult(await queue.turn({ forgotten: ['r1', part] }))).toBe('l')
+    expect(ackResult(await queue.turn({ kept: [HOUR, '', 1, 'r1', part, 7, ''] }))).toBe('l')
+    expect(ackResult(await queue.turn({ others: [other('release', 'r1', part)] }))).toBe('l')
     at(HOUR)
-    expect(verdict(await queue.run('lease_reap', [0, 1, ...other('requeue', 'r1', part)]))).toBe('l')
+    expect(ackResult(await queue.run('lease_reap', [0, 1, ...other('requeue', 'r1', part)]))).toBe('l')
     expect((await runOf('r1'))[0]).toBe(`R${of('r1')}`)
   })
 
@@ -69,21 +69,21 @@ describe('a token', () => {
     const before = await runOf(id)
     expect(await queue.run('lease_renew', [HOUR, id, of(id)])).toBe('l')
     expect(await queue.run('job_update', [1, id, of(id), 'j9', 9, 0])).toBe('l')
-    expect(verdict(await queue.turn({ others: [other('release', id, of(id))] }))).not.toBe('a')
-    expect(verdict(await queue.turn({ others: [other('dead', id, of(id), { extra: 'X' })] }))).not.toBe('a')
+    expect(ackResult(await queue.turn({ others: [other('release', id, of(id))] }))).not.toBe('a')
+    expect(ackResult(await queue.turn({ others: [other('dead', id, of(id), { extra: 'X' })] }))).not.toBe('a')
     expect(await runOf(id)).toEqual(before)
     expect(await queue.redis.zscore(queue.key('leases'), id)).toBeNull()
   })
 
   test('of another job takes nothing back', async () => {
     at(HOUR)
-    expect(verdict(await queue.run('lease_reap', [0, 1, ...other('requeue', 'r1', of('r2'))]))).toBe('l')
+    expect(ackResult(await queue.run('lease_reap', [0, 1, ...other('requeue', 'r1', of('r2'))]))).toBe('l')
     expect((await runOf('r1'))[0]).toBe(`R${of('r1')}`)
   })
 
   test('of a job that was taken back or cancelled by force is known no more', async () => {
     at(HOUR)
-    expect(verdict(await queue.run('lease_reap', [0, 1, ...other('requeue', 'r1', of('r1'))]))).toBe('a')
+    expect(ackResult(await queue.run('lease_reap', [0, 1, ...other('requeue', 'r1', of('r1'))]))).toBe('a')
     expect(await queue.run('job_cancel', [1, '', '{}', 'r2'])).toBe('c')
     for (const [id, kind] of [
       ['r1', 'requeue'],
@@ -91,7 +91,7 @@ describe('a token', () => {
       ['r2', 'cancel'],
       ['r2', 'retry'],
     ] as const) {
-      expect(verdict(await queue.turn({ others: [other(kind, id, of(id), { extra: 5 })] }))).toBe('l')
+      expect(ackResult(await queue.turn({ others: [other(kind, id, of(id), { extra: 5 })] }))).toBe('l')
     }
   })
 
@@ -119,10 +119,10 @@ describe('the exact millisecond', () => {
     const decide = (id: string) => queue.run('lease_reap', [0, 1, ...other('requeue', id, of(id))])
     at(LEASE_MS - 1)
     expect(list(await queue.run('lease_reap', [10, 0]))[2]).toEqual([])
-    expect(verdict(await decide('r1'))).toBe('l')
+    expect(ackResult(await decide('r1'))).toBe('l')
     at(LEASE_MS)
     expect(list(list(await queue.run('lease_reap', [10, 0]))[2])).toContain('r1')
-    expect(verdict(await decide('r1'))).toBe('a')
+    expect(ackResult(await decide('r1'))).toBe('a')
   })
 
   test.each([
@@ -270,7 +270,7 @@ describe('what stays', () => {
     }
     expect(await queue.redis.hexists(queue.key('idempotency'), 'its key')).toBe(0)
     expect(await queue.redis.zscore(queue.key('leases'), 'keyed')).toBeNull()
-    expect(verdict(await queue.enqueue(['next', '0    its key']))).toBe('q')
+    expect(ackResult(await queue.enqueue(['next', '0    its key']))).toBe('q')
   })
 
   test.each([
@@ -278,8 +278,8 @@ describe('what stays', () => {
     ['kept', (id: string) => ({ kept: [HOUR, '', 1, id, of(id), 7, ''] })],
     ['dead', (id: string) => ({ others: [other('dead', id, of(id), { extra: 'X' })] })],
     ['to be tried again', (id: string) => ({ others: [other('retry', id, of(id), { extra: HOUR })] })],
-  ])('of the lease of a job that is %s: nothing', async (_how, settlement) => {
-    expect(verdict(await queue.turn(settlement('r1')))).toBe('a')
+  ])('of the lease of a job that is %s: nothing', async (_how, ack) => {
+    expect(ackResult(await queue.turn(ack('r1')))).toBe('a')
     expect(await queue.redis.zscore(queue.key('leases'), 'r1')).toBeNull()
     at(HOUR)
     expect(list(list(await queue.run('lease_reap', [10, 0]))[2])).not.toContain('r1')

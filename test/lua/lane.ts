@@ -111,8 +111,8 @@ export class Queue {
     return record?.slice(1).split('|')[0] ?? ''
   }
 
-  turn(settlements: { forgotten?: Argument[]; kept?: Argument[]; others?: Argument[][] }, limit = -1): Promise<Answer> {
-    const { forgotten = [], kept = [], others = [] } = settlements
+  turn(acks: { forgotten?: Argument[]; kept?: Argument[]; others?: Argument[][] }, limit = -1): Promise<Answer> {
+    const { forgotten = [], kept = [], others = [] } = acks
     const counts = [0, forgotten.length / 2, kept.length > 0 ? 1 : 0, others.length]
     return this.run('job_ack_and_claim', [
       ...[limit, WORKER, 'n2', 60_000, 0],
@@ -234,7 +234,7 @@ export function other(
 export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): readonly Argument[] {
   const of = (id: string): string => tokens.get(id) ?? ''
   const everyId = ['f1', 'p1', 's1', 'dl', 'i1', 'past', 'w1', 'r1', 'r2', 'r3', 'r4', 'x1', 'c1', 'k1', 'd1', 'none']
-  const settlements = [
+  const acks = [
     other('retry', 'r3', of('r3'), { extra: 1000 }),
     other('dead', 'r4', of('r4'), { extra: 'X' }),
     other('release', 'x1', of('x1')),
@@ -274,11 +274,11 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     job_steps: [9, 1000, ...everyId.flatMap((id) => [id, 0])],
     job_ack_and_claim: [
       ...[5, WORKER, 'n3', 60_000, 0],
-      ...[1, 1, 1, settlements.length],
+      ...[1, 1, 1, acks.length],
       ...['r2', of('r2'), '', 9, 1, '7 1 {}'],
       ...['r1', of('r1')],
       ...['3600000', '60000', 1, 'r2', of('r2'), 3, '=j2'],
-      ...settlements.flat(),
+      ...acks.flat(),
     ],
     keyspace_step: ['token', '1', '2'],
     queue_expire_deadlines: [100, '', '{}'],
@@ -297,7 +297,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     queue_usage: [100],
     queue_wait: [1000],
     lease_find: [`:${WORKER}:nonce.`, 0, 100],
-    lease_reap: [100, settlements.length, ...settlements.flat()],
+    lease_reap: [100, acks.length, ...acks.flat()],
     lease_renew: [60_000, 'r1', of('r1'), 'x1', of('x1'), 'f1', ''],
     dependency_due: [9, 9, 9],
     dependency_forget: ['o1', 'none'],

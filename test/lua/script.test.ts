@@ -127,10 +127,10 @@ describe('job_ack_and_claim', () => {
     ['cancel', 'a', 'K', {}],
     ['release', 'a', 'Q', {}],
     ['requeue', 'a', 'Q', {}],
-  ] as const)('%s is applied, and known as repeated', async (kind, verdict, after, options) => {
+  ] as const)('%s is applied, and known as repeated', async (kind, ackResult, after, options) => {
     const settle = (token: string) => queue.turn({ others: [other(kind, 'r1', token, options)] })
     expect(first(await settle(of('r2')))).toBe('l')
-    expect(first(await settle(of('r1')))).toBe(verdict)
+    expect(first(await settle(of('r1')))).toBe(ackResult)
     expect(await state('r1')).toBe(after)
     expect(first(await settle(of('r1')))).toBe('s')
     expect(first(await queue.turn({ others: [other(kind, 'none', of('r1'), options)] }))).toBe('g')

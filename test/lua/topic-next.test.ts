@@ -95,9 +95,9 @@ async function play(seed: number, script: LuaScript) {
       answer = await run(script, [limit, 'w', `n${step}`, 60_000, 0, ...counts, ...settled])
     })
     if (isWithoutAll) quick += 1
-    const [verdicts, , flags, due, ids, definitions] = answer as readonly [string, ...Answer[]]
+    const [ackResults, , flags, due, ids, definitions] = answer as readonly [string, ...Answer[]]
     const started = (ids as readonly string[]).map((id, index) => `${id} ${(definitions as readonly string[])[index]}`)
-    answers.push([verdicts, flags, due, started.sort()])
+    answers.push([ackResults, flags, due, started.sort()])
     const records = await queue.redis.hgetall(topic.key('run'))
     running.clear()
     for (const [id, text] of Object.entries(records))

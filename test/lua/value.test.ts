@@ -124,11 +124,11 @@ describe('numbers of 16 digits', () => {
     const answer = list(await queue.run('job_ack_and_claim', [2, 'w', 'n', LARGE, 0, 0, 0, 0, 0]))
     expect(answer[4]).toEqual(['p', 'd'])
     const [p, d] = [await queue.token('p'), await queue.token('d')]
-    const verdicts = await queue.turn({
+    const ackResults = await queue.turn({
       kept: [LARGE, LARGE, 1, 'd', d, LARGE, '=j1'],
       others: [other('retry', 'p', p, { extra: LARGE })],
     })
-    expect(list(verdicts)[0]).toBe('aa')
+    expect(list(ackResults)[0]).toBe('aa')
     expect(Number(await queue.redis.zscore(queue.key('keep'), 'd'))).toBeGreaterThan(LARGE)
     expect(await queue.redis.zcard(queue.key('retrying'))).toBe(1)
     expect(await queue.run('job_promote', ['p'])).toBe('p')

@@ -122,12 +122,12 @@ const JUDGED: Readonly<Record<string, Judged>> = {
     good: [
       ['the holder completes', started(complete(20, 'j', 10))],
       ['the holder completes after expiry, before the reaper', started(complete(500, 'j', 10))],
-      ['a stale holder is refused', over(again(120), complete(130, 'j', 10, { verdict: 'leaseLost' }))],
+      ['a stale holder is refused', over(again(120), complete(130, 'j', 10, { ackResult: 'leaseLost' }))],
       [
         'a repeated settlement is recognised',
-        started(complete(20, 'j', 10), complete(25, 'j', 10, { verdict: 'alreadyApplied' })),
+        started(complete(20, 'j', 10), complete(25, 'j', 10, { ackResult: 'alreadyApplied' })),
       ],
-      ['an early reaper is refused', started(reap(50, 'j', 10, { verdict: 'leaseLost' }))],
+      ['an early reaper is refused', started(reap(50, 'j', 10, { ackResult: 'leaseLost' }))],
       [
         'forced cancellation ends the lease',
         started(cancel(20, 'j', { force: true }), renew(30, 'j', 10, { outcome: 'leaseLost' })),
@@ -139,12 +139,12 @@ const JUDGED: Readonly<Record<string, Judged>> = {
       ['a stale holder writes progress', over(again(120), progress(130, 'j', 10))],
       ['a stale reaper takes a newer lease', over(again(120), reap(300, 'j', 10))],
       ['a settlement after the release', started(release(20, 'j', 10), complete(30, 'j', 10))],
-      ['alreadyApplied for what never was', started(complete(20, 'j', 10, { verdict: 'alreadyApplied' }))],
+      ['alreadyApplied for what never was', started(complete(20, 'j', 10, { ackResult: 'alreadyApplied' }))],
       [
         'alreadyApplied for another kind',
-        started(release(20, 'j', 10), dead(25, 'j', 10, { verdict: 'alreadyApplied' })),
+        started(release(20, 'j', 10), dead(25, 'j', 10, { ackResult: 'alreadyApplied' })),
       ],
-      ['the holder is refused', started(complete(20, 'j', 10, { verdict: 'leaseLost' }))],
+      ['the holder is refused', started(complete(20, 'j', 10, { ackResult: 'leaseLost' }))],
       ['the holder is told that its job is gone', started(renew(20, 'j', 10, { outcome: 'gone' }))],
     ],
   },
@@ -367,7 +367,7 @@ const JUDGED: Readonly<Record<string, Judged>> = {
     good: [
       ['completed by the run that returned', run({ ...started(complete(20, 'j', 10)), effects: [ended(19, 'j', 10)] })],
       ['a run that threw was retried', run({ ...started(retry(20, 'j', 10)), effects: [ended(19, 'j', 10, 'threw')] })],
-      ['a run returned too late', run({ ...started(complete(20, 'j', 10, { verdict: 'leaseLost' })) })],
+      ['a run returned too late', run({ ...started(complete(20, 'j', 10, { ackResult: 'leaseLost' })) })],
     ],
     bad: [
       [

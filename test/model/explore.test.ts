@@ -5,14 +5,14 @@
  */
 import { expect, test } from 'vitest'
 import { MemoryStore } from '#dist/src/backends/memory/store.js'
-import type { BackendMessage, Reply, Settlement } from '#dist/src/backends/protocol/index.js'
+import type { BackendMessage, Reply, Ack } from '#dist/src/backends/protocol/index.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { hasTurn } from '../../scripts/slice.mjs'
 import * as spec from './lease-spec.ts'
 
 interface Bounds {
   readonly jobs: number
-  readonly grants: number
+  readonly claimResults: number
   readonly messages: number
   readonly ticks: number
   /** Stop after this many states; the frontier is then cut. */
@@ -64,7 +64,7 @@ const definition = (job: number): JobDefinition => ({
 
 const POLICY = { kind: 'fixed', attempts: 100, baseMs: 10, capMs: 10, jitter: 0 } as const
 
-function settlement(message: spec.Message, token: string): Settlement {
+function ack(message: spec.Message, token: string): Ack {
   const base = { id: idOf(message.job), token, durationMs: 0, keepMs: null }
   const failure = { code: 'X', message: 'x' }
   switch (message.kind) {
@@ -124,8 +124,8 @@ class Exploration {
   /** All moves from a node, each as a function of the copy that it changes. */
   private *moves({ state, tokens }: Node): Generator<(next: spec.Spec) => Move> {
     const { bounds } = this
-    for (const worker of [1, 2]) if (state.grants.length < bounds.grants) yield (next) => claimMove(next, worker)
-    for (const [index, grant] of state.grants.entries()) {
+    for (const worker of [1, 2]) if (state.claimResults.length < bounds.claimResults) yield (next) => claimMove(next, worker)
+    for (const [index, grant] of state.claimResults.entries()) {
       if (state.inFlight.length >= bounds.messages) break
       yield (next) => sendMove(next, { kind: 'renew', job: grant.job, grant: index + 1 })
       for (const kind of ['complete', 'retry', 'release'] as const) {
@@ -209,19 +209,19 @@ function compareRows(store: MemoryStore, state: spec.Spec): string | null {
 
 /** Which tokens the store would listen to, asked of each: what rows do not show. The store is not used again afterwards. */
 function compareTokens(store: MemoryStore, state: spec.Spec, tokens: readonly string[]): string | null {
-  const leases = state.grants.map(({ job }, index) => ({ id: idOf(job), token: tokens[index] ?? '' }))
+  const leases = state.claimResults.map(({ job }, index) => ({ id: idOf(job), token: tokens[index] ?? '' }))
   const { outcomes } = store.handlers['lease.renew']({ leases, leaseMs: spec.LEASE_MS })
-  for (const [index, { job, decided }] of state.grants.entries()) {
+  for (const [index, { job, decided }] of state.claimResults.entries()) {
     const row = state.jobs[job]
     const isHeld = row?.holder === index + 1
     const want = !isHeld ? 'leaseLost' : row.cancelRequested ? 'cancelRequested' : 'renewed'
     if (outcomes[index] !== want) return `grant ${index + 1}: a renewal would be ${outcomes[index]}, not ${want}`
     if (isHeld || decided === null) continue
     const message = { kind: decided, job, grant: index + 1 }
-    const settlements = [settlement(message, tokens[index] ?? '')]
-    const { verdicts } = store.handlers['job.ackAndClaim']({ settlements, claims: [], resend: true })
-    const verdict = row?.recognised === index + 1 ? 'alreadyApplied' : 'leaseLost'
-    if (verdicts[0] !== verdict) return `grant ${index + 1}: ${decided} again would be ${verdicts[0]}, not ${verdict}`
+    const acks = [ack(message, tokens[index] ?? '')]
+    const { ackResults } = store.handlers['job.ackAndClaim']({ acks, claims: [], resend: true })
+    const ackResult = row?.recognised === index + 1 ? 'alreadyApplied' : 'leaseLost'
+    if (ackResults[0] !== ackResult) return `grant ${index + 1}: ${decided} again would be ${ackResults[0]}, not ${ackResult}`
   }
   return null
 }
@@ -230,16 +230,16 @@ function claimMove(next: spec.Spec, worker: number): Move {
   const job = spec.claim(next, worker)
   const claim = {
     workerId: `w${worker}`,
-    nonce: `n${next.grants.length}${job === null ? 'x' : ''}`,
+    nonce: `n${next.claimResults.length}${job === null ? 'x' : ''}`,
     queues: [QUEUE],
     limit: 1,
     leaseMs: spec.LEASE_MS,
     keepDeadMs: null,
   }
-  const given = (reply: unknown) => (reply as Reply<'job.ackAndClaim'>).grants[0]?.jobs ?? []
+  const given = (reply: unknown) => (reply as Reply<'job.ackAndClaim'>).claimResults[0]?.jobs ?? []
   return {
     step: `claim by ${worker}`,
-    call: { type: 'job.ackAndClaim', settlements: [], claims: [claim], resend: false },
+    call: { type: 'job.ackAndClaim', acks: [], claims: [claim], resend: false },
     expect: (reply) =>
       differ(
         job === null ? [] : [idOf(job)],
@@ -250,7 +250,7 @@ function claimMove(next: spec.Spec, worker: number): Move {
 }
 
 function sendMove(next: spec.Spec, message: spec.Message): Move {
-  const grant = next.grants[message.grant - 1]
+  const grant = next.claimResults[message.grant - 1]
   if (grant !== undefined && message.kind !== 'renew' && message.kind !== 'requeue') grant.decided = message.kind
   next.inFlight = [...next.inFlight, message]
   return { step: `send ${message.kind} of grant ${message.grant}`, call: null, expect: () => null }
@@ -263,13 +263,13 @@ interface Delivery {
 }
 
 function callOf(message: spec.Message, token: string): BackendMessage {
-  const item = message.kind === 'renew' ? null : settlement(message, token)
+  const item = message.kind === 'renew' ? null : ack(message, token)
   if (item === null) {
     return { type: 'lease.renew', leases: [{ id: idOf(message.job), token }], leaseMs: spec.LEASE_MS }
   }
   return message.kind === 'requeue' && item.kind !== 'complete' && item.kind !== 'wait'
     ? { type: 'lease.reap', decisions: [item], limit: 0 }
-    : { type: 'job.ackAndClaim', settlements: [item], claims: [], resend: false }
+    : { type: 'job.ackAndClaim', acks: [item], claims: [], resend: false }
 }
 
 function deliverMove(next: spec.Spec, { index, keep, tokens }: Delivery): Move {
@@ -278,7 +278,7 @@ function deliverMove(next: spec.Spec, { index, keep, tokens }: Delivery): Move {
   if (!keep) next.inFlight = next.inFlight.filter((_, other) => other !== index)
   const want = spec.deliver(next, message)
   const answer = (reply: unknown): unknown =>
-    message.kind === 'renew' ? (reply as Reply<'lease.renew'>).outcomes[0] : (reply as Reply<'job.ackAndClaim'>).verdicts[0]
+    message.kind === 'renew' ? (reply as Reply<'lease.renew'>).outcomes[0] : (reply as Reply<'job.ackAndClaim'>).ackResults[0]
   return {
     step: `deliver ${message.kind} of grant ${message.grant}${keep ? ', once more to come' : ''}`,
     call: callOf(message, tokens[message.grant - 1] ?? ''),
@@ -290,7 +290,7 @@ function observeMove(next: spec.Spec, tokens: readonly string[]): Move {
   const found = spec.expired(next)
   const [first] = found
   if (first !== undefined) {
-    next.inFlight = [...next.inFlight, { kind: 'requeue', job: next.grants[first - 1]?.job ?? 0, grant: first }]
+    next.inFlight = [...next.inFlight, { kind: 'requeue', job: next.claimResults[first - 1]?.job ?? 0, grant: first }]
   }
   const want = found.map((grant) => tokens[grant - 1]).sort()
   return {
@@ -326,7 +326,7 @@ if (hasTurn(0, 4))
   test(
     'no stale write is accepted: one job, two grants, two messages on their way, all orders',
     () => {
-      const { states, isCut } = explore({ jobs: 1, grants: 2, messages: 2, ticks: 4, states: 60_000 })
+      const { states, isCut } = explore({ jobs: 1, claimResults: 2, messages: 2, ticks: 4, states: 60_000 })
       expect(isCut).toBe(false)
       expect(states).toBeGreaterThan(40_000)
     },
@@ -336,7 +336,7 @@ if (hasTurn(0, 4))
 test(
   'no stale write is accepted: one job, three grants, one message on its way',
   () => {
-    expect(explore({ jobs: 1, grants: 3, messages: 1, ticks: 4, states: 15_000 }).states).toBeGreaterThanOrEqual(15_000)
+    expect(explore({ jobs: 1, claimResults: 3, messages: 1, ticks: 4, states: 15_000 }).states).toBeGreaterThanOrEqual(15_000)
   },
   SLOW,
 )
@@ -344,7 +344,7 @@ test(
 test(
   'no stale write is accepted: two jobs, three grants, two messages on their way',
   () => {
-    expect(explore({ jobs: 2, grants: 3, messages: 2, ticks: 3, states: 15_000 }).states).toBeGreaterThanOrEqual(15_000)
+    expect(explore({ jobs: 2, claimResults: 3, messages: 2, ticks: 3, states: 15_000 }).states).toBeGreaterThanOrEqual(15_000)
   },
   SLOW,
 )

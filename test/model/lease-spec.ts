@@ -2,7 +2,7 @@
  * The lease protocol as a specification: what each message must answer and what it leaves behind, in plain data.
  * Written apart from the stores; the exploration compares every answer of the real store with this one.
  */
-import type { Verdict } from '#dist/src/backends/protocol/index.js'
+import type { AckResult } from '#dist/src/backends/protocol/index.js'
 import type { JobState } from '#dist/src/core/job.js'
 
 export const LEASE_MS = 20
@@ -34,7 +34,7 @@ export interface Spec {
   now: number
   readonly jobs: SpecJob[]
   /** Grants so far; each has a worker, a job, and the settlement its worker decided on. */
-  readonly grants: { readonly worker: number; readonly job: number; decided: SettleKind | null }[]
+  readonly claimResults: { readonly worker: number; readonly job: number; decided: SettleKind | null }[]
   inFlight: Message[]
 }
 
@@ -48,14 +48,14 @@ export function begin(jobs: number): Spec {
     cancelRequested: false,
     recognised: 0,
   })
-  return { now: 0, jobs: Array.from({ length: jobs }, job), grants: [], inFlight: [] }
+  return { now: 0, jobs: Array.from({ length: jobs }, job), claimResults: [], inFlight: [] }
 }
 
-export function copy({ now, jobs, grants, inFlight }: Spec): Spec {
+export function copy({ now, jobs, claimResults, inFlight }: Spec): Spec {
   return {
     now,
     jobs: jobs.map((job) => ({ ...job })),
-    grants: grants.map((grant) => ({ ...grant })),
+    claimResults: claimResults.map((grant) => ({ ...grant })),
     inFlight: [...inFlight],
   }
 }
@@ -64,10 +64,10 @@ export function copy({ now, jobs, grants, inFlight }: Spec): Spec {
  * Equal keys behave alike from here on. The order of messages on their way does not matter, nor do the names of workers:
  * they are told apart by the order in which they first claimed.
  */
-export function keyOf({ now, jobs, grants, inFlight }: Spec): string {
-  const names = [...new Set(grants.map(({ worker }) => worker))]
+export function keyOf({ now, jobs, claimResults, inFlight }: Spec): string {
+  const names = [...new Set(claimResults.map(({ worker }) => worker))]
   const rows = jobs.map((job) => Object.values(job).join())
-  const given = grants.map(({ worker, job, decided }) => `${names.indexOf(worker)}${job}${decided}`)
+  const given = claimResults.map(({ worker, job, decided }) => `${names.indexOf(worker)}${job}${decided}`)
   const messages = inFlight.map(({ kind, job, grant }) => `${kind}${job}${grant}`).sort()
   return `${now}|${rows.join(';')}|${given.join()}|${messages.join()}`
 }
@@ -81,13 +81,13 @@ export function claim(spec: Spec, worker: number): number | null {
   const [first] = ready.sort((a, b) => (spec.jobs[a]?.runAt ?? 0) - (spec.jobs[b]?.runAt ?? 0) || a - b)
   const job = first === undefined ? undefined : spec.jobs[first]
   if (first === undefined || job === undefined) return null
-  spec.grants.push({ worker, job: first, decided: null })
-  Object.assign(job, { state: 'running', holder: spec.grants.length, expiresAt: spec.now + LEASE_MS, recognised: 0 })
+  spec.claimResults.push({ worker, job: first, decided: null })
+  Object.assign(job, { state: 'running', holder: spec.claimResults.length, expiresAt: spec.now + LEASE_MS, recognised: 0 })
   job.attempts += 1
   return first
 }
 
-function settle(job: SpecJob, { kind, grant }: Message, now: number): Verdict {
+function settle(job: SpecJob, { kind, grant }: Message, now: number): AckResult {
   if (job.holder !== grant) return job.recognised === grant ? 'alreadyApplied' : 'leaseLost'
   job.holder = 0
   job.recognised = grant
@@ -105,7 +105,7 @@ function settle(job: SpecJob, { kind, grant }: Message, now: number): Verdict {
   return 'applied'
 }
 
-function requeue(job: SpecJob, grant: number, now: number): Verdict {
+function requeue(job: SpecJob, grant: number, now: number): AckResult {
   if (job.holder !== grant || job.expiresAt > now) return 'leaseLost'
   Object.assign(job, { holder: 0, recognised: 0, state: job.cancelRequested ? 'cancelled' : 'queued' })
   return job.cancelRequested ? 'cancelled' : 'applied'

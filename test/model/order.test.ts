@@ -5,7 +5,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { MemoryStore } from '#dist/src/backends/memory/store.js'
-import type { Reply, Settlement } from '#dist/src/backends/protocol/index.js'
+import type { Reply, Ack } from '#dist/src/backends/protocol/index.js'
 import type { JobDefinition, JobId } from '#dist/src/core/job.js'
 
 interface Plain {
@@ -81,22 +81,22 @@ class Pair {
 
   private claim(limit: number): void {
     this.claims += 1
-    const { grants } = this.turn([], limit)
+    const { claimResults } = this.turn([], limit)
     const due = this.jobs.filter((job) => job.isWaiting && job.runAt <= this.now)
     due.sort((a, b) => b.priority - a.priority || a.runAt - b.runAt || a.sequence - b.sequence)
     const taken = due.slice(0, limit)
-    const given = grants[0]?.jobs ?? []
+    const given = claimResults[0]?.jobs ?? []
     expect(given.map(({ id }) => id)).toEqual(taken.map(({ id }) => id))
     for (const { id, token } of given) this.held.set(id, token)
     for (const job of taken) job.isWaiting = false
     const later = this.jobs.filter((job) => job.isWaiting && job.runAt > this.now).map((job) => job.runAt - this.now)
-    expect(grants[0]?.dueInMs).toBe(later.length === 0 ? null : Math.min(...later))
-    expect(grants[0]?.more).toBe(due.length > taken.length)
+    expect(claimResults[0]?.dueInMs).toBe(later.length === 0 ? null : Math.min(...later))
+    expect(claimResults[0]?.more).toBe(due.length > taken.length)
   }
 
-  private turn(settlements: readonly Settlement[], limit: number): Reply<'job.ackAndClaim'> {
+  private turn(acks: readonly Ack[], limit: number): Reply<'job.ackAndClaim'> {
     const claim = { workerId: 'w', nonce: `n${this.claims}`, queues: [QUEUE], limit, leaseMs: 1e9, keepDeadMs: null }
-    return this.store.handlers['job.ackAndClaim']({ settlements, claims: limit === 0 ? [] : [claim], resend: false })
+    return this.store.handlers['job.ackAndClaim']({ acks, claims: limit === 0 ? [] : [claim], resend: false })
   }
 
   private putBack(next: Extract<Step, { kind: 'retry' | 'release' }>): void {
@@ -105,14 +105,14 @@ class Pair {
     const job = this.jobs.find((candidate) => candidate.id === id)
     if (id === undefined || job === undefined) return
     const base = { id, token: this.held.get(id) ?? '', durationMs: 0, keepMs: null }
-    const settlement: Settlement =
+    const ack: Ack =
       next.kind === 'release'
         ? { ...base, kind: 'release', started: false }
         : {
             ...{ ...base, kind: 'retry', delayMs: next.delayMs, failure: { code: 'X', message: 'x' } },
             ...{ crashes: 0, retry: POLICY, maxAttempts: 99 },
           }
-    expect(this.turn([settlement], 0).verdicts).toEqual(['applied'])
+    expect(this.turn([ack], 0).ackResults).toEqual(['applied'])
     this.held.delete(id)
     job.isWaiting = true
     if (next.kind === 'retry') job.runAt = this.now + next.delayMs

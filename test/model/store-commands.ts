@@ -1,6 +1,6 @@
 /** Commands to a store, made up by fast-check: what is asked depends on what was granted before, so each is a step on a pair of stores. */
 import fc from 'fast-check'
-import type { Claim, Note, ReapDecision, Settlement } from '#dist/src/backends/protocol/index.js'
+import type { Claim, Note, ReapDecision, Ack } from '#dist/src/backends/protocol/index.js'
 import { JOB_STATES, type JobDefinition } from '#dist/src/core/job.js'
 import { seedFrom, shareOf } from '../../scripts/slice.mjs'
 import { beatOf } from '../support/protocol.ts'
@@ -113,7 +113,7 @@ function noteOf(
   }
 }
 
-const settlement = fc
+const ack = fc
   .record({
     kind: fc.constantFrom('complete', 'complete', 'retry', 'dead', 'cancel', 'release', 'requeue'),
     target: index,
@@ -128,7 +128,7 @@ const settlement = fc
     isRecent: fc.boolean(),
     last: fc.option(said),
   })
-  .map((wish) => (pair: Pair): Settlement | null => {
+  .map((wish) => (pair: Pair): Ack | null => {
     const lease = wish.isRecent ? pair.leases.at(-1 - (wish.target % 4)) : pick(pair.leases, wish.target)
     if (lease === undefined) return null
     const note = wish.last === null ? {} : { note: noteOf(pair, lease.token, wish.last) }
@@ -152,7 +152,7 @@ const settlement = fc
 
 const turn = fc
   .record({
-    settlements: fc.array(settlement, { maxLength: 3 }),
+    acks: fc.array(ack, { maxLength: 3 }),
     claims: fc.constantFrom(0, 1, 1, 1, 2),
     queues: fc.constantFrom(
       ['a'],
@@ -180,9 +180,9 @@ const turn = fc
           return { workerId, nonce: `n${pair.claims}`, queues, limit, leaseMs, keepDeadMs: pair.keep(keepDeadMs) }
         })
         pair.lastClaim = claims.at(-1) ?? pair.lastClaim
-        const settlements = wish.settlements.flatMap((make) => make(pair) ?? [])
-        const { grants } = await pair.send('job.ackAndClaim', { settlements, claims, resend })
-        for (const { id, token } of grants.flatMap(({ jobs }) => jobs)) pair.leases.push({ id, token })
+        const acks = wish.acks.flatMap((make) => make(pair) ?? [])
+        const { claimResults } = await pair.send('job.ackAndClaim', { acks, claims, resend })
+        for (const { id, token } of claimResults.flatMap(({ jobs }) => jobs)) pair.leases.push({ id, token })
       },
   )
 
@@ -209,10 +209,10 @@ const note = fc.record({ targets, notes: fc.array(said, { minLength: 3, maxLengt
     },
 )
 
-const reap = fc.record({ settlements: fc.array(settlement, { maxLength: 3 }), isHonest: fc.boolean() }).map(
-  ({ settlements, isHonest }): Command =>
+const reap = fc.record({ acks: fc.array(ack, { maxLength: 3 }), isHonest: fc.boolean() }).map(
+  ({ acks, isHonest }): Command =>
     async (pair) => {
-      const decisions = settlements.flatMap((make) => {
+      const decisions = acks.flatMap((make) => {
         const made = make(pair)
         if (made === null || made.kind === 'complete' || made.kind === 'wait') return []
         // Whoever reaps has nothing to say for the handler.
@@ -384,7 +384,7 @@ const command = fc.oneof(
   { weight: 1, arbitrary: ahead },
   { weight: 1, arbitrary: workers },
   { weight: 4, arbitrary: advance },
-  ...topicCommands(PLAIN, settlement),
+  ...topicCommands(PLAIN, ack),
 )
 
 /** Jobs and streams have nothing to do with one another. */

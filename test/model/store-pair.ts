@@ -6,7 +6,7 @@ import { expect } from 'vitest'
 import { MemoryStore } from '#dist/src/backends/memory/store.js'
 import {
   type Claim,
-  type Grant,
+  type ClaimResult,
   type MessageType,
   type Reply,
   type Request,
@@ -109,9 +109,9 @@ export class Pair {
     const { hasPauses = false, hasWaits = false } = this.subject
     if ('policies' in reply && !hasPauses)
       return { ...reply, policies: reply.policies.map(({ pause: _, ...policy }) => policy) }
-    if (!('grants' in reply) || hasWaits) return reply
-    const jobsOf = ({ jobs }: Grant) => jobs.map(({ waitedMs: _, ...job }) => job)
-    return { ...reply, grants: reply.grants.map((grant) => ({ ...grant, jobs: jobsOf(grant) })) }
+    if (!('claimResults' in reply) || hasWaits) return reply
+    const jobsOf = ({ jobs }: ClaimResult) => jobs.map(({ waitedMs: _, ...job }) => job)
+    return { ...reply, claimResults: reply.claimResults.map((grant) => ({ ...grant, jobs: jobsOf(grant) })) }
   }
 
   /** Due jobs become ready and passed deadlines count in both; who had done it already does not matter. */
@@ -207,11 +207,11 @@ const byText = (a: unknown, b: unknown): number => (JSON.stringify(a) < JSON.str
 
 /** Orders what the protocol leaves unordered, and drops queues of which there is nothing to say. */
 function normal(reply: Reply<MessageType>): unknown {
-  if ('grants' in reply) {
+  if ('claimResults' in reply) {
     // A store may say of any job that ran before that there may be something of it.
-    const jobsOf = ({ jobs }: Grant) => jobs.map(({ resumed: _, ...job }) => job)
-    const normalGrant = (grant: Grant) => ({ ...grant, jobs: jobsOf(grant), deadlined: [...grant.deadlined].sort() })
-    return { ...reply, grants: reply.grants.map(normalGrant) }
+    const jobsOf = ({ jobs }: ClaimResult) => jobs.map(({ resumed: _, ...job }) => job)
+    const normalGrant = (grant: ClaimResult) => ({ ...grant, jobs: jobsOf(grant), deadlined: [...grant.deadlined].sort() })
+    return { ...reply, claimResults: reply.claimResults.map(normalGrant) }
   }
   if ('expired' in reply) return { ...reply, expired: [...reply.expired].sort(byText) }
   if ('workers' in reply) return { ...reply, workers: [...reply.workers].sort(byText) }

@@ -1,6 +1,6 @@
 /** Commands about a topic, for stores that have topics: of others they ask nothing. */
 import fc from 'fast-check'
-import type { Claim, Settlement } from '#dist/src/backends/protocol/index.js'
+import type { Claim, Ack } from '#dist/src/backends/protocol/index.js'
 import { isTerminal, type JobDefinition } from '#dist/src/core/job.js'
 import type { Pair } from './store-pair.ts'
 
@@ -59,23 +59,23 @@ const enqueueWith = (plain: Omit<JobDefinition, 'id' | 'queue' | 'runAt' | 'dead
     }),
   )
 
-const claimWith = (settlement: fc.Arbitrary<(pair: Pair) => Settlement | null>) =>
+const claimWith = (ack: fc.Arbitrary<(pair: Pair) => Ack | null>) =>
   fc
     .record({
-      settlements: fc.array(settlement, { maxLength: 3 }),
+      acks: fc.array(ack, { maxLength: 3 }),
       queues: fc.constantFrom([TOPIC], [TOPIC], ['a', TOPIC]),
       partitions: fc.constantFrom([0, 1, 2, 3], [0, 1, 2, 3], [0], [1, 2]),
       limit: fc.constantFrom(1, 2, 10),
       leaseMs: fc.constantFrom(20, 1_000),
     })
-    .map(({ settlements: makers, partitions, ...wish }) =>
+    .map(({ acks: makers, partitions, ...wish }) =>
       whereThereAreTopics(async (pair) => {
         pair.claims += 1
         const nonce = `n${pair.claims}`
         const claim: Claim = { ...wish, workerId: 'w1', nonce, keepDeadMs: 100, partitions: { [TOPIC]: partitions } }
-        const settlements = makers.flatMap((make) => make(pair) ?? [])
-        const { grants } = await pair.send('job.ackAndClaim', { settlements, claims: [claim], resend: false })
-        for (const { id, token } of grants.flatMap(({ jobs }) => jobs)) pair.leases.push({ id, token })
+        const acks = makers.flatMap((make) => make(pair) ?? [])
+        const { claimResults } = await pair.send('job.ackAndClaim', { acks, claims: [claim], resend: false })
+        for (const { id, token } of claimResults.flatMap(({ jobs }) => jobs)) pair.leases.push({ id, token })
         await pair.send('topic.describe', { changes: [], lines: null })
       }),
     )
@@ -103,9 +103,9 @@ const repartition = fc.integer({ min: 1, max: 4 }).map((partitions) =>
 /** With their weights, for `fc.oneof`. */
 export const topicCommands = (
   plain: Omit<JobDefinition, 'id' | 'queue' | 'runAt' | 'deadlineAt'>,
-  settlement: fc.Arbitrary<(pair: Pair) => Settlement | null>,
+  ack: fc.Arbitrary<(pair: Pair) => Ack | null>,
 ) => [
   { weight: 2, arbitrary: enqueueWith(plain) },
-  { weight: 4, arbitrary: claimWith(settlement) },
+  { weight: 4, arbitrary: claimWith(ack) },
   { weight: 1, arbitrary: fc.oneof(policy, repartition) },
 ]

@@ -44,7 +44,7 @@ const settle =
     how,
     via,
     token: token(epoch),
-    verdict: 'applied',
+    ackResult: 'applied',
     delayMs: 0,
     ...less,
   })
@@ -68,7 +68,7 @@ export const progress = (at: number, job: string, epoch: number, less: Less<'pro
   kind: 'progress',
   ...moment(at, job),
   token: token(epoch),
-  verdict: 'applied',
+  ackResult: 'applied',
   ...less,
 })
 

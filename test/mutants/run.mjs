@@ -127,9 +127,9 @@ async function judge(mutant) {
   const { status, passed, failed, failures } = result
   const isRight = isControl ? passes(result) : status !== 0 && failed > 0
   const seconds = ((performance.now() - since) / 1000).toFixed(1)
-  const verdict = isControl ? (isRight ? 'passes' : 'FAILS') : isRight ? 'caught' : 'SURVIVED'
+  const ackResult = isControl ? (isRight ? 'passes' : 'FAILS') : isRight ? 'caught' : 'SURVIVED'
   const by = isRight && !isControl ? `  ${failures[0]?.slice(0, 200)}` : ''
-  console.log(`${verdict}  ${name}  (${seconds} s)${by}`)
+  console.log(`${ackResult}  ${name}  (${seconds} s)${by}`)
   rmSync(join(work, name), { recursive: true, force: true })
   return isRight ? null : [`${name}: exit ${status}, ${passed} passed, ${failed} failed`, ...failures].join('\n  ')
 }

@@ -64,9 +64,9 @@ it('a batch that was never sent before is written in its order; one of an id tha
   const running = { outcome: 'created', id: held.id, state: 'running' }
   expect(results).toEqual([...fresh, ...known].map((each) => (each.id === held.id ? running : created(each))))
   const claims = [claim({ queues: [queue], limit: 100, nonce: 'rest' })]
-  const { grants } = await backend.call('job.ackAndClaim', { settlements: [], claims, resend: false })
+  const { claimResults } = await backend.call('job.ackAndClaim', { acks: [], claims, resend: false })
   const ready = jobs.filter(({ id, delayMs }) => id !== held.id && delayMs === 0)
-  expect(grants[0]?.jobs.map(({ id }) => id)).toEqual(ready.map(({ id }) => id))
+  expect(claimResults[0]?.jobs.map(({ id }) => id)).toEqual(ready.map(({ id }) => id))
 })
 
 const created = ({ id, delayMs }: JobDefinition) => ({

@@ -102,12 +102,12 @@ it('keeps the order of the batch', async () => {
   await enqueue(jobs)
   const order: string[] = []
   for (let n = 0; n < jobs.length; n += 50) {
-    const { grants } = await backend.call('job.ackAndClaim', {
-      settlements: [],
+    const { claimResults } = await backend.call('job.ackAndClaim', {
+      acks: [],
       claims: [{ workerId: 'w', nonce: `nonce-${n}`, queues: ['order'], limit: 50, leaseMs: 60_000, keepDeadMs: null }],
       resend: false,
     })
-    order.push(...(grants[0]?.jobs.map(({ id }) => id) ?? []))
+    order.push(...(claimResults[0]?.jobs.map(({ id }) => id) ?? []))
   }
   expect(order).toEqual(jobs.map(({ id }) => id))
 })

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import { connect } from 'holdfast'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { grants } from '#dist/src/backends/postgres/migration-text.js'
+import { claimResults } from '#dist/src/backends/postgres/migration-text.js'
 import { Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
 import { ENDING, endRow } from '#dist/src/backends/sql/ending.js'
 import { eventually } from '../support/event.ts'
@@ -57,7 +57,7 @@ it.each(['job_ack_and_claim', 'job_delete', 'job_finish'] as const)('a %s under 
 
 it('all changes begin behind an open transaction, also for a role that owns nothing, in its namespace alone; and leave no trigger behind', async () => {
   const [other, client] = [await connect(server.url, { namespace: 'other' }), await server.connect()]
-  await client.query(`CREATE ROLE app LOGIN; ${grants('holdfast', 'app')}`)
+  await client.query(`CREATE ROLE app LOGIN; ${claimResults('holdfast', 'app')}`)
   const url = new URL(`${server.url}?migrate=off`)
   url.username = 'app'
   await client.query('BEGIN')

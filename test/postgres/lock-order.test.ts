@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import type { LeaseRef, Settlement } from '#dist/src/backends/protocol/index.js'
+import type { LeaseRef, Ack } from '#dist/src/backends/protocol/index.js'
 import { lookFor } from '../support/look.ts'
 import { PostgresServer } from '../support/postgres-server.ts'
 import { claim, claimOf, complete, definition, SETTLEMENTS } from '../support/protocol.ts'
@@ -21,18 +21,18 @@ afterAll(() => server.stop())
 type Send = (backend: Backend, leases: readonly LeaseRef[]) => Promise<readonly string[]>
 
 const ack =
-  (settlementOf: (lease: LeaseRef) => Settlement, claims = 0): Send =>
+  (settlementOf: (lease: LeaseRef) => Ack, claims = 0): Send =>
   async (backend, leases) => {
     const request = {
-      settlements: leases.map((lease) => settlementOf(lease)),
+      acks: leases.map((lease) => settlementOf(lease)),
       claims: Array.from({ length: claims }, () => claimOf()),
     }
-    return (await backend.call('job.ackAndClaim', { ...request, resend: false })).verdicts
+    return (await backend.call('job.ackAndClaim', { ...request, resend: false })).ackResults
   }
 const renew: Send = async (backend, leases) => (await backend.call('lease.renew', { leases, leaseMs: 30_000 })).outcomes
 const update: Send = async (backend, leases) => {
   const notes = leases.map((lease) => ({ ...lease, progress: '1', lines: [], keepLines: 10 }))
-  return (await backend.call('job.update', { notes })).verdicts
+  return (await backend.call('job.update', { notes })).ackResults
 }
 
 it.each<readonly [string, Send, string]>([

@@ -38,14 +38,14 @@ it.each([true, false])(
     const note = { progress: '99', lines: [], keepLines: 10 }
     await other.query('BEGIN')
     await other.query('SELECT 1 FROM holdfast.job WHERE id = $1 FOR UPDATE', [id])
-    const settlements = [{ ...complete(job), note }]
-    const ended = backend.call('job.ackAndClaim', { settlements, claims: isClaiming ? [claimOf()] : [], resend: false })
+    const acks = [{ ...complete(job), note }]
+    const ended = backend.call('job.ackAndClaim', { acks, claims: isClaiming ? [claimOf()] : [], resend: false })
     await waiting(1)
     const late = elsewhere.call('job.update', { notes: [{ id, token: job.token, ...note, progress: '1' }] })
     await waiting(2)
     await other.query('COMMIT')
-    expect((await ended).verdicts).toEqual(['applied'])
-    expect((await late).verdicts).not.toEqual(['applied'])
+    expect((await ended).ackResults).toEqual(['applied'])
+    expect((await late).ackResults).not.toEqual(['applied'])
     expect((await backend.call('job.get', { ids: [id] })).jobs[0]).toMatchObject({ state: 'completed', progress: '99' })
     await Promise.all([backend.close(), elsewhere.close()])
   },

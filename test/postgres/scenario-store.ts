@@ -207,8 +207,8 @@ const inOrder = (backend: PostgresBackend): ScenarioBackend => ({
   call: async (type, request) => {
     const reply = await backend.call(type, request)
     if ('expired' in reply) return { ...reply, expired: [...reply.expired].sort((a, b) => (a.id < b.id ? -1 : 1)) }
-    if (!('grants' in reply)) return reply
-    return { ...reply, grants: reply.grants.map((grant) => ({ ...grant, deadlined: [...grant.deadlined].sort() })) }
+    if (!('claimResults' in reply)) return reply
+    return { ...reply, claimResults: reply.claimResults.map((grant) => ({ ...grant, deadlined: [...grant.deadlined].sort() })) }
   },
 })
 

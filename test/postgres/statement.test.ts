@@ -6,7 +6,7 @@ import type { Client } from 'pg'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import { Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
-import type { ClaimedJob, Settlement } from '#dist/src/backends/protocol/index.js'
+import type { ClaimedJob, Ack } from '#dist/src/backends/protocol/index.js'
 import type { Row } from '#dist/src/backends/sql/plan.js'
 import { POSTGRES_STATEMENTS, SHARED_STATEMENTS, type StatementName } from '#dist/src/backends/sql/statement-name.js'
 import { partsOf } from '#dist/src/backends/sqlite/statement.js'
@@ -129,11 +129,11 @@ describe('statements of PostgreSQL', () => {
     const queues = ['turned']
     await put(backend, { id: 'turned/1', queue: 'turned' })
     const first = await claimOne(backend, { queues })
-    await settle(backend, { ...release(first), started: false } as Settlement)
+    await settle(backend, { ...release(first), started: false } as Ack)
     const second = await claimOne(backend, { queues })
     const end = (job: ClaimedJob) =>
-      backend.call('job.ackAndClaim', { settlements: [complete(job)], claims: [claimOf({ queues })], resend: false })
-    expect((await end(first)).verdicts).toEqual(['leaseLost'])
-    expect((await end(second)).verdicts).toEqual(['applied'])
+      backend.call('job.ackAndClaim', { acks: [complete(job)], claims: [claimOf({ queues })], resend: false })
+    expect((await end(first)).ackResults).toEqual(['leaseLost'])
+    expect((await end(second)).ackResults).toEqual(['applied'])
   })
 })

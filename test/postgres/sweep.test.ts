@@ -54,8 +54,8 @@ const add = (count: number) =>
 
 async function take(limit: number) {
   const nonce = `n${made}`
-  const { grants } = await store.call('job.ackAndClaim', { settlements: [], claims: [claim({ limit, nonce })], resend: false })
-  return grants[0]?.jobs ?? []
+  const { claimResults } = await store.call('job.ackAndClaim', { acks: [], claims: [claim({ limit, nonce })], resend: false })
+  return claimResults[0]?.jobs ?? []
 }
 
 const ENDING = { kind: 'complete', durationMs: 1, keepMs: 0, output: null, keepOutputMs: null } as const
@@ -64,8 +64,8 @@ const ENDING = { kind: 'complete', durationMs: 1, keepMs: 0, output: null, keepO
 async function churn(): Promise<void> {
   for (let n = 0; n < BATCHES; n += 1) {
     await add(BATCH)
-    const settlements = (await take(BATCH)).map(({ id, token }) => ({ id, token, ...ENDING }))
-    await store.call('job.ackAndClaim', { settlements, claims: [], resend: false })
+    const acks = (await take(BATCH)).map(({ id, token }) => ({ id, token, ...ENDING }))
+    await store.call('job.ackAndClaim', { acks, claims: [], resend: false })
   }
 }
 
@@ -107,9 +107,9 @@ describe('F38 C062 a snapshot that is held for long', () => {
     expect([await everyRow(), await dumpTables(admin)]).toEqual(before)
     expect(await pagesOfClaim()).toBeLessThan(2 * first)
     // Leases, order and new sequences go on from where they were.
-    const settlements = held.map(({ id, token }) => ({ id, token, ...ENDING }))
-    const { verdicts } = await store.call('job.ackAndClaim', { settlements, claims: [], resend: false })
-    expect(verdicts).toEqual(held.map(() => 'applied'))
+    const acks = held.map(({ id, token }) => ({ id, token, ...ENDING }))
+    const { ackResults } = await store.call('job.ackAndClaim', { acks, claims: [], resend: false })
+    expect(ackResults).toEqual(held.map(() => 'applied'))
     await add(1)
     const ids = (await take(100)).map(({ id }) => id)
     expect([ids[0], ids.at(-1)]).toEqual(['mail/urgent', `mail/${made}`])

@@ -31,7 +31,7 @@ beforeEach(async () => {
 })
 
 const turn = (raw: PostgresBackend, jobs: readonly ClaimedJob[]) =>
-  raw.call('job.ackAndClaim', { settlements: jobs.map((job) => complete(job)), claims: [], resend: false })
+  raw.call('job.ackAndClaim', { acks: jobs.map((job) => complete(job)), claims: [], resend: false })
 
 it('a child from a transaction that commits late holds up nobody, and asks by itself', async () => {
   const [raw] = backends
@@ -114,8 +114,8 @@ it('the record of a parent leaves its day while somebody waits for it, and goes 
   const [raw] = backends
   const week = 7 * 86_400_000
   const parent = await put(raw)
-  const settlements = [{ ...complete(await claimOne(raw)), keepMs: week }]
-  await raw.call('job.ackAndClaim', { settlements, claims: [], resend: false })
+  const acks = [{ ...complete(await claimOne(raw)), keepMs: week }]
+  await raw.call('job.ackAndClaim', { acks, claims: [], resend: false })
   const dayOf = async (): Promise<readonly unknown[]> => {
     const { rows } = await admin.query('SELECT expiry_day, keep_until FROM holdfast.archive WHERE id = $1', [parent.id])
     return [rows[0].expiry_day > 0, rows[0].keep_until !== null]

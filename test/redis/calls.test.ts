@@ -65,7 +65,7 @@ test('among 2,000 queues scripts look only near those that have jobs, and miss n
   const lookedAt = (): number =>
     servers.sent.splice(0).reduce((sum, { name, keys }) => sum + (name === 'queue_probe' ? (keys.length - 1) / 8 : 0), 0)
   const claims = [claim({ queues, limit: 5, leaseMs: 1_000 })]
-  const [grant] = (await store.handlers['job.ackAndClaim']({ settlements: [], claims, resend: false })).grants
+  const [grant] = (await store.handlers['job.ackAndClaim']({ acks: [], claims, resend: false })).claimResults
   expect(grant?.jobs.map(({ queue }) => queue)).toEqual(['l700', 'l1999'])
   expect(grant?.dueInMs).toBeGreaterThan(3_000_000)
   expect(lookedAt()).toBeLessThanOrEqual(4 * 32)
@@ -96,11 +96,11 @@ describe('a call that was done in part', () => {
     await store.handlers['job.enqueue']({ jobs: [inQueue('a', '1'), inQueue('b', '2')] })
     const { answer } = servers
     failing(servers, ({ name, keys }) => name === 'job_claim' && keys[0]?.includes(':b}') === true)
-    const request = { settlements: [], claims: [claim({ queues: ['a', 'b'] })], resend: false }
+    const request = { acks: [], claims: [claim({ queues: ['a', 'b'] })], resend: false }
     expect(await failureOf(store.handlers['job.ackAndClaim'](request))).toMatchObject({ outcome: 'unknown' })
     servers.answer = answer
-    const { grants } = await store.handlers['job.ackAndClaim']({ ...request, resend: true })
-    expect(grants[0]?.jobs.map(({ id }) => id)).toContain('a/1')
+    const { claimResults } = await store.handlers['job.ackAndClaim']({ ...request, resend: true })
+    expect(claimResults[0]?.jobs.map(({ id }) => id)).toContain('a/1')
   })
 
   test('is unknown: an enqueue of which one queue was stored', async () => {
@@ -118,7 +118,7 @@ describe('a call that was done in part', () => {
   test('is not: a turn on one queue that did not come through', async () => {
     const { servers, store } = scripted()
     servers.answer = notDone
-    const turn = store.handlers['job.ackAndClaim']({ settlements: [], claims: [claim({ queues: ['a'] })], resend: false })
+    const turn = store.handlers['job.ackAndClaim']({ acks: [], claims: [claim({ queues: ['a'] })], resend: false })
     expect(await failureOf(turn)).toMatchObject({ outcome: 'notDone' })
   })
 })
@@ -155,14 +155,14 @@ describe('the order of calls', () => {
     servers.settled = () => dealtWith.passed
     servers.answer = ({ args }) =>
       Promise.resolve(args[0] === -1 ? [Buffer.from('a'), ...(NOTHING_DUE as RedisReply[]).slice(1)] : NOTHING_DUE)
-    const claiming = store.handlers['job.ackAndClaim']({ settlements: [], claims: [claim()], resend: false })
+    const claiming = store.handlers['job.ackAndClaim']({ acks: [], claims: [claim()], resend: false })
     const done = { kind: 'complete', id: 'mail/1', token: '1:w:n.0', durationMs: 1, output: null } as const
-    const { verdicts } = await store.handlers['job.ackAndClaim']({
-      settlements: [{ ...done, keepMs: 0, keepOutputMs: null }],
+    const { ackResults } = await store.handlers['job.ackAndClaim']({
+      acks: [{ ...done, keepMs: 0, keepOutputMs: null }],
       claims: [],
       resend: false,
     })
-    expect(verdicts).toEqual(['applied'])
+    expect(ackResults).toEqual(['applied'])
     expect(servers.count('job_ack_and_claim')).toBe(1)
     expect(servers.count('job_claim')).toBe(0)
     dealtWith.open()
@@ -177,8 +177,8 @@ describe('a claim that is sent again', () => {
     const ids = Array.from({ length: 1_100 }, (_, number) => `${number}`)
     await store.handlers['job.enqueue']({ jobs: ids.map((id) => job(id)) })
     const ask = (nonce: string, limit: number, resend: boolean) =>
-      store.handlers['job.ackAndClaim']({ settlements: [], claims: [claim({ nonce, limit })], resend })
-    const tokensOf = ({ grants }: Awaited<ReturnType<typeof ask>>) => grants[0]?.jobs.map(({ token }) => token)
+      store.handlers['job.ackAndClaim']({ acks: [], claims: [claim({ nonce, limit })], resend })
+    const tokensOf = ({ claimResults }: Awaited<ReturnType<typeof ask>>) => claimResults[0]?.jobs.map(({ token }) => token)
     await ask('other', 520, false)
     const first = tokensOf(await ask('mine', 530, false))
     expect(first).toHaveLength(530)
@@ -198,9 +198,9 @@ describe('the clock of the server alone counts', () => {
     const { jobs } = await store.handlers['job.get']({ ids: ['mail/later'] })
     expect(jobs[0]?.state).toBe('scheduled')
     expect(Math.abs((jobs[0]?.runAt ?? 0) - serverMs - 60_000)).toBeLessThan(10_000)
-    const { grants } = await store.handlers['job.ackAndClaim']({ settlements: [], claims: [claim()], resend: false })
-    expect(Math.abs((grants[0]?.dueInMs ?? 0) - 60_000)).toBeLessThan(10_000)
-    expect(Math.abs((grants[0]?.jobs[0]?.deadlineInMs ?? 0) - 60_000)).toBeLessThan(10_000)
+    const { claimResults } = await store.handlers['job.ackAndClaim']({ acks: [], claims: [claim()], resend: false })
+    expect(Math.abs((claimResults[0]?.dueInMs ?? 0) - 60_000)).toBeLessThan(10_000)
+    expect(Math.abs((claimResults[0]?.jobs[0]?.deadlineInMs ?? 0) - 60_000)).toBeLessThan(10_000)
   })
 
   test('when queues that are out of use are dropped', async () => {
@@ -223,7 +223,7 @@ describe('a look for leases that ran out', () => {
     const put = (queue: string) => other.store.handlers['job.enqueue']({ jobs: [inQueue(queue, '1')] })
     const take = (queue: string) =>
       other.store.handlers['job.ackAndClaim']({
-        settlements: [],
+        acks: [],
         claims: [claim({ queues: [queue], leaseMs: 1 })],
         resend: false,
       })

@@ -44,9 +44,9 @@ const caughtUp = (primary: RedisServer, replica: RedisServer): Promise<true> =>
 /** A worker that holds each job until it is told, and notes the epochs under which it got it. */
 async function holdingWorker(hf: Holdfast, queues: readonly string[]) {
   const released = gate()
-  const grants: { readonly id: string; readonly epoch: number }[] = []
+  const claimResults: { readonly id: string; readonly epoch: number }[] = []
   const handler = handle(task, async (_, { jobId, leaseEpoch, signal }) => {
-    grants.push({ id: jobId, epoch: leaseEpoch })
+    claimResults.push({ id: jobId, epoch: leaseEpoch })
     await Promise.race([
       released.passed,
       new Promise((_resolve, reject) => signal.addEventListener('abort', () => reject(signal.reason))),
@@ -54,7 +54,7 @@ async function holdingWorker(hf: Holdfast, queues: readonly string[]) {
     return leaseEpoch
   })
   const worker = await hf.worker({ handlers: [handler], queues, concurrency: 4, lease: 3_000, reap: 200, poll: 200 })
-  return { worker, grants, release: () => released.open() }
+  return { worker, claimResults, release: () => released.open() }
 }
 
 it('F26 a replica without the last writes is promoted: what is held is renewed first, stale tokens are refused, lost jobs are absent', async () => {
@@ -64,7 +64,7 @@ it('F26 a replica without the last writes is promoted: what is held is renewed f
   const safe = await holdingWorker(hf, ['default'])
   const [held, delayed] = [await hf.enqueue(task, 'held'), await hf.enqueue(task, 'delayed', { delay: '1h' })]
   const claimedTooLate = await hf.enqueue(late, 'its claim is lost')
-  await lookFor('one job runs', async () => (safe.grants.length === 1 ? true : undefined))
+  await lookFor('one job runs', async () => (safe.claimResults.length === 1 ? true : undefined))
   await caughtUp(primary, replica)
 
   link.set('blackhole')
@@ -74,7 +74,7 @@ it('F26 a replica without the last writes is promoted: what is held is renewed f
   ])
   const unsafe = await holdingWorker(hf, ['late'])
   const lostEvents = eventsOf(unsafe.worker, 'lost')
-  await lookFor('its job runs', async () => (unsafe.grants.length === 1 ? true : undefined))
+  await lookFor('its job runs', async () => (unsafe.claimResults.length === 1 ? true : undefined))
 
   const sent: string[] = []
   const { lease_renew, job_ack_and_claim, job_claim } = loadCatalog()
@@ -93,19 +93,19 @@ it('F26 a replica without the last writes is promoted: what is held is renewed f
   sent.length = 0
 
   await lookFor('the job whose claim was lost is granted again', async () =>
-    unsafe.grants.length === 2 ? true : undefined,
+    unsafe.claimResults.length === 2 ? true : undefined,
   )
   expect(sent[0]).toBe('renewal')
   expect(lostEvents.map(({ jobId }) => jobId)).toEqual([claimedTooLate.id])
-  const [before, after] = unsafe.grants
+  const [before, after] = unsafe.claimResults
   expect(after?.id).toBe(claimedTooLate.id)
   expect(after?.epoch).toBeGreaterThan(before?.epoch ?? 0)
   safe.release()
   unsafe.release()
   await lookFor('both are done', async () => ((await hf.stats()).counts.completed === 2 ? true : undefined))
 
-  expect(safe.grants.length).toBe(1)
-  expect((await hf.get(held.id))?.output).toBe(safe.grants[0]?.epoch)
+  expect(safe.claimResults.length).toBe(1)
+  expect((await hf.get(held.id))?.output).toBe(safe.claimResults[0]?.epoch)
   expect((await hf.get(claimedTooLate.id))?.output).toBe(after?.epoch)
   expect((await hf.get(delayed.id))?.state).toBe('scheduled')
   for (const { id } of lost) {
@@ -163,9 +163,9 @@ it('F26 in a topic what ended too late runs again before all that stands behind 
 it('C033 the server is made a replica of nobody for two seconds: work resumes, what ran is stored, nothing accepted is lost', async () => {
   const server = await stage.server()
   const hf = await stage.client(server.url)
-  const { grants, release } = await holdingWorker(hf, ['default'])
+  const { claimResults, release } = await holdingWorker(hf, ['default'])
   const { id } = await hf.enqueue(task, 'under way')
-  await lookFor('it runs', async () => (grants.length === 1 ? true : undefined))
+  await lookFor('it runs', async () => (claimResults.length === 1 ? true : undefined))
   await server.command('REPLICAOF', '127.0.0.1', '1')
   const enqueued = hf.enqueue(task, 'meanwhile')
   release()
@@ -177,6 +177,6 @@ it('C033 the server is made a replica of nobody for two seconds: work resumes, w
   expect(performance.now() - since).toBeLessThan(5_000)
   // On a busy machine the lease may run out meanwhile: then the job runs again, and its history says why.
   const expired = (await hf.attempts(id)).filter(({ failure }) => failure?.code === 'LEASE_EXPIRED')
-  const runsOf = (job: string): number => grants.filter((grant) => grant.id === job).length
-  expect([runsOf(id), runsOf(other.id), grants.length]).toEqual([1 + expired.length, 1, 2 + expired.length])
+  const runsOf = (job: string): number => claimResults.filter((grant) => grant.id === job).length
+  expect([runsOf(id), runsOf(other.id), claimResults.length]).toEqual([1 + expired.length, 1, 2 + expired.length])
 })

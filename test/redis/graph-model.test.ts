@@ -11,7 +11,7 @@ import type {
   ParentNews,
   Reply,
   Request,
-  Settlement,
+  Ack,
 } from '#dist/src/backends/protocol/index.js'
 import { isTerminal, type JobDefinition, type JobId, type ParentPolicy } from '#dist/src/core/job.js'
 import { MODEL_OPTIONS, MODEL_TIMEOUT_MS } from '../model/store-commands.ts'
@@ -62,13 +62,13 @@ class Side {
   }
 
   /** Claims all that can run, and ends what `endOf` says. */
-  async work(endOf: (id: JobId, token: string) => Settlement | null): Promise<void> {
+  async work(endOf: (id: JobId, token: string) => Ack | null): Promise<void> {
     const claims = [claimOf({ queues: ['a', 'b'], limit: 200 })]
-    for (const { jobs } of (await this.call('job.ackAndClaim', { settlements: [], claims, resend: false })).grants)
+    for (const { jobs } of (await this.call('job.ackAndClaim', { acks: [], claims, resend: false })).claimResults)
       for (const { id, token } of jobs) this.tokens.set(id, token)
-    const settlements = [...this.tokens].sort().flatMap(([id, token]) => endOf(id, token) ?? [])
-    for (const { id } of settlements) this.tokens.delete(id)
-    const reply = await this.call('job.ackAndClaim', { settlements, claims: [], resend: false })
+    const acks = [...this.tokens].sort().flatMap(([id, token]) => endOf(id, token) ?? [])
+    for (const { id } of acks) this.tokens.delete(id)
+    const reply = await this.call('job.ackAndClaim', { acks, claims: [], resend: false })
     await this.tell(reply.endedParents)
   }
 
@@ -151,7 +151,7 @@ const step = fc.oneof(
   { weight: 2, arbitrary: fc.record({ wait: fc.constantFrom(1, 600, 3_000, 70_000) }) },
 )
 
-function settlementOf(id: JobId, token: string, how: string | undefined): Settlement | null {
+function settlementOf(id: JobId, token: string, how: string | undefined): Ack | null {
   if (how === 'later' || how === undefined) return null
   const failure = { code: 'NO', message: 'no' }
   if (how === 'dead') return { kind: 'dead', id, token, durationMs: 1, keepMs: null, code: 'NO', failure, crashes: 0 }

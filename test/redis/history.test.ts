@@ -24,8 +24,8 @@ async function fail(times: number): Promise<void> {
   for (let time = 0; time < times; time += 1) {
     const { id, token } = await claimOne(backend, { queues: ['mail'] })
     const failure = { code: 'BUSY', message: 'm', stack: 'at f\n'.repeat(200) }
-    const settlement = { kind: 'retry', id, token, failure, crashes: 0, retry, maxAttempts: 1_000 } as const
-    expect(await settle(backend, { ...settlement, durationMs: 1, keepMs: null, delayMs: 0 })).toBe('applied')
+    const ack = { kind: 'retry', id, token, failure, crashes: 0, retry, maxAttempts: 1_000 } as const
+    expect(await settle(backend, { ...ack, durationMs: 1, keepMs: null, delayMs: 0 })).toBe('applied')
   }
 }
 

@@ -44,9 +44,9 @@ it('a process that knows of no links learns of them before it ends a parent, whi
   const parent = await put(worker)
   const lease = await claimOne(worker)
   const child = await putAfter(producer, [parent], { queue: 'far' })
-  const reply = await worker.call('job.ackAndClaim', { settlements: [completeUnkept(lease)], claims: [], resend: false })
+  const reply = await worker.call('job.ackAndClaim', { acks: [completeUnkept(lease)], claims: [], resend: false })
   const ended = { parent: parent.id, state: 'completed', isMadeGood: false, children: [child.id] }
-  expect(reply).toMatchObject({ verdicts: ['applied'], endedParents: [ended] })
+  expect(reply).toMatchObject({ ackResults: ['applied'], endedParents: [ended] })
   expect(await stored(worker, parent.id)).toMatchObject({ state: 'completed', output: '"done"' })
   await sound()
 })
@@ -57,7 +57,7 @@ it('a queue without links any more is as it was', async () => {
   const child = await putAfter(backend, [parent])
   const lease = await claimOne(backend)
   const { endedParents = [] } = await backend.call('job.ackAndClaim', {
-    ...{ settlements: [completeUnkept(lease)], claims: [], resend: false },
+    ...{ acks: [completeUnkept(lease)], claims: [], resend: false },
   })
   await tellAll(backend, endedParents.flatMap(newsFrom))
   await settle(backend, completeUnkept(await claimOne(backend)))
@@ -73,8 +73,8 @@ it('parents that are kept for their children alone go with the last of them', as
   const backend = await open()
   const parents = [await put(backend), await put(backend)]
   const children = [await putAfter(backend, parents), await putAfter(backend, parents)]
-  const settlements = (await claim(backend, { limit: 2 })).map(completeUnkept)
-  const { endedParents = [] } = await backend.call('job.ackAndClaim', { settlements, claims: [], resend: false })
+  const acks = (await claim(backend, { limit: 2 })).map(completeUnkept)
+  const { endedParents = [] } = await backend.call('job.ackAndClaim', { acks, claims: [], resend: false })
   await tellAll(backend, endedParents.flatMap(newsFrom))
   const statesOf = async (jobs: readonly JobDefinition[]) =>
     (await backend.call('job.states', { ids: jobs.map(({ id }) => id) })).states
@@ -146,7 +146,7 @@ it('a child whose note a failover has lost asks for itself', async () => {
   const child = await putAfter(backend, [parent])
   await server.command('DEL', ...['parents', 'children'].map((role) => key(role, 'far')))
   const lease = await claimOne(backend, { queues: ['far'] })
-  const reply = await backend.call('job.ackAndClaim', { settlements: [dead(lease)], claims: [], resend: false })
+  const reply = await backend.call('job.ackAndClaim', { acks: [dead(lease)], claims: [], resend: false })
   expect(reply.endedParents).toBeUndefined()
   expect(await note(backend, parent.id, child.id)).toEqual({ state: 'dlq', isMadeGood: false })
   expect(await tell(backend, parent.id, child.id, 'badly')).toBe('cancelled')
@@ -180,7 +180,7 @@ it('parents hold up retention by number for nobody else', async () => {
   await backend.call('dependency.create', { links })
   const others = await Promise.all(Array.from({ length: 30 }, () => put(backend)))
   const leases = await claim(backend, { limit: 60 })
-  await backend.call('job.ackAndClaim', { settlements: leases.map((each) => complete(each)), claims: [], resend: false })
+  await backend.call('job.ackAndClaim', { acks: leases.map((each) => complete(each)), claims: [], resend: false })
   const keepCounts = { all: { completed: 0, cancelled: null, dlq: null }, queues: {} }
   const request = { limit: 10, keepDeadMs: null, keepCounts }
   const replies = []
@@ -244,7 +244,7 @@ it('C144 no script has much to do for a parent of 10,000 children', async () => 
   }
   const lease = await claimOne(backend)
   let ended: readonly EndedParent[] = []
-  const turn = { settlements: [complete(lease)], claims: [], resend: false }
+  const turn = { acks: [complete(lease)], claims: [], resend: false }
   await cost(async () => {
     ended = (await backend.call('job.ackAndClaim', turn)).endedParents ?? []
   })

@@ -61,7 +61,7 @@ test('over more queues than a cursor names every job comes once, the newest firs
       jobs: queues.flatMap((queue) => [inQueue(queue, `${name}1`), inQueue(queue, `${name}2`)]),
     })
   }
-  await backend.call('job.ackAndClaim', { settlements: [], claims: [claim(50, 60_000, queues)], resend: false })
+  await backend.call('job.ackAndClaim', { acks: [], claims: [claim(50, 60_000, queues)], resend: false })
   const pages = await pagesOf(backend, { limit: 50 })
   const ids = idsOf(pages)
   expect([ids.length, new Set(ids).size, pages.length]).toEqual([720, 720, 15])

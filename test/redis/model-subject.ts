@@ -96,11 +96,11 @@ function isBehind({ type, request }: Answers): boolean {
 
 function excuseTurn(request: Request<'job.ackAndClaim'>, actual: Turn, expected: Turn): Turn {
   if (!mayPassBy(request)) return actual
-  const buried = (turn: Turn): readonly string[] => turn.grants.flatMap(({ deadlined }) => deadlined)
+  const buried = (turn: Turn): readonly string[] => turn.claimResults.flatMap(({ deadlined }) => deadlined)
   const [mine, theirs] = [buried(actual), buried(expected)]
   if (new Set(mine).size !== mine.length || !mine.every((id) => theirs.includes(id))) return actual
-  const grants = actual.grants.map((grant, index) => {
-    const wanted = expected.grants[index]
+  const claimResults = actual.claimResults.map((grant, index) => {
+    const wanted = expected.claimResults[index]
     const claim = request.claims[index]
     if (wanted === undefined || claim === undefined) return grant
     const isFull = grant.jobs.length >= claim.limit || (request.resend && grant.jobs.length > 0)
@@ -116,5 +116,5 @@ function excuseTurn(request: Request<'job.ackAndClaim'>, actual: Turn, expected:
       more: isOpen ? wanted.more : grant.more,
     }
   })
-  return { ...actual, grants }
+  return { ...actual, claimResults }
 }

@@ -53,11 +53,11 @@ async function fill(backend: RedisBackend): Promise<void> {
       job(id, { id: `${queue}/${id}`, queue, idempotencyKey: id }),
     )
     await backend.call('job.enqueue', { jobs })
-    const { grants } = await backend.call('job.ackAndClaim', { settlements: [], claims: [claim(3, 1, [queue])], resend: false })
-    const [done, dead] = grants[0]?.jobs ?? []
+    const { claimResults } = await backend.call('job.ackAndClaim', { acks: [], claims: [claim(3, 1, [queue])], resend: false })
+    const [done, dead] = claimResults[0]?.jobs ?? []
     if (!done || !dead) throw new Error('nothing was claimed')
     await backend.call('job.ackAndClaim', {
-      settlements: [
+      acks: [
         { kind: 'complete', id: done.id, token: done.token, durationMs: 1, keepMs: 1, output: '1', keepOutputMs: 1 },
         {
           ...{ kind: 'dead', id: dead.id, token: dead.token, durationMs: 1, keepMs: null, crashes: 0 },

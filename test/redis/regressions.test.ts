@@ -32,8 +32,8 @@ test('a paused queue has nothing that becomes due, alone or among others', () =>
     await store.call('job.enqueue', { jobs: [job('later', { delayMs: 60_000 })] })
     await store.call('queue.policy', { changes: [{ queue: 'mail', paused: true }] })
     for (const queues of [['mail'], ['a', 'b', 'mail']]) {
-      const { grants } = await store.call('job.ackAndClaim', { settlements: [], claims: [claim({ queues })], resend: false })
-      expect(grants).toEqual([{ jobs: [], more: false, dueInMs: null, deadlined: [] }])
+      const { claimResults } = await store.call('job.ackAndClaim', { acks: [], claims: [claim({ queues })], resend: false })
+      expect(claimResults).toEqual([{ jobs: [], more: false, dueInMs: null, deadlined: [] }])
     }
   }))
 
@@ -41,8 +41,8 @@ test('nothing is left of jobs that were cancelled behind the last one that ran',
   withStore(async (store, namespace) => {
     await store.call('job.enqueue', { jobs: [job('first'), job('second'), job('third')] })
     await store.call('job.cancel', { ids: ['mail/second', 'mail/third'], force: false, keepMs: 0 })
-    const { grants } = await store.call('job.ackAndClaim', { settlements: [], claims: [claim({ limit: 1 })], resend: false })
-    expect(grants[0]).toMatchObject({ jobs: [{ id: 'mail/first' }], more: false })
+    const { claimResults } = await store.call('job.ackAndClaim', { acks: [], claims: [claim({ limit: 1 })], resend: false })
+    expect(claimResults[0]).toMatchObject({ jobs: [{ id: 'mail/first' }], more: false })
     const dumper = new Dumper(server.port)
     const dump = await dumper.dump(namespace)
     dumper.close()
@@ -53,15 +53,15 @@ test('that a cancellation was requested is still known when the job has ended', 
   withStore(async (store) => {
     const ends = ['complete', 'dead', 'cancel', 'force'] as const
     await store.call('job.enqueue', { jobs: ends.map((id) => job(id)) })
-    const { grants } = await store.call('job.ackAndClaim', { settlements: [], claims: [claim()], resend: false })
-    const leases = (grants[0]?.jobs ?? []).map(({ id, token }) => ({ id, token, durationMs: 1, keepMs: null }))
+    const { claimResults } = await store.call('job.ackAndClaim', { acks: [], claims: [claim()], resend: false })
+    const leases = (claimResults[0]?.jobs ?? []).map(({ id, token }) => ({ id, token, durationMs: 1, keepMs: null }))
     const ids = leases.map(({ id }) => id)
     await store.call('job.cancel', { ids, force: false, keepMs: null })
     const failure = { code: 'X', message: 'x' }
     const [complete, dead, cancel] = leases
     if (complete === undefined || dead === undefined || cancel === undefined) throw new Error('not all were granted')
-    const { verdicts } = await store.call('job.ackAndClaim', {
-      settlements: [
+    const { ackResults } = await store.call('job.ackAndClaim', {
+      acks: [
         { ...complete, kind: 'complete', output: null, keepOutputMs: null },
         { ...dead, kind: 'dead', code: 'X', failure, crashes: 0 },
         { ...cancel, kind: 'cancel', failure },
@@ -69,7 +69,7 @@ test('that a cancellation was requested is still known when the job has ended', 
       claims: [],
       resend: false,
     })
-    expect(verdicts).toEqual(['applied', 'applied', 'applied'])
+    expect(ackResults).toEqual(['applied', 'applied', 'applied'])
     await store.call('job.cancel', { ids: ['mail/force'], force: true, keepMs: null })
     const { jobs } = await store.call('job.get', { ids })
     expect(jobs.map((each) => [each?.state, each?.cancelRequested, Number.isInteger(each?.finishedAt)])).toEqual([
@@ -90,8 +90,8 @@ test('jobs that somebody deleted by hand leave neither a key that is taken nor a
       (await store.call('job.enqueue', { jobs })).results.map(({ outcome }) => outcome)
     const claimed = async (leaseMs: number) => {
       const claims = [claim({ limit: 5, leaseMs })]
-      const { grants } = await store.call('job.ackAndClaim', { settlements: [], claims, resend: false })
-      return grants[0]?.jobs ?? []
+      const { claimResults } = await store.call('job.ackAndClaim', { acks: [], claims, resend: false })
+      return claimResults[0]?.jobs ?? []
     }
     await store.call('queue.policy', { changes: [{ queue: 'mail', maxInFlight: 1 }] })
     expect(await enqueue(keyed('first'))).toEqual(['created'])
@@ -101,8 +101,8 @@ test('jobs that somebody deleted by hand leave neither a key that is taken nor a
     expect(await claimed(60_000)).toEqual([])
     // Its worker ends it.
     const end = { kind: 'complete', durationMs: 1, keepMs: null, output: null, keepOutputMs: null } as const
-    const settlements = [{ ...end, id: lease?.id ?? '', token: lease?.token ?? '' }]
-    expect((await store.call('job.ackAndClaim', { settlements, claims: [], resend: false })).verdicts).toEqual(['gone'])
+    const acks = [{ ...end, id: lease?.id ?? '', token: lease?.token ?? '' }]
+    expect((await store.call('job.ackAndClaim', { acks, claims: [], resend: false })).ackResults).toEqual(['gone'])
     expect((await claimed(1)).map(({ id }) => id)).toEqual(['mail/second'])
     // Its worker does not, and the lease runs out. What is left of the first one takes no key from the second.
     expect((await store.call('job.remove', { ids: ['mail/first'] })).outcomes).toEqual(['not_found'])

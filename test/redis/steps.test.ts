@@ -1,6 +1,6 @@
 /** Steps in every form of the scripts, held against a recount of the keys, and what only Redis has: bounded removal, and records without a job. */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import type { ClaimedJob, LeaseRef, Settlement, StepEntry } from '#dist/src/backends/protocol/index.js'
+import type { ClaimedJob, LeaseRef, Ack, StepEntry } from '#dist/src/backends/protocol/index.js'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import type { ServerClock } from '../support/clock/server-clock.ts'
@@ -36,7 +36,7 @@ const read = async (...ids: string[]) =>
   (await raw.call('job.steps', { queries: ids.map((id) => ({ id, after: 0 })) })).jobs
 const send = async (id: string, ...names: string[]) =>
   (await raw.call('job.signal', { signals: names.map((name) => ({ id, name, key: name, value: '1' })) })).outcomes
-const wait = ({ id, token }: LeaseRef, seen = 0): Settlement => ({
+const wait = ({ id, token }: LeaseRef, seen = 0): Ack => ({
   ...{ id, token, kind: 'wait', durationMs: 1, keepMs: null, delayMs: HOUR, awaits: ['go\n"on"'], seen },
 })
 const maintain = () => raw.call('store.maintain', { limit: 100, keepDeadMs: null })
@@ -105,7 +105,7 @@ describe.each(['a queue', 'a queue with limits', 'a queue with links', 'a topic'
         'is not kept',
         (job) =>
           raw.call('job.ackAndClaim', {
-            settlements: [{ ...complete(job), keepMs: 0 }],
+            acks: [{ ...complete(job), keepMs: 0 }],
             claims: [claimOf(wanted)],
             resend: false,
           }),
@@ -154,7 +154,7 @@ it('a claim whose answer was lost says again that there are steps', async () => 
   clock.advance(2 * HOUR)
   const claims = [claimOf()]
   for (const resend of [false, true])
-    expect((await raw.call('job.ackAndClaim', { settlements: [], claims, resend })).grants[0]?.jobs).toMatchObject([
+    expect((await raw.call('job.ackAndClaim', { acks: [], claims, resend })).claimResults[0]?.jobs).toMatchObject([
       { resumed: true },
     ])
 })

@@ -64,8 +64,8 @@ export async function wholeLife(backend: RedisBackend, name: string): Promise<vo
   })
   await backend.call('job.enqueue', { jobs: [job(of('g')), job(of('h'))] })
   await backend.call('job.cancel', { ids: [`mail/${of('h')}`], force: false, keepMs: 1 })
-  const first = await backend.call('job.ackAndClaim', { settlements: [], claims: [claim(6)], resend: false })
-  const held = first.grants[0]?.jobs ?? []
+  const first = await backend.call('job.ackAndClaim', { acks: [], claims: [claim(6)], resend: false })
+  const held = first.claimResults[0]?.jobs ?? []
   const base = held.map(({ id, token }) => ({ id, token, durationMs: 1, keepMs: null }))
   const [high, a, b, c, d, e] = base
   if (!high || !a || !b || !c || !d || !e) throw new Error(`claimed ${held.length} of 6 jobs`)
@@ -80,7 +80,7 @@ export async function wholeLife(backend: RedisBackend, name: string): Promise<vo
   await backend.call('job.states', { ids: [a.id] })
   await backend.call('job.cancel', { ids: [e.id], force: false, keepMs: null })
   await backend.call('job.ackAndClaim', {
-    settlements: [
+    acks: [
       { ...high, kind: 'complete', output: null, keepMs: 0, keepOutputMs: null },
       { ...a, kind: 'complete', output: '1', keepMs: 1, keepOutputMs: 1 },
       { ...b, kind: 'retry', delayMs: 60_000, failure, crashes: 0, retry: POLICY, maxAttempts: 7 },
@@ -95,19 +95,19 @@ export async function wholeLife(backend: RedisBackend, name: string): Promise<vo
   await backend.call('job.get', { ids: [b.id, c.id] })
   await backend.call('job.history', { ids: [b.id] })
   await backend.call('job.list', { queue: null, states: null, type: null, limit: 10, cursor: null })
-  await backend.call('job.ackAndClaim', { settlements: [], claims: [claim(50, 1)], resend: false })
+  await backend.call('job.ackAndClaim', { acks: [], claims: [claim(50, 1)], resend: false })
   await backend.call('lease.reap', { decisions: [], limit: 10 })
   await backend.call('job.enqueue', { jobs: [job(of('i'), { deadlineAt: now - 1000 })] })
-  await backend.call('job.ackAndClaim', { settlements: [], claims: [claim(5)], resend: true })
-  await backend.call('job.ackAndClaim', { settlements: [], claims: [claim(1, 1000, ['mail', 'x', 'y', 'z'])], resend: false })
+  await backend.call('job.ackAndClaim', { acks: [], claims: [claim(5)], resend: true })
+  await backend.call('job.ackAndClaim', { acks: [], claims: [claim(1, 1000, ['mail', 'x', 'y', 'z'])], resend: false })
   await backend.call('queue.policy', { changes: [{ queue: 'mail', paused: true }] })
   await backend.call('queue.policy', { changes: [{ queue: 'mail', paused: false }] })
   const limits = { maxInFlight: 9, maxPerKey: 1, enqueueRate: { limit: 9, perMs: 1_000, burst: 9 } }
   await backend.call('queue.policy', { changes: [{ queue: 'shared', ...limits }] })
   const shared = (id: string) => ({ ...job(of(id), { queue: 'shared', concurrencyKey: 't' }), id: `shared/${of(id)}` })
   await backend.call('job.enqueue', { jobs: [shared('j'), shared('k'), shared('l')] })
-  await backend.call('job.ackAndClaim', { settlements: [], claims: [claim(3, 60_000, ['shared'])], resend: false })
-  await backend.call('job.ackAndClaim', { settlements: [], claims: [claim(3, 60_000, ['shared'])], resend: false })
+  await backend.call('job.ackAndClaim', { acks: [], claims: [claim(3, 60_000, ['shared'])], resend: false })
+  await backend.call('job.ackAndClaim', { acks: [], claims: [claim(3, 60_000, ['shared'])], resend: false })
   await backend.call('job.cancel', { ids: [shared('k').id], force: false, keepMs: null })
   const none = { maxInFlight: null, maxPerKey: null, enqueueRate: null }
   await backend.call('queue.policy', { changes: [{ queue: 'shared', ...none }], usage: ['shared'] })

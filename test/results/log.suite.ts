@@ -31,7 +31,7 @@ function counting(counts: Map<string, number>): (backend: Backend) => Backend {
     over(backend, {
       call: (type, request) => {
         count(type satisfies MessageType)
-        if ('settlements' in request && request.settlements.some(({ note }) => note !== undefined)) count('noted turn')
+        if ('acks' in request && request.acks.some(({ note }) => note !== undefined)) count('noted turn')
         return backend.call(type, request)
       },
     })

@@ -87,7 +87,7 @@ describe('health()', () => {
   it('is not made well by settlements that work while claims do not', async () => {
     let isRefusing = false
     const refusing = (store: Backend): Partial<Backend> => ({
-      overlapsTurns: true,
+      overlapsAcks: true,
       call: (type, request) =>
         isRefusing && isClaim(type, request)
           ? Promise.reject(new HoldfastError('STORE_DENIED', 'no claims', { details: { outcome: 'refused' } }))

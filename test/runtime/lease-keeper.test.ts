@@ -51,7 +51,7 @@ async function scene(options: SceneOptions = {}): Promise<Scene> {
       calls.push(type)
       if (type === 'lease.renew') await renewing
       const reply = await store.call(type, request)
-      if ('grants' in reply) granted += reply.grants.flatMap((each) => each.jobs).length
+      if ('claimResults' in reply) granted += reply.claimResults.flatMap((each) => each.jobs).length
       if (isFar && type === 'job.ackAndClaim') await new Promise<void>((resolve) => known.process?.set(resolve, LEASE_MS / 5))
       return reply
     },

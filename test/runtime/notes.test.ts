@@ -26,8 +26,8 @@ function watched(fails: () => HoldfastError | null = () => null) {
         if (error !== null) throw error
       }
       if (type === 'job.ackAndClaim') {
-        const { settlements } = request as Request<'job.ackAndClaim'>
-        for (const { note } of settlements)
+        const { acks } = request as Request<'job.ackAndClaim'>
+        for (const { note } of acks)
           if (note !== undefined) written.push({ at: virtual.world.time, via: 'turn', note })
       }
       return store.call(type, request)

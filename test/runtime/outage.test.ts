@@ -142,7 +142,7 @@ it.each<Absence>(['silent', 'refusing'])('health() tells within 2 s of a store t
 it('a store that is slow but answers is told of everything, however long that takes', async () => {
   let turns = 0
   const virtual = virtualClient((store) => ({
-    limits: { enqueueJobs: 10, turnSettlements: 1, claimJobs: 10 },
+    limits: { enqueueJobs: 10, acksPerCall: 1, claimJobs: 10 },
     call: async (type, request) => {
       if (type !== 'job.ackAndClaim') return store.call(type, request)
       turns += 1

@@ -24,14 +24,14 @@ const lease = (n: number): ExpiredLease => ({
 })
 
 /** A store that names these leases, round by round, and says the same of each decision. */
-function store(rounds: readonly (readonly number[])[], verdict: string): { backend: BackendActor; asked: number[] } {
+function store(rounds: readonly (readonly number[])[], ackResult: string): { backend: BackendActor; asked: number[] } {
   const asked: number[] = []
   const ask = async (type: string, { decisions }: { decisions: readonly unknown[] }) => {
     if (type === 'worker.list') return { workers: [], nowMs: 0 }
     const named = rounds[Math.min(asked.length, rounds.length - 1)] ?? []
     asked.push(decisions.length)
     if (asked.length > 10) throw new Error('it goes on and on')
-    return { verdicts: decisions.map(() => verdict), expired: named.map(lease) }
+    return { ackResults: decisions.map(() => ackResult), expired: named.map(lease) }
   }
   return { backend: { ask, silence: new Silence() } as unknown as BackendActor, asked }
 }

@@ -38,11 +38,11 @@ function watched() {
 async function complete({ store }: VirtualClient): Promise<void> {
   const claim = { workerId: 'w', nonce: 'n', queues: ['default'], limit: 1, leaseMs: 1_000, keepDeadMs: null }
   const turn = (request: Partial<Request<'job.ackAndClaim'>>): Promise<Reply<'job.ackAndClaim'>> =>
-    store.call('job.ackAndClaim', { settlements: [], claims: [], resend: false, ...request })
-  const [job] = (await turn({ claims: [claim] })).grants[0]?.jobs ?? []
+    store.call('job.ackAndClaim', { acks: [], claims: [], resend: false, ...request })
+  const [job] = (await turn({ claims: [claim] })).claimResults[0]?.jobs ?? []
   if (job === undefined) throw new Error('no job')
   const ending = { durationMs: 1, keepMs: null, output: '7', keepOutputMs: null }
-  await turn({ settlements: [{ kind: 'complete', id: job.id, token: job.token, ...ending }] })
+  await turn({ acks: [{ kind: 'complete', id: job.id, token: job.token, ...ending }] })
 }
 
 describe('waiting for results', () => {

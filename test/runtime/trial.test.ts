@@ -33,7 +33,7 @@ interface Run {
 }
 
 /** A store that takes a millisecond for each turn, and all runs in virtual time. */
-function stage(options: ConnectOptions = {}, overlapsTurns = false) {
+function stage(options: ConnectOptions = {}, overlapsAcks = false) {
   const runs: Run[] = []
   const claims: number[] = []
   const released: Gate[] = []
@@ -41,16 +41,16 @@ function stage(options: ConnectOptions = {}, overlapsTurns = false) {
   let renewals: Gate | null = null
   const scene = virtualClient(
     (store) => ({
-      overlapsTurns,
+      overlapsAcks,
       call: async (type, request) => {
         if (type === 'lease.renew' && renewals !== null) await renewals.passed
         if (type !== 'job.ackAndClaim') return store.call(type, request)
-        const { settlements, claims: asked } = request as Request<'job.ackAndClaim'>
+        const { acks, claims: asked } = request as Request<'job.ackAndClaim'>
         if (asked.some(({ workerId }) => workerId !== 'dead')) claims.push(scene.world.time)
         await new Promise<void>((resolve) => {
           scene.process.set(resolve, 1)
         })
-        if (holdsReleases && settlements.some(({ kind }) => kind === 'release')) {
+        if (holdsReleases && acks.some(({ kind }) => kind === 'release')) {
           const held = gate()
           released.push(held)
           await held.passed
@@ -67,9 +67,9 @@ function stage(options: ConnectOptions = {}, overlapsTurns = false) {
     const jobs = await client.enqueueMany(inputs.map((input) => ({ job: task, input, options: OPTIONS })))
     for (const nonce of ['a', 'b']) {
       const claim = { workerId: 'dead', nonce, queues: ['default'], limit: jobs.length, leaseMs: 1, keepDeadMs: null }
-      const turn = { settlements: [], claims: [claim], resend: false }
-      const { grants } = (await store.call('job.ackAndClaim', turn)) as Reply<'job.ackAndClaim'>
-      expect(grants[0]?.jobs).toHaveLength(jobs.length)
+      const turn = { acks: [], claims: [claim], resend: false }
+      const { claimResults } = (await store.call('job.ackAndClaim', turn)) as Reply<'job.ackAndClaim'>
+      expect(claimResults[0]?.jobs).toHaveLength(jobs.length)
       await world.run(world.time + 10)
       expect((await client.maintain()).reaped).toBe(jobs.length)
     }
@@ -288,8 +288,8 @@ describe('dangerous jobs that come while fast ones take all slots', () => {
     [['default'], true],
     [['other', 'default'], true],
     [['default', 'other'], true],
-  ])('have their turn all the same, in the queues %j, turns overlapping: %s', async (queues, overlapsTurns) => {
-    const { world, client, runs, crashed, work, ordinary } = stage({}, overlapsTurns)
+  ])('have their turn all the same, in the queues %j, turns overlapping: %s', async (queues, overlapsAcks) => {
+    const { world, client, runs, crashed, work, ordinary } = stage({}, overlapsAcks)
     await crashed(names(3))
     await ordinary(1_000)
     for (const queue of queues) {

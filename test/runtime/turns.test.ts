@@ -14,7 +14,7 @@ const SLOTS = 4
 const JOBS = 400
 
 /** A store that takes a millisecond for each turn, and the story of turns and jobs. */
-function watched({ overlapsTurns = true, onTurn = async (_: Turn): Promise<void> => {} } = {}) {
+function watched({ overlapsAcks = true, onTurn = async (_: Turn): Promise<void> => {} } = {}) {
   const story: string[] = []
   const turns: { readonly turn: Turn; readonly inFlight: readonly Turn[] }[] = []
   const inFlight: Turn[] = []
@@ -23,7 +23,7 @@ function watched({ overlapsTurns = true, onTurn = async (_: Turn): Promise<void>
   let started = 0
   let waitedMost = 0
   const virtual = virtualClient((store) => ({
-    overlapsTurns,
+    overlapsAcks,
     call: async (type, request) => {
       if (type !== 'job.ackAndClaim') return store.call(type, request)
       const turn = request as Turn
@@ -34,8 +34,8 @@ function watched({ overlapsTurns = true, onTurn = async (_: Turn): Promise<void>
         virtual.process.set(resolve, 1)
       })
       const reply = await store.call(type, request)
-      const { grants } = reply as Turned
-      granted += grants.reduce((sum, { jobs }) => sum + jobs.length, 0)
+      const { claimResults } = reply as Turned
+      granted += claimResults.reduce((sum, { jobs }) => sum + jobs.length, 0)
       waitedMost = Math.max(waitedMost, granted - started)
       await onTurn(turn)
       inFlight.splice(inFlight.indexOf(turn), 1)
@@ -70,7 +70,7 @@ describe('while handlers are fast and more waits', () => {
   })
 
   it('not in a store that gains nothing by it: there is one turn, with all that may be held, and jobs start before the next', async () => {
-    const { world, story, turns, worker } = watched({ overlapsTurns: false })
+    const { world, story, turns, worker } = watched({ overlapsAcks: false })
     await worker(20)
     await world.run(1_000)
     expect(story.filter((each) => each === 'start')).toHaveLength(JOBS)
@@ -105,7 +105,7 @@ it('what ended is settled by itself when nothing runs any more and a claim is no
   expect(held).not.toBeNull()
   const last = turns.at(-1)?.turn
   expect(last?.claims).toEqual([])
-  expect(last?.settlements.length).toBeGreaterThan(0)
+  expect(last?.acks.length).toBeGreaterThan(0)
   // Only what the held answer has granted is not settled.
   const { completed, running } = (await client.stats()).counts
   expect([completed > 0, running]).toEqual([true, (SLOTS + 20) / 2])
@@ -139,7 +139,7 @@ it('a store that answers at once leaves room for everything else', async () => {
 function answeringLate() {
   let turned = (): void => undefined
   const virtual = virtualClient((store) => ({
-    overlapsTurns: true,
+    overlapsAcks: true,
     subscribe: (queues) => store.subscribe(queues, () => undefined),
     call: async (type, request) => {
       const reply = await store.call(type, request)
@@ -194,8 +194,8 @@ it('`runUntilEmpty` runs all that it claims, however soon after its last answer 
       },
       call: async (type, request) => {
         const reply = await store.call(type, request)
-        if (!('grants' in reply)) return reply
-        granted += reply.grants.flatMap(({ jobs }) => jobs).length
+        if (!('claimResults' in reply)) return reply
+        granted += reply.claimResults.flatMap(({ jobs }) => jobs).length
         turns += 1
         if (turns === 1) void client.enqueue(task, 1)
         await new Promise<void>((resolve) => {

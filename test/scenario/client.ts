@@ -2,7 +2,7 @@
  * One logical client of a scenario: what it holds, what it does not know the outcome of, and what it might ask for next. It decides
  * by the seed alone and sends nothing itself.
  */
-import type { ExpiredLease, ReapDecision, Reply, Request, Settlement } from '#dist/src/backends/protocol/index.js'
+import type { ExpiredLease, ReapDecision, Reply, Request, Ack } from '#dist/src/backends/protocol/index.js'
 import { decideExpiry, expiryFailure } from '#dist/src/backends/rules.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import type { SeededRandom } from '../simulation/random.ts'
@@ -87,7 +87,7 @@ export class ScenarioClient {
     const mine = [...this.held.values()].filter(
       ({ id }) => isWhole || (id.startsWith(`${queue}/`) && random.chance(0.7)),
     )
-    const settlements = mine.map((held) => this.settlement(held, isWhole))
+    const acks = mine.map((held) => this.ack(held, isWhole))
     const queues = isWhole ? QUEUES : random.pick([[queue], [queue], QUEUES])
     this.claims += 1
     const claim = {
@@ -98,10 +98,10 @@ export class ScenarioClient {
       leaseMs: LEASE_MS,
       keepDeadMs: null,
     }
-    return { settlements, claims: isWhole || random.chance(0.8) ? [claim] : [], resend: false }
+    return { acks, claims: isWhole || random.chance(0.8) ? [claim] : [], resend: false }
   }
 
-  private settlement(held: Held, isWhole: boolean): Settlement {
+  private ack(held: Held, isWhole: boolean): Ack {
     const { random, board } = this
     const { id, token, attempt, crashes } = held
     this.held.delete(id)
@@ -164,9 +164,9 @@ export class ScenarioClient {
   }
 
   /** Takes in what a turn was given; returns only what is new. */
-  take({ grants }: Reply<'job.ackAndClaim'>): readonly Held[] {
+  take({ claimResults }: Reply<'job.ackAndClaim'>): readonly Held[] {
     const fresh: Held[] = []
-    for (const { id, token, attempt, crashes } of grants.flatMap(({ jobs }) => jobs)) {
+    for (const { id, token, attempt, crashes } of claimResults.flatMap(({ jobs }) => jobs)) {
       if (this.held.get(id)?.token === token) continue
       const held = { id, token, attempt, crashes, isCancelled: false }
       this.held.set(id, held)

@@ -2,7 +2,7 @@
  * What a store has of each job, read past it in one go. Of a call whose answer was lost, two looks tell what it did: the facts that
  * its answer would have told.
  */
-import type { MessageType, Request, Settlement } from '#dist/src/backends/protocol/index.js'
+import type { MessageType, Request, Ack } from '#dist/src/backends/protocol/index.js'
 import type { Fact } from '../simulation/history.ts'
 
 const LETTERS: Readonly<Record<string, string>> = {
@@ -84,23 +84,23 @@ function enqueueFacts({ request, before, after, at, storeNow }: Unheard<'job.enq
 
 function settleFacts(
   { before, after, at, storeNow }: Unheard,
-  settlements: readonly Settlement[],
+  acks: readonly Ack[],
   via: 'turn' | 'reap',
 ): Fact[] {
-  return settlements.flatMap((settlement) => {
-    const { id: job, token, kind: how } = settlement
+  return acks.flatMap((ack) => {
+    const { id: job, token, kind: how } = ack
     const [was, is] = [before.jobs.get(job), after.jobs.get(job)]
     if (!isHeld(was) || was.token !== token || (isHeld(is) && is.token === token)) return []
     const isTurned = was.state === 'X' && (how === 'retry' || how === 'release' || how === 'requeue')
-    const delayMs = settlement.kind === 'retry' ? settlement.delayMs : 0
-    const verdict = isTurned ? 'cancelled' : 'applied'
-    return [{ kind: 'settle', at, storeNow, job, how, via, token, verdict, delayMs } as const]
+    const delayMs = ack.kind === 'retry' ? ack.delayMs : 0
+    const ackResult = isTurned ? 'cancelled' : 'applied'
+    return [{ kind: 'settle', at, storeNow, job, how, via, token, ackResult, delayMs } as const]
   })
 }
 
 function turnFacts(unheard: Unheard<'job.ackAndClaim'>): Fact[] {
   const { request, before, after, at, storeNow } = unheard
-  const settled = settleFacts(unheard, request.settlements, 'turn')
+  const settled = settleFacts(unheard, request.acks, 'turn')
   const settledIds = new Set(settled.map(({ job }) => job))
   const buried = [...after.jobs].flatMap(([job, { state }]): Fact[] => {
     const isBuried = state === 'D' && before.jobs.get(job)?.state !== 'D' && !settledIds.has(job)

@@ -4,7 +4,7 @@
  * fact, told by its answer or, where that was lost, by a look at the store; at the end everything is healed and every job ends.
  */
 import { createHash } from 'node:crypto'
-import type { MessageType, Reply, Request, Settlement } from '#dist/src/backends/protocol/index.js'
+import type { MessageType, Reply, Request, Ack } from '#dist/src/backends/protocol/index.js'
 import { isHoldfastError } from '#dist/src/core/errors.js'
 import { isTerminal, type JobState } from '#dist/src/core/job.js'
 import { checkLiveness, checkNoneLost, checkSafety, type Violation } from '../simulation/checkers.ts'
@@ -183,7 +183,7 @@ export class ScenarioRun {
   }
 
   private async turn(party: Party, request: Request<'job.ackAndClaim'>): Promise<void> {
-    for (const { id: job, token, kind } of request.settlements) {
+    for (const { id: job, token, kind } of request.acks) {
       const result = kind === 'complete' ? 'returned' : 'threw'
       this.effects.push({ kind: 'end', at: this.at, job, attempt: 0, epoch: epochOf(token), result })
     }
@@ -263,11 +263,11 @@ export class ScenarioRun {
   }
 
   /** What ended and was not to be kept is gone. */
-  private prune(facts: readonly Fact[], settlements: readonly Settlement[]): void {
+  private prune(facts: readonly Fact[], acks: readonly Ack[]): void {
     for (const fact of facts) {
-      if (fact.kind !== 'settle' || (fact.verdict !== 'applied' && fact.verdict !== 'cancelled')) continue
-      const { keepMs } = settlements.find(({ token }) => token === fact.token) ?? { keepMs: null }
-      const isEnd = fact.verdict === 'cancelled' || ['complete', 'dead', 'cancel'].includes(fact.how)
+      if (fact.kind !== 'settle' || (fact.ackResult !== 'applied' && fact.ackResult !== 'cancelled')) continue
+      const { keepMs } = acks.find(({ token }) => token === fact.token) ?? { keepMs: null }
+      const isEnd = fact.ackResult === 'cancelled' || ['complete', 'dead', 'cancel'].includes(fact.how)
       if (keepMs === 0 && isEnd) this.pruned.add(fact.job)
     }
   }
@@ -298,10 +298,10 @@ export class ScenarioRun {
   }
 
   private hearTurn(client: ScenarioClient, request: Request<'job.ackAndClaim'>, reply: Reply<'job.ackAndClaim'>): void {
-    const settled = this.facts.slice(-(request.settlements.length + 100))
+    const settled = this.facts.slice(-(request.acks.length + 100))
     this.prune(
       settled.filter((fact) => fact.at === this.at),
-      request.settlements,
+      request.acks,
     )
     for (const { id: job, token, attempt } of client.take(reply)) {
       if (request.resend) this.count(this.granted.has(token) ? 'resend found a grant' : 'resend claimed anew')
@@ -417,7 +417,7 @@ export class ScenarioRun {
 
 const ALL_JOBS = { queue: null, states: null, type: null, cursor: null }
 
-function settlementsOf<T extends MessageType>(type: T, request: Request<T>): readonly Settlement[] {
-  if (type === 'job.ackAndClaim') return (request as Request<'job.ackAndClaim'>).settlements
+function settlementsOf<T extends MessageType>(type: T, request: Request<T>): readonly Ack[] {
+  if (type === 'job.ackAndClaim') return (request as Request<'job.ackAndClaim'>).acks
   return type === 'lease.reap' ? (request as Request<'lease.reap'>).decisions : []
 }

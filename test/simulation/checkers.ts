@@ -83,16 +83,16 @@ export function checkTokensUnique(run: Run): Violation[] {
 }
 
 function staleness(fact: FactOf<'settle' | 'renew' | 'progress'>, before: Readonly<Situation>): string | null {
-  const verdict = fact.kind === 'renew' ? fact.outcome : fact.verdict
+  const ackResult = fact.kind === 'renew' ? fact.outcome : fact.ackResult
   const isHolder = before.held === fact.token
   if (isAccepted(fact) && !isHolder)
-    return `${verdict} for ${fact.token} while ${before.held ?? 'nobody'} holds the job`
-  if (verdict === 'alreadyApplied' && fact.kind === 'settle' && before.applied.get(fact.token) !== fact.how) {
+    return `${ackResult} for ${fact.token} while ${before.held ?? 'nobody'} holds the job`
+  if (ackResult === 'alreadyApplied' && fact.kind === 'settle' && before.applied.get(fact.token) !== fact.how) {
     return `alreadyApplied for a ${fact.how} by ${fact.token} that was never applied`
   }
   // A reaper is refused while the lease runs; everybody else must be heard as long as nobody else was given the job.
   const isEarlyReap = fact.kind === 'settle' && fact.via === 'reap' && fact.storeNow < before.expiresAt
-  if (isHolder && !isAccepted(fact) && !isEarlyReap) return `${verdict} for ${fact.token}, which holds the job`
+  if (isHolder && !isAccepted(fact) && !isEarlyReap) return `${ackResult} for ${fact.token}, which holds the job`
   return null
 }
 
@@ -114,7 +114,7 @@ function illegality(fact: Fact, { phase, charged, cancelRequested }: Readonly<Si
       if (cancelRequested) return 'granted after its cancellation was requested'
       return fact.attempt === charged + 1 ? null : `attempt ${fact.attempt} granted after ${charged} charged`
     case 'settle':
-      return isAccepted(fact) && phase !== 'running' ? `${fact.how} ${fact.verdict} while ${phase}` : null
+      return isAccepted(fact) && phase !== 'running' ? `${fact.how} ${fact.ackResult} while ${phase}` : null
     case 'cancel':
       if (fact.outcome === 'cancelled' && (phase === 'terminal' || phase === 'absent'))
         return `cancelled while ${phase}`
@@ -319,7 +319,7 @@ export function checkOutcomesMatch(run: Run): Violation[] {
       if (kind === 'end' && result !== undefined) results.set(`${job}\n${epoch}`, result)
     }
     for (const fact of run.facts) {
-      if (fact.kind !== 'settle' || fact.how !== 'complete' || fact.verdict !== 'applied') continue
+      if (fact.kind !== 'settle' || fact.how !== 'complete' || fact.ackResult !== 'applied') continue
       const result = results.get(`${fact.job}\n${epochOf(fact.token)}`)
       if (result !== 'returned') report(fact.at, fact.job, `completed by a run that ${result ?? 'never ended'}`)
     }

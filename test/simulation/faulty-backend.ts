@@ -88,9 +88,9 @@ export class SimulatedStore {
     }
   }
 
-  private noteMerge({ claims, settlements }: Request<'job.ackAndClaim'>): void {
+  private noteMerge({ claims, acks }: Request<'job.ackAndClaim'>): void {
     if (claims.length > 1) this.count('merged claims')
-    const owners = new Set(settlements.map(({ token }) => token.split(':')[1]))
+    const owners = new Set(acks.map(({ token }) => token.split(':')[1]))
     if (owners.size > 1) this.count('merged settlements')
   }
 
@@ -122,7 +122,7 @@ type Fate = 'answered' | 'refused' | 'lost' | 'cut' | 'unheard' | 'repeated'
 interface FaultyOptions {
   readonly faults: Faults
   readonly random: SeededRandom
-  readonly overlapsTurns: boolean
+  readonly overlapsAcks: boolean
   /** Where leases are renewed while the process is blocked: a thread of it, with a way to the store of its own. */
   readonly thread?: VirtualProcess
 }
@@ -132,8 +132,8 @@ export class FaultyBackend implements Backend {
   readonly name = 'simulated'
   readonly capabilities = MEMORY_CAPABILITIES
   readonly transactional = null
-  readonly limits = { enqueueJobs: 10, turnSettlements: 10, claimJobs: 10 }
-  readonly overlapsTurns: boolean
+  readonly limits = { enqueueJobs: 10, acksPerCall: 10, claimJobs: 10 }
+  readonly overlapsAcks: boolean
   readonly onChange = neverChanges
   private readonly thread: { readonly standIn: LeaseStandIn; readonly way: FaultyBackend } | null
   private boards = 0
@@ -147,12 +147,12 @@ export class FaultyBackend implements Backend {
     this.store = store
     this.ownFaults = options.faults
     this.random = options.random
-    this.overlapsTurns = options.overlapsTurns
+    this.overlapsAcks = options.overlapsAcks
     this.thread = options.thread === undefined ? null : this.startThread(options.thread, options)
   }
 
-  private startThread(thread: VirtualProcess, { faults, overlapsTurns }: FaultyOptions): FaultyBackend['thread'] {
-    const way = new FaultyBackend(thread, this.store, { faults, random: this.random.fork(), overlapsTurns })
+  private startThread(thread: VirtualProcess, { faults, overlapsAcks }: FaultyOptions): FaultyBackend['thread'] {
+    const way = new FaultyBackend(thread, this.store, { faults, random: this.random.fork(), overlapsAcks })
     const standIn = new LeaseStandIn({
       clock: thread,
       timers: thread,

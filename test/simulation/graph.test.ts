@@ -42,7 +42,7 @@ class WatchedStore extends SimulatedStore {
     if (type === 'job.enqueue') for (const job of (request as Request<'job.enqueue'>).jobs) this.jobs.set(job.id, job)
     const reply = super.execute(type, request, from)
     if (type === 'job.ackAndClaim') {
-      for (const { id } of (reply as Reply<'job.ackAndClaim'>).grants.flatMap(({ jobs }) => jobs))
+      for (const { id } of (reply as Reply<'job.ackAndClaim'>).claimResults.flatMap(({ jobs }) => jobs))
         if (this.parentsOf(id).some((state) => !this.isEnough(id, state))) this.early.push(id)
     }
     return reply

@@ -2,7 +2,7 @@
  * What happened in a run, as facts in the order in which the store applied them. The memory store is atomic, so this
  * order is the linearization that the checkers judge. Facts are read off the messages themselves, not off the store.
  */
-import type { MessageType, Reply, Request, Settlement, Verdict } from '#dist/src/backends/protocol/index.js'
+import type { MessageType, Reply, Request, Ack, AckResult } from '#dist/src/backends/protocol/index.js'
 import type { JobId, JobState, LeaseToken } from '#dist/src/core/job.js'
 
 /** One execution of one message by the store. `copy` counts from 0; a duplicate delivered later has 1, 2, … */
@@ -47,10 +47,10 @@ export type Fact =
     })
   | (Moment & {
       readonly kind: 'settle'
-      readonly how: Settlement['kind']
+      readonly how: Ack['kind']
       readonly via: 'turn' | 'reap'
       readonly token: LeaseToken
-      readonly verdict: Verdict
+      readonly ackResult: AckResult
       readonly delayMs: number
     })
   | (Moment & {
@@ -59,7 +59,7 @@ export type Fact =
       readonly outcome: 'renewed' | 'cancelRequested' | 'leaseLost' | 'gone'
       readonly expiresAt: number
     })
-  | (Moment & { readonly kind: 'progress'; readonly token: LeaseToken; readonly verdict: Verdict })
+  | (Moment & { readonly kind: 'progress'; readonly token: LeaseToken; readonly ackResult: AckResult })
   | (Moment & {
       readonly kind: 'cancel'
       readonly force: boolean
@@ -132,8 +132,8 @@ const translators: Translators = {
       ]
     }),
   'job.ackAndClaim': ({ at, request, reply }, storeNow) => [
-    ...settlementFacts({ at, storeNow, via: 'turn' }, request.settlements, reply.verdicts),
-    ...reply.grants.flatMap((grant, index) => grantFacts({ at, storeNow }, request, { grant, index })),
+    ...settlementFacts({ at, storeNow, via: 'turn' }, request.acks, reply.ackResults),
+    ...reply.claimResults.flatMap((grant, index) => grantFacts({ at, storeNow }, request, { grant, index })),
   ],
   'lease.renew': ({ at, request, reply }, storeNow) =>
     request.leases.flatMap(({ id, token }, index) => {
@@ -142,11 +142,11 @@ const translators: Translators = {
       return [{ kind: 'renew', at, storeNow, job: id, token, outcome, expiresAt: storeNow + request.leaseMs }]
     }),
   'lease.reap': ({ at, request, reply }, storeNow) =>
-    settlementFacts({ at, storeNow, via: 'reap' }, request.decisions, reply.verdicts),
+    settlementFacts({ at, storeNow, via: 'reap' }, request.decisions, reply.ackResults),
   'job.update': ({ at, request, reply }, storeNow) =>
     request.notes.flatMap(({ id, token }, index) => {
-      const verdict = reply.verdicts[index]
-      return verdict === undefined ? [] : [{ kind: 'progress', at, storeNow, job: id, token, verdict }]
+      const ackResult = reply.ackResults[index]
+      return ackResult === undefined ? [] : [{ kind: 'progress', at, storeNow, job: id, token, ackResult }]
     }),
   'queue.policy': ({ at, request }, storeNow) =>
     request.changes.flatMap(({ queue, paused }) =>
@@ -168,22 +168,22 @@ const translators: Translators = {
 
 function settlementFacts(
   { at, storeNow, via }: { readonly at: number; readonly storeNow: number; readonly via: 'turn' | 'reap' },
-  settlements: readonly Settlement[],
-  verdicts: readonly Verdict[],
+  acks: readonly Ack[],
+  ackResults: readonly AckResult[],
 ): Fact[] {
-  return settlements.flatMap((settlement, index) => {
-    const verdict = verdicts[index]
-    if (verdict === undefined) return []
-    const { id: job, token, kind: how } = settlement
-    const delayMs = settlement.kind === 'retry' ? settlement.delayMs : 0
-    return [{ kind: 'settle', at, storeNow, job, how, via, token, verdict, delayMs }]
+  return acks.flatMap((ack, index) => {
+    const ackResult = ackResults[index]
+    if (ackResult === undefined) return []
+    const { id: job, token, kind: how } = ack
+    const delayMs = ack.kind === 'retry' ? ack.delayMs : 0
+    return [{ kind: 'settle', at, storeNow, job, how, via, token, ackResult, delayMs }]
   })
 }
 
 function grantFacts(
   { at, storeNow }: { readonly at: number; readonly storeNow: number },
   request: Request<'job.ackAndClaim'>,
-  { grant, index }: { readonly grant: Reply<'job.ackAndClaim'>['grants'][number]; readonly index: number },
+  { grant, index }: { readonly grant: Reply<'job.ackAndClaim'>['claimResults'][number]; readonly index: number },
 ): Fact[] {
   const claim = request.claims[index]
   if (claim === undefined) return []

@@ -44,11 +44,11 @@ const TERMINAL_OF: Readonly<Record<string, JobState>> = { complete: 'completed',
 
 export const isAccepted = (fact: Fact): boolean =>
   fact.kind === 'settle'
-    ? fact.verdict === 'applied' || fact.verdict === 'cancelled'
+    ? fact.ackResult === 'applied' || fact.ackResult === 'cancelled'
     : fact.kind === 'renew'
       ? fact.outcome === 'renewed' || fact.outcome === 'cancelRequested'
       : fact.kind === 'progress'
-        ? fact.verdict === 'applied'
+        ? fact.ackResult === 'applied'
         : false
 
 /** The state in which a fact ends its job; null: it does not. */
@@ -56,7 +56,7 @@ export function endedBy(fact: Fact): JobState | null {
   if (fact.kind === 'bury') return 'dlq'
   if (fact.kind === 'cancel') return fact.outcome === 'cancelled' ? 'cancelled' : null
   if (fact.kind !== 'settle' || !isAccepted(fact)) return null
-  return fact.verdict === 'cancelled' ? 'cancelled' : (TERMINAL_OF[fact.how] ?? null)
+  return fact.ackResult === 'cancelled' ? 'cancelled' : (TERMINAL_OF[fact.how] ?? null)
 }
 
 function end(job: Situation, state: JobState): void {

@@ -4,11 +4,11 @@ import type { Fact, Run } from './history.ts'
 function nameOf(fact: Fact): string | null {
   switch (fact.kind) {
     case 'settle':
-      return `${fact.via === 'reap' ? 'reap' : fact.how} ${fact.verdict}`
+      return `${fact.via === 'reap' ? 'reap' : fact.how} ${fact.ackResult}`
     case 'renew':
       return `renew ${fact.outcome}`
     case 'progress':
-      return `progress ${fact.verdict}`
+      return `progress ${fact.ackResult}`
     case 'cancel':
       return `cancel ${fact.outcome}`
     case 'promote':

@@ -22,8 +22,8 @@ class ScriptedBackend implements Backend {
   readonly name = 'scripted'
   readonly capabilities = MEMORY_CAPABILITIES
   readonly transactional = null
-  readonly limits = { enqueueJobs: 10, turnSettlements: 10, claimJobs: 10 }
-  readonly overlapsTurns = false
+  readonly limits = { enqueueJobs: 10, acksPerCall: 10, claimJobs: 10 }
+  readonly overlapsAcks = false
   readonly onChange = neverChanges
   readonly keepLeases = keepsNoLeases
   readonly requests: unknown[] = []
@@ -36,7 +36,7 @@ class ScriptedBackend implements Backend {
   call<T extends MessageType>(_type: T, request: Request<T>): Promise<Reply<T>> {
     this.requests.push(request)
     const outcome = this.answers.shift() ?? 'notDone'
-    if (outcome === 'ok') return Promise.resolve({ verdicts: [], grants: [] } as unknown as Reply<T>)
+    if (outcome === 'ok') return Promise.resolve({ ackResults: [], claimResults: [] } as unknown as Reply<T>)
     return Promise.reject(new HoldfastError('STORE_UNAVAILABLE', outcome, { details: { outcome } }))
   }
 
@@ -64,7 +64,7 @@ async function outcomeOf(answers: readonly Answer[]) {
     random: new SeededRandom(1),
     callDeadlineMs: 1_000,
   })
-  const turn = { settlements: [], claims: [], resend: false }
+  const turn = { acks: [], claims: [], resend: false }
   let outcome: unknown = 'pending'
   caller
     .call('job.ackAndClaim', turn, 1_000, (same, mayBeDone) => ({ ...same, resend: mayBeDone }))
@@ -129,7 +129,7 @@ function connectAt(distance: (type: MessageType, request: unknown) => { there: n
   return { world, store, client, broken, process }
 }
 
-const isSettling = (request: unknown): boolean => (request as Request<'job.ackAndClaim'>).settlements.length > 0
+const isSettling = (request: unknown): boolean => (request as Request<'job.ackAndClaim'>).acks.length > 0
 
 test('a job granted to a worker that is stopping is given back once, also when its cancellation is asked for meanwhile', async () => {
   const { world, store, client, broken } = connectAt((type, request) =>
@@ -150,8 +150,8 @@ test('a job granted to a worker that is stopping is given back once, also when i
   await world.run(50)
   void client.cancel(id)
   await world.run(5_000)
-  const settlements = store.facts.filter((fact) => fact.kind === 'settle')
-  expect(settlements.map(({ how, verdict }) => `${how} ${verdict}`)).toEqual(['release cancelled'])
+  const acks = store.facts.filter((fact) => fact.kind === 'settle')
+  expect(acks.map(({ how, ackResult }) => `${how} ${ackResult}`)).toEqual(['release cancelled'])
   expect(broken).toEqual([])
   expect(runs).toBe(0)
 })
@@ -181,7 +181,7 @@ test('a claim that arrives after its repetition gives no worker more than it has
   })
   await world.run(60_000)
   const releases = store.facts.filter(
-    (fact) => fact.kind === 'settle' && fact.how === 'release' && fact.verdict === 'applied',
+    (fact) => fact.kind === 'settle' && fact.how === 'release' && fact.ackResult === 'applied',
   )
   expect(releases.length).toBe(2)
   expect(most).toBe(2)
@@ -213,7 +213,7 @@ test('turns of several workers of one client are merged, and each is told what b
   expect(store.counts.get('merged claims')).toBeGreaterThan(0)
   expect([...runs].sort(([a], [b]) => Number(a) - Number(b))).toEqual(inputs.map((input) => [input, 1]))
   const completed = store.facts.filter(
-    (fact) => fact.kind === 'settle' && fact.how === 'complete' && fact.verdict === 'applied',
+    (fact) => fact.kind === 'settle' && fact.how === 'complete' && fact.ackResult === 'applied',
   )
   expect(completed.length).toBe(12)
   expect(lost).toEqual([])

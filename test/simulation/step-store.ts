@@ -19,13 +19,13 @@ export class StepStore extends SimulatedStore {
     request: Request<T>,
     from: { origin: string; copy: number },
   ): Reply<T> {
-    const { notes = [], settlements = [] } = request as Partial<Request<'job.update'> & Request<'job.ackAndClaim'>>
-    const before = [...notes, ...settlements].map(({ id }) => ({
+    const { notes = [], acks = [] } = request as Partial<Request<'job.update'> & Request<'job.ackAndClaim'>>
+    const before = [...notes, ...acks].map(({ id }) => ({
       id,
       count: this.stepsOf(id)?.steps.length,
       holder: this.#holderOf(id),
     }))
-    for (const each of settlements.filter(({ id, token }: LeaseRef) => this.#holderOf(id) === token)) {
+    for (const each of acks.filter(({ id, token }: LeaseRef) => this.#holderOf(id) === token)) {
       if (each.kind === 'wait') this.#awaits.set(each.id, each.awaits)
       if (each.kind === 'complete') this.outputs.set(each.id, decodeValue(each.output ?? ''))
     }
@@ -42,7 +42,7 @@ export class StepStore extends SimulatedStore {
   #note(type: MessageType, request: unknown, reply: unknown): void {
     if (type === 'job.enqueue') for (const { id } of (request as Request<'job.enqueue'>).jobs) this.ids.add(id)
     if (type === 'job.ackAndClaim')
-      for (const { id, token } of (reply as Reply<'job.ackAndClaim'>).grants.flatMap(({ jobs }) => jobs))
+      for (const { id, token } of (reply as Reply<'job.ackAndClaim'>).claimResults.flatMap(({ jobs }) => jobs))
         this.#tokens.set(id, token)
     if (type !== 'job.signal') return
     const { outcomes } = reply as Reply<'job.signal'>

@@ -123,11 +123,11 @@ export class System {
     const thread = this.world.process(`${process.name}.thread`)
     const faults = this.isHealed ? NO_FAULTS : scenario.faults
     // Of all processes one half sends a turn beside another, the other half does not.
-    const overlapsTurns = this.incarnations % 2 === 0
+    const overlapsAcks = this.incarnations % 2 === 0
     const backend = new FaultyBackend(process, this.store, {
       faults,
       random: this.random.fork(),
-      overlapsTurns,
+      overlapsAcks,
       thread,
     })
     const client = connectWith({

@@ -46,8 +46,8 @@ test('a job goes through, values unchanged', async () => {
   const backend = await open({ path: freshPath() })
   const payload = new Uint8Array([1, 0, 255])
   await backend.call('job.enqueue', { jobs: [job('1', { payload })] })
-  const { grants } = await backend.call('job.ackAndClaim', { settlements: [], claims: [claim()], resend: false })
-  expect(grants[0]?.jobs[0]?.payload).toEqual(payload)
+  const { claimResults } = await backend.call('job.ackAndClaim', { acks: [], claims: [claim()], resend: false })
+  expect(claimResults[0]?.jobs[0]?.payload).toEqual(payload)
 })
 
 test('what it says of itself depends on whether there is a file', async () => {
@@ -62,7 +62,7 @@ test('an injected clock is the time of the store', async () => {
   const backend = await open({ clock })
   await backend.call('job.enqueue', { jobs: [job('1', { delayMs: 86_400_000 })] })
   const turn = async () =>
-    (await backend.call('job.ackAndClaim', { settlements: [], claims: [claim()], resend: false })).grants[0]
+    (await backend.call('job.ackAndClaim', { acks: [], claims: [claim()], resend: false })).claimResults[0]
   expect(await turn()).toMatchObject({ jobs: [], dueInMs: 86_400_000 })
   clock.ms += 86_400_000
   expect((await turn())?.jobs).toHaveLength(1)

@@ -10,15 +10,15 @@ const { nonce, systemRandom } = await load('core/random.js')
 const platform = { clock: systemClock, random: systemRandom, warn: () => {}, openDeadlineMs: 10_000 }
 const backend = await SqliteBackend.open({ ...platform, path, namespace: 'test' })
 const claimed = []
-let settlements = []
+let acks = []
 for (;;) {
   const claim = { workerId, nonce: nonce(systemRandom), queues: ['mail'], limit: 7, leaseMs: 60_000, keepDeadMs: null }
-  const { verdicts, grants } = await backend.call('job.ackAndClaim', { settlements, claims: [claim], resend: false })
-  if (verdicts.some((verdict) => verdict !== 'applied')) throw new Error(`verdicts: ${verdicts.join()}`)
-  const jobs = grants[0]?.jobs ?? []
+  const { ackResults, claimResults } = await backend.call('job.ackAndClaim', { acks, claims: [claim], resend: false })
+  if (ackResults.some((ackResult) => ackResult !== 'applied')) throw new Error(`verdicts: ${ackResults.join()}`)
+  const jobs = claimResults[0]?.jobs ?? []
   if (jobs.length === 0) break
   claimed.push(...jobs.map(({ id }) => id))
-  settlements = jobs.map(({ id, token }) => ({
+  acks = jobs.map(({ id, token }) => ({
     kind: 'complete',
     id,
     token,

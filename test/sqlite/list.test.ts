@@ -51,15 +51,15 @@ test.each([0, 1_000_000])('with %s ms all that fit are found, and each job is lo
 
 test('the few that are tried again are found at once among those that wait for their time', () => {
   const store = filled()
-  const [granted] = store.call('job.ackAndClaim', { settlements: [], claims: [claim({ limit: 1 })], resend: false }).grants
+  const [granted] = store.call('job.ackAndClaim', { acks: [], claims: [claim({ limit: 1 })], resend: false }).claimResults
   const { id = '', token = '' } = granted?.jobs[0] ?? {}
   const later = Array.from({ length: 6_000 }, (_, index) => job(`later-${index}`, { delayMs: 1_000_000_000 }))
   store.call('job.enqueue', { jobs: later })
   const retry = { kind: 'fixed', attempts: 3, baseMs: 10, capMs: 10, jitter: 0 } as const
   const failure = { code: 'HANDLER_ERROR', message: 'no' }
-  const settlement = { kind: 'retry', id, token, durationMs: 1, keepMs: null, delayMs: 1_000_000_000 } as const
-  const settlements = [{ ...settlement, failure, crashes: 0, retry, maxAttempts: 3 }]
-  expect(store.call('job.ackAndClaim', { settlements, claims: [], resend: false }).verdicts).toEqual(['applied'])
+  const ack = { kind: 'retry', id, token, durationMs: 1, keepMs: null, delayMs: 1_000_000_000 } as const
+  const acks = [{ ...ack, failure, crashes: 0, retry, maxAttempts: 3 }]
+  expect(store.call('job.ackAndClaim', { acks, claims: [], resend: false }).ackResults).toEqual(['applied'])
   expect(pagesOf(store, { states: ['retry_wait'], budgetMs: 0 })).toEqual([{ ids: ['mail/0'], looked: undefined }])
   expect(pagesOf(store, { states: ['scheduled'], budgetMs: 0, limit: 10_000 })[0]?.looked).toBe(5_000)
   store.close()
@@ -67,7 +67,7 @@ test('the few that are tried again are found at once among those that wait for t
 
 test('jobs that run are found at once among those that wait', () => {
   const store = filled()
-  store.call('job.ackAndClaim', { settlements: [], claims: [claim({ limit: 3 })], resend: false })
+  store.call('job.ackAndClaim', { acks: [], claims: [claim({ limit: 3 })], resend: false })
   const pages = pagesOf(store, { states: ['running'], budgetMs: 0 })
   expect(pages).toEqual([
     { ids: ['mail/2', 'mail/1'], looked: undefined },

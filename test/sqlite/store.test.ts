@@ -1,6 +1,6 @@
 /** What the memory model cannot show: group commit, namespaces, restarts, damage in the file, bounded upkeep. */
 import { expect, test, vi } from 'vitest'
-import type { Grant } from '#dist/src/backends/protocol/index.js'
+import type { ClaimResult } from '#dist/src/backends/protocol/index.js'
 import { logBytes } from '#dist/src/backends/sqlite/connection.js'
 import { runGroup } from '#dist/src/backends/sqlite/group-commit.js'
 import type { SqliteStore } from '#dist/src/backends/sqlite/store.js'
@@ -11,8 +11,8 @@ import { claim, freshPath, job, ManualClock, openStore } from './support.ts'
 const enqueueOf = (...ids: string[]) =>
   ({ type: 'job.enqueue', request: { jobs: ids.map((id) => job(id)) }, nowMs: null }) as const
 
-const take = (store: SqliteStore, more: Parameters<typeof claim>[0] = {}): Grant => {
-  const grant = store.call('job.ackAndClaim', { settlements: [], claims: [claim(more)], resend: false }).grants[0]
+const take = (store: SqliteStore, more: Parameters<typeof claim>[0] = {}): ClaimResult => {
+  const grant = store.call('job.ackAndClaim', { acks: [], claims: [claim(more)], resend: false }).claimResults[0]
   if (grant === undefined) throw new Error('no grant')
   return grant
 }
@@ -35,13 +35,13 @@ test.each([true, false])('a token of an earlier grant settles nothing, attempts 
   const id = 'mail/1'
   const stale = take(store).jobs[0]?.token ?? ''
   const release = { kind: 'release', id, token: stale, durationMs: 0, keepMs: null, started } as const
-  store.call('job.ackAndClaim', { settlements: [release], claims: [], resend: false })
+  store.call('job.ackAndClaim', { acks: [release], claims: [], resend: false })
   const token = take(store, { nonce: 'n2' }).jobs[0]?.token ?? ''
   const dump = () => [store.call('job.get', { ids: [id] }), store.call('job.history', { ids: [id] })]
   const before = dump()
   const failure = { code: 'HANDLER_ERROR', message: 'no' }
   const retry = { kind: 'fixed', attempts: 3, baseMs: 10, capMs: 10, jitter: 0 } as const
-  const settlements = [null, 0, 100].flatMap((keepMs) => {
+  const acks = [null, 0, 100].flatMap((keepMs) => {
     const base = { id, token: stale, durationMs: 1, keepMs, failure, crashes: 0 }
     return [
       { ...base, kind: 'complete' as const, output: '1', keepOutputMs: null },
@@ -52,8 +52,8 @@ test.each([true, false])('a token of an earlier grant settles nothing, attempts 
       { ...base, kind: 'requeue' as const },
     ]
   })
-  const { verdicts } = store.call('job.ackAndClaim', { settlements, claims: [], resend: false })
-  expect(new Set(verdicts)).toEqual(new Set(['leaseLost']))
+  const { ackResults } = store.call('job.ackAndClaim', { acks, claims: [], resend: false })
+  expect(new Set(ackResults)).toEqual(new Set(['leaseLost']))
   expect(dump()).toEqual(before)
   const renewed = store.call('lease.renew', {
     leases: [
@@ -164,7 +164,7 @@ test('a restart keeps jobs, leases, keys, attempts and pauses, and the file is s
   const base = { durationMs: 3, keepMs: null }
   const retry = { kind: 'fixed', attempts: 3, baseMs: 10, capMs: 10, jitter: 0 } as const
   before.call('job.ackAndClaim', {
-    settlements: [
+    acks: [
       {
         ...base,
         kind: 'retry',
@@ -277,8 +277,8 @@ test('attempts that an earlier release has kept by the thousand go with the next
   const { database } = store.connection
   database.exec(`WITH RECURSIVE past (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM past WHERE n < 2000)
     INSERT INTO holdfast_attempt SELECT 1, n, n, 'failed', 'w', n, n, 1, '{"code":"X","message":"m"}' FROM past`)
-  const settlement = { kind: 'release', id, token, durationMs: 1, keepMs: null, started: true } as const
-  store.call('job.ackAndClaim', { settlements: [settlement], claims: [], resend: false })
+  const ack = { kind: 'release', id, token, durationMs: 1, keepMs: null, started: true } as const
+  store.call('job.ackAndClaim', { acks: [ack], claims: [], resend: false })
   expect(database.prepare('SELECT count(*) FROM holdfast_attempt').pluck().get()).toBe(60)
   expect(store.call('job.history', { ids: [id] }).attempts[0]?.[10]?.omittedBefore).toBe(1_941)
 })
@@ -288,11 +288,11 @@ test('attempts go with their job', () => {
   const store = openStore({}, clock)
   store.call('job.enqueue', { jobs: [job('1'), job('2')] })
   const failure = { code: 'HANDLER_ERROR', message: 'no' }
-  const settlements = take(store).jobs.map(
+  const acks = take(store).jobs.map(
     ({ id, token }, index) =>
       ({ kind: 'dead', id, token, durationMs: 1, keepMs: index * 10, code: 'PERMANENT', failure, crashes: 0 }) as const,
   )
-  store.call('job.ackAndClaim', { settlements, claims: [], resend: false })
+  store.call('job.ackAndClaim', { acks, claims: [], resend: false })
   const count = store.connection.database.prepare('SELECT count(*) FROM holdfast_attempt').pluck()
   expect(count.get()).toBe(1)
   clock.ms += 10
@@ -303,10 +303,10 @@ test('attempts go with their job', () => {
   const token = (): string => take(store, { nonce: `n${count.get()}` }).jobs[0]?.token ?? ''
   const base = { id: 'mail/3', durationMs: 1, keepMs: 0 }
   const release = { ...base, kind: 'release', token: token(), started: true } as const
-  store.call('job.ackAndClaim', { settlements: [release], claims: [], resend: false })
+  store.call('job.ackAndClaim', { acks: [release], claims: [], resend: false })
   expect(count.get()).toBe(1)
   const complete = { ...base, kind: 'complete', token: token(), output: null, keepOutputMs: null } as const
-  store.call('job.ackAndClaim', { settlements: [complete], claims: [], resend: false })
+  store.call('job.ackAndClaim', { acks: [complete], claims: [], resend: false })
   expect(count.get()).toBe(0)
   store.close()
 })
@@ -324,10 +324,10 @@ test('lines of a log go with their job: when it ends and is not kept, and when i
     const token = take(store, { nonce: id, limit: 1 }).jobs[0]?.token ?? ''
     const note = { progress: null, lines: [{ number: 1, text: '{}' }], keepLines: 5 }
     const noted = store.call('job.update', { notes: [{ id: `mail/${id}`, token, ...note }] })
-    expect(noted).toEqual({ verdicts: ['applied'] })
+    expect(noted).toEqual({ ackResults: ['applied'] })
     const base = { id: `mail/${id}`, token, durationMs: 0, keepMs }
     const complete = { ...base, kind: 'complete', output: null, keepOutputMs: null } as const
-    if (id !== 'live') store.call('job.ackAndClaim', { settlements: [complete], claims: [], resend: false })
+    if (id !== 'live') store.call('job.ackAndClaim', { acks: [complete], claims: [], resend: false })
   }
   expect(count.get()).toBe(2)
   clock.ms += 100
@@ -387,7 +387,7 @@ test('a claim takes as many statements for 5,000 queues as for 50, and finds wha
     const overdue = at('l22', { delayMs: 100, deadlineAt: clock.ms + 5 })
     store.call('job.enqueue', { jobs: [at('l40'), at('l30'), ...later, overdue] })
     const claims = [{ ...claim({ queues: ['l30'] }), types: ['another'] }]
-    store.call('job.ackAndClaim', { settlements: [], claims, resend: false })
+    store.call('job.ackAndClaim', { acks: [], claims, resend: false })
     clock.ms += 10
     const reads = vi.spyOn(Object.getPrototypeOf(store.connection.database.prepare('SELECT 1')), 'all')
     const grant = take(store, { queues: Array.from({ length }, (_, index) => `l${index}`), limit: 9 })

@@ -72,13 +72,13 @@ test('whatever is removed by hand leaves nothing behind', () => {
   store.call('job.enqueue', { jobs: [job('parent', { children: ['mail/a'] }), job('a', { after })] })
   expect(store.call('job.remove', { ids: ['mail/a'] }).outcomes).toEqual(['removed'])
   const [lease] = store.call('job.ackAndClaim', {
-    settlements: [],
+    acks: [],
     claims: [{ workerId: 'w', nonce: 'n', queues: ['mail'], limit: 1, leaseMs: 1_000, keepDeadMs: null }],
     resend: false,
-  }).grants[0]?.jobs ?? [{ id: '', token: '' }]
+  }).claimResults[0]?.jobs ?? [{ id: '', token: '' }]
   const { id, token } = lease ?? { id: '', token: '' }
   const end = { kind: 'complete', id, token, durationMs: 1, keepMs: null, output: '1', keepOutputMs: null } as const
-  expect(store.call('job.ackAndClaim', { settlements: [end], claims: [], resend: false }).endedParents).toBeUndefined()
+  expect(store.call('job.ackAndClaim', { acks: [end], claims: [], resend: false }).endedParents).toBeUndefined()
   expect(rowsLeft()).toEqual([0, 1, 1])
   expect(
     store.call('queue.purge', { queue: 'mail', states: ['completed'], olderThanMs: 0, limit: 10, cursor: null }),

@@ -11,7 +11,7 @@ export function over(backend: Backend, changes: Partial<Backend>): Backend {
     capabilities: backend.capabilities,
     limits: backend.limits,
     transactional: backend.transactional,
-    overlapsTurns: backend.overlapsTurns,
+    overlapsAcks: backend.overlapsAcks,
     call: (type, request) => backend.call(type, request),
     subscribe: (...subscription) => backend.subscribe(...subscription),
     awaitEnds: (queue, listener) => backend.awaitEnds(queue, listener),
@@ -41,7 +41,7 @@ export function tellingEmptyClaims(backend: Backend, onEmpty: () => void): Backe
   return over(backend, {
     call: async (type, request) => {
       const reply = await backend.call(type, request)
-      if ('grants' in reply && reply.grants.some(({ jobs }) => jobs.length === 0)) setImmediate(onEmpty)
+      if ('claimResults' in reply && reply.claimResults.some(({ jobs }) => jobs.length === 0)) setImmediate(onEmpty)
       return reply
     },
   })

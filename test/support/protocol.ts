@@ -5,13 +5,13 @@ import type { Backend } from '#dist/src/backends/backend.js'
 import type {
   Claim,
   ClaimedJob,
-  Grant,
+  ClaimResult,
   LeaseRef,
   ReapDecision,
   RenewOutcome,
-  Settlement,
+  Ack,
   StoredJob,
-  Verdict,
+  AckResult,
   WorkerBeat,
 } from '#dist/src/backends/protocol/index.js'
 import { DEFAULT_RETRY } from '#dist/src/contract/contract.js'
@@ -66,9 +66,9 @@ export const claimOf = (overrides: Partial<Claim> = {}): Claim => ({
   ...overrides,
 })
 
-export async function grantOf(backend: Backend, overrides: Partial<Claim> = {}): Promise<Grant> {
-  const { grants } = await backend.call('job.ackAndClaim', { settlements: [], claims: [claimOf(overrides)], resend: false })
-  const [grant] = grants
+export async function grantOf(backend: Backend, overrides: Partial<Claim> = {}): Promise<ClaimResult> {
+  const { claimResults } = await backend.call('job.ackAndClaim', { acks: [], claims: [claimOf(overrides)], resend: false })
+  const [grant] = claimResults
   if (grant === undefined) throw new Error('the claim was not answered')
   return grant
 }
@@ -84,23 +84,23 @@ export async function claimOne(backend: Backend, overrides: Partial<Claim> = {})
   return job
 }
 
-export async function settle(backend: Backend, settlement: Settlement): Promise<Verdict> {
-  const { verdicts } = await backend.call('job.ackAndClaim', { settlements: [settlement], claims: [], resend: false })
-  const [verdict] = verdicts
-  if (verdict === undefined) throw new Error('the settlement was not answered')
-  return verdict
+export async function settle(backend: Backend, ack: Ack): Promise<AckResult> {
+  const { ackResults } = await backend.call('job.ackAndClaim', { acks: [ack], claims: [], resend: false })
+  const [ackResult] = ackResults
+  if (ackResult === undefined) throw new Error('the settlement was not answered')
+  return ackResult
 }
 
 const base = ({ id, token }: LeaseRef) => ({ id, token, durationMs: 5, keepMs: null })
 const FAILURE = { code: 'HANDLER_ERROR', message: 'it failed' }
 
-export const complete = (job: LeaseRef, output = '"done"'): Settlement => ({
+export const complete = (job: LeaseRef, output = '"done"'): Ack => ({
   ...base(job),
   kind: 'complete',
   output,
   keepOutputMs: null,
 })
-export const retryIn = (job: LeaseRef, delayMs: number): Settlement => ({
+export const retryIn = (job: LeaseRef, delayMs: number): Ack => ({
   ...base(job),
   kind: 'retry',
   delayMs,
@@ -121,7 +121,7 @@ export const cancelled = (job: LeaseRef): ReapDecision => ({
   kind: 'cancel',
   failure: { code: 'CANCELLED', message: 'cancelled' },
 })
-export const release = (job: LeaseRef): Settlement => ({ ...base(job), kind: 'release', started: true })
+export const release = (job: LeaseRef): Ack => ({ ...base(job), kind: 'release', started: true })
 export const requeue = (job: LeaseRef): ReapDecision => ({
   ...base(job),
   kind: 'requeue',
@@ -152,9 +152,9 @@ export async function renew(backend: Backend, job: LeaseRef, leaseMs = 30_000): 
   return outcomes[0]
 }
 
-export async function progress(backend: Backend, job: LeaseRef): Promise<Verdict | undefined> {
+export async function progress(backend: Backend, job: LeaseRef): Promise<AckResult | undefined> {
   const notes = [{ id: job.id, token: job.token, progress: '0.5', lines: [], keepLines: 0 }]
-  return (await backend.call('job.update', { notes })).verdicts[0]
+  return (await backend.call('job.update', { notes })).ackResults[0]
 }
 
 /** What a worker says of itself, with nothing special about it. */

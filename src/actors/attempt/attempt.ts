@@ -2,7 +2,7 @@
  * What the attempts of one worker share: its handlers, policies, retention and the ways out of a handler.
  * Plain data and functions, made once by the runtime and read by every job actor.
  */
-import type { ClaimedJob, Note, Settlement } from '../../backends/protocol/index.ts'
+import type { ClaimedJob, Note, Ack } from '../../backends/protocol/index.ts'
 import { type Budget, decideFailure } from '../../backends/rules.ts'
 import type { ParentJob } from '../../contract/after.ts'
 import {
@@ -132,22 +132,22 @@ async function askPolicy(
 }
 
 /** The settlement of an attempt that succeeded; `output` is null when none is kept. */
-export function settleSuccess(
+export function ackSuccess(
   { retention }: AttemptEnvironment,
   job: ClaimedJob,
   { output, durationMs }: { readonly output: Payload | null; readonly durationMs: number },
-): Settlement {
+): Ack {
   const { id, token, keepResultMs } = job
   const keepMs = retentionOf(retention, job).completedMs
   return { kind: 'complete', id, token, durationMs, keepMs, output, keepOutputMs: keepResultMs }
 }
 
 /** The settlement of a job that is given back, uncharged; `durationMs` is null when it was never started. */
-export function settleRelease(
+export function ackRelease(
   { retention }: Pick<AttemptEnvironment, 'retention'>,
   job: ClaimedJob,
   durationMs: number | null,
-): Settlement {
+): Ack {
   const { id, token } = job
   const keepMs = retentionOf(retention, job).cancelledMs
   return { kind: 'release', id, token, durationMs: durationMs ?? 0, keepMs, started: durationMs !== null }
@@ -158,31 +158,31 @@ export type Leaving =
   | { readonly kind: 'release' }
   | { readonly kind: 'wait'; readonly delayMs: number; readonly awaits: readonly string[]; readonly seen: number }
 
-export function settleLeaving(
+export function ackSuspension(
   env: AttemptEnvironment,
   job: ClaimedJob,
   leaving: Leaving,
   durationMs: number,
-): Settlement {
-  const released = settleRelease(env, job, durationMs)
+): Ack {
+  const released = ackRelease(env, job, durationMs)
   const { id, token, keepMs } = released
   return leaving.kind === 'release' ? released : { ...leaving, id, token, durationMs, keepMs }
 }
 
 /** The last words of the handler go with the end of its attempt, unless nothing of the job is kept. */
-export function withNote(settlement: Settlement | null, note: Note | null): Settlement | null {
-  const isKept = settlement?.keepMs !== 0 || isUnfinished(settlement)
-  return settlement === null || note === null || !isKept ? settlement : { ...settlement, note }
+export function withNote(ack: Ack | null, note: Note | null): Ack | null {
+  const isKept = ack?.keepMs !== 0 || isUnfinished(ack)
+  return ack === null || note === null || !isKept ? ack : { ...ack, note }
 }
 
-const isUnfinished = ({ kind }: Settlement): boolean => kind === 'retry' || kind === 'release' || kind === 'wait'
+const isUnfinished = ({ kind }: Ack): boolean => kind === 'retry' || kind === 'release' || kind === 'wait'
 
 /** The settlement of a failed attempt, as the rules decide it. */
-export async function settleFailure(
+export async function ackFailure(
   env: AttemptEnvironment,
   job: ClaimedJob,
   attempt: { readonly failure: Failure; readonly durationMs: number },
-): Promise<Settlement> {
+): Promise<Ack> {
   const { id, token } = job
   const { durationMs } = attempt
   const isCancelled = failureClass(attempt.failure.code) === 'cancelled'

@@ -5,7 +5,7 @@
  * its handler begins is over at once, and no handler begins after the attempt's time. It never throws and calls `onOver` exactly once.
  */
 import { decodeValue } from '../../backends/codec.ts'
-import type { ClaimedJob, Settlement } from '../../backends/protocol/index.ts'
+import type { ClaimedJob, Ack } from '../../backends/protocol/index.ts'
 import type { Handler, InlineHandler, ThreadHandler } from '../../contract/contract.ts'
 import type { TimerHandle } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
@@ -17,10 +17,10 @@ import { limitOf } from './abort-reason.ts'
 import {
   type AttemptEnvironment,
   type Leaving,
-  settleFailure,
-  settleLeaving,
-  settleRelease,
-  settleSuccess,
+  ackFailure,
+  ackSuspension,
+  ackRelease,
+  ackSuccess,
   withNote,
 } from './attempt.ts'
 import type { AttemptNotes } from './attempt-notes.ts'
@@ -36,7 +36,7 @@ import { crossesEncoded, threadTask } from './thread-task.ts'
 const THREAD_START_MS = 30_000
 
 /** Called once, with what the store is to be told; null when the lease is lost and nothing may be. */
-export type OverListener = (actor: JobActor, settlement: Settlement | null) => void
+export type OverListener = (actor: JobActor, ack: Ack | null) => void
 
 export interface JobHooks {
   readonly claimedAt: number
@@ -129,7 +129,7 @@ export class JobActor implements AttemptOwner, Member {
     await this.hooks.keeper.afterGap()
     if (this.isOver) return
     if (delayMs === 0) this.prepare(handler)
-    else this.end(settleLeaving(this.env, this.job, { kind: 'wait', delayMs, awaits: [], seen: 0 }, this.elapsed()))
+    else this.end(ackSuspension(this.env, this.job, { kind: 'wait', delayMs, awaits: [], seen: 0 }, this.elapsed()))
   }
 
   private prepare(handler: Handler<unknown>): void {
@@ -149,7 +149,7 @@ export class JobActor implements AttemptOwner, Member {
 
   /** Releases the job without using an attempt if its input is still being validated, so that its handler is not called. */
   releaseIfValidating(): void {
-    if (this.phase === 'checking' && !this.isOver) this.end(settleRelease(this.env, this.job, null))
+    if (this.phase === 'checking' && !this.isOver) this.end(ackRelease(this.env, this.job, null))
   }
 
   signal(): AbortSignal {
@@ -166,7 +166,7 @@ export class JobActor implements AttemptOwner, Member {
     if (this.isOver || (!isFirst && reason.code !== 'LEASE_LOST' && leaving === undefined)) return
     this.abortReason = reason
     if (leaving !== undefined) {
-      this.end(settleLeaving(this.env, this.job, leaving, this.elapsed()))
+      this.end(ackSuspension(this.env, this.job, leaving, this.elapsed()))
       this.controller?.abort(reason)
       // One that was told to end before hears no second reason.
       if (isFirst) this.thread?.abort({ code: 'SUSPENDED', message: reason.message })
@@ -323,7 +323,7 @@ export class JobActor implements AttemptOwner, Member {
       return
     }
     if (leftOut !== null) tellLeftOut(this, leftOut)
-    this.end(settleSuccess(this.env, this.job, { output, durationMs: this.elapsed() }))
+    this.end(ackSuccess(this.env, this.job, { output, durationMs: this.elapsed() }))
   }
 
   /** What its steps still bring is kept, unless they were told to end and had their time. */
@@ -339,7 +339,7 @@ export class JobActor implements AttemptOwner, Member {
     const reason = this.abortReason
     if (reason?.code === 'LEASE_LOST') this.end(null)
     else if (reason === null ? isUnloaded : reason.code === 'SHUTTING_DOWN')
-      this.end(settleRelease(this.env, this.job, this.elapsed()))
+      this.end(ackRelease(this.env, this.job, this.elapsed()))
     else if (reason === null) this.fail(failure)
     else this.fail({ code: reason.code === 'JOB_CANCELLED' ? 'CANCELLED' : reason.code, message: reason.message })
   }
@@ -349,8 +349,8 @@ export class JobActor implements AttemptOwner, Member {
     this.isOver = true
     this.ranMs = this.elapsed()
     this.env.timers.clear(this.timer)
-    settleFailure(this.env, this.job, { failure, durationMs: this.ranMs }).then(
-      (settlement) => this.hooks.onOver(this, withNote(settlement, this.said?.end() ?? null)),
+    ackFailure(this.env, this.job, { failure, durationMs: this.ranMs }).then(
+      (ack) => this.hooks.onOver(this, withNote(ack, this.said?.end() ?? null)),
       (error: unknown) => {
         this.env.logger.error({ err: error, job_id: this.job.id }, 'the outcome of an attempt could not be decided')
         this.hooks.onOver(this, null)
@@ -358,11 +358,11 @@ export class JobActor implements AttemptOwner, Member {
     )
   }
 
-  private end(settlement: Settlement | null): void {
+  private end(ack: Ack | null): void {
     this.isOver = true
-    this.ranMs = settlement?.durationMs ?? this.elapsed()
+    this.ranMs = ack?.durationMs ?? this.elapsed()
     this.env.timers.clear(this.timer)
-    this.hooks.onOver(this, withNote(settlement, this.said?.end(settlement?.kind === 'complete') ?? null))
+    this.hooks.onOver(this, withNote(ack, this.said?.end(ack?.kind === 'complete') ?? null))
   }
 
   private elapsed(): number {

@@ -4,7 +4,7 @@
  * see `docs/decisions/0002-machine-per-job.md`.
  */
 import { createActor } from 'xstate'
-import type { Settlement } from '../../backends/protocol/index.ts'
+import type { Ack } from '../../backends/protocol/index.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type { JobState } from '../../core/job.ts'
 import { jobMachine, nextState } from '../../core/job-machine.ts'
@@ -27,10 +27,10 @@ const EVENT_OF = {
   release: 'release',
   wait: 'wait',
   requeue: 'expire',
-} as const satisfies Record<Settlement['kind'], JobEventType>
+} as const satisfies Record<Ack['kind'], JobEventType>
 
 /** The move that a settlement makes. */
-export const eventOf = (kind: Settlement['kind']): JobEventType => EVENT_OF[kind]
+export const eventOf = (kind: Ack['kind']): JobEventType => EVENT_OF[kind]
 
 function illegal(state: JobState, event: JobEventType, id: string): HoldfastError {
   return new HoldfastError('INTERNAL', `illegal move ${event} from ${state}`, { details: { id } })

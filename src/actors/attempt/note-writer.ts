@@ -2,7 +2,7 @@
  * Writes what the attempts of one worker say of themselves: one call for all that have something to say, one call at a time, and
  * no attempt more than once in an interval. So a handler that reports a hundred thousand times costs a few writes.
  */
-import type { LeaseRef, Note, Verdict } from '../../backends/protocol/index.ts'
+import type { LeaseRef, Note, AckResult } from '../../backends/protocol/index.ts'
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type { Warn } from '../../core/telemetry.ts'
@@ -117,14 +117,14 @@ export class NoteWriter implements NoteOwner {
     }
     this.isWriting = true
     this.options.backend.ask('job.update', { notes }).then(
-      ({ verdicts }) => this.written(writing, verdicts),
+      ({ ackResults }) => this.written(writing, ackResults),
       (error: HoldfastError) => this.failed(writing, error),
     )
   }
 
-  private written(writing: readonly AttemptNotes[], verdicts: readonly Verdict[]): void {
+  private written(writing: readonly AttemptNotes[], ackResults: readonly AckResult[]): void {
     writing.forEach((notes, index) => {
-      if (verdicts[index] === 'applied') notes.stored()
+      if (ackResults[index] === 'applied') notes.stored()
       else notes.refused(noteLost(notes.lease.id))
     })
     this.next()

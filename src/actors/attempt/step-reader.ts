@@ -52,8 +52,8 @@ export class StepReader {
   /** By a note that says nothing: it takes the lock of the job, so it is answered when a transaction that has written a record is over. */
   async isHeld({ id, token }: LeaseRef): Promise<boolean> {
     const notes = [{ id, token, progress: null, lines: [], keepLines: 0 }]
-    const { verdicts } = await this.#options.backend.ask('job.update', { notes })
-    return verdicts[0] === 'applied'
+    const { ackResults } = await this.#options.backend.ask('job.update', { notes })
+    return ackResults[0] === 'applied'
   }
 
   read(query: StepQuery): Promise<StepsRead> {

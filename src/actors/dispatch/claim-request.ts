@@ -3,7 +3,7 @@
  * needs a slot when it comes: after one as many claims as there are queues ask for no job beyond the free slots, or it would go back, and be
  * the first of the next claim, for as long as fast jobs or one slow one take all slots.
  */
-import type { Claim, Grant, KeepDead } from '../../backends/protocol/index.ts'
+import type { Claim, ClaimResult, KeepDead } from '../../backends/protocol/index.ts'
 import { nonce } from '../../core/random.ts'
 import { keepDeadOf } from '../lease/keep.ts'
 import { ClaimLoad } from './claim-load.ts'
@@ -35,7 +35,7 @@ export class ClaimRequests {
   }
 
   /** Told of each answer before the next claim is made. */
-  answered(grant: Grant, tookMs: number): void {
+  answered(grant: ClaimResult, tookMs: number): void {
     const { jobs, more, limited } = grant
     this.othersInMs = this.queues.answered(grant)
     this.stealing.answered(grant)
@@ -63,7 +63,7 @@ export class ClaimRequests {
   }
 
   /** When a job is due, a rate permits the next start, work stealing is due, or queues that were left out are to be looked at, whichever comes first. */
-  nextChanceInMs({ dueInMs, throttled = [] }: Grant): number | null {
+  nextChanceInMs({ dueInMs, throttled = [] }: ClaimResult): number | null {
     const times = [dueInMs, this.othersInMs, this.stealing.dueInMs, ...throttled.map(({ inMs }) => inMs)].filter(
       (inMs) => inMs !== null,
     )

@@ -1,5 +1,5 @@
 /** What a dispatcher works with, whom it tells of what becomes of the jobs, and what it is told. */
-import type { Reply, Settlement, Verdict } from '../../backends/protocol/index.ts'
+import type { Reply, Ack, AckResult } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { AttemptEnvironment } from '../attempt/attempt.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
@@ -7,7 +7,7 @@ import type { BackendActor } from '../kernel/backend-actor.ts'
 import type { Keeper } from '../lease/lease-keepers.ts'
 import type { TopicPartitions } from '../lease/topic-shares.ts'
 import type { WakeUps } from './notifier.ts'
-import type { Ending, SentTurn } from './turn-queue.ts'
+import type { Ending, SentCall } from './turn-queue.ts'
 
 export interface DispatcherOptions {
   readonly backend: BackendActor
@@ -27,7 +27,7 @@ export interface DispatcherOptions {
   /** False while too many slots are lost: what was claimed could not run. */
   readonly mayClaim?: () => boolean
   /** Told after the store has said what became of an ending. */
-  readonly onSettled: (ending: Ending, verdict: Verdict) => void
+  readonly onSettled: (ending: Ending, ackResult: AckResult) => void
   readonly onLost: (actor: JobActor) => void
   readonly onDeadlined: (ids: readonly string[]) => void
   readonly onError: (error: HoldfastError) => void
@@ -36,6 +36,6 @@ export interface DispatcherOptions {
 export type DispatcherMessage =
   | { readonly type: 'wake' }
   | { readonly type: 'heldTooLong' }
-  | { readonly type: 'over'; readonly actor: JobActor; readonly settlement: Settlement | null }
-  | { readonly type: 'turned'; readonly turn: SentTurn; readonly reply: Reply<'job.ackAndClaim'> }
-  | { readonly type: 'notTurned'; readonly turn: SentTurn; readonly error: HoldfastError }
+  | { readonly type: 'over'; readonly actor: JobActor; readonly ack: Ack | null }
+  | { readonly type: 'turned'; readonly turn: SentCall; readonly reply: Reply<'job.ackAndClaim'> }
+  | { readonly type: 'notTurned'; readonly turn: SentCall; readonly error: HoldfastError }

@@ -5,7 +5,7 @@
  * States: `active` (claims), `draining` (claims nothing, waits for what runs), `stopped`.
  */
 
-import type { Claim, ClaimedJob, Grant, Settlement, Verdict } from '../../backends/protocol/index.ts'
+import type { Claim, ClaimedJob, ClaimResult, Ack, AckResult } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { JobActor, type JobHooks } from '../attempt/job-actor.ts'
 import { Actor } from '../kernel/actor.ts'
@@ -14,22 +14,22 @@ import { replayDelay } from '../schedule/replay-delay.ts'
 import { ClaimRequests } from './claim-request.ts'
 import type { DispatcherMessage, DispatcherOptions } from './dispatcher-options.ts'
 import { IdleWait } from './idle-wait.ts'
-import { returnGrants } from './late-grants.ts'
+import { releaseClaimed } from './late-grants.ts'
 import { HELD_MS, Prefetch } from './prefetch.ts'
 import { Pulse } from './pulse.ts'
 import { localDispatchers, type RecallReason } from './recall.ts'
 import { isDangerous, Trial } from './trial.ts'
-import { givenBack, putsBack, type SentTurn, TurnQueue } from './turn-queue.ts'
-import { TurnsInFlight } from './turns-in-flight.ts'
+import { givenBack, putsBack, type SentCall, AckQueue } from './turn-queue.ts'
+import { CallsInFlight } from './turns-in-flight.ts'
 
 export class Dispatcher extends Actor<DispatcherMessage> {
   private readonly options: DispatcherOptions
   private running = 0
-  private readonly queue = new TurnQueue()
+  private readonly queue = new AckQueue()
   /** How many handlers may run at once; `resize` changes it. */
   concurrency: number
   readonly claims: ClaimRequests
-  private readonly inFlight = new TurnsInFlight()
+  private readonly inFlight = new CallsInFlight()
   private isScheduled = false
   private isClaimDue = true
   private isDraining = false
@@ -52,7 +52,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.prefetch = new Prefetch(options.prefetch)
     this.claims = new ClaimRequests(options)
     this.pulse = new Pulse(() => options.env.clock.monotonic())
-    this.overlaps = options.backend.backend.overlapsTurns
+    this.overlaps = options.backend.backend.overlapsAcks
     const { timers, random } = options.env
     this.trial = new Trial(timers, () => this.wake())
     this.wait = new IdleWait({ ...options, timers, random, wake: () => this.wake() })
@@ -143,14 +143,14 @@ export class Dispatcher extends Actor<DispatcherMessage> {
         this.heldTooLong()
         return
       case 'over':
-        this.over(message.actor, message.settlement)
+        this.over(message.actor, message.ack)
         return
       case 'turned':
         this.inFlight.landed(message.turn)
         this.counts.answered += 1
         if (message.turn.claim !== null) this.pulse.ended(null)
-        this.settled(message.turn, message.reply.verdicts)
-        this.granted(message.turn, message.reply.grants[0])
+        this.settled(message.turn, message.reply.ackResults)
+        this.granted(message.turn, message.reply.claimResults[0])
         break
       case 'notTurned':
         this.inFlight.landed(message.turn)
@@ -182,7 +182,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     const { backend, env } = this.options
     const sentAt = env.clock.monotonic()
     if (this.prefetch.isResting || this.isCatchingUp(sentAt)) return
-    const endings = this.queue.take(backend.backend.limits.turnSettlements)
+    const endings = this.queue.take(backend.backend.limits.acksPerCall)
     const unanswered = this.queue.takeUnansweredClaim()
     // While draining, limit 0 asks only for what the lost answer may have granted.
     const repeated = unanswered !== null && this.isDraining ? { ...unanswered, limit: 0 } : unanswered
@@ -200,13 +200,13 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     if (claim !== null) this.pulse.sent()
     backend
       .ask('job.ackAndClaim', {
-        settlements: endings.map(({ settlement }) => settlement),
+        acks: endings.map(({ ack }) => ack),
         claims: claim === null ? [] : [claim],
         resend: unanswered !== null,
       })
       .then(
         (reply) => {
-          if (this.tell({ type: 'turned', turn, reply }) === 'stopped') returnGrants(reply.grants, this.options)
+          if (this.tell({ type: 'turned', turn, reply }) === 'stopped') releaseClaimed(reply.claimResults, this.options)
         },
         (error: HoldfastError) => this.tell({ type: 'notTurned', turn, error }),
       )
@@ -235,14 +235,14 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     return free <= 0 ? null : this.claims.next(Math.min(free, most))
   }
 
-  private settled(turn: SentTurn, verdicts: readonly Verdict[]): void {
+  private settled(turn: SentCall, ackResults: readonly AckResult[]): void {
     turn.endings.forEach((ending, index) => {
       this.options.keeper.drop(ending.actor)
-      this.options.onSettled(ending, verdicts[index] ?? 'gone')
+      this.options.onSettled(ending, ackResults[index] ?? 'gone')
     })
   }
 
-  private granted(turn: SentTurn, grant: Grant | undefined): void {
+  private granted(turn: SentCall, grant: ClaimResult | undefined): void {
     if (grant === undefined || turn.claim === null) {
       // A claim beside this turn has not seen the jobs that it put back, nor those that waited behind what it ended.
       this.isClaimDue ||= this.emptyClaim || putsBack(turn)
@@ -270,7 +270,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   /** Jobs that were granted wait for their slots among the held ones, if only for a moment. */
   private admit(jobs: readonly ClaimedJob[], claimedAt: number): void {
     const { backend, env, keeper } = this.options
-    const onOver: JobHooks['onOver'] = (actor, settlement) => this.tell({ type: 'over', actor, settlement })
+    const onOver: JobHooks['onOver'] = (actor, ack) => this.tell({ type: 'over', actor, ack })
     const startDelay: JobHooks['startDelay'] = (job) => replayDelay(backend, env, job)
     const [hooks, now] = [{ claimedAt, onOver, keeper, startDelay }, env.clock.monotonic()]
     for (const job of jobs) {
@@ -330,21 +330,21 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     }
   }
 
-  private over(actor: JobActor, decided: Settlement | null): void {
+  private over(actor: JobActor, decided: Ack | null): void {
     this.running -= 1
     this.claims.queues.hint(actor.job.queue)
     this.prefetch.record(actor.durationMs)
-    const settlement = decided ?? this.trial.releaseOfLost(actor)
+    const ack = decided ?? this.trial.releaseOfLost(actor)
     if (this.trial.ended(actor)) this.isClaimDue = true
     this.fillSlots()
-    if (settlement === null) {
+    if (ack === null) {
       this.options.keeper.drop(actor)
       this.isClaimDue = true
       this.options.onLost(actor)
       this.watch.look()
     } else {
       this.options.keeper.limit(actor, null)
-      this.queue.add({ actor, settlement })
+      this.queue.add({ actor, ack })
     }
     // Threads end one by one, each in a tick of its own; one that got no job stands idle until this turn is answered.
     if (actor.isInThread && this.running < this.concurrency && this.mayTurn) this.turn()
@@ -352,7 +352,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     if (this.isDraining) this.watch.look()
   }
 
-  private notTurned(turn: SentTurn, error: HoldfastError): void {
+  private notTurned(turn: SentCall, error: HoldfastError): void {
     if (turn.claim !== null) this.pulse.ended(error)
     const [only, another] = turn.endings
     if (!error.retryable && only !== undefined && another === undefined) {

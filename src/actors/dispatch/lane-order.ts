@@ -3,7 +3,7 @@
  * have work: one that was served goes to the back, one that had nothing leaves until a hint names it. Stores spare a busy worker their hints, so
  * a claim that left queues out is soon followed by one that names all, as does every poll.
  */
-import type { Grant } from '../../backends/protocol/index.ts'
+import type { ClaimResult } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import { DEFAULTS } from '../../core/config.ts'
 
@@ -87,7 +87,7 @@ export class QueueOrder {
   }
 
   /** Told of each answer before the next claim. Returns in how long queues that are left out want a claim; null: none does. */
-  answered({ jobs, more, dueInMs, throttled = [], limited = [] }: Grant): number | null {
+  answered({ jobs, more, dueInMs, throttled = [], limited = [] }: ClaimResult): number | null {
     const { line, joining } = this
     if (line.size === 0) return null
     // Stores go through the queues in order: of those behind the last that was served nothing is known.

@@ -5,9 +5,9 @@
  * States: `free`; `held` (one was granted, and waits until the store knows of all that goes back); `running` (it runs, for less than
  * `TRIAL_MS`; after that it is no different from the others).
  */
-import type { ClaimedJob, Settlement } from '../../backends/protocol/index.ts'
+import type { ClaimedJob, Ack } from '../../backends/protocol/index.ts'
 import type { TimerHandle, Timers } from '../../core/clock.ts'
-import { settleRelease } from '../attempt/attempt.ts'
+import { ackRelease } from '../attempt/attempt.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 
 /** How long a dangerous job has to run before others of its kind may start beside it. */
@@ -71,9 +71,9 @@ export class Trial {
   }
 
   /** A lease that was given up on trial may still stand in the store, where the death that the next one brings would be charged to it. */
-  releaseOfLost(actor: JobActor): Settlement | null {
+  releaseOfLost(actor: JobActor): Ack | null {
     const isLost = actor === this.running && actor.abortedBy?.code === 'LEASE_LOST'
-    return isLost ? settleRelease(actor.env, actor.job, actor.durationMs) : null
+    return isLost ? ackRelease(actor.env, actor.job, actor.durationMs) : null
   }
 
   /** Told of each attempt that is over; true if that was on trial. */

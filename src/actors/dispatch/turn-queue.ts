@@ -2,29 +2,29 @@
  * What a dispatcher still has to tell the store: settlements in order, and the claim whose answer was lost.
  * When a turn is refused for good, its settlements are sent again one by one, so that a single bad one cannot hold up the others.
  */
-import type { Claim, Settlement } from '../../backends/protocol/index.ts'
-import { type AttemptEnvironment, settleRelease } from '../attempt/attempt.ts'
+import type { Claim, Ack } from '../../backends/protocol/index.ts'
+import { type AttemptEnvironment, ackRelease } from '../attempt/attempt.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 
 export interface Ending {
   readonly actor: JobActor
-  readonly settlement: Settlement
+  readonly ack: Ack
 }
 
 /** Of a job that never started: it goes back uncharged. */
 export const givenBack = (actor: JobActor, env: Pick<AttemptEnvironment, 'retention'>): Ending => ({
   actor,
-  settlement: settleRelease(env, actor.job, null),
+  ack: ackRelease(env, actor.job, null),
 })
 
 /** A turn on its way. `sentAt` is monotonic, taken before it was sent. */
-export interface SentTurn {
+export interface SentCall {
   readonly endings: readonly Ending[]
   readonly claim: Claim | null
   readonly sentAt: number
 }
 
-export class TurnQueue {
+export class AckQueue {
   private endings: Ending[] = []
   /** How many at the front are to be sent alone. */
   private suspects = 0
@@ -83,5 +83,5 @@ export class TurnQueue {
 }
 
 /** Whether it settles a job that is to run again. */
-export const putsBack = ({ endings }: SentTurn): boolean =>
-  endings.some(({ settlement: { kind } }) => kind === 'retry' || kind === 'wait')
+export const putsBack = ({ endings }: SentCall): boolean =>
+  endings.some(({ ack: { kind } }) => kind === 'retry' || kind === 'wait')

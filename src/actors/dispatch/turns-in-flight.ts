@@ -1,8 +1,8 @@
 /** Which turns of one dispatcher are on their way: none, one, or one that claims and one that only settles. */
 import type { Claim } from '../../backends/protocol/index.ts'
-import type { SentTurn } from './turn-queue.ts'
+import type { SentCall } from './turn-queue.ts'
 
-export class TurnsInFlight {
+export class CallsInFlight {
   private count = 0
   /** Null: none is on its way. */
   claim: Claim | null = null
@@ -21,12 +21,12 @@ export class TurnsInFlight {
     return this.claim !== null && this.count === 1
   }
 
-  sent({ claim }: SentTurn): void {
+  sent({ claim }: SentCall): void {
     this.count += 1
     this.claim ??= claim
   }
 
-  landed({ claim }: SentTurn): void {
+  landed({ claim }: SentCall): void {
     this.count = Math.max(0, this.count - 1)
     if (claim !== null) this.claim = null
   }

@@ -5,7 +5,7 @@
  * partitions is followed by a claim for all partitions once the owners have had a head start. Stealing cannot break the order
  * of a partition: the store grants only its head, and only to one worker at a time.
  */
-import type { Claim, Grant } from '../../backends/protocol/index.ts'
+import type { Claim, ClaimResult } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import type { TopicPartitions } from '../lease/topic-shares.ts'
 
@@ -55,7 +55,7 @@ export class WorkStealing {
    * An idle worker keeps stealing while it finds jobs. Other workers steal for only one round: that keeps every head from
    * starving, and more would make busy workers compete for the same rows.
    */
-  answered({ jobs, more }: Grant): void {
+  answered({ jobs, more }: ClaimResult): void {
     const { phase } = this
     if (phase?.kind !== 'stealing') {
       if (more) this.ownLoad = 'saturated'

@@ -23,7 +23,7 @@ import { closed, StoreCaller, type StoreContact, unanswered, unsent } from './st
  * settle are a kind of their own, so that they never wait for a claim.
  */
 const ENQUEUES_IN_FLIGHT = 2
-const TURNS_IN_FLIGHT = 1
+const ACK_CALLS_IN_FLIGHT = 1
 const WAITING_JOBS_MAX = 100_000
 
 /**
@@ -65,7 +65,7 @@ export class BackendActor {
   /** Those with idempotency keys: they may have to wait for a caller's transaction that has used one, and nothing else must wait with them. */
   private readonly keyedEnqueues: Merger<Enqueue, Enqueued>
   private readonly claims: Merger<Turn, Turned>
-  private readonly settlements: Merger<Turn, Turned>
+  private readonly acks: Merger<Turn, Turned>
   /** By stream. */
   private readonly publishes = new Map<string, Merger<Publish, Published>>()
   private readonly deadlines: Deadlines
@@ -87,8 +87,8 @@ export class BackendActor {
     this.deadlines = new Deadlines(options.clock, options.timers)
     this.enqueues = this.enqueueMerger()
     this.keyedEnqueues = this.enqueueMerger()
-    this.claims = this.turnMerger()
-    this.settlements = this.turnMerger()
+    this.claims = this.ackMerger()
+    this.acks = this.ackMerger()
   }
 
   private enqueueMerger(): Merger<Enqueue, Enqueued> {
@@ -138,14 +138,14 @@ export class BackendActor {
     return merger
   }
 
-  private turnMerger(): Merger<Turn, Turned> {
+  private ackMerger(): Merger<Turn, Turned> {
     return new Merger({
-      inFlightMax: TURNS_IN_FLIGHT,
-      sizeMax: this.backend.limits.turnSettlements,
+      inFlightMax: ACK_CALLS_IN_FLIGHT,
+      sizeMax: this.backend.limits.acksPerCall,
       waitingMax: WAITING_JOBS_MAX,
-      size: ({ settlements }) => settlements.length,
+      size: ({ acks }) => acks.length,
       join: (requests) => ({
-        settlements: requests.flatMap(({ settlements }) => settlements),
+        acks: requests.flatMap(({ acks }) => acks),
         claims: requests.flatMap(({ claims }) => claims),
         resend: requests.some(({ resend }) => resend),
       }),
@@ -182,7 +182,7 @@ export class BackendActor {
     if (this.isClosed) return Promise.reject(closed())
     if (type === 'job.ackAndClaim') {
       const turn = request as Turn
-      return (turn.claims.length === 0 ? this.settlements : this.claims).send(turn)
+      return (turn.claims.length === 0 ? this.acks : this.claims).send(turn)
     }
     if (type === 'job.enqueue') {
       const enqueue = request as Enqueue
@@ -254,14 +254,14 @@ function splitEnqueued(reply: Enqueued, requests: readonly Enqueue[]): readonly 
 }
 
 function splitTurned(reply: Turned, requests: readonly Turn[]): readonly Turned[] {
-  let verdict = 0
+  let ackResult = 0
   let grant = 0
-  return requests.map(({ settlements, claims }) => {
-    verdict += settlements.length
+  return requests.map(({ acks, claims }) => {
+    ackResult += acks.length
     grant += claims.length
     return {
-      verdicts: reply.verdicts.slice(verdict - settlements.length, verdict),
-      grants: reply.grants.slice(grant - claims.length, grant),
+      ackResults: reply.ackResults.slice(ackResult - acks.length, ackResult),
+      claimResults: reply.claimResults.slice(grant - claims.length, grant),
     }
   })
 }

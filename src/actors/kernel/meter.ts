@@ -1,12 +1,12 @@
 /**
  * What the engine tells whoever counts. Until somebody asks for metrics that is nobody, and all that a job pays is a look at `on`.
  */
-import type { ClaimedJob, MessageType, Reply, Request, Settlement } from '../../backends/protocol/index.ts'
+import type { ClaimedJob, MessageType, Reply, Request, Ack } from '../../backends/protocol/index.ts'
 import type { JobState } from '../../core/job.ts'
 
 export interface Meter {
   /** The store has taken the end of an attempt; `state` is where its job is now. */
-  ended(job: ClaimedJob, settlement: Settlement, state: JobState): void
+  ended(job: ClaimedJob, ack: Ack, state: JobState): void
   /** The store did not: the lease was gone. */
   lost(job: ClaimedJob): void
   /** The function of a step has returned or thrown. */
@@ -28,9 +28,9 @@ export function addMeter(meters: MeterSwitch, meter: Meter): void {
 }
 
 const both = (one: Meter, other: Meter): Meter => ({
-  ended(job, settlement, state) {
-    one.ended(job, settlement, state)
-    other.ended(job, settlement, state)
+  ended(job, ack, state) {
+    one.ended(job, ack, state)
+    other.ended(job, ack, state)
   },
   lost(job) {
     one.lost(job)

@@ -3,7 +3,7 @@
  * Any number may run at once: every write is guarded by the lease token it read, so of two reapers one changes nothing.
  */
 import { queueOf } from '../../backends/kept.ts'
-import type { ExpiredLease, ReapDecision, TypeRoll, Verdict } from '../../backends/protocol/index.ts'
+import type { ExpiredLease, ReapDecision, TypeRoll, AckResult } from '../../backends/protocol/index.ts'
 import { decideExpiry, expiryFailure } from '../../backends/rules.ts'
 import { type Retention, retentionIn } from '../../contract/retention.ts'
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
@@ -20,7 +20,7 @@ import { callWitness } from './witness.ts'
 
 export interface Reaped {
   readonly lease: ExpiredLease
-  readonly settlement: ReapDecision
+  readonly ack: ReapDecision
 }
 
 export interface ReaperOptions {
@@ -120,11 +120,11 @@ export async function reapExpired(
   let decided: readonly Reaped[] = []
   let count = 0
   for (;;) {
-    const { verdicts, expired, linksDue } = await backend.ask('lease.reap', {
-      decisions: decided.map(({ settlement }) => settlement),
+    const { ackResults, expired, linksDue } = await backend.ask('lease.reap', {
+      decisions: decided.map(({ ack }) => ack),
       limit: BATCH,
     })
-    const applied = decided.flatMap((reaped, index) => asApplied(reaped, verdicts[index]))
+    const applied = decided.flatMap((reaped, index) => asApplied(reaped, ackResults[index]))
     for (const reaped of applied) onReaped(reaped)
     count += applied.length
     // What is named again though nothing came of it would be named for ever; others may have been quicker, too. The next round looks again.
@@ -133,18 +133,18 @@ export async function reapExpired(
       return count
     }
     const witness = await callWitness(backend, clock, leaseMs)
-    decided = expired.map((lease) => ({ lease, settlement: decideLease(lease, witness.hasDied(lease), retention) }))
+    decided = expired.map((lease) => ({ lease, ack: decideLease(lease, witness.hasDied(lease), retention) }))
   }
 }
 
 /** What the store made of a decision: what was to go back is cancelled where that was asked for meanwhile. */
-function asApplied(reaped: Reaped, verdict: Verdict | undefined): readonly Reaped[] {
-  if (verdict === 'applied') return [reaped]
-  const { lease, settlement } = reaped
-  if (verdict !== 'cancelled') return []
-  const { id, token, durationMs, keepMs } = settlement
+function asApplied(reaped: Reaped, ackResult: AckResult | undefined): readonly Reaped[] {
+  if (ackResult === 'applied') return [reaped]
+  const { lease, ack } = reaped
+  if (ackResult !== 'cancelled') return []
+  const { id, token, durationMs, keepMs } = ack
   const failure = expiryFailure(lease.workerId)
-  return [{ lease, settlement: { kind: 'cancel', id, token, durationMs, failure, keepMs } }]
+  return [{ lease, ack: { kind: 'cancel', id, token, durationMs, failure, keepMs } }]
 }
 
 function decideLease(lease: ExpiredLease, hasDied: boolean, retention: Retention): ReapDecision {

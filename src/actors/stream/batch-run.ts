@@ -63,7 +63,7 @@ export interface Batch {
 }
 
 /** A failure: the last one. `interrupted`: what came of it does not count. */
-export type Verdict = 'done' | 'interrupted' | BatchFailure
+export type AckResult = 'done' | 'interrupted' | BatchFailure
 
 class BatchContext implements ConsumeContext {
   readonly stream: string
@@ -143,7 +143,7 @@ export class BatchRun {
     this.abandon()
   }
 
-  async run(): Promise<Verdict> {
+  async run(): Promise<AckResult> {
     const { batch } = this
     for (let attempt = 1; ; attempt += 1) {
       const thrown = await this.once(attempt)

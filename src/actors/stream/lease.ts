@@ -8,7 +8,7 @@ import type { GroupOutcome } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { GroupLink } from './group-link.ts'
 
-export interface Grant {
+export interface ClaimResult {
   readonly partition: number
   readonly epoch: number
   /** As the store knows it: a consumer that works, or one that has stopped. */
@@ -29,7 +29,7 @@ interface LeaseOptions {
 }
 
 export class Lease {
-  readonly grant: Grant
+  readonly grant: ClaimResult
   isLost = false
   private until: number
   /** The slot on the board; -1: the lease is not on it. */
@@ -39,7 +39,7 @@ export class Lease {
   private underWay: Promise<void> | null = null
   private readonly options: LeaseOptions
 
-  constructor(grant: Grant, options: LeaseOptions) {
+  constructor(grant: ClaimResult, options: LeaseOptions) {
     this.grant = grant
     this.until = grant.until
     this.acknowledged = grant.offset

@@ -4,7 +4,7 @@
  */
 import type { EventsRead, StoredEvent } from '../../backends/protocol/index.ts'
 import { HoldfastError } from '../../core/errors.ts'
-import { type BatchEnvironment, type BatchFailure, BatchRun, type Verdict } from './batch-run.ts'
+import { type BatchEnvironment, type BatchFailure, BatchRun, type AckResult } from './batch-run.ts'
 import {
   afterCrash,
   type CrashRecord,
@@ -237,15 +237,15 @@ export class PartitionRun {
   /** All of these are done with, one way or the other, or the lease or this run is over. */
   private async deliver(lease: Lease, events: readonly StoredEvent[]): Promise<void> {
     const first = events[0]?.offset ?? 0
-    const verdict = this.crashLoopAt(first) ?? (await this.handle(lease, events))
-    if (lease.isLost || verdict === 'interrupted') return
-    if (verdict !== 'done') {
-      if (!this.env.settings.skipsPoison) return this.standStill(verdict)
+    const ackResult = this.crashLoopAt(first) ?? (await this.handle(lease, events))
+    if (lease.isLost || ackResult === 'interrupted') return
+    if (ackResult !== 'done') {
+      if (!this.env.settings.skipsPoison) return this.standStill(ackResult)
       if (events.length > 1) {
         for (const event of events) if (!this.isOver(lease)) await this.deliver(lease, [event])
         return
       }
-      for (const event of events) await this.env.bury(event, verdict)
+      for (const event of events) await this.env.bury(event, ackResult)
     }
     this.buffer.splice(0, events.length)
     this.missed = 0
@@ -263,7 +263,7 @@ export class PartitionRun {
     return { partition: this.partition, first: offset, last: offset, attempt, failure, retryInMs: null }
   }
 
-  private async handle(lease: Lease, events: readonly StoredEvent[]): Promise<Verdict> {
+  private async handle(lease: Lease, events: readonly StoredEvent[]): Promise<AckResult> {
     const { partition, missed } = this
     const offset = events[0]?.offset ?? 0
     const recordRunning = (isRunning: boolean): Promise<void> =>

@@ -64,10 +64,10 @@ function share(name: string, { namespace, clock }: BackendOptions): Shared {
 
 export class MemoryBackend implements Backend {
   readonly name = 'memory'
-  readonly overlapsTurns = false
+  readonly overlapsAcks = false
   readonly capabilities = MEMORY_CAPABILITIES
   readonly transactional = null
-  readonly limits = { enqueueJobs: 10_000, turnSettlements: 10_000, claimJobs: 10_000 }
+  readonly limits = { enqueueJobs: 10_000, acksPerCall: 10_000, claimJobs: 10_000 }
   readonly onChange = neverChanges
   readonly keepLeases = keepsNoLeases
   private readonly shared: Shared

@@ -1,6 +1,6 @@
 /** Applies one settlement to a row of the memory store, guarded by the whole lease token. */
 import type { Failure, JobId } from '../../core/job.ts'
-import type { Note, Reply, Request, Settlement, StepEntry, Verdict } from '../protocol/index.ts'
+import type { Note, Reply, Request, Ack, StepEntry, AckResult } from '../protocol/index.ts'
 import { STATES_AFTER } from '../rules.ts'
 import { type JobRow, record } from './row.ts'
 import { StepShelf } from './step-shelf.ts'
@@ -24,66 +24,66 @@ function takeNote(row: JobRow, { progress, lines, keepLines, steps }: Note, now:
 }
 
 export function note(jobs: ReadonlyMap<JobId, JobRow>, { notes }: Request<'job.update'>, now: number): Reply<'job.update'> {
-  const verdicts = notes.map(({ id, token, ...each }) => {
+  const ackResults = notes.map(({ id, token, ...each }) => {
     const row = jobs.get(id)
     if (row === undefined) return 'gone' as const
     if (!row.isHeldBy(token)) return 'leaseLost' as const
     takeNote(row, each, now)
     return 'applied' as const
   })
-  return { verdicts }
+  return { ackResults }
 }
 
-export function settle(row: JobRow, settlement: Settlement, now: number): Verdict {
-  if (!row.isHeldBy(settlement.token)) {
-    return row.run.token === settlement.token && STATES_AFTER[settlement.kind].includes(row.state)
+export function settle(row: JobRow, ack: Ack, now: number): AckResult {
+  if (!row.isHeldBy(ack.token)) {
+    return row.run.token === ack.token && STATES_AFTER[ack.kind].includes(row.state)
       ? 'alreadyApplied'
       : 'leaseLost'
   }
-  const { kind } = settlement
-  if (settlement.note !== undefined) takeNote(row, settlement.note, now)
+  const { kind } = ack
+  if (ack.note !== undefined) takeNote(row, ack.note, now)
   // A reaper may have decided to requeue before the cancellation was asked for.
   if (row.run.cancelRequested && kind !== 'complete' && kind !== 'dead' && kind !== 'cancel') {
     const failure =
-      'failure' in settlement ? settlement.failure : { code: 'CANCELLED', message: 'cancelled on request' }
-    end(row, { ...settlement, kind: 'cancel', failure }, now)
+      'failure' in ack ? ack.failure : { code: 'CANCELLED', message: 'cancelled on request' }
+    end(row, { ...ack, kind: 'cancel', failure }, now)
     return 'cancelled'
   }
-  if (settlement.kind === 'release') release(row, settlement, now)
-  else if (settlement.kind === 'retry') putBack(row, settlement, now)
-  else if (settlement.kind === 'requeue') requeue(row, settlement, now)
-  else if (settlement.kind === 'wait') putAway(row, settlement, now)
-  else end(row, settlement, now)
+  if (ack.kind === 'release') release(row, ack, now)
+  else if (ack.kind === 'retry') putBack(row, ack, now)
+  else if (ack.kind === 'requeue') requeue(row, ack, now)
+  else if (ack.kind === 'wait') putAway(row, ack, now)
+  else end(row, ack, now)
   return 'applied'
 }
 
-type Kind<K extends Settlement['kind']> = Extract<Settlement, { kind: K }>
+type Kind<K extends Ack['kind']> = Extract<Ack, { kind: K }>
 
-function release(row: JobRow, settlement: Kind<'release'>, now: number): void {
-  if (settlement.started) record(row, now, { outcome: 'released', durationMs: settlement.durationMs, failure: null })
+function release(row: JobRow, ack: Kind<'release'>, now: number): void {
+  if (ack.started) record(row, now, { outcome: 'released', durationMs: ack.durationMs, failure: null })
   row.move('release', now)
   row.run.attempts -= 1
 }
 
-function putBack(row: JobRow, settlement: Kind<'retry'>, now: number): void {
+function putBack(row: JobRow, ack: Kind<'retry'>, now: number): void {
   record(row, now, {
-    outcome: settlement.failure.code === 'PANIC' ? 'crashed' : 'failed',
-    durationMs: settlement.durationMs,
-    failure: settlement.failure,
+    outcome: ack.failure.code === 'PANIC' ? 'crashed' : 'failed',
+    durationMs: ack.durationMs,
+    failure: ack.failure,
   })
   row.move('retry', now)
-  row.runAt = now + settlement.delayMs
-  row.run.lastFailure = settlement.failure
-  row.run.crashes = settlement.crashes
-  row.run.retry = settlement.retry
-  row.run.maxAttempts = settlement.maxAttempts
+  row.runAt = now + ack.delayMs
+  row.run.lastFailure = ack.failure
+  row.run.crashes = ack.crashes
+  row.run.retry = ack.retry
+  row.run.maxAttempts = ack.maxAttempts
 }
 
-function requeue(row: JobRow, settlement: Kind<'requeue'>, now: number): void {
-  record(row, now, { outcome: 'crashed', durationMs: null, failure: settlement.failure })
+function requeue(row: JobRow, ack: Kind<'requeue'>, now: number): void {
+  record(row, now, { outcome: 'crashed', durationMs: null, failure: ack.failure })
   row.move('expire', now)
-  row.run.lastFailure = settlement.failure
-  row.run.crashes = settlement.crashes
+  row.run.lastFailure = ack.failure
+  row.run.crashes = ack.crashes
 }
 
 function putAway(row: JobRow, { delayMs, awaits, seen }: Kind<'wait'>, now: number): void {
@@ -100,31 +100,31 @@ function putAway(row: JobRow, { delayMs, awaits, seen }: Kind<'wait'>, now: numb
   row.move('due', now)
 }
 
-function end(row: JobRow, settlement: Kind<'complete' | 'dead' | 'cancel'>, now: number): void {
-  if (settlement.kind === 'complete') {
+function end(row: JobRow, ack: Kind<'complete' | 'dead' | 'cancel'>, now: number): void {
+  if (ack.kind === 'complete') {
     row.move('complete', now)
-    row.run.output = settlement.output
-    row.run.durationMs = settlement.durationMs
+    row.run.output = ack.output
+    row.run.durationMs = ack.durationMs
     row.run.outputUntil =
-      settlement.output === null || settlement.keepOutputMs === null ? null : now + settlement.keepOutputMs
+      ack.output === null || ack.keepOutputMs === null ? null : now + ack.keepOutputMs
   } else {
-    const isDead = settlement.kind === 'dead'
-    const { failure } = settlement
+    const isDead = ack.kind === 'dead'
+    const { failure } = ack
     const hasCrashed = failure.code === 'PANIC' || failure.code === 'LEASE_EXPIRED'
     record(row, now, {
       outcome: isDead ? (hasCrashed ? 'crashed' : 'failed') : 'cancelled',
-      durationMs: settlement.durationMs,
+      durationMs: ack.durationMs,
       failure,
     })
     row.move(isDead ? 'die' : 'cancel', now)
     row.run.lastFailure = failure
     if (isDead) {
-      row.run.dlqCode = settlement.code
-      row.run.crashes = settlement.crashes
+      row.run.dlqCode = ack.code
+      row.run.crashes = ack.crashes
     }
   }
   row.run.finishedAt = now
-  row.run.keepUntil = settlement.keepMs === null ? null : now + settlement.keepMs
+  row.run.keepUntil = ack.keepMs === null ? null : now + ack.keepMs
 }
 
 /** Ends a job that waits; an earlier failure stays its last one. */

@@ -10,13 +10,13 @@ import { keepDeadIn } from '../kept.ts'
 import { Load } from '../load.ts'
 import type {
   Claim,
-  Grant,
+  ClaimResult,
   Reply,
   Request,
-  Settlement,
+  Ack,
   SyncBackendHandlers,
   Throttle,
-  Verdict,
+  AckResult,
 } from '../protocol/index.ts'
 import { DEADLINE_FAILURE, leaseToken, nextEpoch } from '../rules.ts'
 import { cancel, continueSource, promote, remove, signal } from './control.ts'
@@ -167,21 +167,21 @@ export class MemoryStore {
     return { results }
   }
 
-  private turn({ settlements, claims, resend }: Request<'job.ackAndClaim'>): Reply<'job.ackAndClaim'> {
+  private turn({ acks, claims, resend }: Request<'job.ackAndClaim'>): Reply<'job.ackAndClaim'> {
     const now = this.clock.now()
-    const verdicts = settlements.map((settlement) => this.settle(settlement, now))
-    const grants = claims.map((claim) => this.claim(claim, now, resend))
-    return this.links.withNews({ verdicts, grants })
+    const ackResults = acks.map((ack) => this.settle(ack, now))
+    const claimResults = claims.map((claim) => this.claim(claim, now, resend))
+    return this.links.withNews({ ackResults, claimResults })
   }
 
-  private settle(settlement: Settlement, now: number): Verdict {
-    const row = this.jobs.get(settlement.id)
+  private settle(ack: Ack, now: number): AckResult {
+    const row = this.jobs.get(ack.id)
     if (row === undefined) return 'gone'
-    const verdict = settle(row, settlement, now)
-    if (verdict !== 'applied' && verdict !== 'cancelled') return verdict
+    const ackResult = settle(row, ack, now)
+    if (ackResult !== 'applied' && ackResult !== 'cancelled') return ackResult
     this.running.delete(row)
     this.movedOn(row)
-    return verdict
+    return ackResult
   }
 
   private movedOn(row: JobRow): void {
@@ -207,7 +207,7 @@ export class MemoryStore {
     if (idempotencyKey !== null) this.keys.delete(keyOf(queue, idempotencyKey))
   }
 
-  private claim(claim: Claim, now: number, resend: boolean): Grant {
+  private claim(claim: Claim, now: number, resend: boolean): ClaimResult {
     const rows = resend ? this.grantedBefore(claim) : []
     const limit = rows.length > 0 ? rows.length : claim.limit
     const load = new Load(claim.bytes)
@@ -301,20 +301,20 @@ export class MemoryStore {
 
   private reap({ decisions, limit }: Request<'lease.reap'>): Reply<'lease.reap'> {
     const now = this.clock.now()
-    const verdicts = decisions.map((decision) => {
+    const ackResults = decisions.map((decision) => {
       const row = this.jobs.get(decision.id)
       if (row === undefined) return 'gone' as const
       if (!row.isHeldBy(decision.token) || row.run.leaseExpiresAt > now) return 'leaseLost' as const
-      const verdict = this.settle(decision, now)
+      const ackResult = this.settle(decision, now)
       row.run.token = null
-      return verdict
+      return ackResult
     })
     const expired = this.running
       .list()
       .filter(({ run }) => run.leaseExpiresAt <= now)
       .sort((a, b) => a.run.leaseExpiresAt - b.run.leaseExpiresAt || a.sequence - b.sequence)
       .slice(0, limit)
-    const reply = this.links.withNews({ verdicts, expired: expired.map((row) => expiredOf(row, now)) })
+    const reply = this.links.withNews({ ackResults, expired: expired.map((row) => expiredOf(row, now)) })
     return this.links.isDue(now) ? { ...reply, linksDue: true } : reply
   }
 

@@ -80,8 +80,8 @@ export class PostgresBackend implements Backend {
   readonly name = 'postgres'
   readonly capabilities: Capabilities
   readonly transactional: PostgresTransactional
-  readonly limits = { enqueueJobs: 1_000, turnSettlements: 1_000, claimJobs: 1_000 }
-  readonly overlapsTurns = false
+  readonly limits = { enqueueJobs: 1_000, acksPerCall: 1_000, claimJobs: 1_000 }
+  readonly overlapsAcks = false
   private readonly parts: Parts
   private readonly plans: Planned
   private readonly limited = new LimitedQueues()
@@ -233,16 +233,16 @@ const topicsOf = ({ claims }: Request<'job.ackAndClaim'>): readonly string[] =>
 
 /** The queues of claims that left work behind which others may take. */
 function queuesLeft(request: object, reply: object): readonly string[] {
-  if (!('claims' in request && 'grants' in reply)) return []
+  if (!('claims' in request && 'claimResults' in reply)) return []
   const { claims } = request as Request<'job.ackAndClaim'>
-  const { grants } = reply as Reply<'job.ackAndClaim'>
+  const { claimResults } = reply as Reply<'job.ackAndClaim'>
   const othersOf = ({ queues, partitions = {} }: Claim) => queues.filter((queue) => partitions[queue] === undefined)
-  return claims.flatMap((claim, index) => (grants[index]?.more === true ? othersOf(claim) : []))
+  return claims.flatMap((claim, index) => (claimResults[index]?.more === true ? othersOf(claim) : []))
 }
 
 /** The queues where claims met jobs for workers with other handlers. */
 const queuesForOthers = (reply: object): readonly string[] =>
-  'grants' in reply ? (reply as Reply<'job.ackAndClaim'>).grants.flatMap(({ forOthers = [] }) => forOthers) : []
+  'claimResults' in reply ? (reply as Reply<'job.ackAndClaim'>).claimResults.flatMap(({ forOthers = [] }) => forOthers) : []
 
 const HEALTH = {
   name: 'health',

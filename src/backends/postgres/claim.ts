@@ -6,7 +6,7 @@
 import { isHoldfastError } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
 import { Load } from '../load.ts'
-import type { Claim, ClaimedJob, Grant, Reply, Request, Settlement, Throttle, Verdict } from '../protocol/index.ts'
+import type { Claim, ClaimedJob, ClaimResult, Reply, Request, Ack, Throttle, AckResult } from '../protocol/index.ts'
 import { naming } from '../sql/child.ts'
 import { buryDamaged } from '../sql/damage.ts'
 import { buryDeadlined, MOVED_PER_CLAIM_MAX, promoteDue } from '../sql/due.ts'
@@ -25,55 +25,55 @@ const ENDED = 0
 const GRANTED = 1
 const SEEN = 2
 
-export type TurnRow = readonly [kind: number, i: number | null, ...TimedRow]
+export type AckAndClaimRow = readonly [kind: number, i: number | null, ...TimedRow]
 
-export function* turnQueues({ settlements, claims, resend }: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> {
+export function* turnQueues({ acks, claims, resend }: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> {
   const [claim] = claims
-  const completes = settlements.filter((one): one is Complete => one.kind === 'complete' && !tellsProgress(one))
-  const isPlain = claims.length === 1 && !resend && completes.length > 0 && isDistinct(settlements)
+  const completes = acks.filter((one): one is Complete => one.kind === 'complete' && !tellsProgress(one))
+  const isPlain = claims.length === 1 && !resend && completes.length > 0 && isDistinct(acks)
   // `job_ack_and_claim` reports jobs by their position, and the runner sends them in claim order.
-  if (claim !== undefined && isPlain) return yield* turnAtOnce(settlements, inClaimOrder(completes), claim)
-  const { verdicts, endedParents } = yield* settle(settlements)
-  const grants: Grant[] = []
-  for (const one of claims) grants.push(yield* grant(one, resend ? yield* heldBy(one) : []))
-  return { verdicts, grants, ...naming(endedParents) }
+  if (claim !== undefined && isPlain) return yield* turnAtOnce(acks, inClaimOrder(completes), claim)
+  const { ackResults, endedParents } = yield* settle(acks)
+  const claimResults: ClaimResult[] = []
+  for (const one of claims) claimResults.push(yield* grant(one, resend ? yield* heldBy(one) : []))
+  return { ackResults, claimResults, ...naming(endedParents) }
 }
 
-const isDistinct = (settlements: readonly Settlement[]): boolean =>
-  new Set(settlements.map(({ id }) => id)).size === settlements.length
+const isDistinct = (acks: readonly Ack[]): boolean =>
+  new Set(acks.map(({ id }) => id)).size === acks.length
 
 function* turnAtOnce(
-  settlements: readonly Settlement[],
+  acks: readonly Ack[],
   completes: readonly Complete[],
   claim: Claim,
 ): Plan<Reply<'job.ackAndClaim'>> {
-  const verdicts = new Map<Settlement, Verdict>()
-  const atOnce = new Set<Settlement>(completes)
-  const others = settlements.filter((one) => !atOnce.has(one))
+  const ackResults = new Map<Ack, AckResult>()
+  const atOnce = new Set<Ack>(completes)
+  const others = acks.filter((one) => !atOnce.has(one))
   const settled = yield* settle(others)
-  others.forEach((settlement, index) => {
-    verdicts.set(settlement, settled.verdicts[index] ?? 'leaseLost')
+  others.forEach((ack, index) => {
+    ackResults.set(ack, settled.ackResults[index] ?? 'leaseLost')
   })
   yield* noteLast(completes)
-  const rows = yield* read<TurnRow>('job_ack_and_claim', completes.map(completionRow), claimArgs(claim, claim.limit, false))
+  const rows = yield* read<AckAndClaimRow>('job_ack_and_claim', completes.map(completionRow), claimArgs(claim, claim.limit, false))
   for (const place of listIn(rows.find(([kind]) => kind === ENDED)?.[3] ?? null)) {
-    const settlement = completes[Number(place) - 1]
-    if (settlement !== undefined) verdicts.set(settlement, 'applied')
+    const ack = completes[Number(place) - 1]
+    if (ack !== undefined) ackResults.set(ack, 'applied')
   }
   // Those that did not end are told why.
-  const missing = completes.filter((settlement) => !verdicts.has(settlement))
+  const missing = completes.filter((ack) => !ackResults.has(ack))
   const explained = yield* settle(missing)
-  missing.forEach((settlement, index) => {
-    verdicts.set(settlement, explained.verdicts[index] ?? 'leaseLost')
+  missing.forEach((ack, index) => {
+    ackResults.set(ack, explained.ackResults[index] ?? 'leaseLost')
   })
-  const first = yield* readGrant(rows)
+  const first = yield* readClaimResult(rows)
   // Jobs that waited for these came too late for the statement above.
   const hasReleased = explained.endedParents.some(({ released }) => released !== undefined)
   const isAnew = first.isBlocked || (hasReleased && first.grant.jobs.length === 0)
   const granted = isAnew ? yield* grant(claim, []) : yield* claimRest(claim, first)
   return {
-    verdicts: settlements.map((settlement) => verdicts.get(settlement) ?? 'leaseLost'),
-    grants: [{ ...granted, more: granted.more || (hasReleased && !isAnew) }],
+    ackResults: acks.map((ack) => ackResults.get(ack) ?? 'leaseLost'),
+    claimResults: [{ ...granted, more: granted.more || (hasReleased && !isAnew) }],
     ...naming([...settled.endedParents, ...explained.endedParents]),
   }
 }
@@ -106,7 +106,7 @@ const claimArgs = (
 })
 
 /** With what an earlier sending of the claim was `held`, nothing more is granted. */
-export function* grant(claim: Claim, held: readonly ClaimedJob[]): Plan<Grant> {
+export function* grant(claim: Claim, held: readonly ClaimedJob[]): Plan<ClaimResult> {
   const limit = held.length > 0 ? 0 : claim.limit
   const first = yield* claimOnce(claimArgs(claim, limit, false))
   if (!first.isBlocked) {
@@ -129,7 +129,7 @@ export function* grant(claim: Claim, held: readonly ClaimedJob[]): Plan<Grant> {
  * The statement has served the queues before the first that is claimed apart, or has jobs for other workers. From there on each such queue takes a
  * transaction and all plain ones between two of them one statement, so that none is served before its turn.
  */
-function* claimRest(claim: Claim, first: Seen): Plan<Grant> {
+function* claimRest(claim: Claim, first: Seen): Plan<ClaimResult> {
   if (first.mixed === null && first.apart.length + first.limited.length === 0) return first.grant
   const { queues } = claim
   const jobs: ClaimedJob[] = []
@@ -186,7 +186,7 @@ function* claimRest(claim: Claim, first: Seen): Plan<Grant> {
 export function* grantPicked(picked: readonly Candidate[], { claim, ordinal }: QueueClaim): Plan<readonly ClaimedJob[]> {
   const { workerId, nonce, leaseMs } = claim
   const row = { seqs: picked.map(({ seq }) => seq), ordinal, worker_id: workerId, nonce, lease_ms: leaseMs }
-  return (yield* readGrant(yield* read<TurnRow>('job_grant', [row]))).grant.jobs
+  return (yield* readClaimResult(yield* read<AckAndClaimRow>('job_grant', [row]))).grant.jobs
 }
 
 /** Until the transaction ends nobody claims; whoever claims then sees what it did. */
@@ -199,17 +199,17 @@ interface Seen {
   readonly limited: readonly string[]
   /** Queues where jobs wait under limits or are set aside. */
   readonly apart: readonly string[]
-  readonly grant: Grant
+  readonly grant: ClaimResult
 }
 
 const listIn = (text: string | null): readonly string[] => (text ? text.split('/') : [])
 
 function* claimOnce(args: Row): Plan<Seen> {
-  return yield* readGrant(yield* read<TurnRow>('job_claim', [args]))
+  return yield* readClaimResult(yield* read<AckAndClaimRow>('job_claim', [args]))
 }
 
 /** A damaged row is put aside, so that it cannot hold up its queue for ever. */
-export function* readGrant(rows: readonly TurnRow[]): Plan<Seen> {
+export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<Seen> {
   const jobs: { readonly ordinal: number; readonly job: ClaimedJob }[] = []
   let isBlocked = false
   let limited: readonly string[] = []

@@ -16,7 +16,7 @@ import { type LinkOptions, openLink } from './connect.ts'
 import { sqlStateOf } from './errors.ts'
 import type { Link, PostgresLink, Prepared } from './link.ts'
 import type { PostgresLocation } from './location.ts'
-import { createLedger, createSchema, grants, ledgerOf, recordOf, textOf } from './migration-text.ts'
+import { createLedger, createSchema, claimResults, ledgerOf, recordOf, textOf } from './migration-text.ts'
 import { TEXTS } from './texts.js'
 
 /** The migrations of this release, in order. */
@@ -96,7 +96,7 @@ export async function planMigration(link: PostgresLink, options: MigrateOptions)
     ...(hasSchema ? [] : [createSchema(target.schema)]),
     ...(hasLedger ? [] : [createLedger(target.schema)]),
     ...applied.flatMap((migration) => [textOf(migration, target.schema), recordOf(migration, target.schema)]),
-    ...(target.role === undefined ? [] : [grants(target.schema, target.role)]),
+    ...(target.role === undefined ? [] : [claimResults(target.schema, target.role)]),
   ]
   const work =
     applied.length === 0 && target.role === undefined ? [] : ['BEGIN;', lockText(target), ...steps, 'COMMIT;']
@@ -105,7 +105,7 @@ export async function planMigration(link: PostgresLink, options: MigrateOptions)
 }
 
 function adviceOn(schema: string): string {
-  const lines = grants(schema, 'NAME').split('\n')
+  const lines = claimResults(schema, 'NAME').split('\n')
   return [
     '-- A role that only runs jobs needs no more than this (--role NAME puts it in):',
     ...lines.map((line) => `-- ${line}`),
@@ -149,7 +149,7 @@ async function apply(query: Link['query'], target: Target, timeoutMs: number): P
     await run(migration.name, textOf(migration, schema))
     await run('record', recordOf(migration, schema))
   }
-  if (role !== undefined) await run('grants', grants(schema, role))
+  if (role !== undefined) await run('grants', claimResults(schema, role))
   return missing
 }
 

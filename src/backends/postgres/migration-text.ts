@@ -28,7 +28,7 @@ export function recordOf({ version, name, checksum, isBreaking }: Migration, sch
 }
 
 /** For a role that runs or enqueues jobs and changes no table; what later migrations of the same owner add is included. */
-export function grants(schema: string, role: string): string {
+export function claimResults(schema: string, role: string): string {
   const [where, who] = [quoted(schema), quoted(role)]
   const rights = 'SELECT, INSERT, UPDATE, DELETE'
   return [

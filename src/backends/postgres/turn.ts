@@ -1,25 +1,25 @@
 /** The turn of a worker: what its queues have ready, and the heads of its topics. Where no topic is used, that is a turn of queues and nothing more. */
 import { Load } from '../load.ts'
-import type { Claim, ClaimedJob, Grant, Reply, Request, Throttle } from '../protocol/index.ts'
-import { claimHeads, type HeadsGrant, partitionsOf } from '../sql/heads.ts'
+import type { Claim, ClaimedJob, ClaimResult, Reply, Request, Throttle } from '../protocol/index.ts'
+import { claimHeads, type HeadClaimResult, partitionsOf } from '../sql/heads.ts'
 import type { QueueClaim } from '../sql/limited.ts'
 import { atomically, type Plan, read } from '../sql/plan.ts'
-import { grant, grantPicked, readGrant, type TurnRow, turnQueues } from './claim.ts'
+import { grant, grantPicked, readClaimResult, type AckAndClaimRow, turnQueues } from './claim.ts'
 
 export const turn = (request: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> =>
-  request.claims.some(({ partitions }) => partitions !== undefined) ? turnWithTopics(request) : turnQueues(request)
+  request.claims.some(({ partitions }) => partitions !== undefined) ? ackAndClaimWithTopics(request) : turnQueues(request)
 
-function* turnWithTopics({ settlements, claims, resend }: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> {
+function* ackAndClaimWithTopics({ acks, claims, resend }: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> {
   // The ends are committed by then, so that the next of each line is its head.
   const queues = claims.map((claim) => (isTopicFirst(claim) ? { ...claim, limit: 0 } : claim))
-  const { grants, ...settled } = yield* turnQueues({ settlements, claims: queues, resend })
-  const all: Grant[] = []
-  for (const [index, first] of grants.entries()) {
+  const { claimResults, ...settled } = yield* turnQueues({ acks, claims: queues, resend })
+  const all: ClaimResult[] = []
+  for (const [index, first] of claimResults.entries()) {
     const claim = claims[index]
     const isHeld = resend && first.jobs.length > 0
     all.push(claim === undefined || isHeld ? first : yield* withHeads(claim, first))
   }
-  return { ...settled, grants: all }
+  return { ...settled, claimResults: all }
 }
 
 /** Its other queues are served behind it. */
@@ -28,7 +28,7 @@ function isTopicFirst(claim: Claim): boolean {
   return isFirst === true && others.includes(false)
 }
 
-function* withHeads(claim: Claim, first: Grant): Plan<Grant> {
+function* withHeads(claim: Claim, first: ClaimResult): Plan<ClaimResult> {
   const jobs: ClaimedJob[] = [...first.jobs]
   const throttled: Throttle[] = [...(first.throttled ?? [])]
   const load = new Load(claim.bytes)
@@ -59,14 +59,14 @@ function* withHeads(claim: Claim, first: Grant): Plan<Grant> {
   }
 }
 
-function* claimTopic(queueClaim: QueueClaim): Plan<HeadsGrant> {
+function* claimTopic(queueClaim: QueueClaim): Plan<HeadClaimResult> {
   const { claim, queue, wanted, ordinal, load } = queueClaim
   const args = {
     ...{ queue, partitions: partitionsOf(claim, queue), limit: wanted, ordinal },
     ...{ worker_id: claim.workerId, nonce: claim.nonce, lease_ms: claim.leaseMs },
     ...{ types: claim.types ?? null, bytes: load.rest.bytes ?? null },
   }
-  const seen = yield* readGrant(yield* read<TurnRow>('head_claim', [args]))
+  const seen = yield* readClaimResult(yield* read<AckAndClaimRow>('head_claim', [args]))
   if (seen.isBlocked) return yield* atomically(() => claimHeads(queueClaim, grantPicked), true)
   for (const { payload } of seen.grant.jobs) load.add(payload.length)
   return { jobs: seen.grant.jobs, more: seen.grant.more, throttle: null }

@@ -70,7 +70,7 @@ export interface LinePlace {
 
 export type StoredLine = LinePlace & NoteLine
 
-interface SettlementBase {
+interface AckBase {
   readonly id: JobId
   readonly token: LeaseToken
   /** What the attempt had not told yet, stored in the same step if this settlement applies and the job is kept. */
@@ -82,14 +82,14 @@ interface SettlementBase {
 }
 
 /** How an attempt ends, with the token that proves the right to say so. */
-export type Settlement =
-  | (SettlementBase & {
+export type Ack =
+  | (AckBase & {
       readonly kind: 'complete'
       /** null: the output is not kept. */
       readonly output: Payload | null
       readonly keepOutputMs: number | null
     })
-  | (SettlementBase & {
+  | (AckBase & {
       readonly kind: 'retry'
       readonly delayMs: number
       readonly failure: Failure
@@ -98,37 +98,37 @@ export type Settlement =
       readonly retry: RetryPolicy
       readonly maxAttempts: number
     })
-  | (SettlementBase & {
+  | (AckBase & {
       readonly kind: 'dead'
       readonly code: string
       readonly failure: Failure
       readonly crashes: number
     })
-  | (SettlementBase & { readonly kind: 'cancel'; readonly failure: Failure })
+  | (AckBase & { readonly kind: 'cancel'; readonly failure: Failure })
   /** Gives the job back uncharged. `started`: the handler was called, so the attempt is worth a record. */
-  | (SettlementBase & { readonly kind: 'release'; readonly started: boolean })
+  | (AckBase & { readonly kind: 'release'; readonly started: boolean })
   /**
    * The job sleeps, `scheduled`, for so long or until a signal of one of those names comes, and has its whole budget again. It is queued at once when it
    * waits for signals and was sent more than the run has `seen`. Only where the store has `steps`.
    */
-  | (SettlementBase & {
+  | (AckBase & {
       readonly kind: 'wait'
       readonly delayMs: number
       readonly awaits: readonly string[]
       readonly seen: number
     })
   /** Only in `lease.reap`: the lease ran out and budget is left. */
-  | (SettlementBase & { readonly kind: 'requeue'; readonly failure: Failure; readonly crashes: number })
+  | (AckBase & { readonly kind: 'requeue'; readonly failure: Failure; readonly crashes: number })
 
 /** What is decided about an expired lease; only its owner can complete a job. */
-export type ReapDecision = Exclude<Settlement, { readonly kind: 'complete' | 'wait' }>
+export type ReapDecision = Exclude<Ack, { readonly kind: 'complete' | 'wait' }>
 
 /**
  * `applied`: done now. `alreadyApplied`: this same settlement was applied before. `cancelled`: a retry, release, wait or
  * requeue of a job whose cancellation was requested became its cancellation. `leaseLost`: another grant, an expiry or
  * a forced cancellation took the job; nothing was changed. `gone`: the job is not there any more.
  */
-export type Verdict = 'applied' | 'alreadyApplied' | 'cancelled' | 'leaseLost' | 'gone'
+export type AckResult = 'applied' | 'alreadyApplied' | 'cancelled' | 'leaseLost' | 'gone'
 
 export interface Claim extends KeepDead {
   readonly workerId: string
@@ -191,7 +191,7 @@ export interface Throttle {
   readonly inMs: number | null
 }
 
-export interface Grant {
+export interface ClaimResult {
   readonly jobs: readonly ClaimedJob[]
   /** True when the queues may hold more that could run now. */
   readonly more: boolean
@@ -269,11 +269,11 @@ export interface JobProtocol {
   'job.ackAndClaim': {
     /** `resend`: this very turn was sent before and its outcome is not known. */
     request: {
-      readonly settlements: readonly Settlement[]
+      readonly acks: readonly Ack[]
       readonly claims: readonly Claim[]
       readonly resend: boolean
     }
-    reply: WithEndedParents & { readonly verdicts: readonly Verdict[]; readonly grants: readonly Grant[] }
+    reply: WithEndedParents & { readonly ackResults: readonly AckResult[]; readonly claimResults: readonly ClaimResult[] }
   }
   'lease.renew': {
     request: { readonly leases: readonly LeaseRef[]; readonly leaseMs: number }
@@ -283,7 +283,7 @@ export interface JobProtocol {
   'lease.reap': {
     request: { readonly decisions: readonly ReapDecision[]; readonly limit: number }
     reply: WithEndedParents & {
-      readonly verdicts: readonly Verdict[]
+      readonly ackResults: readonly AckResult[]
       readonly expired: readonly ExpiredLease[]
       /** `dependency.due` has something to name; absent: nothing. */
       readonly linksDue?: true
@@ -291,7 +291,7 @@ export interface JobProtocol {
   }
   'job.update': {
     request: { readonly notes: readonly (LeaseRef & Note)[] }
-    reply: { readonly verdicts: readonly Verdict[] }
+    reply: { readonly ackResults: readonly AckResult[] }
   }
   /** For each query its lines in order; none for a job that is not there. */
   'job.logs': {

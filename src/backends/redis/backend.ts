@@ -73,12 +73,12 @@ interface Parts {
 
 export class RedisBackend implements Backend {
   readonly name = 'redis'
-  readonly overlapsTurns = true
+  readonly overlapsAcks = true
   readonly capabilities: Capabilities
   readonly transactional = null
   readonly limits = {
     enqueueJobs: BATCH.enqueueJobs * 4,
-    turnSettlements: BATCH.settlements,
+    acksPerCall: BATCH.acks,
     claimJobs: BATCH.claimJobs,
   }
   private readonly parts: Parts

@@ -58,13 +58,13 @@ function claimedJob(definition: ClaimedDefinition, granted: Granted): ClaimedJob
 }
 
 /** What a claim got; of the damaged ones nothing is known but their tokens. */
-export interface ReadGrant {
+export interface ParsedClaimResult {
   readonly jobs: readonly ClaimedJob[]
   readonly damaged: readonly { readonly local: string; readonly token: string }[]
 }
 
 /** `ids, definitions, runs before, terms`, the last two empty when no job ran before. */
-export function readGrant(reply: readonly RedisReply[], grantee: Grantee): ReadGrant {
+export function readClaimResult(reply: readonly RedisReply[], grantee: Grantee): ParsedClaimResult {
   const { queue, workerId, nonce, ordinal, nowUs } = grantee
   const [ids = [], definitions, before, terms] = reply.map(listOf)
   const nowMs = Math.floor(nowUs / 1000)

@@ -116,14 +116,14 @@ export async function maintain(
       break
     }
     const dead = overdue.length + unknownDead.length
-    const reply = listOf(await session.end('queue_maintain', queue, () => [Math.min(left, BATCH.settlements)]))
+    const reply = listOf(await session.end('queue_maintain', queue, () => [Math.min(left, BATCH.acks)]))
     const [pruned = 0, dropped = 0, promoted = 0, isMore = 0, hasDeadlines = 0, hasAside = 0] = reply.map(numberOf)
     total.pruned += pruned
     total.outputsDropped += dropped
     total.promoted += promoted
     total.more ||= isMore === 1 || promoted >= PROMOTED_MAX
     if (promoted > 0) onReady(queue)
-    const room = Math.min(left - pruned - dropped, BATCH.settlements)
+    const room = Math.min(left - pruned - dropped, BATCH.acks)
     const trimmed = await trim(session, queue, { counts: countsIn(keepCounts, queue), limit: room })
     total.pruned += trimmed
     total.more ||= trimmed > 0 && trimmed >= room

@@ -1,7 +1,7 @@
 /** What one claim has been granted so far, and what its queues have said of themselves. */
 import type { JobId } from '../../core/job.ts'
 import { Load } from '../load.ts'
-import type { Claim, ClaimedJob, Grant, Throttle } from '../protocol/index.ts'
+import type { Claim, ClaimedJob, ClaimResult, Throttle } from '../protocol/index.ts'
 
 /** What is left of a queue after a turn on it. */
 export interface QueueView {
@@ -13,7 +13,7 @@ export interface QueueView {
   readonly grant: readonly ClaimedJob[]
 }
 
-export class GrantState {
+export class ClaimState {
   readonly claim: Claim
   readonly deadlined: JobId[] = []
   private readonly jobs: ClaimedJob[]
@@ -63,7 +63,7 @@ export class GrantState {
     this.more = true
   }
 
-  grant(): Grant {
+  grant(): ClaimResult {
     return {
       jobs: this.jobs,
       more: this.more,

@@ -1,5 +1,5 @@
 /** Leases between claim and settlement: renewed, and taken back when they have run out. */
-import type { ExpiredLease, RenewOutcome, Reply, Request, Verdict } from '../protocol/index.ts'
+import type { ExpiredLease, RenewOutcome, Reply, Request, AckResult } from '../protocol/index.ts'
 import type { ControlContext } from './control.ts'
 import { unpackClaimed } from './definition.ts'
 import { type QueueKeys, registryKey } from './key.ts'
@@ -10,7 +10,7 @@ import { parseRun, parseTerms } from './record.ts'
 import { bufferOf, hasGone, listOf, meaningOf, numberOf, optionalText, textOf } from './reply.ts'
 import type { RedisReply } from './servers.ts'
 import { BATCH, chunksOf, groupByQueue, type RedisSession } from './session.ts'
-import { otherArguments, VERDICTS } from './settlement.ts'
+import { otherArguments, ACK_RESULTS } from './settlement.ts'
 
 const RENEWED: Readonly<Record<string, RenewOutcome>> = {
   r: 'renewed',
@@ -42,14 +42,14 @@ export async function reap(
   { session, registry, onReady }: ControlContext,
   { decisions, limit }: Request<'lease.reap'>,
 ): Promise<Reply<'lease.reap'>> {
-  const verdicts: Verdict[] = decisions.map(() => 'gone')
+  const ackResults: AckResult[] = decisions.map(() => 'gone')
   for (const { queue, items } of groupByQueue(decisions, ({ id }) => id)) {
-    for (const chunk of chunksOf(items, BATCH.otherSettlements, () => 0)) {
+    for (const chunk of chunksOf(items, BATCH.otherAcks, () => 0)) {
       const args = chunk.flatMap(({ item, local }) => otherArguments(item, local))
       const reply = listOf(await session.end('lease_reap', queue, () => [0, args.length / 10, ...args]))
       const letters = textOf(reply[0])
       chunk.forEach(({ index }, place) => {
-        verdicts[index] = meaningOf(VERDICTS, letters[place])
+        ackResults[index] = meaningOf(ACK_RESULTS, letters[place])
       })
       // What ran counts no more, and what is requeued can be taken.
       if (/[ac]/.test(letters)) onReady(queue)
@@ -64,7 +64,7 @@ export async function reap(
     expired.push(...readExpired(reply, queue))
   }
   const linksDue = await isAnyLinkDue(session, registry)
-  return { verdicts, expired, ...session.links.news(), ...(linksDue && { linksDue }) }
+  return { ackResults, expired, ...session.links.news(), ...(linksDue && { linksDue }) }
 }
 
 /** On one server a single look tells which queues have a lease that ran out, and whether there are queues that are not known here. */

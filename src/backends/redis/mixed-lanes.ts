@@ -55,7 +55,7 @@ export function strangeIn(jobs: readonly ClaimedJob[], { types }: Claim): readon
 
 /** Uncharged, and to its place. */
 export async function giveBack(session: RedisSession, queue: string, jobs: readonly ClaimedJob[]): Promise<void> {
-  for (const part of chunksOf(jobs, BATCH.otherSettlements, () => 0)) {
+  for (const part of chunksOf(jobs, BATCH.otherAcks, () => 0)) {
     const args = part.flatMap(({ id, token }) =>
       otherArguments(
         { kind: 'release', id, token, durationMs: 0, keepMs: null, started: false },

@@ -1,13 +1,13 @@
 /** What running jobs say of themselves, and reading their logs. The lines of a job are one text of a hash, trimmed as it grows. */
 import { HoldfastError } from '../../core/errors.ts'
 import type { JobId, JobState, Payload } from '../../core/job.ts'
-import type { LogQuery, Note, Reply, Request, StepEntry, StoredLine, Verdict } from '../protocol/index.ts'
+import type { LogQuery, Note, Reply, Request, StepEntry, StoredLine, AckResult } from '../protocol/index.ts'
 import { STATES } from './job-links.ts'
 import { hasGone, hasMissing, hasNone, listOf, meaningOf, optionalText, storedValue, textOf } from './reply.ts'
 import type { RedisArgument } from './servers.ts'
 import { BATCH, chunksOf, groupByQueue, type RedisSession } from './session.ts'
 
-const NOTED: Readonly<Record<string, Verdict>> = { a: 'applied', l: 'leaseLost', g: 'gone' }
+const NOTED: Readonly<Record<string, AckResult>> = { a: 'applied', l: 'leaseLost', g: 'gone' }
 
 /**
  * What a note adds to a call. Its lines are put behind those that are there, so these count too: as many as the attempt has logged, as
@@ -59,7 +59,7 @@ export function valueArgument(value: string | Uint8Array): string | Uint8Array {
 }
 
 export async function note(session: RedisSession, { notes }: Request<'job.update'>): Promise<Reply<'job.update'>> {
-  const verdicts: Verdict[] = notes.map(() => 'gone')
+  const ackResults: AckResult[] = notes.map(() => 'gone')
   const calls = groupByQueue(notes, ({ id }) => id).flatMap(({ queue, items }) =>
     chunksOf(items, BATCH.notes, ({ item }) => noteBytes(item)).map(async (chunk) => {
       // Every step comes this way, and flatMap is slow.
@@ -67,12 +67,12 @@ export async function note(session: RedisSession, { notes }: Request<'job.update
       for (const { item, local } of chunk) args.push(...noteArguments(item, { local, token: item.token }))
       const letters = textOf(await session.runNamed('job_update', queue, args, hasGone))
       chunk.forEach(({ index }, place) => {
-        verdicts[index] = meaningOf(NOTED, letters[place])
+        ackResults[index] = meaningOf(NOTED, letters[place])
       })
     }),
   )
   await Promise.all(calls)
-  return { verdicts }
+  return { ackResults }
 }
 
 const LINE = /^(\d+) (\d+) ([\s\S]*)$/

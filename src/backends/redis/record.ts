@@ -1,7 +1,7 @@
 /** What the mutable columns of a job hold, as texts and read back: its run, its end, its terms and its attempts. */
 import { HoldfastError } from '../../core/errors.ts'
 import type { AttemptOutcome, AttemptRecord, Failure, RetryPolicy } from '../../core/job.ts'
-import type { Settlement } from '../protocol/index.ts'
+import type { Ack } from '../protocol/index.ts'
 
 /** R running, X running and asked to cancel, Q queued, W asleep, waiting for a retry or queued after it, C completed, K cancelled, D dead. */
 export type RunState = 'R' | 'X' | 'Q' | 'W' | 'C' | 'K' | 'D'
@@ -88,23 +88,23 @@ export function parseJson<T>(text: string, what: string): T {
 }
 
 /** How the attempt that a settlement ends is recorded; empty where it is not. */
-export function outcomeOf(settlement: Settlement): AttemptOutcome | '' {
-  switch (settlement.kind) {
+export function outcomeOf(ack: Ack): AttemptOutcome | '' {
+  switch (ack.kind) {
     case 'release':
-      return settlement.started ? 'released' : ''
+      return ack.started ? 'released' : ''
     case 'retry':
-      return settlement.failure.code === 'PANIC' ? 'crashed' : 'failed'
+      return ack.failure.code === 'PANIC' ? 'crashed' : 'failed'
     case 'requeue':
       return 'crashed'
     case 'dead':
-      return settlement.failure.code === 'PANIC' || settlement.failure.code === 'LEASE_EXPIRED' ? 'crashed' : 'failed'
+      return ack.failure.code === 'PANIC' || ack.failure.code === 'LEASE_EXPIRED' ? 'crashed' : 'failed'
     case 'cancel':
       return 'cancelled'
     case 'complete':
     case 'wait':
       return ''
     default:
-      return settlement satisfies never
+      return ack satisfies never
   }
 }
 

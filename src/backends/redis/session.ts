@@ -11,9 +11,9 @@ import type { RedisArgument, RedisReply, RedisServers } from './servers.ts'
 /** Jobs and bytes of one script call. Measured limits: see `docs/decisions/0007-redis-batches.md`. */
 export const BATCH = {
   enqueueJobs: 250,
-  settlements: 200,
+  acks: 200,
   /** Settlements that are not completions: each takes several commands. */
-  otherSettlements: 50,
+  otherAcks: 50,
   claimJobs: 200,
   leases: 500,
   notes: 100,

@@ -4,19 +4,19 @@
  */
 
 import type { Payload } from '../../core/job.ts'
-import type { Note, Settlement, Verdict } from '../protocol/index.ts'
+import type { Note, Ack, AckResult } from '../protocol/index.ts'
 import { noteArguments, noteBytes } from './note.ts'
 import { outcomeOf, termsText } from './record.ts'
 import type { RedisArgument } from './servers.ts'
 import { BATCH } from './session.ts'
 
-export interface LocalSettlement {
-  readonly item: Settlement
+export interface LocalAck {
+  readonly item: Ack
   readonly local: string
   readonly index: number
 }
 
-export const VERDICTS: Readonly<Record<string, Verdict>> = {
+export const ACK_RESULTS: Readonly<Record<string, AckResult>> = {
   a: 'applied',
   s: 'alreadyApplied',
   c: 'cancelled',
@@ -32,7 +32,7 @@ export const DEADLINE_PASSED = JSON.stringify({
 
 const text = (value: number | null): RedisArgument => (value === null ? '' : value)
 
-type Completion = Extract<Settlement, { kind: 'complete' }>
+type Completion = Extract<Ack, { kind: 'complete' }>
 
 function outputArgument(output: Payload | null): RedisArgument {
   if (output === null) return ''
@@ -41,10 +41,10 @@ function outputArgument(output: Payload | null): RedisArgument {
 }
 
 /** What a settlement that is no completion costs, in bytes of output that cost the same. */
-const OTHER_BYTES = BATCH.bytes / BATCH.otherSettlements
+const OTHER_BYTES = BATCH.bytes / BATCH.otherAcks
 
 /** How much a settlement adds to a call. */
-export function settlementBytes({ item }: LocalSettlement): number {
+export function ackBytes({ item }: LocalAck): number {
   const noted = item.note === undefined ? 0 : noteBytes(item.note)
   if (item.kind !== 'complete') return OTHER_BYTES + noted
   return (item.output === null ? 0 : item.output.length) + noted
@@ -53,11 +53,11 @@ export function settlementBytes({ item }: LocalSettlement): number {
 interface KeptGroup {
   readonly keepMs: number | null
   readonly keepOutputMs: number | null
-  readonly items: { readonly settlement: Completion; readonly local: string }[]
+  readonly items: { readonly ack: Completion; readonly local: string }[]
 }
 
 /** Arguments of the sections, and for each verdict in their order its place in the whole. */
-export class SettlementSections {
+export class AckSections {
   readonly hasLinks: boolean
   readonly order: number[] = []
   private readonly notes: RedisArgument[] = []
@@ -69,9 +69,9 @@ export class SettlementSections {
   private readonly othersOrder: number[] = []
 
   /** `hasLinks`: what is not kept may be a parent there, so all of it goes with its output. */
-  constructor(settlements: readonly LocalSettlement[], hasLinks: boolean) {
+  constructor(acks: readonly LocalAck[], hasLinks: boolean) {
     this.hasLinks = hasLinks
-    for (const { item, local, index } of settlements) {
+    for (const { item, local, index } of acks) {
       if (item.note !== undefined) this.addNote(item, item.note, local)
       if (item.kind !== 'complete') this.addOther(item, local, index)
       else if (item.keepMs === 0 && !hasLinks) {
@@ -83,13 +83,13 @@ export class SettlementSections {
     this.order.push(...this.othersOrder)
   }
 
-  private addNote({ token }: Settlement, note: Note, local: string): void {
+  private addNote({ token }: Ack, note: Note, local: string): void {
     this.notes.push(...noteArguments(note, { local, token }))
     this.noted += 1
   }
 
-  private addKept(settlement: Completion, local: string, index: number): void {
-    const { keepMs, keepOutputMs } = settlement
+  private addKept(ack: Completion, local: string, index: number): void {
+    const { keepMs, keepOutputMs } = ack
     const key = `${keepMs} ${keepOutputMs}`
     let group = this.kept.get(key)
     if (group === undefined) {
@@ -97,11 +97,11 @@ export class SettlementSections {
       this.kept.set(key, group)
       this.keptOrder.set(key, [])
     }
-    group.items.push({ settlement, local })
+    group.items.push({ ack, local })
     this.keptOrder.get(key)?.push(index)
   }
 
-  private addOther(item: Exclude<Settlement, Completion>, local: string, index: number): void {
+  private addOther(item: Exclude<Ack, Completion>, local: string, index: number): void {
     this.others.push(...otherArguments(item, local))
     this.othersOrder.push(index)
   }
@@ -117,7 +117,7 @@ export class SettlementSections {
       text(keepMs),
       text(keepOutputMs),
       items.length,
-      ...items.flatMap(({ settlement: { token, durationMs, output }, local }) => [
+      ...items.flatMap(({ ack: { token, durationMs, output }, local }) => [
         local,
         token,
         durationMs,
@@ -131,13 +131,13 @@ export class SettlementSections {
 /** Failure of an attempt that was given back while its cancellation was asked for. */
 const CANCELLED_ON_REQUEST = JSON.stringify({ code: 'CANCELLED', message: 'cancelled on request' })
 
-function termsOf(item: Settlement): string {
+function termsOf(item: Ack): string {
   if (item.kind === 'wait') return [item.seen, ...item.awaits.map((name) => JSON.stringify(name))].join('\n')
   return item.kind === 'retry' ? termsText(item) : ''
 }
 
 /** The ten arguments of one settlement in the last section. */
-export function otherArguments(item: Exclude<Settlement, Completion>, local: string): readonly RedisArgument[] {
+export function otherArguments(item: Exclude<Ack, Completion>, local: string): readonly RedisArgument[] {
   const failure = item.kind === 'release' || item.kind === 'wait' ? CANCELLED_ON_REQUEST : JSON.stringify(item.failure)
   return [
     item.kind,

@@ -25,7 +25,7 @@ import { readStats } from './stats.ts'
 import { enqueueWithSteps, inheritsSteps, signal, steps } from './step.ts'
 import { Streams } from './streams.ts'
 import { lookAtTopics } from './topic.ts'
-import { Turn, type TurnListener } from './turn.ts'
+import { Turn, type ClaimListener } from './turn.ts'
 import { beat, listWorkers } from './worker.ts'
 
 export interface RedisStoreOptions {
@@ -43,7 +43,7 @@ export class RedisStore {
   private readonly queues: QueueListener
   private readonly clock: Clock
   private readonly enqueuing: ScheduleContext
-  private readonly turns: TurnListener
+  private readonly turns: ClaimListener
 
   constructor(session: RedisSession, { clock, timers, queues, onEnded }: RedisStoreOptions) {
     this.session = session

@@ -5,10 +5,10 @@
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
 import { keepDeadIn } from '../kept.ts'
-import type { Claim, ClaimedJob, Grant, Reply, Request, Throttle, ThrottleReason, Verdict } from '../protocol/index.ts'
-import { type Grantee, readGrant, readHeld } from './claim.ts'
+import type { Claim, ClaimedJob, ClaimResult, Reply, Request, Throttle, ThrottleReason, AckResult } from '../protocol/index.ts'
+import { type Grantee, readClaimResult, readHeld } from './claim.ts'
 import { NEVER } from './definition.ts'
-import { GrantState, type QueueView } from './grant-state.ts'
+import { ClaimState, type QueueView } from './grant-state.ts'
 import { probe } from './lease.ts'
 import { giveBack, type MixedQueues, strangeIn } from './mixed-lanes.ts'
 import { occupied, WAITING } from './occupied.ts'
@@ -17,11 +17,11 @@ import type { RedisArgument, RedisReply } from './servers.ts'
 import { BATCH, chunksOf, groupByQueue, type RedisSession } from './session.ts'
 import {
   DEADLINE_PASSED,
-  type LocalSettlement,
+  type LocalAck,
   otherArguments,
-  SettlementSections,
-  settlementBytes,
-  VERDICTS,
+  AckSections,
+  ackBytes,
+  ACK_RESULTS,
 } from './settlement.ts'
 
 /** A claim on one queue: how many, and where its ordinals go on. */
@@ -33,7 +33,7 @@ interface QueueClaim {
 }
 
 /** Told of queues that others want to hear of. */
-export interface TurnListener {
+export interface ClaimListener {
   /** Work is left that somebody else could do. */
   left(queue: string, isClaimed: boolean): void
   /** An attempt has ended in a topic, and the next job is for another worker. */
@@ -47,15 +47,15 @@ export interface TurnListener {
 
 export class Turn {
   private readonly session: RedisSession
-  private readonly listener: TurnListener
+  private readonly listener: ClaimListener
   private readonly request: Request<'job.ackAndClaim'>
-  private readonly verdicts: Verdict[]
+  private readonly ackResults: AckResult[]
 
-  constructor(session: RedisSession, request: Request<'job.ackAndClaim'>, listener: TurnListener) {
+  constructor(session: RedisSession, request: Request<'job.ackAndClaim'>, listener: ClaimListener) {
     this.session = session
     this.request = request
     this.listener = listener
-    this.verdicts = request.settlements.map(() => 'gone')
+    this.ackResults = request.acks.map(() => 'gone')
   }
 
   async take(): Promise<Reply<'job.ackAndClaim'>> {
@@ -66,20 +66,20 @@ export class Turn {
     const isOnly = first !== undefined && claims.length === 1 && !resend
     const only = isOnly && !this.listener.mixed.isMixed(first, first.queues[0] ?? '') ? first : null
     const joined = await this.settle(only)
-    const grants: Grant[] = []
+    const claimResults: ClaimResult[] = []
     try {
-      for (const claim of claims) grants.push(await this.claim(claim, joined))
+      for (const claim of claims) claimResults.push(await this.claim(claim, joined))
     } catch (error) {
       throw this.afterSomething(error)
     }
-    return { verdicts: this.verdicts, grants, ...this.session.links.news() }
+    return { ackResults: this.ackResults, claimResults, ...this.session.links.news() }
   }
 
   /** What came before this call was done, so that the turn as a whole is not "not done". */
   private afterSomething(error: unknown): unknown {
-    const { settlements, claims } = this.request
+    const { acks, claims } = this.request
     if (!isHoldfastError(error) || error.details.outcome !== 'notDone') return error
-    if (settlements.length === 0 && claims.length === 1 && claims[0]?.queues.length === 1) return error
+    if (acks.length === 0 && claims.length === 1 && claims[0]?.queues.length === 1) return error
     return new HoldfastError(error.code, error.message, {
       details: { ...error.details, outcome: 'unknown' },
       cause: error,
@@ -89,7 +89,7 @@ export class Turn {
   /** Settles all queues; the last call on the first queue of the only claim claims too. */
   private async settle(only: Claim | null): Promise<QueueView | null> {
     const queue = only?.queues[0]
-    const groups = groupByQueue(this.request.settlements, ({ id }) => id)
+    const groups = groupByQueue(this.request.acks, ({ id }) => id)
     const ofClaim = groups.find((group) => group.queue === queue)
     await Promise.all(
       groups.filter((group) => group !== ofClaim).map(({ queue, items }) => this.settleQueue(queue, items)),
@@ -101,10 +101,10 @@ export class Turn {
 
   private async settleQueue(
     queue: string,
-    items: readonly LocalSettlement[],
+    items: readonly LocalAck[],
     claim: Claim | null = null,
   ): Promise<QueueView | null> {
-    const rounds = withoutRepeats(items).flatMap((round) => chunksOf(round, BATCH.settlements, settlementBytes))
+    const rounds = withoutRepeats(items).flatMap((round) => chunksOf(round, BATCH.acks, ackBytes))
     const hadLinks = this.session.links.has(queue)
     let view: QueueView | null = null
     for (const [index, round] of rounds.entries()) {
@@ -121,7 +121,7 @@ export class Turn {
   }
 
   /** One script. Verdicts go to their places. */
-  private async call(queue: string, items: readonly LocalSettlement[], claim: QueueClaim | null): Promise<QueueView> {
+  private async call(queue: string, items: readonly LocalAck[], claim: QueueClaim | null): Promise<QueueView> {
     const { workerId = '', nonce = '', leaseMs = 0 } = claim?.claim ?? {}
     const ordinal = claim?.ordinal ?? 0
     const isTopic = this.session.isTopic(queue)
@@ -145,20 +145,20 @@ export class Turn {
 
   private async settleAnd(
     queue: string,
-    items: readonly LocalSettlement[],
+    items: readonly LocalAck[],
     asked: readonly RedisArgument[],
   ): Promise<RedisReply> {
-    let sections = new SettlementSections(items, this.session.links.has(queue))
+    let sections = new AckSections(items, this.session.links.has(queue))
     const argsOf = (): readonly RedisArgument[] => {
       if (sections.hasLinks !== this.session.links.has(queue))
-        sections = new SettlementSections(items, !sections.hasLinks)
+        sections = new AckSections(items, !sections.hasLinks)
       return [...asked, ...sections.counts, ...sections.arguments]
     }
     const isGone = (answer: RedisReply): boolean => textOf(listOf(answer)[0]).includes('g')
     const reply = await this.session.runNamed('job_ack_and_claim', queue, argsOf, isGone)
     const letters = textOf(listOf(reply)[0])
     sections.order.forEach((index, place) => {
-      this.verdicts[index] = meaningOf(VERDICTS, letters[place])
+      this.ackResults[index] = meaningOf(ACK_RESULTS, letters[place])
     })
     return reply
   }
@@ -168,7 +168,7 @@ export class Turn {
     const nextAt = optionalNumber(reply[3])
     const dueAt = nextAt === NEVER ? null : nextAt
     if (flags.includes('w')) this.listener.ended(grantee.queue)
-    const { jobs, damaged } = readGrant(reply.slice(4, 8), grantee)
+    const { jobs, damaged } = readClaimResult(reply.slice(4, 8), grantee)
     if (damaged.length > 0) await this.bury(grantee.queue, damaged)
     if (flags.includes('t')) this.listener.mixed.met(grantee.queue)
     if (flags.includes('a')) this.listener.strange(grantee.queue)
@@ -206,9 +206,9 @@ export class Turn {
     await this.session.end('job_ack_and_claim', queue, () => [-1, '', '', 0, 0, 0, 0, 0, damaged.length, ...args])
   }
 
-  private async claim(claim: Claim, joined: QueueView | null): Promise<Grant> {
+  private async claim(claim: Claim, joined: QueueView | null): Promise<ClaimResult> {
     const held = this.request.resend ? await this.heldBy(claim) : []
-    const state = new GrantState(claim, held)
+    const state = new ClaimState(claim, held)
     const [first, ...others] = claim.queues
     // An idle worker with many queues looks at all of them in one call; one that has just settled has seen the first.
     const isFirstSeen = joined !== null || others.length === 0 || state.isFull
@@ -218,7 +218,7 @@ export class Turn {
   }
 
   /** In growing parts: where the first queues fill the claim, the others cost nothing. */
-  private async claimQueues(queues: readonly string[], state: GrantState): Promise<void> {
+  private async claimQueues(queues: readonly string[], state: ClaimState): Promise<void> {
     for (let from = 0, size = FIRST_QUEUES; from < queues.length; from += size, size *= 4) {
       for (const queue of await this.worthwhile(queues.slice(from, from + size), state)) {
         if (state.isFull) return state.unvisited()
@@ -228,7 +228,7 @@ export class Turn {
   }
 
   /** Of several queues on one server, a look at all of them in one call tells which can give something. */
-  private async worthwhile(all: readonly string[], state: GrantState): Promise<readonly string[]> {
+  private async worthwhile(all: readonly string[], state: ClaimState): Promise<readonly string[]> {
     if (all.length < 2 || state.isFull || this.session.servers.facts().isCluster) return all
     const queues = await occupied(this.session, all, WAITING)
     if (queues.length === 0) return queues
@@ -241,7 +241,7 @@ export class Turn {
     })
   }
 
-  private async claimQueue(queue: string, state: GrantState, joined: QueueView | null): Promise<void> {
+  private async claimQueue(queue: string, state: ClaimState, joined: QueueView | null): Promise<void> {
     let view = joined
     for (let round = 0; ; round += 1) {
       const limit = Math.min(state.left, BATCH.claimJobs)
@@ -315,7 +315,7 @@ function limitInTopic(wanted: QueueClaim | null): string {
 }
 
 /** A script compares all tokens before it writes, so a job that is settled twice in one turn needs a call for each. */
-function withoutRepeats(items: readonly LocalSettlement[]): readonly (readonly LocalSettlement[])[] {
+function withoutRepeats(items: readonly LocalAck[]): readonly (readonly LocalAck[])[] {
   if (new Set(items.map(({ local }) => local)).size === items.length) return items.length === 0 ? [] : [items]
   return items.map((item) => [item])
 }

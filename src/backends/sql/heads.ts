@@ -21,7 +21,7 @@ export interface HeadRow extends Omit<Candidate, 'isParked' | 'place'> {
   readonly now: number
 }
 
-export interface HeadsGrant {
+export interface HeadClaimResult {
   readonly jobs: readonly ClaimedJob[]
   readonly more: boolean
   readonly throttle: Throttle | null
@@ -37,14 +37,14 @@ export const headsIn = (queue: string, lines: readonly number[]): Plan<readonly 
     lines.map((line) => ({ queue, line })),
   )
 
-const NOTHING: HeadsGrant = { jobs: [], more: false, throttle: null }
+const NOTHING: HeadClaimResult = { jobs: [], more: false, throttle: null }
 const NOBODY = { inFlight: 0, keys: new Map<string, number>() }
 
 /** `grant` gives leases to what was picked, in that order. */
 export function* claimHeads(
   queueClaim: QueueClaim,
   grant: (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>,
-): Plan<HeadsGrant> {
+): Plan<HeadClaimResult> {
   const { claim, queue, wanted, load } = queueClaim
   const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
   const topic = linesIn((yield* read<GateRow>('gate_lock', [{ queue }]))[0])

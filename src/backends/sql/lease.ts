@@ -24,16 +24,16 @@ export function* renew({ leases, leaseMs }: Request<'lease.renew'>): Plan<Reply<
 
 /** A lease that was renewed or settled since it was seen as expired is left alone; after a reaped one its token proves nothing. */
 export function* reap({ decisions, limit }: Request<'lease.reap'>): Plan<Reply<'lease.reap'>> {
-  const { verdicts, endedParents } = yield* settle(decisions, true)
+  const { ackResults, endedParents } = yield* settle(decisions, true)
   const tokens = decisions
-    .filter((_, index) => verdicts[index] === 'applied' || verdicts[index] === 'cancelled')
+    .filter((_, index) => ackResults[index] === 'applied' || ackResults[index] === 'cancelled')
     .map(({ id, token }) => ({ id, token }))
   const forgotten = yield* write('lease_forget', tokens)
   yield* change('archive_forget', missed(tokens, forgotten))
   const rows = yield* read<ExpiredRow>('lease_expired', [{ limit }])
   // Whoever reaps has no token of its own to repeat with: what is not held any more is lost, in whatever state it is.
   return {
-    verdicts: verdicts.map((verdict) => (verdict === 'alreadyApplied' ? 'leaseLost' : verdict)),
+    ackResults: ackResults.map((ackResult) => (ackResult === 'alreadyApplied' ? 'leaseLost' : ackResult)),
     expired: rows.map(readExpired),
     ...naming(endedParents),
     ...((yield* areLinksDue()) && { linksDue: true }),

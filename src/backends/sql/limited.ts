@@ -48,7 +48,7 @@ export interface QueueClaim {
   readonly load: Load
 }
 
-export interface QueueGrant {
+export interface QueueClaimResult {
   readonly jobs: readonly ClaimedJob[]
   readonly more: boolean
   readonly throttle: Throttle | null
@@ -58,13 +58,13 @@ export interface QueueGrant {
   readonly isForOthers: boolean
 }
 
-const NOTHING: QueueGrant = { jobs: [], more: false, throttle: null, isLimited: false, isForOthers: false }
+const NOTHING: QueueClaimResult = { jobs: [], more: false, throttle: null, isLimited: false, isForOthers: false }
 
 /** The first claim that meets jobs for other workers in a queue: from then on claims look at what is set aside there. */
 export function* claimMixed(
   queueClaim: QueueClaim,
   grant: (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>,
-): Plan<QueueGrant> {
+): Plan<QueueClaimResult> {
   yield* change('queue_mix', [{ queue: queueClaim.queue }])
   return yield* claimLimited(queueClaim, grant)
 }
@@ -73,7 +73,7 @@ export function* claimMixed(
 export function* claimLimited(
   queueClaim: QueueClaim,
   grant: (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>,
-): Plan<QueueGrant> {
+): Plan<QueueClaimResult> {
   const { queue, wanted } = queueClaim
   const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
   // Somebody paused it, or took its limits away: the next claim sees it as it is.

@@ -2,7 +2,7 @@
  * What running jobs say of themselves: progress in the row of the job, lines in a table of their own, so that the hot row stays
  * small. `recorded` of a job says that there is something of it beside its row. Lines have numbers, so that a note may come twice.
  */
-import type { LeaseRef, Note, Reply, Request, Settlement, StoredLine, Verdict } from '../protocol/index.ts'
+import type { LeaseRef, Note, Reply, Request, Ack, StoredLine, AckResult } from '../protocol/index.ts'
 import { atomically, byId, change, missed, type Plan, type Row, read, write } from './plan.ts'
 import type { FoundRow } from './row.ts'
 import { addSteps } from './step.ts'
@@ -15,11 +15,11 @@ export function* note({ notes }: Request<'job.update'>): Plan<Reply<'job.update'
   const applied = yield* hasSteps ? atomically(() => store(notes)) : store(notes)
   const without = notes.filter((_, index) => applied[index] !== true)
   const known = yield* knownIds(without.map(({ id }) => id))
-  const verdicts = notes.map(({ id }, index): Verdict => {
+  const ackResults = notes.map(({ id }, index): AckResult => {
     if (applied[index] === true) return 'applied'
     return known.has(id) ? 'leaseLost' : 'gone'
   })
-  return { verdicts }
+  return { ackResults }
 }
 
 export function* knownIds(ids: readonly string[]): Plan<ReadonlySet<string>> {
@@ -30,9 +30,9 @@ export function* knownIds(ids: readonly string[]): Plan<ReadonlySet<string>> {
 export const leaseName = ({ id, token }: LeaseRef): string => `${id} ${token}`
 
 /** What attempts that end now had not told yet. */
-export function* noteLast(settlements: readonly Settlement[]): Plan<void> {
-  if (!settlements.some(({ note: last }) => last !== undefined)) return
-  yield* store(settlements.flatMap(({ id, token, note: last }) => (last === undefined ? [] : [{ id, token, ...last }])))
+export function* noteLast(acks: readonly Ack[]): Plan<void> {
+  if (!acks.some(({ note: last }) => last !== undefined)) return
+  yield* store(acks.flatMap(({ id, token, note: last }) => (last === undefined ? [] : [{ id, token, ...last }])))
 }
 
 /** Which of them were of a lease that holds its job. */

@@ -3,7 +3,7 @@
  * apply to tell why. A job that is settled twice in one call is settled in the order of the call.
  */
 import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../history.ts'
-import type { EndedParent, Settlement, Verdict } from '../protocol/index.ts'
+import type { EndedParent, Ack, AckResult } from '../protocol/index.ts'
 import { STATES_AFTER } from '../rules.ts'
 import { ENDING, type Ending } from './ending.ts'
 import { noteLast } from './note.ts'
@@ -11,11 +11,11 @@ import { end } from './parent.ts'
 import { atomically, byId, change, missed, type Plan, type Row, read, write } from './plan.ts'
 import { type FoundRow, readState, writeObject } from './row.ts'
 
-type Kind<K extends Settlement['kind']> = Extract<Settlement, { kind: K }>
+type Kind<K extends Ack['kind']> = Extract<Ack, { kind: K }>
 export type Complete = Kind<'complete'>
 
 export interface Settled {
-  readonly verdicts: readonly Verdict[]
+  readonly ackResults: readonly AckResult[]
   readonly endedParents: readonly EndedParent[]
 }
 
@@ -26,31 +26,31 @@ interface Applied {
 }
 
 /** `ifExpired`: only where the lease has run out; of the reaper. */
-export function* settle(settlements: readonly Settlement[], ifExpired = false): Plan<Settled> {
-  const verdicts = new Map<Settlement, Verdict>()
+export function* settle(acks: readonly Ack[], ifExpired = false): Plan<Settled> {
+  const ackResults = new Map<Ack, AckResult>()
   const parents: EndedParent[] = []
-  for (const group of groupsOf(settlements)) {
+  for (const group of groupsOf(acks)) {
     const { written, endedParents = [] } = yield* applyWithNotes(group, ifExpired)
     parents.push(...endedParents)
-    group.forEach((settlement, index) => {
-      if (written[index] === true) verdicts.set(settlement, 'applied')
+    group.forEach((ack, index) => {
+      if (written[index] === true) ackResults.set(ack, 'applied')
     })
-    yield* trim(group.filter((settlement) => verdicts.has(settlement)))
-    const rest = group.filter((settlement) => !verdicts.has(settlement))
-    for (const [settlement, verdict] of yield* explain(rest, { ifExpired, parents })) verdicts.set(settlement, verdict)
+    yield* trim(group.filter((ack) => ackResults.has(ack)))
+    const rest = group.filter((ack) => !ackResults.has(ack))
+    for (const [ack, ackResult] of yield* explain(rest, { ifExpired, parents })) ackResults.set(ack, ackResult)
   }
-  return { verdicts: settlements.map((settlement) => verdicts.get(settlement) ?? 'leaseLost'), endedParents: parents }
+  return { ackResults: acks.map((ack) => ackResults.get(ack) ?? 'leaseLost'), endedParents: parents }
 }
 
 /**
  * The attempt says with its end how far it came, or what it did. An older value may still be on its way, and must not come in between; nor may anybody
  * take the job between its records and its end.
  */
-export const tellsProgress = ({ note }: Settlement): boolean =>
+export const tellsProgress = ({ note }: Ack): boolean =>
   note !== undefined && (note.progress !== null || note.steps !== undefined)
 
 /** Of `group` all tell their progress, or none. */
-function* applyWithNotes(group: readonly Settlement[], ifExpired: boolean): Plan<Applied> {
+function* applyWithNotes(group: readonly Ack[], ifExpired: boolean): Plan<Applied> {
   const plan = function* (): Plan<Applied> {
     yield* noteLast(group)
     return yield* apply(group, ifExpired)
@@ -59,24 +59,24 @@ function* applyWithNotes(group: readonly Settlement[], ifExpired: boolean): Plan
 }
 
 /** By kind, in the order in which the kinds first come; one by one when a job occurs twice. */
-function groupsOf(settlements: readonly Settlement[]): readonly (readonly Settlement[])[] {
-  if (settlements.length < 2) return settlements.length === 0 ? [] : [settlements]
-  if (new Set(settlements.map(({ id }) => id)).size < settlements.length) return settlements.map((one) => [one])
-  const groups = new Map<string, Settlement[]>()
-  for (const settlement of settlements) {
-    const name = `${settlement.kind} ${tellsProgress(settlement)}`
+function groupsOf(acks: readonly Ack[]): readonly (readonly Ack[])[] {
+  if (acks.length < 2) return acks.length === 0 ? [] : [acks]
+  if (new Set(acks.map(({ id }) => id)).size < acks.length) return acks.map((one) => [one])
+  const groups = new Map<string, Ack[]>()
+  for (const ack of acks) {
+    const name = `${ack.kind} ${tellsProgress(ack)}`
     const group = groups.get(name)
-    if (group === undefined) groups.set(name, [settlement])
-    else group.push(settlement)
+    if (group === undefined) groups.set(name, [ack])
+    else group.push(ack)
   }
   return [...groups.values()]
 }
 
-const ofKind = <K extends Settlement['kind']>(group: readonly Settlement[], kind: K): readonly Kind<K>[] =>
-  group.filter((settlement): settlement is Kind<K> => settlement.kind === kind)
+const ofKind = <K extends Ack['kind']>(group: readonly Ack[], kind: K): readonly Kind<K>[] =>
+  group.filter((ack): ack is Kind<K> => ack.kind === kind)
 
 /** All of `group` are of one kind. */
-function* apply(group: readonly Settlement[], ifExpired: boolean): Plan<Applied> {
+function* apply(group: readonly Ack[], ifExpired: boolean): Plan<Applied> {
   const kind = group[0]?.kind ?? 'complete'
   switch (kind) {
     case 'complete':
@@ -99,7 +99,7 @@ function* apply(group: readonly Settlement[], ifExpired: boolean): Plan<Applied>
 }
 
 /** Of a job that may have been tried so often, only the first and the newest attempts stay on record. */
-function* trim(group: readonly Settlement[]): Plan<void> {
+function* trim(group: readonly Ack[]): Plan<void> {
   const mayBeMany = group.filter(
     (one) =>
       one.kind === 'requeue' ||
@@ -118,40 +118,40 @@ interface Explaining {
 
 /** Why these did not apply. A retry, release or requeue of a job whose cancellation was requested becomes its cancellation. */
 function* explain(
-  rest: readonly Settlement[],
+  rest: readonly Ack[],
   { ifExpired, parents }: Explaining,
-): Plan<ReadonlyMap<Settlement, Verdict>> {
-  const verdicts = new Map<Settlement, Verdict>()
+): Plan<ReadonlyMap<Ack, AckResult>> {
+  const ackResults = new Map<Ack, AckResult>()
   const found = yield* read<FoundRow>('job_find', byId(rest.map(({ id }) => id)))
   const rows = new Map(found.map((row) => [row.id, row]))
-  const cancelled: Settlement[] = []
-  for (const settlement of rest) {
-    const row = rows.get(settlement.id)
-    if (row === undefined) verdicts.set(settlement, 'gone')
-    else if (row.token !== settlement.token) verdicts.set(settlement, 'leaseLost')
-    else if (row.state === 'running' && row.cancel_requested === 1) cancelled.push(settlement)
-    else verdicts.set(settlement, isAfter(settlement, row) ? 'alreadyApplied' : 'leaseLost')
+  const cancelled: Ack[] = []
+  for (const ack of rest) {
+    const row = rows.get(ack.id)
+    if (row === undefined) ackResults.set(ack, 'gone')
+    else if (row.token !== ack.token) ackResults.set(ack, 'leaseLost')
+    else if (row.state === 'running' && row.cancel_requested === 1) cancelled.push(ack)
+    else ackResults.set(ack, isAfter(ack, row) ? 'alreadyApplied' : 'leaseLost')
   }
   const outcome = yield* end(cancelled.map((one) => ({ ...cancellationOf(one), ifExpired })))
   parents.push(...outcome.endedParents)
-  cancelled.forEach((settlement, index) => {
-    verdicts.set(settlement, outcome.written[index] === true ? 'cancelled' : 'leaseLost')
+  cancelled.forEach((ack, index) => {
+    ackResults.set(ack, outcome.written[index] === true ? 'cancelled' : 'leaseLost')
   })
-  return verdicts
+  return ackResults
 }
 
-const isAfter = ({ kind, id }: Settlement, { state }: FoundRow): boolean =>
+const isAfter = ({ kind, id }: Ack, { state }: FoundRow): boolean =>
   STATES_AFTER[kind].includes(readState(state, id))
 
 /** Most jobs of a fast queue that keeps nothing end in the first step. */
-function* complete(settlements: readonly Complete[]): Plan<Applied> {
-  const unkept = settlements.filter(({ keepMs }) => keepMs === 0)
+function* complete(acks: readonly Complete[]): Plan<Applied> {
+  const unkept = acks.filter(({ keepMs }) => keepMs === 0)
   const deleted = yield* write('job_delete', unkept.map(deletionOf))
   const done = new Set(unkept.filter((_, index) => deleted.written[index] === true))
-  const rest = settlements.filter((settlement) => !done.has(settlement))
+  const rest = acks.filter((ack) => !done.has(ack))
   const ended = yield* end(rest.map(completionOf))
   const missing = new Set(missed(rest, ended))
-  return { written: settlements.map((settlement) => !missing.has(settlement)), endedParents: ended.endedParents }
+  return { written: acks.map((ack) => !missing.has(ack)), endedParents: ended.endedParents }
 }
 
 const deletionOf = ({ id, token }: Complete): Row => ({ id, from: 'running', token })
@@ -167,9 +167,9 @@ function deathOf({ id, token, keepMs, durationMs, failure, crashes, code }: Kind
   return { ...ending, failure, crashes, dlqCode: code }
 }
 
-function cancellationOf(settlement: Settlement): Ending {
-  const { id, token, keepMs, durationMs } = settlement
-  const failure = 'failure' in settlement ? settlement.failure : { code: 'CANCELLED', message: 'cancelled on request' }
+function cancellationOf(ack: Ack): Ending {
+  const { id, token, keepMs, durationMs } = ack
+  const failure = 'failure' in ack ? ack.failure : { code: 'CANCELLED', message: 'cancelled on request' }
   const attempt = { outcome: 'cancelled', failure } as const
   return { ...ENDING, id, from: 'running', token, to: 'cancelled', keepMs, durationMs, attempt, failure }
 }
@@ -178,16 +178,16 @@ const flag = (is: boolean): number => (is ? 1 : 0)
 
 const retryRow =
   (ifExpired: boolean) =>
-  (settlement: Kind<'retry'>): Row => ({
-    id: settlement.id,
-    token: settlement.token,
-    outcome: settlement.failure.code === 'PANIC' ? 'crashed' : 'failed',
-    delay_ms: settlement.delayMs,
-    duration_ms: settlement.durationMs,
-    failure: writeObject(settlement.failure),
-    crashes: settlement.crashes,
-    retry: writeObject(settlement.retry),
-    max_attempts: settlement.maxAttempts,
+  (ack: Kind<'retry'>): Row => ({
+    id: ack.id,
+    token: ack.token,
+    outcome: ack.failure.code === 'PANIC' ? 'crashed' : 'failed',
+    delay_ms: ack.delayMs,
+    duration_ms: ack.durationMs,
+    failure: writeObject(ack.failure),
+    crashes: ack.crashes,
+    retry: writeObject(ack.retry),
+    max_attempts: ack.maxAttempts,
     if_expired: flag(ifExpired),
   })
 

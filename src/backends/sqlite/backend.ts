@@ -60,10 +60,10 @@ const SQLITE_MEMORY_CAPABILITIES: Capabilities = Object.freeze({
 
 export class SqliteBackend implements Backend {
   readonly name = 'sqlite'
-  readonly overlapsTurns = false
+  readonly overlapsAcks = false
   readonly capabilities: Capabilities
   readonly transactional: SqliteTransactional | null
-  readonly limits = { enqueueJobs: 1_000, turnSettlements: 1_000, claimJobs: 1_000 }
+  readonly limits = { enqueueJobs: 1_000, acksPerCall: 1_000, claimJobs: 1_000 }
   readonly onChange = neverChanges
   private readonly options: SqliteBackendOptions
   private readonly limited = new LimitedQueues()

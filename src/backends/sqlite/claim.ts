@@ -5,7 +5,7 @@
 import { isHoldfastError } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
 import { Load } from '../load.ts'
-import type { Claim, ClaimedJob, Grant, Reply, Request, Throttle } from '../protocol/index.ts'
+import type { Claim, ClaimedJob, ClaimResult, Reply, Request, Throttle } from '../protocol/index.ts'
 import { leaseToken, nextEpoch } from '../rules.ts'
 import { naming } from '../sql/child.ts'
 import { buryDamaged } from '../sql/damage.ts'
@@ -23,15 +23,15 @@ const FIRST_QUEUES = 4
 
 /** `now`: the store's time of the message at hand. */
 export function turnAt(now: () => number): (request: Request<'job.ackAndClaim'>) => Plan<Reply<'job.ackAndClaim'>> {
-  return function* turn({ settlements, claims, resend }) {
-    const { verdicts, endedParents } = yield* settle(settlements)
-    const grants: Grant[] = []
-    for (const claim of claims) grants.push(yield* grant(claim, { now: now(), resend }))
-    return { verdicts, grants, ...naming(endedParents) }
+  return function* turn({ acks, claims, resend }) {
+    const { ackResults, endedParents } = yield* settle(acks)
+    const claimResults: ClaimResult[] = []
+    for (const claim of claims) claimResults.push(yield* grant(claim, { now: now(), resend }))
+    return { ackResults, claimResults, ...naming(endedParents) }
   }
 }
 
-function* grant(claim: Claim, { now, resend }: { now: number; resend: boolean }): Plan<Grant> {
+function* grant(claim: Claim, { now, resend }: { now: number; resend: boolean }): Plan<ClaimResult> {
   const jobs = resend ? yield* heldBy(claim) : []
   const limit = jobs.length > 0 ? jobs.length : claim.limit
   const load = new Load(claim.bytes)

@@ -4,7 +4,7 @@ import { args, openRaw, say } from './store.mjs'
 const backend = await openRaw()
 let held = []
 for (let turn = 0; ; turn += 1) {
-  const settlements = held.map(({ id, token }) => ({
+  const acks = held.map(({ id, token }) => ({
     kind: 'release',
     id,
     token,
@@ -20,7 +20,7 @@ for (let turn = 0; ; turn += 1) {
     leaseMs: Number(args[0]),
     keepDeadMs: null,
   }
-  const { grants } = await backend.call('job.ackAndClaim', { settlements, claims: [claim], resend: false })
-  held = grants[0].jobs
+  const { claimResults } = await backend.call('job.ackAndClaim', { acks, claims: [claim], resend: false })
+  held = claimResults[0].jobs
   say('turn', held.length)
 }

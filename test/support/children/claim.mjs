@@ -10,15 +10,15 @@ const claim = {
   leaseMs: Number(args[0]),
   keepDeadMs: null,
 }
-const { grants } = await backend.call('job.ackAndClaim', { settlements: [], claims: [claim], resend: false })
-const { id, token } = grants[0].jobs[0]
+const { claimResults } = await backend.call('job.ackAndClaim', { acks: [], claims: [claim], resend: false })
+const { id, token } = claimResults[0].jobs[0]
 say('claimed', id)
 await told('settle')
 const base = { id, token, durationMs: 1, keepMs: null }
-const settlements = [
+const acks = [
   { ...base, kind: 'complete', output: '"of the child"', keepOutputMs: null },
   { ...base, kind: 'dead', code: 'PERMANENT_ERROR', failure: { code: 'PERMANENT_ERROR', message: 'no' }, crashes: 0 },
 ]
-const { verdicts } = await backend.call('job.ackAndClaim', { settlements, claims: [], resend: false })
+const { ackResults } = await backend.call('job.ackAndClaim', { acks, claims: [], resend: false })
 const { outcomes } = await backend.call('lease.renew', { leases: [{ id, token }], leaseMs: 60_000 })
-say('verdict', ...verdicts, ...outcomes)
+say('verdict', ...ackResults, ...outcomes)

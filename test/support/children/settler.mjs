@@ -22,13 +22,13 @@ for (let n = 0; ; n += 1) {
     leaseMs: 60_000,
     keepDeadMs: null,
   }
-  const { grants } = await backend.call('job.ackAndClaim', { settlements: [], claims: [claim], resend: false })
-  for (const held of grants[0].jobs) {
+  const { claimResults } = await backend.call('job.ackAndClaim', { acks: [], claims: [claim], resend: false })
+  for (const held of claimResults[0].jobs) {
     say('granted', held.id, held.token)
     // Every fifth stays with a lease.
     if (n % 5 === 4) continue
-    const settlement = { id: held.id, token: held.token, ...keep, kind: 'complete', output: '1', keepOutputMs: null }
-    const { verdicts } = await backend.call('job.ackAndClaim', { settlements: [settlement], claims: [], resend: false })
-    say('settled', held.id, verdicts[0])
+    const ack = { id: held.id, token: held.token, ...keep, kind: 'complete', output: '1', keepOutputMs: null }
+    const { ackResults } = await backend.call('job.ackAndClaim', { acks: [ack], claims: [], resend: false })
+    say('settled', held.id, ackResults[0])
   }
 }
