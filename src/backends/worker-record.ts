@@ -1,7 +1,7 @@
 /** A worker as one text, the way stores keep it. What cannot be read, such as one of a later release, is left out and harms nobody. */
-import type { SeenWorker, WorkerBeat } from './protocol/index.ts'
+import type { SeenWorker, Heartbeat } from './protocol/index.ts'
 
-export function writeWorker({ id: _id, queues, moreQueues, ...info }: WorkerBeat): string {
+export function writeWorker({ id: _id, queues, moreQueues, ...info }: Heartbeat): string {
   return JSON.stringify({ lanes: queues, moreLanes: moreQueues, ...info })
 }
 
@@ -9,11 +9,11 @@ const isText = (value: unknown): value is string => typeof value === 'string'
 const texts = (value: unknown): readonly string[] => (Array.isArray(value) ? value.filter(isText) : [])
 const count = (value: unknown): number => (typeof value === 'number' && Number.isFinite(value) ? value : 0)
 
-const stepOf = (step: Readonly<Record<string, unknown>> | null): NonNullable<WorkerBeat['steps']> =>
+const stepOf = (step: Readonly<Record<string, unknown>> | null): NonNullable<Heartbeat['steps']> =>
   isText(step?.id) && isText(step.name) ? [{ id: step.id, name: step.name, forMs: count(step.forMs) }] : []
 
 /** A list of one, or of none. */
-export function readWorker(id: string, text: string, beatAgoMs: number): readonly SeenWorker[] {
+export function readWorker(id: string, text: string, heartbeatAgoMs: number): readonly SeenWorker[] {
   let info: Readonly<Record<string, unknown>> | null
   try {
     info = JSON.parse(text)
@@ -41,7 +41,7 @@ export function readWorker(id: string, text: string, beatAgoMs: number): readonl
       ...(Array.isArray(info.topics) ? { topics: texts(info.topics) } : {}),
       ...(Array.isArray(info.groups) ? { groups: texts(info.groups) } : {}),
       ...(Array.isArray(info.steps) ? { steps: info.steps.flatMap(stepOf) } : {}),
-      beatAgoMs: Math.max(0, beatAgoMs),
+      heartbeatAgoMs: Math.max(0, heartbeatAgoMs),
     },
   ]
 }

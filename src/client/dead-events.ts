@@ -40,7 +40,7 @@ export function deadEventContract(stream: string, group: string, settings: Consu
 }
 
 /** Gives the id of the dead letter, which is the same one however often the event comes to this. */
-export async function buryEvent(
+export async function deadLetterEvent(
   contract: JobContract,
   { event, failure }: { readonly event: StoredEvent; readonly failure: BatchFailure },
   { backend, retention, definition }: DeadEventsContext,

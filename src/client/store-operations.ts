@@ -205,12 +205,12 @@ export class StoreOperations {
       onReaped: (each) => deaths.reaped(each),
       onLinksDue: () => linkNews.look(),
     })
-    const upkeep = {
+    const maintenance = {
       ...{ backend, retention, unknownTypeMs },
       onUnknown: (ids: readonly JobId[]) => deaths.buried(ids, UNKNOWN_TYPE),
       onOverdue: (ids: readonly JobId[]) => deaths.buried(ids, DEADLINE_PASSED),
     }
-    return { reaped, ...(await maintainStore(upkeep)), fired: await fireSchedules() }
+    return { reaped, ...(await maintainStore(maintenance)), fired: await fireSchedules() }
   }
 
   /** Answers within about 2 s: what is wrong is in the answer. Rejects only with INVALID_ARGUMENT. */

@@ -8,7 +8,7 @@ import { Consumer } from '../worker/consumer.ts'
 import { ConsumerRuntime } from '../worker/consumer-runtime.ts'
 import type { Engine } from '../worker/engine.ts'
 import { defaultId, type Worker } from '../worker/worker.ts'
-import { buryEvent, type DeadEventsContext, deadEventContract, replayWorker } from './dead-events.ts'
+import { deadLetterEvent, type DeadEventsContext, deadEventContract, replayWorker } from './dead-events.ts'
 import type { StreamLog } from './stream-log.ts'
 import { StreamLoop } from './stream-loop.ts'
 import type { StartWorker } from './worker-starter.ts'
@@ -60,7 +60,7 @@ export class StreamConsumers {
     const runtime = new ConsumerRuntime(engine, {
       ...{ id, stream: log.name, group, partitions, settings, handler },
       quarantine: this.#quarantine,
-      bury: async (event, failure) => (contract === null ? '' : buryEvent(contract, { event, failure }, this.#context)),
+      bury: async (event, failure) => (contract === null ? '' : deadLetterEvent(contract, { event, failure }, this.#context)),
       onProgress: () => log.keepUp(),
       onMembers: () => this.#membersChanged(runtime),
     })

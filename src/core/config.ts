@@ -57,7 +57,7 @@ export const DEFAULTS = {
   /** What a process that was heard of before gets to take its next job. It does at once, unless a handler has left it busy or deaf. */
   takeDeadlineMs: 5_000,
   /** A worker says this often that it is there; */
-  workerBeatMs: 5_000,
+  heartbeatMs: 5_000,
   /** … counts as gone when it has not for so long, by the store's clock; */
   workerLiveMs: 15_000,
   /** … wins no partition of a topic when it has not for so long, a beat being lost now and then; */

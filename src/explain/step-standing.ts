@@ -95,7 +95,7 @@ function suspendedOf(
 /** Of a beat in the present run of the job. */
 export function runningSteps(job: Job, owner: SeenWorker | undefined, nowMs: number): StepStanding['running'] {
   if (job.state !== 'running' || owner?.steps === undefined) return []
-  const beatAt = nowMs - owner.beatAgoMs
+  const beatAt = nowMs - owner.heartbeatAgoMs
   if (beatAt < (job.startedAt ?? 0)) return []
   return owner.steps.flatMap(({ id, name, forMs }) => (id === job.id ? [{ name, since: beatAt - forMs }] : []))
 }

@@ -3,7 +3,7 @@
  * that its contracts enqueue would reach it.
  */
 import { hostname } from 'node:os'
-import { Membership, type MembershipOptions, type WorkerIdentity } from '../actors/lease/membership.ts'
+import { HeartbeatSender, type MembershipOptions, type WorkerIdentity } from '../actors/lease/membership.ts'
 import { DEFAULTS } from '../core/config.ts'
 import type { Warn } from '../core/telemetry.ts'
 import { NODE_VERSION, VERSION } from '../core/version.ts'
@@ -11,9 +11,9 @@ import type { WorkerEngine, WorkerSettings } from './engine.ts'
 
 const NAMES_MAX = 10
 
-type Tell = Pick<MembershipOptions, 'look' | 'onBeat'>
+type Tell = Pick<MembershipOptions, 'look' | 'onHeartbeat'>
 
-export function announce(engine: WorkerEngine, settings: WorkerSettings, tell: Tell): Membership {
+export function announce(engine: WorkerEngine, settings: WorkerSettings, tell: Tell): HeartbeatSender {
   const { id, queues, handlers, leaseMs, typeLeases } = settings
   warnOfOtherQueues(settings, engine.warn)
   const shortestMs = Math.min(leaseMs, ...typeLeases.values())
@@ -25,10 +25,10 @@ export function announceAs(
   { backend, clock, timers, random, warn, ends, release }: WorkerEngine,
   own: Pick<WorkerIdentity, 'id' | 'queues' | 'types' | 'leaseMs'>,
   tell: Tell,
-): Membership {
+): HeartbeatSender {
   const machine = { host: hostname(), pid: process.pid, nodeVersion: NODE_VERSION, version: VERSION }
   const identity = { ...own, ...machine, ...(release !== null && { release }) }
-  return new Membership({ backend, clock, timers, random, warn, ends, identity, ...tell })
+  return new HeartbeatSender({ backend, clock, timers, random, warn, ends, identity, ...tell })
 }
 
 /**

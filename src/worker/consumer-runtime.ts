@@ -3,7 +3,7 @@
  * themselves, see `PartitionRun`.
  */
 import { Supervisor } from '../actors/kernel/supervisor.ts'
-import type { Membership } from '../actors/lease/membership.ts'
+import type { HeartbeatSender } from '../actors/lease/membership.ts'
 import type { BatchFailure } from '../actors/stream/batch-run.ts'
 import { GroupLink } from '../actors/stream/group-link.ts'
 import { GroupShares } from '../actors/stream/group-shares.ts'
@@ -51,7 +51,7 @@ export class ConsumerRuntime {
   private readonly link: GroupLink
   private readonly slots: Slots
   private readonly shares: GroupShares
-  private readonly membership: Membership
+  private readonly membership: HeartbeatSender
   private readonly supervisor: Supervisor
   private readonly env: PartitionEnvironment
   private readonly runs = new Map<number, PartitionRun>()
@@ -88,7 +88,7 @@ export class ConsumerRuntime {
     this.membership = announceAs(
       engine,
       { id: member.id, queues: [], types: [], leaseMs: settings.leaseMs },
-      { look: () => this.present, onBeat: () => this.heard() },
+      { look: () => this.present, onHeartbeat: () => this.heard() },
     )
     this.env = {
       ...{ stream, group, clock, random, logger, inContext, settings, timers, spans: engine.spans },
@@ -258,7 +258,7 @@ export class ConsumerRuntime {
 
   private async shutDown(): Promise<void> {
     const { timers } = this.engine
-    this.membership.beatNow()
+    this.membership.heartbeatNow()
     const runs = [...this.runs.values()]
     for (const run of runs) run.end()
     await Promise.all(runs.map(({ idle }) => idle))

@@ -16,9 +16,9 @@ import type { Ending } from '../actors/dispatch/turn-queue.ts'
 import { Supervisor } from '../actors/kernel/supervisor.ts'
 import { CancelWatch } from '../actors/lease/cancel-watch.ts'
 import { type Keeper, makeKeepers } from '../actors/lease/lease-keepers.ts'
-import type { Membership, MembershipOptions } from '../actors/lease/membership.ts'
+import type { HeartbeatSender, MembershipOptions } from '../actors/lease/membership.ts'
 import { type Reaped, Reaper } from '../actors/lease/reaper.ts'
-import { TopicShares } from '../actors/lease/topic-shares.ts'
+import { PartitionAssignment } from '../actors/lease/topic-shares.ts'
 import { type LostSlot, LostSlots } from '../actors/pool/lost-slots.ts'
 import type { PoolActor } from '../actors/pool/pool-actor.ts'
 import { Scheduler } from '../actors/schedule/scheduler.ts'
@@ -52,8 +52,8 @@ export class Runtime {
   private readonly supervisor: Supervisor
   private readonly dispatcher: Dispatcher
   readonly keeper: Keeper
-  private readonly membership: Membership
-  private readonly shares: TopicShares
+  private readonly membership: HeartbeatSender
+  private readonly shares: PartitionAssignment
   private readonly scheduler: Scheduler
   private readonly notes: NoteWriter
   readonly deaths: Deaths
@@ -83,7 +83,7 @@ export class Runtime {
     const onCancel = (): void => inContext(() => cancels.heard())
     const wake = (queue: string | null): void => inContext(() => this.shares.hinted(queue))
     const notifier = new Notifier(backend.backend, queues, { wake, onCancel })
-    this.shares = new TopicShares({
+    this.shares = new PartitionAssignment({
       ...{ backend, clock, timers, warn, queues, declared: settings.topics, takesAll: settings.isPassing },
       look: () => this.present,
       onChange: (queue) => this.dispatcher.wake(queue),
@@ -118,11 +118,11 @@ export class Runtime {
     this.shutdown = new Shutdown({ timers, dispatcher: this.dispatcher, keeper, killGraceMs: settings.killGraceMs })
     // Partitions of one that claims nothing would stand still.
     const look = () => ({ ...this.present, ...this.shares.offered(this.isClaiming), ...env.steps.watch.told() })
-    const onBeat: MembershipOptions['onBeat'] = (answer) => {
+    const onHeartbeat: MembershipOptions['onHeartbeat'] = (answer) => {
       void this.shares.refresh()
       if (answer?.scheduleInMs !== undefined) this.scheduler.next(answer.scheduleInMs)
     }
-    this.membership = announce(engine, settings, { look, onBeat })
+    this.membership = announce(engine, settings, { look, onHeartbeat })
     // Stopped in reverse: a worker is known until it has drained.
     this.parts = [this.scheduler, this.membership, ...keepers, reaper, cancels, notifier, this.dispatcher]
   }
@@ -241,7 +241,7 @@ export class Runtime {
 
   /** Others look who runs its partitions now, and again when the last head that it ran has ended. */
   private leaveTopics(): void {
-    if (this.shares.isMember) this.membership.beatNow()
+    if (this.shares.isMember) this.membership.heartbeatNow()
   }
 
   private async shutDown(drained: Promise<void>): Promise<void> {

@@ -49,15 +49,15 @@ export const listWorkers = async (backend: BackendActor): Promise<readonly Worke
   infosOf(await seenWorkers(backend))
 
 function infoOf(
-  { beatAgoMs, upMs, leaseMs: _leaseMs, steps: _steps, ...worker }: SeenWorker,
+  { heartbeatAgoMs, upMs, leaseMs: _leaseMs, steps: _steps, ...worker }: SeenWorker,
   nowMs: number,
 ): WorkerInfo {
   return {
     ...worker,
     lanes: worker.queues,
     moreLanes: worker.moreQueues,
-    isAlive: beatAgoMs <= DEFAULTS.workerLiveMs,
-    lastBeatMs: beatAgoMs,
-    startedAt: Math.round(nowMs - beatAgoMs - upMs),
+    isAlive: heartbeatAgoMs <= DEFAULTS.workerLiveMs,
+    lastBeatMs: heartbeatAgoMs,
+    startedAt: Math.round(nowMs - heartbeatAgoMs - upMs),
   }
 }

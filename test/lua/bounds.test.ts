@@ -158,15 +158,15 @@ describe('the exact millisecond', () => {
       kept: [5000, 1000, 1, 'r1', of('r1'), 7, '=j1'],
       others: [other('dead', 'r2', of('r2'), { extra: 'X', keepMs: '3000' })],
     })
-    const upkeep = async (ms: number) => {
+    const maintenance = async (ms: number) => {
       at(ms)
       return list(await queue.run('queue_maintain', [10])).slice(0, 2)
     }
-    expect(await upkeep(999)).toEqual([0, 0])
-    expect(await upkeep(1000)).toEqual([0, 1])
-    expect(await upkeep(2999)).toEqual([0, 0])
-    expect(await upkeep(3000)).toEqual([1, 0])
-    expect(await upkeep(5000)).toEqual([1, 0])
+    expect(await maintenance(999)).toEqual([0, 0])
+    expect(await maintenance(1000)).toEqual([0, 1])
+    expect(await maintenance(2999)).toEqual([0, 0])
+    expect(await maintenance(3000)).toEqual([1, 0])
+    expect(await maintenance(5000)).toEqual([1, 0])
     expect(await queue.redis.hmget(queue.key('defs'), 'r1', 'r2')).toEqual([null, null])
   })
 })

@@ -1,7 +1,7 @@
 /** What `health()` says of a worker: its own claims count, not what others were answered, and a worker that stands still is told. */
 import { defineJob, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import { Pulse } from '#dist/src/actors/dispatch/pulse.js'
+import { ClaimHealth } from '#dist/src/actors/dispatch/pulse.js'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { Request } from '#dist/src/backends/protocol/index.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
@@ -63,7 +63,7 @@ describe('a worker', () => {
 
 it('a standstill is told for a minute, the longest first', () => {
   let now = 0
-  const pulse = new Pulse(() => now)
+  const pulse = new ClaimHealth(() => now)
   expect(pulse.read()).toMatchObject({ blockedMs: 0, quietMs: null, lastClaimMs: null })
   pulse.stoodStill(5_000)
   pulse.stoodStill(2_000)

@@ -1,7 +1,7 @@
 /** Rounds of taking back leases: they go on while something comes of them, and end when nothing does. */
 import { expect, it } from 'vitest'
 import type { BackendActor } from '#dist/src/actors/kernel/backend-actor.js'
-import { Silence } from '#dist/src/actors/kernel/silence.js'
+import { OutageTracker } from '#dist/src/actors/kernel/silence.js'
 import { reapExpired } from '#dist/src/actors/lease/reaper.js'
 import type { ExpiredLease } from '#dist/src/backends/protocol/index.js'
 import { defineJob, handle } from '#dist/src/contract/contract.js'
@@ -33,7 +33,7 @@ function store(rounds: readonly (readonly number[])[], ackResult: string): { bac
     if (asked.length > 10) throw new Error('it goes on and on')
     return { ackResults: decisions.map(() => ackResult), expired: named.map(lease) }
   }
-  return { backend: { ask, silence: new Silence() } as unknown as BackendActor, asked }
+  return { backend: { ask, silence: new OutageTracker() } as unknown as BackendActor, asked }
 }
 
 const reap = (backend: BackendActor): Promise<number> =>

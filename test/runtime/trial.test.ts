@@ -1,7 +1,7 @@
 /** Jobs that may end their process: which they are, and that one worker never has two of them at once while one is on trial. C010. */
 import { type ConnectOptions, defineJob, handle, type JobHandle, type WorkerOptions } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import { isDangerous, TRIAL_MS } from '#dist/src/actors/dispatch/trial.js'
+import { isSuspect, TRIAL_MS } from '#dist/src/actors/dispatch/trial.js'
 import type { Reply, Request } from '#dist/src/backends/protocol/index.js'
 import { type Gate, gate } from '../support/event.ts'
 import { virtualClient } from '../support/virtual-client.ts'
@@ -21,7 +21,7 @@ describe('dangerous', () => {
     ['that may crash once and has not', { maxCrashes: 1 }, false],
     ['whose last attempt failed otherwise, at its last', { attempt: 7 }, false],
   ])('a job %s', (_name, changes, expected) => {
-    expect(isDangerous({ ...budget, ...changes })).toBe(expected)
+    expect(isSuspect({ ...budget, ...changes })).toBe(expected)
   })
 })
 

@@ -254,9 +254,9 @@ test('upkeep works in bounded batches and says when there is more', () => {
     jobs: Array.from({ length: 5 }, (_, index) => job(`late${index}`, { queue: 'late', deadlineAt: clock.ms + 60 })),
   })
   clock.ms += 99
-  const upkeep = () => store.call('store.maintain', { limit: 4, keepDeadMs: null })
+  const maintenance = () => store.call('store.maintain', { limit: 4, keepDeadMs: null })
   const lateIds = (...places: number[]) => places.map((place) => `mail/late${place}`)
-  expect(upkeep()).toEqual({
+  expect(maintenance()).toEqual({
     pruned: 0,
     outputsDropped: 0,
     promoted: 4,
@@ -265,8 +265,8 @@ test('upkeep works in bounded batches and says when there is more', () => {
     overdue: lateIds(0, 1, 2, 3),
   })
   clock.ms += 1
-  expect(upkeep()).toEqual({ pruned: 4, outputsDropped: 0, promoted: 1, deadlined: 1, more: true, overdue: lateIds(4) })
-  expect(upkeep()).toEqual({ pruned: 3, outputsDropped: 0, promoted: 0, deadlined: 0, more: false })
+  expect(maintenance()).toEqual({ pruned: 4, outputsDropped: 0, promoted: 1, deadlined: 1, more: true, overdue: lateIds(4) })
+  expect(maintenance()).toEqual({ pruned: 3, outputsDropped: 0, promoted: 0, deadlined: 0, more: false })
   store.close()
 })
 

@@ -12,7 +12,7 @@ import type {
   Ack,
   StoredJob,
   AckResult,
-  WorkerBeat,
+  Heartbeat,
 } from '#dist/src/backends/protocol/index.js'
 import { DEFAULT_RETRY } from '#dist/src/contract/contract.js'
 import { systemClock } from '#dist/src/core/clock.js'
@@ -158,7 +158,7 @@ export async function progress(backend: Backend, job: LeaseRef): Promise<AckResu
 }
 
 /** What a worker says of itself, with nothing special about it. */
-export const beatOf = (id: string, overrides: Partial<WorkerBeat> = {}): WorkerBeat => ({
+export const beatOf = (id: string, overrides: Partial<Heartbeat> = {}): Heartbeat => ({
   id,
   queues: ['default'],
   types: ['task'],
@@ -178,6 +178,6 @@ export const beatOf = (id: string, overrides: Partial<WorkerBeat> = {}): WorkerB
 /** Workers say that they are there, or have gone. */
 export const announce = (
   backend: Backend,
-  workers: readonly WorkerBeat[],
+  workers: readonly Heartbeat[],
   gone: readonly string[] = [],
 ): Promise<{ readonly noted: number }> => backend.call('worker.heartbeat', { workers, gone, forgetAfterMs: 300_000 })

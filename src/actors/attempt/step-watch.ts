@@ -1,5 +1,5 @@
 /** Sees each call of a step in one worker, for metrics, traces and `explain`. What is handed over from an earlier run never comes here. */
-import type { ClaimedJob, WorkerBeat } from '../../backends/protocol/index.ts'
+import type { ClaimedJob, Heartbeat } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import type { MeterSwitch } from '../kernel/meter.ts'
 import type { SpanSwitch, StepTry } from '../kernel/spans.ts'
@@ -43,7 +43,7 @@ export class StepWatch {
   }
 
   /** For the beat that the worker sends anyway, so that no step costs a write for saying that it has begun. */
-  told(): Pick<WorkerBeat, 'steps'> {
+  told(): Pick<Heartbeat, 'steps'> {
     const now = this.#options.clock.monotonic()
     // The function of a step may never end, as in a thread that was stopped.
     for (const entry of this.#running) if (entry.of.isOver) this.#running.delete(entry)

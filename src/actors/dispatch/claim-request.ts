@@ -9,7 +9,7 @@ import { keepDeadOf } from '../lease/keep.ts'
 import { ClaimLoad } from './claim-load.ts'
 import type { DispatcherOptions } from './dispatcher-options.ts'
 import { QueueOrder } from './lane-order.ts'
-import { isDangerous } from './trial.ts'
+import { isSuspect } from './trial.ts'
 import { WorkStealing } from './work-stealing.ts'
 
 export class ClaimRequests {
@@ -41,7 +41,7 @@ export class ClaimRequests {
     this.stealing.answered(grant)
     this.load.answered(jobs, tookMs)
     if (this.load.tooHeavy !== null) this.options.env.warn({ code: 'INPUT_TOO_HEAVY' }, this.load.tooHeavy)
-    this.bareClaims = jobs.some(isDangerous) ? this.queues.length : Math.max(0, this.bareClaims - 1)
+    this.bareClaims = jobs.some(isSuspect) ? this.queues.length : Math.max(0, this.bareClaims - 1)
     // Under limits a job that is held but does not run would take the place of one that could.
     this.isMoreWorthHolding = more && limited === undefined && this.bareClaims === 0 && !this.queues.isLimitedInLine
   }

@@ -16,9 +16,9 @@ import type { DispatcherMessage, DispatcherOptions } from './dispatcher-options.
 import { IdleWait } from './idle-wait.ts'
 import { releaseClaimed } from './late-grants.ts'
 import { HELD_MS, Prefetch } from './prefetch.ts'
-import { Pulse } from './pulse.ts'
+import { ClaimHealth } from './pulse.ts'
 import { localDispatchers, type RecallReason } from './recall.ts'
-import { isDangerous, Trial } from './trial.ts'
+import { isSuspect, Quarantine } from './trial.ts'
 import { givenBack, putsBack, type SentCall, AckQueue } from './turn-queue.ts'
 import { CallsInFlight } from './turns-in-flight.ts'
 
@@ -40,8 +40,8 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   private emptyClaim = false
   /** Queues that were recalled while a claim was unanswered. Their jobs in its reply are released. */
   private readonly recalled = new Set<string>()
-  readonly pulse: Pulse
-  readonly trial: Trial
+  readonly pulse: ClaimHealth
+  readonly trial: Quarantine
   /** Handlers that were started, and turns that were answered, so far. */
   readonly counts = { started: 0, answered: 0 }
 
@@ -51,10 +51,10 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.concurrency = options.concurrency
     this.prefetch = new Prefetch(options.prefetch)
     this.claims = new ClaimRequests(options)
-    this.pulse = new Pulse(() => options.env.clock.monotonic())
+    this.pulse = new ClaimHealth(() => options.env.clock.monotonic())
     this.overlaps = options.backend.backend.overlapsAcks
     const { timers, random } = options.env
-    this.trial = new Trial(timers, () => this.wake())
+    this.trial = new Quarantine(timers, () => this.wake())
     this.wait = new IdleWait({ ...options, timers, random, wake: () => this.wake() })
   }
 
@@ -285,7 +285,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   /** False if it is to go back. More than was asked for comes when a claim was sent again and the first one arrived after all. */
   private hold(actor: JobActor, now: number): boolean {
     const free = this.concurrency - this.taken
-    if (isDangerous(actor.job)) return free > 0 && this.trial.hold(actor)
+    if (isSuspect(actor.job)) return free > 0 && this.trial.hold(actor)
     if (!this.prefetch.hasRoom(free)) return false
     this.prefetch.hold(actor, now)
     return true

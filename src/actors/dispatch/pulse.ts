@@ -18,7 +18,7 @@ export interface PulseReading {
   readonly blockedMs: number
 }
 
-export class Pulse {
+export class ClaimHealth {
   private readonly monotonic: () => number
   private movedAt: number | null = null
   private answeredAt: number | null = null

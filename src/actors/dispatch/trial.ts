@@ -13,20 +13,20 @@ import type { JobActor } from '../attempt/job-actor.ts'
 /** How long a dangerous job has to run before others of its kind may start beside it. */
 export const TRIAL_MS = 10_000
 /** From so many crashes in a row on it is not taken for chance, however many a job may have. */
-const DANGEROUS_CRASHES = 2
+const SUSPECT_CRASHES = 2
 
 /** True for a job that has crashed, and would be dead with one more crash or has done so twice in a row. */
-export function isDangerous({
+export function isSuspect({
   crashes,
   maxCrashes,
   attempt,
   maxAttempts,
 }: Pick<ClaimedJob, 'crashes' | 'maxCrashes' | 'attempt' | 'maxAttempts'>): boolean {
   const isLastChance = crashes + 1 >= maxCrashes || attempt >= maxAttempts
-  return crashes > 0 && (isLastChance || crashes >= DANGEROUS_CRASHES)
+  return crashes > 0 && (isLastChance || crashes >= SUSPECT_CRASHES)
 }
 
-export class Trial {
+export class Quarantine {
   private readonly timers: Timers
   private readonly over: () => void
   private held: JobActor | null = null

@@ -15,7 +15,7 @@ import type { Random } from '../../core/random.ts'
 import { Merger, type Patience } from './merger.ts'
 import type { MeterSwitch } from './meter.ts'
 import { type Publish, type Published, publishMerger } from './publish-merger.ts'
-import type { Silence } from './silence.ts'
+import type { OutageTracker } from './silence.ts'
 import { closed, StoreCaller, type StoreContact, unanswered, unsent } from './store-call.ts'
 
 /**
@@ -212,7 +212,7 @@ export class BackendActor {
   }
 
   /** When the store was asked and said nothing. */
-  get silence(): Silence {
+  get silence(): OutageTracker {
     return this.caller.silence
   }
 

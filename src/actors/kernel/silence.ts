@@ -12,7 +12,7 @@ interface Span {
 const SHORTEST_MS = 30
 const KEPT = 20
 
-export class Silence {
+export class OutageTracker {
   private readonly spans: Span[] = []
   private since: number | null = null
 

@@ -9,7 +9,7 @@ import { Deadlines } from '../../core/deadlines.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { Random } from '../../core/random.ts'
 import { type Member, Roster } from '../../core/roster.ts'
-import { Silence } from './silence.ts'
+import { OutageTracker } from './silence.ts'
 
 const BACKOFF_BASE_MS = 20
 const BACKOFF_CAP_MS = 1_000
@@ -54,7 +54,7 @@ const isToldAtOnce = (type: MessageType, { code }: HoldfastError): boolean =>
   code === 'STORE_FULL' && (type === 'job.enqueue' || type === 'queue.policy')
 
 export class StoreCaller {
-  readonly silence = new Silence()
+  readonly silence = new OutageTracker()
   private readonly options: StoreCallOptions
   private readonly contacts = new Map<MessageType, StoreContact>()
   private readonly locked = new Map<MessageType, Locked>()

@@ -8,7 +8,7 @@
 import type { LeaseKeeping } from '../../backends/backend.ts'
 import { LeaseBoard } from '../../backends/lease/lease-board.ts'
 import {
-  beatEveryMs,
+  heartbeatEveryMs,
   isAfterGap,
   isExhausted,
   isOverdue,
@@ -62,7 +62,7 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
   private underWay: Promise<void> | null = null
   /** The renewal that `renewNow` has promised to send after the one under way. */
   private following: Promise<void> | null = null
-  private beatDueAt = 0
+  private heartbeatDueAt = 0
   private renewDueAt = 0
   /** The last time this loop was known to run, and to have its leases renewed if it had not. */
   private soundAt = 0
@@ -173,8 +173,8 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
   private arm(): void {
     const { clock, timers, terms } = this.options
     const now = clock.monotonic()
-    const waitMs = beatEveryMs(terms)
-    this.beatDueAt = now + waitMs
+    const waitMs = heartbeatEveryMs(terms)
+    this.heartbeatDueAt = now + waitMs
     this.soundAt = now
     this.board?.beat(now)
     this.timer = timers.set(() => this.tell({ type: 'beat' }), waitMs, true)
@@ -202,12 +202,12 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
   private beat(): void {
     const { clock, terms, onBlocked } = this.options
     const now = clock.monotonic()
-    const lateMs = now - this.beatDueAt
+    const lateMs = now - this.heartbeatDueAt
     const isGap = isAfterGap(now - this.soundAt, terms)
     void this.afterGap()
     this.arm()
     // Timers may fire a moment early.
-    const isDue = now >= this.renewDueAt - beatEveryMs(terms) / 2
+    const isDue = now >= this.renewDueAt - heartbeatEveryMs(terms) / 2
     if (isDue) this.renewDueAt = now + renewEveryMs(terms)
     if (isDue && !isGap) {
       if (this.underWay === null) void this.renew()

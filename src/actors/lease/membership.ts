@@ -2,7 +2,7 @@
  * Says every few seconds that this worker is there and what it does, and that it has left when it stops. Whoever reads the list sees
  * who could run a job. Nothing depends on it but answers to people: a beat that is lost costs no lease and no claim.
  */
-import type { Reply, SeriesPoint, WorkerBeat } from '../../backends/protocol/index.ts'
+import type { Reply, SeriesPoint, Heartbeat } from '../../backends/protocol/index.ts'
 import { type Clock, type TimerHandle, type Timers, withDeadline } from '../../core/clock.ts'
 import { DEFAULTS } from '../../core/config.ts'
 import { HoldfastError } from '../../core/errors.ts'
@@ -40,15 +40,15 @@ export interface MembershipOptions {
   /** What has ended goes with each beat. */
   readonly ends: Pick<EndCount, 'take' | 'putBack'>
   /** What the worker does now. */
-  readonly look: () => Pick<WorkerBeat, 'concurrency' | 'running' | 'isStopping' | 'topics' | 'groups' | 'steps'>
+  readonly look: () => Pick<Heartbeat, 'concurrency' | 'running' | 'isStopping' | 'topics' | 'groups' | 'steps'>
   /** Told after each beat, also one that the store did not take: then there is no answer. */
-  readonly onBeat?: (answer: Reply<'worker.heartbeat'> | null) => void
+  readonly onHeartbeat?: (answer: Reply<'worker.heartbeat'> | null) => void
 }
 
 type MembershipMessage =
   { readonly type: 'beat' } | { readonly type: 'over'; readonly answer: Reply<'worker.heartbeat'> | HoldfastError }
 
-export class Membership extends Actor<MembershipMessage> {
+export class HeartbeatSender extends Actor<MembershipMessage> {
   private readonly options: MembershipOptions
   private readonly startedAt: number
   private timer: TimerHandle = null
@@ -68,7 +68,7 @@ export class Membership extends Actor<MembershipMessage> {
   }
 
   /** What it says has changed so much that others should not wait for the next beat. */
-  beatNow(): void {
+  heartbeatNow(): void {
     this.tell({ type: 'beat' })
   }
 
@@ -90,7 +90,7 @@ export class Membership extends Actor<MembershipMessage> {
     await this.say([], [this.options.identity.id])
   }
 
-  private say(workers: readonly WorkerBeat[], gone: readonly string[]): Promise<Reply<'worker.heartbeat'>> {
+  private say(workers: readonly Heartbeat[], gone: readonly string[]): Promise<Reply<'worker.heartbeat'>> {
     const { backend, ends } = this.options
     const series: readonly SeriesPoint[] = ends.take()
     const request = { workers, gone, forgetAfterMs: DEFAULTS.workerForgetMs, ...(series.length > 0 && { series }) }
@@ -128,7 +128,7 @@ export class Membership extends Actor<MembershipMessage> {
     if (error !== null && !this.hasFailed && this.state === 'active')
       this.options.warn({ code: error.code, err: error.message }, 'this worker could not be announced to the store')
     this.hasFailed = error !== null
-    if (this.state === 'active') this.options.onBeat?.(answer instanceof HoldfastError ? null : answer)
+    if (this.state === 'active') this.options.onHeartbeat?.(answer instanceof HoldfastError ? null : answer)
     this.arm()
   }
 
@@ -136,12 +136,12 @@ export class Membership extends Actor<MembershipMessage> {
     const { timers, random } = this.options
     timers.clear(this.timer)
     if (this.state !== 'active') return
-    const waitMs = DEFAULTS.workerBeatMs * (1 + JITTER * (2 * random.next() - 1))
+    const waitMs = DEFAULTS.heartbeatMs * (1 + JITTER * (2 * random.next() - 1))
     // Keeps the process: a worker with all slots taken, or a consumer without a partition, may wait for nothing else.
     this.timer = timers.set(() => this.tell({ type: 'beat' }), waitMs)
   }
 
-  private worker(): WorkerBeat {
+  private worker(): Heartbeat {
     const { clock, identity, look } = this.options
     const { queues, types } = identity
     return {

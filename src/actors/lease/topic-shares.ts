@@ -42,7 +42,7 @@ export interface TopicPartitions {
 const LOOK_MS = 1_000
 const LOOK_MS_A_WORKER = 50
 
-export class TopicShares {
+export class PartitionAssignment {
   private readonly options: TopicSharesOptions
   private readonly winners = new Map<string, Winners>()
   private choose: Choose | null = null

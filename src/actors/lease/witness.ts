@@ -13,14 +13,14 @@ const LATE = 1 / 2
 /** Who is not heard for less than this part of a lease renews it all the same. */
 const HARMLESS = 1 / 3
 /** A worker is older than it is taken for by the time that its beat was under way. */
-const BEAT_LATENCY_MS = 250
+const HEARTBEAT_LATENCY_MS = 250
 
-export interface Witness {
+export interface CrashDetector {
   hasDied(lease: ExpiredLease): boolean
 }
 
 /** `leaseMs` is taken for that of workers that do not say theirs. */
-export async function callWitness(backend: BackendActor, clock: Clock, leaseMs: number): Promise<Witness> {
+export async function callWitness(backend: BackendActor, clock: Clock, leaseMs: number): Promise<CrashDetector> {
   const { workers, nowMs } = await heardOf(backend)
   const byId = new Map(workers.map((worker) => [worker.id, worker]))
   const now = clock.monotonic()
@@ -31,14 +31,14 @@ export async function callWitness(backend: BackendActor, clock: Clock, leaseMs: 
       const expiredAt = now - lease.expiredForMs
       if (backend.silence.longest(expiredAt - ownMs, expiredAt) >= HARMLESS * ownMs) return false
       if (worker === undefined || isReplaced(worker, nowMs - lease.startedAt)) return true
-      return worker.beatAgoMs >= lease.expiredForMs + LATE * ownMs
+      return worker.heartbeatAgoMs >= lease.expiredForMs + LATE * ownMs
     },
   }
 }
 
 /** One with the same id has started since the lease was given. */
-function isReplaced({ beatAgoMs, upMs }: SeenWorker, leasedAgoMs: number): boolean {
-  return leasedAgoMs > beatAgoMs + upMs + BEAT_LATENCY_MS
+function isReplaced({ heartbeatAgoMs, upMs }: SeenWorker, leasedAgoMs: number): boolean {
+  return leasedAgoMs > heartbeatAgoMs + upMs + HEARTBEAT_LATENCY_MS
 }
 
 /** Without the right to read the list nobody is known to live. */

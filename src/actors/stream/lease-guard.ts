@@ -1,7 +1,7 @@
 /** Shares the leases of a consumer with the store's lease thread, which renews them while the event loop is blocked. */
 import type { Backend, LeaseKeeping } from '../../backends/backend.ts'
 import { LeaseBoard } from '../../backends/lease/lease-board.ts'
-import { beatEveryMs, type LeaseTerms } from '../../backends/lease/lease-policy.ts'
+import { heartbeatEveryMs, type LeaseTerms } from '../../backends/lease/lease-policy.ts'
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
 
 export class LeaseGuard {
@@ -22,7 +22,7 @@ export class LeaseGuard {
     if (keeping === null) return
     this.keeping = keeping
     this.board = new LeaseBoard(this.clock.monotonic(), (memory) => keeping.addPage(memory))
-    this.heartbeat(beatEveryMs(terms))
+    this.heartbeat(heartbeatEveryMs(terms))
   }
 
   private heartbeat(everyMs: number): void {

@@ -31,7 +31,7 @@ const GAP = 0.5
 /** Share of a lease's life after which an unrenewed one is given up locally. */
 const LOCAL_DEADLINE = 0.8
 
-const BEAT_MS_MAX = 500
+const HEARTBEAT_MS_MAX = 500
 /** When the thread opens its store: long before a lease needs it, and after the first jobs, which the 0.3 s of CPU that this takes would hold up. */
 const OPENS = 12
 const OPEN_MS_MAX = 1_000
@@ -49,7 +49,7 @@ export const openAfterMs = (all: readonly LeaseTerms[]): number =>
 export const retryAfterMs = ({ paceMs }: LeaseTerms): number => Math.max(10, Math.min(250, paceMs / 20))
 
 /** How often the main loop shows that it is alive. */
-export const beatEveryMs = ({ paceMs }: LeaseTerms): number => Math.min(BEAT_MS_MAX, paceMs / LOOKS)
+export const heartbeatEveryMs = ({ paceMs }: LeaseTerms): number => Math.min(HEARTBEAT_MS_MAX, paceMs / LOOKS)
 
 /** Everything held is to be renewed before anything else is done. */
 export const isAfterGap = (silentMs: number, { paceMs }: LeaseTerms): boolean => silentMs > GAP * paceMs

@@ -68,7 +68,7 @@ export class MemoryStore {
     enqueue: (jobs: readonly JobDefinition[]) => this.enqueue({ jobs }),
     forget: (row: JobRow) => this.forget(row),
     ended: (row: JobRow) => this.ended(row),
-    buryDeadlined: (queue: Queue, now: number, keepMs: number | null) => this.buryDeadlined(queue, now, keepMs),
+    deadLetterExpired: (queue: Queue, now: number, keepMs: number | null) => this.deadLetterExpired(queue, now, keepMs),
   }
 
   constructor(clock: Clock) {
@@ -221,7 +221,7 @@ export class MemoryStore {
       const queue = this.queues.get(name)
       if (queue === undefined || queue.pause !== null) continue
       queue.promoteDue(now)
-      deadlined.push(...this.buryDeadlined(queue, now, keepDeadIn(claim, queue.name)))
+      deadlined.push(...this.deadLetterExpired(queue, now, keepDeadIn(claim, queue.name)))
       const wanted = limit - rows.length
       const ready = queue.readyFor(types, claim.partitions?.[name])
       const limiter = queue.limiter?.holdsClaims === true ? queue.limiter : null
@@ -278,7 +278,7 @@ export class MemoryStore {
     this.streams.moved(row)
   }
 
-  private buryDeadlined(queue: Queue, now: number, keepMs: number | null): JobId[] {
+  private deadLetterExpired(queue: Queue, now: number, keepMs: number | null): JobId[] {
     return Array.from(queue.takeDeadlined(now), (row) => {
       bury(row, DEADLINE_FAILURE, { now, keepMs })
       queue.dropped()

@@ -19,7 +19,7 @@ export interface Kept {
   readonly queues: ReadonlyMap<string, Queue>
   forget(row: JobRow): void
   ended(row: JobRow): void
-  buryDeadlined(queue: Queue, now: number, keepMs: number | null): readonly JobId[]
+  deadLetterExpired(queue: Queue, now: number, keepMs: number | null): readonly JobId[]
 }
 
 export function maintain(kept: Kept, request: Request<'store.maintain'>, now: number): Reply<'store.maintain'> {
@@ -28,9 +28,9 @@ export function maintain(kept: Kept, request: Request<'store.maintain'>, now: nu
   const overdue: JobId[] = []
   for (const queue of kept.queues.values()) {
     promoted += queue.promoteDue(now)
-    overdue.push(...kept.buryDeadlined(queue, now, keepDeadIn(request, queue.name)))
+    overdue.push(...kept.deadLetterExpired(queue, now, keepDeadIn(request, queue.name)))
   }
-  const unknownDead = buryUnknown(kept, request, now)
+  const unknownDead = deadLetterUnknown(kept, request, now)
   const aside = [...kept.queues.values()].flatMap(asideIn).slice(0, ASIDE_TYPES_MAX)
   const isFeedLong = kept.streams.pruneFeed(now)
   return {
@@ -72,7 +72,7 @@ function prune({ jobs, expiring, links, forget }: Kept, { limit, keepCounts }: R
 
 const isPast = (until: number | null, now: number): boolean => until !== null && until <= now
 
-function buryUnknown({ queues, ended }: Kept, request: Request<'store.maintain'>, now: number): readonly JobId[] {
+function deadLetterUnknown({ queues, ended }: Kept, request: Request<'store.maintain'>, now: number): readonly JobId[] {
   const { types, limit } = request
   if (types === undefined) return []
   for (const { queue, type } of types.known) queues.get(queue)?.aside.known(type)

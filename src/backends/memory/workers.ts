@@ -1,9 +1,9 @@
 /** The workers of the memory store by id, and when each was heard of last. */
-import type { Reply, Request, WorkerBeat } from '../protocol/index.ts'
+import type { Reply, Request, Heartbeat } from '../protocol/index.ts'
 import type { Schedules } from './schedules.ts'
 
 interface Heard {
-  readonly worker: WorkerBeat
+  readonly worker: Heartbeat
   readonly at: number
 }
 
@@ -28,9 +28,9 @@ export class Workers {
 
   list({ forgetAfterMs, limit }: Request<'worker.list'>, now: number): Reply<'worker.list'> {
     const workers = [...this.heard.values()]
-      .map(({ worker, at }) => ({ ...worker, beatAgoMs: Math.max(0, now - at) }))
-      .filter(({ beatAgoMs }) => beatAgoMs <= forgetAfterMs)
-      .sort((a, b) => a.beatAgoMs - b.beatAgoMs)
+      .map(({ worker, at }) => ({ ...worker, heartbeatAgoMs: Math.max(0, now - at) }))
+      .filter(({ heartbeatAgoMs }) => heartbeatAgoMs <= forgetAfterMs)
+      .sort((a, b) => a.heartbeatAgoMs - b.heartbeatAgoMs)
     return { workers: workers.slice(0, limit), nowMs: now }
   }
 }

@@ -36,7 +36,7 @@ import { Statements } from './statement.ts'
 import { Sweep } from './sweep.ts'
 import { markOf, PostgresTransactional } from './transactional.ts'
 import { turn } from './turn.ts'
-import { Upkeep } from './upkeep.ts'
+import { Maintenance } from './upkeep.ts'
 import type { Wake } from './wake.ts'
 
 /** What every PostgreSQL offers; how durable it is depends on the server. */
@@ -70,7 +70,7 @@ interface Parts {
   readonly wake: Wake
   readonly ends: Ends
   readonly transactional: PostgresTransactional
-  readonly upkeep: Upkeep
+  readonly maintenance: Maintenance
   readonly sweep: Sweep
   readonly options: PostgresBackendOptions
   readonly leases: Leases | null
@@ -119,8 +119,8 @@ export class PostgresBackend implements Backend {
       const mark = await markOf(link, location.schema, ns)
       const server = location.kind === 'url' ? serverOf(location.target) : 'the server of the pool'
       const { clock, warn } = options
-      const upkeep = new Upkeep({ link, schema: location.schema, clock, warn })
-      if (location.isMigrating) await upkeep.prepare()
+      const maintenance = new Maintenance({ link, schema: location.schema, clock, warn })
+      if (location.isMigrating) await maintenance.prepare()
       const { wake, ends } = await openWake(link, options)
       const tell = (queue: string): void => wake.ready(queue)
       const tellPublished = (hint: string): void => ends.published(hint)
@@ -128,7 +128,7 @@ export class PostgresBackend implements Backend {
       const { schema } = location
       const sweep = new Sweep(link, schema, options.clock)
       const leases = openLeases(location, { ns, isPooled: link.facts.isPooled }, options)
-      const rest = { wake, ends, transactional, upkeep, sweep, options, leases }
+      const rest = { wake, ends, transactional, maintenance, sweep, options, leases }
       return new PostgresBackend({ link, runner, schema, schemaVersion: version, ...rest })
     } catch (error) {
       await link.close()
@@ -177,7 +177,7 @@ export class PostgresBackend implements Backend {
     const reply = await this.answer('store.maintain', request)
     // Once a maintenance, not once a batch of it.
     if (reply.more) return reply
-    return { ...reply, pruned: reply.pruned + (await this.parts.upkeep.run()) }
+    return { ...reply, pruned: reply.pruned + (await this.parts.maintenance.run()) }
   }
 
   /** A later release may have migrated the tables meanwhile. */

@@ -8,8 +8,8 @@ import type { JobId } from '../../core/job.ts'
 import { Load } from '../load.ts'
 import type { Claim, ClaimedJob, ClaimResult, Reply, Request, Ack, Throttle, AckResult } from '../protocol/index.ts'
 import { naming } from '../sql/child.ts'
-import { buryDamaged } from '../sql/damage.ts'
-import { buryDeadlined, MOVED_PER_CLAIM_MAX, promoteDue } from '../sql/due.ts'
+import { deadLetterCorrupt } from '../sql/damage.ts'
+import { deadLetterExpired, MOVED_PER_CLAIM_MAX, promoteDue } from '../sql/due.ts'
 import { retainedOutput } from '../sql/ending.ts'
 import { heldBy } from '../sql/held.ts'
 import { type Candidate, claimLimited, claimMixed, type QueueClaim } from '../sql/limited.ts'
@@ -119,7 +119,7 @@ export function* grant(claim: Claim, held: readonly ClaimedJob[]): Plan<ClaimRes
   const queues = claim.queues.filter((queue) => policies.get(queue)?.paused !== 1)
   yield* promoteDue(queues, MOVED_PER_CLAIM_MAX)
   const burial = { queues, limit: MOVED_PER_CLAIM_MAX, keepDead: claim }
-  const deadlined: JobId[] = [...(yield* buryDeadlined(burial))]
+  const deadlined: JobId[] = [...(yield* deadLetterExpired(burial))]
   // Forced: others may hold what is due, and more may have become due since.
   const second = yield* claimRest({ ...claim, limit }, yield* claimOnce(claimArgs(claim, limit, true)))
   return { ...second, jobs: [...held, ...second.jobs], deadlined }
@@ -242,7 +242,7 @@ function* decode(row: TimedRow): Plan<ClaimedJob | null> {
     return readClaimed(row, { token, attempt: row[5], now: row[20] })
   } catch (error) {
     if (!isHoldfastError(error)) throw error
-    yield* buryDamaged({ id: row[1], from: 'running', token, problem: error.message })
+    yield* deadLetterCorrupt({ id: row[1], from: 'running', token, problem: error.message })
     return null
   }
 }

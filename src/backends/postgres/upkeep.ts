@@ -49,7 +49,7 @@ interface Look extends RestLook {
   readonly last_rest: number | null
 }
 
-export class Upkeep {
+export class Maintenance {
   private readonly link: Link
   private readonly schema: string
   private readonly oldDays: OldDays

@@ -5,7 +5,7 @@
 import type { SeriesNumbers } from '../../core/series.ts'
 
 /** What a worker says of itself. */
-export interface WorkerBeat {
+export interface Heartbeat {
   readonly id: string
   readonly queues: readonly string[]
   /** The job types that it has handlers for, `moreTypes` not listed. */
@@ -56,9 +56,9 @@ export type SeriesEveryMs = (typeof SERIES_BUCKETS)[number]['everyMs']
 export const SERIES_POINTS_MAX = 100
 
 /** A worker as the store knows it. */
-export interface SeenWorker extends WorkerBeat {
+export interface SeenWorker extends Heartbeat {
   /** Age of its last beat on the store's clock. */
-  readonly beatAgoMs: number
+  readonly heartbeatAgoMs: number
 }
 
 /** What ended in a while that began at `at`, epoch milliseconds. */
@@ -71,7 +71,7 @@ export interface WorkerProtocol {
   /** Notes workers as heard of now, forgets those that have left, and those not heard of for `forgetAfterMs`. */
   'worker.heartbeat': {
     request: {
-      readonly workers: readonly WorkerBeat[]
+      readonly workers: readonly Heartbeat[]
       readonly gone: readonly string[]
       readonly forgetAfterMs: number
       /** Absent: nothing ended. A beat that is sent again may count twice: charts bear that. */

@@ -251,7 +251,7 @@ export class Turn {
       const { isDeadlined, more, dueInMs } = view
       view = null
       if (isDeadlined) {
-        state.deadlined.push(...(await this.buryDeadlined(queue, keepDeadIn(state.claim, queue))))
+        state.deadlined.push(...(await this.deadLetterExpired(queue, keepDeadIn(state.claim, queue))))
         if (round < ROUNDS_MAX) continue
       }
       if (more && state.left > 0 && round < ROUNDS_MAX) continue
@@ -261,7 +261,7 @@ export class Turn {
     }
   }
 
-  private async buryDeadlined(queue: string, keepMs: number | null): Promise<readonly JobId[]> {
+  private async deadLetterExpired(queue: string, keepMs: number | null): Promise<readonly JobId[]> {
     const ids = await this.session.end('queue_expire_deadlines', queue, () => [BATCH.buried, keepMs ?? '', DEADLINE_PASSED])
     return listOf(ids).map((id) => `${queue}/${textOf(id)}`)
   }

@@ -11,7 +11,7 @@ export interface Damaged {
   readonly problem: string
 }
 
-export function* buryDamaged({ problem, ...row }: Damaged): Plan<void> {
+export function* deadLetterCorrupt({ problem, ...row }: Damaged): Plan<void> {
   const dlqCode = 'STORE_CORRUPT'
   const failure = { code: dlqCode, message: problem }
   yield* end([{ ...ENDING, ...row, to: 'dlq', keepMs: null, failure, dlqCode }])

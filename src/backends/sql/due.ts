@@ -26,7 +26,7 @@ export interface Burial {
 }
 
 /** Dead-letters what waited past its deadline. The token stays: a settlement sent again is still recognised. */
-export function* buryDeadlined({ queues, limit, keepDead }: Burial): Plan<readonly JobId[]> {
+export function* deadLetterExpired({ queues, limit, keepDead }: Burial): Plan<readonly JobId[]> {
   const rows = yield* read<{ id: string; state: string; token: string | null }>(
     'deadline_passed',
     queues.map((queue) => ({ queue, limit })),

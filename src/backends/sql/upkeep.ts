@@ -3,7 +3,7 @@ import type { JobId } from '../../core/job.ts'
 import { keepDeadIn } from '../kept.ts'
 import { ASIDE_TYPES_MAX, type QueueType, type Reply, type Request, type TypeRoll } from '../protocol/index.ts'
 import { unknownTypeFailure } from '../rules.ts'
-import { buryDeadlined, promoteDue } from './due.ts'
+import { deadLetterExpired, promoteDue } from './due.ts'
 import { ENDING } from './ending.ts'
 import { pruneFeed } from './group.ts'
 import type { TopicLines } from './line.ts'
@@ -29,7 +29,7 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim): Plan<
   const overdue: JobId[] = []
   for (const { lane: queue } of yield* read<{ lane: string }>('deadline_queues', [{}])) {
     if (overdue.length < limit)
-      overdue.push(...(yield* buryDeadlined({ queues: [queue], limit: limit - overdue.length, keepDead: request })))
+      overdue.push(...(yield* deadLetterExpired({ queues: [queue], limit: limit - overdue.length, keepDead: request })))
   }
   const deadlined = overdue.length
   const queues = yield* read<QueueRow>('queue_list', [{}])
@@ -47,7 +47,7 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim): Plan<
   const aside = [...(yield* typesAside(queues)), ...(yield* typesOfHeads(topics))].slice(0, ASIDE_TYPES_MAX)
   const now = (queues[0] ?? topics[0])?.now
   const { types } = request
-  const unknownDead = types === undefined || now === undefined ? [] : yield* buryUnknown(request, types, now)
+  const unknownDead = types === undefined || now === undefined ? [] : yield* deadLetterUnknown(request, types, now)
   const isFeedLong = yield* pruneFeed()
   const more =
     isFeedLong || [pruned + outputsDropped, promoted, deadlined, unknownDead.length].some((count) => count >= limit)
@@ -89,7 +89,7 @@ interface UnknownRow extends QueueType {
 }
 
 /** Takes note of what is said of the types; gives the jobs that have waited for one of them for too long and are dead letters now. */
-function* buryUnknown(request: Request<'store.maintain'>, roll: TypeRoll, now: number): Plan<readonly JobId[]> {
+function* deadLetterUnknown(request: Request<'store.maintain'>, roll: TypeRoll, now: number): Plan<readonly JobId[]> {
   yield* change(
     'type_drop',
     roll.known.map(({ queue, type }) => ({ queue, type })),

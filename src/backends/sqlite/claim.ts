@@ -8,8 +8,8 @@ import { Load } from '../load.ts'
 import type { Claim, ClaimedJob, ClaimResult, Reply, Request, Throttle } from '../protocol/index.ts'
 import { leaseToken, nextEpoch } from '../rules.ts'
 import { naming } from '../sql/child.ts'
-import { buryDamaged } from '../sql/damage.ts'
-import { buryDeadlined, MOVED_PER_CLAIM_MAX, promoteDue } from '../sql/due.ts'
+import { deadLetterCorrupt } from '../sql/damage.ts'
+import { deadLetterExpired, MOVED_PER_CLAIM_MAX, promoteDue } from '../sql/due.ts'
 import { claimHeads, partitionsOf } from '../sql/heads.ts'
 import { heldBy } from '../sql/held.ts'
 import { type Candidate, claimLimited, claimMixed, type QueueClaim } from '../sql/limited.ts'
@@ -54,7 +54,7 @@ function* grant(claim: Claim, { now, resend }: { now: number; resend: boolean })
     const firstDueAt = yield* nextDueAt(queue)
     if (firstDueAt !== null && firstDueAt <= now) yield* promoteDue([queue], MOVED_PER_CLAIM_MAX)
     const burial = { queues: [queue], limit: MOVED_PER_CLAIM_MAX, keepDead: claim }
-    deadlined.push(...(yield* buryDeadlined(burial)))
+    deadlined.push(...(yield* deadLetterExpired(burial)))
     if (partitionsOf(claim, queue) !== null) {
       const queueClaim = { claim, queue, wanted: limit - jobs.length, ordinal: jobs.length, load }
       const given = yield* claimHeads(queueClaim, (picked, of) => leasePicked(picked, of, now))
@@ -145,7 +145,7 @@ function* lease(
     const epoch = nextEpoch(row[16], now)
     const token = leaseToken(epoch, workerId, nonce, ordinal + jobs.length)
     const job = decode(row, { token, attempt: attempts, now })
-    if (typeof job === 'string') yield* buryDamaged({ id: row[1], from: 'queued', token: row[17], problem: job })
+    if (typeof job === 'string') yield* deadLetterCorrupt({ id: row[1], from: 'queued', token: row[17], problem: job })
     else {
       jobs.push(job)
       leases.push({ attempts, lease_epoch: epoch, token, worker_id: workerId, lease_ms: leaseMs, seq: row[0] })

@@ -47,7 +47,7 @@ function askToCancel({ id, state, cancelRequested }: Job['job']): void {
     title: 'Cancel this job?',
     body: <p>{isRunning ? running : 'It will not run. It can be replayed later.'}</p>,
     label: isRunning && cancelRequested ? 'Take it away' : 'Cancel the job',
-    isDangerous: true,
+    isSuspect: true,
     does: cancel,
   })
 }
@@ -57,7 +57,7 @@ const askToRemove = (id: JobId): void =>
     title: 'Remove this job?',
     body: <p>Its record, attempts, log, input and output are deleted. Nobody can replay it after that.</p>,
     label: 'Remove it',
-    isDangerous: true,
+    isSuspect: true,
     does: async () => {
       await act(`${apiOf(id)}/remove`)
       history.back()
@@ -214,7 +214,7 @@ export function JobActs({ job: found }: { job: Job }) {
     ...(can.cancel && { c: { says: 'cancel this job', does: () => askToCancel(job) } }),
   }
   useKeys(keys)
-  const more: Choice[] = can.remove ? [{ label: 'Remove…', does: () => askToRemove(id), isDangerous: true }] : []
+  const more: Choice[] = can.remove ? [{ label: 'Remove…', does: () => askToRemove(id), isSuspect: true }] : []
   const wantsReplay = state === 'dlq' && explanation.replayedAs === undefined
   return (
     <>

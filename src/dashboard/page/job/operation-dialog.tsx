@@ -58,7 +58,7 @@ export interface Wish {
 export function askToOperate({ action, filter, ids, total, asOf, whose = 'jobs' }: Wish): void {
   const { verb } = ACTION_WORDS[action]
   const number = total === null ? 'all that match' : total.isMore ? count(total) : many(total.count, 'job')
-  const isDangerous = action === 'cancel' || action === 'remove'
+  const isSuspect = action === 'cancel' || action === 'remove'
   overMs.value = 0
   withChildren.value = false
   openDialog({
@@ -75,8 +75,8 @@ export function askToOperate({ action, filter, ids, total, asOf, whose = 'jobs' 
       </>
     ),
     label: `${verb} ${total === null ? 'all' : count(total)}`,
-    isDangerous,
-    ...(isDangerous && total !== null && total.count > TYPED_FROM && { typed: String(total.count) }),
+    isSuspect,
+    ...(isSuspect && total !== null && total.count > TYPED_FROM && { typed: String(total.count) }),
     does: async () => {
       const wish: Omit<OperationWish, 'requestId'> = {
         ...{ action, filter, asOf, overMs: action === 'replay' ? overMs.value : 0 },

@@ -73,7 +73,7 @@ export function AllThatMatch({ list, query }: { list: JobList; query: URLSearchP
       }
       choices={actions.map((action) => ({
         label: `${ACTION_WORDS[action].verb}…`,
-        isDangerous: action === 'cancel' || action === 'remove',
+        isSuspect: action === 'cancel' || action === 'remove',
         does: () => askToOperate({ action, filter: filterIn(query, asOf), total, asOf }),
       }))}
     />

@@ -10,7 +10,7 @@ export interface Question {
   readonly body: ComponentChildren
   /** On the button, as a verb: `Cancel 341 jobs`. Absent: there is nothing to do but to read. */
   readonly label?: string
-  readonly isDangerous?: boolean
+  readonly isSuspect?: boolean
   /** Must be typed in first, such as the number of jobs that are cancelled. */
   readonly typed?: string
   /** What it throws is shown in the dialog, which stays open then. */
@@ -32,7 +32,7 @@ export function Dialog() {
   return asked && <Opened key={asked.title} {...asked} />
 }
 
-function Opened({ title, body, label, isDangerous = false, typed, does }: Question) {
+function Opened({ title, body, label, isSuspect = false, typed, does }: Question) {
   const dialog = useRef<HTMLDialogElement>(null)
   const heading = useId()
   const text = useSignal('')
@@ -67,7 +67,7 @@ function Opened({ title, body, label, isDangerous = false, typed, does }: Questi
         {label !== undefined && (
           <Button
             label={label}
-            kind={isDangerous ? 'danger' : 'main'}
+            kind={isSuspect ? 'danger' : 'main'}
             isOff={typed !== undefined && text.value.replace(/[\s,]/g, '') !== typed.replace(/[\s,]/g, '')}
             does={confirm}
             onError={(error) => (problem.value = error instanceof Error ? error.message : String(error))}

@@ -7,7 +7,7 @@ export interface Choice {
   readonly does: () => void
   /** Of a list from which one is chosen. */
   readonly isChosen?: boolean
-  readonly isDangerous?: boolean
+  readonly isSuspect?: boolean
 }
 
 export function Menu({
@@ -36,11 +36,11 @@ export function Menu({
         {label}
       </button>
       <div ref={list} id={id} popover="auto" class="menu" onToggle={place}>
-        {choices.map(({ label: text, does, isChosen, isDangerous }, index) => (
+        {choices.map(({ label: text, does, isChosen, isSuspect }, index) => (
           <button
             key={index}
             type="button"
-            class={isDangerous ? 'is-danger' : undefined}
+            class={isSuspect ? 'is-danger' : undefined}
             aria-pressed={isChosen}
             onClick={() => {
               list.current?.hidePopover()

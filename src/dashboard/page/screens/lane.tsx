@@ -94,7 +94,7 @@ function Actions({ queue, nowMs }: { queue: QueueRow; nowMs: number }) {
           choices={[
             {
               label: `Cancel what waits: ${count({ count: pending, isMore })}…`,
-              isDangerous: true,
+              isSuspect: true,
               does: () => askToCancel(queue.queue, { pending, isMore, nowMs }),
             },
           ]}
@@ -119,7 +119,7 @@ function askToCancel(
     title: `Cancel ${count({ count: pending, isMore })} jobs of ${queue}?`,
     body: <p>They will never run. What runs now goes on, and so does what is enqueued from now on.</p>,
     label: 'Cancel them',
-    isDangerous: true,
+    isSuspect: true,
     typed: String(pending),
     does: async () => {
       const { id } = await act<Operation>('operations', wish)

@@ -167,7 +167,7 @@ function askToFail({ topic, partition, head, depth }: Row): void {
       </>
     ),
     label: 'Fail it',
-    isDangerous: true,
+    isSuspect: true,
     does: async () => {
       const why = reason.value.trim()
       await act(path('topics', topic, 'fail-head').slice(1), { partition, id: head.id, ...(why && { reason: why }) })
