@@ -2,7 +2,7 @@
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import { readSteps } from '../actors/kernel/steps.ts'
 import { refuseWithout } from '../backends/capabilities.ts'
-import type { StoredStep } from '../backends/protocol/index.ts'
+import type { StoredCheckpoint } from '../backends/protocol/index.ts'
 import type { ReplayOptions } from '../contract/job-requests.ts'
 import { parseFlag, show } from '../core/config.ts'
 import { invalidArgument } from '../core/errors.ts'
@@ -25,7 +25,7 @@ export async function takenOver(
   // Receipts are keyed by the id of the source, so they are of no use to the replay.
   const stored = (await readSteps(source, backend)).filter((step) => !isReceipts(headOf(step)))
   const kept = fromStep === undefined ? goneWell(stored) : before(stored, fromStep)
-  const marked = (step: StoredStep): string => headText({ ...headOf(step), leaseEpoch: TAKEN_OVER })
+  const marked = (step: StoredCheckpoint): string => headText({ ...headOf(step), leaseEpoch: TAKEN_OVER })
   return {
     steps: kept.map((step) => ({ number: step.number, head: marked(step), value: step.value })),
     signals: await unconsumedSignals(source, stored.at(-1)?.number ?? 0, backend),
@@ -44,7 +44,7 @@ async function unconsumedSignals(
 }
 
 /** Without failures; a wait that is not over begins anew. */
-function goneWell(stored: readonly StoredStep[]): readonly StoredStep[] {
+function goneWell(stored: readonly StoredCheckpoint[]): readonly StoredCheckpoint[] {
   const heads = stored.map(headOf)
   const ended = new Set(heads.flatMap(({ name, outcome }) => (outcome === 'open' ? [] : [name])))
   return stored.filter((_, index) => {
@@ -53,7 +53,7 @@ function goneWell(stored: readonly StoredStep[]): readonly StoredStep[] {
   })
 }
 
-function before(stored: readonly StoredStep[], name: unknown): readonly StoredStep[] {
+function before(stored: readonly StoredCheckpoint[], name: unknown): readonly StoredCheckpoint[] {
   const names = stored.map((step) => headOf(step).name)
   const place = names.indexOf(String(name))
   if (place >= 0) return stored.slice(0, place)

@@ -170,13 +170,13 @@ export interface JobDefinition {
    * The checkpoints that a replay copies from its source. Such a replay continues the source: the store records it under
    * `replayOf`, so that later signals to the source can be forwarded.
    */
-  readonly steps?: readonly StepEntry[]
+  readonly steps?: readonly Checkpoint[]
   /** The signals that the source had not consumed, oldest first. Only used together with `steps`. */
   readonly signals?: readonly { readonly name: string; readonly key: string; readonly value: Payload }[]
 }
 
 /** One record of what a job did or waits for. It may come twice: one whose number is known is stored already. */
-export interface StepEntry {
+export interface Checkpoint {
   /** 1, 2, 3 … in the job, through all of its runs. */
   readonly number: number
   /** What it is about, as JSON. */

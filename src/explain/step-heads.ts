@@ -3,24 +3,24 @@
  * read: an open page would else load all results of a running job each second.
  */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
-import type { StoredSignal, StoredStep } from '../backends/protocol/index.ts'
+import type { StoredSignal, StoredCheckpoint } from '../backends/protocol/index.ts'
 import type { JobRecord } from '../core/job.ts'
 
 const JOBS_MAX = 4
 
 export interface StepHeads {
-  readonly steps: readonly StoredStep[]
+  readonly steps: readonly StoredCheckpoint[]
   /** Those that nobody has taken. */
   readonly signals: readonly StoredSignal[]
 }
 
-const seen = new WeakMap<BackendActor, Map<string, readonly StoredStep[]>>()
+const seen = new WeakMap<BackendActor, Map<string, readonly StoredCheckpoint[]>>()
 
 export async function readHeads(
   { id, createdAt }: Pick<JobRecord, 'id' | 'createdAt'>,
   backend: BackendActor,
 ): Promise<StepHeads> {
-  const jobs = seen.get(backend) ?? new Map<string, readonly StoredStep[]>()
+  const jobs = seen.get(backend) ?? new Map<string, readonly StoredCheckpoint[]>()
   seen.set(backend, jobs)
   // The id of a job that was removed may be given again.
   const key = `${id} ${createdAt}`

@@ -1,5 +1,5 @@
 /** How far a job has come with its steps, from its records, its signals and what its worker said last. Pure. */
-import type { SeenWorker, StoredStep } from '../backends/protocol/index.ts'
+import type { SeenWorker, StoredCheckpoint } from '../backends/protocol/index.ts'
 import { type AttemptRecord, isTerminal, type JobRecord } from '../core/job.ts'
 import { endOf, failedForGood, headOf, isReceipts, type StepHead } from '../steps/record.ts'
 import { isWait, TAKEN_OVER } from '../steps/waterfall.ts'
@@ -72,7 +72,7 @@ export function stepStanding(job: Job, heads: StepHeads, { running, attempts }: 
 const isWaiting = (head: StepHead | undefined): boolean => head?.outcome === 'open' && head.lost !== true
 
 function suspendedOf(
-  records: readonly { readonly step: StoredStep; readonly head: StepHead }[],
+  records: readonly { readonly step: StoredCheckpoint; readonly head: StepHead }[],
   attempts: readonly AttemptRecord[],
 ): StepStanding['suspended'] {
   const open = new Set<string>()

@@ -3,7 +3,7 @@
  * and never by position, so that code may change while jobs run. Pure; made with the first call of a handler that needs it.
  */
 import { decodeValue, sizeOf } from '../backends/codec.ts'
-import type { StepEntry, StoredStep } from '../backends/protocol/index.ts'
+import type { Checkpoint, StoredCheckpoint } from '../backends/protocol/index.ts'
 import type { StepKind } from '../contract/step.ts'
 import type { JobId, Payload } from '../core/job.ts'
 import { headOf, headText, isReceipts, type StepHead } from './record.ts'
@@ -17,7 +17,7 @@ const BOOKKEEPING_RECORDS_MAX = 5_000
 const BOOKKEEPING_BYTES_MAX = 32 * 1024 * 1024
 
 export interface Stored {
-  readonly step: StoredStep
+  readonly step: StoredCheckpoint
   readonly head: StepHead
 }
 
@@ -32,7 +32,7 @@ export interface Known {
   readonly isLost?: boolean
 }
 
-export class StepBook {
+export class CheckpointCache {
   /** The jobs that steps have enqueued, by key. */
   readonly receipts = new Map<string, JobId>()
   readonly #payloadBytesMax: number
@@ -64,7 +64,7 @@ export class StepBook {
   }
 
   /** Takes in what earlier runs have stored, by rising number. */
-  read(steps: readonly StoredStep[]): void {
+  read(steps: readonly StoredCheckpoint[]): void {
     for (const step of steps) {
       // A look for signals may bring what this run has written meanwhile, which has given later numbers since.
       if (step.number <= this.#last) continue
@@ -107,7 +107,7 @@ export class StepBook {
   }
 
   /** The next record. Throws BAD_STEP when the job has too many, or too much in them. */
-  write(head: StepHead, value: Payload, takes?: number): StepEntry {
+  write(head: StepHead, value: Payload, takes?: number): Checkpoint {
     requireRoom(head.name, this.#bytes + sizeOf(value), this.#payloadBytesMax)
     const number = this.nextNumber(head.name)
     this.count(value)
@@ -115,7 +115,7 @@ export class StepBook {
   }
 
   /** Returns the next record for Holdfast's own use, or null if there is no room. A job never fails for lack of it. */
-  writeBookkeeping(head: StepHead, value: Payload): StepEntry | null {
+  writeBookkeeping(head: StepHead, value: Payload): Checkpoint | null {
     if (this.bookkeepingFullness >= 1 || this.#records > RECORDS_MAX) return null
     this.#last += 1
     this.#countBookkeeping(value)

@@ -3,7 +3,7 @@
  * the same name. Pure.
  */
 import { decodeValue } from '../backends/codec.ts'
-import type { StoredStep } from '../backends/protocol/index.ts'
+import type { StoredCheckpoint } from '../backends/protocol/index.ts'
 import type { StepKind, StepOutcome, StepRecord } from '../contract/step.ts'
 import { HoldfastError } from '../core/errors.ts'
 import type { Failure } from '../core/job.ts'
@@ -36,7 +36,7 @@ export const failedForGood = (name: string): string => `the step '${name}' faile
 
 export const headText = (head: StepHead): string => JSON.stringify(head)
 
-export function headOf({ head }: Pick<StoredStep, 'head'>): StepHead {
+export function headOf({ head }: Pick<StoredCheckpoint, 'head'>): StepHead {
   try {
     return JSON.parse(head) as StepHead
   } catch (cause) {
@@ -45,11 +45,11 @@ export function headOf({ head }: Pick<StoredStep, 'head'>): StepHead {
 }
 
 /** When a wait is over that began with this record, by the store's clock. */
-export const endOf = ({ at }: Pick<StoredStep, 'at'>, { until, spanMs }: StepHead): number =>
+export const endOf = ({ at }: Pick<StoredCheckpoint, 'at'>, { until, spanMs }: StepHead): number =>
   until ?? at + (spanMs ?? 0)
 
 /** The records of a job as people read them: of a wait that is over its end alone, with the time that it took. */
-export function toRecords(steps: readonly StoredStep[]): readonly StepRecord[] {
+export function toRecords(steps: readonly StoredCheckpoint[]): readonly StepRecord[] {
   const begins = new Map<string, number>()
   const records = new Map<string, StepRecord>()
   for (const step of steps) {

@@ -6,8 +6,8 @@ import { cancellationOf } from '../actors/attempt/abort-reason.ts'
 import type { AttemptEnvironment } from '../actors/attempt/attempt.ts'
 import type { JobActor } from '../actors/attempt/job-actor.ts'
 import { eventOf } from '../actors/attempt/lifecycle.ts'
-import { NoteWriter } from '../actors/attempt/note-writer.ts'
-import { StepReader } from '../actors/attempt/step-reader.ts'
+import { UpdateWriter } from '../actors/attempt/note-writer.ts'
+import { CheckpointReader } from '../actors/attempt/step-reader.ts'
 import { Dispatcher } from '../actors/dispatch/dispatcher.ts'
 import { Notifier } from '../actors/dispatch/notifier.ts'
 import { Shutdown } from '../actors/dispatch/shutdown.ts'
@@ -55,7 +55,7 @@ export class Runtime {
   private readonly membership: HeartbeatSender
   private readonly shares: PartitionAssignment
   private readonly scheduler: Scheduler
-  private readonly notes: NoteWriter
+  private readonly notes: UpdateWriter
   readonly deaths: Deaths
   private readonly parts: readonly Parameters<Supervisor['start']>[0][]
   private readonly pool: PoolActor | null
@@ -72,7 +72,7 @@ export class Runtime {
     this.deaths = new Deaths(engine, this.events, settings.id)
     const { backend, clock, timers, random, logger, warn, inContext, retention, unknownTypeMs } = engine
     const { leaseMs, maxBlockedMs, typeLeases, queues, keepLogs } = settings
-    this.notes = new NoteWriter({ backend, clock, timers, warn, keepLines: keepLogs.lines })
+    this.notes = new UpdateWriter({ backend, clock, timers, warn, keepLines: keepLogs.lines })
     this.supervisor = new Supervisor({ clock, logger, onEscalate: (error) => this.escalated(error) })
     this.pool = newPool(engine, settings, { lost: this.slotsLost, onRetry: () => this.dispatcher.wake() })
     const { keeper, keepers } = makeKeepers({
@@ -136,7 +136,7 @@ export class Runtime {
       ...{ clock, timers, random, logger, warn, inContext, payloadBytesMax, retention, inspect },
       ...{ workerId, handlers, killGraceMs, defaultRetry, queueRetry, context, logLevel: keepLogs.level },
       ...{ pool, lost, notes, enqueue, publish, parents, spans, transaction: settings.transaction },
-      steps: new StepReader({ backend, timers, clock, meter, spans, isStopping: () => this.stopping !== null }),
+      steps: new CheckpointReader({ backend, timers, clock, meter, spans, isStopping: () => this.stopping !== null }),
       onProgress: ({ id: jobId, type, attempt }, progress) => {
         if (this.events.has('progress'))
           this.events.emit('progress', { jobId, type, attempt, workerId, progress: decodeValue(progress) })

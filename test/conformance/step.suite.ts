@@ -9,7 +9,7 @@ import {
   type Ack,
   SIGNALS_MAX,
   STEPS_PAGE,
-  type StepEntry,
+  type Checkpoint,
   type AckResult,
 } from '#dist/src/backends/protocol/index.js'
 import {
@@ -30,7 +30,7 @@ const HOUR = 3_600_000
 const RACES = Number(process.env.HOLDFAST_SIGNAL_RACES ?? 100)
 const NOTE = { progress: null, lines: [], keepLines: 0 }
 
-const entry = (number: number, more: Partial<StepEntry> = {}): StepEntry => ({
+const entry = (number: number, more: Partial<Checkpoint> = {}): Checkpoint => ({
   number,
   head: `{"name":"step ${number}"}`,
   value: `"${number}"`,
@@ -40,7 +40,7 @@ const entry = (number: number, more: Partial<StepEntry> = {}): StepEntry => ({
 async function write(
   raw: Backend,
   { id, token }: LeaseRef,
-  ...steps: readonly StepEntry[]
+  ...steps: readonly Checkpoint[]
 ): Promise<AckResult | undefined> {
   return (await raw.call('job.update', { notes: [{ id, token, ...NOTE, steps }] })).ackResults[0]
 }

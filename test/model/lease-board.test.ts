@@ -1,17 +1,17 @@
 /** The memory that a main loop and a thread share: what is read is what is held, whatever came and went before. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { LeaseBoard, LeasePage } from '#dist/src/backends/lease/lease-board.js'
+import { LeaseTable, LeasePage } from '#dist/src/backends/lease/lease-board.js'
 
 interface Sides {
-  readonly board: LeaseBoard
+  readonly board: LeaseTable
   /** As a thread would see them. */
   readonly pages: LeasePage[]
 }
 
 function sides(): Sides {
   const pages: LeasePage[] = []
-  const board = new LeaseBoard(5, (memory) => pages.push(new LeasePage(memory)))
+  const board = new LeaseTable(5, (memory) => pages.push(new LeasePage(memory)))
   return { board, pages }
 }
 

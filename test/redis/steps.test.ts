@@ -1,6 +1,6 @@
 /** Steps in every form of the scripts, held against a recount of the keys, and what only Redis has: bounded removal, and records without a job. */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import type { ClaimedJob, LeaseRef, Ack, StepEntry } from '#dist/src/backends/protocol/index.js'
+import type { ClaimedJob, LeaseRef, Ack, Checkpoint } from '#dist/src/backends/protocol/index.js'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import type { ServerClock } from '../support/clock/server-clock.ts'
@@ -28,9 +28,9 @@ afterAll(() => stage.clear())
 
 const keyOf = (role: string): string => `hf:{n:default}:${role}`
 const localOf = (id: string): string => id.slice('default/'.length)
-const records = (count: number, value = '1'): StepEntry[] =>
+const records = (count: number, value = '1'): Checkpoint[] =>
   Array.from({ length: count }, (_, index) => ({ number: index + 1, head: '{}', value }))
-const write = ({ id, token }: LeaseRef, steps: readonly StepEntry[]) =>
+const write = ({ id, token }: LeaseRef, steps: readonly Checkpoint[]) =>
   raw.call('job.update', { notes: [{ id, token, progress: null, lines: [], keepLines: 0, steps }] })
 const read = async (...ids: string[]) =>
   (await raw.call('job.steps', { queries: ids.map((id) => ({ id, after: 0 })) })).jobs

@@ -1,7 +1,7 @@
 /** Progress and log lines between a handler and its store, in virtual time: when they are written, what is held, what a fault costs. */
 import { describe, expect, it } from 'vitest'
-import { AttemptNotes } from '#dist/src/actors/attempt/attempt-notes.js'
-import type { Note, Request } from '#dist/src/backends/protocol/index.js'
+import { AttemptUpdates } from '#dist/src/actors/attempt/attempt-notes.js'
+import type { JobUpdate, Request } from '#dist/src/backends/protocol/index.js'
 import { defineJob, handle, type JobContext } from '#dist/src/contract/contract.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { settledAt, type VirtualClient, virtualClient } from '../support/virtual-client.ts'
@@ -11,7 +11,7 @@ const task = defineJob<string, unknown>('task')
 interface Written {
   readonly at: number
   readonly via: 'note' | 'turn'
-  readonly note: Note
+  readonly note: JobUpdate
 }
 
 /** A store whose notes are seen, and fail while the test says so. */
@@ -97,7 +97,7 @@ describe('notes', () => {
 
   it('are never more than twice as many as that in memory', () => {
     const owner = { keepLines: 10, changed: () => {}, ended: () => {}, mayWrite: () => false }
-    const notes = new AttemptNotes({ id: 'default/1', token: '1:w:n.0' }, owner, () => {})
+    const notes = new AttemptUpdates({ id: 'default/1', token: '1:w:n.0' }, owner, () => {})
     for (let line = 0; line < 1_000; line += 1) {
       notes.log(String(line))
       expect((Reflect.get(notes, 'lines') as unknown[]).length).toBeLessThanOrEqual(20)

@@ -4,7 +4,7 @@
  * States: `open` (takes and gives), `lost` (the store or the keeper said that the lease is gone: refuses), `ended` (the rest was
  * handed to the settlement: drops).
  */
-import type { LeaseRef, Note, NoteLine, StepEntry } from '../../backends/protocol/index.ts'
+import type { LeaseRef, JobUpdate, UpdateLine, Checkpoint } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { JobId, Payload } from '../../core/job.ts'
 
@@ -36,7 +36,7 @@ function newWaiting(): Waiting {
 
 /** A record of a step, and who waits until it is stored. */
 interface Recorded {
-  readonly entry: StepEntry
+  readonly entry: Checkpoint
   readonly waiting: Waiting
   /** Somebody cannot go on before. */
   readonly isUrgent: boolean
@@ -56,7 +56,7 @@ export interface StepsUnderWay {
 interface Taken {
   readonly steps: readonly Recorded[]
   readonly progress: Payload | null
-  readonly lines: readonly NoteLine[]
+  readonly lines: readonly UpdateLine[]
   readonly waiting: Waiting | null
 }
 
@@ -65,26 +65,26 @@ const TAKEN = Promise.resolve()
 export const STEP_BYTES_MAX = 4 * 1024 * 1024
 const NOTHING: Taken = { steps: [], progress: null, lines: [], waiting: null }
 
-export interface NoteOwner {
+export interface UpdateOwner {
   readonly keepLines: number
   /** Told when there is something to write. */
-  changed(notes: AttemptNotes): void
-  ended(notes: AttemptNotes): void
+  changed(notes: AttemptUpdates): void
+  ended(notes: AttemptUpdates): void
   /** False while this attempt may not write yet, because it has just done so. */
-  mayWrite(notes: AttemptNotes): boolean
+  mayWrite(notes: AttemptUpdates): boolean
 }
 
-export class AttemptNotes {
+export class AttemptUpdates {
   readonly lease: LeaseRef
   /** Monotonic times of the last write, and of the first change since; kept by the writer. */
   writtenAt = Number.NEGATIVE_INFINITY
   changedAt = 0
   /** null: its handler has used none. */
   steps: StepsUnderWay | null = null
-  private readonly owner: NoteOwner
+  private readonly owner: UpdateOwner
   private readonly onLost: (error: HoldfastError) => void
   private progress: Payload | null = null
-  private lines: NoteLine[] = []
+  private lines: UpdateLine[] = []
   private lastNumber = 0
   private waiting: Waiting | null = null
   private recorded: Recorded[] = []
@@ -93,7 +93,7 @@ export class AttemptNotes {
   private lost: HoldfastError | null = null
   private hasEnded = false
 
-  constructor(lease: LeaseRef, owner: NoteOwner, onLost: (error: HoldfastError) => void) {
+  constructor(lease: LeaseRef, owner: UpdateOwner, onLost: (error: HoldfastError) => void) {
     this.lease = lease
     this.owner = owner
     this.onLost = onLost
@@ -115,7 +115,7 @@ export class AttemptNotes {
    * Resolves when the record is stored, however often that has to be tried; a store that is away fails no step. Rejects when the store will never take
    * it, and once the lease is gone; never settles once the attempt is over.
    */
-  record(entry: StepEntry, isUrgent: boolean): Promise<void> {
+  record(entry: Checkpoint, isUrgent: boolean): Promise<void> {
     if (this.lost !== null) return Promise.reject(this.lost)
     const waiting = newWaiting()
     if (this.hasEnded) return waiting.promise
@@ -145,7 +145,7 @@ export class AttemptNotes {
   }
 
   /** What is to be written now; null: nothing. One of `stored`, `refused` or `failed` follows. */
-  take(): (LeaseRef & Note) | null {
+  take(): (LeaseRef & JobUpdate) | null {
     if (this.hasEnded || this.lost !== null) return null
     this.trim()
     const { progress, lines, waiting } = this
@@ -210,7 +210,7 @@ export class AttemptNotes {
    * The attempt is over: what the store may not have yet. What is on its way belongs to it: the settlement may arrive first, and
    * the store knows a line that comes twice.
    */
-  end(hasReturned = false): Note | null {
+  end(hasReturned = false): JobUpdate | null {
     // First, because the steps may add their last records.
     this.steps?.left(hasReturned)
     this.hasEnded = true
@@ -227,5 +227,5 @@ export class AttemptNotes {
   }
 }
 
-const entriesOf = (steps: readonly Recorded[]): Pick<Note, 'steps'> =>
+const entriesOf = (steps: readonly Recorded[]): Pick<JobUpdate, 'steps'> =>
   steps.length === 0 ? {} : { steps: steps.map(({ entry }) => entry) }

@@ -2,13 +2,13 @@
 import type { ClaimedJob } from '../../backends/protocol/index.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type { AttemptEnvironment, Leaving } from './attempt.ts'
-import type { AttemptNotes } from './attempt-notes.ts'
+import type { AttemptUpdates } from './attempt-notes.ts'
 
 export interface AttemptOwner {
   readonly job: ClaimedJob
   readonly env: AttemptEnvironment
   readonly isOver: boolean
-  readonly notes: AttemptNotes
+  readonly notes: AttemptUpdates
   /** Why it was told to end; with LEASE_LOST nothing more can be written for it. null: it was not. */
   readonly abortedBy: HoldfastError | null
   signal(): AbortSignal

@@ -2,7 +2,7 @@
  * What the attempts of one worker share: its handlers, policies, retention and the ways out of a handler.
  * Plain data and functions, made once by the runtime and read by every job actor.
  */
-import type { ClaimedJob, Note, Ack } from '../../backends/protocol/index.ts'
+import type { ClaimedJob, JobUpdate, Ack } from '../../backends/protocol/index.ts'
 import { type Budget, decideFailure } from '../../backends/rules.ts'
 import type { ParentJob } from '../../contract/after.ts'
 import {
@@ -28,8 +28,8 @@ import type { SpanSwitch } from '../kernel/spans.ts'
 import type { LostSlots } from '../pool/lost-slots.ts'
 import type { PoolActor } from '../pool/pool-actor.ts'
 import type { Inspect } from './lifecycle.ts'
-import type { NoteWriter } from './note-writer.ts'
-import type { StepReader } from './step-reader.ts'
+import type { UpdateWriter } from './note-writer.ts'
+import type { CheckpointReader } from './step-reader.ts'
 
 export interface AttemptEnvironment {
   readonly clock: Clock
@@ -54,10 +54,10 @@ export interface AttemptEnvironment {
   readonly inspect: Inspect | null
   readonly spans: SpanSwitch
   /** Stores what handlers say of their jobs: progress, and lines of `logLevel` or above. */
-  readonly notes: NoteWriter
+  readonly notes: UpdateWriter
   readonly logLevel: LogLevel
   /** What earlier runs have stored of their steps. */
-  readonly steps: StepReader
+  readonly steps: CheckpointReader
   readonly transaction: OpenTransaction | null
   /** Told of each progress that was accepted. */
   readonly onProgress: (job: ClaimedJob, progress: Payload) => void
@@ -170,7 +170,7 @@ export function ackSuspension(
 }
 
 /** The last words of the handler go with the end of its attempt, unless nothing of the job is kept. */
-export function withNote(ack: Ack | null, note: Note | null): Ack | null {
+export function withUpdate(ack: Ack | null, note: JobUpdate | null): Ack | null {
   const isKept = ack?.keepMs !== 0 || isUnfinished(ack)
   return ack === null || note === null || !isKept ? ack : { ...ack, note }
 }

@@ -21,9 +21,9 @@ import {
   ackSuspension,
   ackRelease,
   ackSuccess,
-  withNote,
+  withUpdate,
 } from './attempt.ts'
-import type { AttemptNotes } from './attempt-notes.ts'
+import type { AttemptUpdates } from './attempt-notes.ts'
 import type { AttemptOwner } from './attempt-owner.ts'
 import { check, failureOf, isThenable, type Schema } from './foreign-value.ts'
 import { callHandler } from './handler-context.ts'
@@ -62,7 +62,7 @@ export class JobActor implements AttemptOwner, Member {
   /** Monotonic time beyond which nobody renews, kept by the lease keeper; null: none, and no number is made for most attempts. */
   renewUntil: number | null = null
   /** Where the lease keeper has noted the lease; -1: nowhere. */
-  boardSlot = -1
+  tableSlot = -1
   place = -1
   isOver = false
   private readonly hooks: JobHooks
@@ -74,7 +74,7 @@ export class JobActor implements AttemptOwner, Member {
   private ranMs: number | null = null
   /** Settles when an inline handler that awaits has ended. */
   private pending: unknown = null
-  private said: AttemptNotes | null = null
+  private said: AttemptUpdates | null = null
 
   constructor(job: ClaimedJob, env: AttemptEnvironment, hooks: JobHooks) {
     this.job = job
@@ -96,7 +96,7 @@ export class JobActor implements AttemptOwner, Member {
   }
 
   /** Made when the handler says something. */
-  get notes(): AttemptNotes {
+  get notes(): AttemptUpdates {
     this.said ??= this.env.notes.open(this.job.id, this.job.token, (error) => this.abort(error))
     return this.said
   }
@@ -350,7 +350,7 @@ export class JobActor implements AttemptOwner, Member {
     this.ranMs = this.elapsed()
     this.env.timers.clear(this.timer)
     ackFailure(this.env, this.job, { failure, durationMs: this.ranMs }).then(
-      (ack) => this.hooks.onOver(this, withNote(ack, this.said?.end() ?? null)),
+      (ack) => this.hooks.onOver(this, withUpdate(ack, this.said?.end() ?? null)),
       (error: unknown) => {
         this.env.logger.error({ err: error, job_id: this.job.id }, 'the outcome of an attempt could not be decided')
         this.hooks.onOver(this, null)
@@ -362,7 +362,7 @@ export class JobActor implements AttemptOwner, Member {
     this.isOver = true
     this.ranMs = ack?.durationMs ?? this.elapsed()
     this.env.timers.clear(this.timer)
-    this.hooks.onOver(this, withNote(ack, this.said?.end(ack?.kind === 'complete') ?? null))
+    this.hooks.onOver(this, withUpdate(ack, this.said?.end(ack?.kind === 'complete') ?? null))
   }
 
   private elapsed(): number {

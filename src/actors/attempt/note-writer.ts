@@ -2,19 +2,19 @@
  * Writes what the attempts of one worker say of themselves: one call for all that have something to say, one call at a time, and
  * no attempt more than once in an interval. So a handler that reports a hundred thousand times costs a few writes.
  */
-import type { LeaseRef, Note, AckResult } from '../../backends/protocol/index.ts'
+import type { LeaseRef, JobUpdate, AckResult } from '../../backends/protocol/index.ts'
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
-import { AttemptNotes, type NoteOwner, STEP_BYTES_MAX } from './attempt-notes.ts'
+import { AttemptUpdates, type UpdateOwner, STEP_BYTES_MAX } from './attempt-notes.ts'
 
 /** Least time between two writes of one attempt, and the longest that one waits unless the store is slow. */
 const INTERVAL_MS = 250
 /** Notes in one call. */
 const NOTES_MAX = 100
 
-export interface NoteWriterOptions {
+export interface UpdateWriterOptions {
   readonly backend: BackendActor
   readonly clock: Clock
   readonly timers: Timers
@@ -23,30 +23,30 @@ export interface NoteWriterOptions {
   readonly keepLines: number
 }
 
-export class NoteWriter implements NoteOwner {
+export class UpdateWriter implements UpdateOwner {
   readonly keepLines: number
-  private readonly options: NoteWriterOptions
-  private readonly changes = new Set<AttemptNotes>()
+  private readonly options: UpdateWriterOptions
+  private readonly changes = new Set<AttemptUpdates>()
   private timer: TimerHandle = null
   private isArmed = false
   private isGathering = false
   private isWriting = false
 
-  constructor(options: NoteWriterOptions) {
+  constructor(options: UpdateWriterOptions) {
     this.options = options
     this.keepLines = options.keepLines
   }
 
   /** `onLost` is told when the store says that the lease is gone. */
-  open(id: string, token: string, onLost: (error: HoldfastError) => void): AttemptNotes {
-    return new AttemptNotes({ id, token }, this, onLost)
+  open(id: string, token: string, onLost: (error: HoldfastError) => void): AttemptUpdates {
+    return new AttemptUpdates({ id, token }, this, onLost)
   }
 
-  mayWrite({ writtenAt }: AttemptNotes): boolean {
+  mayWrite({ writtenAt }: AttemptUpdates): boolean {
     return this.options.clock.monotonic() - writtenAt >= INTERVAL_MS
   }
 
-  changed(notes: AttemptNotes): void {
+  changed(notes: AttemptUpdates): void {
     if (!this.changes.has(notes)) {
       notes.changedAt = this.options.clock.monotonic()
       this.changes.add(notes)
@@ -55,7 +55,7 @@ export class NoteWriter implements NoteOwner {
     else this.arm()
   }
 
-  ended(notes: AttemptNotes): void {
+  ended(notes: AttemptUpdates): void {
     this.changes.delete(notes)
   }
 
@@ -90,15 +90,15 @@ export class NoteWriter implements NoteOwner {
   }
 
   /** What is not urgent and new waits: most attempts end before it is their turn, and then it costs no call of its own. */
-  private isReady(notes: AttemptNotes, now: number): boolean {
+  private isReady(notes: AttemptUpdates, now: number): boolean {
     return notes.isUrgent || now - notes.changedAt >= INTERVAL_MS / 2
   }
 
   private write(): void {
     if (this.isWriting) return
     const now = this.options.clock.monotonic()
-    const writing: AttemptNotes[] = []
-    const notes: (LeaseRef & Note)[] = []
+    const writing: AttemptUpdates[] = []
+    const notes: (LeaseRef & JobUpdate)[] = []
     let stepBytes = 0
     for (const each of this.changes) {
       if (notes.length >= NOTES_MAX || stepBytes > STEP_BYTES_MAX) break
@@ -122,7 +122,7 @@ export class NoteWriter implements NoteOwner {
     )
   }
 
-  private written(writing: readonly AttemptNotes[], ackResults: readonly AckResult[]): void {
+  private written(writing: readonly AttemptUpdates[], ackResults: readonly AckResult[]): void {
     writing.forEach((notes, index) => {
       if (ackResults[index] === 'applied') notes.stored()
       else notes.refused(noteLost(notes.lease.id))
@@ -130,7 +130,7 @@ export class NoteWriter implements NoteOwner {
     this.next()
   }
 
-  private failed(writing: readonly AttemptNotes[], error: HoldfastError): void {
+  private failed(writing: readonly AttemptUpdates[], error: HoldfastError): void {
     const isFinal = !error.retryable
     this.isWriting = false
     for (const notes of writing) notes.failed(error, isFinal)

@@ -7,7 +7,7 @@ import { toFailure } from '../../core/failure.ts'
 import type { Payload } from '../../core/job.ts'
 import { type LeftOut, type Salvaged, salvage } from '../../core/returned.ts'
 import type { AttemptEnvironment } from './attempt.ts'
-import type { AttemptNotes } from './attempt-notes.ts'
+import type { AttemptUpdates } from './attempt-notes.ts'
 import { lineText } from './log-line.ts'
 
 export interface KeptOutput {
@@ -57,7 +57,7 @@ const none = (error: unknown): KeptOutput => ({
 interface Teller {
   readonly env: AttemptEnvironment
   readonly job: ClaimedJob
-  readonly notes: AttemptNotes
+  readonly notes: AttemptUpdates
 }
 
 /** A line with the job, and a warning in the log, of which there is one a second however many jobs return such things. */

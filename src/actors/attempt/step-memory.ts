@@ -8,7 +8,7 @@ import { delay, type Timers } from '../../core/clock.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import { extended } from '../../core/extended.ts'
 import type { Payload } from '../../core/job.ts'
-import { StepBook, type Stored } from '../../steps/book.ts'
+import { CheckpointCache, type Stored } from '../../steps/book.ts'
 import { failedForGood, headOf, type StepHead } from '../../steps/record.ts'
 import { StoreTime } from '../../steps/store-time.ts'
 import { type AttemptOwner, leaseEpochOf, leaseLost } from './attempt-owner.ts'
@@ -25,9 +25,9 @@ export interface Reserved {
   settle(): Promise<Stored | undefined>
 }
 
-export class StepMemory {
+export class Checkpoints {
   readonly owner: AttemptOwner
-  readonly book: StepBook
+  readonly book: CheckpointCache
   readonly order: InOrder
   /** Known once something was read. */
   readonly time = new StoreTime()
@@ -49,7 +49,7 @@ export class StepMemory {
     const { payloadBytesMax } = owner.env
     this.owner = owner
     this.#leaseEpoch = leaseEpochOf(owner.job)
-    this.book = new StepBook(payloadBytesMax)
+    this.book = new CheckpointCache(payloadBytesMax)
     this.order = new InOrder(defer)
   }
 

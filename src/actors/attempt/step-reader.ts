@@ -25,7 +25,7 @@ export interface StepReaderOptions extends StepWatchOptions {
   readonly isStopping: () => boolean
 }
 
-export class StepReader {
+export class CheckpointReader {
   readonly isStopping: () => boolean
   readonly watch: StepWatch
   readonly #options: StepReaderOptions

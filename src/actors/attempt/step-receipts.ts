@@ -6,7 +6,7 @@ import type { TimerHandle } from '../../core/clock.ts'
 import type { JobId } from '../../core/job.ts'
 import { RECEIPTS_HEAD } from '../../steps/record.ts'
 import type { Enqueued } from './attempt-notes.ts'
-import type { StepMemory } from './step-memory.ts'
+import type { Checkpoints } from './step-memory.ts'
 
 /** While a step runs, receipts are written in case the process crashes. The interval doubles, so that a long step needs few records. */
 const FLUSH_MS_MIN = 100
@@ -15,14 +15,14 @@ const FLUSH_MS_MAX = 5_000
 const BATCH_MAX = 1_000
 
 export class StepReceipts {
-  readonly #memory: StepMemory
+  readonly #memory: Checkpoints
   /** Keys whose receipt is not written yet, by step. */
   readonly #unwritten = new Map<string, string[]>()
   readonly #inFlight = new Set<Promise<unknown>>()
   #timer: TimerHandle = null
   #flushMs = FLUSH_MS_MIN
 
-  constructor(memory: StepMemory) {
+  constructor(memory: Checkpoints) {
     this.#memory = memory
   }
 

@@ -15,7 +15,7 @@ import { abortReason } from './abort-reason.ts'
 import type { Enqueued, StepsUnderWay } from './attempt-notes.ts'
 import type { AttemptOwner } from './attempt-owner.ts'
 import { requireFlat, StepCall, type StepFunction } from './step-call.ts'
-import { StepMemory } from './step-memory.ts'
+import { Checkpoints } from './step-memory.ts'
 import { StepReceipts } from './step-receipts.ts'
 import { type Commit, StepTransaction } from './step-transaction.ts'
 import { isActive, type OpenWait, StepWaits, type WaitUse } from './step-waits.ts'
@@ -42,7 +42,7 @@ const forever = (): Promise<never> => new Promise(() => undefined)
 export class StepRun implements StepsUnderWay {
   readonly unawaited = new Unawaited()
   readonly #owner: AttemptOwner
-  readonly #memory: StepMemory
+  readonly #memory: Checkpoints
   readonly #receipts: StepReceipts
   readonly #waits: StepWaits
   readonly #running = new Map<string, StepCall | StepTransaction>()
@@ -63,7 +63,7 @@ export class StepRun implements StepsUnderWay {
 
   constructor(owner: AttemptOwner, defer: Timers['defer'] = (run) => owner.env.timers.defer(run)) {
     this.#owner = owner
-    this.#memory = new StepMemory(owner, defer)
+    this.#memory = new Checkpoints(owner, defer)
     this.#waits = new StepWaits(this.#memory, () => this.#look())
     this.#receipts = new StepReceipts(this.#memory)
     owner.notes.steps = this

@@ -8,18 +8,18 @@ import type { Stored } from '../../steps/book.ts'
 import { refuse } from '../../transactions/caller-transaction.ts'
 import type { CommitOrder } from '../../transactions/step-commit.ts'
 import { leaseEpochOf } from './attempt-owner.ts'
-import type { Reserved, StepMemory } from './step-memory.ts'
+import type { Reserved, Checkpoints } from './step-memory.ts'
 
 /** Runs the transaction, here or in a thread. */
 export type Commit = (order: CommitOrder, askNumber: () => Promise<number>) => Promise<unknown>
 
 export class StepTransaction {
-  readonly #memory: StepMemory
+  readonly #memory: Checkpoints
   readonly #name: string
   #reserved: Reserved | null = null
   #stopped: HoldfastError | null = null
 
-  constructor(memory: StepMemory, name: string) {
+  constructor(memory: Checkpoints, name: string) {
     this.#memory = memory
     this.#name = name
   }

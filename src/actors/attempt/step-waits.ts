@@ -5,7 +5,7 @@
 import type { StoredSignal } from '../../backends/protocol/index.ts'
 import type { Interest } from '../../core/awaited.ts'
 import type { TimerHandle } from '../../core/clock.ts'
-import type { StepMemory } from './step-memory.ts'
+import type { Checkpoints } from './step-memory.ts'
 
 /** How often a run that goes on looks for signals. */
 const LOOK_MS = 1_000
@@ -51,14 +51,14 @@ export const isActive = ({ use }: OpenWait): boolean => use.interest === 'awaite
 export class StepWaits {
   /** True while a wait is about to end. */
   isDeciding = false
-  readonly #memory: StepMemory
+  readonly #memory: Checkpoints
   readonly #onChange: () => void
   readonly #open = new Map<OpenWait, Entry>()
   #looking: TimerHandle = null
   #isListening = false
   #signalsChecked = 0
 
-  constructor(memory: StepMemory, onChange: () => void) {
+  constructor(memory: Checkpoints, onChange: () => void) {
     this.#memory = memory
     this.#onChange = onChange
   }

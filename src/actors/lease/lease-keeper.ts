@@ -6,7 +6,7 @@
  * machine) everything is renewed before anything else is done: `afterGap` is asked before starting, settling, claiming and reaping.
  */
 import type { LeaseKeeping } from '../../backends/backend.ts'
-import { LeaseBoard } from '../../backends/lease/lease-board.ts'
+import { LeaseTable } from '../../backends/lease/lease-board.ts'
 import {
   heartbeatEveryMs,
   isAfterGap,
@@ -57,7 +57,7 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
   /** Those of `adopt` that no renewal has reached yet: they have what their claim asked for. */
   private readonly granted = new Set<JobActor>()
   private keeping: LeaseKeeping | null = null
-  private board: LeaseBoard | null = null
+  private board: LeaseTable | null = null
   private timer: TimerHandle = null
   private underWay: Promise<void> | null = null
   /** The renewal that `renewNow` has promised to send after the one under way. */
@@ -77,7 +77,7 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
   /** From here on the lease is renewed, whatever the main loop does. */
   hold(actor: JobActor): void {
     this.held.add(actor)
-    if (this.board !== null) actor.boardSlot = this.board.put(actor.job, actor.leaseConfirmedAt)
+    if (this.board !== null) actor.tableSlot = this.board.put(actor.job, actor.leaseConfirmedAt)
   }
 
   /** Asks for the duration of this keeper for what a claim has just granted with another. What fails is left to the next renewal of all. */
@@ -90,15 +90,15 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
   drop(actor: JobActor): void {
     this.held.delete(actor)
     if (this.granted.size > 0) this.granted.delete(actor)
-    this.board?.clear(actor.boardSlot)
-    actor.boardSlot = -1
+    this.board?.clear(actor.tableSlot)
+    actor.tableSlot = -1
   }
 
   /** Nobody renews the lease beyond `untilMs`, the end of the attempt's own time; while its settlement waits, it has none. */
   limit(actor: JobActor, untilMs: number | null): void {
     if (actor.renewUntil === untilMs) return
     actor.renewUntil = untilMs
-    this.board?.limit(actor.boardSlot, untilMs ?? Number.POSITIVE_INFINITY)
+    this.board?.limit(actor.tableSlot, untilMs ?? Number.POSITIVE_INFINITY)
   }
 
   /** True while a thread renews what this loop cannot. */
@@ -155,7 +155,7 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
     const { backend, clock, terms } = this.options
     this.keeping = terms.maxBlockedMs === 0 ? null : backend.backend.keepLeases(terms)
     const { keeping } = this
-    if (keeping !== null) this.board = new LeaseBoard(clock.monotonic(), (memory) => keeping.addPage(memory))
+    if (keeping !== null) this.board = new LeaseTable(clock.monotonic(), (memory) => keeping.addPage(memory))
     this.renewDueAt = clock.monotonic() + renewEveryMs(terms)
     this.arm()
   }
@@ -265,7 +265,7 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
   private confirm(actor: JobActor, at: number): void {
     this.granted.delete(actor)
     actor.leaseConfirmedAt = at
-    this.board?.confirm(actor.boardSlot, at)
+    this.board?.confirm(actor.tableSlot, at)
   }
 
   /**
@@ -276,7 +276,7 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
     const { clock, terms } = this.options
     const now = clock.monotonic()
     for (const actor of this.held.list()) {
-      const renewedAt = this.board?.renewedAt(actor.boardSlot) ?? Number.NEGATIVE_INFINITY
+      const renewedAt = this.board?.renewedAt(actor.tableSlot) ?? Number.NEGATIVE_INFINITY
       const confirmedAt = Math.max(actor.leaseConfirmedAt, renewedAt, askedAt)
       const isAsClaimed = this.granted.has(actor) && renewedAt < actor.leaseConfirmedAt
       if (actor.isOver || !isOverdue(now - confirmedAt, isAsClaimed ? terms.paceMs : terms.leaseMs)) continue

@@ -1,12 +1,12 @@
 /** Shares the leases of a consumer with the store's lease thread, which renews them while the event loop is blocked. */
 import type { Backend, LeaseKeeping } from '../../backends/backend.ts'
-import { LeaseBoard } from '../../backends/lease/lease-board.ts'
+import { LeaseTable } from '../../backends/lease/lease-board.ts'
 import { heartbeatEveryMs, type LeaseTerms } from '../../backends/lease/lease-policy.ts'
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
 
 export class LeaseGuard {
   /** null: no thread renews the leases. */
-  board: LeaseBoard | null = null
+  board: LeaseTable | null = null
   private readonly clock: Clock
   private readonly timers: Timers
   private keeping: LeaseKeeping | null = null
@@ -21,7 +21,7 @@ export class LeaseGuard {
     const keeping = terms.maxBlockedMs === 0 ? null : backend.keepLeases(terms)
     if (keeping === null) return
     this.keeping = keeping
-    this.board = new LeaseBoard(this.clock.monotonic(), (memory) => keeping.addPage(memory))
+    this.board = new LeaseTable(this.clock.monotonic(), (memory) => keeping.addPage(memory))
     this.heartbeat(heartbeatEveryMs(terms))
   }
 

@@ -2,7 +2,7 @@
  * A partition in the hands of one consumer: under which epoch, until when as far as this process knows, and what is acknowledged of it. Acknowledgements that wait while one is under way
  * go with the next.
  */
-import type { LeaseBoard } from '../../backends/lease/lease-board.ts'
+import type { LeaseTable } from '../../backends/lease/lease-board.ts'
 import { toLeaseRef } from '../../backends/lease/partition-leases.ts'
 import type { GroupOutcome } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
@@ -23,7 +23,7 @@ export interface ClaimResult {
 interface LeaseOptions {
   readonly link: GroupLink
   /** Shared with the lease thread; null: there is none. */
-  readonly board: LeaseBoard | null
+  readonly board: LeaseTable | null
   readonly onLost: (lease: Lease) => void
   readonly onError: (error: HoldfastError) => void
 }

@@ -148,7 +148,7 @@ export class LeasePage {
 }
 
 /** The main loop's side: finds a free slot for each lease, and asks for another page when there is none. */
-export class LeaseBoard {
+export class LeaseTable {
   private readonly pages: LeasePage[] = []
   private readonly free: number[] = []
   private readonly onPage: (memory: SharedArrayBuffer) => void

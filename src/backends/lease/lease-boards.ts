@@ -1,7 +1,7 @@
 /** The boards of the workers of one store, as they are told to its thread, and told again to the one that replaces it. */
 import type { LeaseKeeping } from '../backend.ts'
 import type { LeaseTerms } from './lease-policy.ts'
-import type { BoardMessage, ToStandIn } from './lease-thread-messages.ts'
+import type { LeaseTableMessage, ToStandIn } from './lease-thread-messages.ts'
 
 export interface BoardsOptions {
   /** Goes to the thread that runs now, if one does. */
@@ -9,9 +9,9 @@ export interface BoardsOptions {
   readonly isReady: () => boolean
 }
 
-export class LeaseBoards {
+export class LeaseTables {
   private readonly options: BoardsOptions
-  private readonly boards = new Map<number, BoardMessage & { readonly pages: SharedArrayBuffer[] }>()
+  private readonly boards = new Map<number, LeaseTableMessage & { readonly pages: SharedArrayBuffer[] }>()
   private lastId = 0
 
   constructor(options: BoardsOptions) {
@@ -23,7 +23,7 @@ export class LeaseBoards {
   }
 
   /** All that a new thread has to know. */
-  list(): readonly BoardMessage[] {
+  list(): readonly LeaseTableMessage[] {
     return [...this.boards.values()].map((board) => ({ ...board, pages: [...board.pages] }))
   }
 

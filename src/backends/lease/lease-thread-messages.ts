@@ -8,7 +8,7 @@ import type { LeaseTerms } from './lease-policy.ts'
 /** Where the leases are, in a form that can cross to a thread. */
 export type LeasePlace = RedisPlace | PostgresPlace
 
-export interface BoardMessage {
+export interface LeaseTableMessage {
   readonly kind: 'board'
   readonly id: number
   readonly terms: LeaseTerms
@@ -22,14 +22,14 @@ export interface KeeperData {
   readonly place: LeasePlace
   /** What the clock of the main thread showed when the one that all threads share showed nothing. */
   readonly originMs: number
-  readonly boards: readonly BoardMessage[]
+  readonly boards: readonly LeaseTableMessage[]
   /** Who to log in as is asked for each connection. */
   readonly isAsking: boolean
 }
 
 /** What every thread is told that renews leases. */
 export type ToStandIn =
-  | BoardMessage
+  | LeaseTableMessage
   | { readonly kind: 'page'; readonly id: number; readonly memory: SharedArrayBuffer }
   | { readonly kind: 'end'; readonly id: number }
 

@@ -10,7 +10,7 @@ import type { Warn } from '../../core/telemetry.ts'
 import { threadOptions, type WorkerRole, workerFile } from '../../worker-file.ts'
 import type { LeaseKeeping } from '../backend.ts'
 import type { ReadLogin } from '../login.ts'
-import { LeaseBoards } from './lease-boards.ts'
+import { LeaseTables } from './lease-boards.ts'
 import type { LeaseTerms } from './lease-policy.ts'
 import type { FromKeeper, KeeperData, LeasePlace, ToKeeper } from './lease-thread-messages.ts'
 
@@ -33,7 +33,7 @@ export interface LeaseThreadOptions {
 
 export class LeaseThread {
   private readonly options: LeaseThreadOptions
-  private readonly boards: LeaseBoards
+  private readonly boards: LeaseTables
   private worker: Worker | null = null
   private isReady = false
   private isGivenUp = false
@@ -43,7 +43,7 @@ export class LeaseThread {
 
   constructor(options: LeaseThreadOptions) {
     this.options = options
-    this.boards = new LeaseBoards({
+    this.boards = new LeaseTables({
       post: (message) => this.post(message),
       isReady: () => this.isReady,
     })

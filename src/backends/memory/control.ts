@@ -5,7 +5,7 @@ import type { NewSignal, RemoveOutcome, Reply, Request, SignalOutcome } from '..
 import type { Queue } from './lane.ts'
 import { type JobRow, record } from './row.ts'
 import { bury } from './settle.ts'
-import { StepShelf } from './step-shelf.ts'
+import { CheckpointStore } from './step-shelf.ts'
 
 /** What this needs of the store. */
 export interface Controlled {
@@ -105,12 +105,12 @@ export function signal(store: Controlled, { signals }: Request<'job.signal'>, no
 /** Gives a new replay the checkpoints and signals of its source, and records the replay under the source. */
 export function continueSource(store: Controlled, row: JobRow, now: number): void {
   const { id, replayOf, steps = [], signals = [] } = row.definition
-  row.run.steps = new StepShelf()
+  row.run.steps = new CheckpointStore()
   row.run.steps.store(steps, now)
   for (const signal of signals) row.run.steps.accept(signal, now)
   const source = replayOf === null ? undefined : store.jobs.get(replayOf)
   if (source === undefined || !isTerminal(source.state)) return
-  source.run.steps ??= new StepShelf()
+  source.run.steps ??= new CheckpointStore()
   source.run.steps.replays.push(id)
 }
 
@@ -118,7 +118,7 @@ function signalOne(store: Controlled, signal: NewSignal, now: number): SignalOut
   const row = store.jobs.get(signal.id)
   if (row === undefined) return 'not_found'
   if (isTerminal(row.state)) return row.view.steps?.outcomeWhenFinished(signal.key) ?? 'already_terminal'
-  row.run.steps ??= new StepShelf()
+  row.run.steps ??= new CheckpointStore()
   const { steps } = row.run
   const accepted = steps.accept(signal, now)
   if (accepted === 'full') return 'full'

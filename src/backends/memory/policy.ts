@@ -5,10 +5,10 @@ import type { Queue } from './lane.ts'
 import { Limiter } from './limiter.ts'
 import type { JobRow } from './row.ts'
 
-const NO_NOTE: PauseNote = { by: null, reason: null }
+const NO_UPDATE: PauseNote = { by: null, reason: null }
 
 /** What is not named stays as it is. */
-export function changePolicy(queue: Queue, { paused, pause = NO_NOTE, ...limits }: PolicyChange, now: number): void {
+export function changePolicy(queue: Queue, { paused, pause = NO_UPDATE, ...limits }: PolicyChange, now: number): void {
   if (paused !== undefined) queue.pause = paused ? { ...pause, since: queue.pause?.since ?? now } : null
   queue.limit(changed(queue.limiter?.limits ?? NO_LIMITS, limits))
 }

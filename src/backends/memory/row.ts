@@ -19,7 +19,7 @@ import type { Member } from '../../core/roster.ts'
 import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../history.ts'
 import type { StoredLine } from '../protocol/index.ts'
 import type { Sheet } from './ledger.ts'
-import type { StepShelf } from './step-shelf.ts'
+import type { CheckpointStore } from './step-shelf.ts'
 
 /**
  * What a row has once it was claimed or ended: kept apart so that a job which only waits costs little.
@@ -47,7 +47,7 @@ class Run {
   log: StoredLine[] | null = null
   history: AttemptRecord[] | null = null
   /** null: it has stored no step, and was sent no signal. */
-  steps: StepShelf | null = null
+  steps: CheckpointStore | null = null
   /** Attempts that are no longer in the history. */
   leftOut = 0
 

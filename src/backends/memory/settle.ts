@@ -1,17 +1,17 @@
 /** Applies one settlement to a row of the memory store, guarded by the whole lease token. */
 import type { Failure, JobId } from '../../core/job.ts'
-import type { Note, Reply, Request, Ack, StepEntry, AckResult } from '../protocol/index.ts'
+import type { JobUpdate, Reply, Request, Ack, Checkpoint, AckResult } from '../protocol/index.ts'
 import { STATES_AFTER } from '../rules.ts'
 import { type JobRow, record } from './row.ts'
-import { StepShelf } from './step-shelf.ts'
+import { CheckpointStore } from './step-shelf.ts'
 
-function keepSteps({ run }: JobRow, steps: readonly StepEntry[], now: number): void {
-  run.steps ??= new StepShelf()
+function keepSteps({ run }: JobRow, steps: readonly Checkpoint[], now: number): void {
+  run.steps ??= new CheckpointStore()
   run.steps.store(steps, now)
 }
 
 /** What the holder of the lease says. Lines that came before are known by their numbers. */
-function takeNote(row: JobRow, { progress, lines, keepLines, steps }: Note, now: number): void {
+function takeNote(row: JobRow, { progress, lines, keepLines, steps }: JobUpdate, now: number): void {
   const { run } = row
   if (steps !== undefined) keepSteps(row, steps, now)
   if (progress !== null) run.progress = progress
@@ -88,7 +88,7 @@ function requeue(row: JobRow, ack: Kind<'requeue'>, now: number): void {
 
 function putAway(row: JobRow, { delayMs, awaits, seen }: Kind<'wait'>, now: number): void {
   const { run } = row
-  run.steps ??= new StepShelf()
+  run.steps ??= new CheckpointStore()
   run.steps.awaits = awaits
   run.attempts = 0
   run.crashes = 0

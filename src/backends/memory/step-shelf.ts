@@ -7,23 +7,23 @@ import {
   SIGNALS_MAX,
   type SignalOutcome,
   STEPS_PAGE,
-  type StepEntry,
+  type Checkpoint,
   type StoredSignal,
-  type StoredStep,
+  type StoredCheckpoint,
 } from '../protocol/index.ts'
 
-export class StepShelf {
+export class CheckpointStore {
   /** Of a job that was put away: the signals that wake it. null: it never was. */
   awaits: readonly string[] | null = null
   /** How many signals it was ever sent. */
   signalled = 0
   /** The replays that continue this finished job. */
   readonly replays: JobId[] = []
-  private readonly steps: StoredStep[] = []
+  private readonly steps: StoredCheckpoint[] = []
   private signals: StoredSignal[] = []
   private readonly keys = new Set<string>()
 
-  store(entries: readonly StepEntry[], at: number): void {
+  store(entries: readonly Checkpoint[], at: number): void {
     for (const { number, head, value, takes } of entries) {
       if (number <= (this.steps.at(-1)?.number ?? 0)) continue
       this.steps.push({ number, at, head, value })

@@ -14,7 +14,7 @@ import type {
   RetryPolicy,
 } from '../../core/job.ts'
 import type { WithEndedParents } from './link-messages.ts'
-import type { StepEntry } from './step-messages.ts'
+import type { Checkpoint } from './step-messages.ts'
 import type { KeepDead, ThrottleReason } from './store-messages.ts'
 
 /**
@@ -35,7 +35,7 @@ export type EnqueueResult =
   | { readonly outcome: 'misplaced'; readonly id: JobId; readonly isTopic: boolean }
 
 /** One line of a job's log. `number` counts the lines of the attempt from 1; `text` is the line as JSON, which stores keep unread. */
-export interface NoteLine {
+export interface UpdateLine {
   readonly number: number
   readonly text: string
 }
@@ -44,15 +44,15 @@ export interface NoteLine {
  * What a running job says of itself. A note may come twice: a line whose number is not above the last one stored of the same
  * lease is known already.
  */
-export interface Note {
+export interface JobUpdate {
   /** null: as it was. */
   readonly progress: Payload | null
   /** By rising number; some may have been left out. */
-  readonly lines: readonly NoteLine[]
+  readonly lines: readonly UpdateLine[]
   /** How many lines the job keeps in all, the newest. */
   readonly keepLines: number
   /** What the run did, by rising number; absent: nothing that is stored. Only where the store has `steps`. */
-  readonly steps?: readonly StepEntry[]
+  readonly steps?: readonly Checkpoint[]
 }
 
 export interface LogQuery {
@@ -68,13 +68,13 @@ export interface LinePlace {
   readonly number: number
 }
 
-export type StoredLine = LinePlace & NoteLine
+export type StoredLine = LinePlace & UpdateLine
 
 interface AckBase {
   readonly id: JobId
   readonly token: LeaseToken
   /** What the attempt had not told yet, stored in the same step if this settlement applies and the job is kept. */
-  readonly note?: Note
+  readonly note?: JobUpdate
   /** How long the handler ran. */
   readonly durationMs: number
   /** How long the record is kept if this ends the job; null: for ever; 0: not at all. */
@@ -290,7 +290,7 @@ export interface JobProtocol {
     }
   }
   'job.update': {
-    request: { readonly notes: readonly (LeaseRef & Note)[] }
+    request: { readonly notes: readonly (LeaseRef & JobUpdate)[] }
     reply: { readonly ackResults: readonly AckResult[] }
   }
   /** For each query its lines in order; none for a job that is not there. */

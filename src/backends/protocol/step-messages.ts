@@ -2,11 +2,11 @@
  * The messages about steps: what the runs of a job have stored of what they did, and the signals that were sent to it. Records are written by the
  * holder of the lease, in its notes; stores keep them unread.
  */
-import type { JobId, Payload, StepEntry } from '../../core/job.ts'
+import type { JobId, Payload, Checkpoint } from '../../core/job.ts'
 
-export type { StepEntry } from '../../core/job.ts'
+export type { Checkpoint } from '../../core/job.ts'
 
-export interface StoredStep extends Omit<StepEntry, 'takes'> {
+export interface StoredCheckpoint extends Omit<Checkpoint, 'takes'> {
   /** When it was stored, by the store's clock. */
   readonly at: number
 }
@@ -57,7 +57,7 @@ export interface StepQuery {
 
 export interface JobSteps {
   /** By number, at most `STEPS_PAGE`. */
-  readonly steps: readonly StoredStep[]
+  readonly steps: readonly StoredCheckpoint[]
   /** There are records behind these. */
   readonly more: boolean
   /** In their order. */

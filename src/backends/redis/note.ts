@@ -1,7 +1,7 @@
 /** What running jobs say of themselves, and reading their logs. The lines of a job are one text of a hash, trimmed as it grows. */
 import { HoldfastError } from '../../core/errors.ts'
 import type { JobId, JobState, Payload } from '../../core/job.ts'
-import type { LogQuery, Note, Reply, Request, StepEntry, StoredLine, AckResult } from '../protocol/index.ts'
+import type { LogQuery, JobUpdate, Reply, Request, Checkpoint, StoredLine, AckResult } from '../protocol/index.ts'
 import { STATES } from './job-links.ts'
 import { hasGone, hasMissing, hasNone, listOf, meaningOf, optionalText, storedValue, textOf } from './reply.ts'
 import type { RedisArgument } from './servers.ts'
@@ -13,7 +13,7 @@ const NOTED: Readonly<Record<string, AckResult>> = { a: 'applied', l: 'leaseLost
  * What a note adds to a call. Its lines are put behind those that are there, so these count too: as many as the attempt has logged, as
  * long as those at hand, and something for earlier attempts, of which nothing is known here.
  */
-export function noteBytes({ progress, lines, keepLines, steps = [] }: Note): number {
+export function updateBytes({ progress, lines, keepLines, steps = [] }: JobUpdate): number {
   const reported = steps.reduce((sum, step) => sum + stepBytes(step), progress?.length ?? 0)
   const last = lines.at(-1)
   if (last === undefined) return reported
@@ -26,8 +26,8 @@ const LINE_BYTES_MIN = 150
 const EARLIER_BYTES_A_LINE = 40
 
 /** The arguments of one note, as `note.lua` takes them. */
-export function noteArguments(
-  { progress, lines, keepLines, steps = [] }: Note,
+export function updateArguments(
+  { progress, lines, keepLines, steps = [] }: JobUpdate,
   { local, token }: { readonly local: string; readonly token: string },
 ): readonly RedisArgument[] {
   const epoch = token.slice(0, token.indexOf(':'))
@@ -43,10 +43,10 @@ export function noteArguments(
   return args
 }
 
-export const stepBytes = ({ head, value }: StepEntry): number => head.length + value.length
+export const stepBytes = ({ head, value }: Checkpoint): number => head.length + value.length
 
 /** The arguments of one record, as `shelf_write.lua` takes them. */
-export function stepArguments({ number, takes, head, value }: StepEntry): readonly RedisArgument[] {
+export function stepArguments({ number, takes, head, value }: Checkpoint): readonly RedisArgument[] {
   const stored = valueArgument(value)
   const text = typeof stored === 'string' ? `${head}\n${stored}` : Buffer.concat([Buffer.from(`${head}\n`), stored])
   return [number, takes ?? '', text]
@@ -61,10 +61,10 @@ export function valueArgument(value: string | Uint8Array): string | Uint8Array {
 export async function note(session: RedisSession, { notes }: Request<'job.update'>): Promise<Reply<'job.update'>> {
   const ackResults: AckResult[] = notes.map(() => 'gone')
   const calls = groupByQueue(notes, ({ id }) => id).flatMap(({ queue, items }) =>
-    chunksOf(items, BATCH.notes, ({ item }) => noteBytes(item)).map(async (chunk) => {
+    chunksOf(items, BATCH.notes, ({ item }) => updateBytes(item)).map(async (chunk) => {
       // Every step comes this way, and flatMap is slow.
       const args: RedisArgument[] = [chunk.length]
-      for (const { item, local } of chunk) args.push(...noteArguments(item, { local, token: item.token }))
+      for (const { item, local } of chunk) args.push(...updateArguments(item, { local, token: item.token }))
       const letters = textOf(await session.runNamed('job_update', queue, args, hasGone))
       chunk.forEach(({ index }, place) => {
         ackResults[index] = meaningOf(NOTED, letters[place])

@@ -4,8 +4,8 @@
  */
 
 import type { Payload } from '../../core/job.ts'
-import type { Note, Ack, AckResult } from '../protocol/index.ts'
-import { noteArguments, noteBytes } from './note.ts'
+import type { JobUpdate, Ack, AckResult } from '../protocol/index.ts'
+import { updateArguments, updateBytes } from './note.ts'
 import { outcomeOf, termsText } from './record.ts'
 import type { RedisArgument } from './servers.ts'
 import { BATCH } from './session.ts'
@@ -45,7 +45,7 @@ const OTHER_BYTES = BATCH.bytes / BATCH.otherAcks
 
 /** How much a settlement adds to a call. */
 export function ackBytes({ item }: LocalAck): number {
-  const noted = item.note === undefined ? 0 : noteBytes(item.note)
+  const noted = item.note === undefined ? 0 : updateBytes(item.note)
   if (item.kind !== 'complete') return OTHER_BYTES + noted
   return (item.output === null ? 0 : item.output.length) + noted
 }
@@ -83,8 +83,8 @@ export class AckSections {
     this.order.push(...this.othersOrder)
   }
 
-  private addNote({ token }: Ack, note: Note, local: string): void {
-    this.notes.push(...noteArguments(note, { local, token }))
+  private addNote({ token }: Ack, note: JobUpdate, local: string): void {
+    this.notes.push(...updateArguments(note, { local, token }))
     this.noted += 1
   }
 

@@ -2,12 +2,12 @@
  * What running jobs say of themselves: progress in the row of the job, lines in a table of their own, so that the hot row stays
  * small. `recorded` of a job says that there is something of it beside its row. Lines have numbers, so that a note may come twice.
  */
-import type { LeaseRef, Note, Reply, Request, Ack, StoredLine, AckResult } from '../protocol/index.ts'
+import type { LeaseRef, JobUpdate, Reply, Request, Ack, StoredLine, AckResult } from '../protocol/index.ts'
 import { atomically, byId, change, missed, type Plan, type Row, read, write } from './plan.ts'
 import type { FoundRow } from './row.ts'
 import { addSteps } from './step.ts'
 
-type LeasedNote = LeaseRef & Note
+type LeasedNote = LeaseRef & JobUpdate
 
 export function* note({ notes }: Request<'job.update'>): Plan<Reply<'job.update'>> {
   const hasSteps = notes.some(({ steps }) => steps !== undefined)

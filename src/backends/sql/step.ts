@@ -7,7 +7,7 @@ import {
   type JobSteps,
   type LeaseRef,
   type NewSignal,
-  type Note,
+  type JobUpdate,
   outcomeWhenFinished,
   type Reply,
   type Request,
@@ -19,7 +19,7 @@ import { atomically, byId, change, type Plan, type Row, read, write } from './pl
 import { type FoundRow, readObject, readPayload } from './row.ts'
 
 /** In the transaction of the note that has found the job held. */
-export function* addSteps(notes: readonly (LeaseRef & Note)[]): Plan<void> {
+export function* addSteps(notes: readonly (LeaseRef & JobUpdate)[]): Plan<void> {
   const rows = notes.flatMap(({ id, token, steps = [] }) =>
     steps.map(({ number, head, value, takes = null }): Row => ({ id, token, number, head, value, takes })),
   )

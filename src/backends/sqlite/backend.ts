@@ -15,7 +15,7 @@ import type {
 import type { Capabilities } from '../capabilities.ts'
 import { EndListeners, streamsWritten } from '../end-listeners.ts'
 import { LimitedQueues } from '../freed.ts'
-import { LeaseBoards } from '../lease/lease-boards.ts'
+import { LeaseTables } from '../lease/lease-boards.ts'
 import type { LeaseTerms } from '../lease/lease-policy.ts'
 import { everyHint, neverChanges } from '../local.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
@@ -72,7 +72,7 @@ export class SqliteBackend implements Backend {
   private readonly ends = new EndListeners()
   private thread: StoreThread | null = null
   private readonly longReads: LongReads | null
-  private readonly boards = new LeaseBoards({
+  private readonly boards = new LeaseTables({
     post: (message) => this.thread?.tell(message),
     isReady: () => this.thread !== null,
   })

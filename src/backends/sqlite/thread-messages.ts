@@ -1,5 +1,5 @@
 /** What crosses between the backend on the main thread and the thread of its store: plain data, both ways. */
-import type { BoardMessage, ToStandIn } from '../lease/lease-thread-messages.ts'
+import type { LeaseTableMessage, ToStandIn } from '../lease/lease-thread-messages.ts'
 import type { MessageType, Reply } from '../protocol/index.ts'
 import type { WireError } from './errors.ts'
 import type { Call } from './group-commit.ts'
@@ -9,7 +9,7 @@ import type { SqliteStoreOptions } from './store.ts'
 export interface ThreadData {
   readonly store: SqliteStoreOptions
   /** Leases to renew while the main loop cannot, and what its clock showed when the one of all threads showed nothing. */
-  readonly boards: readonly BoardMessage[]
+  readonly boards: readonly LeaseTableMessage[]
   readonly originMs: number
 }
 
