@@ -17,7 +17,7 @@ import { loggedLine } from '../src/core/log-fields.ts'
 import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
 import type { LogLevel, RunMessage, ThreadContract, ThreadEnqueue } from './handler-protocol.ts'
-import type { MainLink, TaskScope } from './main-link.ts'
+import type { MainChannel, TaskScope } from './main-link.ts'
 import { ThreadProgress } from './thread-progress.ts'
 import { currentStepCall, ThreadSteps } from './thread-steps.ts'
 
@@ -26,7 +26,7 @@ type Enqueued = Awaited<ReturnType<JobContext['enqueue']>>
 const SILENT = (): void => undefined
 
 /** A log line must never fail its handler, nor run code of what it says. */
-function createLogger(scope: TaskScope, link: MainLink, from: number): JobLogger {
+function createLogger(scope: TaskScope, link: MainChannel, from: number): JobLogger {
   const at = (level: LogLevel, index: number): JobLogger['info'] => {
     if (index < from) return SILENT
     return (first, second) => {
@@ -82,7 +82,7 @@ function withKey({ job, input, options }: EnqueueCall): EnqueueOptions | undefin
   return keyOf === undefined ? options : { topic: job.topic, key: keyOf(input), ...options }
 }
 
-async function enqueue(scope: TaskScope, link: MainLink, call: EnqueueCall): Promise<Enqueued> {
+async function enqueue(scope: TaskScope, link: MainChannel, call: EnqueueCall): Promise<Enqueued> {
   const contract = typeof call.job === 'string' ? null : call.job
   const jobType = typeof call.job === 'string' ? call.job : call.job.type
   const step = currentStepCall()
@@ -109,7 +109,7 @@ interface EnqueueCall {
   readonly options: EnqueueOptions | undefined
 }
 
-async function publish(scope: TaskScope, link: MainLink, call: PublishCall): ReturnType<JobContext['publish']> {
+async function publish(scope: TaskScope, link: MainChannel, call: PublishCall): ReturnType<JobContext['publish']> {
   const [stream, type, given, options] = call
   const { task } = scope
   const fields = { stream: parseName(stream, 'stream'), event: parseJobType(type), value: sendable(given, 'value') }
@@ -120,7 +120,7 @@ async function publish(scope: TaskScope, link: MainLink, call: PublishCall): Ret
 
 type PublishCall = Parameters<JobContext['publish']>
 
-function parentsOf(scope: TaskScope, link: MainLink): ReturnType<JobContext['parents']> {
+function parentsOf(scope: TaskScope, link: MainChannel): ReturnType<JobContext['parents']> {
   const { task } = scope
   const promise = link
     .call(scope, (call) => ({ type: 'parents', task, call }))
@@ -161,7 +161,7 @@ class ThreadContext implements JobContext<unknown> {
   readonly race: JobContext['race'] = race
   readonly #scope: TaskScope
 
-  constructor(scope: TaskScope, link: MainLink, setup: ContextSetup) {
+  constructor(scope: TaskScope, link: MainChannel, setup: ContextSetup) {
     const { message } = setup
     this.#scope = scope
     this.jobId = message[4]
@@ -219,6 +219,6 @@ export interface ContextSetup {
   readonly transaction: OpenTransaction | null
 }
 
-export function createContext(scope: TaskScope, link: MainLink, setup: ContextSetup): JobContext<unknown> {
+export function createContext(scope: TaskScope, link: MainChannel, setup: ContextSetup): JobContext<unknown> {
   return new ThreadContext(scope, link, setup)
 }

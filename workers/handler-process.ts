@@ -7,7 +7,7 @@ import { Worker } from 'node:worker_threads'
 import { toFailure } from '../src/core/failure.ts'
 import type { WorkerRole } from '../src/worker-file.ts'
 import type { FromProcess, MainMessage, ProcessMessage, RunMessage, ThreadMessage } from './handler-protocol.ts'
-import { MainLink, type MainPort } from './main-link.ts'
+import { MainChannel, type MainPort } from './main-link.ts'
 import { ModuleRunner } from './module-runner.ts'
 import { beginOutput, capOutput } from './output-cap.ts'
 import { endGroup } from './own-group.ts'
@@ -35,7 +35,7 @@ const port: MainPort = {
   unref: () => undefined,
 }
 
-const link = new MainLink(port)
+const link = new MainChannel(port)
 let runner = new ModuleRunner([], link)
 
 /** A few values can be cloned to a thread but not to another process. */

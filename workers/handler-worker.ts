@@ -12,7 +12,7 @@ import type {
   ThreadData,
   VoidMessage,
 } from './handler-protocol.ts'
-import { MainLink } from './main-link.ts'
+import { MainChannel } from './main-link.ts'
 import { ModuleRunner } from './module-runner.ts'
 import { beginOutput, capMessages, capOutput } from './output-cap.ts'
 
@@ -20,7 +20,7 @@ capOutput()
 
 const channel = new MessageChannel()
 const taken = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
-const link = new MainLink(channel.port1, taken)
+const link = new MainChannel(channel.port1, taken)
 const runner = new ModuleRunner((workerData as ThreadData).modules, link)
 parentPort?.postMessage({ type: 'holdfast.port', port: channel.port2, taken } satisfies PortMessage, [channel.port2])
 if (parentPort !== null) capMessages(parentPort)

@@ -78,7 +78,7 @@ interface Call {
   reject(error: Error): void
 }
 
-export class MainLink {
+export class MainChannel {
   readonly #port: MainPort
   readonly #calls = new Map<number, Call>()
   readonly #earlyAborts = new Map<number, AbortReason>()

@@ -16,7 +16,7 @@ import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
 import { createContext } from './handler-context.ts'
 import type { LoadMessage, LoadReply, RunMessage, RunReply } from './handler-protocol.ts'
-import type { MainLink, TaskScope } from './main-link.ts'
+import type { MainChannel, TaskScope } from './main-link.ts'
 
 interface LoadedModule {
   readonly handler: (input: unknown, context: JobContext<unknown>) => unknown
@@ -115,10 +115,10 @@ function inputOf(message: RunMessage): unknown {
 /** The modules of one thread or process. */
 export class ModuleRunner {
   readonly #modules: readonly string[]
-  readonly #link: MainLink
+  readonly #link: MainChannel
   readonly #loaded: LoadedModule[] = []
 
-  constructor(modules: readonly string[], link: MainLink) {
+  constructor(modules: readonly string[], link: MainChannel) {
     this.#modules = modules
     this.#link = link
   }

@@ -5,19 +5,19 @@
  */
 import type { HoldfastError } from '../src/core/errors.ts'
 import { sendable } from './clonable.ts'
-import type { MainLink, TaskScope } from './main-link.ts'
+import type { MainChannel, TaskScope } from './main-link.ts'
 
 const INTERVAL_MS = 250
 
 export class ThreadProgress {
   readonly #scope: TaskScope
-  readonly #link: MainLink
+  readonly #link: MainChannel
   #latest: { readonly value: unknown } | null = null
   #sentAt = Number.NEGATIVE_INFINITY
   #timer: NodeJS.Timeout | undefined
   #lost: HoldfastError | null = null
 
-  constructor(scope: TaskScope, link: MainLink) {
+  constructor(scope: TaskScope, link: MainChannel) {
     this.#scope = scope
     this.#link = link
     scope.onEnd = () => this.#flush()

@@ -16,7 +16,7 @@ import { Unawaited } from '../src/core/unawaited.ts'
 import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
 import type { StepAnswer, StepCallRef, ThreadStep } from './handler-protocol.ts'
-import type { MainLink, StepOrder, TaskScope } from './main-link.ts'
+import type { MainChannel, StepOrder, TaskScope } from './main-link.ts'
 
 type StepFunction = (step: StepInfo) => unknown
 
@@ -43,11 +43,11 @@ const NO_ORDERS = (): void => undefined
 
 export class ThreadSteps {
   readonly #scope: TaskScope
-  readonly #link: MainLink
+  readonly #link: MainChannel
   readonly #unawaited = new Unawaited()
   #lastWait = 0
 
-  constructor(scope: TaskScope, link: MainLink) {
+  constructor(scope: TaskScope, link: MainChannel) {
     this.#scope = scope
     this.#link = link
     scope.onStepsEnd = () => {

@@ -7,7 +7,7 @@ import type { MeterSwitch } from '../actors/kernel/meter.ts'
 import type { SpanSwitch } from '../actors/kernel/spans.ts'
 import { closed } from '../actors/kernel/store-call.ts'
 import { EndCount } from '../actors/lease/end-count.ts'
-import { LinkNews } from '../actors/lease/link-news.ts'
+import { DependencyResolver } from '../actors/lease/link-news.ts'
 import { type Capabilities, requireCapabilities } from '../backends/capabilities.ts'
 import { openBackend } from '../backends/open.ts'
 import type { AppContext, EnqueueOptions, JobContract } from '../contract/contract.ts'
@@ -232,7 +232,7 @@ function build(platform: Platform): Built {
     ...platform,
     callDeadlineMs: options.callDeadlineMs,
     meter,
-    onEndedParents: (parents) => linkNews.tell(parents),
+    onEndedParents: (parents) => dependencyResolver.tell(parents),
   })
   const warn = platform.warn ?? toWarn(options.logger, clock)
   const results = new ResultWaiters({ namespace, backend, clock, timers })
@@ -242,7 +242,7 @@ function build(platform: Platform): Built {
     results.notify(id)
     feeds.notify(id)
   }
-  const linkNews = new LinkNews({ backend, retention, warn, onEnded: toldBy(runtimes, onEnded) })
+  const dependencyResolver = new DependencyResolver({ backend, retention, warn, onEnded: toldBy(runtimes, onEnded) })
   const cancelRunning = (id: JobId): void => {
     for (const runtime of runtimes) runtime.cancel(id)
   }
@@ -251,7 +251,7 @@ function build(platform: Platform): Built {
   const definition = definitionContext({ backend, clock, random, payloadBytesMax })
   const jobs = new JobOperations({
     ...{ namespace, backend, clock, results, feeds, retention, definition, cancelRunning, checkTopics },
-    ...{ linkNews, spans },
+    ...{ dependencyResolver, spans },
   })
   const schedulers: Engine['schedulers'] = new Set()
   const schedules = new ScheduleOperations({
@@ -261,12 +261,12 @@ function build(platform: Platform): Built {
     },
   })
   const store = new StoreOperations({
-    ...{ backend, clock, retention, unknownTypeMs, onEnded, linkNews, fireSchedules: () => schedules.fireDue() },
+    ...{ backend, clock, retention, unknownTypeMs, onEnded, dependencyResolver, fireSchedules: () => schedules.fireDue() },
     workers: () => [...runtimes],
   })
   const streams = new StreamOperations({ backend, clock, random, warn, spans, payloadBytesMax })
   const engine: Engine = {
-    ...{ backend, clock, timers, random, retention, unknownTypeMs, payloadBytesMax, onEnded, linkNews },
+    ...{ backend, clock, timers, random, retention, unknownTypeMs, payloadBytesMax, onEnded, dependencyResolver },
     ...{ warn, schedulers, logger: options.logger, release: options.release, meter, spans, ends },
     inspect: options.inspect,
     enqueue: (job, input, enqueueOptions) => jobs.enqueue(job, input, enqueueOptions),

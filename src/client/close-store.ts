@@ -8,13 +8,13 @@ import type { Runtime } from '../worker/runtime.ts'
 const LAST_NEWS_MS = 1_000
 
 export async function closeStore(
-  { backend, warn, linkNews, timers }: Engine,
+  { backend, warn, dependencyResolver, timers }: Engine,
   runtimes: Set<Runtime>,
   audience: readonly { close(): void }[],
 ): Promise<void> {
   for (const each of audience) each.close()
   runtimes.clear()
-  if (linkNews.isUnderWay) await Promise.race([linkNews.settle(), delay(LAST_NEWS_MS, timers, true)])
+  if (dependencyResolver.isUnderWay) await Promise.race([dependencyResolver.settle(), delay(LAST_NEWS_MS, timers, true)])
   try {
     await backend.close()
   } catch (error) {

@@ -12,7 +12,7 @@ import { BatchRoom } from './batch.ts'
 import { checkTaken, type DefinitionContext, type EnqueueTarget, takeJob, toTarget } from './enqueue.ts'
 import { requireAccepted } from './enqueue-refusal.ts'
 import { type Stages, toStages } from './job-graph.ts'
-import { linksOf, noteUnderParents, type ParentsContext, withParents } from './parents.ts'
+import { dependenciesOf, registerWithParents, type ParentsContext, withParents } from './parents.ts'
 
 export interface EnqueueManyContext extends ParentsContext {
   readonly definition: DefinitionContext
@@ -104,7 +104,7 @@ async function storeGraph(
   const isOwn = new Set(definitions.map(({ id }) => id))
   const results = new Map<JobId, EnqueueResult>()
   // Those from elsewhere first: whether they are there has to be known before anything is written.
-  const noted = await noteUnderParents(stages.flat().map(withParents), context, (parent) => !isOwn.has(parent))
+  const noted = await registerWithParents(stages.flat().map(withParents), context, (parent) => !isOwn.has(parent))
   let from = 0
   for (const { length } of stages) {
     const stage = noted.slice(from, from + length)
@@ -114,7 +114,7 @@ async function storeGraph(
     // A parent that waits itself has not ended; one that did not may have, before its children were stored.
     const mayHaveEnded = (parent: JobId): boolean => stateOf(results.get(parent)) !== 'waiting'
     const apart = jobs.filter(({ id }) => !isWithParents(results.get(id)))
-    context.linkNews.ask(linksOf(apart).filter(({ parent }) => mayHaveEnded(parent)))
+    context.dependencyResolver.ask(dependenciesOf(apart).filter(({ parent }) => mayHaveEnded(parent)))
   }
   return definitions.map(({ id }) => results.get(id) as EnqueueResult)
 }
@@ -141,7 +141,7 @@ async function behindKept(
     if (job.after?.parents.some((parent) => results.get(parent)?.outcome === 'deduplicated') !== true) return job
     return withParents({ ...job, after: { ...job.after, parents: job.after.parents.map(keptOf) } })
   })
-  return kept.size === 0 ? jobs : noteUnderParents(behind, context, (parent) => kept.has(parent))
+  return kept.size === 0 ? jobs : registerWithParents(behind, context, (parent) => kept.has(parent))
 }
 
 /** A queue that refuses a part would leave children without their parents: then what was stored of the graph is taken back. */

@@ -5,7 +5,7 @@
  */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import { type SpanSwitch, traced } from '../actors/kernel/spans.ts'
-import type { LinkNews } from '../actors/lease/link-news.ts'
+import type { DependencyResolver } from '../actors/lease/link-news.ts'
 import type { EnqueueResult } from '../backends/protocol/index.ts'
 import { awaitSteps, runSteps, type TransactionalEnqueue } from '../backends/transactional.ts'
 import type { EnqueueOptions, JobContract } from '../contract/contract.ts'
@@ -20,12 +20,12 @@ import {
 } from '../transactions/caller-transaction.ts'
 import { recogniseTransaction } from '../transactions/recognise.ts'
 import { checkTaken, type DefinitionContext, type EnqueueTarget, takeJob, toTarget } from './enqueue.ts'
-import { linksOf, requireIds, withParents } from './parents.ts'
+import { dependenciesOf, requireIds, withParents } from './parents.ts'
 
 export interface EnqueueTxContext {
   readonly backend: BackendActor
   readonly definition: DefinitionContext
-  readonly linkNews: LinkNews
+  readonly dependencyResolver: DependencyResolver
   readonly spans: SpanSwitch
 }
 
@@ -106,7 +106,7 @@ function takeHeld(
 }
 
 async function enqueueLater(
-  { backend, definition, linkNews, spans }: EnqueueTxContext,
+  { backend, definition, dependencyResolver, spans }: EnqueueTxContext,
   caller: AsynchronousTransaction,
   request: EnqueueTxRequest,
 ): Promise<EnqueueResult> {
@@ -120,7 +120,7 @@ async function enqueueLater(
     if (probing !== null) await probing
     const result = await traced(spans, [taken], ([job = taken]) => awaitSteps(store.enqueue(job), caller.execute))
     store.written?.(taken, result, caller.onEnd ?? null)
-    if (taken.after !== undefined) caller.onEnd?.(() => linkNews.note(linksOf([taken])))
+    if (taken.after !== undefined) caller.onEnd?.(() => dependencyResolver.note(dependenciesOf([taken])))
     return result
   } catch (error) {
     throw toHoldfastError(store, error)

@@ -20,7 +20,7 @@ import { isJobId } from './job-id.ts'
 import { listJobs } from './job-list.ts'
 import { type LogLine, type LogOptions, queryOf, toLogLine } from './job-logs.ts'
 import { toDetail, toRecord } from './job-record.ts'
-import { linksOf, noteUnderParents, requireIds, withParents } from './parents.ts'
+import { dependenciesOf, registerWithParents, requireIds, withParents } from './parents.ts'
 import type { ProgressFeeds } from './progress-feed.ts'
 import { relativesOf } from './relatives.ts'
 import { replayOf } from './replay.ts'
@@ -75,14 +75,14 @@ export class JobOperations {
 
   /** One that waits for others is noted under them first, and asks once more how they stand when it is stored. */
   async #storeOne(definition: JobDefinition, resend: boolean): Promise<JobHandle> {
-    const { backend, linkNews } = this.#context
+    const { backend, dependencyResolver } = this.#context
     let jobs: readonly JobDefinition[] = [definition]
     if (definition.after !== undefined) {
       requireIds(definition)
-      jobs = await noteUnderParents([withParents(definition)], this.#context)
+      jobs = await registerWithParents([withParents(definition)], this.#context)
     }
     const { results } = await backend.ask('job.enqueue', { jobs, resend })
-    if (definition.after !== undefined) linkNews.ask(linksOf(jobs))
+    if (definition.after !== undefined) dependencyResolver.ask(dependenciesOf(jobs))
     return this.#handle(results[0])
   }
 

@@ -1,8 +1,8 @@
 /** Jobs that wait for others, on their way to the store: they are noted under those first, so that no end of one is missed. */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
-import type { LinkNews } from '../actors/lease/link-news.ts'
+import type { DependencyResolver } from '../actors/lease/link-news.ts'
 import { refuseWithout } from '../backends/capabilities.ts'
-import type { Link, ParentStanding } from '../backends/protocol/index.ts'
+import type { Link, ParentStatus } from '../backends/protocol/index.ts'
 import { chunksOf } from '../core/chunks.ts'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { isTerminal, type JobDefinition, type JobId, type ParentPolicy } from '../core/job.ts'
@@ -12,7 +12,7 @@ import { isJobId } from './job-id.ts'
 export interface ParentsContext {
   readonly namespace: string
   readonly backend: BackendActor
-  readonly linkNews: LinkNews
+  readonly dependencyResolver: DependencyResolver
 }
 
 /** Notes in one call. */
@@ -37,12 +37,12 @@ export const withParents = (job: JobDefinition): JobDefinition =>
  * Notes jobs under those of their parents that `isWanted`; gives them back waiting only for what is still to end. Rejects with
  * JOB_NOT_FOUND when one of these is not there; then none of the jobs was stored.
  */
-export async function noteUnderParents(
+export async function registerWithParents(
   jobs: readonly JobDefinition[],
   { backend, namespace }: ParentsContext,
   isWanted: (parent: JobId) => boolean = () => true,
 ): Promise<readonly JobDefinition[]> {
-  const links = linksOf(jobs).filter(({ parent }) => isWanted(parent))
+  const links = dependenciesOf(jobs).filter(({ parent }) => isWanted(parent))
   if (links.length === 0) return jobs
   const standings = await makeLinks(links, backend)
   const missing = links.flatMap(({ parent }, index) => ((standings[index] ?? null) === null ? [parent] : []))
@@ -55,14 +55,14 @@ export async function noteUnderParents(
 export async function makeLinks(
   links: readonly Link[],
   backend: BackendActor,
-): Promise<readonly (ParentStanding | null)[]> {
-  const standings: (ParentStanding | null)[] = []
+): Promise<readonly (ParentStatus | null)[]> {
+  const standings: (ParentStatus | null)[] = []
   for (const some of chunksOf(links, () => 1, { size: LINKS_AT_ONCE }))
     standings.push(...(await backend.ask('dependency.create', { links: some })).parents)
   return standings
 }
 
-function withOpenParents(job: JobDefinition, standingOf: ReadonlyMap<JobId, ParentStanding | null>): JobDefinition {
+function withOpenParents(job: JobDefinition, standingOf: ReadonlyMap<JobId, ParentStatus | null>): JobDefinition {
   const { after, ...others } = job
   if (after === undefined) return job
   const parents = after.parents.filter((parent) => !isOver(standingOf.get(parent), after.onFailure))
@@ -70,13 +70,13 @@ function withOpenParents(job: JobDefinition, standingOf: ReadonlyMap<JobId, Pare
 }
 
 /** Whether the job need not wait for it any more. */
-const isOver = (standing: ParentStanding | null | undefined, onFailure: ParentPolicy): boolean =>
+const isOver = (standing: ParentStatus | null | undefined, onFailure: ParentPolicy): boolean =>
   standing !== null &&
   standing !== undefined &&
   isTerminal(standing.state) &&
-  (standing.state === 'completed' || standing.isMadeGood || onFailure === 'run')
+  (standing.state === 'completed' || standing.isResolvedByReplay || onFailure === 'run')
 
-export function linksOf(jobs: readonly JobDefinition[]): readonly Link[] {
+export function dependenciesOf(jobs: readonly JobDefinition[]): readonly Link[] {
   const links: Link[] = []
   for (const { id, after } of jobs) for (const parent of after?.parents ?? []) links.push({ parent, child: id })
   return links

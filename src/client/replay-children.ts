@@ -122,12 +122,12 @@ class ReplayPlan {
 
   /** Plans a replay of each cancelled child of these jobs. Returns the jobs whose children come next. */
   async #visitChildren(parents: readonly JobId[]): Promise<JobId[]> {
-    const { backend, linkNews } = this.#context
+    const { backend, dependencyResolver } = this.#context
     const links = parents.flatMap((parent) => (this.#children.get(parent) ?? []).map((child) => ({ parent, child })))
     const ids = [...new Set(links.map(({ child }) => child))].filter((id) => !this.#next.has(id))
     const states = await readStates(ids, backend)
     // Cancellation spreads asynchronously. A child that has not been notified yet would be missed, and then cancelled.
-    await linkNews.deliver(links.filter(({ child }) => states.get(child) === 'waiting'))
+    await dependencyResolver.deliver(links.filter(({ child }) => states.get(child) === 'waiting'))
     const candidates = ids.filter((id) => states.get(id) === 'cancelled' || states.get(id) === 'waiting')
     const visited: JobId[] = []
     let generation = await this.#read(candidates, isCancelledWithParent)

@@ -3,7 +3,7 @@ import { type LaneAlias, withLane } from '../core/lane-aliases.ts'
 import { recallJobs } from '../actors/dispatch/recall.ts'
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { Keeper } from '../actors/lease/lease-keepers.ts'
-import type { LinkNews } from '../actors/lease/link-news.ts'
+import type { DependencyResolver } from '../actors/lease/link-news.ts'
 import { type MaintainResult, maintainStore, reapExpired } from '../actors/lease/reaper.ts'
 import type { Capabilities } from '../backends/capabilities.ts'
 import { dueCount } from '../backends/due-counts.ts'
@@ -92,7 +92,7 @@ export interface StoreOperationsContext {
   /** The workers of this client; one that gave up says why. */
   readonly workers: () => readonly LocalWorker[]
   readonly onEnded: (id: JobId) => void
-  readonly linkNews: LinkNews
+  readonly dependencyResolver: DependencyResolver
   /** Makes the jobs of schedules that are due; gives their number. */
   readonly fireSchedules: () => Promise<number>
 }
@@ -188,7 +188,7 @@ export class StoreOperations {
 
   /** Takes back expired leases, applies retention and fires schedules, as workers do by themselves from time to time. */
   async maintain(): Promise<Maintained> {
-    const { backend, clock, retention, unknownTypeMs, onEnded, workers, linkNews, fireSchedules } = this.#context
+    const { backend, clock, retention, unknownTypeMs, onEnded, workers, dependencyResolver, fireSchedules } = this.#context
     await Promise.all(workers().map(({ keeper }) => keeper.afterGap()))
     // A worker of this client tells of those that die here, as of those that it finds itself.
     const deaths: LocalWorker['deaths'] = workers().find(({ fatal }) => fatal === null)?.deaths ?? {
@@ -203,7 +203,7 @@ export class StoreOperations {
       leaseMs: DEFAULTS.leaseMs,
       retention,
       onReaped: (each) => deaths.reaped(each),
-      onLinksDue: () => linkNews.look(),
+      onDependenciesDue: () => dependencyResolver.look(),
     })
     const maintenance = {
       ...{ backend, retention, unknownTypeMs },

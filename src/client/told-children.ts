@@ -1,9 +1,9 @@
 /** What a client makes known of jobs that have ended because of one that they waited for. A worker of it tells of them, if there is one. */
-import type { LinkNewsOptions } from '../actors/lease/link-news.ts'
+import type { DependencyResolverOptions } from '../actors/lease/link-news.ts'
 import type { JobId } from '../core/job.ts'
 import type { Runtime } from '../worker/runtime.ts'
 
-export function toldBy(runtimes: ReadonlySet<Runtime>, onEnded: (id: JobId) => void): LinkNewsOptions['onEnded'] {
+export function toldBy(runtimes: ReadonlySet<Runtime>, onEnded: (id: JobId) => void): DependencyResolverOptions['onEnded'] {
   return (id, state, failure) => {
     const deaths = [...runtimes].find(({ fatal }) => fatal === null)?.deaths
     if (deaths === undefined) onEnded(id)

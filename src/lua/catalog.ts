@@ -109,7 +109,7 @@ const CHANGED_FOR_LINKS = [
 /** What runs on some queues in place of the script of that name. */
 export type SpecialCatalog = ReadonlyMap<ScriptName, LuaScript>
 
-export interface LinkCatalog {
+export interface DependencyCatalog {
   readonly ending: SpecialCatalog
   /** Stores jobs of which some have links. */
   readonly enqueue: LuaScript
@@ -117,7 +117,7 @@ export interface LinkCatalog {
 
 let loaded: LuaCatalog | null = null
 let loadedForTopics: SpecialCatalog | null = null
-const loadedForLinks = new Map<boolean, LinkCatalog>()
+const loadedForLinks = new Map<boolean, DependencyCatalog>()
 
 /** Made once a process. */
 export function loadCatalog(): LuaCatalog {
@@ -138,7 +138,7 @@ export function loadTopicCatalog(): SpecialCatalog {
 }
 
 /** What runs where jobs have links; made by the first who meets one. */
-export function loadLinkCatalog(isForTopic: boolean): LinkCatalog {
+export function loadDependencyCatalog(isForTopic: boolean): DependencyCatalog {
   let catalog = loadedForLinks.get(isForTopic)
   if (catalog === undefined) {
     catalog = {

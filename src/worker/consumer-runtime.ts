@@ -5,7 +5,7 @@
 import { Supervisor } from '../actors/kernel/supervisor.ts'
 import type { HeartbeatSender } from '../actors/lease/membership.ts'
 import type { BatchFailure } from '../actors/stream/batch-run.ts'
-import { GroupLink } from '../actors/stream/group-link.ts'
+import { GroupCalls } from '../actors/stream/group-link.ts'
 import { GroupShares } from '../actors/stream/group-shares.ts'
 import { LeaseGuard } from '../actors/stream/lease-guard.ts'
 import { type PartitionEnvironment, PartitionRun } from '../actors/stream/partition-run.ts'
@@ -48,7 +48,7 @@ export class ConsumerRuntime {
   readonly group: string
   private readonly engine: WorkerEngine
   private readonly consuming: Consuming
-  private readonly link: GroupLink
+  private readonly link: GroupCalls
   private readonly slots: Slots
   private readonly shares: GroupShares
   private readonly membership: HeartbeatSender
@@ -79,7 +79,7 @@ export class ConsumerRuntime {
     this.events = new ConsumerListeners((event, error) =>
       logger.error({ event, err: toFailure(error) }, 'a listener of the consumer failed'),
     )
-    this.link = new GroupLink(backend, { stream, group })
+    this.link = new GroupCalls(backend, { stream, group })
     this.slots = new Slots(settings.concurrency)
     // A process may have one id for its consumers of several groups, and for its worker; `@` is in none.
     const member = { id: `${id}@${this.group}`, concurrency: settings.concurrency }

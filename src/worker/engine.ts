@@ -6,7 +6,7 @@ import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { MeterSwitch } from '../actors/kernel/meter.ts'
 import type { SpanSwitch } from '../actors/kernel/spans.ts'
 import type { EndCount } from '../actors/lease/end-count.ts'
-import type { LinkNews } from '../actors/lease/link-news.ts'
+import type { DependencyResolver } from '../actors/lease/link-news.ts'
 import type { Scheduler } from '../actors/schedule/scheduler.ts'
 import type { ParentJob } from '../contract/after.ts'
 import type { EnqueueOptions, Handler, JobContract, RetryOption } from '../contract/contract.ts'
@@ -77,7 +77,7 @@ export interface Engine {
     options: EnqueueOptions,
   ) => Promise<{ readonly id: JobId; readonly deduplicated: boolean }>
   readonly publish: PublishEvent
-  readonly linkNews: LinkNews
+  readonly dependencyResolver: DependencyResolver
   readonly parents: (reader: ParentsReader) => Promise<readonly ParentJob[]>
   /** Told when a job has ended, after the store has said so. */
   readonly onEnded: (id: JobId) => void

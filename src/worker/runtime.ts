@@ -110,7 +110,7 @@ export class Runtime {
       reapMs: settings.reapMs,
       afterGap: () => this.keeper.afterGap(),
       onReaped: (reaped) => this.reaped(reaped),
-      onLinksDue: () => engine.linkNews.look(),
+      onDependenciesDue: () => engine.dependencyResolver.look(),
       onUnknown: (ids) => this.deaths.buried(ids, UNKNOWN_TYPE),
       onOverdue: (ids) => this.deaths.buried(ids, DEADLINE_PASSED),
     })
@@ -210,7 +210,7 @@ export class Runtime {
     const isOver = (): boolean => this.stopping !== null || this.fatal !== null
     await this.shares.refresh()
     await this.scheduler.fireAll()
-    const release = async () => (await this.engine.linkNews.settle()) || this.scheduler.fireAll()
+    const release = async () => (await this.engine.dependencyResolver.settle()) || this.scheduler.fireAll()
     await untilEmpty({ dispatcher: this.dispatcher, release, isOver })
     return !isOver()
   }

@@ -41,8 +41,8 @@ async function endNext(raw: Backend, make: typeof complete, changes: object = {}
 const maintain = (raw: Backend, overrides: Partial<Request<'store.maintain'>> = {}): Promise<unknown> =>
   raw.call('store.maintain', { limit: 500, keepDeadMs: null, ...overrides })
 
-const linksDue = async (raw: Backend): Promise<boolean> =>
-  (await raw.call('lease.reap', { decisions: [], limit: 10 })).linksDue === true
+const dependenciesDue = async (raw: Backend): Promise<boolean> =>
+  (await raw.call('lease.reap', { decisions: [], limit: 10 })).dependenciesDue === true
 
 export function linkSuite({ capabilities, harness }: SuiteContext): void {
   if (!capabilities.continuations) return
@@ -67,17 +67,17 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       const raw = await harness().raw()
       const parent = await put(raw)
       const child = await putAfter(raw, [parent], { onFailure: 'run' })
-      expect(await linksDue(raw)).toBe(false)
-      const ended = [{ parent: parent.id, state: 'dlq', isMadeGood: false, children: [child.id] }]
+      expect(await dependenciesDue(raw)).toBe(false)
+      const ended = [{ parent: parent.id, state: 'dlq', isResolvedByReplay: false, children: [child.id] }]
       expect((await endNext(raw, dead)).endedParents).toEqual(ended)
-      expect(await linksDue(raw)).toBe(true)
+      expect(await dependenciesDue(raw)).toBe(true)
       expect((await due(raw)).ended).toEqual(ended)
       expect(await due(raw, { limit: 0 })).toEqual({ ended: [], questions: [], leaving: [] })
       expect((await due(raw)).ended).toEqual(ended)
       expect(await tell(raw, parent.id, child.id, 'badly')).toBe('released')
       expect(await claimOne(raw)).toMatchObject({ id: child.id, attempt: 1 })
       expect((await due(raw, { told: [{ parent: parent.id, children: [child.id] }] })).ended).toEqual([])
-      expect(await linksDue(raw)).toBe(false)
+      expect(await dependenciesDue(raw)).toBe(false)
     })
 
     it('92 a parent that completes releases its children, in the same step or by what is told of it', async () => {
@@ -145,13 +145,13 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       const raw = await harness().raw()
       const parent = await put(raw)
       const child = definition({ after: { parents: [parent.id], onFailure: 'cancel' } })
-      expect(await note(raw, parent.id, child.id)).toEqual({ state: 'queued', isMadeGood: false })
+      expect(await note(raw, parent.id, child.id)).toEqual({ state: 'queued', isResolvedByReplay: false })
       const { endedParents = [] } = await endNext(raw, complete)
       const { outcomes } = await tellAll(raw, endedParents.flatMap(newsFrom))
       expect(outcomes.filter((outcome) => outcome !== 'gone')).toEqual([])
       await due(raw, { told: endedParents })
       await put(raw, child)
-      expect(await note(raw, parent.id, child.id)).toEqual({ state: 'completed', isMadeGood: false })
+      expect(await note(raw, parent.id, child.id)).toEqual({ state: 'completed', isResolvedByReplay: false })
       expect(await tell(raw, parent.id, child.id, 'well')).toBe('released')
     })
 
@@ -186,7 +186,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
         news.map((each, index) => ({ ...each, keepCancelledMs: index === 0 ? null : 0 })),
       )
       expect(outcomes).toEqual(['cancelled', 'cancelled'])
-      const ended = { parent: child.id, state: 'cancelled', isMadeGood: false, children: [grandchild.id] }
+      const ended = { parent: child.id, state: 'cancelled', isResolvedByReplay: false, children: [grandchild.id] }
       expect(endedParents).toEqual([ended])
       await maintain(raw)
       expect(await stored(raw, child.id)).toMatchObject({ state: 'cancelled' })
@@ -237,7 +237,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       for (const resend of [false, true]) {
         const { results } = await raw.call('job.enqueue', { jobs: [waiting], resend })
         expect(results).toEqual([{ outcome: 'created', id: child.id, state: 'waiting' }])
-        expect(await note(raw, parent.id, child.id)).toEqual({ state: 'queued', isMadeGood: false })
+        expect(await note(raw, parent.id, child.id)).toEqual({ state: 'queued', isResolvedByReplay: false })
       }
       expect((await stored(raw, parent.id)).children).toEqual({ count: 1, ids: [child.id] })
       const acks = [dead(await claimOne(raw))]
@@ -259,13 +259,13 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       const question = [{ child: child.id, parents: parents.map(({ id }) => id) }]
       for (const seconds of [2, 4, 8, 16, 32, 64, 128, 256, 512, 1_024, 2_048, 3_600, 3_600]) {
         await harness().advance(seconds * 1_000 - 1_500)
-        expect([seconds, await linksDue(raw), (await due(raw)).questions]).toEqual([seconds, false, []])
+        expect([seconds, await dependenciesDue(raw), (await due(raw)).questions]).toEqual([seconds, false, []])
         await harness().advance(1_500)
-        expect([seconds, await linksDue(raw), (await due(raw)).questions]).toEqual([seconds, true, question])
+        expect([seconds, await dependenciesDue(raw), (await due(raw)).questions]).toEqual([seconds, true, question])
       }
       for (const { id } of parents) await tell(raw, id, child.id, 'well')
       await harness().advance(HOUR)
-      expect([await linksDue(raw), (await due(raw)).questions]).toEqual([false, []])
+      expect([await dependenciesDue(raw), (await due(raw)).questions]).toEqual([false, []])
     })
 
     it('94 C139 a parent that is not there: nothing is noted, and the child is a dead letter after a minute of that', async () => {
@@ -318,7 +318,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
         await harness().advance(2_500)
         await maintain(raw, retention)
         expect(await stored(raw, parent.id)).toMatchObject({ state: 'completed', output: '"done"' })
-        expect(await linksDue(raw)).toBe(true)
+        expect(await dependenciesDue(raw)).toBe(true)
         const leaving = { parent: parent.id, endedAgoMs: expect.any(Number), children: [child.id] }
         const [named, ...others] = (await due(raw)).leaving
         expect([named, others]).toEqual([leaving, []])
@@ -332,7 +332,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
         const [left = null] = (await raw.call('job.get', { ids: [parent.id] })).jobs
         expect(left?.output ?? null).toBe(null)
         if (changes.keepOutputMs === undefined) expect(left).toBe(null)
-        expect(await linksDue(raw)).toBe(false)
+        expect(await dependenciesDue(raw)).toBe(false)
       })
     }
 
@@ -344,7 +344,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       expect((await raw.call('job.remove', { ids: [parent.id] })).outcomes).toEqual(['removed'])
       expect(await stateOf(raw, parent)).toBe(null)
       const { ended } = await due(raw)
-      expect(ended).toEqual([{ parent: parent.id, state: 'dlq', isMadeGood: false, children: [child.id] }])
+      expect(ended).toEqual([{ parent: parent.id, state: 'dlq', isResolvedByReplay: false, children: [child.id] }])
       expect((await tellAll(raw, ended.flatMap(newsFrom))).outcomes).toEqual(['released'])
       expect(await due(raw, { told: ended })).toEqual({ ended: [], questions: [], leaving: [] })
     })
@@ -358,12 +358,12 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       await due(raw, { told: bad })
       const replay = await put(raw, { replayOf: source.id })
       expect((await endNext(raw, dead)).endedParents).toBeUndefined()
-      expect(await note(raw, source.id, waits.id)).toEqual({ state: 'dlq', isMadeGood: false })
+      expect(await note(raw, source.id, waits.id)).toEqual({ state: 'dlq', isResolvedByReplay: false })
       const again = await put(raw, { replayOf: replay.id })
       const { endedParents: good = [] } = await endNext(raw, complete)
-      expect(good).toMatchObject([{ parent: source.id, state: 'dlq', isMadeGood: true }])
+      expect(good).toMatchObject([{ parent: source.id, state: 'dlq', isResolvedByReplay: true }])
       expect(good[0]?.children.toSorted()).toEqual([waits.id, runs.id].sort())
-      expect(await note(raw, source.id, waits.id)).toEqual({ state: 'dlq', isMadeGood: true, madeGoodBy: again.id })
+      expect(await note(raw, source.id, waits.id)).toEqual({ state: 'dlq', isResolvedByReplay: true, madeGoodBy: again.id })
       expect(await tell(raw, source.id, waits.id, 'well')).toBe('released')
       expect(await stored(raw, source.id)).toMatchObject({ state: 'dlq', dlqCode: 'PERMANENT_ERROR' })
     })
@@ -374,7 +374,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       await endNext(raw, dead)
       const { id: madeGoodBy } = await put(raw, { replayOf: source.id })
       await endNext(raw, complete)
-      expect(await note(raw, source.id, definition().id)).toEqual({ state: 'dlq', isMadeGood: true, madeGoodBy })
+      expect(await note(raw, source.id, definition().id)).toEqual({ state: 'dlq', isResolvedByReplay: true, madeGoodBy })
     })
 
     it('92 C144 a parent of many children names a part of them at a time, and all of them by page', async () => {

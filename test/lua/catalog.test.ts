@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
-import { loadCatalog, loadLinkCatalog, loadTopicCatalog, SCRIPT_NAMES } from '#dist/src/lua/catalog.js'
+import { loadCatalog, loadDependencyCatalog, loadTopicCatalog, SCRIPT_NAMES } from '#dist/src/lua/catalog.js'
 import {
   FOR_LINKS,
   FOR_TOPICS,
@@ -129,7 +129,7 @@ describe('headers', () => {
 describe('names', () => {
   const forTopics = [...loadTopicCatalog().values()].map((script) => [`${script.name} for topics`, script] as const)
   const forLinks = [false, true].flatMap((isTopic) => {
-    const { ending, enqueue } = loadLinkCatalog(isTopic)
+    const { ending, enqueue } = loadDependencyCatalog(isTopic)
     return [...ending.values(), enqueue].map(
       (script) => [`${script.name} for links${isTopic ? ' in topics' : ''}`, script] as const,
     )

@@ -2,7 +2,7 @@
 import { Redis } from 'ioredis'
 import { NEVER } from '#dist/src/backends/redis/definition.js'
 import { QueueKeys } from '#dist/src/backends/redis/key.js'
-import { loadCatalog, loadLinkCatalog, type ScriptName } from '#dist/src/lua/catalog.js'
+import { loadCatalog, loadDependencyCatalog, type ScriptName } from '#dist/src/lua/catalog.js'
 import type { LuaScript } from '#dist/src/lua/script.js'
 import { RedisServer } from '../support/redis-server.ts'
 
@@ -164,7 +164,7 @@ export class Queue {
 
   /** `l1` waits for jobs of other queues, `l2` to `l5` for `o1`, which runs no more, and so does one that is told of it; `o2` is to go. */
   private async fillLinks(): Promise<void> {
-    const { enqueue, ending } = loadLinkCatalog(false)
+    const { enqueue, ending } = loadDependencyCatalog(false)
     const held = `0 ${NEVER}   `
     const jobs = [['o1', ''], ['o2', ''], ...['l1', 'l2', 'l3', 'l4', 'l5'].map((name) => [name, held])]
     const links = [

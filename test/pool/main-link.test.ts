@@ -3,14 +3,14 @@
  */
 import { MessageChannel } from 'node:worker_threads'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { MainLink } from '#dist/workers/main-link.js'
+import { MainChannel } from '#dist/workers/main-link.js'
 
 let channel: MessageChannel
-let link: MainLink
+let link: MainChannel
 
 beforeEach(() => {
   channel = new MessageChannel()
-  link = new MainLink(channel.port1)
+  link = new MainChannel(channel.port1)
 })
 
 afterEach(() => {
@@ -49,7 +49,7 @@ it('forgets such an abort when told to', async () => {
 })
 
 it('does not count waits of finished attempts against the limit of open calls', async () => {
-  const silent = new MainLink({ postMessage: () => undefined, on: () => undefined, unref: () => undefined }, null)
+  const silent = new MainChannel({ postMessage: () => undefined, on: () => undefined, unref: () => undefined }, null)
   const errors: unknown[] = []
   for (let task = 0; task <= 10_000; task += 1) {
     const scope = silent.begin(task, null)

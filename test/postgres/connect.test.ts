@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { connect, defineJob, handle } from 'holdfast'
 import { Pool } from 'pg'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
-import type { PostgresLink } from '#dist/src/backends/postgres/link.js'
+import type { PostgresDatabase } from '#dist/src/backends/postgres/link.js'
 import { eventually } from '../support/event.ts'
 import { failureOf } from '../support/failure-of.ts'
 import { freePort } from '../support/free-port.ts'
@@ -31,7 +31,7 @@ async function becomeStandby(server: PostgresServer): Promise<void> {
   await server.restart()
 }
 
-const portOf = async (link: PostgresLink): Promise<unknown> =>
+const portOf = async (link: PostgresDatabase): Promise<unknown> =>
   (await link.query(statement('SELECT current_setting($1)', { isClaiming: true }), ['port'], 'array')).rows[0]
 
 describe('of several servers', () => {
@@ -150,7 +150,7 @@ describe('TLS', () => {
   })
   afterAll(() => server.stop())
   const opening = (parameters: Readonly<Record<string, string>>) => open(server.urlOf({ parameters }))
-  const isEncrypted = async (link: PostgresLink): Promise<unknown> =>
+  const isEncrypted = async (link: PostgresDatabase): Promise<unknown> =>
     (await link.query(statement('SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()'), [], 'array')).rows[0]
 
   it.each(['require', 'verify-ca', 'verify-full'])('with sslmode=%s', async (sslmode) => {

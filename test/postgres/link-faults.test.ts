@@ -1,6 +1,6 @@
 /** What a link makes of a server that fails: what is said of the outcome is true, and nothing needs a restart of the process. */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import type { PostgresLink } from '#dist/src/backends/postgres/link.js'
+import type { PostgresDatabase } from '#dist/src/backends/postgres/link.js'
 import { eventually } from '../support/event.ts'
 import { failureOf } from '../support/failure-of.ts'
 import { lookFor } from '../support/look.ts'
@@ -25,7 +25,7 @@ const SLOW = statement('INSERT INTO t SELECT 1 FROM pg_sleep(60)')
 const CLAIM = statement('SELECT 1 AS claimed', { isClaiming: true })
 const count = async (): Promise<number> => Number((await server.query('SELECT count(*) AS n FROM t'))[0]?.n)
 const has = (text: string) => (request: Buffer) => request.includes(text)
-const openProxied = (limits = {}): Promise<PostgresLink> =>
+const openProxied = (limits = {}): Promise<PostgresDatabase> =>
   open(`${server.urlOf({ port: proxy.port })}?connections=1`, { limits })
 
 /** Pids of the connections of links. */

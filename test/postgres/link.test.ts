@@ -2,7 +2,7 @@
 import { Pool } from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { locationOfPool } from '#dist/src/backends/postgres/caller-pool.js'
-import type { PostgresLink } from '#dist/src/backends/postgres/link.js'
+import type { PostgresDatabase } from '#dist/src/backends/postgres/link.js'
 import { eventually, gate, within } from '../support/event.ts'
 import { failureOf } from '../support/failure-of.ts'
 import { PostgresServer } from '../support/postgres-server.ts'
@@ -16,7 +16,7 @@ afterAll(() => server.stop())
 
 const ADD = statement('INSERT INTO t VALUES ($1)')
 const COUNT = statement('SELECT count(*) AS n FROM t')
-const count = async (link: PostgresLink): Promise<unknown> => (await link.query(COUNT, [], 'array')).rows
+const count = async (link: PostgresDatabase): Promise<unknown> => (await link.query(COUNT, [], 'array')).rows
 
 let url: string
 let database: string

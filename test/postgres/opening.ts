@@ -1,7 +1,7 @@
 /** Opens links to a PostgreSQL server for a test, and makes statements for them. */
 import { afterEach } from 'vitest'
 import { type LinkOptions, openLink } from '#dist/src/backends/postgres/connect.js'
-import type { PostgresLink, Prepared } from '#dist/src/backends/postgres/link.js'
+import type { PostgresDatabase, Prepared } from '#dist/src/backends/postgres/link.js'
 import type { PostgresLocation } from '#dist/src/backends/postgres/location.js'
 import { parsePostgresUrl } from '#dist/src/backends/postgres/url.js'
 import { storeOptions } from '../support/store-options.ts'
@@ -11,7 +11,7 @@ export interface Warning {
   readonly message: string
 }
 
-const opened = new Set<PostgresLink>()
+const opened = new Set<PostgresDatabase>()
 
 afterEach(async () => {
   await Promise.all([...opened].map((link) => link.close()))
@@ -29,7 +29,7 @@ export async function open(
   where: string | PostgresLocation,
   options: Partial<LinkOptions> = {},
   warnings: Warning[] = [],
-): Promise<PostgresLink> {
+): Promise<PostgresDatabase> {
   const location = typeof where === 'string' ? parsePostgresUrl(where) : where
   const link = await openLink(location, optionsOf(options, warnings))
   opened.add(link)

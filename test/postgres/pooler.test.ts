@@ -2,7 +2,7 @@
 import { Pool } from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { locationOfPool } from '#dist/src/backends/postgres/caller-pool.js'
-import type { PostgresLink } from '#dist/src/backends/postgres/link.js'
+import type { PostgresDatabase } from '#dist/src/backends/postgres/link.js'
 import { parsePostgresUrl } from '#dist/src/backends/postgres/url.js'
 import { eventually } from '../support/event.ts'
 import { TransactionPooler } from '../support/pooler.ts'
@@ -23,7 +23,7 @@ const startPooler = (upstream = server.port): Promise<TransactionPooler> =>
   TransactionPooler.start({ upstream, connections: 3 })
 
 /** 200 statements of three texts by ten callers, each told to be done once. */
-async function fill(link: PostgresLink): Promise<void> {
+async function fill(link: PostgresDatabase): Promise<void> {
   const texts = [0, 1, 2].map((more) => statement(`INSERT INTO t SELECT $1::int4 + ${more}`))
   const callers = Array.from({ length: 10 }, async (_, caller) => {
     for (let round = 0; round < 20; round += 1) await link.query(texts[round % 3] ?? ADD, [caller])

@@ -5,7 +5,7 @@
 import type { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
-import type { PostgresLink } from '#dist/src/backends/postgres/link.js'
+import type { PostgresDatabase } from '#dist/src/backends/postgres/link.js'
 import { sessionSettings } from '#dist/src/backends/postgres/own-pool.js'
 import { Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
 import { Sweep } from '#dist/src/backends/postgres/sweep.js'
@@ -22,7 +22,7 @@ const BATCHES = 12
 
 let server: PostgresServer
 let store: PostgresBackend
-let link: PostgresLink
+let link: PostgresDatabase
 let holder: Client
 let admin: Client
 let made = 0

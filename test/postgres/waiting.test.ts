@@ -45,7 +45,7 @@ it('a child from a transaction that commits late holds up nobody, and asks by it
   await admin.query('COMMIT')
   await admin.query('UPDATE holdfast.child SET ask_at = 1 WHERE id = $1', [child.id])
   expect((await due(raw)).questions).toEqual([{ child: child.id, parents: [parent.id] }])
-  expect(await note(raw, parent.id, child.id)).toEqual({ state: 'completed', isMadeGood: false })
+  expect(await note(raw, parent.id, child.id)).toEqual({ state: 'completed', isResolvedByReplay: false })
   expect(await tell(raw, parent.id, child.id, 'well')).toBe('released')
 })
 
@@ -65,17 +65,17 @@ it('those who note, end, tell and confirm in other orders never wait in a circle
     const children = Array.from({ length: 3 }, () =>
       definition({ after: { parents: parents.map(({ id }) => id), onFailure: 'run' } }),
     )
-    const linksOf = (): readonly Link[] =>
+    const dependenciesOf = (): readonly Link[] =>
       shuffled(parents.flatMap(({ id }) => children.map((child) => ({ parent: id, child: child.id }))))
-    const make = (raw: PostgresBackend) => raw.call('dependency.create', { links: linksOf() })
+    const make = (raw: PostgresBackend) => raw.call('dependency.create', { links: dependenciesOf() })
     const [, , { endedParents = [] }] = await Promise.all([make(second), make(third), turn(first, shuffled(leases))])
     await second.call('job.enqueue', { jobs: children })
-    const { parents: standings } = await second.call('dependency.create', { links: linksOf() })
+    const { parents: standings } = await second.call('dependency.create', { links: dependenciesOf() })
     expect({ seed, open: standings.filter((each) => each?.state !== 'completed') }).toEqual({ seed, open: [] })
-    const news = linksOf().map(({ parent, child }) => ({
+    const news = dependenciesOf().map(({ parent, child }) => ({
       parent,
       state: 'completed' as const,
-      isMadeGood: false,
+      isResolvedByReplay: false,
       children: [child],
     }))
     await Promise.all(backends.map((raw) => tellAll(raw, shuffled(news).flatMap(newsFrom))))

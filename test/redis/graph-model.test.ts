@@ -8,7 +8,7 @@ import { MemoryStore } from '#dist/src/backends/memory/store.js'
 import type {
   EndedParent,
   MessageType,
-  ParentNews,
+  ParentNotification,
   Reply,
   Request,
   Ack,
@@ -72,7 +72,7 @@ class Side {
     await this.tell(reply.endedParents)
   }
 
-  /** What `LinkNews` does with a reply. */
+  /** What `DependencyResolver` does with a reply. */
   async tell(parents: readonly EndedParent[] = []): Promise<void> {
     for (let ended = parents; ended.length > 0; ) {
       await this.send(ended.flatMap(newsFrom))
@@ -105,7 +105,7 @@ class Side {
     )
   }
 
-  private async send(news: readonly ParentNews[]): Promise<void> {
+  private async send(news: readonly ParentNotification[]): Promise<void> {
     if (news.length > 0)
       await this.tell((await this.call('dependency.notify', { news, lostAfterMs: LOST_AFTER_MS })).endedParents)
   }

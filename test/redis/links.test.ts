@@ -45,7 +45,7 @@ it('a process that knows of no links learns of them before it ends a parent, whi
   const lease = await claimOne(worker)
   const child = await putAfter(producer, [parent], { queue: 'far' })
   const reply = await worker.call('job.ackAndClaim', { acks: [completeUnkept(lease)], claims: [], resend: false })
-  const ended = { parent: parent.id, state: 'completed', isMadeGood: false, children: [child.id] }
+  const ended = { parent: parent.id, state: 'completed', isResolvedByReplay: false, children: [child.id] }
   expect(reply).toMatchObject({ ackResults: ['applied'], endedParents: [ended] })
   expect(await stored(worker, parent.id)).toMatchObject({ state: 'completed', output: '"done"' })
   await sound()
@@ -106,7 +106,7 @@ it('what a process of an earlier release ends is found by the first child that a
   await server.command('HDEL', key('meta'), 'linked')
   expect(await settle(await open(), complete(lease))).toBe('applied')
   expect((await due(backend)).ended).toEqual([])
-  expect(await note(backend, parent.id, children[0].id)).toEqual({ state: 'completed', isMadeGood: false })
+  expect(await note(backend, parent.id, children[0].id)).toEqual({ state: 'completed', isResolvedByReplay: false })
   const { ended } = await due(backend)
   expect(ended.map(({ state }) => state)).toEqual(['completed'])
   expect(ended[0]?.children).toContain(children[1].id)
@@ -133,7 +133,7 @@ it('what was stored together needs no word of anybody, unless a process of an ea
   }
   expect(await askNow()).toEqual([{ child: child.id, parents: [parent.id, other.id].sort() }])
   for (const { id } of [parent, other]) {
-    expect(await note(backend, id, child.id)).toEqual({ state: 'completed', isMadeGood: false })
+    expect(await note(backend, id, child.id)).toEqual({ state: 'completed', isResolvedByReplay: false })
     await tell(backend, id, child.id, 'well')
   }
   expect((await claimOne(backend)).id).toBe(child.id)
@@ -148,7 +148,7 @@ it('a child whose note a failover has lost asks for itself', async () => {
   const lease = await claimOne(backend, { queues: ['far'] })
   const reply = await backend.call('job.ackAndClaim', { acks: [dead(lease)], claims: [], resend: false })
   expect(reply.endedParents).toBeUndefined()
-  expect(await note(backend, parent.id, child.id)).toEqual({ state: 'dlq', isMadeGood: false })
+  expect(await note(backend, parent.id, child.id)).toEqual({ state: 'dlq', isResolvedByReplay: false })
   expect(await tell(backend, parent.id, child.id, 'badly')).toBe('cancelled')
   await sound()
 })
@@ -169,7 +169,7 @@ it('keys of another type are refused before anything is written, and a damaged r
 
   await server.command('HSET', key('parents'), local(parent), 'no such record')
   expect(await settle(backend, complete(lease))).toBe('applied')
-  expect(await note(backend, parent.id, child.id)).toEqual({ state: 'completed', isMadeGood: false })
+  expect(await note(backend, parent.id, child.id)).toEqual({ state: 'completed', isResolvedByReplay: false })
   expect(await tell(backend, parent.id, child.id, 'well')).toBe('released')
 })
 

@@ -40,7 +40,7 @@ const reap = (backend: BackendActor): Promise<number> =>
   reapExpired({
     ...{ backend, clock: systemClock, leaseMs: 30_000, retention: parseRetention({}) },
     onReaped: () => {},
-    onLinksDue: async () => {},
+    onDependenciesDue: async () => {},
   })
 
 it('goes on until no lease is named any more', async () => {

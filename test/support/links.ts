@@ -2,9 +2,9 @@
 import type { Backend } from '#dist/src/backends/backend.js'
 import type {
   EndedParent,
-  NewsOutcome,
-  ParentNews,
-  ParentStanding,
+  NotificationOutcome,
+  ParentNotification,
+  ParentStatus,
   Reply,
   Request,
 } from '#dist/src/backends/protocol/index.js'
@@ -17,22 +17,22 @@ export const FAILURES = {
   unknown: { code: 'PARENT_LOST', message: 'the parent is not there' },
 } as const
 
-export const newsOf = (parent: JobId, child: JobId, ended: ParentNews['ended']): ParentNews => ({
+export const newsOf = (parent: JobId, child: JobId, ended: ParentNotification['ended']): ParentNotification => ({
   ...{ parent, child },
   ...(ended === 'well' ? { ended } : { ended, failure: FAILURES[ended], keepCancelledMs: null, keepDeadMs: null }),
 })
 
-export const newsFrom = ({ parent, state, isMadeGood, children }: EndedParent): readonly ParentNews[] =>
-  children.map((child) => newsOf(parent, child, state === 'completed' || isMadeGood ? 'well' : 'badly'))
+export const newsFrom = ({ parent, state, isResolvedByReplay, children }: EndedParent): readonly ParentNotification[] =>
+  children.map((child) => newsOf(parent, child, state === 'completed' || isResolvedByReplay ? 'well' : 'badly'))
 
-export async function note(raw: Backend, parent: JobId, child: JobId): Promise<ParentStanding | null | undefined> {
+export async function note(raw: Backend, parent: JobId, child: JobId): Promise<ParentStatus | null | undefined> {
   return (await raw.call('dependency.create', { links: [{ parent, child }] })).parents[0]
 }
 
-export const tellAll = (raw: Backend, news: readonly ParentNews[]): Promise<Reply<'dependency.notify'>> =>
+export const tellAll = (raw: Backend, news: readonly ParentNotification[]): Promise<Reply<'dependency.notify'>> =>
   raw.call('dependency.notify', { news, lostAfterMs: LOST_AFTER_MS })
 
-export async function tell(raw: Backend, ...news: Parameters<typeof newsOf>): Promise<NewsOutcome | undefined> {
+export async function tell(raw: Backend, ...news: Parameters<typeof newsOf>): Promise<NotificationOutcome | undefined> {
   return (await tellAll(raw, [newsOf(...news)])).outcomes[0]
 }
 

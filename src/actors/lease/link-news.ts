@@ -8,8 +8,8 @@ import {
   CHILDREN_MAX,
   type EndedParent,
   type Link,
-  type ParentNews,
-  type ParentStanding,
+  type ParentNotification,
+  type ParentStatus,
   type Reply,
   type Request,
 } from '../../backends/protocol/index.ts'
@@ -22,7 +22,7 @@ import type { BackendActor } from '../kernel/backend-actor.ts'
 import { childrenAfter } from '../kernel/children.ts'
 import { readStates } from '../kernel/job-states.ts'
 
-export interface LinkNewsOptions {
+export interface DependencyResolverOptions {
   readonly backend: BackendActor
   readonly retention: Retention
   readonly warn: Warn
@@ -42,8 +42,8 @@ const LIMIT = 100
 /** Children told in one call, and confirmed in one, about: it takes a few milliseconds of the store. */
 const AT_ONCE = 500
 
-export class LinkNews {
-  readonly #options: LinkNewsOptions
+export class DependencyResolver {
+  readonly #options: DependencyResolverOptions
   #asked: Link[] = []
   #unnoted: Link[] = []
   #ended: EndedParent[] = []
@@ -52,7 +52,7 @@ export class LinkNews {
   #isDue = false
   #round: Promise<void> | null = null
 
-  constructor(options: LinkNewsOptions) {
+  constructor(options: DependencyResolverOptions) {
     this.#options = options
   }
 
@@ -159,15 +159,15 @@ export class LinkNews {
   }
 
   /** What the children of a parent are told; null: it has not ended. */
-  #newsOf({ parent, ...standing }: { readonly parent: JobId } & Partial<ParentStanding>, child: JobId): ParentNews {
-    const { state, isMadeGood } = standing
-    if (state === 'completed' || isMadeGood === true) return { parent, child, ended: 'well' }
+  #newsOf({ parent, ...standing }: { readonly parent: JobId } & Partial<ParentStatus>, child: JobId): ParentNotification {
+    const { state, isResolvedByReplay } = standing
+    if (state === 'completed' || isResolvedByReplay === true) return { parent, child, ended: 'well' }
     const { cancelledMs: keepCancelledMs, deadMs: keepDeadMs } = retentionIn(this.#options.retention, queueOf(child))
     const ended = state === undefined ? 'unknown' : 'badly'
     return { parent, child, ended, failure: failureOf(parent, state), keepCancelledMs, keepDeadMs }
   }
 
-  async #send(news: readonly ParentNews[]): Promise<void> {
+  async #send(news: readonly ParentNotification[]): Promise<void> {
     for (const some of chunksOf(news, () => 1, { size: AT_ONCE })) {
       const { outcomes } = await this.#options.backend.ask('dependency.notify', { news: some, lostAfterMs: LOST_AFTER_MS })
       some.forEach((one, index) => {
@@ -233,7 +233,7 @@ export class LinkNews {
   }
 }
 
-function failureOf(parent: JobId, state: ParentStanding['state'] | undefined): Failure {
+function failureOf(parent: JobId, state: ParentStatus['state'] | undefined): Failure {
   if (state === undefined)
     return { code: 'PARENT_LOST', message: `${parent}, which it waits for, is not there any more` }
   const what = state === 'dlq' ? 'is in the dead letters' : 'was cancelled'

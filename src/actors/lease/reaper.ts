@@ -41,7 +41,7 @@ export interface ReaperOptions {
   /** Told of every expired lease that this reaper, and no other, has taken back. */
   readonly onReaped: (reaped: Reaped) => void
   /** Tells what is left over of jobs that wait for others. */
-  readonly onLinksDue: () => Promise<void>
+  readonly onDependenciesDue: () => Promise<void>
   /** Told of the jobs that are dead letters now since no live worker knows their type. */
   readonly onUnknown: (ids: readonly JobId[]) => void
   /** Told of those that are since their deadline passed while they waited. */
@@ -114,13 +114,13 @@ export class Reaper extends Actor<ReaperMessage> {
 
 /** Takes back all leases that have run out, batch by batch; returns how many this call took back. */
 export async function reapExpired(
-  options: Pick<ReaperOptions, 'backend' | 'clock' | 'leaseMs' | 'retention' | 'onReaped' | 'onLinksDue'>,
+  options: Pick<ReaperOptions, 'backend' | 'clock' | 'leaseMs' | 'retention' | 'onReaped' | 'onDependenciesDue'>,
 ): Promise<number> {
-  const { backend, clock, leaseMs, retention, onReaped, onLinksDue } = options
+  const { backend, clock, leaseMs, retention, onReaped, onDependenciesDue } = options
   let decided: readonly Reaped[] = []
   let count = 0
   for (;;) {
-    const { ackResults, expired, linksDue } = await backend.ask('lease.reap', {
+    const { ackResults, expired, dependenciesDue } = await backend.ask('lease.reap', {
       decisions: decided.map(({ ack }) => ack),
       limit: BATCH,
     })
@@ -129,7 +129,7 @@ export async function reapExpired(
     count += applied.length
     // What is named again though nothing came of it would be named for ever; others may have been quicker, too. The next round looks again.
     if (expired.length === 0 || (decided.length > 0 && applied.length === 0)) {
-      if (linksDue === true) await onLinksDue()
+      if (dependenciesDue === true) await onDependenciesDue()
       return count
     }
     const witness = await callWitness(backend, clock, leaseMs)

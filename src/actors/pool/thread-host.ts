@@ -22,7 +22,7 @@ import {
   unsendableInput,
 } from './module-host.ts'
 import { handlerEnvironment, inheritedFlags } from './thread-environment.ts'
-import { ThreadLinks } from './thread-link.ts'
+import { ThreadChannels } from './thread-link.ts'
 import { crashOf, PoolRun, runMessage, takenBack } from './thread-run.ts'
 
 type Library = typeof import('piscina')
@@ -41,7 +41,7 @@ export class ThreadHost extends ModuleHost {
   readonly #piscina: Piscina
   /** Where piscina looks for what it asks us with. */
   readonly #queueOptions: symbol
-  readonly #links: ThreadLinks
+  readonly #links: ThreadChannels
   readonly #threadsWarm: number
   /** Jobs given to each thread, where that is limited, and the last run of the threads that get no more. */
   readonly #jobs = new Map<number, number>()
@@ -52,7 +52,7 @@ export class ThreadHost extends ModuleHost {
     super(options)
     const { isolation, hrefs } = options
     this.#threadsWarm = this.warm
-    this.#links = new ThreadLinks(this.runs, options.timers, () => this.#onPort())
+    this.#links = new ThreadChannels(this.runs, options.timers, () => this.#onPort())
     const { Piscina, queueOptionsSymbol } = loadPiscina()
     this.#queueOptions = queueOptionsSymbol
     this.#piscina = new Piscina({

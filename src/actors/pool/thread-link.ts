@@ -21,7 +21,7 @@ interface Lines {
   fresh: number
 }
 
-export class ThreadLinks {
+export class ThreadChannels {
   readonly #ports = new Map<MessagePort, Lines>()
   readonly #runs: ReadonlyMap<number, PoolRun>
   readonly #timers: Timers

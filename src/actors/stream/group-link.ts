@@ -15,7 +15,7 @@ export const EVENTS_MAX = 1_000
 const BYTES_MAX = 1024 * 1024
 const CALLS_MAX = 1_000
 
-export class GroupLink {
+export class GroupCalls {
   readonly stream: string
   readonly group: string
   private readonly changes: Merger<readonly GroupChange[], Changed>

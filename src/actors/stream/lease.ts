@@ -6,7 +6,7 @@ import type { LeaseTable } from '../../backends/lease/lease-board.ts'
 import { toLeaseRef } from '../../backends/lease/partition-leases.ts'
 import type { GroupOutcome } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
-import type { GroupLink } from './group-link.ts'
+import type { GroupCalls } from './group-link.ts'
 
 export interface ClaimResult {
   readonly partition: number
@@ -21,7 +21,7 @@ export interface ClaimResult {
 }
 
 interface LeaseOptions {
-  readonly link: GroupLink
+  readonly link: GroupCalls
   /** Shared with the lease thread; null: there is none. */
   readonly board: LeaseTable | null
   readonly onLost: (lease: Lease) => void

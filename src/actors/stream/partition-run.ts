@@ -15,7 +15,7 @@ import {
   parseCrashRecord,
   withSuspect,
 } from './crash-record.ts'
-import { EVENTS_MAX, type GroupLink } from './group-link.ts'
+import { EVENTS_MAX, type GroupCalls } from './group-link.ts'
 import { stoppedHolder } from './holder.ts'
 import { Lease } from './lease.ts'
 import type { LeaseGuard } from './lease-guard.ts'
@@ -26,7 +26,7 @@ const UNACKNOWLEDGED_MAX = 1_000
 
 export interface PartitionEnvironment extends BatchEnvironment {
   readonly consumer: string
-  readonly link: GroupLink
+  readonly link: GroupCalls
   readonly guard: LeaseGuard
   /** Makes a dead letter of an event; rejects where it could not. */
   readonly bury: (event: StoredEvent, failure: BatchFailure) => Promise<void>

@@ -1,6 +1,6 @@
 /** The jobs of the memory store that wait for others, with the parents that they still wait for. */
 import type { Failure, JobId } from '../../core/job.ts'
-import type { NewsOutcome, ParentNews, Reply, Request } from '../protocol/index.ts'
+import type { NotificationOutcome, ParentNotification, Reply, Request } from '../protocol/index.ts'
 import { Intervals } from './intervals.ts'
 import type { JobRow } from './row.ts'
 import { bury } from './settle.ts'
@@ -37,11 +37,11 @@ export class HeldRows {
     return [...(this.held.get(id)?.open ?? [])]
   }
 
-  tell({ news, lostAfterMs }: Request<'dependency.notify'>, now: number): readonly NewsOutcome[] {
+  tell({ news, lostAfterMs }: Request<'dependency.notify'>, now: number): readonly NotificationOutcome[] {
     return news.map((each) => this.hear(each, lostAfterMs, now))
   }
 
-  private hear(news: ParentNews, lostAfterMs: number, now: number): NewsOutcome {
+  private hear(news: ParentNotification, lostAfterMs: number, now: number): NotificationOutcome {
     const held = this.held.get(news.child)
     if (held === undefined) return 'gone'
     const { row, open } = held

@@ -44,7 +44,7 @@ export class Notes {
       if (row === undefined) return null
       this.note(parent, child, isTerminal(row.state) ? row.state : null)
       const madeGoodBy = this.madeGood.get(parent)
-      return { state: row.state, isMadeGood: madeGoodBy !== undefined, ...(madeGoodBy !== undefined && { madeGoodBy }) }
+      return { state: row.state, isResolvedByReplay: madeGoodBy !== undefined, ...(madeGoodBy !== undefined && { madeGoodBy }) }
     })
     return { parents }
   }
@@ -99,7 +99,7 @@ export class Notes {
     const noted = this.notes.get(parent)
     if (noted === undefined || noted.ended === null || noted.untold.size === 0) return []
     const children = firstOf(noted.untold, CHILDREN_MAX)
-    return [{ parent, state: noted.ended, isMadeGood: this.madeGood.has(parent), children }]
+    return [{ parent, state: noted.ended, isResolvedByReplay: this.madeGood.has(parent), children }]
   }
 
   /** Whether retention has to leave the job where it is; it is named as leaving then. */

@@ -315,7 +315,7 @@ export class MemoryStore {
       .sort((a, b) => a.run.leaseExpiresAt - b.run.leaseExpiresAt || a.sequence - b.sequence)
       .slice(0, limit)
     const reply = this.links.withNews({ ackResults, expired: expired.map((row) => expiredOf(row, now)) })
-    return this.links.isDue(now) ? { ...reply, linksDue: true } : reply
+    return this.links.isDue(now) ? { ...reply, dependenciesDue: true } : reply
   }
 
   private policy({ changes, usage = [] }: Request<'queue.policy'>): Reply<'queue.policy'> {

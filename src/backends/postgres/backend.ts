@@ -23,7 +23,7 @@ import { fence } from './claim.ts'
 import { openedInTime, openLink } from './connect.ts'
 import type { Ends } from './ends.ts'
 import { runEnqueue } from './enqueue.ts'
-import type { PostgresLink } from './link.ts'
+import type { PostgresDatabase } from './link.ts'
 import { type PostgresLocation, serverOf } from './location.ts'
 import { checkLedger, migrate, whereTablesAre } from './migrate.ts'
 import { type Leases, openLeases } from './open-leases.ts'
@@ -63,7 +63,7 @@ export interface PostgresBackendOptions extends BackendOptions {
 }
 
 interface Parts {
-  readonly link: PostgresLink
+  readonly link: PostgresDatabase
   readonly runner: Runner
   readonly schema: string
   readonly schemaVersion: number

@@ -5,7 +5,7 @@ import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { BackendOptions } from '../backend.ts'
 import { CallerPool } from './caller-pool.ts'
 import { isFinal } from './errors.ts'
-import { PostgresLink } from './link.ts'
+import { PostgresDatabase } from './link.ts'
 import type { PostgresLocation } from './location.ts'
 import { OwnPool } from './own-pool.ts'
 import { SettingsCheck } from './settings-check.ts'
@@ -21,7 +21,7 @@ export interface LinkOptions extends BackendOptions {
   readonly wholeDeadlineMs?: number
 }
 
-export async function openLink(location: PostgresLocation, options: LinkOptions): Promise<PostgresLink> {
+export async function openLink(location: PostgresLocation, options: LinkOptions): Promise<PostgresDatabase> {
   const wiring = wiringOf(options)
   const deadlines = new Deadlines(wiring.clock, wiring.timers)
   const source = await openSource(location, wiring, deadlines)
@@ -40,10 +40,10 @@ export async function linkOver(
   parts: LinkParts,
   openDeadlineMs: number,
   wholeDeadlineMs = openDeadlineMs,
-): Promise<PostgresLink> {
+): Promise<PostgresDatabase> {
   const { source, wiring } = parts
   const settings = new SettingsCheck(source.server, wiring.warn)
-  const link = new PostgresLink({ ...parts, settings })
+  const link = new PostgresDatabase({ ...parts, settings })
   source.onIdleError((error) => link.idleLost(error))
   try {
     await untilConnected(link, wiring, { timeoutMs: openDeadlineMs, wholeMs: wholeDeadlineMs })
@@ -90,7 +90,7 @@ async function openSource(
 }
 
 async function untilConnected(
-  link: PostgresLink,
+  link: PostgresDatabase,
   wiring: Wiring,
   { timeoutMs, wholeMs }: { readonly timeoutMs: number; readonly wholeMs: number },
 ): Promise<void> {

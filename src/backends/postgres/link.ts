@@ -71,7 +71,7 @@ const REPEAT_BACK_OFF = { baseMs: 10, maxMs: 500 }
 /** How long closing waits for what is under way. */
 const CLOSE_WAIT_MS = 1000
 
-export class PostgresLink implements Link {
+export class PostgresDatabase implements Link {
   private readonly source: ClientSource
   private readonly wiring: Wiring
   private readonly deadlines: Deadlines

@@ -14,7 +14,7 @@ import {
 } from '../sql/migration.ts'
 import { type LinkOptions, openLink } from './connect.ts'
 import { sqlStateOf } from './errors.ts'
-import type { Link, PostgresLink, Prepared } from './link.ts'
+import type { Link, PostgresDatabase, Prepared } from './link.ts'
 import type { PostgresLocation } from './location.ts'
 import { createLedger, createSchema, claimResults, ledgerOf, recordOf, textOf } from './migration-text.ts'
 import { TEXTS } from './texts.js'
@@ -53,7 +53,7 @@ interface Target {
  * Over a link that is open, and another one with time enough where there is something to do. Rejects with UNSUPPORTED where it may not,
  * STORE_SCHEMA_TOO_NEW, STORE_CORRUPT, or STORE_BUSY when others did not end in time.
  */
-export async function migrate(link: PostgresLink, options: MigrateOptions): Promise<Migrated> {
+export async function migrate(link: PostgresDatabase, options: MigrateOptions): Promise<Migrated> {
   const { location, timeoutMs = options.openDeadlineMs } = options
   const target = targetOf(link, options)
   const ledger = await readLedger((statement, values) => link.query(statement, values), target)
@@ -79,14 +79,14 @@ export async function migrate(link: PostgresLink, options: MigrateOptions): Prom
 }
 
 /** Throws STORE_SCHEMA_TOO_NEW once a later release has changed the tables so that this one must not write to them any more. */
-export async function checkLedger(link: PostgresLink, options: MigrateOptions): Promise<void> {
+export async function checkLedger(link: PostgresDatabase, options: MigrateOptions): Promise<void> {
   const target = targetOf(link, options)
   const ledger = await readLedger((statement, values) => link.query(statement, values), target)
   missingMigrations(target.migrations, ledger, target.named)
 }
 
 /** The SQL that `migrate` would run, for those who run it by hand; with no role, the rights that one needs are told in comments. */
-export async function planMigration(link: PostgresLink, options: MigrateOptions): Promise<Migrated & { sql: string }> {
+export async function planMigration(link: PostgresDatabase, options: MigrateOptions): Promise<Migrated & { sql: string }> {
   const target = targetOf(link, options)
   const query: Link['query'] = (statement, values) => link.query(statement, values)
   const ledger = await readLedger(query, target)
@@ -112,7 +112,7 @@ function adviceOn(schema: string): string {
   ].join('\n')
 }
 
-function targetOf(link: PostgresLink, { location, role, migrations = readMigrations() }: MigrateOptions): Target {
+function targetOf(link: PostgresDatabase, { location, role, migrations = readMigrations() }: MigrateOptions): Target {
   const { server } = link.facts
   const { schema } = location
   const named = { store: `PostgreSQL at ${server}, schema ${schema}`, details: { server, schema } }
@@ -173,7 +173,7 @@ async function look(query: Link['query'], { schema }: Target): Promise<Found> {
 }
 
 /** The location with the schema that has the tables, where an earlier one may have them. */
-export async function whereTablesAre<T extends PostgresLocation>(link: PostgresLink, location: T): Promise<T> {
+export async function whereTablesAre<T extends PostgresLocation>(link: PostgresDatabase, location: T): Promise<T> {
   const { earlierSchema } = location
   if (earlierSchema === undefined) return location
   const text = `SELECT count(*) = 3 AS "areThere" FROM pg_catalog.pg_class AS c JOIN pg_catalog.pg_namespace AS n ON n.oid = c.relnamespace

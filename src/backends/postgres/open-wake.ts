@@ -3,7 +3,7 @@ import { Client, type Pool } from 'pg'
 import { channelOf, endsPayloadOf } from './channel.ts'
 import { type LinkOptions, wiringOf } from './connect.ts'
 import { Ends } from './ends.ts'
-import type { PostgresLink } from './link.ts'
+import type { PostgresDatabase } from './link.ts'
 import { Listener, type ListeningClient } from './listener.ts'
 import { type PostgresLocation, serverOf, type Target } from './location.ts'
 import { NOTIFY, Notifier } from './notifier.ts'
@@ -18,7 +18,7 @@ export interface OpenWakeOptions extends LinkOptions {
 }
 
 /** The connection for LISTEN is made when the first worker subscribes. */
-export async function openWake(link: PostgresLink, options: OpenWakeOptions): Promise<{ wake: Wake; ends: Ends }> {
+export async function openWake(link: PostgresDatabase, options: OpenWakeOptions): Promise<{ wake: Wake; ends: Ends }> {
   const { location, namespace } = options
   const wiring = wiringOf(options)
   const { clock, timers } = wiring
@@ -65,7 +65,7 @@ const connections = new WeakMap<Pool, SharedConnection>()
 /** Null: nowhere. Behind a pooler only where a direct URL is given. */
 async function listeningTo(
   location: PostgresLocation,
-  { link, wiring, channel }: { readonly link: PostgresLink; readonly wiring: Wiring; readonly channel: string },
+  { link, wiring, channel }: { readonly link: PostgresDatabase; readonly wiring: Wiring; readonly channel: string },
 ): Promise<Source | null> {
   const { listen } = location
   if (listen === null) return null

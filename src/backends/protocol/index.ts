@@ -3,7 +3,7 @@
  * A backend that forgets a message does not compile (`satisfies BackendHandlers`).
  */
 import type { JobProtocol } from './job-messages.ts'
-import type { LinkProtocol } from './link-messages.ts'
+import type { DependencyProtocol } from './link-messages.ts'
 import type { ScheduleProtocol } from './schedule-messages.ts'
 import type { StepProtocol } from './step-messages.ts'
 import type { StoreProtocol } from './store-messages.ts'
@@ -13,7 +13,7 @@ import type { WorkerProtocol } from './worker-messages.ts'
 
 export interface BackendProtocol
   extends JobProtocol,
-    LinkProtocol,
+    DependencyProtocol,
     ScheduleProtocol,
     StepProtocol,
     StoreProtocol,

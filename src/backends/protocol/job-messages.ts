@@ -286,7 +286,7 @@ export interface JobProtocol {
       readonly ackResults: readonly AckResult[]
       readonly expired: readonly ExpiredLease[]
       /** `dependency.due` has something to name; absent: nothing. */
-      readonly linksDue?: true
+      readonly dependenciesDue?: true
     }
   }
   'job.update': {

@@ -16,11 +16,11 @@ export interface Link {
   readonly child: JobId
 }
 
-export interface ParentStanding {
+export interface ParentStatus {
   readonly state: JobState
   /** It ended badly, and a replay of it in its queue has ended well since, or a replay of that replay. */
-  readonly isMadeGood: boolean
-  /** That replay, whose output stands for the one of this job. Given with `isMadeGood`. */
+  readonly isResolvedByReplay: boolean
+  /** That replay, whose output stands for the one of this job. Given with `isResolvedByReplay`. */
   readonly madeGoodBy?: JobId
 }
 
@@ -37,7 +37,7 @@ export const CHILDREN_MAX = 500
 export interface EndedParent {
   readonly parent: JobId
   readonly state: TerminalState
-  readonly isMadeGood: boolean
+  readonly isResolvedByReplay: boolean
   readonly children: readonly JobId[]
   /** Children that the store has released in the same step, and does not name; absent: none, or whoever waits for jobs has been told. */
   readonly released?: readonly JobId[]
@@ -49,7 +49,7 @@ export interface WithEndedParents {
 }
 
 /** What a child is told of one of its parents. */
-export type ParentNews = Link & (GoodNews | BadNews)
+export type ParentNotification = Link & (GoodNews | BadNews)
 
 interface GoodNews {
   readonly ended: 'well'
@@ -68,21 +68,21 @@ export interface BadNews {
  * `waits`: for other parents, or by its policy. `released`: it is `queued` or `scheduled`. `cancelled`, `dead`: it ended because of this parent.
  * `gone`: it does not wait any more, or is not there.
  */
-export type NewsOutcome = 'waits' | 'released' | 'cancelled' | 'dead' | 'gone'
+export type NotificationOutcome = 'waits' | 'released' | 'cancelled' | 'dead' | 'gone'
 
-export interface LinkProtocol {
+export interface DependencyProtocol {
   /** null: there is no such job, and nothing was noted. */
   'dependency.create': {
     request: { readonly links: readonly Link[] }
-    reply: { readonly parents: readonly (ParentStanding | null)[] }
+    reply: { readonly parents: readonly (ParentStatus | null)[] }
   }
   /**
    * A parent that ended well is one less to wait for, also one that ended badly where the child's policy is `run`; by `cancel` the child is cancelled,
    * by `wait` it goes on waiting for it. A child for which a parent has been unknown for `lostAfterMs` becomes a dead letter with PARENT_LOST.
    */
   'dependency.notify': {
-    request: { readonly news: readonly ParentNews[]; readonly lostAfterMs: number }
-    reply: WithEndedParents & { readonly outcomes: readonly NewsOutcome[] }
+    request: { readonly news: readonly ParentNotification[]; readonly lostAfterMs: number }
+    reply: WithEndedParents & { readonly outcomes: readonly NotificationOutcome[] }
   }
   /**
    * Notes that `told` children know of the end of their parent, and takes back all notes under the parents of `forget`: from then on retention

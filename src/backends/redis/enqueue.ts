@@ -5,7 +5,7 @@ import type { EnqueueResult, Reply, Request } from '../protocol/index.ts'
 import { packDefinition, packSpec } from './definition.ts'
 import { bytesOf, type Packed, packed, partsOf } from './enqueue-parts.ts'
 import { replyWordOf } from './errors.ts'
-import { hasLinks, isHeld, linkArguments } from './job-links.ts'
+import { hasDependencies, isHeld, linkArguments } from './job-links.ts'
 import type { QueueListener } from './lane-listener.ts'
 import type { QueueRegistry } from './lane-registry.ts'
 import { listOf, numberOf, textOf } from './reply.ts'
@@ -30,7 +30,7 @@ export function enqueue(context: EnqueueContext, request: Request<'job.enqueue'>
 async function enqueueOne(context: EnqueueContext, job: JobDefinition): Promise<Reply<'job.enqueue'>> {
   const { id, queue } = job
   const slash = queue.length
-  if (job.keyHash !== undefined || hasLinks(job) || context.session.isTopic(queue))
+  if (job.keyHash !== undefined || hasDependencies(job) || context.session.isTopic(queue))
     return enqueueMany(context, { jobs: [job] })
   if (packSpec(job) !== '' || id[slash] !== '/' || !id.startsWith(queue)) return enqueueMany(context, { jobs: [job] })
   const noted = context.registry.note(queue)
@@ -83,7 +83,7 @@ async function send(
     readonly further: string | null
   },
 ): Promise<RedisReply> {
-  const links = jobs.some(hasLinks) ? linkArguments(jobs) : null
+  const links = jobs.some(hasDependencies) ? linkArguments(jobs) : null
   if (links === null) return session.run(session.isTopic(queue) ? 'topic_enqueue' : 'job_enqueue', queue, args, further)
   const noted = registry.noteLinks(queue)
   if (noted !== null) await noted
@@ -108,7 +108,7 @@ async function store(context: EnqueueContext, queue: string, storing: Storing): 
   if (noted !== null) await noted
   const args = argumentsOf(storing.chunk)
   const stored = jobsOf(storing)
-  const list = stored.some(hasLinks) ? null : queues.listFor(queue)
+  const list = stored.some(hasDependencies) ? null : queues.listFor(queue)
   let reply: readonly RedisReply[]
   try {
     reply = listOf(await send(context, queue, { jobs: stored, args, further: list }))

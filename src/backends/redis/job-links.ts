@@ -1,6 +1,6 @@
 /** Jobs that wait for others: notes them under their parents, and tells them how these have ended. A parent and its child may be in two slots. */
 import type { JobDefinition, JobId, JobState, ParentPolicy } from '../../core/job.ts'
-import type { Link, NewsOutcome, ParentNews, ParentStanding, Reply, Request } from '../protocol/index.ts'
+import type { Link, NotificationOutcome, ParentNotification, ParentStatus, Reply, Request } from '../protocol/index.ts'
 import type { QueueListener } from './lane-listener.ts'
 import type { LinkContext } from './links-due.ts'
 import { hasGone, listOf, meaningOf, textOf } from './reply.ts'
@@ -24,7 +24,7 @@ export async function makeLinks(
   { session, registry }: LinkContext,
   { links }: Request<'dependency.create'>,
 ): Promise<Reply<'dependency.create'>> {
-  const parents: (ParentStanding | null)[] = links.map(() => null)
+  const parents: (ParentStatus | null)[] = links.map(() => null)
   const calls = groupByQueue(links, ({ parent }: Link) => parent).map(async ({ queue, items }) => {
     for (const chunk of chunksOf(items, BATCH.claimJobs, () => 0)) {
       const args = chunk.flatMap(({ item, local }) => [local, item.child])
@@ -34,7 +34,7 @@ export async function makeLinks(
         const answer = answers[place] ?? ''
         const state = meaningOf(STATES, answer[0])
         const by = answer.length > 1 && { madeGoodBy: `${queue}/${answer.slice(1)}` }
-        parents[index] = state === null ? null : { state, isMadeGood: by !== false, ...by }
+        parents[index] = state === null ? null : { state, isResolvedByReplay: by !== false, ...by }
       })
       // After the notes: a queue that nobody has is in no list, and those that wait ask anyway.
       if (answers.some((answer) => answer !== 'n')) {
@@ -47,7 +47,7 @@ export async function makeLinks(
   return { parents }
 }
 
-const OUTCOMES: Readonly<Record<string, NewsOutcome>> = {
+const OUTCOMES: Readonly<Record<string, NotificationOutcome>> = {
   w: 'waits',
   r: 'released',
   c: 'cancelled',
@@ -56,14 +56,14 @@ const OUTCOMES: Readonly<Record<string, NewsOutcome>> = {
 }
 const ENDED = { well: 'w', badly: 'b', unknown: 'u' } as const
 
-function newsArguments(news: ParentNews): readonly RedisArgument[] {
+function newsArguments(news: ParentNotification): readonly RedisArgument[] {
   const letter = ENDED[news.ended]
   if (news.ended === 'well') return [news.parent, letter, '', '', '', '']
   const { parent, keepCancelledMs, keepDeadMs, failure } = news
   return [parent, letter, keepCancelledMs ?? '', keepDeadMs ?? '', failure.code, JSON.stringify(failure)]
 }
 
-const bytesOf = (news: ParentNews): number => 200 + (news.ended === 'well' ? 0 : news.failure.message.length)
+const bytesOf = (news: ParentNotification): number => 200 + (news.ended === 'well' ? 0 : news.failure.message.length)
 
 export interface TellContext extends LinkContext {
   readonly queues: QueueListener
@@ -75,7 +75,7 @@ export async function tellChildren(
   { session, queues, onEnded }: TellContext,
   { news, lostAfterMs }: Request<'dependency.notify'>,
 ): Promise<Reply<'dependency.notify'>> {
-  const outcomes: NewsOutcome[] = news.map(() => 'gone')
+  const outcomes: NotificationOutcome[] = news.map(() => 'gone')
   const calls = groupByQueue(news, ({ child }) => child).map(async ({ queue, items }) => {
     for (const chunk of chunksOf(items, BATCH.news, ({ item }) => bytesOf(item))) {
       const args = chunk.flatMap(({ item, local }) => [local, ...newsArguments(item)])
@@ -99,7 +99,7 @@ const POLICIES: Readonly<Record<ParentPolicy, string>> = { cancel: 'c', run: 'r'
 export const isHeld = ({ after }: JobDefinition): boolean => after !== undefined && after.parents.length > 0
 
 /** Of a replay others may wait without having said so. */
-export const hasLinks = (job: JobDefinition): boolean =>
+export const hasDependencies = (job: JobDefinition): boolean =>
   job.replayOf !== null || job.children !== undefined || job.after !== undefined
 
 const withinQueue = (ids: readonly JobId[], queue: string): string =>
@@ -109,7 +109,7 @@ const withinQueue = (ids: readonly JobId[], queue: string): string =>
 export function linkArguments(jobs: readonly JobDefinition[]): readonly RedisArgument[] | null {
   const args: RedisArgument[] = []
   jobs.forEach((job, index) => {
-    if (!hasLinks(job)) return
+    if (!hasDependencies(job)) return
     const { after, children = [], replayOf, queue, priority, delayMs, runAt } = job
     const source = replayOf === null ? null : localId(replayOf)
     const replayed = source?.queue === queue ? source.local : ''

@@ -111,7 +111,7 @@ export class QueueRegistry {
   }
 
   /** Queues in which jobs had links of late, as of the last list. */
-  get linkedQueues(): readonly string[] {
+  get dependencyQueues(): readonly string[] {
     return this.linked
   }
 
@@ -151,8 +151,8 @@ export class QueueRegistry {
     }
     for (const queue of this.linked) {
       const meta = this.session.keys(queue).key('meta')
-      const hasLinks = numberOf(await servers.command('HEXISTS', meta, [meta, 'linked'])) === 1
-      if (!hasLinks) await servers.run(scripts.queue_forget, [linkedKey(namespace)], [queue, before])
+      const hasDependencies = numberOf(await servers.command('HEXISTS', meta, [meta, 'linked'])) === 1
+      if (!hasDependencies) await servers.run(scripts.queue_forget, [linkedKey(namespace)], [queue, before])
     }
   }
 }

@@ -63,8 +63,8 @@ export async function reap(
     )
     expired.push(...readExpired(reply, queue))
   }
-  const linksDue = await isAnyLinkDue(session, registry)
-  return { ackResults, expired, ...session.links.news(), ...(linksDue && { linksDue }) }
+  const dependenciesDue = await isAnyLinkDue(session, registry)
+  return { ackResults, expired, ...session.links.news(), ...(dependenciesDue && { dependenciesDue }) }
 }
 
 /** On one server a single look tells which queues have a lease that ran out, and whether there are queues that are not known here. */

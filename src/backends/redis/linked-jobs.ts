@@ -10,7 +10,7 @@ export async function getJobs(
 ): Promise<Reply<'job.get'>> {
   const views = await readJobs(session, ids, 'values')
   const jobs: (StoredJob | null)[] = views.map((view) => view?.job ?? null)
-  const linked = views.filter((view): view is JobView => view?.hasLinks === true)
+  const linked = views.filter((view): view is JobView => view?.hasDependencies === true)
   if (linked.length === 0) return { jobs }
   const limit = childrenAfter === undefined ? CHILDREN_SEEN : CHILDREN_MAX
   const found = new Map<string, StoredJob>()

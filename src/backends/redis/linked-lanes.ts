@@ -13,11 +13,11 @@ const KEPT_MAX = 1000
 export function readEnded(queue: string, reply: RedisReply | undefined): readonly EndedParent[] {
   return listOf(reply).map((each) => {
     const [id = '', state = '', ...children] = listOf(each).map(textOf)
-    return { parent: `${queue}/${id}`, state: meaningOf(ENDED, state[0]), isMadeGood: state.endsWith('g'), children }
+    return { parent: `${queue}/${id}`, state: meaningOf(ENDED, state[0]), isResolvedByReplay: state.endsWith('g'), children }
   })
 }
 
-export class LinkedQueues {
+export class DependencyQueues {
   private readonly queues = new Set<string>()
   private ended: EndedParent[] = []
   /** Told of queues where jobs have ended and the feed is to hear of it. */

@@ -27,11 +27,11 @@ async function dueQueues(session: RedisSession, queues: readonly string[]): Prom
 }
 
 /** The queues are those that the registry has listed last. */
-export const isAnyLinkDue = async (session: RedisSession, { linkedQueues }: QueueRegistry): Promise<boolean> =>
-  linkedQueues.length > 0 && (await dueQueues(session, linkedQueues)).length > 0
+export const isAnyLinkDue = async (session: RedisSession, { dependencyQueues }: QueueRegistry): Promise<boolean> =>
+  dependencyQueues.length > 0 && (await dueQueues(session, dependencyQueues)).length > 0
 
 /** Notes what is known, then goes from queue to queue until there is enough of each kind. */
-export async function linksDue(
+export async function dependenciesDue(
   { session, registry }: LinkContext,
   { told, forget, limit }: Request<'dependency.due'>,
 ): Promise<Reply<'dependency.due'>> {
@@ -42,7 +42,7 @@ export async function linksDue(
   const ended: Reply<'dependency.due'>['ended'][number][] = []
   const questions: Reply<'dependency.due'>['questions'][number][] = []
   const leaving: Reply<'dependency.due'>['leaving'][number][] = []
-  const queues = [...(await dueQueues(session, registry.linkedQueues))]
+  const queues = [...(await dueQueues(session, registry.dependencyQueues))]
   for (const [index, queue] of queues.entries()) {
     // Where one look was not enough for all that ask, nothing else is named twice.
     const wanted = queues.indexOf(queue) < index ? [questions] : [ended, questions, leaving]

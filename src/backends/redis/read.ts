@@ -14,7 +14,7 @@ export interface JobView {
   readonly sequence: number
   readonly attempts: readonly AttemptRecord[]
   /** Jobs of its queue have links. Only where values are read. */
-  readonly hasLinks: boolean
+  readonly hasDependencies: boolean
 }
 
 const TERMINAL: Readonly<Record<string, JobState>> = { C: 'completed', K: 'cancelled', D: 'dlq' }
@@ -105,7 +105,7 @@ function viewOf({ id, queue, place: standing }: Named, reply: readonly RedisRepl
   return {
     job,
     sequence: stored.sequence,
-    hasLinks: linked === 1,
+    hasDependencies: linked === 1,
     attempts: attemptsOf(job, columns, pastOf(textOf(history), numberOf(behind))),
   }
 }

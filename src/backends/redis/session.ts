@@ -1,10 +1,10 @@
 /** What the messages of the Redis store share: the connections, the scripts, the keys of each queue, and how ids split into both. */
 import { chunksOf as inChunks } from '../../core/chunks.ts'
-import { type LuaCatalog, loadCatalog, loadLinkCatalog, loadTopicCatalog, type ScriptName } from '../../lua/catalog.ts'
+import { type LuaCatalog, loadCatalog, loadDependencyCatalog, loadTopicCatalog, type ScriptName } from '../../lua/catalog.ts'
 import type { LuaScript } from '../../lua/script.ts'
 import { replyWordOf } from './errors.ts'
 import { QueueKeys, namespaceKeys, registryKey } from './key.ts'
-import { LinkedQueues } from './linked-lanes.ts'
+import { DependencyQueues } from './linked-lanes.ts'
 import { listOf, numberOf } from './reply.ts'
 import type { RedisArgument, RedisReply, RedisServers } from './servers.ts'
 
@@ -30,7 +30,7 @@ export class RedisSession {
   readonly servers: RedisServers
   readonly namespace: string
   readonly scripts: LuaCatalog = loadCatalog()
-  readonly links = new LinkedQueues()
+  readonly links = new DependencyQueues()
   private readonly queues = new Map<string, QueueKeys>()
 
   constructor(servers: RedisServers, namespace: string) {
@@ -105,7 +105,7 @@ export class RedisSession {
   ): Promise<RedisReply> {
     const queues = this.keys(queue)
     if (this.links.has(queue) || name === 'dependency_notify') {
-      const minding = loadLinkCatalog(queues.isTopic).ending.get(name)
+      const minding = loadDependencyCatalog(queues.isTopic).ending.get(name)
       if (minding !== undefined) return this.runMinding(minding, queues, args)
     }
     const script = queues.isTopic ? (loadTopicCatalog().get(name) ?? this.scripts[name]) : this.scripts[name]
@@ -116,7 +116,7 @@ export class RedisSession {
   /** Stores jobs of which some have links; what these are stands behind the arguments of the others. */
   enqueueLinked(queue: string, args: readonly RedisArgument[]): Promise<RedisReply> {
     const keys = this.keys(queue)
-    const script = loadLinkCatalog(keys.isTopic).enqueue
+    const script = loadDependencyCatalog(keys.isTopic).enqueue
     this.links.met(queue)
     return this.servers.run(script, keys.of(script), args)
   }

@@ -58,7 +58,7 @@ interface KeptGroup {
 
 /** Arguments of the sections, and for each verdict in their order its place in the whole. */
 export class AckSections {
-  readonly hasLinks: boolean
+  readonly hasDependencies: boolean
   readonly order: number[] = []
   private readonly notes: RedisArgument[] = []
   private noted = 0
@@ -68,13 +68,13 @@ export class AckSections {
   private readonly others: RedisArgument[] = []
   private readonly othersOrder: number[] = []
 
-  /** `hasLinks`: what is not kept may be a parent there, so all of it goes with its output. */
-  constructor(acks: readonly LocalAck[], hasLinks: boolean) {
-    this.hasLinks = hasLinks
+  /** `hasDependencies`: what is not kept may be a parent there, so all of it goes with its output. */
+  constructor(acks: readonly LocalAck[], hasDependencies: boolean) {
+    this.hasDependencies = hasDependencies
     for (const { item, local, index } of acks) {
       if (item.note !== undefined) this.addNote(item, item.note, local)
       if (item.kind !== 'complete') this.addOther(item, local, index)
-      else if (item.keepMs === 0 && !hasLinks) {
+      else if (item.keepMs === 0 && !hasDependencies) {
         this.forgotten.push(local, item.token)
         this.order.push(index)
       } else this.addKept(item, local, index)
@@ -121,7 +121,7 @@ export class AckSections {
         local,
         token,
         durationMs,
-        outputArgument(keepOutputMs === 0 && !this.hasLinks ? null : output),
+        outputArgument(keepOutputMs === 0 && !this.hasDependencies ? null : output),
       ]),
     ])
     return [...this.notes, ...this.forgotten, ...kept, ...this.others]

@@ -11,7 +11,7 @@ import type { QueueListener } from './lane-listener.ts'
 import { QueueRegistry } from './lane-registry.ts'
 import { reap, renew } from './lease.ts'
 import { getJobs } from './linked-jobs.ts'
-import { linksDue } from './links-due.ts'
+import { dependenciesDue } from './links-due.ts'
 import { listJobs } from './list.ts'
 import { MixedQueues } from './mixed-lanes.ts'
 import { logs, note, states } from './note.ts'
@@ -113,7 +113,7 @@ export class RedisStore {
     'schedule.list': (request) => listSchedules(this.enqueuing, request),
     'dependency.create': (request) => makeLinks(this.context, request),
     'dependency.notify': (request) => tellChildren({ ...this.context, queues: this.queues, onEnded: this.turns.ended }, request),
-    'dependency.due': (request) => linksDue(this.context, request),
+    'dependency.due': (request) => dependenciesDue(this.context, request),
     'worker.heartbeat': async (request) => {
       const reply = await beat(this.session, request)
       for (const queue of queuesLeftBy(request)) this.queues.strange(queue)

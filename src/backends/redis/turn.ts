@@ -150,8 +150,8 @@ export class Turn {
   ): Promise<RedisReply> {
     let sections = new AckSections(items, this.session.links.has(queue))
     const argsOf = (): readonly RedisArgument[] => {
-      if (sections.hasLinks !== this.session.links.has(queue))
-        sections = new AckSections(items, !sections.hasLinks)
+      if (sections.hasDependencies !== this.session.links.has(queue))
+        sections = new AckSections(items, !sections.hasDependencies)
       return [...asked, ...sections.counts, ...sections.arguments]
     }
     const isGone = (answer: RedisReply): boolean => textOf(listOf(answer)[0]).includes('g')

@@ -8,8 +8,8 @@ import {
   type EndedParent,
   type Link,
   LOOK_AGAIN,
-  type NewsOutcome,
-  type ParentNews,
+  type NotificationOutcome,
+  type ParentNotification,
   type Reply,
   type Request,
 } from '../protocol/index.ts'
@@ -41,13 +41,13 @@ export const tell = ({ news, lostAfterMs }: Request<'dependency.notify'>): Plan<
   atomically(() => tellAll(news, lostAfterMs))
 
 /** Children are locked in the order of their ids, so that two who tell wait for one another in one order. */
-function* tellAll(news: readonly ParentNews[], lostAfterMs: number): Plan<Reply<'dependency.notify'>> {
+function* tellAll(news: readonly ParentNotification[], lostAfterMs: number): Plan<Reply<'dependency.notify'>> {
   const ids = [...new Set(news.map(({ child }) => child))].sort()
   const rows = yield* read<ChildRow>('child_find', byId(ids))
   const children = new Map(rows.flatMap((row) => (row.state === 'waiting' ? [[row.id, new Child(row)]] : [])))
-  const outcomes = news.map((one): NewsOutcome => children.get(one.child)?.hear(one, lostAfterMs) ?? 'gone')
+  const outcomes = news.map((one): NotificationOutcome => children.get(one.child)?.hear(one, lostAfterMs) ?? 'gone')
   const all = [...children.values()]
-  const of = (outcome: NewsOutcome): readonly Child[] => all.filter((child) => child.outcome === outcome)
+  const of = (outcome: NotificationOutcome): readonly Child[] => all.filter((child) => child.outcome === outcome)
   yield* change(
     'child_set',
     of('waits').flatMap((child) => child.changedRows),
@@ -68,7 +68,7 @@ export const naming = (endedParents: readonly EndedParent[]): { readonly endedPa
 class Child {
   readonly row: ChildRow
   waits: Waits
-  outcome: NewsOutcome = 'waits'
+  outcome: NotificationOutcome = 'waits'
   ending: Ending | null = null
   private hasChanged = false
 
@@ -77,7 +77,7 @@ class Child {
     this.waits = waitsIn(row.waits, row.id)
   }
 
-  hear(news: ParentNews, lostAfterMs: number): NewsOutcome {
+  hear(news: ParentNotification, lostAfterMs: number): NotificationOutcome {
     if (this.outcome !== 'waits') return 'gone'
     if (!this.waits.parents.includes(news.parent)) return 'waits'
     const { onFailure } = this.waits

@@ -1,7 +1,7 @@
 /** Leases after the grant: renewed, and reaped once they ran out. */
 import type { ExpiredLease, Reply, Request } from '../protocol/index.ts'
 import { naming } from './child.ts'
-import { areLinksDue } from './link.ts'
+import { areDependenciesDue } from './link.ts'
 import { knownIds, leaseName } from './note.ts'
 import { change, missed, type Plan, read, write } from './plan.ts'
 import { settle } from './settle.ts'
@@ -36,7 +36,7 @@ export function* reap({ decisions, limit }: Request<'lease.reap'>): Plan<Reply<'
     ackResults: ackResults.map((ackResult) => (ackResult === 'alreadyApplied' ? 'leaseLost' : ackResult)),
     expired: rows.map(readExpired),
     ...naming(endedParents),
-    ...((yield* areLinksDue()) && { linksDue: true }),
+    ...((yield* areDependenciesDue()) && { dependenciesDue: true }),
   }
 }
 

@@ -1,6 +1,6 @@
 /** Between jobs and those that wait for them: notes under a parent, and what is left to be told, asked and forgotten. */
 import { isTerminal, type JobId } from '../../core/job.ts'
-import { CHILDREN_MAX, type Link, type ParentStanding, type Reply, type Request } from '../protocol/index.ts'
+import { CHILDREN_MAX, type Link, type ParentStatus, type Reply, type Request } from '../protocol/index.ts'
 import { openParentsIn, pauseAfter } from './child.ts'
 import { LOOKS_MAX, restless } from './control.ts'
 import { childrenIn, ENDED, inOrder, MADE_GOOD, type ParentRow, withChildren } from './parent.ts'
@@ -62,12 +62,12 @@ function linkRows({ parent, child }: Link, row: StandingRow | undefined): readon
   return [{ parent, child, told: isLive(row) ? 0 : news }]
 }
 
-const standingOf = (row: StandingRow | undefined): ParentStanding | null =>
+const standingOf = (row: StandingRow | undefined): ParentStatus | null =>
   row === undefined
     ? null
     : {
         state: readState(row.state, row.id),
-        isMadeGood: row.made_good_by !== null,
+        isResolvedByReplay: row.made_good_by !== null,
         ...(row.made_good_by !== null && { madeGoodBy: row.made_good_by }),
       }
 
@@ -131,6 +131,6 @@ function* leaving(limit: number): Plan<Reply<'dependency.due'>['leaving']> {
 }
 
 /** Whether `dependency.due` has anything to name. */
-export function* areLinksDue(): Plan<boolean> {
+export function* areDependenciesDue(): Plan<boolean> {
   return (yield* read('dependency_due', [{}])).length > 0
 }

@@ -98,7 +98,7 @@ function* release(parents: readonly JobId[]): Plan<Heard> {
   yield* change('dependency_notified', links.map(({ parent, child }) => ({ parent, child })).sort(inOrder))
   yield* settleTold([...children.keys()].sort())
   const [parent = ''] = parents
-  const released: EndedParent = { parent, state: 'completed', isMadeGood: false, children: [], released: free }
+  const released: EndedParent = { parent, state: 'completed', isResolvedByReplay: false, children: [], released: free }
   return { over, released: free.length === 0 ? [] : [released] }
 }
 
@@ -155,7 +155,7 @@ export function* withChildren(parents: readonly ParentRow[]): Plan<readonly Ende
   const children = childrenIn(links)
   return parents.flatMap(({ id, state, news }) => {
     const untold = children.get(id)
-    return untold === undefined ? [] : [{ parent: id, state, isMadeGood: news === MADE_GOOD, children: untold }]
+    return untold === undefined ? [] : [{ parent: id, state, isResolvedByReplay: news === MADE_GOOD, children: untold }]
   })
 }
 

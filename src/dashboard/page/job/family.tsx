@@ -24,7 +24,7 @@ const ASKED_MAX = 20
 
 const kinOf = ({ job: { id, state }, parents, children }: Job): Kin => ({ id, state, parents, children })
 
-const linksOf = ({ links }: Family): string => links.map(([parent, child]) => `${parent} ${child}`).join('\n')
+const dependenciesOf = ({ links }: Family): string => links.map(([parent, child]) => `${parent} ${child}`).join('\n')
 
 export function FamilyTab({ job }: { job: Job }) {
   const others = useSignal<readonly Kin[]>([])
@@ -60,7 +60,7 @@ function Picture({ family, own }: { family: Family; own: JobId }) {
     drawFamily(family).then((drawn) => {
       picture.value = drawn
     }, tellError)
-  }, [linksOf(family)])
+  }, [dependenciesOf(family)])
   if (picture.value === null) return null
   const { width, height, members, lines } = picture.value
   return (
