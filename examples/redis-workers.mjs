@@ -19,7 +19,13 @@ async function work() {
     await setTimeout(5)
     return `${name} resized by process ${process.pid}`
   })
-  const worker = await hf.worker({ handlers: [handler], queues: ['images'], concurrency: 4, lease: '2s', reap: '500ms' })
+  const worker = await hf.worker({
+    handlers: [handler],
+    queues: ['images'],
+    concurrency: 4,
+    lease: '2s',
+    reap: '500ms',
+  })
   process.on('message', async () => {
     await worker.stop()
     await hf.close()

@@ -10,7 +10,7 @@ const ALL_MAX = 150_000
 
 export async function writePage(root, dist) {
   const { outputFiles, metafile } = await build({
-    entryPoints: { main: `${root}src/dashboard/page/main.tsx`, icon: `${root}src/dashboard/page/icon.svg` },
+    entryPoints: { main: `${root}src/dashboard/ui/main.tsx`, icon: `${root}src/dashboard/ui/icon.svg` },
     loader: { '.svg': 'copy' },
     absWorkingDir: root,
     bundle: true,
@@ -36,7 +36,7 @@ export async function writePage(root, dist) {
   checkSizes(files, Object.values(metafile.outputs))
   const entries = files.map(({ name, type, packed }) => [name, { type, gzip: packed.toString('base64') }])
   const text = `export const ASSETS = ${JSON.stringify(Object.fromEntries(entries))}\n`
-  writeFileSync(`${dist}/src/dashboard/assets.js`, text)
+  writeFileSync(`${dist}/src/dashboard/server/assets.js`, text)
 }
 
 function checkSizes(files, outputs) {

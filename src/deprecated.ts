@@ -1,7 +1,7 @@
 /** The type names of releases before 0.3.0, which called a queue a lane. */
 import type { QueueStats } from './client/store-operations.ts'
-import type { QueuePolicy, QueuePolicyOptions, QueuePolicyReport } from './contract/lane-policy.ts'
-import type { QueueRetention, QueueRetentionOptions } from './contract/retention.ts'
+import type { QueuePolicy, QueuePolicyOptions, QueuePolicyReport } from './definitions/queue-policy.ts'
+import type { QueueRetention, QueueRetentionOptions } from './definitions/retention.ts'
 
 /** @deprecated Use `QueuePolicy`. */
 export type LanePolicy = QueuePolicy

@@ -43,16 +43,16 @@ const ROOMS: readonly (readonly [string, RegExp])[] = [
   ['partitions', /^src\/partitions\//],
   ['lua', /^src\/lua\//],
   ['backends', /^src\/backends\//],
-  ['contract', /^src\/contract\//],
+  ['definitions', /^src\/definitions\//],
   ['schedules', /^src\/schedules\//],
   ['steps', /^src\/steps\//],
   ['transactions', /^src\/transactions\//],
   ['actors/kernel', /^src\/actors\/kernel\//],
-  ['actors/schedule', /^src\/actors\/schedule\//],
+  ['actors/schedules', /^src\/actors\/schedules\//],
   ['actors/pool', /^src\/actors\/pool\//],
-  ['actors/attempt', /^src\/actors\/attempt\//],
-  ['actors/lease', /^src\/actors\/lease\//],
-  ['actors/stream', /^src\/actors\/stream\//],
+  ['actors/attempt', /^src\/actors\/(attempt|steps)\//],
+  ['actors/lease', /^src\/actors\/(lease|maintenance|dependencies|topics)\//],
+  ['actors/streams', /^src\/actors\/streams\//],
   ['actors/dispatch', /^src\/actors\/dispatch\//],
   ['worker', /^src\/worker\//],
   ['explain', /^src\/explain\//],
@@ -83,7 +83,7 @@ const OWNERS: Readonly<Record<string, RegExp>> = {
   croner: /^src\/schedules\//,
   'rendezvous-hash': /^src\/partitions\/rendezvous\.ts$/,
   pino: /^src\/core\/telemetry\.ts$/,
-  tinyqueue: /^src\/backends\/memory\/row-queue\.ts$/,
+  tinyqueue: /^src\/backends\/memory\/jobs\/row-heap\.ts$/,
   '@opentelemetry/api': /^src\/observe\/tracing\.ts$/,
   'prom-client': /^src\/observe\/metrics\.ts$/,
   msgpackr: /^src\/backends\/value\/pack\.ts$/,
@@ -103,13 +103,13 @@ describe('imports', () => {
 
   test('of workers stay apart from the engine', () => {
     const allowed =
-      /^src\/core\/(awaited|unawaited|step-misuse|errors|failure|config|instant|clock|retry-delay|crossing|returned|plain-data|log-fields|import-module)\.ts$/
+      /^src\/core\/(steps\/.*|errors|failure|clock|import-module|options\/config|time\/(instant|retry-delay)|values\/(structured-clone|serializable-output|plain-data|log-fields))\.ts$/
     // Threads that host a part of a store are parts of the backends.
     const hosted: Readonly<Record<string, RegExp>> = {
-      'workers/sqlite-store.ts': /^src\/(backends\/(sqlite\/|lease\/lease-stand-in)|core\/(clock|random))/,
+      'workers/sqlite-store.ts': /^src\/(backends\/(sqlite\/|lease\/background-renewer)|core\/(clock|random))/,
       'workers/thread-steps.ts': /^src\/transactions\/step-commit/,
       'workers/lease-keeper.ts':
-        /^src\/(backends\/(lease\/(lease-policy|lease-stand-in|remote-login)|(redis|postgres)\/renewer)|core\/(clock|random))\b/,
+        /^src\/(backends\/(lease\/(lease-policy|background-renewer|remote-login)|(redis|postgres)\/[\w/]+\/renewer)|core\/(clock|random))\b/,
     }
     const wrong = imports.filter(({ from, to, isType }) => {
       if (!from.startsWith('workers/') || !to.startsWith('src/') || isType) return false
@@ -133,7 +133,7 @@ describe('imports', () => {
 
   test('of the command line see the public API only, and a few files without state', () => {
     const allowed =
-      /^src\/(cli\/.*|index|adapters\/node|core\/(import-module|json-value|lane-aliases|nearest|shell-word)|steps\/waterfall|dashboard\/(job-way|page\/job\/lifecycle-lines))\.ts$/
+      /^src\/(cli\/.*|index|adapters\/node|core\/(import-module|lane-aliases|values\/json-value|options\/(nearest|shell-word))|steps\/waterfall|dashboard\/(server\/jobs\/job-path|ui\/job\/lifecycle-lines))\.ts$/
     const wrong = imports.filter(
       ({ from, to }) => from.startsWith('src/cli/') && to.startsWith('src/') && !allowed.test(to),
     )
@@ -187,7 +187,7 @@ describe('a bundle', () => {
     const places = /\bimport\.meta\b|\b__(?:dir|file)name\b/
     const finding = source.filter((file) => !file.startsWith('src/cli/') && places.test(codeLines(file).join('\n')))
     // The first only names it in what it tells the caller.
-    expect(finding).toEqual(['src/contract/isolation.ts', 'src/worker-file.ts'])
+    expect(finding).toEqual(['src/definitions/isolation.ts', 'src/worker-file.ts'])
   })
 })
 

@@ -4,9 +4,9 @@
  * place, in the words of `src/backends/codec.ts`. Pure; called for outputs, progress values and inputs of new jobs.
  */
 import { types } from 'node:util'
-import { standInFor, withStandIns } from '../src/core/crossing.ts'
 import { HoldfastError } from '../src/core/errors.ts'
 import { errorData, toFailure } from '../src/core/failure.ts'
+import { standInFor, withStandIns } from '../src/core/values/structured-clone.ts'
 
 /** As deep as `src/backends/codec.ts` keeps values. */
 const DEPTH_MAX = 64
@@ -173,7 +173,7 @@ class Copier {
   }
 }
 
-/** The copy of `value`, named `root` in errors, that may be sent; `arrived` of `src/core/crossing.ts` reads it. Throws INVALID_PAYLOAD with `details.path`. */
+/** The copy of `value`, named `root` in errors, that may be sent; `arrived` of `src/core/values/structured-clone.ts` reads it. Throws INVALID_PAYLOAD with `details.path`. */
 export function sendable(value: unknown, root: string): unknown {
   // Most handlers give nothing back, or one word.
   if (value === undefined || typeof value === 'string' || typeof value === 'number') return value

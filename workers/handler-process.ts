@@ -7,10 +7,10 @@ import { Worker } from 'node:worker_threads'
 import { toFailure } from '../src/core/failure.ts'
 import type { WorkerRole } from '../src/worker-file.ts'
 import type { FromProcess, MainMessage, ProcessMessage, RunMessage, ThreadMessage } from './handler-protocol.ts'
-import { MainChannel, type MainPort } from './main-link.ts'
+import { MainChannel, type MainPort } from './main-channel.ts'
 import { ModuleRunner } from './module-runner.ts'
 import { beginOutput, capOutput } from './output-cap.ts'
-import { endGroup } from './own-group.ts'
+import { endGroup } from './process-group.ts'
 
 type Sent = (error?: Error | null) => void
 

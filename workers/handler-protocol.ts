@@ -5,11 +5,11 @@
  * `src/actors/pool/thread-host.ts` and `handler-process.ts` speak one side, the files beside this one the other.
  */
 import type { MessagePort } from 'node:worker_threads'
-import type { EnqueueOptions } from '../src/contract/contract.ts'
-import type { Interest } from '../src/core/awaited.ts'
 import type { ErrorCode } from '../src/core/errors.ts'
 import type { Failure, JobId, RetryPolicy } from '../src/core/job.ts'
-import type { LeftOut } from '../src/core/returned.ts'
+import type { Interest } from '../src/core/steps/awaited.ts'
+import type { LeftOut } from '../src/core/values/serializable-output.ts'
+import type { EnqueueOptions } from '../src/definitions/job-definition.ts'
 import type { CommitOrder } from '../src/transactions/step-commit.ts'
 
 /** Handed to a thread at its start: the modules it may load. Tasks name them by position. */

@@ -12,7 +12,7 @@ import type {
   ThreadData,
   VoidMessage,
 } from './handler-protocol.ts'
-import { MainChannel } from './main-link.ts'
+import { MainChannel } from './main-channel.ts'
 import { ModuleRunner } from './module-runner.ts'
 import { beginOutput, capMessages, capOutput } from './output-cap.ts'
 

@@ -4,8 +4,8 @@
  * What can go wrong is left to end the thread; the main thread starts another.
  */
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads'
+import { LeaseStandIn } from '../src/backends/lease/background-renewer.ts'
 import { openAfterMs } from '../src/backends/lease/lease-policy.ts'
-import { LeaseStandIn } from '../src/backends/lease/lease-stand-in.ts'
 import type { FromKeeper, KeeperData, LeasePlace, ToKeeper } from '../src/backends/lease/lease-thread-messages.ts'
 import { RemoteLogin } from '../src/backends/lease/remote-login.ts'
 import type { Renewer, RenewerOptions } from '../src/backends/lease/renewer.ts'
@@ -16,11 +16,11 @@ import { systemRandom } from '../src/core/random.ts'
 async function openRenewer(place: LeasePlace, options: RenewerOptions): Promise<Renewer> {
   switch (place.kind) {
     case 'redis': {
-      const { openRedisRenewer } = await import('../src/backends/redis/renewer.ts')
+      const { openRedisRenewer } = await import('../src/backends/redis/jobs/renewer.ts')
       return openRedisRenewer(place, options)
     }
     case 'postgres': {
-      const { openPostgresRenewer } = await import('../src/backends/postgres/renewer.ts')
+      const { openPostgresRenewer } = await import('../src/backends/postgres/jobs/lease/renewer.ts')
       return openPostgresRenewer(place, options)
     }
     default:

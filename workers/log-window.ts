@@ -5,7 +5,7 @@
  * room again or the attempt ends; lines among them say how many were left out. So a handler that logs without
  * end takes neither the time nor the memory of the main thread.
  */
-import type { LoggedLine } from '../src/core/log-fields.ts'
+import type { LoggedLine } from '../src/core/values/log-fields.ts'
 import type { LogLevel } from './handler-protocol.ts'
 
 /** Lines that the main thread has not taken: it is held up by these for about 10 ms. */

@@ -4,19 +4,19 @@
  */
 import { setImmediate } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
-import type { JobContext } from '../src/contract/contract.ts'
 import { sharedMonotonic, systemClock } from '../src/core/clock.ts'
-import { arrived } from '../src/core/crossing.ts'
 import { HoldfastError } from '../src/core/errors.ts'
 import { toFailure } from '../src/core/failure.ts'
 import { importModule } from '../src/core/import-module.ts'
-import { retryDelay } from '../src/core/retry-delay.ts'
-import { type LeftOut, salvage } from '../src/core/returned.ts'
+import { retryDelay } from '../src/core/time/retry-delay.ts'
+import { type LeftOut, salvage } from '../src/core/values/serializable-output.ts'
+import { arrived } from '../src/core/values/structured-clone.ts'
+import type { JobContext } from '../src/definitions/job-definition.ts'
 import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
 import { createContext } from './handler-context.ts'
 import type { LoadMessage, LoadReply, RunMessage, RunReply } from './handler-protocol.ts'
-import type { MainChannel, TaskScope } from './main-link.ts'
+import type { MainChannel, TaskScope } from './main-channel.ts'
 
 interface LoadedModule {
   readonly handler: (input: unknown, context: JobContext<unknown>) => unknown

@@ -2,7 +2,7 @@
  * Bounds what a handler writes to its standard output and error, which go to those of the main process: one that floods must not fill
  * a disk or hold up the main loop. The same for messages of its own to the main thread, which nobody there wants. Used by
  * `handler-worker.ts` and `handler-process.ts`; what goes around the streams of Node is bounded from outside where it can be, in
- * `src/actors/pool/output-tap.ts`.
+ * `src/actors/pool/output-forwarder.ts`.
  */
 import type { MessagePort } from 'node:worker_threads'
 

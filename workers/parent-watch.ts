@@ -3,7 +3,7 @@
  * hears nothing. Where the process leads a group, what the handler has started goes with it. Started by `handler-process.ts`.
  */
 import { workerData } from 'node:worker_threads'
-import { endGroup } from './own-group.ts'
+import { endGroup } from './process-group.ts'
 
 const LOOK_MS = 500
 

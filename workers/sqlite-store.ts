@@ -3,10 +3,10 @@
  * disk nor a locked file ever stops the main loop. The one file of `workers/` that may import `src/backends/sqlite`.
  */
 import { type MessagePort, parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads'
-import { LeaseStandIn } from '../src/backends/lease/lease-stand-in.ts'
-import { storeError, toWire } from '../src/backends/sqlite/errors.ts'
-import { type NumberedCall, StoreHost } from '../src/backends/sqlite/host.ts'
-import type { FromThread, ThreadData, ToThread } from '../src/backends/sqlite/thread-messages.ts'
+import { LeaseStandIn } from '../src/backends/lease/background-renewer.ts'
+import { storeError, toWire } from '../src/backends/sqlite/connection/errors.ts'
+import { type NumberedCall, StoreHost } from '../src/backends/sqlite/connection/host.ts'
+import type { FromThread, ThreadData, ToThread } from '../src/backends/sqlite/connection/thread-messages.ts'
 import { sharedMonotonic, systemClock, systemTimers } from '../src/core/clock.ts'
 import { systemRandom } from '../src/core/random.ts'
 

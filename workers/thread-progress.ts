@@ -5,7 +5,7 @@
  */
 import type { HoldfastError } from '../src/core/errors.ts'
 import { sendable } from './clonable.ts'
-import type { MainChannel, TaskScope } from './main-link.ts'
+import type { MainChannel, TaskScope } from './main-channel.ts'
 
 const INTERVAL_MS = 250
 

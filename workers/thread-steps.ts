@@ -4,19 +4,19 @@
  */
 
 import { AsyncLocalStorage } from 'node:async_hooks'
-import type { StepContext, StepInfo, StepOptions, WaitForOptions } from '../src/contract/step.ts'
-import { Awaited } from '../src/core/awaited.ts'
 import { systemClock } from '../src/core/clock.ts'
-import { arrived } from '../src/core/crossing.ts'
 import { HoldfastError } from '../src/core/errors.ts'
 import { ofStep, toFailure } from '../src/core/failure.ts'
-import { retryDelay } from '../src/core/retry-delay.ts'
-import { checked, requireFunction, unkeptResult } from '../src/core/step-misuse.ts'
-import { Unawaited } from '../src/core/unawaited.ts'
+import { Awaited } from '../src/core/steps/awaited.ts'
+import { checked, requireFunction, unkeptResult } from '../src/core/steps/misuse.ts'
+import { Unawaited } from '../src/core/steps/unawaited.ts'
+import { retryDelay } from '../src/core/time/retry-delay.ts'
+import { arrived } from '../src/core/values/structured-clone.ts'
+import type { StepContext, StepInfo, StepOptions, WaitForOptions } from '../src/definitions/step.ts'
 import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
 import type { StepAnswer, StepCallRef, ThreadStep } from './handler-protocol.ts'
-import type { MainChannel, StepOrder, TaskScope } from './main-link.ts'
+import type { MainChannel, StepOrder, TaskScope } from './main-channel.ts'
 
 type StepFunction = (step: StepInfo) => unknown
 

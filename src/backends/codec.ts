@@ -4,10 +4,11 @@
  * becomes MessagePack with extensions of our own; one with a kind that came later (Map, Set, URL, typed arrays) the same behind a mark.
  * `undefined` alone becomes empty text. What cannot be kept is refused by the name of its path before anything is written.
  */
-import { LIMITS } from '../core/config.ts'
+
 import { HoldfastError } from '../core/errors.ts'
 import { errorData, toFailure } from '../core/failure.ts'
 import type { Payload } from '../core/job.ts'
+import { LIMITS } from '../core/options/config.ts'
 import { Inspection, limitOption, VALUE_DEPTH_MAX } from './value/inspection.ts'
 import { FORM, MARK } from './value/kind.ts'
 import { packValue } from './value/pack.ts'

@@ -5,8 +5,8 @@
 import { invalidArgument } from '../core/errors.ts'
 import type { BackendOptions } from './backend.ts'
 import { parseStoreUrl } from './open.ts'
-import { withPg } from './package-advice.ts'
-import { isPostgresUrl } from './postgres/url.ts'
+import { isPostgresUrl } from './postgres/connection/url.ts'
+import { withPg } from './shared/package-advice.ts'
 import { type Migration, titleOf } from './sql/migration.ts'
 
 export interface MigrateRequest extends BackendOptions {
@@ -55,7 +55,11 @@ function refuseRole({ role }: MigrateRequest): void {
 
 async function onPostgres(request: MigrateRequest, isPlan: boolean): Promise<MigrationReport> {
   const [{ parsePostgresUrl }, { openLink }, { migrate, planMigration, whereTablesAre }] = await withPg(
-    Promise.all([import('./postgres/url.ts'), import('./postgres/connect.ts'), import('./postgres/migrate.ts')]),
+    Promise.all([
+      import('./postgres/connection/url.ts'),
+      import('./postgres/connection/connect.ts'),
+      import('./postgres/migrate.ts'),
+    ]),
   )
   // Whoever asks for it wants it, whatever the URL of the workers says.
   const given = { ...parsePostgresUrl(request.url), isMigrating: true }

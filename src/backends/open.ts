@@ -4,14 +4,14 @@ import { dirname } from 'node:path'
 import { type HoldfastError, invalidArgument } from '../core/errors.ts'
 import type { Backend, BackendOptions } from './backend.ts'
 import { MemoryBackend } from './memory/backend.ts'
-import { withPg } from './package-advice.ts'
-import type { PostgresLocation } from './postgres/location.ts'
-import type { PoolOptions } from './postgres/pool-options.ts'
-import { isPostgresUrl, parsePostgresUrl } from './postgres/url.ts'
-import type { ClientOptions } from './redis/client-options.ts'
-import type { RedisLocation } from './redis/location.ts'
-import { isRedisUrl, parseRedisUrl } from './redis/url.ts'
-import { refuseUrl } from './url-part.ts'
+import type { PostgresLocation } from './postgres/connection/location.ts'
+import type { PoolOptions } from './postgres/connection/pool-options.ts'
+import { isPostgresUrl, parsePostgresUrl } from './postgres/connection/url.ts'
+import type { ClientOptions } from './redis/connection/client-options.ts'
+import type { RedisLocation } from './redis/connection/location.ts'
+import { isRedisUrl, parseRedisUrl } from './redis/connection/url.ts'
+import { withPg } from './shared/package-advice.ts'
+import { refuseUrl } from './shared/url-parts.ts'
 
 export type StoreLocation =
   | { readonly kind: 'memory'; readonly name: string }
@@ -131,12 +131,12 @@ async function openPostgres(location: PostgresLocation, options: BackendOptions)
 }
 
 async function openClient(client: unknown, options: BackendOptions, beside: Beside): Promise<Backend> {
-  const { isPostgresPool, locationOfPool } = await import('./postgres/caller-pool.ts')
+  const { isPostgresPool, locationOfPool } = await import('./postgres/connection/caller-pool.ts')
   if (isPostgresPool(client)) {
     refuseBeside(beside, 'client', 'is for a client of ioredis; a pool of pg takes pool')
     return openPostgres(locationOfPool(client, beside.pool), options)
   }
-  const { isRedisClient, locationOfClient } = await import('./redis/client-location.ts')
+  const { isRedisClient, locationOfClient } = await import('./redis/connection/client-location.ts')
   if (!isRedisClient(client)) throw refuse('expected the URL of a store, a client of ioredis, or a pool of pg')
   refuseBeside(beside, 'pool', 'is for a pool of pg; a client of ioredis takes client')
   return openRedis(locationOfClient(client, beside.client), options)

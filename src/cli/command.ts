@@ -1,11 +1,11 @@
 /** What a command is, and what it is given to run: its arguments, its output and the store that its URL names. */
 import { resolve } from 'node:path'
 import { type ConnectOptions, connect, type Holdfast, HoldfastError, isHoldfastError, type JobId } from '../index.ts'
-import { type ArgumentRule, nameFlag, type ParsedArguments, textFlag, UsageError } from './arguments.ts'
-import { findJob } from './find-job.ts'
-import type { Output } from './output.ts'
-import type { ProgressBar } from './progress-bar.ts'
-import { hasPassword } from './text.ts'
+import { type ArgumentRule, nameFlag, type ParsedArguments, textFlag, UsageError } from './input/arguments.ts'
+import { findJob } from './input/find-job.ts'
+import type { Output } from './output/output.ts'
+import type { ProgressBar } from './output/progress-bar.ts'
+import { hasPassword } from './output/text.ts'
 
 /** 0 done, 1 failed, 2 bad usage or input. */
 export type ExitCode = 0 | 1 | 2

@@ -1,8 +1,8 @@
 /** From any error to one line on standard error and an exit code: 2 when the caller can mend it, else 1. Never a stack. */
 import { type HoldfastError, isHoldfastError } from '../index.ts'
-import { UsageError } from './arguments.ts'
 import { type ExitCode, OpenError } from './command.ts'
-import { maskStoreUrl, plain, shorten } from './text.ts'
+import { UsageError } from './input/arguments.ts'
+import { maskStoreUrl, plain, shorten } from './output/text.ts'
 
 const LINE_CHARS_MAX = 500
 /** What a busy or full store says while it is opened passes by itself; it is no mistake of the caller. */

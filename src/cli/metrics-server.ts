@@ -2,8 +2,8 @@
 import { createServer, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Holdfast } from '../index.ts'
-import { type FlagValues, numberFlag, textFlag, UsageError } from './arguments.ts'
 import type { CommandContext } from './command.ts'
+import { type FlagValues, numberFlag, textFlag, UsageError } from './input/arguments.ts'
 
 const DEFAULT_HOST = '127.0.0.1'
 

@@ -2,23 +2,30 @@
  * `connect`: opens a store and puts the client together from its parts. A client that makes no worker runs no handler and
  * holds no lease; closing it stops the workers it made.
  */
+
+import { DependencyResolver } from '../actors/dependencies/dependency-resolver.ts'
 import { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { MeterSwitch } from '../actors/kernel/meter.ts'
 import type { SpanSwitch } from '../actors/kernel/spans.ts'
 import { closed } from '../actors/kernel/store-call.ts'
-import { EndCount } from '../actors/lease/end-count.ts'
-import { DependencyResolver } from '../actors/lease/link-news.ts'
+import { EndCount } from '../actors/maintenance/attempt-counts.ts'
 import { type Capabilities, requireCapabilities } from '../backends/capabilities.ts'
 import { openBackend } from '../backends/open.ts'
-import type { AppContext, EnqueueOptions, JobContract } from '../contract/contract.ts'
-import type { ParsedFeed } from '../contract/feed.ts'
-import type { EnqueueRequest, EnqueueRequests, JobPage, ListOptions, ReplayOptions } from '../contract/job-requests.ts'
-import type { QueuePolicy, QueuePolicyOptions, QueuePolicyReport, PauseOptions } from '../contract/lane-policy.ts'
 import { areTimersReal, systemClock, systemTimers } from '../core/clock.ts'
 import { HoldfastError } from '../core/errors.ts'
 import type { AttemptRecord, JobDefinition, JobDetail, JobId } from '../core/job.ts'
 import { systemRandom } from '../core/random.ts'
-import type { DashboardClient } from '../dashboard/dashboard.ts'
+import type { DashboardClient } from '../dashboard/server/dashboard.ts'
+import type { ParsedFeed } from '../definitions/feed.ts'
+import type { AppContext, EnqueueOptions, JobContract } from '../definitions/job-definition.ts'
+import type {
+  EnqueueRequest,
+  EnqueueRequests,
+  JobPage,
+  ListOptions,
+  ReplayOptions,
+} from '../definitions/job-requests.ts'
+import type { PauseOptions, QueuePolicy, QueuePolicyOptions, QueuePolicyReport } from '../definitions/queue-policy.ts'
 import type { Explanation } from '../explain/explain.ts'
 import type { Metrics } from '../observe/metrics.ts'
 import { findTracing } from '../observe/tracing.ts'
@@ -36,35 +43,36 @@ import {
 import type { WorkerInfo } from '../worker/worker-list.ts'
 import { closeStore } from './close-store.ts'
 import { type ConnectOptions, parseConnectOptions, type StoreClient, type StorePool } from './connect-options.ts'
-import { definitionContext } from './definition-context.ts'
-import type { DefinitionContext } from './enqueue.ts'
-import { switchFeed } from './feed.ts'
-import type { JobHandle, ResultOptions } from './job-handle.ts'
-import type { LogLine, LogOptions } from './job-logs.ts'
-import { JobOperations } from './job-operations.ts'
-import { type MetricsClient, metricsOf } from './measured.ts'
-import { parentsOf } from './parent-outputs.ts'
+import { withViews } from './dashboard-client.ts'
+import { toldBy } from './dependencies/child-events.ts'
+import { parentsOf } from './dependencies/parent-outputs.ts'
+import { definitionContext } from './jobs/definition-context.ts'
+import type { DefinitionContext } from './jobs/enqueue.ts'
+import type { JobHandle, ResultOptions } from './jobs/job-handle.ts'
+import type { LogLine, LogOptions } from './jobs/job-logs.ts'
+import { JobOperations } from './jobs/job-operations.ts'
+import { type PurgeOptions, Removal } from './jobs/removal.ts'
+import { type MetricsClient, metricsOf } from './metrics-client.ts'
 import { type Platform, toWarn } from './platform.ts'
-import { type ProgressFeed, ProgressFeeds } from './progress-feed.ts'
-import { type PurgeOptions, Removal } from './removal.ts'
-import { ResultWaiters } from './result-waiters.ts'
-import { type ScheduleClient, scheduleCalls } from './schedule-client.ts'
-import { ScheduleOperations } from './schedule-operations.ts'
-import { withViews } from './served.ts'
-import { type StepClient, stepCalls } from './step-operations.ts'
-import { type QueueStats,
+import { type ProgressFeed, ProgressFeeds } from './results/progress-feed.ts'
+import { ResultWaiters } from './results/result-waiters.ts'
+import { type ScheduleClient, scheduleCalls } from './schedules/schedule-client.ts'
+import { ScheduleOperations } from './schedules/schedule-operations.ts'
+import { type StepClient, stepCalls } from './steps/step-operations.ts'
+import {
   type Health,
   type HealthOptions,
   type Maintained,
+  type QueueStats,
   type Stats,
   StoreOperations,
   storeCalls,
 } from './store-operations.ts'
-import type { StreamClient } from './stream-client.ts'
-import { StreamConsumers } from './stream-consumers.ts'
-import { StreamOperations, streamCalls } from './stream-operations.ts'
-import { toldBy } from './told-children.ts'
-import { type TopicClient, TopicOperations, topicCalls } from './topic-operations.ts'
+import { switchFeed } from './streams/feed.ts'
+import type { StreamClient } from './streams/stream-client.ts'
+import { StreamConsumers } from './streams/stream-consumers.ts'
+import { StreamOperations, streamCalls } from './streams/stream-operations.ts'
+import { type TopicClient, TopicOperations, topicCalls } from './topics/topic-operations.ts'
 import { workerStarter } from './worker-starter.ts'
 
 type Contract<Input, Output> = JobContract<Input, never, Output, never> | JobContract<Input, unknown, Output, unknown>
@@ -261,7 +269,15 @@ function build(platform: Platform): Built {
     },
   })
   const store = new StoreOperations({
-    ...{ backend, clock, retention, unknownTypeMs, onEnded, dependencyResolver, fireSchedules: () => schedules.fireDue() },
+    ...{
+      backend,
+      clock,
+      retention,
+      unknownTypeMs,
+      onEnded,
+      dependencyResolver,
+      fireSchedules: () => schedules.fireDue(),
+    },
     workers: () => [...runtimes],
   })
   const streams = new StreamOperations({ backend, clock, random, warn, spans, payloadBytesMax })

@@ -14,7 +14,8 @@ export async function closeStore(
 ): Promise<void> {
   for (const each of audience) each.close()
   runtimes.clear()
-  if (dependencyResolver.isUnderWay) await Promise.race([dependencyResolver.settle(), delay(LAST_NEWS_MS, timers, true)])
+  if (dependencyResolver.isUnderWay)
+    await Promise.race([dependencyResolver.settle(), delay(LAST_NEWS_MS, timers, true)])
   try {
     await backend.close()
   } catch (error) {

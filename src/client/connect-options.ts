@@ -1,16 +1,16 @@
 /** The options of `connect`: their types, and the one place where they are checked. */
 import type { Inspect } from '../actors/attempt/lifecycle.ts'
-import type { PoolOptions } from '../backends/postgres/pool-options.ts'
-import type { ClientOptions } from '../backends/redis/client-options.ts'
-import { type FeedOptions, type ParsedFeed, parseFeed } from '../contract/feed.ts'
-import { parseRetention, type Retention, type RetentionOptions } from '../contract/retention.ts'
-import { parseTopics, type TopicOptions } from '../contract/topic.ts'
-import { DEFAULTS, isText, LIMITS, parseInteger, parseName, parseText, refuseUnknown } from '../core/config.ts'
-import { type Duration, parseDuration } from '../core/duration.ts'
+import type { PoolOptions } from '../backends/postgres/connection/pool-options.ts'
+import type { ClientOptions } from '../backends/redis/connection/client-options.ts'
 import { invalidArgument } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
+import { DEFAULTS, isText, LIMITS, parseInteger, parseName, parseText, refuseUnknown } from '../core/options/config.ts'
 import { createLogger, guardLogger, type Logger } from '../core/telemetry.ts'
-import { type MetricsRegistry, parseRegistry } from '../observe/board.ts'
+import { type Duration, parseDuration } from '../core/time/duration.ts'
+import { type FeedOptions, type ParsedFeed, parseFeed } from '../definitions/feed.ts'
+import { parseRetention, type Retention, type RetentionOptions } from '../definitions/retention.ts'
+import { parseTopics, type TopicOptions } from '../definitions/topic.ts'
+import { type MetricsRegistry, parseRegistry } from '../observe/registry.ts'
 
 /** A client of ioredis, `Redis` or `Cluster`: read for where and how it connects, and otherwise left alone. */
 export interface StoreClient {

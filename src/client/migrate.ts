@@ -1,11 +1,11 @@
 /** `migrate(url)`: brings a store to the schema of this release apart from using it, or tells the SQL that would. */
 import { migrateStore, planStore } from '../backends/migrate.ts'
 import { systemClock } from '../core/clock.ts'
-import { DEFAULTS, parseName, parseText, refuseUnknown } from '../core/config.ts'
-import { type Duration, parseDuration } from '../core/duration.ts'
 import { invalidArgument } from '../core/errors.ts'
+import { DEFAULTS, parseName, parseText, refuseUnknown } from '../core/options/config.ts'
 import { systemRandom } from '../core/random.ts'
 import { createLogger, type Warn } from '../core/telemetry.ts'
+import { type Duration, parseDuration } from '../core/time/duration.ts'
 import { connect } from './client.ts'
 
 export interface MigrateOptions {

@@ -1,27 +1,28 @@
 /** What a client does with queues and the store as a whole: policies, counts, health, maintenance. */
-import { type LaneAlias, withLane } from '../core/lane-aliases.ts'
+
+import type { DependencyResolver } from '../actors/dependencies/dependency-resolver.ts'
 import { recallJobs } from '../actors/dispatch/recall.ts'
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { Keeper } from '../actors/lease/lease-keepers.ts'
-import type { DependencyResolver } from '../actors/lease/link-news.ts'
-import { type MaintainResult, maintainStore, reapExpired } from '../actors/lease/reaper.ts'
+import { type MaintainResult, maintainStore, reapExpired } from '../actors/maintenance/reaper.ts'
 import type { Capabilities } from '../backends/capabilities.ts'
-import { dueCount } from '../backends/due-counts.ts'
-import { NO_LIMITS } from '../backends/limits.ts'
 import type { QueuePolicy, QueueStats as StoredQueueStats } from '../backends/protocol/index.ts'
+import { dueCount } from '../backends/shared/due-counts.ts'
+import { NO_LIMITS } from '../backends/shared/limits.ts'
+import type { Clock } from '../core/clock.ts'
+import { HoldfastError } from '../core/errors.ts'
+import { JOB_STATES, type JobId, type JobState } from '../core/job.ts'
+import { type LaneAlias, withLane } from '../core/lane-aliases.ts'
+import { DEFAULTS, parseFlag, parseName, refuseUnknown } from '../core/options/config.ts'
 import {
-  type QueuePolicyOptions,
-  type QueuePolicyReport,
   type PauseOptions,
   parsePause,
   parsePolicy,
-} from '../contract/lane-policy.ts'
-import type { Retention } from '../contract/retention.ts'
-import type { Clock } from '../core/clock.ts'
-import { DEFAULTS, parseFlag, parseName, refuseUnknown } from '../core/config.ts'
-import { HoldfastError } from '../core/errors.ts'
-import { JOB_STATES, type JobId, type JobState } from '../core/job.ts'
-import { DEADLINE_PASSED, type Deaths, UNKNOWN_TYPE } from '../worker/deaths.ts'
+  type QueuePolicyOptions,
+  type QueuePolicyReport,
+} from '../definitions/queue-policy.ts'
+import type { Retention } from '../definitions/retention.ts'
+import { DEADLINE_PASSED, type Deaths, UNKNOWN_TYPE } from '../worker/unattended-events.ts'
 import type { WorkerHealth } from '../worker/worker-health.ts'
 import { listWorkers, type WorkerInfo } from '../worker/worker-list.ts'
 
@@ -188,7 +189,8 @@ export class StoreOperations {
 
   /** Takes back expired leases, applies retention and fires schedules, as workers do by themselves from time to time. */
   async maintain(): Promise<Maintained> {
-    const { backend, clock, retention, unknownTypeMs, onEnded, workers, dependencyResolver, fireSchedules } = this.#context
+    const { backend, clock, retention, unknownTypeMs, onEnded, workers, dependencyResolver, fireSchedules } =
+      this.#context
     await Promise.all(workers().map(({ keeper }) => keeper.afterGap()))
     // A worker of this client tells of those that die here, as of those that it finds itself.
     const deaths: LocalWorker['deaths'] = workers().find(({ fatal }) => fatal === null)?.deaths ?? {

@@ -4,7 +4,7 @@ import { invalidArgument } from '../core/errors.ts'
 import type { Engine } from '../worker/engine.ts'
 import { Runtime } from '../worker/runtime.ts'
 import { type AnyWorkerOptions, toSettings, Worker } from '../worker/worker.ts'
-import { requirePartitions, type TopicOperations } from './topic-operations.ts'
+import { requirePartitions, type TopicOperations } from './topics/topic-operations.ts'
 
 interface Starting {
   readonly engine: Engine

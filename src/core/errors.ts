@@ -33,7 +33,11 @@ export const ERROR_CODES = {
     false,
     'An instant is neither a Date, an ISO string with a zone nor epoch milliseconds.',
   ),
-  INVALID_NAME: rule('caller', false, 'A queue, job type or namespace has characters or a length that are not allowed.'),
+  INVALID_NAME: rule(
+    'caller',
+    false,
+    'A queue, job type or namespace has characters or a length that are not allowed.',
+  ),
   INVALID_PAYLOAD: rule('caller', false, 'A value cannot be kept unchanged; `details.path` names the place.'),
   PAYLOAD_TOO_LARGE: rule('caller', false, 'The encoded value is larger than the limit.'),
   VALIDATION_FAILED: rule('caller', false, 'The input does not satisfy the schema of the contract.'),

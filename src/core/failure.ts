@@ -6,7 +6,7 @@
 import { types } from 'node:util'
 import type { Failure } from './job.ts'
 import { FAILURE_CLASSES } from './job.ts'
-import { boundedBytes, toPlain } from './plain-data.ts'
+import { boundedBytes, toPlain } from './values/plain-data.ts'
 
 const MESSAGE_BYTES_MAX = 2_000
 const STACK_BYTES_MAX = 8_000

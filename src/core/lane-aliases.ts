@@ -21,7 +21,10 @@ export const toStored = <T extends { readonly queue: string }>({ queue, ...rest 
   lane: queue,
 })
 
-export const fromStored = <T extends LaneAlias>({ lane, ...rest }: T): Omit<T, 'lane'> & { readonly queue: string } => ({
+export const fromStored = <T extends LaneAlias>({
+  lane,
+  ...rest
+}: T): Omit<T, 'lane'> & { readonly queue: string } => ({
   ...rest,
   queue: lane,
 })

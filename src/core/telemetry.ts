@@ -2,11 +2,12 @@
  * What the engine says of itself: a structured logger and the one line written for each job that ends.
  * No payload, result, URL or token is ever logged; text is bounded and stays on one line because pino encodes it.
  */
-import type { LaneAlias } from './lane-aliases.ts'
+
 import { type Logger, pino } from 'pino'
 import type { Clock } from './clock.ts'
 import { invalidArgument } from './errors.ts'
 import type { Failure, JobState } from './job.ts'
+import type { LaneAlias } from './lane-aliases.ts'
 
 export type { Logger } from 'pino'
 

@@ -6,7 +6,7 @@ import type { QueuePolicy, QueueStats, QueueUsage } from '../backends/protocol/i
 import type { JobId, JobState } from '../core/job.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
 import type { Answer, CauseInfo, Count, JobRow } from './job-api.ts'
-import type { ServedGroup, ServedStream } from './served-stream.ts'
+import type { ServedGroup, ServedStream } from './server/stream-types.ts'
 
 /** What somebody may do; `read` is what everybody may who is let in at all. */
 export const ABILITIES = [

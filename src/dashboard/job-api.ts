@@ -1,6 +1,7 @@
 /** What page and server say to each other about jobs, as in `api.ts`. */
-import type { StepRecord } from '../contract/step.ts'
+
 import type { AttemptRecord, JobId, JobRecord, JobRelative, JobState } from '../core/job.ts'
+import type { StepRecord } from '../definitions/step.ts'
 import type { Explanation } from '../explain/explain.ts'
 
 export interface Answer {

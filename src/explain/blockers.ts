@@ -2,11 +2,12 @@
  * Why a job does not run now, as a list that an operator can act upon: pure, from the record of the job and what is known of its queue.
  * What is not known is left out, so that no store ever says less than the truth.
  */
-import type { LaneAlias } from '../core/lane-aliases.ts'
+
 import type { QueuePolicy } from '../backends/protocol/index.ts'
 import type { JobId, JobRecord, JobRelative, JobState } from '../core/job.ts'
+import type { LaneAlias } from '../core/lane-aliases.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
-import type { StepStanding } from './step-standing.ts'
+import type { StepStanding } from './step-status.ts'
 
 /** What the policy of a queue allows and what of it is in use; absent or null: not limited, or not known. */
 export interface QueueLimits {

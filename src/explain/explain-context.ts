@@ -7,8 +7,8 @@ import { onceIdOf } from '../core/replay-id.ts'
 import { partitionsBefore } from '../partitions/partition.ts'
 import { infosOf, seenWorkers } from '../worker/worker-list.ts'
 import type { ExplainContext, Head } from './blockers.ts'
-import { readHeads } from './step-heads.ts'
-import { type Runs, runningSteps, stepStanding } from './step-standing.ts'
+import { type Runs, runningSteps, stepStanding } from './step-status.ts'
+import { readHeads } from './step-summaries.ts'
 
 /** Jobs ahead are counted up to this. */
 const AHEAD_MAX = 1_000

@@ -3,7 +3,6 @@
  * on every store.
  */
 
-import type { LaneAlias } from '../core/lane-aliases.ts'
 import {
   type AttemptRecord,
   type Failure,
@@ -14,10 +13,11 @@ import {
   type JobRelative,
   type JobState,
 } from '../core/job.ts'
+import type { LaneAlias } from '../core/lane-aliases.ts'
 import { type Blocker, blockersOf, type ExplainContext, span } from './blockers.ts'
 import { wasRetried } from './retried.ts'
-import type { StepStanding } from './step-standing.ts'
-import { awaitedOf, fatalText, stepAdvice, stepsText, waitText } from './step-words.ts'
+import { awaitedOf, fatalText, stepAdvice, stepsText, waitText } from './step-messages.ts'
+import type { StepStanding } from './step-status.ts'
 
 /** What will happen, or can be done, next. */
 export type NextAction =

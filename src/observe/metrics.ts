@@ -2,11 +2,11 @@
 import { addMeter, type MeterSwitch } from '../actors/kernel/meter.ts'
 import { closed } from '../actors/kernel/store-call.ts'
 import type { SeriesPoint } from '../backends/protocol/index.ts'
-import { type Board, boardOf, type MetricsRegistry, type Reader } from './board.ts'
 import type { Samples } from './metric-list.ts'
+import type { QueueAndType } from './process-metrics.ts'
+import { type Board, boardOf, type MetricsRegistry, type Reader } from './registry.ts'
 import { Counts } from './series.ts'
-import { type Measured, StoreFigures } from './store-figures.ts'
-import type { QueueAndType } from './tally.ts'
+import { type Measured, StoreFigures } from './store-metrics.ts'
 
 export interface MetricsSource extends Measured {
   readonly namespace: string

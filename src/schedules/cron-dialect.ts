@@ -3,8 +3,8 @@
  * workers of an older release read the stored expression too. Forms that other schedulers interpret differently are rejected.
  */
 import { CronPattern } from 'croner'
-import { show } from '../core/config.ts'
 import { type HoldfastError, invalidArgument } from '../core/errors.ts'
+import { show } from '../core/options/config.ts'
 
 interface Field {
   readonly name: string

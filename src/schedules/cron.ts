@@ -3,8 +3,8 @@
  * milliseconds; no clock is read.
  */
 import { Cron, CronDate } from 'croner'
-import { show } from '../core/config.ts'
 import { invalidArgument } from '../core/errors.ts'
+import { show } from '../core/options/config.ts'
 import { normalizeCron } from './cron-dialect.ts'
 
 export interface CronRule {

@@ -1,9 +1,10 @@
 /** Reads what a caller says of a schedule. Everything wrong is one typed error that names the option. */
-import type { EnqueueOptions } from '../contract/contract.ts'
-import { refuseUnknown, show } from '../core/config.ts'
-import { type Duration, parseDuration } from '../core/duration.ts'
+
 import { invalidArgument } from '../core/errors.ts'
-import { type Instant, type LibraryInstant, parseInstant } from '../core/instant.ts'
+import { refuseUnknown, show } from '../core/options/config.ts'
+import { type Duration, parseDuration } from '../core/time/duration.ts'
+import { type Instant, type LibraryInstant, parseInstant } from '../core/time/instant.ts'
+import type { EnqueueOptions } from '../definitions/job-definition.ts'
 import { parseCron, parseTimeZone } from './cron.ts'
 import type { CatchUp, Overlap, Plan } from './schedule.ts'
 import { type Timing, tickAfter } from './tick.ts'

@@ -1,10 +1,11 @@
 /** A schedule as it is stored: what its owner said, and how far it is. Stores keep it unread. */
-import { fromStored, type StoredWithLane, toStored } from '../core/lane-aliases.ts'
+
 import { isDeepStrictEqual } from 'node:util'
 import { decodeValue, encodeValue } from '../backends/codec.ts'
 import type { ScheduleRecord, StoredSchedule } from '../backends/protocol/index.ts'
 import { HoldfastError } from '../core/errors.ts'
 import type { JobDefinition, JobId } from '../core/job.ts'
+import { fromStored, type StoredWithLane, toStored } from '../core/lane-aliases.ts'
 import type { Timing } from './tick.ts'
 
 /** Of a tick that comes while the run before lives: runs beside it, is passed over, or waits for its end. */

@@ -4,8 +4,8 @@
  */
 import { createHash } from 'node:crypto'
 import { encodeValue, sizeOf } from '../backends/codec.ts'
-import { parseAfter } from '../contract/after.ts'
-import type { EnqueueOptions, JobContract } from '../contract/contract.ts'
+import { parseAfter } from '../definitions/dependencies.ts'
+import type { EnqueueOptions, JobContract } from '../definitions/job-definition.ts'
 
 export interface StepEnqueue {
   readonly job: JobContract | string

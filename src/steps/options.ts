@@ -1,14 +1,14 @@
 /** Reading what a handler says of its steps. */
 
 import { types } from 'node:util'
-import { parseRetryPolicy } from '../contract/contract.ts'
-import type { StepOptions, WaitForOptions } from '../contract/step.ts'
-import { refuseUnknown, show } from '../core/config.ts'
-import { parseDuration, parseSpan } from '../core/duration.ts'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
-import { parseInstant } from '../core/instant.ts'
 import type { RetryPolicy } from '../core/job.ts'
-import { badStep } from './refusal.ts'
+import { refuseUnknown, show } from '../core/options/config.ts'
+import { parseDuration, parseSpan } from '../core/time/duration.ts'
+import { parseInstant } from '../core/time/instant.ts'
+import { parseRetryPolicy } from '../definitions/job-definition.ts'
+import type { StepOptions, WaitForOptions } from '../definitions/step.ts'
+import { badStep } from './errors.ts'
 
 const NAME_BYTES_MAX = 200
 /** A slot and a lease are held between the tries of a step; */

@@ -2,7 +2,7 @@
 import { encodeValue } from '../backends/codec.ts'
 import { isHoldfastError, PermanentError } from '../core/errors.ts'
 import type { Payload } from '../core/job.ts'
-import { unkeptResult } from '../core/step-misuse.ts'
+import { unkeptResult } from '../core/steps/misuse.ts'
 
 /** Throws BAD_OUTPUT. */
 export function encodeResult(name: string, value: unknown, bytesMax: number): Payload {

@@ -2,7 +2,7 @@
  * Where steps lie on a line of time, for the terminal and the page alike. Time in which no step ran is folded, so that a week of waiting does not squeeze
  * the work out of the picture. Pure: shares of the width, from 0 to 1.
  */
-import type { StepKind, StepRecord } from '../contract/step.ts'
+import type { StepKind, StepRecord } from '../definitions/step.ts'
 
 /** How wide a time without work is drawn at most, as a share of all work. */
 const IDLE_SHARE = 0.15

@@ -1,6 +1,6 @@
 /** What a rehearsal is given and what it gives. */
-import type { AppContext } from '../contract/contract.ts'
-import type { StepRecord } from '../contract/step.ts'
+import type { AppContext } from '../definitions/job-definition.ts'
+import type { StepRecord } from '../definitions/step.ts'
 
 export interface RehearseOptions<Context = AppContext> {
   /** By the name of a step or transaction: its result, in place of a call of its function. An `Error` is thrown. */

@@ -1,8 +1,8 @@
 /** `holdfast/testing`: runs a handler to its end without a store and without waiting, and finds what would go another way after a crash. */
 import { inspect, isDeepStrictEqual } from 'node:util'
-import type { AppContext, InlineHandler } from '../contract/contract.ts'
-import { refuseUnknown, show } from '../core/config.ts'
 import { invalidArgument, isHoldfastError } from '../core/errors.ts'
+import { refuseUnknown, show } from '../core/options/config.ts'
+import type { AppContext, InlineHandler } from '../definitions/job-definition.ts'
 import { parseOpenTransaction } from '../transactions/caller-transaction.ts'
 import { differs, Pass } from './pass.ts'
 import type { Rehearsal, RehearseOptions } from './rehearsal.ts'

@@ -1,8 +1,9 @@
 /** One run of a handler in a rehearsal. It stands between the handler and its `ctx`, so that it knows when only time has to pass, and can die. */
-import type { JobContext } from '../contract/contract.ts'
-import type { StepInfo, StepOptions } from '../contract/step.ts'
-import { Awaited, outcomeOf } from '../core/awaited.ts'
+
 import { systemTimers } from '../core/clock.ts'
+import { Awaited, outcomeOf } from '../core/steps/awaited.ts'
+import type { JobContext } from '../definitions/job-definition.ts'
+import type { StepInfo, StepOptions } from '../definitions/step.ts'
 import type { SkippingTime } from './skipping-time.ts'
 
 export interface RunWatcher {

@@ -1,6 +1,6 @@
 /** From what a caller gave as a transaction to what can be written through: the libraries are told apart by their shape. */
 import type { TransactionHandle, TransactionRows } from '../backends/transactional.ts'
-import { show } from '../core/config.ts'
+import { show } from '../core/options/config.ts'
 import { adaptBetterSqlite3 } from './better-sqlite3.ts'
 import { type Adapter, type CallerTransaction, memberOf, methodOf, refuse } from './caller-transaction.ts'
 import { adaptDrizzle } from './drizzle.ts'

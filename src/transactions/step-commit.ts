@@ -5,7 +5,7 @@
 
 import { types } from 'node:util'
 import { sizeOf } from '../backends/codec.ts'
-import { valueText } from '../backends/sql/row.ts'
+import { valueText } from '../backends/sql/jobs/row.ts'
 import {
   awaitSteps,
   driverErrorOf,
@@ -17,9 +17,9 @@ import {
 import type { Clock } from '../core/clock.ts'
 import { HoldfastError } from '../core/errors.ts'
 import type { Payload } from '../core/job.ts'
-import { checked, misuse } from '../core/step-misuse.ts'
-import { requireRoom } from '../steps/book.ts'
-import { headText } from '../steps/record.ts'
+import { checked, misuse } from '../core/steps/misuse.ts'
+import { headText } from '../steps/checkpoint.ts'
+import { requireRoom } from '../steps/checkpoint-cache.ts'
 import { encodeResult } from '../steps/result.ts'
 import {
   type AsynchronousTransaction,

@@ -1,8 +1,8 @@
 /** The events of a consumer. */
-import type { BatchFailure } from '../actors/stream/batch-run.ts'
-import type { EventPlace } from '../contract/stream.ts'
+import type { BatchFailure } from '../actors/streams/batch-run.ts'
 import type { HoldfastError } from '../core/errors.ts'
 import type { Failure } from '../core/job.ts'
+import type { EventPlace } from '../definitions/stream.ts'
 import { Listeners } from './listeners.ts'
 
 /** What an event of a consumer tells. */

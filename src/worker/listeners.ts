@@ -3,9 +3,9 @@
  * is told to `onThrow` and goes no further, and the listeners after it are called all the same.
  */
 import { EventEmitter } from 'node:events'
-import { show } from '../core/config.ts'
-import { keepContext } from '../core/context.ts'
+import { keepContext } from '../core/async-context.ts'
 import { invalidArgument } from '../core/errors.ts'
+import { show } from '../core/options/config.ts'
 
 type Listener = (...args: never[]) => void
 

@@ -1,7 +1,8 @@
 /** Parses the `queues` option of a worker: which queues it claims from, and their retry policies. */
-import { type Handler, parseRetryPolicy, type RetryOption } from '../contract/contract.ts'
-import { parseName, refuseUnknown } from '../core/config.ts'
+
 import { invalidArgument } from '../core/errors.ts'
+import { parseName, refuseUnknown } from '../core/options/config.ts'
+import { type Handler, parseRetryPolicy, type RetryOption } from '../definitions/job-definition.ts'
 
 interface QueueOptions {
   /** The retry policy for jobs of this queue that have none of their own or from their job definition. */

@@ -1,5 +1,5 @@
 /** Whether one worker of this process can get at jobs, judged from what it knows of itself. Pure. */
-import type { PulseReading } from '../actors/dispatch/pulse.ts'
+import type { PulseReading } from '../actors/dispatch/claim-health.ts'
 
 /** One worker of this process, as `health()` tells of it. */
 export interface WorkerHealth {

@@ -1,7 +1,7 @@
 /** The workers that a store knows, as users and `explain` see them. Who counts as alive is decided here, by the store's clock. */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { Reply, SeenWorker } from '../backends/protocol/index.ts'
-import { DEFAULTS } from '../core/config.ts'
+import { DEFAULTS } from '../core/options/config.ts'
 
 /** A worker that the store has heard of within the last minutes. */
 export interface WorkerInfo {

@@ -1,6 +1,6 @@
 /** The threads and processes of a worker, which it has only for handlers that are modules. */
 import { PoolActor, type PoolOptions } from '../actors/pool/pool-actor.ts'
-import type { ThreadHandler } from '../contract/contract.ts'
+import type { ThreadHandler } from '../definitions/job-definition.ts'
 import type { Engine, WorkerSettings } from './engine.ts'
 
 /** null: all of its handlers run inline. */

@@ -1,13 +1,14 @@
 /** The worker as users see it: options checked once, events, slots, an orderly stop. The work is done by `Runtime`. */
-import { withCurrentNames } from '../core/lane-aliases.ts'
+
 import { hostname } from 'node:os'
-import { type AppContext, type Handler, type RetryOption } from '../contract/contract.ts'
-import { DEFAULTS, LIMITS, parseInteger, parseName, refuseUnknown } from '../core/config.ts'
-import { type Duration, parseDuration, parseLease } from '../core/duration.ts'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
+import { withCurrentNames } from '../core/lane-aliases.ts'
+import { DEFAULTS, LIMITS, parseInteger, parseName, refuseUnknown } from '../core/options/config.ts'
 import type { Random } from '../core/random.ts'
 import { nonce } from '../core/random.ts'
 import { LOG_LEVELS, type LogLevel } from '../core/telemetry.ts'
+import { type Duration, parseDuration, parseLease } from '../core/time/duration.ts'
+import { type AppContext, type Handler, type RetryOption } from '../definitions/job-definition.ts'
 import { type OpenTransaction, parseOpenTransaction } from '../transactions/caller-transaction.ts'
 import type { KeepLogs, WorkerSettings } from './engine.ts'
 import { parseQueues, type QueueChoice, toRetry } from './queue-options.ts'

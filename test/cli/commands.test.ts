@@ -3,9 +3,9 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { connect, defineJob, type Holdfast, handle, retry } from 'holdfast'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { NO_LIMITS } from '#dist/src/backends/limits.js'
+import { NO_LIMITS } from '#dist/src/backends/shared/limits.js'
 import { pauseText } from '#dist/src/cli/command/limit.js'
-import { findJob } from '#dist/src/cli/find-job.js'
+import { findJob } from '#dist/src/cli/input/find-job.js'
 import { runCli, runInProcess, startCli, temporaryFolder } from '../support/cli.ts'
 import { eventually } from '../support/event.ts'
 import { silent } from '../support/silent.ts'
@@ -220,7 +220,9 @@ describe('commands', () => {
       const { workers } = await json<{ workers: readonly { id: string }[] }>('workers', ...apart)
       return workers.length > 0 && workers
     }, 'the worker')
-    expect(listed).toMatchObject([{ id: 'one', queues: ['elsewhere'], types: ['greet'], concurrency: 2, isAlive: true }])
+    expect(listed).toMatchObject([
+      { id: 'one', queues: ['elsewhere'], types: ['greet'], concurrency: 2, isAlive: true },
+    ])
     expect((await holdfast('workers', ...apart)).stdout).toMatch(
       /^one +live +0\/2 +\d+(\.\d)? m?s ago .* elsewhere +greet +\d/m,
     )

@@ -2,9 +2,9 @@
 
 import { JOB_STATES, type Stats } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import type { RunReport } from '#dist/src/cli/demo/contracts.js'
+import type { RunReport } from '#dist/src/cli/demo/definitions.js'
 import { showResult, toResult } from '#dist/src/cli/demo/result.js'
-import { Output } from '#dist/src/cli/output.js'
+import { Output } from '#dist/src/cli/output/output.js'
 
 const totals = { files: 6, bytes: 60, lines: 6, words: 6, gzipBytes: 60, brotliBytes: 60 }
 const report: RunReport = {
@@ -28,7 +28,14 @@ function statsOf(completed: number, dlq: number): Stats {
     (typeof JOB_STATES)[number],
     number
   >
-  return { counts: { ...counts, completed, dlq }, total: completed + dlq, ready: 0, oldestReadyMs: null, queues: [], lanes: [] }
+  return {
+    counts: { ...counts, completed, dlq },
+    total: completed + dlq,
+    ready: 0,
+    oldestReadyMs: null,
+    queues: [],
+    lanes: [],
+  }
 }
 
 const session = {

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import { connect, defineJob, HoldfastError, handle } from 'holdfast'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { ALL_FORMS, NEEDED_COMMANDS, STREAM_COMMANDS } from '#dist/src/backends/redis/rights.js'
+import { ALL_FORMS, NEEDED_COMMANDS, STREAM_COMMANDS } from '#dist/src/backends/redis/connection/rights.js'
 import { OpenError } from '#dist/src/cli/command.js'
 import { describeError } from '#dist/src/cli/failure.js'
 import { aclRules, CONDITIONAL, redisCommands } from '../../scripts/redis-commands.mjs'
@@ -141,7 +141,10 @@ describe('Redis', () => {
     const raw = await openBackend(kept.url, namespace)
     await hf.enqueue('task', null, { queue: 'lonely' })
     await hf.enqueue('task', null, { queue: 'served' })
-    await announce(raw, [beatOf('old', { queues: ['served'], version: '0.0.1' }), beatOf('dies', { queues: ['lonely'] })])
+    await announce(raw, [
+      beatOf('old', { queues: ['served'], version: '0.0.1' }),
+      beatOf('dies', { queues: ['lonely'] }),
+    ])
     clock.set(30_000)
     await announce(raw, [beatOf('old', { queues: ['served'], version: '0.0.1' })])
     const young = await doctor(kept.url, namespace)

@@ -1,9 +1,9 @@
 /** What is typed or piped in as JSON, and that what the command line prints of a value goes back in as that value. */
 import { describe, expect, it } from 'vitest'
-import { datePaths, parseJson, putDates, revive, reviveBeside } from '#dist/src/cli/json.js'
-import { decodeText } from '#dist/src/cli/read-text.js'
-import { maskUrls } from '#dist/src/cli/text.js'
-import { toJson } from '#dist/src/core/json-value.js'
+import { datePaths, parseJson, putDates, revive, reviveBeside } from '#dist/src/cli/input/json.js'
+import { decodeText } from '#dist/src/cli/input/read-text.js'
+import { maskUrls } from '#dist/src/cli/output/text.js'
+import { toJson } from '#dist/src/core/values/json-value.js'
 
 const read = (text: string): unknown => revive(parseJson(text, 'JSON', () => undefined))
 

@@ -1,7 +1,15 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { hasPassword, maskStoreUrl, maskUrls, plain, showBytes, showExactSpan, showSpan } from '#dist/src/cli/text.js'
-import { toJson } from '#dist/src/core/json-value.js'
+import {
+  hasPassword,
+  maskStoreUrl,
+  maskUrls,
+  plain,
+  showBytes,
+  showExactSpan,
+  showSpan,
+} from '#dist/src/cli/output/text.js'
+import { toJson } from '#dist/src/core/values/json-value.js'
 
 const seed = Number(process.env.FC_SEED ?? Date.now() % 2 ** 31)
 const check = <T>(property: fc.IProperty<T>): void => fc.assert(property, { seed, numRuns: 500 })

@@ -363,7 +363,11 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       const { endedParents: good = [] } = await endNext(raw, complete)
       expect(good).toMatchObject([{ parent: source.id, state: 'dlq', isResolvedByReplay: true }])
       expect(good[0]?.children.toSorted()).toEqual([waits.id, runs.id].sort())
-      expect(await note(raw, source.id, waits.id)).toEqual({ state: 'dlq', isResolvedByReplay: true, madeGoodBy: again.id })
+      expect(await note(raw, source.id, waits.id)).toEqual({
+        state: 'dlq',
+        isResolvedByReplay: true,
+        madeGoodBy: again.id,
+      })
       expect(await tell(raw, source.id, waits.id, 'well')).toBe('released')
       expect(await stored(raw, source.id)).toMatchObject({ state: 'dlq', dlqCode: 'PERMANENT_ERROR' })
     })
@@ -374,7 +378,11 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       await endNext(raw, dead)
       const { id: madeGoodBy } = await put(raw, { replayOf: source.id })
       await endNext(raw, complete)
-      expect(await note(raw, source.id, definition().id)).toEqual({ state: 'dlq', isResolvedByReplay: true, madeGoodBy })
+      expect(await note(raw, source.id, definition().id)).toEqual({
+        state: 'dlq',
+        isResolvedByReplay: true,
+        madeGoodBy,
+      })
     })
 
     it('92 C144 a parent of many children names a part of them at a time, and all of them by page', async () => {
@@ -404,7 +412,10 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
     if (capabilities.partitions) {
       it('98 a head that waits for another job blocks its partition', async () => {
         const raw = await harness().raw()
-        await raw.call('topic.describe', { changes: [{ topic: 'orders', partitions: 1, kind: 'register' }], lines: null })
+        await raw.call('topic.describe', {
+          changes: [{ topic: 'orders', partitions: 1, kind: 'register' }],
+          lines: null,
+        })
         const topic = { queue: 'orders', keyHash: 7 }
         const heads = { queues: ['orders'], partitions: { orders: [0] }, limit: 5 }
         const parent = await put(raw)

@@ -109,7 +109,8 @@ export function policyWorkerSuite(context: SuiteContext): void {
       const wrap = (backend: Backend): Backend =>
         over(backend, {
           call: (type, request) => {
-            if ('claims' in request) asked.push(...(request as Request<'job.ackAndClaim'>).claims.map(({ limit }) => limit))
+            if ('claims' in request)
+              asked.push(...(request as Request<'job.ackAndClaim'>).claims.map(({ limit }) => limit))
             return backend.call(type, request)
           },
         })

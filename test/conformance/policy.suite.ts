@@ -1,7 +1,7 @@
 /** Limits of queues, as the store obeys them for whoever claims and enqueues. Assertions 120 and 121. */
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import type { QueueUsage, PolicyChange } from '#dist/src/backends/protocol/index.js'
+import type { PolicyChange, QueueUsage } from '#dist/src/backends/protocol/index.js'
 import { codeOf, rejection } from '../support/event.ts'
 import {
   cancelled,

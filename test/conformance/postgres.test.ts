@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll } from 'vitest'
 import { POSTGRES_CAPABILITIES, PostgresBackend } from '#dist/src/backends/postgres/backend.js'
-import { parsePostgresUrl } from '#dist/src/backends/postgres/url.js'
+import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import { makeTables } from '../postgres/support.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
 import { PostgresServer } from '../support/postgres-server.ts'

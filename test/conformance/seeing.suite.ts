@@ -19,7 +19,9 @@ const DELAY_MS = 400
 const [MINUTES, TENS] = SERIES_BUCKETS
 
 async function policyOf(raw: Backend, ...changes: readonly Omit<PolicyChange, 'queue'>[]): Promise<QueuePolicy | null> {
-  const { policies } = await raw.call('queue.policy', { changes: changes.map((change) => ({ queue: QUEUE, ...change })) })
+  const { policies } = await raw.call('queue.policy', {
+    changes: changes.map((change) => ({ queue: QUEUE, ...change })),
+  })
   return policies.find(({ queue }) => queue === QUEUE) ?? null
 }
 

@@ -2,15 +2,15 @@
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import {
+  type Ack,
+  type AckResult,
+  type Checkpoint,
   type ClaimedJob,
   type JobSteps,
   type LeaseRef,
   type NewSignal,
-  type Ack,
   SIGNALS_MAX,
   STEPS_PAGE,
-  type Checkpoint,
-  type AckResult,
 } from '#dist/src/backends/protocol/index.js'
 import {
   claim,

@@ -1,7 +1,7 @@
 /** The dashboard says the same of every store. */
 import { defineJob, handle, PermanentError } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import type { Queues, Overview } from '#dist/src/dashboard/api.js'
+import type { Overview, Queues } from '#dist/src/dashboard/api.js'
 import type { SuiteContext } from '../conformance/harness.ts'
 import { eventually } from '../support/event.ts'
 
@@ -34,7 +34,9 @@ export function boardSuite({ harness }: SuiteContext): void {
         )
       expect(sumOf('completed')).toBeGreaterThan(0)
       expect(sumOf('dead letters')).toBeGreaterThan(0)
-      expect((await get<Queues>('lanes')).queues).toMatchObject([{ queue: 'mail', policy: { paused: true }, workers: 0 }])
+      expect((await get<Queues>('lanes')).queues).toMatchObject([
+        { queue: 'mail', policy: { paused: true }, workers: 0 },
+      ])
     })
   })
 }

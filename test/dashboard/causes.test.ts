@@ -1,9 +1,9 @@
 /** Which dead letters failed alike, and how the dashboard counts them. */
 import { defineJob, type Failure, handle } from 'holdfast'
 import { describe, expect, test } from 'vitest'
-import { CauseCount } from '#dist/src/dashboard/cause-count.js'
 import { causeOf, likeness, ownFrame } from '#dist/src/dashboard/causes.js'
 import type { Causes, Jobs } from '#dist/src/dashboard/job-api.js'
+import { CauseCount } from '#dist/src/dashboard/server/dead-letters/cause-count.js'
 import { ask, board } from '../support/dashboard.ts'
 import { eventually } from '../support/event.ts'
 import * as protocol from '../support/protocol.ts'

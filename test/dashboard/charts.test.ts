@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { SeriesBucket } from '#dist/src/backends/protocol/index.js'
 import { countEnd, type SeriesOutcome } from '#dist/src/core/series.js'
-import { byQueue, chartsOf, endedAt, stepsUntil } from '#dist/src/dashboard/series-sum.js'
+import { byQueue, chartsOf, endedAt, stepsUntil } from '#dist/src/dashboard/server/overview/series-sum.js'
 
 const MINUTE = 60_000
 const point = (queue: string, outcomes: readonly SeriesOutcome[], waitMs = 10) => {

@@ -1,7 +1,7 @@
 /** One job as the dashboard shows it: its story, its values, its log, and what of it may be seen. */
 import { defineJob, handle } from 'holdfast'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { toJson } from '#dist/src/core/json-value.js'
+import { toJson } from '#dist/src/core/values/json-value.js'
 import type { Job, JobLines, JobValues } from '#dist/src/dashboard/job-api.js'
 import { ask, board } from '../support/dashboard.ts'
 import { failureOf } from '../support/failure-of.ts'

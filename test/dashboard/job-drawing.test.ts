@@ -2,11 +2,11 @@
 
 import { describe, expect, test } from 'vitest'
 import { TRANSITIONS } from '#dist/src/core/job-machine.js'
-import { askedIn, filterIn, withParam } from '#dist/src/dashboard/job-address.js'
-import { drawFamily, familyOf } from '../../src/dashboard/page/job/family-graph.ts'
-import { linesFor, type Place } from '../../src/dashboard/page/job/lifecycle-lines.ts'
-import { piecesOf, plainly } from '../../src/dashboard/page/job/odd-characters.ts'
-import { waterfallOf } from '../../src/dashboard/page/job/waterfall.ts'
+import { askedIn, filterIn, withParam } from '#dist/src/dashboard/server/jobs/job-address.js'
+import { drawFamily, familyOf } from '../../src/dashboard/ui/job/dependencies-graph.ts'
+import { linesFor, type Place } from '../../src/dashboard/ui/job/lifecycle-lines.ts'
+import { piecesOf, plainly } from '../../src/dashboard/ui/job/odd-characters.ts'
+import { waterfallOf } from '../../src/dashboard/ui/job/waterfall.ts'
 
 const HOUR = 3_600_000
 

@@ -1,6 +1,6 @@
 /** How often the dashboard looks at a store, whoever views, and what it shows while the store is away. */
 import { expect, test } from 'vitest'
-import { Look } from '#dist/src/dashboard/look.js'
+import { Look } from '#dist/src/dashboard/server/shared-query.js'
 import { gate } from '../support/event.ts'
 
 function scene(everyMs = 2_000) {

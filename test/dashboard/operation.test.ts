@@ -75,7 +75,14 @@ describe('POST operations', () => {
     const asOf = await passed(here)
     await protocol.settle(here.store, protocol.dead(await protocol.claimOne(here.store, { queues: ['mail'] })))
     const late = [dying.id, ...(await deadLetters(here, 1, 'mail'))]
-    const wish = { requestId: 'same', action: 'replay', filter: { queue: 'mail' }, asOf, expect: 690, overMs: 3_600_000 }
+    const wish = {
+      requestId: 'same',
+      action: 'replay',
+      filter: { queue: 'mail' },
+      asOf,
+      expect: 690,
+      overMs: 3_600_000,
+    }
     const [first, second] = [await operate(here, wish), await operate(here, wish)]
     expect(second.id).toBe(first.id)
     expect(await ended(here, first)).toMatchObject({

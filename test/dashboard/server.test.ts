@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { connect, type DashboardOptions, type Holdfast } from 'holdfast'
 import { toNodeHandler } from 'holdfast/node'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { routesOf } from '#dist/src/dashboard/server.js'
+import { routesOf } from '#dist/src/dashboard/server/server.js'
 import { board } from '../support/dashboard.ts'
 
 let hf: Holdfast

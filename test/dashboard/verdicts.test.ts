@@ -4,8 +4,8 @@ import { expect, test } from 'vitest'
 import type { SeriesBucket } from '#dist/src/backends/protocol/index.js'
 import { countEnd, type SeriesOutcome } from '#dist/src/core/series.js'
 import type { Verdict } from '#dist/src/dashboard/api.js'
-import { queueRows, type Situation } from '#dist/src/dashboard/lane-rows.js'
-import { type Facts, verdictsOf } from '#dist/src/dashboard/verdicts.js'
+import { type Facts, verdictsOf } from '#dist/src/dashboard/server/overview/findings.js'
+import { queueRows, type Situation } from '#dist/src/dashboard/server/queues/queue-rows.js'
 
 const NOW = 1_800_000_000_000
 const MINUTE = 60_000

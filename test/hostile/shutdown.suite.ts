@@ -25,7 +25,8 @@ function flaky(where: 'before' | 'after') {
         }
         const reply = await backend.call(type, request)
         counts.answered += 1
-        if ('claimResults' in reply) counts.granted += reply.claimResults.reduce((sum, { jobs }) => sum + jobs.length, 0)
+        if ('claimResults' in reply)
+          counts.granted += reply.claimResults.reduce((sum, { jobs }) => sum + jobs.length, 0)
         if (!isCut) return reply
         counts.lost += 1
         throw away()

@@ -1,7 +1,7 @@
 /** The edges of what the scripts decide: whole tokens, the exact millisecond, order, and what a job leaves behind. Time stands still. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { type Answer, Queue, other } from './lane.ts'
+import { type Answer, other, Queue } from './lane.ts'
 
 let queue: Queue
 let clock: ServerClock
@@ -185,7 +185,9 @@ describe('an order', () => {
     at(1000)
     expect(await claimed()).toEqual(['high', 'early', 'b', 'a', 'low'])
     const sequences = async (column: string, pattern: RegExp) =>
-      Promise.all(['a', 'b'].map(async (id) => pattern.exec((await queue.redis.hget(queue.key(column), id)) ?? '')?.[1]))
+      Promise.all(
+        ['a', 'b'].map(async (id) => pattern.exec((await queue.redis.hget(queue.key(column), id)) ?? '')?.[1]),
+      )
     expect(await sequences('run', /\|(\d{14})\|/)).toEqual(await sequences('defs', /^\d+ (\d{14}) /))
   })
 

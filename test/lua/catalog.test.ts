@@ -191,8 +191,9 @@ describe('commands', () => {
       if (!isBatch) expect(command, whole).toMatch(/^'[A-Z]+'$/)
       if (KEYLESS.includes(command.slice(1, -1))) continue
       const isProbe =
-        ['queue_newest', 'queue_probe', 'queue_stats', 'dependency_probe', 'series_read', 'topic_register'].includes(name) &&
-        /^KEYS\[at( \+ (?:\d+|place))?\]$/.test(key)
+        ['queue_newest', 'queue_probe', 'queue_stats', 'dependency_probe', 'series_read', 'topic_register'].includes(
+          name,
+        ) && /^KEYS\[at( \+ (?:\d+|place))?\]$/.test(key)
       const isList =
         (name === 'sound' && key === 'unpack(keys)') ||
         (name === 'sound_claim' && key === 'unpack(LATER_SETS)') ||

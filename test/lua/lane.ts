@@ -1,6 +1,6 @@
 /** One queue on a private server, driven through the bare scripts, with a job in every state, and what it takes to damage it. */
 import { Redis } from 'ioredis'
-import { NEVER } from '#dist/src/backends/redis/definition.js'
+import { NEVER } from '#dist/src/backends/redis/jobs/definition.js'
 import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import { loadCatalog, loadDependencyCatalog, type ScriptName } from '#dist/src/lua/catalog.js'
 import type { LuaScript } from '#dist/src/lua/script.js'

@@ -1,7 +1,7 @@
 /** What each script answers: success, every letter of refusal, and the same call again. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { type Answer, Queue, other } from './lane.ts'
+import { type Answer, other, Queue } from './lane.ts'
 
 let queue: Queue
 let clock: ServerClock
@@ -190,7 +190,13 @@ describe('leases', () => {
     await queue.redis.zadd(queue.key('leases'), '1', 'c1', '1', 'k1', '1', 'd1')
     expect(list(await queue.run('lease_reap', [10, 0]))[2]).toEqual([])
     expect(await queue.redis.zrangebyscore(queue.key('leases'), '0', '1')).toEqual([])
-    expect([...(await queue.redis.zrange(queue.key('leases'), '0', '-1'))].sort()).toEqual(['r1', 'r2', 'r3', 'r4', 'x1'])
+    expect([...(await queue.redis.zrange(queue.key('leases'), '0', '-1'))].sort()).toEqual([
+      'r1',
+      'r2',
+      'r3',
+      'r4',
+      'x1',
+    ])
   })
 
   test('lease_find: what a claim was given, page by page', async () => {

@@ -5,7 +5,7 @@ import { loadCatalog, loadTopicCatalog } from '#dist/src/lua/catalog.js'
 import type { LuaScript } from '#dist/src/lua/script.js'
 import { Dumper } from '../redis/dump.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { type Answer, type Argument, Queue, other } from './lane.ts'
+import { type Answer, type Argument, other, Queue } from './lane.ts'
 
 const NOW = Date.UTC(2026, 5, 1)
 const HOUR = 3_600_000

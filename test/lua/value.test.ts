@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { BATCH } from '#dist/src/backends/redis/session.js'
 import { SCRIPT_NAMES } from '#dist/src/lua/catalog.js'
-import { type Answer, callOf, Queue, other } from './lane.ts'
+import { type Answer, callOf, other, Queue } from './lane.ts'
 
 let queue: Queue
 

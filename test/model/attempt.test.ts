@@ -1,7 +1,7 @@
 /** The retry policy of an attempt when it is a function of the caller's: whatever it does, there is a policy. */
 import { describe, expect, it } from 'vitest'
 import { type AttemptEnvironment, resolvePolicy } from '#dist/src/actors/attempt/attempt.js'
-import { DEFAULT_RETRY } from '#dist/src/contract/contract.js'
+import { DEFAULT_RETRY } from '#dist/src/definitions/job-definition.js'
 
 /** Timers whose time is up at once. */
 const timers = { set: (run: () => void) => setImmediate(run), clear: () => {}, defer: setImmediate }

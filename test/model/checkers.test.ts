@@ -317,7 +317,10 @@ const JUDGED: Readonly<Record<string, Judged>> = {
   'I17 pauses': {
     check: checkPauses,
     good: [
-      ['granted after the queue was resumed', facts(enqueue(0, 'j'), policy(1, true), policy(5, false), grant(10, 'j'))],
+      [
+        'granted after the queue was resumed',
+        facts(enqueue(0, 'j'), policy(1, true), policy(5, false), grant(10, 'j')),
+      ],
       ['another queue is paused', facts(enqueue(0, 'j', { queue: 'm' }), policy(1, true), grant(10, 'j'))],
       [
         'a grant from before the pause is given again',

@@ -3,6 +3,7 @@ import { runInNewContext } from 'node:vm'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { withForeignCalls } from '#dist/src/client/foreign-calls.js'
+import { isHoldfastError } from '#dist/src/core/errors.js'
 import {
   LIMITS,
   parseInteger,
@@ -12,10 +13,9 @@ import {
   parseText,
   refuseUnknown,
   show,
-} from '#dist/src/core/config.js'
-import { parseDuration } from '#dist/src/core/duration.js'
-import { isHoldfastError } from '#dist/src/core/errors.js'
-import { parseInstant } from '#dist/src/core/instant.js'
+} from '#dist/src/core/options/config.js'
+import { parseDuration } from '#dist/src/core/time/duration.js'
+import { parseInstant } from '#dist/src/core/time/instant.js'
 
 const UNITS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 } as const
 const anything = fc.anything({ withBigInt: true, withDate: true, withNullPrototype: true, withSparseArray: true })

@@ -1,6 +1,6 @@
 /** What a worker counts for charts: every end once, whatever beats are lost, in no more points than a beat carries. */
 import { expect, test } from 'vitest'
-import { EndCount } from '#dist/src/actors/lease/end-count.js'
+import { EndCount } from '#dist/src/actors/maintenance/attempt-counts.js'
 import { SERIES_POINTS_MAX, type SeriesPoint } from '#dist/src/backends/protocol/index.js'
 import { outcomeIn, quantileIn, SERIES_OUTCOMES } from '#dist/src/core/series.js'
 

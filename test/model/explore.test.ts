@@ -5,7 +5,7 @@
  */
 import { expect, test } from 'vitest'
 import { MemoryStore } from '#dist/src/backends/memory/store.js'
-import type { BackendMessage, Reply, Ack } from '#dist/src/backends/protocol/index.js'
+import type { Ack, BackendMessage, Reply } from '#dist/src/backends/protocol/index.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { hasTurn } from '../../scripts/slice.mjs'
 import * as spec from './lease-spec.ts'
@@ -124,7 +124,8 @@ class Exploration {
   /** All moves from a node, each as a function of the copy that it changes. */
   private *moves({ state, tokens }: Node): Generator<(next: spec.Spec) => Move> {
     const { bounds } = this
-    for (const worker of [1, 2]) if (state.claimResults.length < bounds.claimResults) yield (next) => claimMove(next, worker)
+    for (const worker of [1, 2])
+      if (state.claimResults.length < bounds.claimResults) yield (next) => claimMove(next, worker)
     for (const [index, grant] of state.claimResults.entries()) {
       if (state.inFlight.length >= bounds.messages) break
       yield (next) => sendMove(next, { kind: 'renew', job: grant.job, grant: index + 1 })
@@ -221,7 +222,8 @@ function compareTokens(store: MemoryStore, state: spec.Spec, tokens: readonly st
     const acks = [ack(message, tokens[index] ?? '')]
     const { ackResults } = store.handlers['job.ackAndClaim']({ acks, claims: [], resend: true })
     const ackResult = row?.recognised === index + 1 ? 'alreadyApplied' : 'leaseLost'
-    if (ackResults[0] !== ackResult) return `grant ${index + 1}: ${decided} again would be ${ackResults[0]}, not ${ackResult}`
+    if (ackResults[0] !== ackResult)
+      return `grant ${index + 1}: ${decided} again would be ${ackResults[0]}, not ${ackResult}`
   }
   return null
 }
@@ -278,7 +280,9 @@ function deliverMove(next: spec.Spec, { index, keep, tokens }: Delivery): Move {
   if (!keep) next.inFlight = next.inFlight.filter((_, other) => other !== index)
   const want = spec.deliver(next, message)
   const answer = (reply: unknown): unknown =>
-    message.kind === 'renew' ? (reply as Reply<'lease.renew'>).outcomes[0] : (reply as Reply<'job.ackAndClaim'>).ackResults[0]
+    message.kind === 'renew'
+      ? (reply as Reply<'lease.renew'>).outcomes[0]
+      : (reply as Reply<'job.ackAndClaim'>).ackResults[0]
   return {
     step: `deliver ${message.kind} of grant ${message.grant}${keep ? ', once more to come' : ''}`,
     call: callOf(message, tokens[message.grant - 1] ?? ''),
@@ -336,7 +340,9 @@ if (hasTurn(0, 4))
 test(
   'no stale write is accepted: one job, three grants, one message on its way',
   () => {
-    expect(explore({ jobs: 1, claimResults: 3, messages: 1, ticks: 4, states: 15_000 }).states).toBeGreaterThanOrEqual(15_000)
+    expect(explore({ jobs: 1, claimResults: 3, messages: 1, ticks: 4, states: 15_000 }).states).toBeGreaterThanOrEqual(
+      15_000,
+    )
   },
   SLOW,
 )
@@ -344,7 +350,9 @@ test(
 test(
   'no stale write is accepted: two jobs, three grants, two messages on their way',
   () => {
-    expect(explore({ jobs: 2, claimResults: 3, messages: 2, ticks: 3, states: 15_000 }).states).toBeGreaterThanOrEqual(15_000)
+    expect(explore({ jobs: 2, claimResults: 3, messages: 2, ticks: 3, states: 15_000 }).states).toBeGreaterThanOrEqual(
+      15_000,
+    )
   },
   SLOW,
 )

@@ -2,10 +2,10 @@
 import fc from 'fast-check'
 import { RetryAfter } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import { failureOf } from '#dist/src/actors/attempt/foreign-value.js'
 import { lineText } from '#dist/src/actors/attempt/log-line.js'
+import { failureOf } from '#dist/src/actors/attempt/user-values.js'
 import { toFailure } from '#dist/src/core/failure.js'
-import { boundedBytes, toPlain } from '#dist/src/core/plain-data.js'
+import { boundedBytes, toPlain } from '#dist/src/core/values/plain-data.js'
 
 const bytes = (text: string | undefined): number => Buffer.byteLength(text ?? '')
 

@@ -3,8 +3,8 @@ import fc from 'fast-check'
 import { pino } from 'pino'
 import { expect, it } from 'vitest'
 import { createJobLog, lowestWanted, type OnLine } from '#dist/src/actors/attempt/job-log.js'
-import { loggedLine } from '#dist/src/core/log-fields.js'
 import type { Logger } from '#dist/src/core/telemetry.js'
+import { loggedLine } from '#dist/src/core/values/log-fields.js'
 
 type WithChildren = ReturnType<typeof createJobLog> & { child(fields: unknown): WithChildren }
 

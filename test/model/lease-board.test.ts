@@ -1,7 +1,7 @@
 /** The memory that a main loop and a thread share: what is read is what is held, whatever came and went before. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { LeaseTable, LeasePage } from '#dist/src/backends/lease/lease-board.js'
+import { LeasePage, LeaseTable } from '#dist/src/backends/lease/lease-table.js'
 
 interface Sides {
   readonly board: LeaseTable

@@ -82,7 +82,12 @@ export function claim(spec: Spec, worker: number): number | null {
   const job = first === undefined ? undefined : spec.jobs[first]
   if (first === undefined || job === undefined) return null
   spec.claimResults.push({ worker, job: first, decided: null })
-  Object.assign(job, { state: 'running', holder: spec.claimResults.length, expiresAt: spec.now + LEASE_MS, recognised: 0 })
+  Object.assign(job, {
+    state: 'running',
+    holder: spec.claimResults.length,
+    expiresAt: spec.now + LEASE_MS,
+    recognised: 0,
+  })
   job.attempts += 1
   return first
 }

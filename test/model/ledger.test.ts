@@ -1,7 +1,7 @@
 /** What the sheets of the memory store know is what a look at every row finds. */
 import { expect, test } from 'vitest'
-import { Ledger } from '#dist/src/backends/memory/ledger.js'
-import { JobRow } from '#dist/src/backends/memory/row.js'
+import { Ledger } from '#dist/src/backends/memory/jobs/job-index.js'
+import { JobRow } from '#dist/src/backends/memory/jobs/row.js'
 import { JOB_STATES } from '#dist/src/core/job.js'
 import { definition } from '../support/protocol.ts'
 

@@ -5,7 +5,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { MemoryStore } from '#dist/src/backends/memory/store.js'
-import type { Reply, Ack } from '#dist/src/backends/protocol/index.js'
+import type { Ack, Reply } from '#dist/src/backends/protocol/index.js'
 import type { JobDefinition, JobId } from '#dist/src/core/job.js'
 
 interface Plain {

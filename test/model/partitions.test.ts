@@ -1,9 +1,9 @@
 /** Which partition a key has, who runs it, and what a change of their number has to wait for. Assertions 103 and 104. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { Winners } from '#dist/src/partitions/owners.js'
 import { hashOfKey, PARTITIONS_MAX, partitionOf, partitionsBefore } from '#dist/src/partitions/partition.js'
 import { chooseBySha256, loadRendezvous } from '#dist/src/partitions/rendezvous.js'
-import { Winners } from '#dist/src/partitions/winners.js'
 
 const workers = (count: number, concurrency = 6) =>
   Array.from({ length: count }, (_, index) => ({ id: `host-${index}-4711`, concurrency }))

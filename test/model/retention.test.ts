@@ -1,8 +1,8 @@
 /** Retention as it is written in options: short and long forms, ages and counts, queues, and what is refused by name. */
 import { connect } from 'holdfast'
 import { describe, expect, it, test } from 'vitest'
-import { keepCountsOf, keepDeadOf } from '#dist/src/actors/lease/keep.js'
-import { parseRetention, type RetentionSettings, retentionIn } from '#dist/src/contract/retention.js'
+import { keepCountsOf, keepDeadOf } from '#dist/src/actors/maintenance/retention-request.js'
+import { parseRetention, type RetentionSettings, retentionIn } from '#dist/src/definitions/retention.js'
 import { codeOf, rejection } from '../support/event.ts'
 
 const DAY = 86_400_000

@@ -1,7 +1,7 @@
 /** What a look at a schedule decides: whatever is looked at when, each tick is dealt with once. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { CATCH_UP_MAX, fired, look } from '#dist/src/schedules/look.js'
+import { CATCH_UP_MAX, fired, look } from '#dist/src/schedules/evaluate.js'
 import { occurrenceOf } from '#dist/src/schedules/occurrence.js'
 import { BEGINNING, type Plan, type Progress } from '#dist/src/schedules/schedule.js'
 import { countTicks, tickAfter } from '#dist/src/schedules/tick.js'

@@ -1,6 +1,6 @@
 /** Commands to a store, made up by fast-check: what is asked depends on what was granted before, so each is a step on a pair of stores. */
 import fc from 'fast-check'
-import type { Claim, JobUpdate, ReapDecision, Ack } from '#dist/src/backends/protocol/index.js'
+import type { Ack, Claim, JobUpdate, ReapDecision } from '#dist/src/backends/protocol/index.js'
 import { JOB_STATES, type JobDefinition } from '#dist/src/core/job.js'
 import { seedFrom, shareOf } from '../../scripts/slice.mjs'
 import { beatOf } from '../support/protocol.ts'

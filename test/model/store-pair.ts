@@ -210,7 +210,11 @@ function normal(reply: Reply<MessageType>): unknown {
   if ('claimResults' in reply) {
     // A store may say of any job that ran before that there may be something of it.
     const jobsOf = ({ jobs }: ClaimResult) => jobs.map(({ resumed: _, ...job }) => job)
-    const normalGrant = (grant: ClaimResult) => ({ ...grant, jobs: jobsOf(grant), deadlined: [...grant.deadlined].sort() })
+    const normalGrant = (grant: ClaimResult) => ({
+      ...grant,
+      jobs: jobsOf(grant),
+      deadlined: [...grant.deadlined].sort(),
+    })
     return { ...reply, claimResults: reply.claimResults.map(normalGrant) }
   }
   if ('expired' in reply) return { ...reply, expired: [...reply.expired].sort(byText) }

@@ -6,8 +6,8 @@ import { pathToFileURL } from 'node:url'
 import { connect } from 'holdfast'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { parseStoreUrl } from '#dist/src/backends/open.js'
-import { parseRedisUrl } from '#dist/src/backends/redis/url.js'
-import { targetOf } from '#dist/src/backends/redis/wiring.js'
+import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
+import { targetOf } from '#dist/src/backends/redis/connection/wiring.js'
 
 let folder: string
 beforeEach(() => {

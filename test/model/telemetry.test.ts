@@ -31,7 +31,15 @@ it('the line of a failed attempt has its stack, its cause and when the next try 
   const lines: unknown[] = []
   const logger = { isLevelEnabled: () => true, warn: (fields: unknown) => lines.push(fields) } as unknown as Logger
   const failure = toFailure(new TypeError('no', { cause: new Error('why') }))
-  const job = { jobId: 'default/1', type: 'task', queue: 'default', lane: 'default', attempt: 2, workerId: 'w', traceId: null }
+  const job = {
+    jobId: 'default/1',
+    type: 'task',
+    queue: 'default',
+    lane: 'default',
+    attempt: 2,
+    workerId: 'w',
+    traceId: null,
+  }
   logAttempt(logger, { ...job, durationMs: 1.4, state: 'retry_wait', failure, retryInMs: 4_000, dlqCode: null })
   expect(lines).toMatchObject([
     {

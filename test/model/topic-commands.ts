@@ -1,6 +1,6 @@
 /** Commands about a topic, for stores that have topics: of others they ask nothing. */
 import fc from 'fast-check'
-import type { Claim, Ack } from '#dist/src/backends/protocol/index.js'
+import type { Ack, Claim } from '#dist/src/backends/protocol/index.js'
 import { isTerminal, type JobDefinition } from '#dist/src/core/job.js'
 import type { Pair } from './store-pair.ts'
 

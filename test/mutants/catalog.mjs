@@ -30,10 +30,10 @@ import { TRANSACTIONAL_MUTANTS } from './transactional.mjs'
 import { VALUE_MUTANTS } from './value.mjs'
 
 const STORE = 'src/backends/memory/store.js'
-const CONTROL = 'src/backends/memory/control.js'
-const SETTLE = 'src/backends/memory/settle.js'
-const LANE = 'src/backends/memory/lane.js'
-const ROW_QUEUE = 'src/backends/memory/row-queue.js'
+const CONTROL = 'src/backends/memory/jobs/control.js'
+const SETTLE = 'src/backends/memory/jobs/ack.js'
+const LANE = 'src/backends/memory/jobs/queue.js'
+const ROW_QUEUE = 'src/backends/memory/jobs/row-heap.js'
 const RULES = 'src/backends/rules.js'
 const DISPATCHER = 'src/actors/dispatch/dispatcher.js'
 const IDLE_WAIT = 'src/actors/dispatch/idle-wait.js'
@@ -147,7 +147,7 @@ export const MUTANTS = [
   },
   {
     name: 'claim-beyond-its-limit',
-    file: 'src/backends/memory/types-aside.js',
+    file: 'src/backends/memory/jobs/deferred-types.js',
     find: 'rows.length < wanted &&',
     replace: 'rows.length <= wanted &&',
     suites: [ORDER],
@@ -300,7 +300,7 @@ export const MUTANTS = [
   },
   {
     name: 'unanswered-settlements-forgotten',
-    file: 'src/actors/dispatch/turn-queue.js',
+    file: 'src/actors/dispatch/ack-queue.js',
     find: 'this.endings = [...endings, ...this.endings];',
     replace: 'this.endings = [...this.endings];',
     suites: [SIMULATION],
@@ -440,7 +440,7 @@ export const MUTANTS = [
   },
   {
     name: 'reaper-never-looks',
-    file: 'src/actors/lease/reaper.js',
+    file: 'src/actors/maintenance/reaper.js',
     find: "this.arm('reap');",
     replace: '',
     suites: [SIMULATION],

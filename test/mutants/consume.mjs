@@ -1,6 +1,6 @@
 /** Bugs planted in the consumers of streams: who has which partition, what a failure stops, and what a consumer is told. */
 
-const RUN = 'src/actors/stream/partition-run.js'
+const RUN = 'src/actors/streams/partition-run.js'
 const MEMORY = 'test/conformance/memory.test.ts'
 const PROCESSES = 'test/runtime/consumers.test.ts'
 
@@ -15,7 +15,7 @@ export const CONSUME_MUTANTS = [
   },
   {
     name: 'consume-takes-every-partition',
-    file: 'src/actors/stream/group-shares.js',
+    file: 'src/actors/streams/partition-assignment.js',
     find: '(id === self.id ? [partition] : [])',
     replace: '[partition]',
     suites: [PROCESSES],
@@ -38,7 +38,7 @@ export const CONSUME_MUTANTS = [
   },
   {
     name: 'consume-acknowledges-what-a-loop-has-left',
-    file: 'src/client/stream-loop.js',
+    file: 'src/client/streams/stream-loop.js',
     find: 'reject(signal.reason);',
     replace: 'resolve();',
     suites: [MEMORY],

@@ -4,7 +4,7 @@
 export const DASHBOARD_MUTANTS = [
   {
     name: 'dashboard-shows-values-of-steps-to-all',
-    file: 'src/dashboard/job-steps.js',
+    file: 'src/dashboard/server/jobs/job-steps.js',
     find: 'requireInputs(asked);',
     replace: '',
     suites: ['test/dashboard/job-steps.test.ts'],
@@ -12,7 +12,7 @@ export const DASHBOARD_MUTANTS = [
   },
   {
     name: 'dashboard-operation-takes-late-jobs',
-    file: 'src/dashboard/operation-wish.js',
+    file: 'src/dashboard/server/operations/operation-request.js',
     find: 'sinceOf(job) <= asOf',
     replace: 'true',
     suites: ['test/dashboard/operation.test.ts'],
@@ -20,7 +20,7 @@ export const DASHBOARD_MUTANTS = [
   },
   {
     name: 'dashboard-replays-again',
-    file: 'src/client/replay-once.js',
+    file: 'src/client/jobs/replay-once.js',
     find: 'isForAll ? FOR_ALL : mark',
     replace: '(isForAll ? FOR_ALL : mark) + clock.monotonic()',
     suites: ['test/dashboard/job-acts.test.ts'],
@@ -28,7 +28,7 @@ export const DASHBOARD_MUTANTS = [
   },
   {
     name: 'dashboard-replays-dead-letters-for-each-who-asks',
-    file: 'src/client/replay-once.js',
+    file: 'src/client/jobs/replay-once.js',
     find: 'isForAll ? FOR_ALL : mark',
     replace: 'mark',
     suites: ['test/dashboard/operation.test.ts'],
@@ -36,7 +36,7 @@ export const DASHBOARD_MUTANTS = [
   },
   {
     name: 'dashboard-lists-hidden-lanes',
-    file: 'src/dashboard/job-list.js',
+    file: 'src/dashboard/server/jobs/job-list.js',
     find: 'const isVisible = ({ lane }) => maySee(access, lane) &&',
     replace: 'const isVisible = ({ lane }) =>',
     suites: ['test/dashboard/job-list.test.ts'],
@@ -44,7 +44,7 @@ export const DASHBOARD_MUTANTS = [
   },
   {
     name: 'dashboard-finds-by-hidden-text',
-    file: 'src/dashboard/job-filter.js',
+    file: 'src/dashboard/server/jobs/job-filter.js',
     find: 'hasText(text)(shown(job))',
     replace: 'hasText(text)(job)',
     suites: ['test/dashboard/job-list.test.ts'],

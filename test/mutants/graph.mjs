@@ -1,9 +1,9 @@
 /** Bugs planted in jobs that wait for others: each loses a child, or starts it when it should not. */
 const MEMORY = 'test/conformance/memory.test.ts'
 const SIMULATION = 'test/simulation/graph.test.ts'
-const HELD = 'src/backends/memory/held.js'
-const NOTES = 'src/backends/memory/notes.js'
-const NEWS = 'src/actors/lease/link-news.js'
+const HELD = 'src/backends/memory/dependencies/blocked-jobs.js'
+const NOTES = 'src/backends/memory/dependencies/parent-index.js'
+const NEWS = 'src/actors/dependencies/dependency-resolver.js'
 /** A few of its seeds. */
 const SEEDS = 'seed [1-6]$'
 
@@ -11,7 +11,7 @@ const SEEDS = 'seed [1-6]$'
 export const GRAPH_MUTANTS = [
   {
     name: 'link-after-the-look',
-    file: 'src/client/job-operations.js',
+    file: 'src/client/jobs/job-operations.js',
     find: 'linkNews.ask(linksOf(jobs))',
     replace: 'linkNews.ask([])',
     suites: [MEMORY],

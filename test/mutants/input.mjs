@@ -4,7 +4,7 @@
 export const INPUT_MUTANTS = [
   {
     name: 'entry-with-unknown-keys-is-taken',
-    file: 'src/client/enqueue-many.js',
+    file: 'src/client/jobs/enqueue-many.js',
     find: "refuseUnknown(request, REQUEST_KEYS, 'request');",
     replace: '',
     suites: ['test/conformance/memory.test.ts'],
@@ -12,7 +12,7 @@ export const INPUT_MUTANTS = [
   },
   {
     name: 'epoch-seconds-are-milliseconds',
-    file: 'src/core/instant.js',
+    file: 'src/core/time/instant.js',
     find: 'epoch >= 1e9 && epoch < 1e10',
     replace: 'false',
     suites: ['test/model/config.test.ts'],
@@ -20,7 +20,7 @@ export const INPUT_MUTANTS = [
   },
   {
     name: 'a-relative-path-of-a-handler-module-is-taken',
-    file: 'src/contract/isolation.js',
+    file: 'src/definitions/isolation.js',
     find: "typeof module === 'string' && isAbsolute(module)",
     replace: "typeof module === 'string'",
     suites: ['test/pool/modules.test.ts'],

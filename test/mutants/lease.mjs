@@ -2,7 +2,7 @@
 
 const KEEPER = 'src/actors/lease/lease-keeper.js'
 const POLICY = 'src/backends/lease/lease-policy.js'
-const STAND_IN = 'src/backends/lease/lease-stand-in.js'
+const STAND_IN = 'src/backends/lease/background-renewer.js'
 
 const RUNTIME = 'test/runtime/lease-keeper.test.ts'
 const TYPES = 'test/runtime/type-lease.test.ts'
@@ -16,7 +16,7 @@ const REDIS = 'test/redis/lease-keeper.test.ts'
 export const LEASE_MUTANTS = [
   {
     name: 'claims-take-any-number-of-bytes',
-    file: 'src/backends/load.js',
+    file: 'src/backends/shared/claim-bytes.js',
     find: 'return this.count > 0 && this.left <= 0;',
     replace: 'return false;',
     suites: ['test/conformance/memory.test.ts'],
@@ -38,21 +38,21 @@ export const LEASE_MUTANTS = [
   },
   {
     name: 'an-outage-counts-as-a-crash',
-    file: 'src/actors/lease/witness.js',
+    file: 'src/actors/maintenance/crash-detector.js',
     find: '>= HARMLESS * ownMs',
     replace: '> Number.POSITIVE_INFINITY',
     suites: ['test/runtime/outage.test.ts'],
   },
   {
     name: 'a-living-worker-counts-as-dead',
-    file: 'src/actors/lease/witness.js',
+    file: 'src/actors/maintenance/crash-detector.js',
     find: 'return worker.beatAgoMs >= lease.expiredForMs + LATE * ownMs;',
     replace: 'return true;',
     suites: [MEMORY],
   },
   {
     name: 'a-worker-started-anew-counts-as-the-same',
-    file: 'src/actors/lease/witness.js',
+    file: 'src/actors/maintenance/crash-detector.js',
     find: 'return leasedAgoMs > beatAgoMs + upMs + BEAT_LATENCY_MS;',
     replace: 'return false;',
     suites: [MEMORY],
@@ -94,7 +94,7 @@ export const LEASE_MUTANTS = [
   },
   {
     name: 'reaper-does-not-wait-after-a-gap',
-    file: 'src/actors/lease/reaper.js',
+    file: 'src/actors/maintenance/reaper.js',
     find: 'await this.options.afterGap();',
     replace: '',
     suites: [RUNTIME],
@@ -120,7 +120,7 @@ export const LEASE_MUTANTS = [
   },
   {
     name: 'lost-lease-found-by-a-write-keeps-quiet',
-    file: 'src/actors/attempt/attempt-notes.js',
+    file: 'src/actors/attempt/attempt-updates.js',
     find: 'this.onLost(error);',
     replace: '',
     suites: [MEMORY],
@@ -128,7 +128,7 @@ export const LEASE_MUTANTS = [
   },
   {
     name: 'renewal-counts-for-the-next-lease-in-the-slot',
-    file: 'src/backends/lease/lease-board.js',
+    file: 'src/backends/lease/lease-table.js',
     find: 'Atomics.load(this.renewedMarks, slot) === this.marks[slot]',
     replace: 'Atomics.load(this.renewedMarks, slot) !== 0',
     suites: [BOARD],
@@ -150,7 +150,7 @@ export const LEASE_MUTANTS = [
   },
   {
     name: 'login-as-it-was-at-the-start',
-    file: 'src/backends/redis/client-location.js',
+    file: 'src/backends/redis/connection/client-location.js',
     find: 'login: () => loginOf(client.options)',
     replace: 'login: ((first) => () => first)(loginOf({ ...client.options }))',
     suites: [REDIS],
@@ -180,7 +180,7 @@ export const LEASE_MUTANTS = [
   },
   {
     name: 'leases-are-reaped-though-nothing-comes-of-it',
-    file: 'src/actors/lease/reaper.js',
+    file: 'src/actors/maintenance/reaper.js',
     find: ' || (decided.length > 0 && applied.length === 0)',
     replace: '',
     suites: ['test/runtime/reaper.test.ts'],

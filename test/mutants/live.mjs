@@ -41,7 +41,7 @@ export const LIVE_MUTANTS = [
   },
   {
     name: 'goodbye-before-the-last-beat',
-    file: 'src/actors/lease/membership.js',
+    file: 'src/actors/maintenance/heartbeat.js',
     find: 'const left = (this.underWay ?? Promise.resolve()).then(() => this.leave());',
     replace: 'const left = this.leave();',
     suites: [MEMBERSHIP],
@@ -103,7 +103,7 @@ export const LIVE_MUTANTS = [
   },
   {
     name: 'redis-new-lanes-are-not-reaped',
-    file: 'src/backends/redis/lease.js',
+    file: 'src/backends/redis/jobs/lease.js',
     find: 'remembered !== null && remembered.mark === first.mark',
     replace: 'remembered !== null',
     suites: [CALLS],
@@ -120,7 +120,7 @@ export const LIVE_MUTANTS = [
   },
   {
     name: 'sqlite-trim-one-too-many',
-    file: 'src/backends/sqlite/statement/archive_surplus.sql',
+    file: 'src/backends/sqlite/jobs/archive/archive_surplus.sql',
     find: 'OFFSET :count',
     replace: 'OFFSET max(:count - 1, 0)',
     suites: [SQLITE],
@@ -128,7 +128,7 @@ export const LIVE_MUTANTS = [
   },
   {
     name: 'dead-letters-of-a-lane-like-all-others',
-    file: 'src/backends/kept.js',
+    file: 'src/backends/shared/retention.js',
     find: 'return keepDeadMsOf[lane] ?? null',
     replace: 'return keepDeadMs',
     suites: [MEMORY],
@@ -152,7 +152,7 @@ export const LIVE_MUTANTS = [
   },
   {
     name: 'handlers-run-where-the-worker-was-woken',
-    file: 'src/core/context.js',
+    file: 'src/core/async-context.js',
     find: 'new Resource().runInAsyncScope(run, undefined, ...args)',
     replace: 'run(...args)',
     suites: [MEMORY],
@@ -160,7 +160,7 @@ export const LIVE_MUTANTS = [
   },
   {
     name: 'a-handler-chooses-the-context-of-all-later-ones',
-    file: 'src/core/context.js',
+    file: 'src/core/async-context.js',
     find: 'new Resource().runInAsyncScope(run, undefined, ...args)',
     replace: 'Call.prototype.runInAsyncScope(run, undefined, ...args)',
     suites: [MEMORY],

@@ -1,7 +1,7 @@
 /** Bugs planted in the limits of lanes: what is counted, the order of what is set aside, the buckets, locks and hints. */
 
-const LIMITS = 'src/backends/limits.js'
-const LIMITER = 'src/backends/memory/limiter.js'
+const LIMITS = 'src/backends/shared/limits.js'
+const LIMITER = 'src/backends/memory/limits/limiter.js'
 const LUA = 'src/lua'
 const POSTGRES = 'src/backends/postgres'
 
@@ -41,14 +41,14 @@ export const POLICY_MUTANTS = [
   },
   {
     name: 'policy-forgets-when-the-bucket-was-filled',
-    file: 'src/backends/sql/limited.js',
+    file: 'src/backends/sql/limits/limited-claim.js',
     find: 'else if (bucket.at !== row.rate_at || bucket.debt !== row.rate_debt',
     replace: 'else if (bucket.debt !== row.rate_debt',
     suites: [SQLITE_MODEL],
   },
   {
     name: 'types-given-to-a-worker-without-their-handler',
-    file: 'src/backends/memory/types-aside.js',
+    file: 'src/backends/memory/jobs/deferred-types.js',
     find: '!types.has(type)',
     replace: 'false',
     suites: [MEMORY],
@@ -56,7 +56,7 @@ export const POLICY_MUTANTS = [
   },
   {
     name: 'types-aside-lose-their-place',
-    file: 'src/backends/memory/types-aside.js',
+    file: 'src/backends/memory/jobs/deferred-types.js',
     find: '(first === undefined || isBefore(own, first))',
     replace: 'first === undefined',
     suites: [MEMORY],
@@ -64,7 +64,7 @@ export const POLICY_MUTANTS = [
   },
   {
     name: 'types-unknown-though-a-worker-knows-them',
-    file: 'src/actors/lease/unknown-types.js',
+    file: 'src/actors/maintenance/unknown-types.js',
     find: 'worker.types.includes(type)',
     replace: 'worker.types.length === 0',
     suites: [MEMORY],
@@ -72,7 +72,7 @@ export const POLICY_MUTANTS = [
   },
   {
     name: 'sqlite-leases-jobs-for-other-workers',
-    file: 'src/backends/sqlite/claim.js',
+    file: 'src/backends/sqlite/jobs/claim/claim.js',
     find: '!rows.every((row) => types.includes(row[2]))',
     replace: 'false',
     suites: ['test/conformance/sqlite.test.ts'],
@@ -80,7 +80,7 @@ export const POLICY_MUTANTS = [
   },
   {
     name: 'sql-unknown-type-counts-the-time-when-nobody-looked',
-    file: 'src/backends/sql/upkeep.js',
+    file: 'src/backends/sql/maintenance/maintenance.js',
     find: 'now - last.said_at > roll.gapMs',
     replace: 'false',
     suites: ['test/conformance/sqlite.test.ts'],
@@ -88,7 +88,7 @@ export const POLICY_MUTANTS = [
   },
   {
     name: 'sqlite-job-aside-loses-its-key',
-    file: 'src/backends/sqlite/statement/job_park.sql',
+    file: 'src/backends/sqlite/limits/job_park.sql',
     find: 'own_key = CASE WHEN :label IS NOT NULL',
     replace: 'own_key = CASE WHEN 0',
     suites: ['test/conformance/sqlite.test.ts'],

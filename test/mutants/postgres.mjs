@@ -22,7 +22,7 @@ const TOKEN_OR_NONE = ' AND job.token IS NOT DISTINCT FROM input.token'
 export const POSTGRES_MUTANTS = [
   {
     name: 'postgres-session-without-settings',
-    file: 'src/backends/postgres/own-pool.js',
+    file: 'src/backends/postgres/connection/own-pool.js',
     find: 'this.options.target.isSessionPooled !== true ||',
     replace: 'true ||',
     suites: ['test/postgres/pooler.test.ts'],
@@ -265,13 +265,15 @@ export const POSTGRES_MUTANTS = [
     replace: 'WHERE true',
     suites: [MODEL],
   },
-  ...['job_add', 'job_enqueue', 'job_write', 'lease_renew', 'job_retry', 'job_claim', 'job_ack_and_claim'].map((name) => ({
-    name: `postgres-${name.replace('_', '-')}-by-the-begin-of-the-transaction`,
-    file: `${STATEMENT}/${name}.sql`,
-    find: 'clock_timestamp()',
-    replace: 'now()',
-    suites: [CLOCK],
-  })),
+  ...['job_add', 'job_enqueue', 'job_write', 'lease_renew', 'job_retry', 'job_claim', 'job_ack_and_claim'].map(
+    (name) => ({
+      name: `postgres-${name.replace('_', '-')}-by-the-begin-of-the-transaction`,
+      file: `${STATEMENT}/${name}.sql`,
+      find: 'clock_timestamp()',
+      replace: 'now()',
+      suites: [CLOCK],
+    }),
+  ),
   {
     name: 'postgres-due-by-the-clock-of-the-client',
     file: `${POSTGRES}/claim.js`,
@@ -481,7 +483,7 @@ export const POSTGRES_MUTANTS = [
   },
   {
     name: 'postgres-transactions-stand-still-for-ever',
-    file: 'src/backends/postgres/wiring.js',
+    file: 'src/backends/postgres/connection/wiring.js',
     find: 'SET LOCAL idle_in_transaction_session_timeout',
     replace: 'SET LOCAL application_name',
     suites: [LINK],

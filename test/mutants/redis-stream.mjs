@@ -40,7 +40,7 @@ export const REDIS_STREAM_MUTANTS = [
   },
   {
     name: 'redis-stream-epoch-outlives-a-failover',
-    file: 'src/backends/redis/held-epochs.js',
+    file: 'src/backends/redis/streams/held-epochs.js',
     find: 'return this.doubted.get(place) === epoch;',
     replace: 'return false;',
     suites: [STREAMS],
@@ -48,7 +48,7 @@ export const REDIS_STREAM_MUTANTS = [
   },
   {
     name: 'redis-feed-carried-side-by-side',
-    file: 'src/backends/redis/feed.js',
+    file: 'src/backends/redis/streams/feed.js',
     find: 'const before = this.carrying.get(lane)',
     replace: "const before = this.carrying.get('')",
     suites: ['test/redis/feed.test.ts'],

@@ -353,7 +353,7 @@ export const REDIS_MUTANTS = [
   },
   {
     name: 'what-is-long-past-is-not-now',
-    file: 'src/core/instant.js',
+    file: 'src/core/time/instant.js',
     find: 'return ms > nowMs ? ms : null;',
     replace: 'return ms;',
     suites: ['test/conformance/redis.test.ts'],

@@ -27,14 +27,14 @@ export const RESULT_MUTANTS = [
   },
   {
     name: 'note-on-its-way-forgotten',
-    file: 'src/actors/attempt/attempt-notes.js',
+    file: 'src/actors/attempt/attempt-updates.js',
     find: 'const lines = [...this.underWay.lines, ...this.lines].slice(-keepLines);',
     replace: 'const lines = this.lines.slice(-keepLines);',
     suites: [NOTES],
   },
   {
     name: 'note-of-a-failed-call-dropped',
-    file: 'src/actors/attempt/attempt-notes.js',
+    file: 'src/actors/attempt/attempt-updates.js',
     find: 'this.lines = [...lines, ...this.lines];',
     replace: '',
     suites: [NOTES],
@@ -43,24 +43,24 @@ export const RESULT_MUTANTS = [
     name: 'note-without-a-pause',
     edits: [
       {
-        file: 'src/actors/attempt/note-writer.js',
+        file: 'src/actors/attempt/update-writer.js',
         find: 'return notes.isUrgent || now - notes.changedAt >= INTERVAL_MS / 2;',
         replace: 'return true;',
       },
-      { file: 'src/actors/attempt/note-writer.js', find: 'Math.max(1, waitMs)', replace: '1' },
+      { file: 'src/actors/attempt/update-writer.js', find: 'Math.max(1, waitMs)', replace: '1' },
     ],
     suites: [NOTES],
   },
   {
     name: 'note-held-without-end',
-    file: 'src/actors/attempt/attempt-notes.js',
+    file: 'src/actors/attempt/attempt-updates.js',
     find: 'this.lines = this.lines.slice(-keepLines);',
     replace: 'return;',
     suites: [NOTES],
   },
   {
     name: 'memory-line-stored-twice',
-    file: 'src/backends/memory/settle.js',
+    file: 'src/backends/memory/jobs/ack.js',
     find: 'number > known',
     replace: 'number > 0',
     suites: [SQLITE_MODEL],
@@ -109,14 +109,14 @@ export const RESULT_MUTANTS = [
   },
   {
     name: 'results-looked-at-without-a-gap',
-    file: 'src/client/result-waiters.js',
+    file: 'src/client/results/result-waiters.js',
     find: 'const GAP_MS = 20;',
     replace: 'const GAP_MS = 0;',
     suites: [RESULTS],
   },
   {
     name: 'results-without-a-last-look',
-    file: 'src/client/result-waiters.js',
+    file: 'src/client/results/result-waiters.js',
     find: `waiter.isLate = true;
                 waiter.dueAt = now;`,
     replace: 'this.giveUp(waiter);',
@@ -124,7 +124,7 @@ export const RESULT_MUTANTS = [
   },
   {
     name: 'results-follow-every-hint',
-    file: 'src/client/result-hints.js',
+    file: 'src/client/results/result-hints.js',
     find: 'Math.min(GAP_MAX_MS, hints.gapMs * 2)',
     replace: 'GAP_MIN_MS',
     suites: [RESULTS],
@@ -153,7 +153,7 @@ export const RESULT_MUTANTS = [
   },
   {
     name: 'log-lines-taken-are-not-counted',
-    file: 'src/actors/pool/thread-link.js',
+    file: 'src/actors/pool/thread-channels.js',
     find: 'Atomics.add(lines.taken, 0, lines.fresh);',
     replace: ';',
     suites: [LOG_FLOOD],

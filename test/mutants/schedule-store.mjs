@@ -1,5 +1,5 @@
 /** Bugs planted in what stores do for schedules: a tick and its jobs, whoever dies between them. */
-const REDIS = 'src/backends/redis/schedule.js'
+const REDIS = 'src/backends/redis/schedules/schedule.js'
 const REDIS_FAULTS = 'test/redis/schedule.test.ts'
 
 /** @type {readonly import('./catalog.mjs').Mutant[]} */
@@ -28,7 +28,7 @@ export const SCHEDULE_STORE_MUTANTS = [
   },
   {
     name: 'schedule-keeps-half-of-a-refused-tick',
-    file: 'src/backends/sql/schedule.js',
+    file: 'src/backends/sql/schedules/schedule.js',
     find: "yield* change('savepoint_undo', [{}]);",
     replace: '',
     suites: ['test/conformance/sqlite.test.ts'],
@@ -36,7 +36,7 @@ export const SCHEDULE_STORE_MUTANTS = [
   },
   {
     name: 'schedule-tick-is-stored-by-halves',
-    file: 'src/backends/sql/schedule.js',
+    file: 'src/backends/sql/schedules/schedule.js',
     find: 'yield* atomically(() => apply(batch))',
     replace: 'yield* apply(batch)',
     suites: ['test/postgres/schedule.test.ts'],

@@ -1,5 +1,5 @@
 /** Bugs planted in schedules: whose clock counts, what is made up for, and who of many makes the job. */
-const LOOK = 'src/schedules/look.js'
+const LOOK = 'src/schedules/evaluate.js'
 const LOOKS = 'test/model/schedule-look.test.ts'
 const TICKS = 'test/model/schedule-tick.test.ts'
 const MEMORY = 'test/conformance/memory.test.ts'
@@ -10,7 +10,7 @@ const SIMULATION = 'test/simulation/schedules.test.ts'
 export const SCHEDULE_MUTANTS = [
   {
     name: 'schedule-ticks-by-the-clock-of-the-process',
-    file: 'src/actors/schedule/firing.js',
+    file: 'src/actors/schedules/firing.js',
     find: 'const now = Math.min(nowMs, until ?? nowMs)',
     replace: 'const now = backend.clock.now()',
     suites: [SIMULATION],
@@ -52,7 +52,7 @@ export const SCHEDULE_MUTANTS = [
   },
   {
     name: 'schedule-changed-by-who-has-not-seen-the-latest',
-    file: 'src/backends/memory/schedules.js',
+    file: 'src/backends/memory/schedules/schedules.js',
     find: 'if (revision !== from)',
     replace: 'if (false)',
     suites: [MEMORY],
@@ -60,7 +60,7 @@ export const SCHEDULE_MUTANTS = [
   },
   {
     name: 'schedule-interval-counts-from-each-start',
-    file: 'src/client/schedule-operations.js',
+    file: 'src/client/schedules/schedule-operations.js',
     find: 'continues && isSameRule',
     replace: 'false',
     suites: [MEMORY],
@@ -68,7 +68,7 @@ export const SCHEDULE_MUTANTS = [
   },
   {
     name: 'schedule-makes-up-for-a-pause',
-    file: 'src/client/schedule-operations.js',
+    file: 'src/client/schedules/schedule-operations.js',
     find: 'const nextAt = tickAfter(plan, now)',
     replace: 'const { nextAt } = progress',
     suites: [MEMORY],
@@ -76,7 +76,7 @@ export const SCHEDULE_MUTANTS = [
   },
   {
     name: 'schedule-job-is-not-kept',
-    file: 'src/contract/retention.js',
+    file: 'src/definitions/retention.js',
     find: 'Math.max(ms, OCCURRENCE_MS)',
     replace: 'ms',
     suites: [MEMORY],

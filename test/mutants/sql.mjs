@@ -7,7 +7,7 @@ const SQLITE = 'src/backends/sqlite'
 export const SQL_MUTANTS = [
   {
     name: 'postgres-thread-for-each-namespace',
-    file: 'src/backends/postgres/shared.js',
+    file: 'src/backends/postgres/connection/shared-resources.js',
     find: 'entries.get(name) ??',
     replace: 'undefined ??',
     suites: ['test/postgres/lease-keeper.test.ts'],
@@ -23,7 +23,7 @@ export const SQL_MUTANTS = [
   },
   {
     name: 'postgres-reads-the-archive-under-a-lock',
-    file: 'src/backends/postgres/undated.js',
+    file: 'src/backends/postgres/maintenance/undated-partition.js',
     find: 'await this.check(look.is_checked === null);',
     replace: ';',
     suites: ['test/postgres/old-days.test.ts'],
@@ -31,7 +31,7 @@ export const SQL_MUTANTS = [
   },
   {
     name: 'attempts-stay-by-the-thousand',
-    file: 'src/backends/sql/settle.js',
+    file: 'src/backends/sql/jobs/ack.js',
     find: "(one.kind === 'release' && one.started)",
     replace: 'false',
     suites: ['test/sqlite/store.test.ts'],
@@ -93,14 +93,14 @@ export const SQL_MUTANTS = [
   },
   {
     name: 'sql-key-that-was-freed-is-not-taken',
-    file: 'src/backends/sql/enqueue.js',
+    file: 'src/backends/sql/jobs/enqueue.js',
     find: 'const TRIES_MAX = 10',
     replace: 'const TRIES_MAX = 0',
     suites: ['test/sql/enqueue.test.ts'],
   },
   {
     name: 'sql-retention-takes-a-parent',
-    file: 'src/backends/sql/parent.js',
+    file: 'src/backends/sql/dependencies/parent.js',
     find: 'isHeld(ending) ? { ...ending, keepMs: null, keepOutputMs: null } : ending',
     replace: 'ending',
     suites: ['test/conformance/sqlite.test.ts'],

@@ -9,7 +9,7 @@ const SIMULATION = 'test/simulation/steps.test.ts'
 export const STEP_MUTANTS = [
   {
     name: 'step-resolves-before-the-write',
-    file: 'src/actors/attempt/step-memory.js',
+    file: 'src/actors/steps/checkpoints.js',
     find: 'await this.#inLine(notes.record(entry, true));',
     replace: 'notes.record(entry, true).catch(() => undefined);',
     suites: [MEMORY],
@@ -17,7 +17,7 @@ export const STEP_MUTANTS = [
   },
   {
     name: 'step-name-taken-twice-gets-the-first-result',
-    file: 'src/steps/book.js',
+    file: 'src/steps/checkpoint-cache.js',
     find: 'if (this.#used.has(name))',
     replace: 'if (false)',
     suites: [MEMORY],
@@ -25,7 +25,7 @@ export const STEP_MUTANTS = [
   },
   {
     name: 'step-failure-without-retry-is-stored',
-    file: 'src/actors/attempt/step-call.js',
+    file: 'src/actors/steps/step-call.js',
     find: "if (terms.retry === null || this.#stopped !== null || failure.code === 'BAD_STEP')\n            return null;",
     replace: "if (terms.retry === null)\n            return 'never';",
     suites: [MEMORY],
@@ -33,7 +33,7 @@ export const STEP_MUTANTS = [
   },
   {
     name: 'step-numbers-begin-anew-in-each-run',
-    file: 'src/steps/book.js',
+    file: 'src/steps/checkpoint-cache.js',
     find: 'this.#last = step.number;',
     replace: '',
     suites: [MEMORY],
@@ -41,7 +41,7 @@ export const STEP_MUTANTS = [
   },
   {
     name: 'wait-begins-anew-in-each-run',
-    file: 'src/actors/attempt/step-run.js',
+    file: 'src/actors/steps/step-run.js',
     find: 'if (known !== null && known.begin !== null)',
     replace: 'if (false)',
     suites: [MEMORY],
@@ -49,7 +49,7 @@ export const STEP_MUTANTS = [
   },
   {
     name: 'signal-slept-through',
-    file: 'src/backends/memory/settle.js',
+    file: 'src/backends/memory/jobs/ack.js',
     find: 'run.steps.signalled <= seen',
     replace: 'true',
     suites: [MEMORY],
@@ -57,7 +57,7 @@ export const STEP_MUTANTS = [
   },
   {
     name: 'signal-is-never-taken',
-    file: 'src/backends/memory/step-shelf.js',
+    file: 'src/backends/memory/steps/checkpoint-store.js',
     find: 'if (takes !== undefined)',
     replace: 'if (false)',
     suites: [MEMORY],
@@ -65,7 +65,7 @@ export const STEP_MUTANTS = [
   },
   {
     name: 'sleep-is-charged',
-    file: 'src/backends/memory/settle.js',
+    file: 'src/backends/memory/jobs/ack.js',
     find: 'run.attempts = 0;',
     replace: '',
     suites: [MEMORY],
@@ -73,7 +73,7 @@ export const STEP_MUTANTS = [
   },
   {
     name: 'wait-counts-from-its-call',
-    file: 'src/actors/attempt/step-run.js',
+    file: 'src/actors/steps/step-run.js',
     find: "interest: 'none', awaitedAt: -1",
     replace: "interest: 'awaited', awaitedAt: 0",
     suites: [RUNTIME],
@@ -81,7 +81,7 @@ export const STEP_MUTANTS = [
   },
   {
     name: 'step-results-handed-over-as-asked-for',
-    file: 'src/actors/attempt/step-memory.js',
+    file: 'src/actors/steps/checkpoints.js',
     find: 'await this.order.turnOf(step.number);',
     replace: '',
     suites: [SIMULATION],
@@ -89,7 +89,7 @@ export const STEP_MUTANTS = [
   },
   {
     name: 'step-late-result-is-stored',
-    file: 'src/actors/attempt/step-call.js',
+    file: 'src/actors/steps/step-call.js',
     find: 'Promise.race([called, isLate])',
     replace: 'Promise.race([called, isLate.catch(() => called)])',
     suites: [RUNTIME],
@@ -113,7 +113,7 @@ export const STEP_MUTANTS = [
   },
   {
     name: 'step-numbers-set-back-by-a-look',
-    file: 'src/steps/book.js',
+    file: 'src/steps/checkpoint-cache.js',
     find: 'if (step.number <= this.#last)',
     replace: 'if (false)',
     suites: [RUNTIME],
@@ -121,7 +121,7 @@ export const STEP_MUTANTS = [
   },
   {
     name: 'signal-taken-when-read',
-    file: 'src/backends/memory/step-shelf.js',
+    file: 'src/backends/memory/steps/checkpoint-store.js',
     find: 'signals: [...this.signals]',
     replace: 'signals: this.signals.splice(0)',
     suites: [SIMULATION],
@@ -129,7 +129,7 @@ export const STEP_MUTANTS = [
   },
   {
     name: 'sqlite-trim-leaves-steps',
-    file: 'src/backends/sqlite/statement/archive_trim.sql',
+    file: 'src/backends/sqlite/jobs/archive/archive_trim.sql',
     find: 'FROM holdfast_job_step) IS NULL',
     replace: 'FROM holdfast_job_step) IS NOT NULL',
     suites: ['test/sqlite/steps.test.ts'],
@@ -137,7 +137,7 @@ export const STEP_MUTANTS = [
   },
   {
     name: 'postgres-step-locks-for-key-share',
-    file: 'src/backends/postgres/statement/step_write.sql',
+    file: 'src/backends/postgres/steps/step_write.sql',
     find: 'FOR NO KEY UPDATE',
     replace: 'FOR KEY SHARE',
     suites: ['test/transactional/postgres.test.ts'],
@@ -145,7 +145,7 @@ export const STEP_MUTANTS = [
   },
   {
     name: 'transaction-does-not-wait-for-its-commit',
-    file: 'src/actors/attempt/step-memory.js',
+    file: 'src/actors/steps/checkpoints.js',
     find: 'await this.#patiently(() => env.steps.isHeld(job))',
     replace: 'true',
     suites: [POSTGRES],
@@ -153,7 +153,7 @@ export const STEP_MUTANTS = [
   },
   {
     name: 'postgres-sleeps-unless-a-signal-exists',
-    file: 'src/backends/postgres/statement/job_wait.sql',
+    file: 'src/backends/postgres/jobs/finish/job_wait.sql',
     find: "coalesce(job.signals, 0) > input.seen THEN 'queued' ELSE 'scheduled' END,\n  run_at = clock.now + CASE WHEN input.is_awaiting = 1 AND coalesce(job.signals, 0) > input.seen",
     replace:
       "EXISTS (SELECT 1 FROM holdfast.job_signal AS s WHERE s.job_seq = job.seq AND s.number > input.seen) THEN 'queued' ELSE 'scheduled' END,\n  run_at = clock.now + CASE WHEN input.is_awaiting = 1 AND EXISTS (SELECT 1 FROM holdfast.job_signal AS s WHERE s.job_seq = job.seq AND s.number > input.seen)",

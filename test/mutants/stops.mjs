@@ -220,7 +220,7 @@ export const STOP_MUTANTS = [
   },
   {
     name: 'nobody-is-dangerous',
-    file: 'src/actors/dispatch/trial.js',
+    file: 'src/actors/dispatch/quarantine.js',
     find: 'return crashes > 0 && (isLastChance',
     replace: 'return false && (isLastChance',
     suites: [TRIAL],
@@ -264,7 +264,7 @@ export const STOP_MUTANTS = [
   },
   {
     name: 'a-trial-without-end',
-    file: 'src/actors/dispatch/trial.js',
+    file: 'src/actors/dispatch/quarantine.js',
     find: 'this.timer = this.timers.set(over, TRIAL_MS, true);',
     replace: '',
     suites: [TRIAL],

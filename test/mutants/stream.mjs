@@ -60,7 +60,7 @@ export const STREAM_MUTANTS = [
   },
   {
     name: 'stream-consumer-believes-an-older-epoch',
-    file: 'src/backends/group-changes.js',
+    file: 'src/backends/shared/group-changes.js',
     find: 'change.epoch !== null && change.epoch !== epoch',
     replace: 'false',
     suites: [ON_SQLITE],
@@ -68,7 +68,7 @@ export const STREAM_MUTANTS = [
   },
   {
     name: 'stream-consumer-begins-what-waited-through-a-standstill',
-    file: 'src/actors/stream/batch-run.js',
+    file: 'src/actors/streams/batch-run.js',
     find: '(await isStillHeld())',
     replace: '(!this.batch.isOver())',
     suites: [CONSUMERS],
@@ -76,7 +76,7 @@ export const STREAM_MUTANTS = [
   },
   {
     name: 'stream-consumer-runs-ahead-of-its-acknowledgements',
-    file: 'src/actors/stream/partition-run.js',
+    file: 'src/actors/streams/partition-run.js',
     find: 'lease.unacknowledged > UNACKNOWLEDGED_MAX',
     replace: 'false',
     suites: [CONSUMERS],

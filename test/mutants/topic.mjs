@@ -1,8 +1,8 @@
 /** Bugs planted in topics: the order of a partition, what keeps it, and who runs it. */
 const MEMORY = 'test/conformance/memory.test.ts'
-const TOPIC = 'src/backends/memory/topic.js'
+const TOPIC = 'src/backends/memory/topics/topic.js'
 const REDIS = 'test/conformance/redis.test.ts'
-const HEAD_LIST = 'src/backends/sqlite/statement/head_list.sql'
+const HEAD_LIST = 'src/backends/sqlite/topics/head_list.sql'
 const SQLITE = 'test/conformance/sqlite.test.ts'
 const SIMULATION = 'test/simulation/simulation.test.ts'
 const LATE = 'test/postgres/topic.test.ts'
@@ -42,7 +42,7 @@ export const TOPIC_MUTANTS = [
   },
   {
     name: 'topic-old-epoch-may-write',
-    file: 'src/backends/memory/settle.js',
+    file: 'src/backends/memory/jobs/ack.js',
     find: 'if (!row.isHeldBy(settlement.token)) {',
     replace: "if (row.state !== 'running') {",
     suites: [MEMORY],
@@ -84,42 +84,42 @@ export const TOPIC_MUTANTS = [
   },
   {
     name: 'topic-late-job-starts-beside-the-new-partition',
-    file: 'src/backends/sql/line.js',
+    file: 'src/backends/sql/topics/partition-queue.js',
     find: 'return !held.has(partition)',
     replace: 'return true',
     suites: [LATE],
   },
   {
     name: 'topic-late-job-of-a-drained-partition-is-lost',
-    file: 'src/backends/sql/line.js',
+    file: 'src/backends/sql/topics/partition-queue.js',
     find: 'line < (before === null ? firstLine : firstLine - PARTITIONS_MAX)',
     replace: 'false',
     suites: [LATE],
   },
   {
     name: 'topic-two-claims-around-a-late-commit-fail',
-    file: 'src/backends/postgres/errors.js',
+    file: 'src/backends/postgres/connection/errors.js',
     find: 'if (error.constraint === STARTED)',
     replace: 'if (false)',
     suites: [LATE],
   },
   {
     name: 'topic-partition-of-a-dead-worker-waits-for-long',
-    file: 'src/core/config.js',
+    file: 'src/core/options/config.js',
     find: 'topicReapMs: 2_500',
     replace: 'topicReapMs: 5_000',
     suites: ['test/simulation/takeover.test.ts'],
   },
   {
     name: 'topic-partitions-of-a-silent-worker-stand-still',
-    file: 'src/actors/lease/topic-shares.js',
+    file: 'src/actors/topics/partition-assignment.js',
     find: 'forgetAfterMs: DEFAULTS.ownerSilentMs',
     replace: 'forgetAfterMs: DEFAULTS.workerForgetMs',
     suites: ['test/runtime/topic-shares.test.ts'],
   },
   {
     name: 'topic-worker-leaves-without-a-word',
-    file: 'src/backends/freed.js',
+    file: 'src/backends/shared/freed-queues.js',
     find: 'topics?.length === 0',
     replace: 'topics === null',
     suites: ['test/runtime/topic-shares.test.ts'],

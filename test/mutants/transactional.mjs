@@ -20,21 +20,21 @@ export const TRANSACTIONAL_MUTANTS = [
   },
   {
     name: 'tx-rejects-where-only-a-throw-is-heard',
-    file: 'src/client/enqueue-tx.js',
+    file: 'src/client/jobs/enqueue-tx.js',
     find: 'Promise.resolve(now(caller))',
     replace: '(async () => now(caller))()',
     suites: [SYNCHRONOUS],
   },
   {
     name: 'tx-waits-before-it-writes',
-    file: 'src/client/enqueue-tx.js',
+    file: 'src/client/jobs/enqueue-tx.js',
     find: 'Promise.resolve(now(caller))',
     replace: 'Promise.resolve().then(() => now(caller))',
     suites: [SYNCHRONOUS],
   },
   {
     name: 'tx-written-without-a-transaction',
-    file: 'src/client/enqueue-tx.js',
+    file: 'src/client/jobs/enqueue-tx.js',
     find: 'caller.requireOpen();',
     replace: '',
     suites: [SYNCHRONOUS],
@@ -42,7 +42,7 @@ export const TRANSACTIONAL_MUTANTS = [
   },
   {
     name: 'tx-takes-an-asynchronous-schema-for-valid',
-    file: 'src/client/enqueue-tx.js',
+    file: 'src/client/jobs/enqueue-tx.js',
     find: `checking.catch(() => { }); // What it comes to no longer matters.
         throw `,
     replace: `checking.catch(() => { });
@@ -51,7 +51,7 @@ export const TRANSACTIONAL_MUTANTS = [
   },
   {
     name: 'tx-result-does-not-wait-for-the-commit',
-    file: 'src/client/job-operations.js',
+    file: 'src/client/jobs/job-operations.js',
     find: 'isCommitted: false',
     replace: 'isCommitted: true',
     suites: [LIBRARIES],

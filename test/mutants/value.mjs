@@ -3,8 +3,8 @@
 const PACK = 'src/backends/value/pack.js'
 const READER = 'src/backends/value/reader.js'
 
-const ENQUEUE = 'src/client/enqueue.js'
-const JSON_READ = 'src/cli/json.js'
+const ENQUEUE = 'src/client/jobs/enqueue.js'
+const JSON_READ = 'src/cli/input/json.js'
 
 const FORM = ['test/model/value-form.test.ts']
 const MEMORY = ['test/conformance/memory.test.ts']
@@ -56,7 +56,7 @@ export const VALUE_MUTANTS = [
   },
   {
     name: 'value-changed-on-its-way-to-a-thread',
-    file: 'src/core/crossing.js',
+    file: 'src/core/values/structured-clone.js',
     find: 'exchange.count === 0',
     replace: 'true',
     suites: MEMORY,
@@ -78,7 +78,7 @@ export const VALUE_MUTANTS = [
   },
   {
     name: 'memory-gives-out-what-it-keeps',
-    file: 'src/backends/memory/view.js',
+    file: 'src/backends/memory/jobs/view.js',
     find: 'value === null ? value : structuredClone(value)',
     replace: 'value',
     suites: MEMORY,
@@ -102,7 +102,7 @@ export const VALUE_MUTANTS = [
   },
   {
     name: 'output-of-a-circle',
-    file: 'src/core/returned.js',
+    file: 'src/core/values/serializable-output.js',
     find: 'if (known === OPEN)',
     replace: 'if (false)',
     suites: MEMORY,

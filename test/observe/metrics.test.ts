@@ -179,8 +179,8 @@ describe('a registry', () => {
 
   it('is shared by two copies of the package', async () => {
     const registry = new Registry()
-    const copy = new URL(`${import.meta.resolve('#dist/src/observe/board.js')}?copy`).href
-    const { boardOf } = (await import(copy)) as typeof import('#dist/src/observe/board.js')
+    const copy = new URL(`${import.meta.resolve('#dist/src/observe/registry.js')}?copy`).href
+    const { boardOf } = (await import(copy)) as typeof import('#dist/src/observe/registry.js')
     boardOf(registry)
       .tallyOf('default')
       .lost({ queue: 'mail', type: 'mail.send' } as never)

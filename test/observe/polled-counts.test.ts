@@ -1,7 +1,7 @@
 /** Who polls a store that is slow to count gets small counts as they are, and deep ones as they were a moment ago. */
 import { setImmediate } from 'node:timers/promises'
 import { expect, test } from 'vitest'
-import { polledCounts } from '#dist/src/client/polled-counts.js'
+import { polledCounts } from '#dist/src/client/cached-counts.js'
 
 const DEEP = 100_000
 

@@ -2,7 +2,7 @@
 import { connect, defineJob, handle } from 'holdfast'
 import { Registry } from 'prom-client'
 import { expect, it, onTestFinished } from 'vitest'
-import { readWorker, writeWorker } from '#dist/src/backends/worker-record.js'
+import { readWorker, writeWorker } from '#dist/src/backends/shared/worker-record.js'
 import { silent } from '../support/silent.ts'
 import { runOrders, stepped } from '../support/stepped.ts'
 import { settledAt, virtualClient } from '../support/virtual-client.ts'

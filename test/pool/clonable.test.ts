@@ -1,6 +1,6 @@
 /** The copy that leaves a thread, as the thread makes it before it sends. */
 import { expect, it } from 'vitest'
-import { arrived } from '#dist/src/core/crossing.js'
+import { arrived } from '#dist/src/core/values/structured-clone.js'
 import { sendable } from '#dist/workers/clonable.js'
 
 /** Two references a level: 2^50 leaves when written out. */

@@ -11,9 +11,9 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { LostSlots } from '#dist/src/actors/pool/lost-slots.js'
 import type { PoolOptions } from '#dist/src/actors/pool/pool-actor.js'
 import type { ThreadOutcome, ThreadRun } from '#dist/src/actors/pool/thread-run.js'
-import { type IsolationOptions, parseIsolation } from '#dist/src/contract/isolation.js'
 import { systemTimers } from '#dist/src/core/clock.js'
-import { DEFAULTS } from '#dist/src/core/config.js'
+import { DEFAULTS } from '#dist/src/core/options/config.js'
+import { type IsolationOptions, parseIsolation } from '#dist/src/definitions/isolation.js'
 import { codeOf, eventually, gate, within } from '../support/event.ts'
 import { killPid, writtenPid } from '../support/pid-file.ts'
 import { areGone } from '../support/process-tree.ts'
@@ -289,7 +289,7 @@ it.each(KINDS)('S17 what a handler in a %s writes is passed on up to a limit, an
     script,
     `import { PoolActor } from ${built('actors/pool/pool-actor.js')}
     import { systemTimers } from ${built('core/clock.js')}
-    import { parseIsolation } from ${built('contract/isolation.js')}
+    import { parseIsolation } from ${built('definitions/isolation.js')}
     const module = new URL(${JSON.stringify(handlerUrl('writes.mjs').href)})
     const isolation = parseIsolation({ isolation: '${isolation}' }, 'inThread')
     const actor = new PoolActor({ threads: 1, timers: systemTimers, modules: [{ module, isolation }] })

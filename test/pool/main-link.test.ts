@@ -3,7 +3,7 @@
  */
 import { MessageChannel } from 'node:worker_threads'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { MainChannel } from '#dist/workers/main-link.js'
+import { MainChannel } from '#dist/workers/main-channel.js'
 
 let channel: MessageChannel
 let link: MainChannel

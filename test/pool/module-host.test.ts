@@ -1,8 +1,8 @@
 /** What a host does with a run that it can give to nobody. */
 import { expect, test } from 'vitest'
 import { LostSlots } from '#dist/src/actors/pool/lost-slots.js'
+import { ModuleTrouble } from '#dist/src/actors/pool/module-failures.js'
 import { ModuleHost } from '#dist/src/actors/pool/module-host.js'
-import { ModuleTrouble } from '#dist/src/actors/pool/module-trouble.js'
 import type { PoolRun } from '#dist/src/actors/pool/thread-run.js'
 import { systemTimers } from '#dist/src/core/clock.js'
 import { behaviour, recorder, task } from '../support/thread-pool.ts'

@@ -9,9 +9,9 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { PoolActor } from '#dist/src/actors/pool/pool-actor.js'
 import type { ThreadOutcome } from '#dist/src/actors/pool/thread-run.js'
-import { defineJob, inThread } from '#dist/src/contract/contract.js'
-import { type IsolationOptions, parseIsolation } from '#dist/src/contract/isolation.js'
 import { sharedMonotonic, systemTimers } from '#dist/src/core/clock.js'
+import { type IsolationOptions, parseIsolation } from '#dist/src/definitions/isolation.js'
+import { defineJob, inThread } from '#dist/src/definitions/job-definition.js'
 import { eventually } from '../support/event.ts'
 import { failure, handlerUrl, output, recorder, TestPool, task } from '../support/thread-pool.ts'
 
@@ -178,7 +178,7 @@ describe('a thread that cannot be made any more', () => {
       `import { rmSync } from 'node:fs'
       import { PoolActor } from './dist/src/actors/pool/pool-actor.js'
       import { systemTimers } from './dist/src/core/clock.js'
-      import { parseIsolation } from './dist/src/contract/isolation.js'
+      import { parseIsolation } from './dist/src/definitions/isolation.js'
       const module = new URL('./handler.mjs', import.meta.url)
       const isolation = parseIsolation({}, 'inThread')
       const modules = [{ module, isolation }]
@@ -219,7 +219,7 @@ describe('stop', () => {
   const script = (end: string, options: IsolationOptions): string => `
     import { PoolActor } from ${built('actors/pool/pool-actor.js')}
     import { systemTimers } from ${built('core/clock.js')}
-    import { parseIsolation } from ${built('contract/isolation.js')}
+    import { parseIsolation } from ${built('definitions/isolation.js')}
     const isolation = parseIsolation(${JSON.stringify(options)}, 'inThread')
     const module = new URL(${JSON.stringify(handlerUrl('noop.mjs').href)})
     const actor = new PoolActor({ threads: 3, timers: systemTimers, modules: [{ module, isolation }] })

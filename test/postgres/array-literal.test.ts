@@ -2,8 +2,8 @@
 import fc from 'fast-check'
 import type { Client } from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { arrayLiteral } from '#dist/src/backends/postgres/array-literal.js'
-import { COLUMN_TYPES } from '#dist/src/backends/postgres/decode.js'
+import { arrayLiteral } from '#dist/src/backends/postgres/connection/array-literal.js'
+import { COLUMN_TYPES } from '#dist/src/backends/postgres/connection/decode.js'
 import { PostgresServer } from '../support/postgres-server.ts'
 
 let server: PostgresServer

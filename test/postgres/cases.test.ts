@@ -2,7 +2,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { defineJob, type Holdfast, handle, isHoldfastError } from 'holdfast'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { channelOf } from '#dist/src/backends/postgres/channel.js'
+import { channelOf } from '#dist/src/backends/postgres/notify/channel.js'
 import { eventsOf, rejection } from '../support/event.ts'
 import { firstStarts } from '../support/first-starts.ts'
 import { lookFor } from '../support/look.ts'

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import { Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
-import { ENDING, endRow } from '#dist/src/backends/sql/ending.js'
+import { ENDING, endRow } from '#dist/src/backends/sql/jobs/finish.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { claim, job } from '../sqlite/support.ts'
 import { eventually } from '../support/event.ts'

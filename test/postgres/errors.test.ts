@@ -1,6 +1,12 @@
 /** What errors of the server, the driver and the network are taken for: code, outcome, and what becomes of the connection. */
 import { describe, expect, test } from 'vitest'
-import { isStartupRefused, type Stage, sqlStateOf, timedOut, verdictOf } from '#dist/src/backends/postgres/errors.js'
+import {
+  isStartupRefused,
+  type Stage,
+  sqlStateOf,
+  timedOut,
+  verdictOf,
+} from '#dist/src/backends/postgres/connection/errors.js'
 
 const SERVER = 'h:5432'
 

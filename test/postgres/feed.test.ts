@@ -4,7 +4,7 @@ import { connect } from 'holdfast'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { claimResults } from '#dist/src/backends/postgres/migration-text.js'
 import { Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
-import { ENDING, endRow } from '#dist/src/backends/sql/ending.js'
+import { ENDING, endRow } from '#dist/src/backends/sql/jobs/finish.js'
 import { eventually } from '../support/event.ts'
 import { PostgresServer } from '../support/postgres-server.ts'
 import { claimOne, complete, put, settle } from '../support/protocol.ts'
@@ -23,37 +23,44 @@ afterAll(() => server.stop())
 const isWaiting = async (): Promise<boolean> =>
   Number((await server.query('SELECT count(*) AS n FROM pg_locks WHERE NOT granted'))[0]?.n) > 0
 
-it.each(['job_ack_and_claim', 'job_delete', 'job_finish'] as const)('a %s under way ends before the feed is on', async (name) => {
-  const namespace = `feed-${randomBytes(6).toString('hex')}`
-  const [raw, other] = [await openBackend(server.url, namespace), await server.connect()]
-  const ns = Number((await other.query('SELECT ns FROM holdfast.namespace WHERE name = $1', [namespace])).rows[0].ns)
-  const jobs = [await put(raw), await put(raw)]
-  const [first, second] = [await claimOne(raw), await claimOne(raw)]
-  const { id, token } = first
-  const ending = { ...ENDING, id, token, from: 'running', to: 'completed', keepMs: null } as const
-  const completion = { id, token, keep_ms: null, duration_ms: 1, output: null, keep_output_ms: null }
-  const claim = { queues: [], limit: 0, worker_id: 'w', nonce: 'n', lease_ms: 1, force: 1, ordinal: 0 }
-  const row = { job_ack_and_claim: completion, job_delete: { id, token, from: 'running' }, job_finish: endRow(ending) }[name]
-  await other.query('BEGIN')
-  const statement = statements.get(name)
-  const { rows } = await other.query(statement.text, valuesFor(statement, ns, { rows: [row], args: claim }))
-  expect(rows.length).toBeGreaterThan(0)
+it.each(['job_ack_and_claim', 'job_delete', 'job_finish'] as const)(
+  'a %s under way ends before the feed is on',
+  async (name) => {
+    const namespace = `feed-${randomBytes(6).toString('hex')}`
+    const [raw, other] = [await openBackend(server.url, namespace), await server.connect()]
+    const ns = Number((await other.query('SELECT ns FROM holdfast.namespace WHERE name = $1', [namespace])).rows[0].ns)
+    const jobs = [await put(raw), await put(raw)]
+    const [first, second] = [await claimOne(raw), await claimOne(raw)]
+    const { id, token } = first
+    const ending = { ...ENDING, id, token, from: 'running', to: 'completed', keepMs: null } as const
+    const completion = { id, token, keep_ms: null, duration_ms: 1, output: null, keep_output_ms: null }
+    const claim = { queues: [], limit: 0, worker_id: 'w', nonce: 'n', lease_ms: 1, force: 1, ordinal: 0 }
+    const row = {
+      job_ack_and_claim: completion,
+      job_delete: { id, token, from: 'running' },
+      job_finish: endRow(ending),
+    }[name]
+    await other.query('BEGIN')
+    const statement = statements.get(name)
+    const { rows } = await other.query(statement.text, valuesFor(statement, ns, { rows: [row], args: claim }))
+    expect(rows.length).toBeGreaterThan(0)
 
-  let isOn = false
-  const change = { stream: '$jobs', partitions: 1, keep: null, isFed: true }
-  const turnedOn = raw.call('stream.describe', { changes: [change], names: [] }).then(() => {
-    isOn = true
-  })
-  await eventually(isWaiting, 'the feed to wait')
-  const settled = settle(raw, complete(second))
-  expect(isOn).toBe(false)
-  await other.query('COMMIT')
-  await turnedOn
-  expect(await settled).toBe('applied')
-  const { parts } = await raw.call('stream.read', { reads: [{ stream: '$jobs', partition: 0, after: 0, limit: 9 }] })
-  expect(parts[0]?.events.map(({ key }) => key)).toEqual([jobs[1]?.id])
-  await Promise.all([raw.close(), other.end()])
-})
+    let isOn = false
+    const change = { stream: '$jobs', partitions: 1, keep: null, isFed: true }
+    const turnedOn = raw.call('stream.describe', { changes: [change], names: [] }).then(() => {
+      isOn = true
+    })
+    await eventually(isWaiting, 'the feed to wait')
+    const settled = settle(raw, complete(second))
+    expect(isOn).toBe(false)
+    await other.query('COMMIT')
+    await turnedOn
+    expect(await settled).toBe('applied')
+    const { parts } = await raw.call('stream.read', { reads: [{ stream: '$jobs', partition: 0, after: 0, limit: 9 }] })
+    expect(parts[0]?.events.map(({ key }) => key)).toEqual([jobs[1]?.id])
+    await Promise.all([raw.close(), other.end()])
+  },
+)
 
 it('all changes begin behind an open transaction, also for a role that owns nothing, in its namespace alone; and leave no trigger behind', async () => {
   const [other, client] = [await connect(server.url, { namespace: 'other' }), await server.connect()]

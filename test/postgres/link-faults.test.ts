@@ -1,6 +1,6 @@
 /** What a link makes of a server that fails: what is said of the outcome is true, and nothing needs a restart of the process. */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import type { PostgresDatabase } from '#dist/src/backends/postgres/link.js'
+import type { PostgresDatabase } from '#dist/src/backends/postgres/connection/database.js'
 import { eventually } from '../support/event.ts'
 import { failureOf } from '../support/failure-of.ts'
 import { lookFor } from '../support/look.ts'

@@ -1,8 +1,8 @@
 /** What a link makes of a server that works: statements, transactions, conflicts, and what it refuses. */
 import { Pool } from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { locationOfPool } from '#dist/src/backends/postgres/caller-pool.js'
-import type { PostgresDatabase } from '#dist/src/backends/postgres/link.js'
+import { locationOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
+import type { PostgresDatabase } from '#dist/src/backends/postgres/connection/database.js'
 import { eventually, gate, within } from '../support/event.ts'
 import { failureOf } from '../support/failure-of.ts'
 import { PostgresServer } from '../support/postgres-server.ts'

@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import type { LeaseRef, Ack } from '#dist/src/backends/protocol/index.js'
+import type { Ack, LeaseRef } from '#dist/src/backends/protocol/index.js'
 import { lookFor } from '../support/look.ts'
 import { PostgresServer } from '../support/postgres-server.ts'
 import { claim, claimOf, complete, definition, SETTLEMENTS } from '../support/protocol.ts'

@@ -1,8 +1,8 @@
 /** What is said on the channel of a namespace, how often, and who of this process is woken by it. */
 import { beforeEach, describe, expect, it } from 'vitest'
-import { channelOf, markOf, payloadOf, probeOf, saidBy } from '#dist/src/backends/postgres/channel.js'
-import { Notifier } from '#dist/src/backends/postgres/notifier.js'
-import { Wake } from '#dist/src/backends/postgres/wake.js'
+import { channelOf, markOf, payloadOf, probeOf, saidBy } from '#dist/src/backends/postgres/notify/channel.js'
+import { Notifier } from '#dist/src/backends/postgres/notify/notifier.js'
+import { Wake } from '#dist/src/backends/postgres/notify/wake.js'
 import { type VirtualProcess, World } from '../simulation/virtual-time.ts'
 
 describe('a channel', () => {

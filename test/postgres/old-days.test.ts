@@ -2,7 +2,7 @@
 import type { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
-import { OldDays, type OldDaysTerms } from '#dist/src/backends/postgres/old-days.js'
+import { OldDays, type OldDaysTerms } from '#dist/src/backends/postgres/maintenance/expired-partitions.js'
 import { PostgresServer } from '../support/postgres-server.ts'
 import { put } from '../support/protocol.ts'
 import { miscounts } from './dump.ts'

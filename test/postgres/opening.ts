@@ -1,9 +1,9 @@
 /** Opens links to a PostgreSQL server for a test, and makes statements for them. */
 import { afterEach } from 'vitest'
-import { type LinkOptions, openLink } from '#dist/src/backends/postgres/connect.js'
-import type { PostgresDatabase, Prepared } from '#dist/src/backends/postgres/link.js'
-import type { PostgresLocation } from '#dist/src/backends/postgres/location.js'
-import { parsePostgresUrl } from '#dist/src/backends/postgres/url.js'
+import { type LinkOptions, openLink } from '#dist/src/backends/postgres/connection/connect.js'
+import type { PostgresDatabase, Prepared } from '#dist/src/backends/postgres/connection/database.js'
+import type { PostgresLocation } from '#dist/src/backends/postgres/connection/location.js'
+import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import { storeOptions } from '../support/store-options.ts'
 
 export interface Warning {

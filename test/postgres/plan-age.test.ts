@@ -1,8 +1,8 @@
 /** When the plans of a connection are made anew: after some time, and after something was slow, but not all the time. */
 import type { PoolClient } from 'pg'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { PlanAge } from '#dist/src/backends/postgres/plan-age.js'
-import type { Limits } from '#dist/src/backends/postgres/wiring.js'
+import { PlanAge } from '#dist/src/backends/postgres/connection/plan-age.js'
+import type { Limits } from '#dist/src/backends/postgres/connection/wiring.js'
 import { lookFor } from '../support/look.ts'
 import { PostgresServer } from '../support/postgres-server.ts'
 import { open, statement } from './opening.ts'

@@ -1,10 +1,10 @@
 /** The hot statements do what they should and no more work than it takes, whatever the planner believes of the tables. */
 import type { Client } from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { sessionSettings } from '#dist/src/backends/postgres/connection/own-pool.js'
+import { LIMITS } from '#dist/src/backends/postgres/connection/wiring.js'
 import { readMigrations } from '#dist/src/backends/postgres/migrate.js'
-import { sessionSettings } from '#dist/src/backends/postgres/own-pool.js'
 import { inSchema, Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
-import { LIMITS } from '#dist/src/backends/postgres/wiring.js'
 import type { StatementName } from '#dist/src/backends/sql/statement-name.js'
 import { PostgresServer } from '../support/postgres-server.ts'
 

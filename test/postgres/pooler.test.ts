@@ -1,9 +1,9 @@
 /** Behind a pooler that gives each transaction another connection: nothing of a session is relied on, and that is found out. */
 import { Pool } from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { locationOfPool } from '#dist/src/backends/postgres/caller-pool.js'
-import type { PostgresDatabase } from '#dist/src/backends/postgres/link.js'
-import { parsePostgresUrl } from '#dist/src/backends/postgres/url.js'
+import { locationOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
+import type { PostgresDatabase } from '#dist/src/backends/postgres/connection/database.js'
+import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import { eventually } from '../support/event.ts'
 import { TransactionPooler } from '../support/pooler.ts'
 import { PostgresServer } from '../support/postgres-server.ts'

@@ -1,6 +1,6 @@
 /** Each step of a plan has a commit of its own: what fails after one that wrote is not told as if nothing had been done. */
 import { expect, it } from 'vitest'
-import type { Link } from '#dist/src/backends/postgres/link.js'
+import type { Link } from '#dist/src/backends/postgres/connection/database.js'
 import { Runner } from '#dist/src/backends/postgres/runner.js'
 import { Statements } from '#dist/src/backends/postgres/statement.js'
 import { type Plan, read, write } from '#dist/src/backends/sql/plan.js'

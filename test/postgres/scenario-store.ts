@@ -208,7 +208,10 @@ const inOrder = (backend: PostgresBackend): ScenarioBackend => ({
     const reply = await backend.call(type, request)
     if ('expired' in reply) return { ...reply, expired: [...reply.expired].sort((a, b) => (a.id < b.id ? -1 : 1)) }
     if (!('claimResults' in reply)) return reply
-    return { ...reply, claimResults: reply.claimResults.map((grant) => ({ ...grant, deadlined: [...grant.deadlined].sort() })) }
+    return {
+      ...reply,
+      claimResults: reply.claimResults.map((grant) => ({ ...grant, deadlined: [...grant.deadlined].sort() })),
+    }
   },
 })
 

@@ -1,8 +1,8 @@
 /** Schedules on PostgreSQL under faults: a tick is fired whole or not at all, wherever the connection breaks, and nobody who fires waits in a circle. */
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { preparedName } from '#dist/src/backends/postgres/exchange.js'
-import { NOTIFY } from '#dist/src/backends/postgres/notifier.js'
+import { preparedName } from '#dist/src/backends/postgres/connection/exchange.js'
+import { NOTIFY } from '#dist/src/backends/postgres/notify/notifier.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { type Place, severAt } from '../scenario/sever.ts'
 import { failureOf } from '../support/failure-of.ts'

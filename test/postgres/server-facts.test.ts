@@ -1,7 +1,7 @@
 /** What is made of what a server tells of itself: what it promises, what it is refused for, and when it is another one. */
 import { describe, expect, test } from 'vitest'
-import { checkServer, durabilityOf, readReport } from '#dist/src/backends/postgres/server-facts.js'
-import { SettingsCheck } from '#dist/src/backends/postgres/settings-check.js'
+import { checkServer, durabilityOf, readReport } from '#dist/src/backends/postgres/connection/server-facts.js'
+import { SettingsCheck } from '#dist/src/backends/postgres/connection/settings-check.js'
 
 const ROW = {
   version: '15.18 (Debian 15.18-1)',

@@ -1,13 +1,13 @@
 /** Every statement is a file, says what it is given, is understood by the server, and selects what its twin of SQLite selects. */
 import { randomBytes } from 'node:crypto'
-import { readdirSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
 import type { Client } from 'pg'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import { Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
-import type { ClaimedJob, Ack } from '#dist/src/backends/protocol/index.js'
+import { TEXTS } from '#dist/src/backends/postgres/texts.js'
+import type { Ack, ClaimedJob } from '#dist/src/backends/protocol/index.js'
 import type { Row } from '#dist/src/backends/sql/plan.js'
+import { statementsIn } from '#dist/src/backends/sql/sql-texts.js'
 import { POSTGRES_STATEMENTS, SHARED_STATEMENTS, type StatementName } from '#dist/src/backends/sql/statement-name.js'
 import { partsOf } from '#dist/src/backends/sqlite/statement.js'
 import { openStore } from '../sqlite/support.ts'
@@ -50,8 +50,7 @@ function columnsIn(name: StatementName): Promise<readonly string[]> {
 
 describe('statements of PostgreSQL', () => {
   it('the folder holds those of the list and no others', () => {
-    const folder = fileURLToPath(new URL('../../src/backends/postgres/statement', import.meta.url))
-    expect(readdirSync(folder).sort()).toEqual(NAMES.map((name) => `${name}.sql`).sort())
+    expect(Object.keys(statementsIn(TEXTS)).sort()).toEqual(NAMES.toSorted())
   })
 
   it.each(NAMES)('%s means the same whatever standard_conforming_strings says', (name) => {

@@ -1,7 +1,7 @@
 /** A PostgreSQL store of a test: its tables made, opened with what a test does not care about. */
 import type { BackendOptions } from '#dist/src/backends/backend.js'
 import { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
-import { parsePostgresUrl } from '#dist/src/backends/postgres/url.js'
+import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import type { PostgresServer } from '../support/postgres-server.ts'
 import { storeOptions } from '../support/store-options.ts'
 

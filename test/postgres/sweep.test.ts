@@ -5,11 +5,11 @@
 import type { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
-import type { PostgresDatabase } from '#dist/src/backends/postgres/link.js'
-import { sessionSettings } from '#dist/src/backends/postgres/own-pool.js'
+import type { PostgresDatabase } from '#dist/src/backends/postgres/connection/database.js'
+import { sessionSettings } from '#dist/src/backends/postgres/connection/own-pool.js'
+import { LIMITS } from '#dist/src/backends/postgres/connection/wiring.js'
+import { Sweep } from '#dist/src/backends/postgres/maintenance/sweep.js'
 import { Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
-import { Sweep } from '#dist/src/backends/postgres/sweep.js'
-import { LIMITS } from '#dist/src/backends/postgres/wiring.js'
 import { claim, job } from '../sqlite/support.ts'
 import { lookFor } from '../support/look.ts'
 import { PostgresServer } from '../support/postgres-server.ts'
@@ -54,7 +54,11 @@ const add = (count: number) =>
 
 async function take(limit: number) {
   const nonce = `n${made}`
-  const { claimResults } = await store.call('job.ackAndClaim', { acks: [], claims: [claim({ limit, nonce })], resend: false })
+  const { claimResults } = await store.call('job.ackAndClaim', {
+    acks: [],
+    claims: [claim({ limit, nonce })],
+    resend: false,
+  })
   return claimResults[0]?.jobs ?? []
 }
 

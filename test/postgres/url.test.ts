@@ -1,9 +1,9 @@
 /** What the URLs of the PostgreSQL store and a caller's own pool are read as, and which are refused. */
 import { Client, Pool } from 'pg'
 import { describe, expect, test } from 'vitest'
-import { isPostgresPool, locationOfPool } from '#dist/src/backends/postgres/caller-pool.js'
-import { serverOf } from '#dist/src/backends/postgres/location.js'
-import { isPostgresUrl, parsePostgresUrl, parseTarget } from '#dist/src/backends/postgres/url.js'
+import { isPostgresPool, locationOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
+import { serverOf } from '#dist/src/backends/postgres/connection/location.js'
+import { isPostgresUrl, parsePostgresUrl, parseTarget } from '#dist/src/backends/postgres/connection/url.js'
 
 const NO_TLS = { mode: 'disable', rootFile: undefined, certificateFile: undefined, keyFile: undefined }
 const TARGET = {

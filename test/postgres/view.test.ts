@@ -1,8 +1,8 @@
 /** The view for people can be read whatever a job holds: what the server cannot show is null, and the rest is there. */
 import { defineJob, handle, retry } from 'holdfast'
 import { afterEach, expect, it } from 'vitest'
+import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import { migrate, readMigrations } from '#dist/src/backends/postgres/migrate.js'
-import { parsePostgresUrl } from '#dist/src/backends/postgres/url.js'
 import { open, optionsOf } from './opening.ts'
 import { PostgresStage } from './stage.ts'
 

@@ -1,7 +1,7 @@
 /** How long a link pauses before it tries again, by chance and failures that are handed in. */
 import { expect, test } from 'vitest'
-import { parseRedisUrl } from '#dist/src/backends/redis/url.js'
-import { backOffMs, targetOf } from '#dist/src/backends/redis/wiring.js'
+import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
+import { backOffMs, targetOf } from '#dist/src/backends/redis/connection/wiring.js'
 
 const always = (value: number) => ({ next: () => value, bytes: (count: number) => new Uint8Array(count) })
 

@@ -1,7 +1,7 @@
 /** What the store makes of its calls: their order, what half of them done means, what is looked up again, and what is refused at once. */
 import { randomBytes } from 'node:crypto'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
-import type { RedisReply } from '#dist/src/backends/redis/servers.js'
+import type { RedisReply } from '#dist/src/backends/redis/connection/servers.js'
 import { RedisSession } from '#dist/src/backends/redis/session.js'
 import { RedisStore } from '#dist/src/backends/redis/store.js'
 import { systemClock, systemTimers } from '#dist/src/core/clock.js'
@@ -63,7 +63,9 @@ test('among 2,000 queues scripts look only near those that have jobs, and miss n
     jobs: [at('l1999'), at('l700', { priority: 3 }), at('l1200', { delayMs: 3_600_000 })],
   })
   const lookedAt = (): number =>
-    servers.sent.splice(0).reduce((sum, { name, keys }) => sum + (name === 'queue_probe' ? (keys.length - 1) / 8 : 0), 0)
+    servers.sent
+      .splice(0)
+      .reduce((sum, { name, keys }) => sum + (name === 'queue_probe' ? (keys.length - 1) / 8 : 0), 0)
   const claims = [claim({ queues, limit: 5, leaseMs: 1_000 })]
   const [grant] = (await store.handlers['job.ackAndClaim']({ acks: [], claims, resend: false })).claimResults
   expect(grant?.jobs.map(({ queue }) => queue)).toEqual(['l700', 'l1999'])
@@ -178,7 +180,8 @@ describe('a claim that is sent again', () => {
     await store.handlers['job.enqueue']({ jobs: ids.map((id) => job(id)) })
     const ask = (nonce: string, limit: number, resend: boolean) =>
       store.handlers['job.ackAndClaim']({ acks: [], claims: [claim({ nonce, limit })], resend })
-    const tokensOf = ({ claimResults }: Awaited<ReturnType<typeof ask>>) => claimResults[0]?.jobs.map(({ token }) => token)
+    const tokensOf = ({ claimResults }: Awaited<ReturnType<typeof ask>>) =>
+      claimResults[0]?.jobs.map(({ token }) => token)
     await ask('other', 520, false)
     const first = tokensOf(await ask('mine', 530, false))
     expect(first).toHaveLength(530)

@@ -4,8 +4,8 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { Redis } from 'ioredis'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { locationOfClient } from '#dist/src/backends/redis/client-location.js'
-import { openServers } from '#dist/src/backends/redis/connect.js'
+import { locationOfClient } from '#dist/src/backends/redis/connection/client-location.js'
+import { openServers } from '#dist/src/backends/redis/connection/connect.js'
 import { systemClock } from '#dist/src/core/clock.js'
 import { systemRandom } from '#dist/src/core/random.js'
 import { eventually } from '../support/event.ts'
@@ -119,8 +119,8 @@ test('a process can end after it closed, though the server hangs, and heard of n
   const proxy = await startProxy()
   const dist = fileURLToPath(new URL('../../dist/src/', import.meta.url))
   const script = `
-    import { openServers } from '${dist}backends/redis/connect.js'
-    import { parseRedisUrl } from '${dist}backends/redis/url.js'
+    import { openServers } from '${dist}backends/redis/connection/connect.js'
+    import { parseRedisUrl } from '${dist}backends/redis/connection/url.js'
     import { systemClock } from '${dist}core/clock.js'
     import { systemRandom } from '${dist}core/random.js'
     const options = { namespace: 'child', clock: systemClock, random: systemRandom, warn() {}, callTimeoutMs: 300, openDeadlineMs: 10_000 }

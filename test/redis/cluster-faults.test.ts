@@ -1,8 +1,8 @@
 /** A Cluster of which one node is behind a network that fails: its calls say so in time, those of the others go on. */
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { RedisServers } from '#dist/src/backends/redis/servers.js'
-import { slotOf } from '#dist/src/backends/redis/slot-map.js'
-import { parseRedisUrl } from '#dist/src/backends/redis/url.js'
+import type { RedisServers } from '#dist/src/backends/redis/connection/servers.js'
+import { slotOf } from '#dist/src/backends/redis/connection/slot-map.js'
+import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 import { eventually } from '../support/event.ts'
 import { failureOf } from '../support/failure-of.ts'
 import { FaultProxy } from '../support/proxy.ts'

@@ -17,7 +17,8 @@ const WORKER = { lease: 2000, reap: 200, concurrency: 4, workMs: 10 } as const
 const PRODUCTION = { from: 0, to: 100_000, batch: 4, everyMs: 40 } as const satisfies Production
 const task = defineJob<object>('task')
 
-export const slotOfQueue = (namespace: string, queue: string): number => slotOf(new QueueKeys(namespace, queue).key('defs'))
+export const slotOfQueue = (namespace: string, queue: string): number =>
+  slotOf(new QueueKeys(namespace, queue).key('defs'))
 
 /** Two queues of each primary, as pairs. */
 export async function queuesOfAll(cluster: RedisCluster, namespace: string): Promise<readonly (readonly string[])[]> {

@@ -1,6 +1,6 @@
 /** Calls in a Cluster go to the owner of their slot, follow it when it moves, and say what happened when they cannot. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { slotOf } from '#dist/src/backends/redis/slot-map.js'
+import { slotOf } from '#dist/src/backends/redis/connection/slot-map.js'
 import { eventually, within } from '../support/event.ts'
 import { failureOf } from '../support/failure-of.ts'
 import { RedisServer } from '../support/redis-server.ts'

@@ -1,7 +1,7 @@
 /** What is sent is what was given: text, numbers and bytes of every kind, and nothing of it shows in errors. */
 import { inspect } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { commandOf } from '#dist/src/backends/redis/command-line.js'
+import { commandOf } from '#dist/src/backends/redis/connection/command.js'
 import { rejection } from '../support/event.ts'
 import { RedisServer } from '../support/redis-server.ts'
 import { open, scriptOf } from './opening.ts'

@@ -1,6 +1,6 @@
 /** What each error reply of a server, and each loss of a connection, becomes. Replies are as Redis 7.0 words them. */
 import { describe, expect, test } from 'vitest'
-import { cannotConnect, commandError, timedOut } from '#dist/src/backends/redis/errors.js'
+import { cannotConnect, commandError, timedOut } from '#dist/src/backends/redis/connection/errors.js'
 
 function reply(message: string): Error {
   return Object.assign(new Error(message), {

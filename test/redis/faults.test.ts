@@ -1,6 +1,6 @@
 /** Calls over a network that fails: each settles in time, says what may have happened, and is never sent twice. */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import type { RedisServers } from '#dist/src/backends/redis/servers.js'
+import type { RedisServers } from '#dist/src/backends/redis/connection/servers.js'
 import { eventually, within } from '../support/event.ts'
 import { failureOf } from '../support/failure-of.ts'
 import { FaultProxy } from '../support/proxy.ts'

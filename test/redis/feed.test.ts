@@ -1,7 +1,7 @@
 /** What a queue tells of the ends of its jobs comes to the feed once, whoever carries it, and wherever one who does dies. */
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest'
-import type { RedisServers } from '#dist/src/backends/redis/servers.js'
+import type { RedisServers } from '#dist/src/backends/redis/connection/servers.js'
 import { RedisSession } from '#dist/src/backends/redis/session.js'
 import { RedisStore } from '#dist/src/backends/redis/store.js'
 import { systemClock, systemTimers } from '#dist/src/core/clock.js'

@@ -6,12 +6,12 @@ import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { MemoryStore } from '#dist/src/backends/memory/store.js'
 import type {
+  Ack,
   EndedParent,
   MessageType,
   ParentNotification,
   Reply,
   Request,
-  Ack,
 } from '#dist/src/backends/protocol/index.js'
 import { isTerminal, type JobDefinition, type JobId, type ParentPolicy } from '#dist/src/core/job.js'
 import { MODEL_OPTIONS, MODEL_TIMEOUT_MS } from '../model/store-commands.ts'

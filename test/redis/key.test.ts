@@ -1,15 +1,15 @@
 /** Names of keys: all of a queue are on one node of a Cluster, all of a namespace too, and an ACL pattern covers both. */
 import { expect, test } from 'vitest'
+import { slotOf } from '#dist/src/backends/redis/connection/slot-map.js'
 import {
   keyPatterns,
   keyspaceKey,
+  nudgeKey,
   QueueKeys,
   queueOfWakeKey,
-  nudgeKey,
   registryKey,
   wakeKey,
 } from '#dist/src/backends/redis/key.js'
-import { slotOf } from '#dist/src/backends/redis/slot-map.js'
 import { loadCatalog } from '#dist/src/lua/catalog.js'
 
 const keysOf = (namespace: string, queue: string): readonly string[] => {

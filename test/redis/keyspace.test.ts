@@ -1,10 +1,10 @@
 /** The version of a keyspace: the first start, many at once, newer and older ones, and a migrator that dies. */
 import { setImmediate } from 'node:timers/promises'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { openServers } from '#dist/src/backends/redis/connect.js'
+import { openServers } from '#dist/src/backends/redis/connection/connect.js'
+import type { RedisServers } from '#dist/src/backends/redis/connection/servers.js'
+import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 import { type KeyspaceStep, openKeyspace } from '#dist/src/backends/redis/keyspace.js'
-import type { RedisServers } from '#dist/src/backends/redis/servers.js'
-import { parseRedisUrl } from '#dist/src/backends/redis/url.js'
 import { systemClock, systemTimers } from '#dist/src/core/clock.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { systemRandom } from '#dist/src/core/random.js'

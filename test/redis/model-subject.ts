@@ -7,7 +7,7 @@ import { randomBytes } from 'node:crypto'
 import type { BackendOptions } from '#dist/src/backends/backend.js'
 import type { MessageType, Reply, Request, StoredJob } from '#dist/src/backends/protocol/index.js'
 import { RedisBackend } from '#dist/src/backends/redis/backend.js'
-import { parseRedisUrl } from '#dist/src/backends/redis/url.js'
+import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 import { type Answers, likewise, type Subject } from '../model/store-pair.ts'
 import type { ServerClock } from '../support/clock/server-clock.ts'
 import { storeOptions } from '../support/store-options.ts'
@@ -58,7 +58,9 @@ const isRecord = (value: unknown): value is Record<string, unknown> =>
 
 function excuse({ actual: told, ...others }: Answers): Reply<MessageType> {
   const { type, request, expected } = others
-  const actual = ['queue.policy', 'job.ackAndClaim'].includes(type) ? (alike(told, expected) as Reply<MessageType>) : told
+  const actual = ['queue.policy', 'job.ackAndClaim'].includes(type)
+    ? (alike(told, expected) as Reply<MessageType>)
+    : told
   if (type === 'job.get') return excuseJobs(replyOf(type, actual), replyOf(type, expected))
   if (type === 'job.list') {
     const [reply, wanted] = [replyOf(type, actual), replyOf(type, expected)]

@@ -32,9 +32,9 @@ async function empty(pair: Pair): Promise<void> {
   await pair.send('job.cancel', { ids: pair.ids, force: true, keepMs: 0 })
   pair.clock.advance(1_000)
   await pair.send('store.maintain', { limit: 1_000, keepDeadMs: 0 })
-  expect((await pair.send('job.list', { queue: null, states: null, type: null, limit: 10, cursor: null })).jobs).toEqual(
-    [],
-  )
+  expect(
+    (await pair.send('job.list', { queue: null, states: null, type: null, limit: 10, cursor: null })).jobs,
+  ).toEqual([])
 }
 
 test(

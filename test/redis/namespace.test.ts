@@ -53,7 +53,11 @@ async function fill(backend: RedisBackend): Promise<void> {
       job(id, { id: `${queue}/${id}`, queue, idempotencyKey: id }),
     )
     await backend.call('job.enqueue', { jobs })
-    const { claimResults } = await backend.call('job.ackAndClaim', { acks: [], claims: [claim(3, 1, [queue])], resend: false })
+    const { claimResults } = await backend.call('job.ackAndClaim', {
+      acks: [],
+      claims: [claim(3, 1, [queue])],
+      resend: false,
+    })
     const [done, dead] = claimResults[0]?.jobs ?? []
     if (!done || !dead) throw new Error('nothing was claimed')
     await backend.call('job.ackAndClaim', {

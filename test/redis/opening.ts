@@ -1,10 +1,10 @@
 /** Opens the connections of a Redis store for a test, and makes scripts for them. */
 import { createHash } from 'node:crypto'
 import { afterEach } from 'vitest'
-import { openServers, type ServersOptions } from '#dist/src/backends/redis/connect.js'
-import type { RedisLocation } from '#dist/src/backends/redis/location.js'
-import type { RedisServers } from '#dist/src/backends/redis/servers.js'
-import { parseRedisUrl } from '#dist/src/backends/redis/url.js'
+import { openServers, type ServersOptions } from '#dist/src/backends/redis/connection/connect.js'
+import type { RedisLocation } from '#dist/src/backends/redis/connection/location.js'
+import type { RedisServers } from '#dist/src/backends/redis/connection/servers.js'
+import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 import type { LuaScript } from '#dist/src/lua/script.js'
 import { storeOptions } from '../support/store-options.ts'
 

@@ -150,7 +150,10 @@ const DAMAGES: readonly (readonly [says: string, (queue: Queue) => unknown])[] =
     (role) =>
       [`${role} has ghost, which is not in defs`, (queue: Queue) => damaged(queue, role).set('ghost', 'x')] as const,
   ),
-  ['the log of running has 1 lines, but says 7 1 2', (queue) => damaged(queue, 'logs').set('running', '7 1 2\n7 1 {}\n')],
+  [
+    'the log of running has 1 lines, but says 7 1 2',
+    (queue) => damaged(queue, 'logs').set('running', '7 1 2\n7 1 {}\n'),
+  ],
   ['the run of dead lacks an end', (queue) => damaged(queue, 'run').set('dead', run('D', 9))],
   ['the run of again tells an end', (queue) => damaged(queue, 'run').set('again', `${run('W', 5)}||`)],
   ['keep has running, which has not ended', (queue) => damaged(queue, 'keep').set('running', 1)],

@@ -32,7 +32,11 @@ test('a paused queue has nothing that becomes due, alone or among others', () =>
     await store.call('job.enqueue', { jobs: [job('later', { delayMs: 60_000 })] })
     await store.call('queue.policy', { changes: [{ queue: 'mail', paused: true }] })
     for (const queues of [['mail'], ['a', 'b', 'mail']]) {
-      const { claimResults } = await store.call('job.ackAndClaim', { acks: [], claims: [claim({ queues })], resend: false })
+      const { claimResults } = await store.call('job.ackAndClaim', {
+        acks: [],
+        claims: [claim({ queues })],
+        resend: false,
+      })
       expect(claimResults).toEqual([{ jobs: [], more: false, dueInMs: null, deadlined: [] }])
     }
   }))
@@ -41,7 +45,11 @@ test('nothing is left of jobs that were cancelled behind the last one that ran',
   withStore(async (store, namespace) => {
     await store.call('job.enqueue', { jobs: [job('first'), job('second'), job('third')] })
     await store.call('job.cancel', { ids: ['mail/second', 'mail/third'], force: false, keepMs: 0 })
-    const { claimResults } = await store.call('job.ackAndClaim', { acks: [], claims: [claim({ limit: 1 })], resend: false })
+    const { claimResults } = await store.call('job.ackAndClaim', {
+      acks: [],
+      claims: [claim({ limit: 1 })],
+      resend: false,
+    })
     expect(claimResults[0]).toMatchObject({ jobs: [{ id: 'mail/first' }], more: false })
     const dumper = new Dumper(server.port)
     const dump = await dumper.dump(namespace)

@@ -1,5 +1,10 @@
 /** Connections of a Redis store that a test plays itself: it sees what is sent, says what comes back, and ends the waits. */
-import type { RedisArgument, RedisReply, RedisServers, ServerFacts } from '#dist/src/backends/redis/servers.js'
+import type {
+  RedisArgument,
+  RedisReply,
+  RedisServers,
+  ServerFacts,
+} from '#dist/src/backends/redis/connection/servers.js'
 import type { LuaScript } from '#dist/src/lua/script.js'
 
 export interface Sent {

@@ -6,9 +6,9 @@ import {
   readReport,
   type ServerReport,
   weakest,
-} from '#dist/src/backends/redis/server-facts.js'
-import { checkSettings } from '#dist/src/backends/redis/settings-check.js'
-import { parseRedisUrl } from '#dist/src/backends/redis/url.js'
+} from '#dist/src/backends/redis/connection/server-facts.js'
+import { checkSettings } from '#dist/src/backends/redis/connection/settings-check.js'
+import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 
 const INFO = {
   redis_version: '7.2.4',

@@ -1,9 +1,9 @@
 /** Settings that turn bad after the store was opened are found with the next connection, told once, and are in its facts. */
 import { afterEach, expect, test } from 'vitest'
-import { Cluster } from '#dist/src/backends/redis/cluster.js'
-import type { RedisServers } from '#dist/src/backends/redis/servers.js'
-import { SettingsCheck } from '#dist/src/backends/redis/settings-check.js'
-import { parseRedisUrl } from '#dist/src/backends/redis/url.js'
+import { Cluster } from '#dist/src/backends/redis/connection/cluster.js'
+import type { RedisServers } from '#dist/src/backends/redis/connection/servers.js'
+import { SettingsCheck } from '#dist/src/backends/redis/connection/settings-check.js'
+import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 import { systemClock, systemTimers } from '#dist/src/core/clock.js'
 import { systemRandom } from '#dist/src/core/random.js'
 import { eventually } from '../support/event.ts'

@@ -1,6 +1,6 @@
 /** Which node owns a slot, as CLUSTER SLOTS tells it. */
 import { expect, test } from 'vitest'
-import { SlotMap, slotOf } from '#dist/src/backends/redis/slot-map.js'
+import { SlotMap, slotOf } from '#dist/src/backends/redis/connection/slot-map.js'
 
 const node = (host: string | null, port: number) => [
   host === null ? null : Buffer.from(host),

@@ -1,6 +1,6 @@
 /** Steps in every form of the scripts, held against a recount of the keys, and what only Redis has: bounded removal, and records without a job. */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import type { ClaimedJob, LeaseRef, Ack, Checkpoint } from '#dist/src/backends/protocol/index.js'
+import type { Ack, Checkpoint, ClaimedJob, LeaseRef } from '#dist/src/backends/protocol/index.js'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import type { ServerClock } from '../support/clock/server-clock.ts'
@@ -122,7 +122,13 @@ describe.each(['a queue', 'a queue with limits', 'a queue with links', 'a topic'
         'is purged asleep',
         (job) =>
           settle(raw, wait(job, 2)).then(() =>
-            raw.call('queue.purge', { queue: 'default', states: ['scheduled'], olderThanMs: 0, limit: 9, cursor: null }),
+            raw.call('queue.purge', {
+              queue: 'default',
+              states: ['scheduled'],
+              olderThanMs: 0,
+              limit: 9,
+              cursor: null,
+            }),
           ),
       ],
       ['is cancelled by force', ({ id }) => raw.call('job.cancel', { ids: [id], force: true, keepMs: 0 })],

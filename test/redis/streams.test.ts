@@ -1,10 +1,10 @@
 /** Streams on Redis where keys go missing, a failover loses events, a slot moves, or a node of a Cluster cannot be reached. */
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { RedisBackend } from '#dist/src/backends/redis/backend.js'
+import type { RedisLocation } from '#dist/src/backends/redis/connection/location.js'
+import { slotOf } from '#dist/src/backends/redis/connection/slot-map.js'
+import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 import { QueueKeys, streamsKey } from '#dist/src/backends/redis/key.js'
-import type { RedisLocation } from '#dist/src/backends/redis/location.js'
-import { slotOf } from '#dist/src/backends/redis/slot-map.js'
-import { parseRedisUrl } from '#dist/src/backends/redis/url.js'
 import { failureOf } from '../support/failure-of.ts'
 import { lookFor } from '../support/look.ts'
 import { storeOptions } from '../support/store-options.ts'

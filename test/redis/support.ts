@@ -1,6 +1,6 @@
 /** Backends on a private server, and the messages of a whole life of jobs, for the tests of the Redis store. */
 import { RedisBackend } from '#dist/src/backends/redis/backend.js'
-import { parseRedisUrl } from '#dist/src/backends/redis/url.js'
+import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 import { systemClock } from '#dist/src/core/clock.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { systemRandom } from '#dist/src/core/random.js'

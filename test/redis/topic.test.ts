@@ -1,11 +1,11 @@
 /** What is particular to topics on Redis: keys that no earlier release looks at, and lines that find their heads again. */
 import { defineJob, handle } from 'holdfast'
 import { afterEach, expect, it } from 'vitest'
-import { openServers } from '#dist/src/backends/redis/connect.js'
+import { openServers } from '#dist/src/backends/redis/connection/connect.js'
+import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import { listOf, textOf } from '#dist/src/backends/redis/reply.js'
 import { RedisSession } from '#dist/src/backends/redis/session.js'
-import { parseRedisUrl } from '#dist/src/backends/redis/url.js'
 import { systemTimers } from '#dist/src/core/clock.js'
 import { storeOptions } from '../support/store-options.ts'
 import { miscounts, RedisStage } from './stage.ts'

@@ -1,9 +1,9 @@
 /** What the URLs of the Redis store and a caller's ioredis client are read as, and which are refused. */
 import { Cluster, Redis } from 'ioredis'
 import { describe, expect, test } from 'vitest'
-import { isRedisClient, locationOfClient } from '#dist/src/backends/redis/client-location.js'
-import { addressOf, endpointOf } from '#dist/src/backends/redis/location.js'
-import { isRedisUrl, parseRedisUrl } from '#dist/src/backends/redis/url.js'
+import { isRedisClient, locationOfClient } from '#dist/src/backends/redis/connection/client-location.js'
+import { addressOf, endpointOf } from '#dist/src/backends/redis/connection/location.js'
+import { isRedisUrl, parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 
 const NOTHING = {
   username: undefined,

@@ -1,6 +1,6 @@
 /** The blocking wait: what it gives, when it ends, and that it comes back by itself after every loss. */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import type { RedisServers } from '#dist/src/backends/redis/servers.js'
+import type { RedisServers } from '#dist/src/backends/redis/connection/servers.js'
 import { eventually, within } from '../support/event.ts'
 import { failureOf } from '../support/failure-of.ts'
 import { FaultProxy } from '../support/proxy.ts'

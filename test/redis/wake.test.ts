@@ -1,9 +1,9 @@
 /** Who is woken, and by which token: one idle worker, never all, and never a busy one at the cost of an idle one. */
 import { afterEach, expect, test } from 'vitest'
+import type { ServerFacts } from '#dist/src/backends/redis/connection/servers.js'
 import { wakeKey } from '#dist/src/backends/redis/key.js'
-import type { ServerFacts } from '#dist/src/backends/redis/servers.js'
+import { Wake } from '#dist/src/backends/redis/notify/wake.js'
 import { RedisSession } from '#dist/src/backends/redis/session.js'
-import { Wake } from '#dist/src/backends/redis/wake.js'
 import { systemClock, systemTimers } from '#dist/src/core/clock.js'
 import { systemRandom } from '#dist/src/core/random.js'
 import { eventually } from '../support/event.ts'

@@ -1,7 +1,7 @@
 /** What `health()` says of a worker: its own claims count, not what others were answered, and a worker that stands still is told. */
 import { defineJob, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import { ClaimHealth } from '#dist/src/actors/dispatch/pulse.js'
+import { ClaimHealth } from '#dist/src/actors/dispatch/claim-health.js'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { Request } from '#dist/src/backends/protocol/index.js'
 import { HoldfastError } from '#dist/src/core/errors.js'

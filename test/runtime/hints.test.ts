@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Backend, HintListener } from '#dist/src/backends/backend.js'
 import type { Reply, Request } from '#dist/src/backends/protocol/index.js'
-import { defineJob, handle } from '#dist/src/contract/contract.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
+import { defineJob, handle } from '#dist/src/definitions/job-definition.js'
 import { type Gate, gate } from '../support/event.ts'
 import { type VirtualClient, virtualClient } from '../support/virtual-client.ts'
 

@@ -1,10 +1,10 @@
 /** Leases while a main loop stands still, alone or with its thread: what is renewed, by whom, and what comes first after it. Virtual time. */
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import { LeaseStandIn } from '#dist/src/backends/lease/lease-stand-in.js'
+import { LeaseStandIn } from '#dist/src/backends/lease/background-renewer.js'
 import type { MessageType, Request } from '#dist/src/backends/protocol/index.js'
 import { connectWith } from '#dist/src/client/client.js'
-import { defineJob, type EnqueueOptions, handle } from '#dist/src/contract/contract.js'
+import { defineJob, type EnqueueOptions, handle } from '#dist/src/definitions/job-definition.js'
 import type { WorkerOptions } from '#dist/src/worker/worker.js'
 import { SeededRandom } from '../simulation/random.ts'
 import type { VirtualProcess } from '../simulation/virtual-time.ts'
@@ -52,7 +52,8 @@ async function scene(options: SceneOptions = {}): Promise<Scene> {
       if (type === 'lease.renew') await renewing
       const reply = await store.call(type, request)
       if ('claimResults' in reply) granted += reply.claimResults.flatMap((each) => each.jobs).length
-      if (isFar && type === 'job.ackAndClaim') await new Promise<void>((resolve) => known.process?.set(resolve, LEASE_MS / 5))
+      if (isFar && type === 'job.ackAndClaim')
+        await new Promise<void>((resolve) => known.process?.set(resolve, LEASE_MS / 5))
       return reply
     },
     keepLeases: (terms) => {

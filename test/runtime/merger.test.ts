@@ -1,7 +1,7 @@
 /** Merging of requests: what goes at once, what goes together, and how calls in flight share what there is. */
 import { describe, expect, it } from 'vitest'
 import { Merger } from '#dist/src/actors/kernel/merger.js'
-import { Deadlines } from '#dist/src/core/deadlines.js'
+import { Deadlines } from '#dist/src/core/time/deadlines.js'
 import { eventually, type Gate, gate } from '../support/event.ts'
 
 type Numbers = readonly number[]

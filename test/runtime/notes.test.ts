@@ -1,9 +1,9 @@
 /** Progress and log lines between a handler and its store, in virtual time: when they are written, what is held, what a fault costs. */
 import { describe, expect, it } from 'vitest'
-import { AttemptUpdates } from '#dist/src/actors/attempt/attempt-notes.js'
+import { AttemptUpdates } from '#dist/src/actors/attempt/attempt-updates.js'
 import type { JobUpdate, Request } from '#dist/src/backends/protocol/index.js'
-import { defineJob, handle, type JobContext } from '#dist/src/contract/contract.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
+import { defineJob, handle, type JobContext } from '#dist/src/definitions/job-definition.js'
 import { settledAt, type VirtualClient, virtualClient } from '../support/virtual-client.ts'
 
 const task = defineJob<string, unknown>('task')
@@ -27,8 +27,7 @@ function watched(fails: () => HoldfastError | null = () => null) {
       }
       if (type === 'job.ackAndClaim') {
         const { acks } = request as Request<'job.ackAndClaim'>
-        for (const { note } of acks)
-          if (note !== undefined) written.push({ at: virtual.world.time, via: 'turn', note })
+        for (const { note } of acks) if (note !== undefined) written.push({ at: virtual.world.time, via: 'turn', note })
       }
       return store.call(type, request)
     },

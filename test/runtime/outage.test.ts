@@ -1,9 +1,9 @@
 /** A store that is away: stopping and closing have an end, nothing is lost for good, and the log stays short. Virtual time. */
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import { defineJob, handle } from '#dist/src/contract/contract.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { limitWarnings } from '#dist/src/core/telemetry.js'
+import { defineJob, handle } from '#dist/src/definitions/job-definition.js'
 import { codeOf, gate } from '../support/event.ts'
 import { settledAt, type VirtualClient, virtualClient } from '../support/virtual-client.ts'
 

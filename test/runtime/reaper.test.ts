@@ -1,12 +1,12 @@
 /** Rounds of taking back leases: they go on while something comes of them, and end when nothing does. */
 import { expect, it } from 'vitest'
 import type { BackendActor } from '#dist/src/actors/kernel/backend-actor.js'
-import { OutageTracker } from '#dist/src/actors/kernel/silence.js'
-import { reapExpired } from '#dist/src/actors/lease/reaper.js'
+import { OutageTracker } from '#dist/src/actors/kernel/outage-tracker.js'
+import { reapExpired } from '#dist/src/actors/maintenance/reaper.js'
 import type { ExpiredLease } from '#dist/src/backends/protocol/index.js'
-import { defineJob, handle } from '#dist/src/contract/contract.js'
-import { parseRetention } from '#dist/src/contract/retention.js'
 import { systemClock } from '#dist/src/core/clock.js'
+import { defineJob, handle } from '#dist/src/definitions/job-definition.js'
+import { parseRetention } from '#dist/src/definitions/retention.js'
 
 import { virtualClient } from '../support/virtual-client.ts'
 

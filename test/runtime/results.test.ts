@@ -1,8 +1,8 @@
 /** Many who wait for results, in virtual time: how often the store is asked, what wakes them, and how long a wait may take. */
 import { describe, expect, it } from 'vitest'
 import type { Reply, Request } from '#dist/src/backends/protocol/index.js'
-import { defineJob, handle } from '#dist/src/contract/contract.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
+import { defineJob, handle } from '#dist/src/definitions/job-definition.js'
 import { settledAt, type VirtualClient, virtualClient } from '../support/virtual-client.ts'
 
 const task = defineJob<number>('task')

@@ -1,8 +1,8 @@
 /** Schedules in a worker, in virtual time: what they cost, when they are known, and what they do when something is in their way. */
 import { expect, it } from 'vitest'
 import type { MessageType } from '#dist/src/backends/protocol/index.js'
-import { defineJob, handle } from '#dist/src/contract/contract.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
+import { defineJob, handle } from '#dist/src/definitions/job-definition.js'
 import type { ScheduleOptions } from '#dist/src/schedules/options.js'
 import { codeOf } from '../support/event.ts'
 import { settledAt, type VirtualClient, virtualClient } from '../support/virtual-client.ts'

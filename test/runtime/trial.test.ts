@@ -1,7 +1,7 @@
 /** Jobs that may end their process: which they are, and that one worker never has two of them at once while one is on trial. C010. */
 import { type ConnectOptions, defineJob, handle, type JobHandle, type WorkerOptions } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import { isSuspect, TRIAL_MS } from '#dist/src/actors/dispatch/trial.js'
+import { isSuspect, TRIAL_MS } from '#dist/src/actors/dispatch/quarantine.js'
 import type { Reply, Request } from '#dist/src/backends/protocol/index.js'
 import { type Gate, gate } from '../support/event.ts'
 import { virtualClient } from '../support/virtual-client.ts'

@@ -1,10 +1,10 @@
 /** Leases of types beside the worker's own: what is asked for when, by whom, and what that costs. C021. Virtual time. */
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import { LeaseStandIn } from '#dist/src/backends/lease/lease-stand-in.js'
+import { LeaseStandIn } from '#dist/src/backends/lease/background-renewer.js'
 import type { MessageType, Request } from '#dist/src/backends/protocol/index.js'
 import { connectWith } from '#dist/src/client/client.js'
-import { defineJob, handle } from '#dist/src/contract/contract.js'
+import { defineJob, handle } from '#dist/src/definitions/job-definition.js'
 import type { WorkerOptions } from '#dist/src/worker/worker.js'
 import { SeededRandom } from '../simulation/random.ts'
 import type { VirtualProcess } from '../simulation/virtual-time.ts'

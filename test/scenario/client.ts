@@ -2,7 +2,7 @@
  * One logical client of a scenario: what it holds, what it does not know the outcome of, and what it might ask for next. It decides
  * by the seed alone and sends nothing itself.
  */
-import type { ExpiredLease, ReapDecision, Reply, Request, Ack } from '#dist/src/backends/protocol/index.js'
+import type { Ack, ExpiredLease, ReapDecision, Reply, Request } from '#dist/src/backends/protocol/index.js'
 import { decideExpiry, expiryFailure } from '#dist/src/backends/rules.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import type { SeededRandom } from '../simulation/random.ts'

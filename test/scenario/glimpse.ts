@@ -2,7 +2,7 @@
  * What a store has of each job, read past it in one go. Of a call whose answer was lost, two looks tell what it did: the facts that
  * its answer would have told.
  */
-import type { MessageType, Request, Ack } from '#dist/src/backends/protocol/index.js'
+import type { Ack, MessageType, Request } from '#dist/src/backends/protocol/index.js'
 import type { Fact } from '../simulation/history.ts'
 
 const LETTERS: Readonly<Record<string, string>> = {
@@ -82,11 +82,7 @@ function enqueueFacts({ request, before, after, at, storeNow }: Unheard<'job.enq
   })
 }
 
-function settleFacts(
-  { before, after, at, storeNow }: Unheard,
-  acks: readonly Ack[],
-  via: 'turn' | 'reap',
-): Fact[] {
+function settleFacts({ before, after, at, storeNow }: Unheard, acks: readonly Ack[], via: 'turn' | 'reap'): Fact[] {
   return acks.flatMap((ack) => {
     const { id: job, token, kind: how } = ack
     const [was, is] = [before.jobs.get(job), after.jobs.get(job)]

@@ -4,7 +4,7 @@
  * fact, told by its answer or, where that was lost, by a look at the store; at the end everything is healed and every job ends.
  */
 import { createHash } from 'node:crypto'
-import type { MessageType, Reply, Request, Ack } from '#dist/src/backends/protocol/index.js'
+import type { Ack, MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
 import { isHoldfastError } from '#dist/src/core/errors.js'
 import { isTerminal, type JobState } from '#dist/src/core/job.js'
 import { checkLiveness, checkNoneLost, checkSafety, type Violation } from '../simulation/checkers.ts'
@@ -19,7 +19,7 @@ import {
 } from '../simulation/history.ts'
 import { SeededRandom } from '../simulation/random.ts'
 import { eventually } from '../support/event.ts'
-import { QUEUES, LEASE_MS, MAX_ATTEMPTS, ScenarioClient } from './client.ts'
+import { LEASE_MS, MAX_ATTEMPTS, QUEUES, ScenarioClient } from './client.ts'
 import { factsOfUnheard, type Glimpse, sameGlimpse } from './glimpse.ts'
 import type { ScenarioBackend, ScenarioStore } from './store.ts'
 
@@ -285,7 +285,8 @@ export class ScenarioRun {
         this.heard.add(id)
       })
     }
-    if (type === 'job.ackAndClaim') this.hearTurn(client, request as Request<'job.ackAndClaim'>, reply as Reply<'job.ackAndClaim'>)
+    if (type === 'job.ackAndClaim')
+      this.hearTurn(client, request as Request<'job.ackAndClaim'>, reply as Reply<'job.ackAndClaim'>)
     if (type === 'lease.renew') {
       const { outcomes } = reply as Reply<'lease.renew'>
       ;(request as Request<'lease.renew'>).leases.forEach(({ id, token }, index) => {

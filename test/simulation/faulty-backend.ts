@@ -4,12 +4,12 @@
  * The network delays, loses, cuts, repeats and reorders as its faults say, all by one seeded source of chance.
  */
 import type { Backend, HintListener, HintSubscription, LeaseKeeping } from '#dist/src/backends/backend.js'
+import { LeaseStandIn } from '#dist/src/backends/lease/background-renewer.js'
 import type { LeaseTerms } from '#dist/src/backends/lease/lease-policy.js'
-import { LeaseStandIn } from '#dist/src/backends/lease/lease-stand-in.js'
-import { everyHint, neverChanges } from '#dist/src/backends/local.js'
 import { MEMORY_CAPABILITIES } from '#dist/src/backends/memory/backend.js'
 import { MemoryStore } from '#dist/src/backends/memory/store.js'
 import type { MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
+import { everyHint, neverChanges } from '#dist/src/backends/shared/local.js'
 import { withDeadline } from '#dist/src/core/clock.js'
 import { type ErrorCode, HoldfastError } from '#dist/src/core/errors.js'
 import { type Fact, factsOf } from './history.ts'

@@ -6,9 +6,9 @@ import { pino } from 'pino'
 import { expect, test } from 'vitest'
 import type { MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
 import { connectWith, type Holdfast } from '#dist/src/client/client.js'
-import { defineJob, handle, retry } from '#dist/src/contract/contract.js'
 import { isTerminal, type JobDefinition, type JobState, type ParentPolicy } from '#dist/src/core/job.js'
 import { originOf } from '#dist/src/core/origin.js'
+import { defineJob, handle, retry } from '#dist/src/definitions/job-definition.js'
 import { firstOf, shareOf } from '../../scripts/slice.mjs'
 import { type Incarnation, runCrowd } from './crowd.ts'
 import { type Faults, SimulatedStore } from './faulty-backend.ts'
@@ -108,7 +108,11 @@ async function check(seed: number): Promise<void> {
   const store = await simulate(seed)
   expect(store.failures).toEqual([])
   expect(store.early).toEqual([])
-  const query = { queue: null, states: ['waiting', 'queued', 'scheduled', 'retry_wait', 'running'], type: null } as const
+  const query = {
+    queue: null,
+    states: ['waiting', 'queued', 'scheduled', 'retry_wait', 'running'],
+    type: null,
+  } as const
   const left = store.read('job.list', { ...query, limit: 10_000, cursor: null }).jobs
   // By the policy `wait` a job waits for whoever replays its parent, and what waits for that one waits too.
   const isHeld = (id: string): boolean => {

@@ -2,7 +2,7 @@
  * What happened in a run, as facts in the order in which the store applied them. The memory store is atomic, so this
  * order is the linearization that the checkers judge. Facts are read off the messages themselves, not off the store.
  */
-import type { MessageType, Reply, Request, Ack, AckResult } from '#dist/src/backends/protocol/index.js'
+import type { Ack, AckResult, MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
 import type { JobId, JobState, LeaseToken } from '#dist/src/core/job.js'
 
 /** One execution of one message by the store. `copy` counts from 0; a duplicate delivered later has 1, 2, … */

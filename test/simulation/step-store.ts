@@ -1,8 +1,8 @@
 /** A simulated store that holds each message, and what handlers tell it, to the invariants of steps. */
 import { decodeValue } from '#dist/src/backends/codec.js'
 import type { JobSteps, LeaseRef, MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
-import type { JobContext } from '#dist/src/contract/contract.js'
-import { headOf, toRecords } from '#dist/src/steps/record.js'
+import type { JobContext } from '#dist/src/definitions/job-definition.js'
+import { headOf, toRecords } from '#dist/src/steps/checkpoint.js'
 import { SimulatedStore } from './faulty-backend.ts'
 
 export class StepStore extends SimulatedStore {

@@ -5,9 +5,9 @@
 import { createHash } from 'node:crypto'
 import { pino } from 'pino'
 import { connectWith, type Holdfast } from '#dist/src/client/client.js'
-import { defineJob, handle, type JobContext, type JobContract, retry } from '#dist/src/contract/contract.js'
 import { type HoldfastError, isHoldfastError, PermanentError } from '#dist/src/core/errors.js'
 import { isTerminal } from '#dist/src/core/job.js'
+import { defineJob, handle, type JobContext, type JobContract, retry } from '#dist/src/definitions/job-definition.js'
 import { loadRendezvous } from '#dist/src/partitions/rendezvous.js'
 import type { Worker } from '#dist/src/worker/worker.js'
 import {

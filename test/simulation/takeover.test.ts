@@ -2,7 +2,7 @@
 import { pino } from 'pino'
 import { beforeAll, expect, test } from 'vitest'
 import { connectWith, type Holdfast } from '#dist/src/client/client.js'
-import { defineJob, handle } from '#dist/src/contract/contract.js'
+import { defineJob, handle } from '#dist/src/definitions/job-definition.js'
 import { loadRendezvous } from '#dist/src/partitions/rendezvous.js'
 import { FaultyBackend, NO_FAULTS, SimulatedStore } from './faulty-backend.ts'
 import { SeededRandom } from './random.ts'

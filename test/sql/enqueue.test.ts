@@ -1,6 +1,6 @@
 /** An enqueue whose way was barred by a job that is gone when it looks who that was: between two statements, everything may end. */
 import { expect, it } from 'vitest'
-import { enqueue } from '#dist/src/backends/sql/enqueue.js'
+import { enqueue } from '#dist/src/backends/sql/jobs/enqueue.js'
 import type { AtomicStep, Plan, Step, StepResult } from '#dist/src/backends/sql/plan.js'
 import { job } from '../sqlite/support.ts'
 

@@ -1,7 +1,7 @@
 /** Each way in which a job with steps and signals goes, for a count of the rows that it leaves. */
 import { connect, defineJob, handle } from 'holdfast'
 import { expect, it, onTestFinished } from 'vitest'
-import type { Keep } from '#dist/src/contract/retention.js'
+import type { Keep } from '#dist/src/definitions/retention.js'
 import { eventually } from '../support/event.ts'
 import { silent } from '../support/silent.ts'
 

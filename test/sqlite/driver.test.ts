@@ -2,8 +2,13 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, test } from 'vitest'
-import { packageManagerOf, withPg } from '#dist/src/backends/package-advice.js'
-import { checkSqliteVersion, lacksCompiler, loadDriver, type Machine } from '#dist/src/backends/sqlite/driver.js'
+import { packageManagerOf, withPg } from '#dist/src/backends/shared/package-advice.js'
+import {
+  checkSqliteVersion,
+  lacksCompiler,
+  loadDriver,
+  type Machine,
+} from '#dist/src/backends/sqlite/connection/driver.js'
 import type { HoldfastError } from '#dist/src/core/errors.js'
 import { temporaryFolder } from '../support/cli.ts'
 

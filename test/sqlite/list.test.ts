@@ -51,7 +51,11 @@ test.each([0, 1_000_000])('with %s ms all that fit are found, and each job is lo
 
 test('the few that are tried again are found at once among those that wait for their time', () => {
   const store = filled()
-  const [granted] = store.call('job.ackAndClaim', { acks: [], claims: [claim({ limit: 1 })], resend: false }).claimResults
+  const [granted] = store.call('job.ackAndClaim', {
+    acks: [],
+    claims: [claim({ limit: 1 })],
+    resend: false,
+  }).claimResults
   const { id = '', token = '' } = granted?.jobs[0] ?? {}
   const later = Array.from({ length: 6_000 }, (_, index) => job(`later-${index}`, { delayMs: 1_000_000_000 }))
   store.call('job.enqueue', { jobs: later })

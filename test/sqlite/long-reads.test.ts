@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import Database from 'better-sqlite3'
 import { afterEach, expect, test, vi } from 'vitest'
 import { SqliteBackend } from '#dist/src/backends/sqlite/backend.js'
-import { StoreThread } from '#dist/src/backends/sqlite/thread.js'
+import { StoreThread } from '#dist/src/backends/sqlite/connection/thread.js'
 import { freshPath, job, openStore, quiet } from './support.ts'
 
 afterEach(() => {

@@ -146,7 +146,8 @@ test('ten first starts at once make one store', async () => {
   const path = freshPath()
   const backends = await Promise.all(Array.from({ length: 10 }, () => open(path)))
   await Promise.all(backends.map((backend, index) => backend.call('job.enqueue', { jobs: [job(String(index))] })))
-  const { claimResults } = (await backends[0]?.call('job.ackAndClaim', { acks: [], claims: [claim()], resend: false })) ?? {}
+  const { claimResults } =
+    (await backends[0]?.call('job.ackAndClaim', { acks: [], claims: [claim()], resend: false })) ?? {}
   expect(claimResults?.[0]?.jobs).toHaveLength(10)
   await Promise.all(backends.map((backend) => backend.close()))
 })

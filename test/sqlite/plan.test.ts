@@ -1,10 +1,10 @@
 /** Every statement is a file, prepares, and finds its rows by an index that fits; also after statistics were gathered. */
-import { readdirSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
+import { statementsIn } from '#dist/src/backends/sql/sql-texts.js'
 import { SHARED_STATEMENTS, SQLITE_STATEMENTS, type StatementName } from '#dist/src/backends/sql/statement-name.js'
 import { partsOf } from '#dist/src/backends/sqlite/statement.js'
 import type { SqliteStore } from '#dist/src/backends/sqlite/store.js'
+import { TEXTS } from '#dist/src/backends/sqlite/texts.js'
 import { job, openStore } from './support.ts'
 
 const STATEMENTS: readonly StatementName[] = [...SHARED_STATEMENTS, ...SQLITE_STATEMENTS]
@@ -90,8 +90,7 @@ function expectGoodPlans(store: SqliteStore): void {
 }
 
 test('the folder holds the statements of the list and no others', () => {
-  const folder = fileURLToPath(new URL('../../src/backends/sqlite/statement', import.meta.url))
-  expect(readdirSync(folder).sort()).toEqual(STATEMENTS.map((name) => `${name}.sql`).sort())
+  expect(Object.keys(statementsIn(TEXTS)).sort()).toEqual(STATEMENTS.toSorted())
 })
 
 test('statements of an empty store look up what they need', () => {

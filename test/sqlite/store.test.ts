@@ -1,8 +1,8 @@
 /** What the memory model cannot show: group commit, namespaces, restarts, damage in the file, bounded upkeep. */
 import { expect, test, vi } from 'vitest'
 import type { ClaimResult } from '#dist/src/backends/protocol/index.js'
-import { logBytes } from '#dist/src/backends/sqlite/connection.js'
-import { runGroup } from '#dist/src/backends/sqlite/group-commit.js'
+import { logBytes } from '#dist/src/backends/sqlite/connection/connection.js'
+import { runGroup } from '#dist/src/backends/sqlite/connection/group-commit.js'
 import type { SqliteStore } from '#dist/src/backends/sqlite/store.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { integrityOf } from './integrity.ts'
@@ -265,7 +265,14 @@ test('upkeep works in bounded batches and says when there is more', () => {
     overdue: lateIds(0, 1, 2, 3),
   })
   clock.ms += 1
-  expect(maintenance()).toEqual({ pruned: 4, outputsDropped: 0, promoted: 1, deadlined: 1, more: true, overdue: lateIds(4) })
+  expect(maintenance()).toEqual({
+    pruned: 4,
+    outputsDropped: 0,
+    promoted: 1,
+    deadlined: 1,
+    more: true,
+    overdue: lateIds(4),
+  })
   expect(maintenance()).toEqual({ pruned: 3, outputsDropped: 0, promoted: 0, deadlined: 0, more: false })
   store.close()
 })

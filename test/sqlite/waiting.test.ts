@@ -3,7 +3,7 @@
 import Database from 'better-sqlite3'
 import { beforeEach, expect, test } from 'vitest'
 import type { Reply, Request } from '#dist/src/backends/protocol/index.js'
-import { ENDING, type Ending, endRow } from '#dist/src/backends/sql/ending.js'
+import { ENDING, type Ending, endRow } from '#dist/src/backends/sql/jobs/finish.js'
 import { write } from '#dist/src/backends/sql/plan.js'
 import type { SqliteStore } from '#dist/src/backends/sqlite/store.js'
 import { SqliteTransactional } from '#dist/src/backends/sqlite/transactional.js'
@@ -49,7 +49,11 @@ test('the first child that asks for a parent that such a process has ended finds
   const { ended } = due()
   expect(ended).toEqual([{ parent: 'mail/parent', state: 'completed', isResolvedByReplay: false, children }])
   const news = children.map((child) => newsOf('mail/parent', child, 'well'))
-  expect(store.call('dependency.notify', { news, lostAfterMs: 1 }).outcomes).toEqual(['released', 'released', 'released'])
+  expect(store.call('dependency.notify', { news, lostAfterMs: 1 }).outcomes).toEqual([
+    'released',
+    'released',
+    'released',
+  ])
   due({ told: ended })
   // From now on its record is kept for those who waited.
   clock.advance(10_000)

@@ -1,7 +1,7 @@
 /** Backends that misbehave as networks do, and one that only tells what it answers. */
 import type { Backend } from '#dist/src/backends/backend.js'
-import { everyHint } from '#dist/src/backends/local.js'
 import type { MessageType } from '#dist/src/backends/protocol/index.js'
+import { everyHint } from '#dist/src/backends/shared/local.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 
 /** The same store, with some members replaced. */

@@ -36,8 +36,10 @@ export async function tell(raw: Backend, ...news: Parameters<typeof newsOf>): Pr
   return (await tellAll(raw, [newsOf(...news)])).outcomes[0]
 }
 
-export const due = (raw: Backend, overrides: Partial<Request<'dependency.due'>> = {}): Promise<Reply<'dependency.due'>> =>
-  raw.call('dependency.due', { told: [], forget: [], limit: 100, ...overrides })
+export const due = (
+  raw: Backend,
+  overrides: Partial<Request<'dependency.due'>> = {},
+): Promise<Reply<'dependency.due'>> => raw.call('dependency.due', { told: [], forget: [], limit: 100, ...overrides })
 
 /** Stores a job that waits for these, noted under each that is there. */
 export async function putAfter(

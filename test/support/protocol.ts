@@ -3,21 +3,21 @@ import { randomBytes } from 'node:crypto'
 import type { AttemptRecord } from 'holdfast'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type {
+  Ack,
+  AckResult,
   Claim,
   ClaimedJob,
   ClaimResult,
+  Heartbeat,
   LeaseRef,
   ReapDecision,
   RenewOutcome,
-  Ack,
   StoredJob,
-  AckResult,
-  Heartbeat,
 } from '#dist/src/backends/protocol/index.js'
-import { DEFAULT_RETRY } from '#dist/src/contract/contract.js'
 import { systemClock } from '#dist/src/core/clock.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { createUlidFactory, systemRandom } from '#dist/src/core/random.js'
+import { DEFAULT_RETRY } from '#dist/src/definitions/job-definition.js'
 
 export const ulid = createUlidFactory(systemClock, systemRandom)
 
@@ -67,7 +67,11 @@ export const claimOf = (overrides: Partial<Claim> = {}): Claim => ({
 })
 
 export async function grantOf(backend: Backend, overrides: Partial<Claim> = {}): Promise<ClaimResult> {
-  const { claimResults } = await backend.call('job.ackAndClaim', { acks: [], claims: [claimOf(overrides)], resend: false })
+  const { claimResults } = await backend.call('job.ackAndClaim', {
+    acks: [],
+    claims: [claimOf(overrides)],
+    resend: false,
+  })
   const [grant] = claimResults
   if (grant === undefined) throw new Error('the claim was not answered')
   return grant

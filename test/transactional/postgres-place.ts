@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import { Client } from 'pg'
 import { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
-import { parsePostgresUrl } from '#dist/src/backends/postgres/url.js'
+import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import { connectWith, type Holdfast } from '#dist/src/client/client.js'
 import { systemClock, systemTimers } from '#dist/src/core/clock.js'
 import { systemRandom } from '#dist/src/core/random.js'

@@ -2,7 +2,7 @@
 import type { ClaimedJob } from '../../backends/protocol/index.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type { AttemptEnvironment, Leaving } from './attempt.ts'
-import type { AttemptUpdates } from './attempt-notes.ts'
+import type { AttemptUpdates } from './attempt-updates.ts'
 
 export interface AttemptOwner {
   readonly job: ClaimedJob

@@ -2,9 +2,17 @@
  * What the attempts of one worker share: its handlers, policies, retention and the ways out of a handler.
  * Plain data and functions, made once by the runtime and read by every job actor.
  */
-import type { ClaimedJob, JobUpdate, Ack } from '../../backends/protocol/index.ts'
+import type { Ack, ClaimedJob, JobUpdate } from '../../backends/protocol/index.ts'
 import { type Budget, decideFailure } from '../../backends/rules.ts'
-import type { ParentJob } from '../../contract/after.ts'
+import type { InContext } from '../../core/async-context.ts'
+import { type Clock, type Timers, withDeadline } from '../../core/clock.ts'
+import { HoldfastError } from '../../core/errors.ts'
+import { toFailure } from '../../core/failure.ts'
+import { type Failure, failureClass, type JobId, type Payload, type RetryPolicy } from '../../core/job.ts'
+import { ownMetadata } from '../../core/origin.ts'
+import type { Random } from '../../core/random.ts'
+import type { Logger, LogLevel, Warn } from '../../core/telemetry.ts'
+import type { ParentJob } from '../../definitions/dependencies.ts'
 import {
   DEFAULT_RETRY,
   type EnqueueOptions,
@@ -12,24 +20,16 @@ import {
   type JobContract,
   parseRetryPolicy,
   type RetryOption,
-} from '../../contract/contract.ts'
-import { type Retention, retentionOf } from '../../contract/retention.ts'
-import type { PublishEvent } from '../../contract/stream.ts'
-import { type Clock, type Timers, withDeadline } from '../../core/clock.ts'
-import type { InContext } from '../../core/context.ts'
-import { HoldfastError } from '../../core/errors.ts'
-import { toFailure } from '../../core/failure.ts'
-import { type Failure, failureClass, type JobId, type Payload, type RetryPolicy } from '../../core/job.ts'
-import { ownMetadata } from '../../core/origin.ts'
-import type { Random } from '../../core/random.ts'
-import type { Logger, LogLevel, Warn } from '../../core/telemetry.ts'
+} from '../../definitions/job-definition.ts'
+import { type Retention, retentionOf } from '../../definitions/retention.ts'
+import type { PublishEvent } from '../../definitions/stream.ts'
 import type { OpenTransaction } from '../../transactions/caller-transaction.ts'
 import type { SpanSwitch } from '../kernel/spans.ts'
 import type { LostSlots } from '../pool/lost-slots.ts'
 import type { PoolActor } from '../pool/pool-actor.ts'
+import type { CheckpointReader } from '../steps/checkpoint-reader.ts'
 import type { Inspect } from './lifecycle.ts'
-import type { UpdateWriter } from './note-writer.ts'
-import type { CheckpointReader } from './step-reader.ts'
+import type { UpdateWriter } from './update-writer.ts'
 
 export interface AttemptEnvironment {
   readonly clock: Clock
@@ -158,12 +158,7 @@ export type Leaving =
   | { readonly kind: 'release' }
   | { readonly kind: 'wait'; readonly delayMs: number; readonly awaits: readonly string[]; readonly seen: number }
 
-export function ackSuspension(
-  env: AttemptEnvironment,
-  job: ClaimedJob,
-  leaving: Leaving,
-  durationMs: number,
-): Ack {
+export function ackSuspension(env: AttemptEnvironment, job: ClaimedJob, leaving: Leaving, durationMs: number): Ack {
   const released = ackRelease(env, job, durationMs)
   const { id, token, keepMs } = released
   return leaving.kind === 'release' ? released : { ...leaving, id, token, durationMs, keepMs }

@@ -4,18 +4,24 @@
  */
 
 import { encodeValue } from '../../backends/codec.ts'
-import type { EnqueueOptions, InlineHandler, JobContext, JobContract, JobLogger } from '../../contract/contract.ts'
-import { race } from '../../core/awaited.ts'
 import type { JobId } from '../../core/job.ts'
 import { originOf, ownMetadata } from '../../core/origin.ts'
-import { requireFunction } from '../../core/step-misuse.ts'
+import { race } from '../../core/steps/awaited.ts'
+import { requireFunction } from '../../core/steps/misuse.ts'
+import type {
+  EnqueueOptions,
+  InlineHandler,
+  JobContext,
+  JobContract,
+  JobLogger,
+} from '../../definitions/job-definition.ts'
 import { commitStep } from '../../transactions/step-commit.ts'
+import { enqueueFrom, insideOf } from '../steps/step-call.ts'
+import { StepRun } from '../steps/step-run.ts'
 import { expectedAttempts, storedFrom } from './attempt.ts'
 import { type AttemptOwner, leaseEpochOf, leaseLost } from './attempt-owner.ts'
 import { createJobLog } from './job-log.ts'
 import { lineText } from './log-line.ts'
-import { enqueueFrom, insideOf } from './step-call.ts'
-import { StepRun } from './step-run.ts'
 
 export class HandlerContext implements JobContext<unknown> {
   readonly #owner: AttemptOwner

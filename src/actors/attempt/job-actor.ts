@@ -5,32 +5,32 @@
  * its handler begins is over at once, and no handler begins after the attempt's time. It never throws and calls `onOver` exactly once.
  */
 import { decodeValue } from '../../backends/codec.ts'
-import type { ClaimedJob, Ack } from '../../backends/protocol/index.ts'
-import type { Handler, InlineHandler, ThreadHandler } from '../../contract/contract.ts'
+import type { Ack, ClaimedJob } from '../../backends/protocol/index.ts'
 import type { TimerHandle } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
+import type { Member } from '../../core/in-flight-set.ts'
 import type { Failure } from '../../core/job.ts'
-import type { LeftOut, Salvaged } from '../../core/returned.ts'
-import type { Member } from '../../core/roster.ts'
+import type { LeftOut, Salvaged } from '../../core/values/serializable-output.ts'
+import type { Handler, InlineHandler, ThreadHandler } from '../../definitions/job-definition.ts'
 import type { ThreadRun } from '../pool/thread-run.ts'
 import { limitOf } from './abort-reason.ts'
 import {
   type AttemptEnvironment,
-  type Leaving,
   ackFailure,
-  ackSuspension,
   ackRelease,
   ackSuccess,
+  ackSuspension,
+  type Leaving,
   withUpdate,
 } from './attempt.ts'
-import type { AttemptUpdates } from './attempt-notes.ts'
 import type { AttemptOwner } from './attempt-owner.ts'
-import { check, failureOf, isThenable, type Schema } from './foreign-value.ts'
+import type { AttemptUpdates } from './attempt-updates.ts'
 import { callHandler } from './handler-context.ts'
 import { createLifecycle, type Lifecycle } from './lifecycle.ts'
 import { keepOutput, tellLeftOut } from './output.ts'
 import { AttemptServices } from './thread-services.ts'
 import { crossesEncoded, threadTask } from './thread-task.ts'
+import { check, failureOf, isThenable, type Schema } from './user-values.ts'
 
 /** What a thread may take to start and to load its module before the timeout of an attempt counts anyway. */
 const THREAD_START_MS = 30_000

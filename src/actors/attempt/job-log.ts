@@ -3,9 +3,10 @@
  * plain, bounded data: what it does with a value runs no code of the handler's objects. Whatever throws all the same costs the
  * line, not the attempt.
  */
-import type { JobLogger } from '../../contract/contract.ts'
-import { loggedFields, loggedLine, loggedText, loggedValue } from '../../core/log-fields.ts'
+
 import { LOG_LEVELS, type Logger, type LogLevel } from '../../core/telemetry.ts'
+import { loggedFields, loggedLine, loggedText, loggedValue } from '../../core/values/log-fields.ts'
+import type { JobLogger } from '../../definitions/job-definition.ts'
 
 /** Told of each line that is to be stored, as the handler gave it. */
 export type OnLine = (level: LogLevel, fields: unknown, message: unknown) => void

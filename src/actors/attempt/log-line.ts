@@ -3,9 +3,9 @@
  * run for it; what is too much is left out, and the line says so.
  */
 import { toFailure } from '../../core/failure.ts'
-import { asRecord, isError as isErrorValue } from '../../core/log-fields.ts'
-import { boundedBytes, toPlain } from '../../core/plain-data.ts'
 import type { LogLevel } from '../../core/telemetry.ts'
+import { asRecord, isError as isErrorValue } from '../../core/values/log-fields.ts'
+import { boundedBytes, toPlain } from '../../core/values/plain-data.ts'
 
 const LINE_BYTES_MAX = 2_048
 const MESSAGE_BYTES_MAX = 1_024

@@ -1,13 +1,13 @@
 /** What is stored of what a handler returned, and how it is told that something of it is not. */
 import { encodeValue } from '../../backends/codec.ts'
 import type { ClaimedJob } from '../../backends/protocol/index.ts'
-import { retentionIn } from '../../contract/retention.ts'
 import { isHoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { Payload } from '../../core/job.ts'
-import { type LeftOut, type Salvaged, salvage } from '../../core/returned.ts'
+import { type LeftOut, type Salvaged, salvage } from '../../core/values/serializable-output.ts'
+import { retentionIn } from '../../definitions/retention.ts'
 import type { AttemptEnvironment } from './attempt.ts'
-import type { AttemptUpdates } from './attempt-notes.ts'
+import type { AttemptUpdates } from './attempt-updates.ts'
 import { lineText } from './log-line.ts'
 
 export interface KeptOutput {

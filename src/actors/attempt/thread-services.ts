@@ -1,13 +1,13 @@
 /** What a handler's `ctx` asks for from inside a thread, answered by the same context that an inline handler gets. */
 import type { ThreadEnqueue } from '../../../workers/handler-protocol.ts'
-import type { EnqueueOptions, JobContract } from '../../contract/contract.ts'
-import type { PublishOptions } from '../../contract/stream.ts'
-import { arrived, departing } from '../../core/crossing.ts'
 import { LOG_LEVELS } from '../../core/telemetry.ts'
+import { arrived, departing } from '../../core/values/structured-clone.ts'
+import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
+import type { PublishOptions } from '../../definitions/stream.ts'
 import type { ThreadServices } from '../pool/thread-run.ts'
+import { ThreadSteps } from '../steps/thread-steps.ts'
 import type { AttemptOwner } from './attempt-owner.ts'
 import { HandlerContext } from './handler-context.ts'
-import { ThreadSteps } from './thread-steps.ts'
 
 /** Its context is made at the first use: most attempts use none of it. */
 export class AttemptServices implements ThreadServices {

@@ -1,10 +1,10 @@
 /** What an attempt is to its pool: the job as its thread or process is told of it. Made by the job actor, once an attempt. */
 import type { ThreadJob } from '../../../workers/handler-protocol.ts'
 import type { ClaimedJob } from '../../backends/protocol/index.ts'
-import type { Handler, ThreadHandler } from '../../contract/contract.ts'
 import { sharedMonotonic } from '../../core/clock.ts'
-import { departing } from '../../core/crossing.ts'
 import { originOf, ownMetadata } from '../../core/origin.ts'
+import { departing } from '../../core/values/structured-clone.ts'
+import type { Handler, ThreadHandler } from '../../definitions/job-definition.ts'
 import type { ThreadTask } from '../pool/thread-run.ts'
 import { type AttemptEnvironment, expectedAttempts, storedFrom } from './attempt.ts'
 import { leaseEpochOf } from './attempt-owner.ts'

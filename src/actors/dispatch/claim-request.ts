@@ -5,11 +5,11 @@
  */
 import type { Claim, ClaimResult, KeepDead } from '../../backends/protocol/index.ts'
 import { nonce } from '../../core/random.ts'
-import { keepDeadOf } from '../lease/keep.ts'
-import { ClaimLoad } from './claim-load.ts'
+import { keepDeadOf } from '../maintenance/retention-request.ts'
+import { ClaimLoad } from './claim-size.ts'
 import type { DispatcherOptions } from './dispatcher-options.ts'
-import { QueueOrder } from './lane-order.ts'
-import { isSuspect } from './trial.ts'
+import { isSuspect } from './quarantine.ts'
+import { QueueOrder } from './queue-order.ts'
 import { WorkStealing } from './work-stealing.ts'
 
 export class ClaimRequests {

@@ -1,13 +1,13 @@
 /** What a dispatcher works with, whom it tells of what becomes of the jobs, and what it is told. */
-import type { Reply, Ack, AckResult } from '../../backends/protocol/index.ts'
+import type { Ack, AckResult, Reply } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { AttemptEnvironment } from '../attempt/attempt.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 import type { Keeper } from '../lease/lease-keepers.ts'
-import type { TopicPartitions } from '../lease/topic-shares.ts'
+import type { TopicPartitions } from '../topics/partition-assignment.ts'
+import type { Ending, SentCall } from './ack-queue.ts'
 import type { WakeUps } from './notifier.ts'
-import type { Ending, SentCall } from './turn-queue.ts'
 
 export interface DispatcherOptions {
   readonly backend: BackendActor

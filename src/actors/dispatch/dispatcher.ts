@@ -5,22 +5,22 @@
  * States: `active` (claims), `draining` (claims nothing, waits for what runs), `stopped`.
  */
 
-import type { Claim, ClaimedJob, ClaimResult, Ack, AckResult } from '../../backends/protocol/index.ts'
+import type { Ack, AckResult, Claim, ClaimedJob, ClaimResult } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { JobActor, type JobHooks } from '../attempt/job-actor.ts'
 import { Actor } from '../kernel/actor.ts'
-import { Watch } from '../kernel/watch.ts'
-import { replayDelay } from '../schedule/replay-delay.ts'
+import { Watch } from '../kernel/condition-watch.ts'
+import { replayDelay } from '../schedules/replay-delay.ts'
+import { AckQueue, givenBack, putsBack, type SentCall } from './ack-queue.ts'
+import { CallsInFlight } from './calls-in-flight.ts'
+import { ClaimHealth } from './claim-health.ts'
 import { ClaimRequests } from './claim-request.ts'
 import type { DispatcherMessage, DispatcherOptions } from './dispatcher-options.ts'
 import { IdleWait } from './idle-wait.ts'
-import { releaseClaimed } from './late-grants.ts'
+import { releaseClaimed } from './late-claims.ts'
 import { HELD_MS, Prefetch } from './prefetch.ts'
-import { ClaimHealth } from './pulse.ts'
+import { isSuspect, Quarantine } from './quarantine.ts'
 import { localDispatchers, type RecallReason } from './recall.ts'
-import { isSuspect, Quarantine } from './trial.ts'
-import { givenBack, putsBack, type SentCall, AckQueue } from './turn-queue.ts'
-import { CallsInFlight } from './turns-in-flight.ts'
 
 export class Dispatcher extends Actor<DispatcherMessage> {
   private readonly options: DispatcherOptions

@@ -3,7 +3,7 @@
  * the store for wake-ups. A wake-up that surely arrives stands before the poll, which is then half as frequent.
  */
 import type { TimerHandle, Timers } from '../../core/clock.ts'
-import { DEFAULTS } from '../../core/config.ts'
+import { DEFAULTS } from '../../core/options/config.ts'
 import type { Random } from '../../core/random.ts'
 import type { WakeUps } from './notifier.ts'
 

@@ -4,7 +4,7 @@
  * States: `working`, `draining` (handlers may end), `aborting` (their signals have fired), `told` (everything that could be said was).
  */
 import type { TimerHandle, Timers } from '../../core/clock.ts'
-import { DEFAULTS } from '../../core/config.ts'
+import { DEFAULTS } from '../../core/options/config.ts'
 import { abortReason } from '../attempt/abort-reason.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 import type { Dispatcher } from './dispatcher.ts'

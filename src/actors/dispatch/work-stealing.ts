@@ -7,7 +7,7 @@
  */
 import type { Claim, ClaimResult } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
-import type { TopicPartitions } from '../lease/topic-shares.ts'
+import type { TopicPartitions } from '../topics/partition-assignment.ts'
 
 /** What the last claim for the worker's own partitions found: nothing, some jobs, or more jobs than it had room for. */
 type OwnLoad = 'idle' | 'busy' | 'saturated'

@@ -6,16 +6,16 @@ import type { Backend } from '../../backends/backend.ts'
 import type { Claim, EndedParent, MessageType, Reply, Request } from '../../backends/protocol/index.ts'
 import type { TransactionalEnqueue } from '../../backends/transactional.ts'
 import { type Clock, type Timers, withDeadline } from '../../core/clock.ts'
-import { DEFAULTS } from '../../core/config.ts'
-import { Deadlines } from '../../core/deadlines.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { UNSENT_BYTES_MAX } from '../../core/heap.ts'
 import type { JobDefinition } from '../../core/job.ts'
+import { DEFAULTS } from '../../core/options/config.ts'
 import type { Random } from '../../core/random.ts'
+import { Deadlines } from '../../core/time/deadlines.ts'
 import { Merger, type Patience } from './merger.ts'
 import type { MeterSwitch } from './meter.ts'
+import type { OutageTracker } from './outage-tracker.ts'
 import { type Publish, type Published, publishMerger } from './publish-merger.ts'
-import type { OutageTracker } from './silence.ts'
 import { closed, StoreCaller, type StoreContact, unanswered, unsent } from './store-call.ts'
 
 /**
@@ -151,7 +151,9 @@ export class BackendActor {
       }),
       split: splitTurned,
       call: (request) =>
-        this.caller.call('job.ackAndClaim', request, this.deadlineMs, (same, mayBeDone) => this.revised(same, mayBeDone)),
+        this.caller.call('job.ackAndClaim', request, this.deadlineMs, (same, mayBeDone) =>
+          this.revised(same, mayBeDone),
+        ),
     })
   }
 

@@ -1,6 +1,7 @@
 /** Reads the states of any number of jobs, in batches. */
-import { chunksOf } from '../../core/chunks.ts'
+
 import type { JobId, JobState } from '../../core/job.ts'
+import { chunksOf } from '../../core/values/chunks.ts'
 import type { BackendActor } from './backend-actor.ts'
 
 const BATCH_SIZE = 500

@@ -5,8 +5,8 @@
  * hundred callers that each wait for their own answer, one half prepares while the other is under way.
  */
 import type { Timers } from '../../core/clock.ts'
-import type { Deadline, Deadlines } from '../../core/deadlines.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
+import type { Deadline, Deadlines } from '../../core/time/deadlines.ts'
 
 interface Waiting<Q, R> {
   readonly request: Q

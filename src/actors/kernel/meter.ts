@@ -1,7 +1,7 @@
 /**
  * What the engine tells whoever counts. Until somebody asks for metrics that is nobody, and all that a job pays is a look at `on`.
  */
-import type { ClaimedJob, MessageType, Reply, Request, Ack } from '../../backends/protocol/index.ts'
+import type { Ack, ClaimedJob, MessageType, Reply, Request } from '../../backends/protocol/index.ts'
 import type { JobState } from '../../core/job.ts'
 
 export interface Meter {

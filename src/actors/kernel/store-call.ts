@@ -5,11 +5,11 @@
 import type { Backend, FailedCallOutcome } from '../../backends/backend.ts'
 import type { EndedParent, MessageType, Reply, Request, WithEndedParents } from '../../backends/protocol/index.ts'
 import type { Clock, Timers } from '../../core/clock.ts'
-import { Deadlines } from '../../core/deadlines.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
+import { type Member, Roster } from '../../core/in-flight-set.ts'
 import type { Random } from '../../core/random.ts'
-import { type Member, Roster } from '../../core/roster.ts'
-import { OutageTracker } from './silence.ts'
+import { Deadlines } from '../../core/time/deadlines.ts'
+import { OutageTracker } from './outage-tracker.ts'
 
 const BACKOFF_BASE_MS = 20
 const BACKOFF_CAP_MS = 1_000

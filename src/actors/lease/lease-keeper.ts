@@ -6,7 +6,6 @@
  * machine) everything is renewed before anything else is done: `afterGap` is asked before starting, settling, claiming and reaping.
  */
 import type { LeaseKeeping } from '../../backends/backend.ts'
-import { LeaseTable } from '../../backends/lease/lease-board.ts'
 import {
   heartbeatEveryMs,
   isAfterGap,
@@ -15,10 +14,11 @@ import {
   type LeaseTerms,
   renewEveryMs,
 } from '../../backends/lease/lease-policy.ts'
+import { LeaseTable } from '../../backends/lease/lease-table.ts'
 import type { RenewOutcome } from '../../backends/protocol/index.ts'
 import { type Clock, delay, type TimerHandle, type Timers } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
-import { Roster } from '../../core/roster.ts'
+import { Roster } from '../../core/in-flight-set.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { abortReason, cancellationOf } from '../attempt/abort-reason.ts'
 import type { JobActor } from '../attempt/job-actor.ts'

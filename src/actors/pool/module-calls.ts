@@ -3,10 +3,10 @@
  * a message counts, and whoever receives it has made sure that it is of the run it names. Shared by both hosts of modules.
  */
 import type { ErrorMessage, MainMessage, ThreadMessage } from '../../../workers/handler-protocol.ts'
-import { INTERESTS } from '../../core/awaited.ts'
-import { arrived } from '../../core/crossing.ts'
 import { isHoldfastError, PermanentError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
+import { INTERESTS } from '../../core/steps/awaited.ts'
+import { arrived } from '../../core/values/structured-clone.ts'
 import type { PoolRun } from './thread-run.ts'
 
 const LEVELS = new Set<unknown>(['trace', 'debug', 'info', 'warn', 'error', 'fatal'])

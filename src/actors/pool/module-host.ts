@@ -6,15 +6,15 @@
 import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import type { RunReply } from '../../../workers/handler-protocol.ts'
-import type { Isolation } from '../../contract/isolation.ts'
 import type { Timers } from '../../core/clock.ts'
-import { DEFAULTS } from '../../core/config.ts'
-import { arrived } from '../../core/crossing.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { Failure } from '../../core/job.ts'
+import { DEFAULTS } from '../../core/options/config.ts'
+import { arrived } from '../../core/values/structured-clone.ts'
+import type { Isolation } from '../../definitions/isolation.ts'
 import type { LostSlots } from './lost-slots.ts'
-import type { ModuleTrouble } from './module-trouble.ts'
+import type { ModuleTrouble } from './module-failures.ts'
 import {
   crashOf,
   PoolRun,

@@ -3,15 +3,15 @@
  * the first claim. Called by the job actors through `run`, by the runtime for the rest.
  */
 
-import type { ThreadHandler } from '../../contract/contract.ts'
-import type { Isolation } from '../../contract/isolation.ts'
 import type { Timers } from '../../core/clock.ts'
 import { withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
+import type { Isolation } from '../../definitions/isolation.ts'
+import type { ThreadHandler } from '../../definitions/job-definition.ts'
 import { LostSlots } from './lost-slots.ts'
+import { ModuleTrouble } from './module-failures.ts'
 import type { ModuleHost } from './module-host.ts'
-import { ModuleTrouble } from './module-trouble.ts'
 import { ProcessHost } from './process-host.ts'
 import { ThreadHost } from './thread-host.ts'
 import type { ThreadOutcome, ThreadRun, ThreadServices, ThreadTask } from './thread-run.ts'

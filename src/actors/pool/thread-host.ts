@@ -8,10 +8,10 @@ import { createRequire } from 'node:module'
 import type { Worker } from 'node:worker_threads'
 import type { Piscina } from 'piscina'
 import type { LoadReply, RunMessage, RunReply, ThreadData } from '../../../workers/handler-protocol.ts'
-import type { Isolation } from '../../contract/isolation.ts'
 import { queueMicrotask, withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
+import type { Isolation } from '../../definitions/isolation.ts'
 import { HERE, type WorkerRole, workerFile } from '../../worker-file.ts'
 import {
   type HostOptions,
@@ -21,8 +21,8 @@ import {
   STOP_DEADLINE_MS,
   unsendableInput,
 } from './module-host.ts'
+import { ThreadChannels } from './thread-channels.ts'
 import { handlerEnvironment, inheritedFlags } from './thread-environment.ts'
-import { ThreadChannels } from './thread-link.ts'
 import { crashOf, PoolRun, runMessage, takenBack } from './thread-run.ts'
 
 type Library = typeof import('piscina')

@@ -13,11 +13,11 @@ import type {
   ThreadJob,
   ThreadStep,
 } from '../../../workers/handler-protocol.ts'
-import type { Isolation } from '../../contract/isolation.ts'
-import type { Interest } from '../../core/awaited.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { Failure } from '../../core/job.ts'
-import type { LeftOut } from '../../core/returned.ts'
+import type { Interest } from '../../core/steps/awaited.ts'
+import type { LeftOut } from '../../core/values/serializable-output.ts'
+import type { Isolation } from '../../definitions/isolation.ts'
 
 /** An attempt to run. `input` is decoded and validated; only what structured cloning keeps may be in it. */
 export interface ThreadTask {

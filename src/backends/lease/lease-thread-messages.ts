@@ -1,8 +1,8 @@
 /** What crosses between the main thread and the one that renews leases on a connection of its own: plain data, both ways. */
 
-import type { Login } from '../login.ts'
-import type { PostgresPlace } from '../postgres/renewer.ts'
-import type { RedisPlace } from '../redis/renewer.ts'
+import type { PostgresPlace } from '../postgres/jobs/lease/renewer.ts'
+import type { RedisPlace } from '../redis/jobs/renewer.ts'
+import type { Login } from '../shared/login.ts'
 import type { LeaseTerms } from './lease-policy.ts'
 
 /** Where the leases are, in a form that can cross to a thread. */

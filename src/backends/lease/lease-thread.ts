@@ -9,9 +9,9 @@ import type { Random } from '../../core/random.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { threadOptions, type WorkerRole, workerFile } from '../../worker-file.ts'
 import type { LeaseKeeping } from '../backend.ts'
-import type { ReadLogin } from '../login.ts'
-import { LeaseTables } from './lease-boards.ts'
+import type { ReadLogin } from '../shared/login.ts'
 import type { LeaseTerms } from './lease-policy.ts'
+import { LeaseTables } from './lease-tables.ts'
 import type { FromKeeper, KeeperData, LeasePlace, ToKeeper } from './lease-thread-messages.ts'
 
 const BACK_OFF_BASE_MS = 100

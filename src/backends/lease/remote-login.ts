@@ -1,6 +1,6 @@
 /** In the thread that renews leases: asks the main loop who to log in as, and goes by what that said last while it is blocked. */
 import { type Timers, withDeadline } from '../../core/clock.ts'
-import type { Login } from '../login.ts'
+import type { Login } from '../shared/login.ts'
 
 /** A loop that is not blocked answers within this. */
 const ANSWER_MS = 250

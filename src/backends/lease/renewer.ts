@@ -1,8 +1,8 @@
 /** One way to renew leases and nothing else: what a thread of its own needs of a store. */
 import type { Clock, Timers } from '../../core/clock.ts'
 import type { Random } from '../../core/random.ts'
-import type { ReadLogin } from '../login.ts'
 import type { Reply, Request } from '../protocol/index.ts'
+import type { ReadLogin } from '../shared/login.ts'
 import type { RenewPartitions } from './partition-leases.ts'
 
 export interface Renewer {

@@ -4,10 +4,10 @@
  */
 import type { Backend, BackendOptions, CancelListener, HintListener, HintSubscription } from '../backend.ts'
 import type { Capabilities } from '../capabilities.ts'
-import { EndListeners, queuesEnded } from '../end-listeners.ts'
-import { freedQueues, topicsToHandOver } from '../freed.ts'
-import { everyHint, keepsNoLeases, neverChanges } from '../local.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
+import { EndListeners, queuesEnded } from '../shared/finish-listeners.ts'
+import { freedQueues, topicsToHandOver } from '../shared/freed-queues.ts'
+import { everyHint, keepsNoLeases, neverChanges } from '../shared/local.ts'
 import { MemoryStore } from './store.ts'
 
 export const MEMORY_CAPABILITIES: Capabilities = Object.freeze({

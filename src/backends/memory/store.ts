@@ -4,38 +4,38 @@
  */
 
 import type { Clock } from '../../core/clock.ts'
+import { Roster } from '../../core/in-flight-set.ts'
 import { isTerminal, type JobDefinition, type JobId } from '../../core/job.ts'
-import { Roster } from '../../core/roster.ts'
-import { keepDeadIn } from '../kept.ts'
-import { Load } from '../load.ts'
 import type {
+  Ack,
+  AckResult,
   Claim,
   ClaimResult,
   Reply,
   Request,
-  Ack,
   SyncBackendHandlers,
   Throttle,
-  AckResult,
 } from '../protocol/index.ts'
 import { DEADLINE_FAILURE, leaseToken, nextEpoch } from '../rules.ts'
-import { cancel, continueSource, promote, remove, signal } from './control.ts'
-import { Queue } from './lane.ts'
-import type { Limiter, Taken } from './limiter.ts'
-import { Links } from './links.ts'
-import { changePolicy, policyOf, usageOf } from './policy.ts'
-import { purge } from './purge.ts'
-import { JobRow } from './row.ts'
-import { Schedules } from './schedules.ts'
-import { Series } from './series.ts'
-import { bury, note, settle } from './settle.ts'
-import { statsOf } from './stats.ts'
-import { Streams } from './streams.ts'
-import { lookAtTopics } from './topics.ts'
-import { type ReadyRows, upTo } from './types-aside.ts'
-import { maintain } from './upkeep.ts'
-import { aheadOf, attemptsOf, claimedOf, expiredOf, linesOf, listOf, statesOf, stepsOf } from './view.ts'
-import { Workers } from './workers.ts'
+import { Load } from '../shared/claim-bytes.ts'
+import { keepDeadIn } from '../shared/retention.ts'
+import { Links } from './dependencies/dependencies.ts'
+import { bury, note, settle } from './jobs/ack.ts'
+import { cancel, continueSource, promote, remove, signal } from './jobs/control.ts'
+import { type ReadyRows, upTo } from './jobs/deferred-types.ts'
+import { purge } from './jobs/purge.ts'
+import { Queue } from './jobs/queue.ts'
+import { JobRow } from './jobs/row.ts'
+import { statsOf } from './jobs/stats.ts'
+import { aheadOf, attemptsOf, claimedOf, expiredOf, linesOf, listOf, statesOf, stepsOf } from './jobs/view.ts'
+import type { Limiter, Taken } from './limits/limiter.ts'
+import { changePolicy, policyOf, usageOf } from './limits/policy.ts'
+import { maintain } from './maintenance/maintenance.ts'
+import { Series } from './maintenance/series.ts'
+import { Workers } from './maintenance/workers.ts'
+import { Schedules } from './schedules/schedules.ts'
+import { Streams } from './streams/streams.ts'
+import { lookAtTopics } from './topics/topics.ts'
 
 export class MemoryStore {
   private readonly clock: Clock

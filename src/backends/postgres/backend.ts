@@ -12,32 +12,32 @@ import type {
   LeaseKeeping,
 } from '../backend.ts'
 import type { Capabilities } from '../capabilities.ts'
-import { queuesEnded } from '../end-listeners.ts'
-import { LimitedQueues } from '../freed.ts'
 import type { LeaseTerms } from '../lease/lease-policy.ts'
 import { type Claim, type MessageType, type Reply, type Request, streamHint } from '../protocol/index.ts'
+import { queuesEnded } from '../shared/finish-listeners.ts'
+import { LimitedQueues } from '../shared/freed-queues.ts'
 import { type Planned, type PlannedType, plansOf } from '../sql/handlers.ts'
-import { hintsOf } from '../sql/hint.ts'
+import { hintsOf } from '../sql/jobs/wake-hints.ts'
 import { change, type Plan, read } from '../sql/plan.ts'
-import { fence } from './claim.ts'
-import { openedInTime, openLink } from './connect.ts'
-import type { Ends } from './ends.ts'
-import { runEnqueue } from './enqueue.ts'
-import type { PostgresDatabase } from './link.ts'
-import { type PostgresLocation, serverOf } from './location.ts'
+import { openedInTime, openLink } from './connection/connect.ts'
+import type { PostgresDatabase } from './connection/database.ts'
+import { type PostgresLocation, serverOf } from './connection/location.ts'
+import { missingRights } from './connection/rights.ts'
+import { durabilityOf } from './connection/server-facts.ts'
+import { turn } from './jobs/claim/ack-and-claim.ts'
+import { fence } from './jobs/claim/claim.ts'
+import { runEnqueue } from './jobs/enqueue/enqueue.ts'
+import { type Leases, openLeases } from './jobs/lease/open-leases.ts'
+import { Maintenance } from './maintenance/maintenance.ts'
+import { Sweep } from './maintenance/sweep.ts'
 import { checkLedger, migrate, whereTablesAre } from './migrate.ts'
-import { type Leases, openLeases } from './open-leases.ts'
-import { openWake } from './open-wake.ts'
-import { publishing } from './publish.ts'
-import { missingRights } from './rights.ts'
+import type { Ends } from './notify/finish-notifications.ts'
+import { openWake } from './notify/open-wake.ts'
+import type { Wake } from './notify/wake.ts'
 import { Runner } from './runner.ts'
-import { durabilityOf } from './server-facts.ts'
 import { Statements } from './statement.ts'
-import { Sweep } from './sweep.ts'
+import { publishing } from './streams/publish.ts'
 import { markOf, PostgresTransactional } from './transactional.ts'
-import { turn } from './turn.ts'
-import { Maintenance } from './upkeep.ts'
-import type { Wake } from './wake.ts'
 
 /** What every PostgreSQL offers; how durable it is depends on the server. */
 export const POSTGRES_CAPABILITIES: Capabilities = Object.freeze({
@@ -242,7 +242,9 @@ function queuesLeft(request: object, reply: object): readonly string[] {
 
 /** The queues where claims met jobs for workers with other handlers. */
 const queuesForOthers = (reply: object): readonly string[] =>
-  'claimResults' in reply ? (reply as Reply<'job.ackAndClaim'>).claimResults.flatMap(({ forOthers = [] }) => forOthers) : []
+  'claimResults' in reply
+    ? (reply as Reply<'job.ackAndClaim'>).claimResults.flatMap(({ forOthers = [] }) => forOthers)
+    : []
 
 const HEALTH = {
   name: 'health',

@@ -12,11 +12,11 @@ import {
   missingMigrations,
   type Named,
 } from '../sql/migration.ts'
-import { type LinkOptions, openLink } from './connect.ts'
-import { sqlStateOf } from './errors.ts'
-import type { Link, PostgresDatabase, Prepared } from './link.ts'
-import type { PostgresLocation } from './location.ts'
-import { createLedger, createSchema, claimResults, ledgerOf, recordOf, textOf } from './migration-text.ts'
+import { type LinkOptions, openLink } from './connection/connect.ts'
+import type { Link, PostgresDatabase, Prepared } from './connection/database.ts'
+import { sqlStateOf } from './connection/errors.ts'
+import type { PostgresLocation } from './connection/location.ts'
+import { claimResults, createLedger, createSchema, ledgerOf, recordOf, textOf } from './migration-text.ts'
 import { TEXTS } from './texts.js'
 
 /** The migrations of this release, in order. */
@@ -86,7 +86,10 @@ export async function checkLedger(link: PostgresDatabase, options: MigrateOption
 }
 
 /** The SQL that `migrate` would run, for those who run it by hand; with no role, the rights that one needs are told in comments. */
-export async function planMigration(link: PostgresDatabase, options: MigrateOptions): Promise<Migrated & { sql: string }> {
+export async function planMigration(
+  link: PostgresDatabase,
+  options: MigrateOptions,
+): Promise<Migrated & { sql: string }> {
   const target = targetOf(link, options)
   const query: Link['query'] = (statement, values) => link.query(statement, values)
   const ledger = await readLedger(query, target)

@@ -1,9 +1,9 @@
 /** Runs plans on a link: each step is one statement that commits by itself, unless the plan is run as one transaction. */
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { AtomicStep, Plan, Row, Step, StepResult, Written } from '../sql/plan.ts'
-import type { Answer, Link } from './link.ts'
-import { inClaimOrder } from './lock-order.ts'
-import { hasOurPlans } from './own-pool.ts'
+import type { Answer, Link } from './connection/database.ts'
+import { hasOurPlans } from './connection/own-pool.ts'
+import { inClaimOrder } from './jobs/claim/lock-order.ts'
 import { type Statements, valuesFor } from './statement.ts'
 
 /** A count holds no lock on a row, so it may take as long as outside a transaction. */

@@ -1,16 +1,16 @@
 /**
- * The statements of the store: files in `statement/`, parsed once when this file loads, with what they include put in and the
+ * The statements of the store: the `.sql` files in the feature folders, parsed once when this file loads, with what they include put in and the
  * schema of the store in place of `holdfast`. `$1` is the namespace; then come the values of `--! args: name type, …` and the
  * columns of `--! rows: name type, …`, which are sent as arrays and unnested. `--! arrays` gives rows as arrays. A statement
  * of a `write` step selects the place of each row that was written, from 1, and the store's time.
  */
 import type { Payload } from '../../core/job.ts'
+import { valueText } from '../sql/jobs/row.ts'
 import type { Row } from '../sql/plan.ts'
-import { valueText } from '../sql/row.ts'
+import { statementsIn, textAt } from '../sql/sql-texts.ts'
 import { POSTGRES_STATEMENTS, SHARED_STATEMENTS, type StatementName } from '../sql/statement-name.ts'
-import { textAt } from '../sql/text.ts'
-import { arrayLiteral } from './array-literal.ts'
-import type { Prepared, RowMode } from './link.ts'
+import { arrayLiteral } from './connection/array-literal.ts'
+import type { Prepared, RowMode } from './connection/database.ts'
 import { TEXTS } from './texts.js'
 
 export interface Column {
@@ -45,9 +45,11 @@ function columnsOf(file: string, field: 'args' | 'rows'): readonly Column[] {
 
 const CLAIMING: ReadonlySet<StatementName> = new Set(['head_claim', 'job_claim', 'job_grant', 'job_ack_and_claim'])
 
+const STATEMENT_TEXTS = statementsIn(TEXTS)
+
 const files = new Map<StatementName, Omit<Statement, 'name'>>(
   [...SHARED_STATEMENTS, ...POSTGRES_STATEMENTS].map((name) => {
-    const file = read(`statement/${name}`)
+    const file = textAt(STATEMENT_TEXTS, name).trim()
     const whole = withIncludes(file)
     return [
       name,

@@ -3,11 +3,12 @@
  * statements handed to the caller's library one by one. Libraries differ in how they send arrays, numbers and JSON and in how they
  * name and decode columns, so every parameter goes as text with a cast, and what is read comes as text.
  */
-import { chunksOf } from '../../core/chunks.ts'
+
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobDefinition } from '../../core/job.ts'
+import { chunksOf } from '../../core/values/chunks.ts'
 import { type EnqueueResult, type LeaseRef, streamHint } from '../protocol/index.ts'
-import { enqueue } from '../sql/enqueue.ts'
+import { enqueue } from '../sql/jobs/enqueue.ts'
 import type { AtomicStep, Plan, Row, Step, StepResult } from '../sql/plan.ts'
 import {
   driverErrorOf,
@@ -21,8 +22,8 @@ import {
   type TransactionSteps,
   type TransactionValue,
 } from '../transactional.ts'
-import { verdictOf } from './errors.ts'
-import type { Link } from './link.ts'
+import type { Link } from './connection/database.ts'
+import { verdictOf } from './connection/errors.ts'
 import { inSchema, type Statement, type Statements, valuesFor } from './statement.ts'
 
 export interface PostgresTransactionalOptions {

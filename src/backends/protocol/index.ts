@@ -2,8 +2,9 @@
  * The backend protocol: one table of messages from which every other type is derived.
  * A backend that forgets a message does not compile (`satisfies BackendHandlers`).
  */
+
+import type { DependencyProtocol } from './dependency-messages.ts'
 import type { JobProtocol } from './job-messages.ts'
-import type { DependencyProtocol } from './link-messages.ts'
 import type { ScheduleProtocol } from './schedule-messages.ts'
 import type { StepProtocol } from './step-messages.ts'
 import type { StoreProtocol } from './store-messages.ts'
@@ -29,8 +30,8 @@ export type BackendHandlers = { [T in MessageType]: (request: Request<T>) => Pro
 /** The same table for a store that works synchronously behind a thread. */
 export type SyncBackendHandlers = { [T in MessageType]: (request: Request<T>) => Reply<T> }
 
+export * from './dependency-messages.ts'
 export type * from './job-messages.ts'
-export * from './link-messages.ts'
 export type * from './schedule-messages.ts'
 export * from './step-messages.ts'
 export * from './store-messages.ts'

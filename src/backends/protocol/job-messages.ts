@@ -13,7 +13,7 @@ import type {
   Payload,
   RetryPolicy,
 } from '../../core/job.ts'
-import type { WithEndedParents } from './link-messages.ts'
+import type { WithEndedParents } from './dependency-messages.ts'
 import type { Checkpoint } from './step-messages.ts'
 import type { KeepDead, ThrottleReason } from './store-messages.ts'
 
@@ -273,7 +273,10 @@ export interface JobProtocol {
       readonly claims: readonly Claim[]
       readonly resend: boolean
     }
-    reply: WithEndedParents & { readonly ackResults: readonly AckResult[]; readonly claimResults: readonly ClaimResult[] }
+    reply: WithEndedParents & {
+      readonly ackResults: readonly AckResult[]
+      readonly claimResults: readonly ClaimResult[]
+    }
   }
   'lease.renew': {
     request: { readonly leases: readonly LeaseRef[]; readonly leaseMs: number }

@@ -2,7 +2,7 @@
  * The messages about steps: what the runs of a job have stored of what they did, and the signals that were sent to it. Records are written by the
  * holder of the lease, in its notes; stores keep them unread.
  */
-import type { JobId, Payload, Checkpoint } from '../../core/job.ts'
+import type { Checkpoint, JobId, Payload } from '../../core/job.ts'
 
 export type { Checkpoint } from '../../core/job.ts'
 

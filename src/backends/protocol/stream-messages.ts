@@ -2,8 +2,9 @@
  * The messages about streams: events in partitions, kept in the order in which they were committed, read as often as somebody likes, and shared by
  * groups, each of which has its own place in every partition.
  */
-import type { LaneAlias } from '../../core/lane-aliases.ts'
+
 import type { JobId, JobState, Payload, TerminalState } from '../../core/job.ts'
+import type { LaneAlias } from '../../core/lane-aliases.ts'
 
 export interface NewEvent {
   readonly partition: number

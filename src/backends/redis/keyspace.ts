@@ -7,9 +7,9 @@ import { delay, type Timers } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { nonce, type Random } from '../../core/random.ts'
 import { loadCatalog } from '../../lua/catalog.ts'
+import type { RedisServers } from './connection/servers.ts'
 import { keyspaceKey } from './key.ts'
 import { optionalText } from './reply.ts'
-import type { RedisServers } from './servers.ts'
 
 /** Brings a namespace from the version before to the one of its place in the list. */
 export type KeyspaceStep = (servers: RedisServers, namespace: string) => Promise<void>

@@ -1,7 +1,7 @@
 /** Narrows what a script answered. A shape that no script gives is an internal error, never a crash further on. */
 import { HoldfastError } from '../../core/errors.ts'
 import type { Payload } from '../../core/job.ts'
-import type { RedisReply } from './servers.ts'
+import type { RedisReply } from './connection/servers.ts'
 
 function unexpected(what: string, reply: RedisReply | undefined): HoldfastError {
   const got = reply === undefined ? 'nothing' : Array.isArray(reply) ? 'a list' : typeof reply

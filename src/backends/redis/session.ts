@@ -1,12 +1,18 @@
 /** What the messages of the Redis store share: the connections, the scripts, the keys of each queue, and how ids split into both. */
-import { chunksOf as inChunks } from '../../core/chunks.ts'
-import { type LuaCatalog, loadCatalog, loadDependencyCatalog, loadTopicCatalog, type ScriptName } from '../../lua/catalog.ts'
+import { chunksOf as inChunks } from '../../core/values/chunks.ts'
+import {
+  type LuaCatalog,
+  loadCatalog,
+  loadDependencyCatalog,
+  loadTopicCatalog,
+  type ScriptName,
+} from '../../lua/catalog.ts'
 import type { LuaScript } from '../../lua/script.ts'
-import { replyWordOf } from './errors.ts'
-import { QueueKeys, namespaceKeys, registryKey } from './key.ts'
-import { DependencyQueues } from './linked-lanes.ts'
+import { replyWordOf } from './connection/errors.ts'
+import type { RedisArgument, RedisReply, RedisServers } from './connection/servers.ts'
+import { DependencyQueues } from './dependencies/dependency-queues.ts'
+import { namespaceKeys, QueueKeys, registryKey } from './key.ts'
 import { listOf, numberOf } from './reply.ts'
-import type { RedisArgument, RedisReply, RedisServers } from './servers.ts'
 
 /** Jobs and bytes of one script call. Measured limits: see `docs/decisions/0007-redis-batches.md`. */
 export const BATCH = {

@@ -1,32 +1,32 @@
 /** The Redis store as the table of messages: each is one or a few atomic scripts, in the slot of its queue. */
 
 import type { Clock, Timers } from '../../core/clock.ts'
-import { queuesLeftBy, topicsToHandOver } from '../freed.ts'
 import type { BackendHandlers } from '../protocol/index.ts'
-import { ahead } from './ahead.ts'
-import { cancel, health, maintain, promote } from './control.ts'
-import { enqueue } from './enqueue.ts'
-import { makeLinks, tellChildren } from './job-links.ts'
-import type { QueueListener } from './lane-listener.ts'
-import { QueueRegistry } from './lane-registry.ts'
-import { reap, renew } from './lease.ts'
-import { getJobs } from './linked-jobs.ts'
-import { dependenciesDue } from './links-due.ts'
-import { listJobs } from './list.ts'
-import { MixedQueues } from './mixed-lanes.ts'
-import { logs, note, states } from './note.ts'
-import { policy } from './policy.ts'
-import { readJobs } from './read.ts'
-import { purge, remove } from './remove.ts'
-import { changeSchedules, listSchedules, type ScheduleContext } from './schedule.ts'
-import { readSeries } from './series.ts'
+import { queuesLeftBy, topicsToHandOver } from '../shared/freed-queues.ts'
+import { makeLinks, tellChildren } from './dependencies/dependencies.ts'
+import { dependenciesDue } from './dependencies/due-dependencies.ts'
+import { getJobs } from './dependencies/read-dependencies.ts'
+import { type ClaimListener, Turn } from './jobs/ack-and-claim.ts'
+import { cancel, health, maintain, promote } from './jobs/control.ts'
+import { enqueue } from './jobs/enqueue.ts'
+import { reap, renew } from './jobs/lease.ts'
+import { listJobs } from './jobs/list.ts'
+import { MixedQueues } from './jobs/mixed-queues.ts'
+import { ahead } from './jobs/position.ts'
+import { readJobs } from './jobs/read.ts'
+import { purge, remove } from './jobs/remove.ts'
+import { readStats } from './jobs/stats.ts'
+import { logs, note, states } from './jobs/update.ts'
+import { policy } from './limits/policy.ts'
+import { readSeries } from './maintenance/series.ts'
+import { beat, listWorkers } from './maintenance/workers.ts'
+import type { QueueListener } from './notify/queue-listener.ts'
+import { QueueRegistry } from './queue-registry.ts'
+import { changeSchedules, listSchedules, type ScheduleContext } from './schedules/schedule.ts'
 import type { RedisSession } from './session.ts'
-import { readStats } from './stats.ts'
-import { enqueueWithSteps, inheritsSteps, signal, steps } from './step.ts'
-import { Streams } from './streams.ts'
-import { lookAtTopics } from './topic.ts'
-import { Turn, type ClaimListener } from './turn.ts'
-import { beat, listWorkers } from './worker.ts'
+import { enqueueWithSteps, inheritsSteps, signal, steps } from './steps/checkpoints.ts'
+import { Streams } from './streams/streams.ts'
+import { lookAtTopics } from './topics/topic.ts'
 
 export interface RedisStoreOptions {
   readonly clock: Clock
@@ -112,7 +112,8 @@ export class RedisStore {
     'schedule.change': (request) => changeSchedules(this.enqueuing, request),
     'schedule.list': (request) => listSchedules(this.enqueuing, request),
     'dependency.create': (request) => makeLinks(this.context, request),
-    'dependency.notify': (request) => tellChildren({ ...this.context, queues: this.queues, onEnded: this.turns.ended }, request),
+    'dependency.notify': (request) =>
+      tellChildren({ ...this.context, queues: this.queues, onEnded: this.turns.ended }, request),
     'dependency.due': (request) => dependenciesDue(this.context, request),
     'worker.heartbeat': async (request) => {
       const reply = await beat(this.session, request)

@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import { HoldfastError } from '../../core/errors.ts'
-import { type Texts, textAt } from './text.ts'
+import { type Texts, textAt } from './sql-texts.ts'
 
 export interface Migration {
   readonly version: number

@@ -1,9 +1,9 @@
 /** What a start would change in a file, without changing it: for those who want to see the SQL first. */
 import { existsSync } from 'node:fs'
 import { lastVersion, type Migration } from '../sql/migration.ts'
-import { MEMORY_PATH } from './connection.ts'
-import { loadDriver } from './driver.ts'
-import { storeError } from './errors.ts'
+import { MEMORY_PATH } from './connection/connection.ts'
+import { loadDriver } from './connection/driver.ts'
+import { storeError } from './connection/errors.ts'
 import { LEDGER, missingIn, readMigrations } from './migrate.ts'
 
 export interface MigrationPlan {

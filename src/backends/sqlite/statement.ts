@@ -1,14 +1,14 @@
 /**
- * The statements of the store: files in `statement/`, parsed once when this file loads, prepared per connection at first use.
+ * The statements of the store: the `.sql` files in the feature folders, parsed once when this file loads, prepared per connection at first use.
  * A file may hold several, one after the other for the same row; the last tells whether the row was written, or what was found. Its headers:
  * `--! bind: a, b` binds by position, which costs half; `--! when: a b` runs a statement only for rows where these are set;
  * `--! arrays` gives rows as arrays, which costs less than half. `:ns` and `:now` are given to every statement.
  */
 import type Database from 'better-sqlite3'
 import type { AtomicStep, Plan, Row, Step, StepResult } from '../sql/plan.ts'
+import { statementsIn, textAt } from '../sql/sql-texts.ts'
 import { SHARED_STATEMENTS, SQLITE_STATEMENTS, type StatementName } from '../sql/statement-name.ts'
-import { textAt } from '../sql/text.ts'
-import { feedTriggers } from './feed-triggers.ts'
+import { feedTriggers } from './streams/feed-triggers.ts'
 import { TEXTS } from './texts.js'
 
 /** One statement of a file. */
@@ -37,11 +37,10 @@ function parseStatements(file: string): readonly Part[] {
   }))
 }
 
+const STATEMENT_TEXTS = statementsIn(TEXTS)
+
 const files = new Map<StatementName, readonly Part[]>(
-  [...SHARED_STATEMENTS, ...SQLITE_STATEMENTS].map((name) => [
-    name,
-    parseStatements(textAt(TEXTS, `statement/${name}.sql`)),
-  ]),
+  [...SHARED_STATEMENTS, ...SQLITE_STATEMENTS].map((name) => [name, parseStatements(textAt(STATEMENT_TEXTS, name))]),
 )
 
 export const partsOf = (name: StatementName): readonly Part[] => files.get(name) ?? []

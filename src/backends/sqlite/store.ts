@@ -7,11 +7,11 @@ import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
 import { isRead, type PlannedType, plansOf } from '../sql/handlers.ts'
 import { change, type Plan, read } from '../sql/plan.ts'
-import { turnAt } from './claim.ts'
-import { Connection, type ConnectionOptions, logBytes, type Surroundings } from './connection.ts'
-import { storeError } from './errors.ts'
+import { Connection, type ConnectionOptions, logBytes, type Surroundings } from './connection/connection.ts'
+import { storeError } from './connection/errors.ts'
+import { turnAt } from './jobs/claim/claim.ts'
 import { missingIn } from './migrate.ts'
-import { publish } from './publish.ts'
+import { publish } from './streams/publish.ts'
 
 export interface SqliteStoreOptions extends ConnectionOptions {
   readonly namespace: string

@@ -9,7 +9,7 @@ import type { Clock } from '../../core/clock.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobDefinition } from '../../core/job.ts'
 import type { EnqueueResult, LeaseRef } from '../protocol/index.ts'
-import { enqueue } from '../sql/enqueue.ts'
+import { enqueue } from '../sql/jobs/enqueue.ts'
 import type { AtomicStep, Plan, Row, Step, StepResult } from '../sql/plan.ts'
 import type { StatementName } from '../sql/statement-name.ts'
 import {
@@ -24,7 +24,7 @@ import {
   type TransactionSteps,
   type TransactionValue,
 } from '../transactional.ts'
-import { storeError } from './errors.ts'
+import { storeError } from './connection/errors.ts'
 import { type Part, partsOf, type Scope } from './statement.ts'
 
 export interface SqliteTransactionalOptions {

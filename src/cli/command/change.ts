@@ -1,9 +1,10 @@
 /** Commands that change one job: `cancel`, `replay`, `retry`, `signal`. */
-import { defined, instantFlag, nameFlag, textFlag, UsageError } from '../arguments.ts'
+
 import { type Command, withJob } from '../command.ts'
-import { warnOfTwin } from '../find-lane.ts'
-import { inputInstead, readJson } from '../job-input.ts'
-import { revive } from '../json.ts'
+import { defined, instantFlag, nameFlag, textFlag, UsageError } from '../input/arguments.ts'
+import { warnOfTwin } from '../input/find-queue.ts'
+import { inputInstead, readJson } from '../input/job-input.ts'
+import { revive } from '../input/json.ts'
 
 const CANCEL_LINES = {
   cancelled: 'cancelled',

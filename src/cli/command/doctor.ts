@@ -8,8 +8,8 @@ import { type Command, storeUrl } from '../command.ts'
 import { type Check, note, ok, wrong } from '../doctor/check.ts'
 import { checkStore } from '../doctor/store.ts'
 import { describeError } from '../failure.ts'
-import type { Style } from '../output.ts'
-import { maskStoreUrl } from '../text.ts'
+import type { Style } from '../output/output.ts'
+import { maskStoreUrl } from '../output/text.ts'
 
 const NODE_MIN = [20, 19] as const
 /** No clock of a machine that runs this release is before it. */

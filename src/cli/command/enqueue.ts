@@ -1,7 +1,8 @@
 /** `holdfast enqueue TYPE JSON`: stores one job from the command line; `-` reads the input from standard input. */
 
-import { nearest } from '../../core/nearest.ts'
+import { nearest } from '../../core/options/nearest.ts'
 import type { EnqueueOptions, Holdfast } from '../../index.ts'
+import { type Command, withStore } from '../command.ts'
 import {
   defined,
   durationFlag,
@@ -13,12 +14,11 @@ import {
   numberFlag,
   textFlag,
   UsageError,
-} from '../arguments.ts'
-import { type Command, withStore } from '../command.ts'
-import { findJob } from '../find-job.ts'
-import { warnOfTwin } from '../find-lane.ts'
-import { inputFor, readJson } from '../job-input.ts'
-import { parseJson } from '../json.ts'
+} from '../input/arguments.ts'
+import { findJob } from '../input/find-job.ts'
+import { warnOfTwin } from '../input/find-queue.ts'
+import { inputFor, readJson } from '../input/job-input.ts'
+import { parseJson } from '../input/json.ts'
 
 export const enqueueCommand: Command = {
   name: 'enqueue',

@@ -1,7 +1,7 @@
 /** `holdfast help [COMMAND]` and the texts that point to it. */
 import { withAlias } from '../../core/lane-aliases.ts'
 import type { Command } from '../command.ts'
-import type { Output } from '../output.ts'
+import type { Output } from '../output/output.ts'
 
 const GLOBAL_FLAGS = [
   ['--url URL', 'the store: sqlite:PATH, postgres://HOST/DATABASE, redis://HOST:PORT, memory:; also from HOLDFAST_URL'],
@@ -27,7 +27,9 @@ export function showHelp(output: Output, commands: readonly Command[]): void {
 }
 
 export function showCommandHelp(output: Output, { name, usage, summary, options }: Command): void {
-  const flags = Object.keys(options).flatMap(withAlias).map((flag) => `--${flag}`)
+  const flags = Object.keys(options)
+    .flatMap(withAlias)
+    .map((flag) => `--${flag}`)
   output.result({ name, usage: `holdfast ${usage}`, summary, flags }, () => {
     output.line({ text: `usage: holdfast ${usage}`, style: 'bold' })
     output.line(summary)

@@ -1,5 +1,6 @@
 /** Commands that list jobs: `jobs` and, of the dead letters, `dlq`. */
 import type { JobPage, JobRecord, JobState, ListOptions } from '../../index.ts'
+import { type Command, type CommandContext, type ExitCode, withStore } from '../command.ts'
 import {
   defined,
   durationFlag,
@@ -10,13 +11,12 @@ import {
   statesFlag,
   textFlag,
   UsageError,
-} from '../arguments.ts'
-import { type Command, type CommandContext, type ExitCode, withStore } from '../command.ts'
-import { findQueue } from '../find-lane.ts'
-import type { Cell } from '../output.ts'
+} from '../input/arguments.ts'
+import { findQueue } from '../input/find-queue.ts'
+import { stateCell } from '../output/explanation.ts'
+import type { Cell } from '../output/output.ts'
+import { shorten, showNumber, showSpan } from '../output/text.ts'
 import { replayAll } from '../replay-all.ts'
-import { stateCell } from '../story.ts'
-import { shorten, showNumber, showSpan } from '../text.ts'
 
 const FLAGS = {
   queue: { type: 'string', meaning: 'only jobs of this queue' },

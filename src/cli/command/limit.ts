@@ -1,10 +1,10 @@
 /** `holdfast limit QUEUE`: sets limits of a queue, takes them away, and shows how much of them is used. */
 import type { QueuePolicy, QueuePolicyReport, RateLimit, StartRate } from '../../index.ts'
-import { defined, type FlagValues, nameFlag, readDuration, UsageError } from '../arguments.ts'
 import { type Command, withStore } from '../command.ts'
-import { findQueue } from '../find-lane.ts'
-import type { Output } from '../output.ts'
-import { showExactSpan, showNumber, showSpan } from '../text.ts'
+import { defined, type FlagValues, nameFlag, readDuration, UsageError } from '../input/arguments.ts'
+import { findQueue } from '../input/find-queue.ts'
+import type { Output } from '../output/output.ts'
+import { showExactSpan, showNumber, showSpan } from '../output/text.ts'
 
 export const limitCommand: Command = {
   name: 'limit',

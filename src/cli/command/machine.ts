@@ -1,8 +1,8 @@
 /** `holdfast machine`: the lifecycle of jobs for other tools, or the way that one job went through it. */
-import { wayOf } from '../../dashboard/job-way.ts'
-import { textFlag, UsageError } from '../arguments.ts'
+import { wayOf } from '../../dashboard/server/jobs/job-path.ts'
 import { type Command, type CommandContext, withJob } from '../command.ts'
-import { MACHINE_FORMATS, type MachineFormat, type Move } from '../machine-text.ts'
+import { textFlag, UsageError } from '../input/arguments.ts'
+import { MACHINE_FORMATS, type MachineFormat, type Move } from '../output/machine-text.ts'
 
 const FORMATS = Object.keys(MACHINE_FORMATS) as MachineFormat[]
 

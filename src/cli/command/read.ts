@@ -1,14 +1,14 @@
 /** Commands that read one job: `job`, `steps`, `logs`, `explain`. */
-import { jsonable, toJson } from '../../core/json-value.ts'
+import { jsonable, toJson } from '../../core/values/json-value.ts'
 import { type AttemptRecord, type Holdfast, HoldfastError, type JobDetail, type LogLine } from '../../index.ts'
-import { defined, numberFlag, textFlag } from '../arguments.ts'
 import { type Command, type CommandContext, withJob } from '../command.ts'
-import { showTree, treeOf } from '../job-tree.ts'
-import { datePaths } from '../json.ts'
-import type { Cell } from '../output.ts'
-import { showSteps, stepsOf } from '../step-table.ts'
-import { stateCell, tellStory } from '../story.ts'
-import { shorten } from '../text.ts'
+import { defined, numberFlag, textFlag } from '../input/arguments.ts'
+import { datePaths } from '../input/json.ts'
+import { stateCell, tellStory } from '../output/explanation.ts'
+import { showTree, treeOf } from '../output/job-tree.ts'
+import type { Cell } from '../output/output.ts'
+import { showSteps, stepsOf } from '../output/step-table.ts'
+import { shorten } from '../output/text.ts'
 
 const VALUE_CHARS = 2_000
 /** The newest ones, in `job`. */

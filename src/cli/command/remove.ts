@@ -1,8 +1,9 @@
 /** Commands that delete jobs: `remove`, `purge`. */
-import { durationFlag, statesFlag, textFlag, UsageError } from '../arguments.ts'
+
 import { type Command, withJob, withStore } from '../command.ts'
-import { findQueue } from '../find-lane.ts'
-import { showNumber } from '../text.ts'
+import { durationFlag, statesFlag, textFlag, UsageError } from '../input/arguments.ts'
+import { findQueue } from '../input/find-queue.ts'
+import { showNumber } from '../output/text.ts'
 
 export const removeCommand: Command = {
   name: 'remove',

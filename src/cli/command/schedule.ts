@@ -1,12 +1,12 @@
 /** Commands about schedules: `schedules` shows when each runs next, `schedule` runs, pauses, resumes or removes one. */
 
-import { nearest } from '../../core/nearest.ts'
+import { nearest } from '../../core/options/nearest.ts'
 import type { Holdfast, JobDetail, JobId, JobState, ScheduleInfo } from '../../index.ts'
-import { missing, UsageError } from '../arguments.ts'
 import { type Command, withStore } from '../command.ts'
-import type { Cell, Output } from '../output.ts'
-import { stateCell } from '../story.ts'
-import { shorten, showExactSpan, showNumber, showSpan } from '../text.ts'
+import { missing, UsageError } from '../input/arguments.ts'
+import { stateCell } from '../output/explanation.ts'
+import type { Cell, Output } from '../output/output.ts'
+import { shorten, showExactSpan, showNumber, showSpan } from '../output/text.ts'
 
 const NEXT = 5
 const ERROR_CHARS = 200

@@ -1,12 +1,20 @@
 /** Commands about streams: `streams` shows them with their groups, `stream` reads one, shows how far a group is, moves it, or removes old events. */
 
-import { toJson } from '../../core/json-value.ts'
-import { nearest } from '../../core/nearest.ts'
+import { nearest } from '../../core/options/nearest.ts'
+import { toJson } from '../../core/values/json-value.ts'
 import type { EventStream, GroupInfo, Holdfast, StreamEvent, StreamInfo } from '../../index.ts'
-import { defined, durationFlag, type FlagValues, missing, numberFlag, textFlag, UsageError } from '../arguments.ts'
 import { type Command, type CommandContext, withStore } from '../command.ts'
-import type { Cell, Output } from '../output.ts'
-import { shorten, showExactSpan, showNumber } from '../text.ts'
+import {
+  defined,
+  durationFlag,
+  type FlagValues,
+  missing,
+  numberFlag,
+  textFlag,
+  UsageError,
+} from '../input/arguments.ts'
+import type { Cell, Output } from '../output/output.ts'
+import { shorten, showExactSpan, showNumber } from '../output/text.ts'
 
 const VALUE_CHARS = 2_000
 

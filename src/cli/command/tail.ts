@@ -1,8 +1,8 @@
 /** `holdfast tail STREAM`: shows events as they are published, until it is told to stop. */
 import { setTimeout as pause } from 'node:timers/promises'
 import type { EventStream, StreamEvent, StreamInfo } from '../../index.ts'
-import { numberFlag } from '../arguments.ts'
 import { type Command, type CommandContext, withStore } from '../command.ts'
+import { numberFlag } from '../input/arguments.ts'
 import { catchSignals } from '../signals.ts'
 import { findStream, showEvent } from './stream.ts'
 

@@ -1,13 +1,13 @@
 /** Commands about topics: `topics` shows each partition, `topic` frees one that its head holds up, or changes their number. */
 
-import { nearest } from '../../core/nearest.ts'
+import { nearest } from '../../core/options/nearest.ts'
 import type { Holdfast, JobId, PartitionInfo, TopicInfo } from '../../index.ts'
-import { defined, missing, nameFlag, textFlag, UsageError } from '../arguments.ts'
 import { type Command, type CommandContext, withStore } from '../command.ts'
-import { findJob } from '../find-job.ts'
-import type { Cell, Output } from '../output.ts'
-import { stateCell } from '../story.ts'
-import { showNumber, showSpan } from '../text.ts'
+import { defined, missing, nameFlag, textFlag, UsageError } from '../input/arguments.ts'
+import { findJob } from '../input/find-job.ts'
+import { stateCell } from '../output/explanation.ts'
+import type { Cell, Output } from '../output/output.ts'
+import { showNumber, showSpan } from '../output/text.ts'
 
 export const topicsCommand: Command = {
   name: 'topics',

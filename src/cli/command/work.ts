@@ -4,10 +4,10 @@
  * stopped it says so and ends with a code other than 0: whoever supervises the process starts a fresh one.
  */
 import type { Duration, Handler, Holdfast, Worker } from '../../index.ts'
-import { defined, durationFlag, listFlag, numberFlag } from '../arguments.ts'
 import { type Command, type CommandContext, type ExitCode, withStore } from '../command.ts'
-import { findQueue } from '../find-lane.ts'
-import { loadHandlers, type ModuleOptions } from '../handler-module.ts'
+import { defined, durationFlag, listFlag, numberFlag } from '../input/arguments.ts'
+import { findQueue } from '../input/find-queue.ts'
+import { loadHandlers, type ModuleOptions } from '../input/handler-module.ts'
 import { metricsAddress, withMetrics } from '../metrics-server.ts'
 import { catchSignals, endForCertain } from '../signals.ts'
 

@@ -1,8 +1,8 @@
 /** `holdfast workers`: who works on the store, and how lately each was heard of. */
 import type { WorkerInfo } from '../../index.ts'
 import { type Command, withStore } from '../command.ts'
-import type { Cell, Output } from '../output.ts'
-import { shorten, showNumber, showSpan } from '../text.ts'
+import type { Cell, Output } from '../output/output.ts'
+import { shorten, showNumber, showSpan } from '../output/text.ts'
 
 const NAMES_CHARS = 60
 

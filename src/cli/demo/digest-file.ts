@@ -8,7 +8,7 @@ import { createReadStream, readFileSync, statSync } from 'node:fs'
 import { finished } from 'node:stream/promises'
 import { brotliCompressSync, constants, createBrotliCompress, createGzip, gzipSync } from 'node:zlib'
 import type { JobContext } from '../../index.ts'
-import type { FileDigest, FileInput } from './contracts.ts'
+import type { FileDigest, FileInput } from './definitions.ts'
 import { absolutePath } from './path.ts'
 
 /** Below this a file is read whole; above, memory would grow with it. */

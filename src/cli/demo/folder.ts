@@ -4,7 +4,7 @@
  */
 import { execFile } from 'node:child_process'
 import { lstat, opendir } from 'node:fs/promises'
-import type { ScanInput } from './contracts.ts'
+import type { ScanInput } from './definitions.ts'
 import { absolutePath } from './path.ts'
 
 const GIT_OUTPUT_BYTES_MAX = 64 * 1024 * 1024

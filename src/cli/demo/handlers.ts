@@ -15,7 +15,7 @@ import {
   type ScanInput,
   type ScanOutput,
   scanJob,
-} from './contracts.ts'
+} from './definitions.ts'
 import { listFiles } from './folder.ts'
 import { readablePath } from './path.ts'
 import { makeReport } from './report.ts'

@@ -15,7 +15,7 @@ import {
   type ScanOutput,
   type Sums,
   scanJob,
-} from './contracts.ts'
+} from './definitions.ts'
 
 const PAGE_JOBS = 500
 /** Outputs asked for at once. */

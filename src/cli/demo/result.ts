@@ -1,10 +1,10 @@
 /** What one process of the demo says in the end: the numbers of `--json`, and the same told to people. */
 import type { Explanation, Stats } from '../../index.ts'
 import { JOB_STATES } from '../../index.ts'
-import type { Cell, Output } from '../output.ts'
-import { tellStory } from '../story.ts'
-import { maskStoreUrl, shorten, showBytes, showNumber, showSpan } from '../text.ts'
-import type { RunReport, Sums } from './contracts.ts'
+import { tellStory } from '../output/explanation.ts'
+import type { Cell, Output } from '../output/output.ts'
+import { maskStoreUrl, shorten, showBytes, showNumber, showSpan } from '../output/text.ts'
+import type { RunReport, Sums } from './definitions.ts'
 import type { Run } from './run.ts'
 
 /** The scan and the report themselves, which the queue counts too. */

@@ -5,7 +5,7 @@
  */
 import { createHash } from 'node:crypto'
 import type { Holdfast, JobId, JobRecord } from '../../index.ts'
-import { reportJob, type ScanInput, scanJob } from './contracts.ts'
+import { reportJob, type ScanInput, scanJob } from './definitions.ts'
 
 /** Ended jobs are kept this long, so a run left alone for longer cannot be counted any more and is not resumed. */
 export const KEEP_DAYS = 30
@@ -65,6 +65,10 @@ async function findLatest(
 /** A run is over when its report was made, when its scan failed for good, or when it was left alone for too long. */
 async function isOver(store: Holdfast, scan: JobRecord): Promise<boolean> {
   if (scan.state === 'dlq' || scan.state === 'cancelled' || Date.now() - scan.createdAt > RESUME_MS_MAX) return true
-  const { jobs } = await store.list({ queue: scan.queue, type: reportJob.type, state: ['completed', 'cancelled', 'dlq'] })
+  const { jobs } = await store.list({
+    queue: scan.queue,
+    type: reportJob.type,
+    state: ['completed', 'cancelled', 'dlq'],
+  })
   return jobs.length > 0
 }

@@ -2,7 +2,7 @@
 import { type Health, type Holdfast, isHoldfastError } from '../../index.ts'
 import { type CommandContext, existingOnly, OpenError, openStore } from '../command.ts'
 import { describeError } from '../failure.ts'
-import { maskStoreUrl, showBytes, showSpan } from '../text.ts'
+import { maskStoreUrl, showBytes, showSpan } from '../output/text.ts'
 import { type Attempt, type Check, note, ok, wrong } from './check.ts'
 import { checkWork, TRIAL_QUEUE } from './work.ts'
 

@@ -1,6 +1,6 @@
 /** What the doctor looks at in the work itself: who does it, what waits for nobody, leases that ran out, dead letters. */
 import { type Holdfast, type QueueStats, type ScheduleInfo, VERSION, type WorkerInfo } from '../../index.ts'
-import { showNumber, showSpan } from '../text.ts'
+import { showNumber, showSpan } from '../output/text.ts'
 import { type Attempt, type Check, note, ok, wrong } from './check.ts'
 
 const EXPIRED_LONG_MS = 60_000

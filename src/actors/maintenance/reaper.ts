@@ -1,0 +1,213 @@
+/**
+ * Takes back jobs whose lease ran out, moves what is due or past its deadline, and removes what retention has given up.
+ * Any number may run at once: every write is guarded by the lease token it read, so of two reapers one changes nothing.
+ */
+
+import type { AckResult, ExpiredLease, ReapDecision, TypeRoll } from '../../backends/protocol/index.ts'
+import { decideExpiry, expiryFailure } from '../../backends/rules.ts'
+import { queueOf } from '../../backends/shared/retention.ts'
+import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
+import type { HoldfastError } from '../../core/errors.ts'
+import type { JobId } from '../../core/job.ts'
+import { DEFAULTS } from '../../core/options/config.ts'
+import type { Random } from '../../core/random.ts'
+import type { Warn } from '../../core/telemetry.ts'
+import { type Retention, retentionIn } from '../../definitions/retention.ts'
+import { Actor } from '../kernel/actor.ts'
+import type { BackendActor } from '../kernel/backend-actor.ts'
+import { callWitness } from './crash-detector.ts'
+import { keepCountsOf, keepDeadOf } from './retention-request.ts'
+import { rollOf } from './unknown-types.ts'
+
+export interface Reaped {
+  readonly lease: ExpiredLease
+  readonly ack: ReapDecision
+}
+
+export interface ReaperOptions {
+  readonly backend: BackendActor
+  readonly clock: Clock
+  readonly timers: Timers
+  readonly random: Random
+  readonly warn: Warn
+  readonly retention: Retention
+  /** How long jobs wait for a worker that knows their type; null: for ever. */
+  readonly unknownTypeMs: number | null
+  /** Of this worker; taken for that of others which do not say theirs. */
+  readonly leaseMs: number
+  readonly reapMs?: number
+  readonly maintainMs?: number
+  /** After a gap: what this process holds is renewed before anything is taken back. null: there was none. */
+  readonly afterGap: () => Promise<void> | null
+  /** Told of every expired lease that this reaper, and no other, has taken back. */
+  readonly onReaped: (reaped: Reaped) => void
+  /** Tells what is left over of jobs that wait for others. */
+  readonly onDependenciesDue: () => Promise<void>
+  /** Told of the jobs that are dead letters now since no live worker knows their type. */
+  readonly onUnknown: (ids: readonly JobId[]) => void
+  /** Told of those that are since their deadline passed while they waited. */
+  readonly onOverdue: (ids: readonly JobId[]) => void
+}
+
+type ReaperMessage = { readonly type: 'reap' } | { readonly type: 'maintain' }
+
+const BATCH = 100
+const JITTER = 0.25
+
+export class Reaper extends Actor<ReaperMessage> {
+  private readonly options: ReaperOptions
+  private readonly timerOf = new Map<ReaperMessage['type'], TimerHandle>()
+
+  constructor(options: ReaperOptions) {
+    super('reaper')
+    this.options = options
+  }
+
+  protected override onStart(): void {
+    this.arm('reap')
+    this.arm('maintain')
+  }
+
+  protected override onStop(): void {
+    for (const timer of this.timerOf.values()) this.options.timers.clear(timer)
+  }
+
+  protected override onRestart(): void {
+    this.onStop()
+    this.onStart()
+  }
+
+  private arm(type: ReaperMessage['type']): void {
+    const { backend, clock, timers, random, reapMs = DEFAULTS.reapMs, maintainMs = DEFAULTS.maintainMs } = this.options
+    const base = type === 'reap' ? reapMs : maintainMs
+    const waitMs = base * (1 + JITTER * (2 * random.next() - 1))
+    const dueAt = clock.monotonic() + waitMs
+    const due = (): void => {
+      // While this process stood still it heard of nobody; where the machine slept, nobody else on it could say anything.
+      backend.silence.add(dueAt, clock.monotonic())
+      this.tell({ type })
+    }
+    this.timerOf.set(type, timers.set(due, waitMs, true))
+  }
+
+  protected override receive(message: ReaperMessage): void {
+    this.work(message.type).then(
+      () => this.rearm(message.type),
+      (error: HoldfastError) => {
+        if (this.state === 'active')
+          this.options.warn({ code: error.code }, `${message.type} failed; it is tried again`)
+        this.rearm(message.type)
+      },
+    )
+  }
+
+  private async work(type: ReaperMessage['type']): Promise<void> {
+    if (type === 'reap') {
+      await this.options.afterGap()
+      await reapExpired(this.options)
+    } else await maintainStore(this.options)
+  }
+
+  private rearm(type: ReaperMessage['type']): void {
+    if (this.state === 'active') this.arm(type)
+  }
+}
+
+/** Takes back all leases that have run out, batch by batch; returns how many this call took back. */
+export async function reapExpired(
+  options: Pick<ReaperOptions, 'backend' | 'clock' | 'leaseMs' | 'retention' | 'onReaped' | 'onDependenciesDue'>,
+): Promise<number> {
+  const { backend, clock, leaseMs, retention, onReaped, onDependenciesDue } = options
+  let decided: readonly Reaped[] = []
+  let count = 0
+  for (;;) {
+    const { ackResults, expired, dependenciesDue } = await backend.ask('lease.reap', {
+      decisions: decided.map(({ ack }) => ack),
+      limit: BATCH,
+    })
+    const applied = decided.flatMap((reaped, index) => asApplied(reaped, ackResults[index]))
+    for (const reaped of applied) onReaped(reaped)
+    count += applied.length
+    // What is named again though nothing came of it would be named for ever; others may have been quicker, too. The next round looks again.
+    if (expired.length === 0 || (decided.length > 0 && applied.length === 0)) {
+      if (dependenciesDue === true) await onDependenciesDue()
+      return count
+    }
+    const witness = await callWitness(backend, clock, leaseMs)
+    decided = expired.map((lease) => ({ lease, ack: decideLease(lease, witness.hasDied(lease), retention) }))
+  }
+}
+
+/** What the store made of a decision: what was to go back is cancelled where that was asked for meanwhile. */
+function asApplied(reaped: Reaped, ackResult: AckResult | undefined): readonly Reaped[] {
+  if (ackResult === 'applied') return [reaped]
+  const { lease, ack } = reaped
+  if (ackResult !== 'cancelled') return []
+  const { id, token, durationMs, keepMs } = ack
+  const failure = expiryFailure(lease.workerId)
+  return [{ lease, ack: { kind: 'cancel', id, token, durationMs, failure, keepMs } }]
+}
+
+function decideLease(lease: ExpiredLease, hasDied: boolean, retention: Retention): ReapDecision {
+  const { id, token, cancelRequested, workerId } = lease
+  const decision = decideExpiry(lease, cancelRequested, hasDied)
+  const base = { id, token, durationMs: 0, failure: expiryFailure(workerId) }
+  const { deadMs, cancelledMs } = retentionIn(retention, queueOf(id))
+  switch (decision.next) {
+    case 'release':
+      return { id, token, durationMs: 0, kind: 'release', started: true, keepMs: cancelledMs }
+    case 'requeue':
+      return { ...base, kind: 'requeue', crashes: decision.crashes, keepMs: null }
+    case 'dead':
+      return { ...base, kind: 'dead', code: decision.code, crashes: decision.crashes, keepMs: deadMs }
+    case 'cancel':
+      return { ...base, kind: 'cancel', keepMs: cancelledMs }
+    default:
+      return decision satisfies never
+  }
+}
+
+export interface MaintainResult {
+  /** Ended jobs that were removed. */
+  readonly pruned: number
+  readonly outputsDropped: number
+  /** Delayed and retrying jobs that became ready. */
+  readonly promoted: number
+  /** Jobs dead-lettered because their deadline passed. */
+  readonly deadlined: number
+  /** Jobs dead-lettered because no live worker has known their type for `unknownTypeAfter`. */
+  readonly unknown: number
+}
+
+type Maintaining = Pick<ReaperOptions, 'backend' | 'retention' | 'unknownTypeMs' | 'onUnknown' | 'onOverdue'>
+
+/** Applies retention in bounded batches until nothing is due, and looks whether jobs wait for workers that are not there. */
+export async function maintainStore(options: Maintaining): Promise<MaintainResult> {
+  const { backend, retention, unknownTypeMs, onUnknown, onOverdue } = options
+  let total: MaintainResult = { pruned: 0, outputsDropped: 0, promoted: 0, deadlined: 0, unknown: 0 }
+  const keepCounts = keepCountsOf(retention)
+  const request = { limit: 500, ...keepDeadOf(retention), ...(keepCounts === undefined ? {} : { keepCounts }) }
+  let types: TypeRoll | undefined
+  for (let goesOn = false; ; goesOn = true) {
+    const reply = await backend.ask('store.maintain', {
+      ...request,
+      ...(goesOn && { goesOn }),
+      ...(types && { types }),
+    })
+    const { aside = [], unknownDead = [], overdue = [] } = reply
+    total = {
+      pruned: total.pruned + reply.pruned,
+      outputsDropped: total.outputsDropped + reply.outputsDropped,
+      promoted: total.promoted + reply.promoted,
+      deadlined: total.deadlined + reply.deadlined,
+      unknown: total.unknown + unknownDead.length,
+    }
+    if (unknownDead.length > 0) onUnknown(unknownDead)
+    if (overdue.length > 0) onOverdue(overdue)
+    if (reply.more) continue
+    if (types !== undefined || aside.length === 0 || unknownTypeMs === null) return total
+    const { workerLiveMs: forgetAfterMs, workerListMax: limit } = DEFAULTS
+    const { workers } = await backend.ask('worker.list', { forgetAfterMs, limit })
+    types = rollOf(aside, workers, unknownTypeMs)
+  }
+}

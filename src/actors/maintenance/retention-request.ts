@@ -1,0 +1,24 @@
+/** Retention as a store is told of it. Pure; nothing is said of queues where none has its own. */
+import type { KeepCounts, KeepDead, StateCounts } from '../../backends/protocol/index.ts'
+import type { QueueRetention, Retention } from '../../definitions/retention.ts'
+
+export function keepDeadOf({ deadMs, queues }: Retention): KeepDead {
+  const own = [...queues].filter(([, queue]) => queue.deadMs !== deadMs).map(([name, queue]) => [name, queue.deadMs])
+  return own.length === 0 ? { keepDeadMs: deadMs } : { keepDeadMs: deadMs, keepDeadMsOf: Object.fromEntries(own) }
+}
+
+/** undefined: nothing is limited anywhere, so that a store need not look. */
+export function keepCountsOf(retention: Retention): KeepCounts | undefined {
+  const all = countsOf(retention)
+  const queues = [...retention.queues].map(([name, queue]): [string, StateCounts] => [name, countsOf(queue)])
+  if (![all, ...queues.map(([, counts]) => counts)].some(isLimited)) return undefined
+  return { all, queues: Object.fromEntries(queues) }
+}
+
+const countsOf = ({ completedCount, cancelledCount, deadCount }: QueueRetention): StateCounts => ({
+  completed: completedCount,
+  cancelled: cancelledCount,
+  dlq: deadCount,
+})
+
+const isLimited = (counts: StateCounts): boolean => Object.values(counts).some((count) => count !== null)

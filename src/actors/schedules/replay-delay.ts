@@ -1,0 +1,75 @@
+/**
+ * Applies a schedule's `overlap` option to replays of its jobs. Before a replay starts, the worker appends it to the schedule's list of
+ * unfinished jobs. Later ticks then see the replay, and the replay waits for the jobs that are ahead of it in the list.
+ */
+import type { ClaimedJob } from '../../backends/protocol/index.ts'
+import { isHoldfastError } from '../../core/errors.ts'
+import { toFailure } from '../../core/failure.ts'
+import type { JobId } from '../../core/job.ts'
+import { originOf } from '../../core/origin.ts'
+import { nonce } from '../../core/random.ts'
+import { toRecord } from '../../schedules/schedule.ts'
+import type { BackendActor } from '../kernel/backend-actor.ts'
+import type { FiringContext } from './firing.ts'
+import { readSchedule } from './read-schedule.ts'
+import { livingOf } from './unfinished-runs.ts'
+
+const DELAY_MS = { min: 1_000, max: 30_000 }
+/** Ticks and other replays change the schedule at the same time. */
+const TRIES_MAX = 3
+
+/** Returns null, without a call to the store, for all other jobs. Otherwise resolves to 0 if the replay may start. Never rejects. */
+export function replayDelay(
+  backend: BackendActor,
+  { random, warn }: Omit<FiringContext, 'backend'>,
+  job: ClaimedJob,
+): Promise<number> | null {
+  const origin = originOf(job.metadata)?.schedule
+  if (origin?.replayedAt === undefined) return null
+  const { id: scheduleId, replayedAt } = origin
+  return delayOf({ backend, random, warn }, job, scheduleId, replayedAt).catch((error: unknown) => {
+    // Only a later release can read this schedule, so waiting would never end.
+    if (isHoldfastError(error) && error.code === 'UNSUPPORTED') return 0
+    warn(
+      { code: 'SCHEDULE_REPLAY_DELAYED', schedule_id: scheduleId, job_id: job.id, err: toFailure(error).message },
+      'could not check whether a replay overlaps other jobs of its schedule; the check will be repeated',
+    )
+    return DELAY_MS.min
+  })
+}
+
+async function delayOf(
+  context: FiringContext,
+  job: ClaimedJob,
+  scheduleId: string,
+  replayedAt: number,
+): Promise<number> {
+  const { backend, random } = context
+  for (let tries = 0; tries < TRIES_MAX; tries += 1) {
+    const { found, nowMs } = await readSchedule(backend, scheduleId)
+    if (found === null || found.schedule.plan.overlap === 'allow') return 0
+    const { plan, progress } = found.schedule
+    const place = progress.running.indexOf(job.id)
+    const ahead = await livingOf(backend, place === -1 ? progress.running : progress.running.slice(0, place))
+    if (place === -1) {
+      const to = toRecord({ plan, progress: { ...progress, running: [...ahead, job.id] } }, nonce(random), nowMs)
+      const changes = [{ id: scheduleId, from: found.revision, to }]
+      if ((await backend.ask('schedule.change', { changes })).outcomes[0] !== 'applied') continue
+    }
+    // A partition runs one job at a time anyway. A suspended replay would block the jobs that it waits for.
+    const isInTopic = plan.job.keyHash !== undefined && plan.job.queue === job.queue
+    const count = isInTopic ? 0 : await countBlocking(context, ahead, job.id)
+    if (count === 0) return 0
+    // Back off during a long wait, and spread out the checks of a bulk replay.
+    return Math.min(DELAY_MS.max, Math.max(count * DELAY_MS.min, Math.round((nowMs - replayedAt) / 4)))
+  }
+  return DELAY_MS.min
+}
+
+/** Jobs that wait for parents do not count, because they may be waiting for this replay. */
+async function countBlocking({ backend }: FiringContext, ahead: readonly JobId[], replay: JobId): Promise<number> {
+  const ids = ahead.filter((id) => id !== replay)
+  if (ids.length === 0) return 0
+  const { states } = await backend.ask('job.states', { ids })
+  return states.filter((state) => state !== 'waiting').length
+}

@@ -1,0 +1,79 @@
+/** Finds the unfinished jobs of a schedule, including the jobs that are chained behind its runs. */
+import type { Reply } from '../../backends/protocol/index.ts'
+import { isTerminal, JOB_STATES, type JobId, type JobState } from '../../core/job.ts'
+import { originOf } from '../../core/origin.ts'
+import type { Schedule } from '../../schedules/schedule.ts'
+import type { BackendActor } from '../kernel/backend-actor.ts'
+import { childrenOf } from '../kernel/read-children.ts'
+
+/** A chain that is longer, and has ended up to here, has ended. */
+const LINKS_MAX = 1_000
+
+/** Replaces each finished job by its unfinished descendants. Keeps the order, because replays start in this order. */
+export async function livingOf(backend: BackendActor, ids: readonly JobId[]): Promise<readonly JobId[]> {
+  const living = new Set<JobId>()
+  let all = [...new Set(ids)]
+  for (let links = 0; links < LINKS_MAX; links += 1) {
+    const open = all.filter((id) => !living.has(id))
+    if (open.length === 0) break
+    const { states } = await backend.ask('job.states', { ids: open })
+    const ended: JobId[] = []
+    open.forEach((id, index) => {
+      const state = states[index] ?? null
+      // One that is unknown has ended, and nobody waits for it.
+      if (state === null) return
+      if (isTerminal(state)) ended.push(id)
+      else living.add(id)
+    })
+    const followers = await followersOf(backend, ended)
+    all = [...new Set(all.flatMap((id) => (living.has(id) ? [id] : (followers.get(id) ?? []))))]
+  }
+  return all.filter((id) => living.has(id))
+}
+
+async function followersOf(
+  backend: BackendActor,
+  ended: readonly JobId[],
+): Promise<ReadonlyMap<JobId, readonly JobId[]>> {
+  if (ended.length === 0 || !backend.backend.capabilities.continuations) return new Map()
+  const { jobs } = await backend.ask('job.get', { ids: ended })
+  const found = jobs.filter((job) => job !== null)
+  return new Map(await Promise.all(found.map(async (job) => [job.id, await childrenOf(job, backend)] as const)))
+}
+
+/** In the order in which jobs move, so that a job that moves between two searches is still found. */
+const SEARCHES: readonly { readonly states: readonly JobState[]; readonly pages: number }[] = [
+  { states: JOB_STATES.filter((state) => !isTerminal(state)), pages: 10 },
+  // A deep backlog can fill the first search.
+  { states: ['running'], pages: 10 },
+  // Their descendants may be unfinished.
+  { states: ['completed'], pages: 1 },
+]
+const PAGE = { limit: 100, budgetMs: 200 }
+
+/**
+ * Searches the schedule's queue for its unfinished jobs. A schedule only tracks its jobs while overlap is forbidden, so this search
+ * provides the first list. It is bounded, because it delays `hf.schedule()`.
+ */
+export async function searchLiving(
+  backend: BackendActor,
+  scheduleId: string,
+  { plan, progress }: Schedule,
+): Promise<readonly JobId[]> {
+  const { queue, type } = plan.job
+  const ids = [...progress.running, ...(progress.lastJobId === null ? [] : [progress.lastJobId])]
+  for (const { states, pages } of SEARCHES) {
+    let cursor: string | null = null
+    for (let page = 0; page === 0 || (page < pages && cursor !== null); page += 1) {
+      const found: Reply<'job.list'> = await backend.ask('job.list', { queue, type, states, cursor, ...PAGE })
+      for (const { id, state, metadata } of found.jobs) {
+        const origin = originOf(metadata)?.schedule
+        // A replay adds itself to the list when its next attempt starts.
+        const addsItself = origin?.replayedAt !== undefined && state !== 'running' && state !== 'completed'
+        if (origin?.id === scheduleId && !addsItself) ids.push(id)
+      }
+      cursor = found.cursor
+    }
+  }
+  return livingOf(backend, ids)
+}

@@ -1,0 +1,191 @@
+/** The call of one step that has no result yet: with its signal and timeout, repeated in place where it has a `retry`. */
+import { AsyncLocalStorage } from 'node:async_hooks'
+import { retryDelayMs } from '../../backends/rules.ts'
+import type { TimerHandle } from '../../core/clock.ts'
+import { HoldfastError } from '../../core/errors.ts'
+import { type Failure, failureClass, type Payload } from '../../core/job.ts'
+import type { StepInfo } from '../../definitions/step.ts'
+import { EnqueueKeys, type StepEnqueue } from '../../steps/enqueue-key.ts'
+import { nested } from '../../steps/errors.ts'
+import { stepKey } from '../../steps/key.ts'
+import { RETRY_DELAY_MS_MAX, type StepTerms } from '../../steps/options.ts'
+import { encodeResult } from '../../steps/result.ts'
+import type { AttemptOwner } from '../attempt/attempt-owner.ts'
+import { failureOf } from '../attempt/user-values.ts'
+
+export type StepFunction = (step: StepInfo) => unknown
+
+/** One call of a step's function. It names its attempt, because a handler may run other jobs. */
+export interface StepScope {
+  readonly owner: AttemptOwner
+  readonly name: string
+  /** Created by the first enqueue. */
+  keys?: EnqueueKeys
+}
+
+const inside = new AsyncLocalStorage<StepScope>()
+
+/** Throws BAD_STEP inside of another step of the same attempt. */
+export function requireFlat(owner: AttemptOwner, name: string): void {
+  const outer = inside.getStore()
+  if (outer?.owner === owner) throw nested(name, outer.name)
+}
+
+export const inScope = <T>(scope: StepScope, call: () => T): T => inside.run(scope, call)
+
+/** Calls as if in the step of that name; null: in none. */
+export const insideOf = <T>(owner: AttemptOwner, name: string | null, call: () => T): T =>
+  name === null ? call() : inScope({ owner, name }, call)
+
+/** Enqueues a job for a handler. Inside a step, the job is deduplicated against earlier calls of that step. */
+export function enqueueFrom(owner: AttemptOwner, enqueue: StepEnqueue): ReturnType<AttemptOwner['env']['enqueue']> {
+  const { job, input, options } = enqueue
+  const { env } = owner
+  const scope = inside.getStore()
+  if (scope?.owner !== owner || options?.idempotencyKey === null) return env.enqueue(job, input, options)
+  scope.keys ??= new EnqueueKeys()
+  const ownKey = scope.keys.next(enqueue, env.payloadBytesMax)
+  if (ownKey === null) return env.enqueue(job, input, options)
+  const key = `${stepKey(owner.job.id, scope.name)}:${ownKey}`
+  const send = () => env.enqueue(job, input, { ...options, idempotencyKey: options.idempotencyKey ?? key })
+  return owner.notes.steps?.enqueueOnce(scope.name, key, send) ?? send()
+}
+
+export interface StepCallParts {
+  readonly owner: AttemptOwner
+  readonly name: string
+  readonly run: StepFunction
+  readonly terms: StepTerms
+}
+
+/** How a step ended that is to be stored. */
+export interface StepEnd {
+  readonly value: Payload
+  /** null: it went well. */
+  readonly failure: Failure | null
+  /** Of one that failed: how often it was called. */
+  readonly tries?: number
+}
+
+export class StepCall {
+  readonly #parts: StepCallParts
+  readonly #own = new AbortController()
+  /** Ends the pause between two tries. */
+  #hurry: () => void = () => undefined
+
+  constructor(parts: StepCallParts) {
+    this.#parts = parts
+  }
+
+  get hasTimeout(): boolean {
+    return this.#parts.terms.timeoutMs !== null
+  }
+
+  /** The attempt is over or ends: the function is told, and not called again. */
+  stop(reason: HoldfastError): void {
+    this.#own.abort(reason)
+    this.#hurry()
+  }
+
+  /** Throws what the step threw where that is not to be stored. */
+  async end(): Promise<StepEnd> {
+    const { owner, name } = this.#parts
+    for (let attempt = 1; ; attempt += 1) {
+      let value: unknown
+      try {
+        value = await owner.env.steps.watch.call(owner, { name, attempt }, () => this.#once(attempt))
+      } catch (error) {
+        const failure = failureOf(error, owner.env.clock)
+        const delayMs = this.#delayBehind(failure, attempt)
+        if (delayMs === null) throw error
+        if (delayMs === 'never') return { value: '', failure, tries: attempt }
+        await this.#pause(delayMs)
+        if (this.#stopped !== null) throw error
+        continue
+      }
+      return { value: encodeResult(name, value, owner.env.payloadBytesMax), failure: null }
+    }
+  }
+
+  get #stopped(): HoldfastError | null {
+    return this.#parts.owner.abortedBy ?? (this.#own.signal.aborted ? (this.#own.signal.reason as HoldfastError) : null)
+  }
+
+  /** null: the job is to retry, or to end. `never`: the step has failed for good. */
+  #delayBehind(failure: Failure, attempt: number): number | 'never' | null {
+    const { owner, terms } = this.#parts
+    if (terms.retry === null || this.#stopped !== null || failure.code === 'BAD_STEP') return null
+    const isPermanent = failure.permanent === true || failureClass(failure.code) === 'permanent'
+    if (isPermanent || attempt >= terms.retry.attempts) return 'never'
+    const delayMs = failure.retryAfterMs ?? retryDelayMs(terms.retry, attempt, owner.env.random)
+    // Nobody holds a slot for so long.
+    return delayMs > RETRY_DELAY_MS_MAX ? null : delayMs
+  }
+
+  #pause(delayMs: number): Promise<void> {
+    const { timers } = this.#parts.owner.env
+    return new Promise((resolve) => {
+      const timer = timers.set(resolve, delayMs)
+      this.#hurry = () => {
+        timers.clear(timer)
+        resolve()
+      }
+    })
+  }
+
+  #once(attempt: number): Promise<unknown> {
+    const { owner, name, run, terms } = this.#parts
+    const late = new AbortController()
+    const signals = (): AbortSignal => AbortSignal.any([owner.signal(), this.#own.signal, late.signal])
+    const info = new CalledStep({ name, key: stepKey(owner.job.id, name), attempt }, signals)
+    const called = promiseOf(() => inside.run({ owner, name }, run, info))
+    const { timeoutMs } = terms
+    return timeoutMs === null ? called : this.#inTime(called, timeoutMs, late)
+  }
+
+  /** What a step does that is late is of no interest any more. */
+  #inTime(called: Promise<unknown>, timeoutMs: number, late: AbortController): Promise<unknown> {
+    const { owner, name } = this.#parts
+    const { timers } = owner.env
+    let timer: TimerHandle = null
+    const isLate = new Promise<never>((_, reject) => {
+      timer = timers.set(() => {
+        const problem = `the step '${name}' ran longer than its timeout of ${timeoutMs} ms`
+        const reason = new HoldfastError('TIMEOUT', problem, { details: { step: name, timeoutMs } })
+        reject(reason)
+        late.abort(reason)
+      }, timeoutMs)
+    })
+    return Promise.race([called, isLate]).finally(() => timers.clear(timer))
+  }
+}
+
+/** The promise of an async function itself: each further one is a call of the hooks that carry the context. */
+function promiseOf(call: () => unknown): Promise<unknown> {
+  try {
+    return Promise.resolve(call())
+  } catch (error) {
+    return Promise.reject(error)
+  }
+}
+
+/** Its signal is made when it is first asked for. */
+class CalledStep implements StepInfo {
+  readonly name: string
+  readonly key: string
+  readonly attempt: number
+  readonly #makeSignal: () => AbortSignal
+  #signal: AbortSignal | null = null
+
+  constructor({ name, key, attempt }: Omit<StepInfo, 'signal'>, makeSignal: () => AbortSignal) {
+    this.name = name
+    this.key = key
+    this.attempt = attempt
+    this.#makeSignal = makeSignal
+  }
+
+  get signal(): AbortSignal {
+    this.#signal ??= this.#makeSignal()
+    return this.#signal
+  }
+}

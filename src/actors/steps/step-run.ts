@@ -1,0 +1,360 @@
+/**
+ * The steps, sleeps and waits of one run of a handler. Each call asks what earlier runs have stored, and only without a result does something happen.
+ * When all that the handler still waits for are sleeps and signals, the run is put away: its promise stays as it is, and a new run goes on from there.
+ */
+
+import type { TimerHandle, Timers } from '../../core/clock.ts'
+import { ofStep } from '../../core/failure.ts'
+import { Awaited } from '../../core/steps/awaited.ts'
+import { checked, requireFunction } from '../../core/steps/misuse.ts'
+import { Unawaited } from '../../core/steps/unawaited.ts'
+import type { StepKind, StepOptions, WaitForOptions } from '../../definitions/step.ts'
+import { endOf } from '../../steps/checkpoint.ts'
+import type { Known } from '../../steps/checkpoint-cache.ts'
+import { parseSleep, parseStepName, parseStepOptions, parseWaitFor, type WaitEnd } from '../../steps/options.ts'
+import { abortReason } from '../attempt/abort-reason.ts'
+import type { AttemptOwner } from '../attempt/attempt-owner.ts'
+import type { Enqueued, StepsUnderWay } from '../attempt/attempt-updates.ts'
+import { Checkpoints } from './checkpoints.ts'
+import { requireFlat, StepCall, type StepFunction } from './step-call.ts'
+import { StepReceipts } from './step-receipts.ts'
+import { type Commit, StepTransaction } from './step-transaction.ts'
+import { isActive, type OpenWait, StepWaits, type WaitUse } from './step-waits.ts'
+
+/** A wait that is over sooner is sat out. */
+const SAT_OUT_MS = 1_000
+/**
+ * A wait that was there before the last result may have lost a race against a promise that Holdfast cannot see, and the handler busy with something that is no step: the run is put away
+ * for it when nothing was heard of the handler for so long.
+ */
+const QUIET_MS = 10_000
+/** How long a failed handler's steps may keep running when no timeout bounds them. A step may depend on the one that failed and never finish. */
+const DRAIN_MS = 600_000
+
+interface Wait {
+  readonly name: string
+  readonly kind: Exclude<StepKind, 'step' | 'transaction'>
+  readonly over: WaitEnd
+  readonly signal: string | null
+}
+
+const forever = (): Promise<never> => new Promise(() => undefined)
+
+export class StepRun implements StepsUnderWay {
+  readonly unawaited = new Unawaited()
+  readonly #owner: AttemptOwner
+  readonly #memory: Checkpoints
+  readonly #receipts: StepReceipts
+  readonly #waits: StepWaits
+  readonly #running = new Map<string, StepCall | StepTransaction>()
+  /** Calls that the handler has no answer to. */
+  #unanswered = 0
+  /** Answers that it was given, and when it had the last one or made its last call. */
+  #answered = 0
+  #heardAt = 0
+  #isLooking = false
+  #hasChanged = false
+  #quiet: TimerHandle = null
+  /** Who waits until no step runs. */
+  #idle: (() => void)[] = []
+  /** The handler has thrown. Running steps may finish, but nothing new starts and the job is not suspended. */
+  #hasFailed = false
+  #drainTimer: TimerHandle = null
+  #onStepEnd: (() => void) | null = null
+
+  constructor(owner: AttemptOwner, defer: Timers['defer'] = (run) => owner.env.timers.defer(run)) {
+    this.#owner = owner
+    this.#memory = new Checkpoints(owner, defer)
+    this.#waits = new StepWaits(this.#memory, () => this.#look())
+    this.#receipts = new StepReceipts(this.#memory)
+    owner.notes.steps = this
+  }
+
+  enqueueOnce(step: string, key: string, enqueue: () => Promise<Enqueued>): Promise<Enqueued> {
+    return this.#receipts.once(step, key, enqueue)
+  }
+
+  step(name: string, run: StepFunction, options: StepOptions = {}): Promise<unknown> {
+    const answer = this.#answer(async () => {
+      parseStepName(name)
+      requireFunction('step', name, run)
+      const terms = checked('step', name, () => parseStepOptions(name, options))
+      const known = await this.#use(name, 'step', false)
+      if (known !== null && known.end !== null) return this.#memory.recall(known.end)
+      return this.#call(new StepCall({ owner: this.#owner, name, run, terms }), name)
+    })
+    return ofStep(name, answer)
+  }
+
+  transaction(name: string, commit: Commit): Promise<unknown> {
+    const answer = this.#answer(async () => {
+      const write = checked('transaction', name, () => this.#owner.env.steps.recordWrite(this.#owner.job))
+      const known = await this.#use(parseStepName(name), 'transaction', false)
+      if (known !== null && known.end !== null) return this.#memory.recall(known.end)
+      if (this.#waits.size > 0) await this.#yieldToWaits()
+      const transaction = new StepTransaction(this.#memory, name)
+      this.#running.set(name, transaction)
+      try {
+        const { watch } = this.#owner.env.steps
+        const stored = await watch.call(this.#owner, { name, attempt: 1 }, () => transaction.end(write, commit))
+        this.#receipts.discard(name)
+        return this.#memory.recall(stored)
+      } catch (error) {
+        this.#memory.book.free(name)
+        throw error
+      } finally {
+        this.#ended(name)
+      }
+    })
+    return ofStep(name, answer)
+  }
+
+  sleep(name: string, until: unknown): Promise<unknown> {
+    return this.#wait(name, () => ({
+      ...{ name: parseStepName(name), kind: 'sleep', signal: null },
+      over: checked('sleep', name, () => parseSleep(until)),
+    }))
+  }
+
+  waitFor(name: string, options: WaitForOptions): Promise<unknown> {
+    return this.#wait(name, () => {
+      const { end: over, signal } = checked('waitFor', name, () => parseWaitFor(parseStepName(name), options))
+      return { name, kind: 'signal', over, signal }
+    })
+  }
+
+  /** What is stored under the name, which is used from now on. Waits until all results that are asked for were handed over. */
+  async #use(name: string, kind: StepKind, isLoadNeeded: boolean): Promise<Known | null> {
+    const { book, order } = this.#memory
+    this.#owner.env.steps.requireOffered()
+    requireFlat(this.#owner, name)
+    await this.#requireGoing()
+    const loading = this.#memory.load(isLoadNeeded)
+    if (loading !== null) await loading
+    const known = book.use(name, kind)
+    if (known !== null && known.end !== null) return known
+    try {
+      // A wait of an earlier run opens at once, so that its loss is recorded. It cannot end before the results are handed over.
+      if (known === null && (book.isReplaying || !order.isEmpty)) await order.whenEmpty()
+      await this.#requireGoing()
+    } catch (error) {
+      book.free(name)
+      throw error
+    }
+    return known
+  }
+
+  /** On SQLite a transaction takes its record number when it starts, so a wait that is over must end before that. */
+  async #yieldToWaits(): Promise<void> {
+    await this.#memory.order.whenEmpty()
+    await this.#memory.gate
+    await this.#requireGoing()
+  }
+
+  /** Throws why nothing more may begin. A worker that stops takes no handler by surprise: the job is given back, and the handler left where it is. */
+  async #requireGoing(): Promise<void> {
+    const { abortedBy, isOver, env } = this.#owner
+    if (this.#hasFailed) await forever()
+    const isStopping = abortedBy === null ? env.steps.isStopping() : abortedBy.code === 'SHUTTING_DOWN'
+    if (isStopping && !isOver) await this.#giveBack()
+    this.#memory.requireHeld()
+  }
+
+  async #call(call: StepCall, name: string): Promise<unknown> {
+    const { clock } = this.#owner.env
+    const startedAt = clock.monotonic()
+    this.#running.set(name, call)
+    try {
+      const { value, failure, tries = 1 } = await call.end()
+      const durationMs = Math.round(clock.monotonic() - startedAt)
+      if (this.#memory.gate !== null) await this.#memory.gate
+      const outcome = failure === null ? 'done' : 'failed'
+      const head = { name, kind: 'step', outcome, durationMs, ...(failure !== null && { failure, tries }) } as const
+      const answer = this.#memory.record(head, value)
+      this.#receipts.discard(name)
+      this.#ended(name)
+      return await answer
+    } catch (error) {
+      if (this.#running.has(name)) {
+        this.#memory.book.free(name)
+        this.#ended(name)
+      }
+      throw error
+    }
+  }
+
+  #ended(name: string): void {
+    this.#running.delete(name)
+    if (this.#running.size === 0) for (const go of this.#idle.splice(0)) go()
+    else if (!this.#owner.isOver) this.#onStepEnd?.()
+  }
+
+  #wait(name: string, read: () => Wait): Promise<unknown> {
+    let open: OpenWait | null = null
+    const use: WaitUse = { interest: 'none', awaitedAt: -1, isReused: false }
+    const answer = this.#answer(async () => {
+      const wait = read()
+      const isLoadNeeded = wait.kind === 'signal' || 'until' in wait.over
+      const known = await this.#use(wait.name, wait.kind, isLoadNeeded)
+      if (known !== null && known.end !== null) return this.#memory.recall(known.end)
+      const stored = { isResumed: known !== null, isStoredAsLost: known?.isLost === true }
+      open = { name: wait.name, signal: wait.signal, ...this.#begin(wait, known), ...stored, use }
+      return this.#sitOut(wait, open)
+    })
+    const forget = this.unawaited.add(name)
+    return Awaited.of(ofStep(name, answer), (interest, isNew) => {
+      forget()
+      use.isReused ||= use.interest === 'lost' && interest !== 'lost'
+      use.interest = interest
+      if (isNew) use.awaitedAt = this.#answered
+      if (open !== null) this.#waits.changed(open)
+    })
+  }
+
+  /** When it is over; stored with the first run that gets here. */
+  #begin({ name, kind, over, signal }: Wait, known: Known | null): Pick<OpenWait, 'endsAt' | 'until'> {
+    const at = (until: number) => ({ endsAt: this.#memory.time.monotonicAt(until), until })
+    if (known !== null && known.begin !== null) return at(endOf(known.begin.step, known.begin.head))
+    const now = this.#owner.env.clock.monotonic()
+    const named = signal === null || signal === name ? {} : { signal }
+    this.#memory.begin({ name, kind, outcome: 'open', durationMs: null, ...over, ...named })
+    return 'until' in over ? at(over.until) : { endsAt: now + over.spanMs, until: null }
+  }
+
+  #sitOut({ name, kind }: Wait, open: OpenWait): Promise<unknown> {
+    const { clock, steps } = this.#owner.env
+    const startedAt = clock.monotonic()
+    return this.#waits.open(open, async (signal) => {
+      const { abortedBy, isOver } = this.#owner
+      if (this.#hasFailed || abortedBy !== null || isOver || steps.isStopping()) await this.#requireGoing()
+      const isTimedOut = kind === 'signal' && signal?.name !== open.signal
+      // Its begin was stored with some later write, so that the times of the two records do not tell.
+      const durationMs = open.isResumed ? null : Math.round(clock.monotonic() - startedAt)
+      const head = { name, kind, outcome: isTimedOut ? 'timed_out' : 'done', durationMs } as const
+      return this.#memory.record(head, signal?.value ?? '', signal?.number)
+    })
+  }
+
+  /** Counts a call until it is answered. What is left of a handler that was put away waits for ever. */
+  async #answer(call: () => Promise<unknown>): Promise<unknown> {
+    this.#unanswered += 1
+    this.#heard()
+    try {
+      return await call()
+    } catch (error) {
+      const { abortedBy } = this.#owner
+      if (this.#owner.isOver && (abortedBy?.code === 'SUSPENDED' || abortedBy?.code === 'SHUTTING_DOWN'))
+        await forever()
+      throw error
+    } finally {
+      this.#unanswered -= 1
+      this.#answered += 1
+      this.#heard()
+      this.#look()
+    }
+  }
+
+  #heard(): void {
+    this.#heardAt = this.#owner.env.clock.monotonic()
+  }
+
+  /** Checks whether only waits are left, after a turn of the handler's event loop in which nothing has changed. */
+  #look(): void {
+    this.#hasChanged = true
+    if (this.#isLooking || this.#waits.size === 0) return
+    this.#isLooking = true
+    this.#hasChanged = false
+    void this.#memory.order.whenEmpty().then(() => {
+      this.#isLooking = false
+      this.#waits.storeLosses(false)
+      if (this.#hasChanged) this.#look()
+      else this.#putAway()
+    })
+  }
+
+  #putAway(): void {
+    if (this.#hasFailed) return
+    const { isOver, abortedBy, env, job } = this.#owner
+    if (isOver || abortedBy !== null || this.#waits.isDeciding || this.#unanswered > this.#waits.size) return
+    const waits = this.#waits.list.filter(isActive)
+    if (waits.length === 0) return
+    const now = env.clock.monotonic()
+    const delayMs = Math.min(...waits.map(({ endsAt }) => endsAt)) - now
+    if (delayMs <= SAT_OUT_MS) return
+    const quietMs = waits.some(({ use }) => use.awaitedAt === this.#answered) ? 0 : QUIET_MS
+    if (now - this.#heardAt < quietMs) {
+      this.#lookAgainIn(this.#heardAt + quietMs - now)
+      return
+    }
+    const awaits = waits.flatMap(({ signal }) => (signal === null ? [] : [signal]))
+    const reason = abortReason('SUSPENDED', 'the job waits, and goes on in another run', job.id)
+    this.#owner.abort(reason, { kind: 'wait', delayMs: Math.ceil(delayMs), awaits, seen: this.#memory.signalled })
+  }
+
+  #lookAgainIn(ms: number): void {
+    const { timers } = this.#owner.env
+    timers.clear(this.#quiet)
+    this.#quiet = timers.set(() => this.#putAway(), ms, true)
+  }
+
+  /** The worker stops: no step begins any more, and the job goes back as soon as none runs. */
+  async #giveBack(): Promise<never> {
+    if (this.#running.size > 0) {
+      await new Promise<void>((resolve) => {
+        this.#idle.push(resolve)
+      })
+    }
+    const reason = abortReason('SHUTTING_DOWN', 'the worker is stopping', this.#owner.job.id)
+    this.#owner.abort(reason, { kind: 'release' })
+    return forever()
+  }
+
+  lastWords(): Promise<unknown> | null {
+    this.#hasFailed = true
+    const enqueues = () => this.#receipts.settled()
+    return this.#drain()?.then(enqueues) ?? enqueues()
+  }
+
+  #drain(): Promise<void> | null {
+    if (this.#running.size === 0) return null
+    const { env, job } = this.#owner
+    const running = [...this.#running].flatMap(([name, call]) => (this.unawaited.lost.has(name) ? [] : call))
+    const isBounded = Boolean(job.timeoutMs) || running.every((call) => call instanceof StepCall && call.hasTimeout)
+    return new Promise((resolve) => {
+      if (!isBounded) this.#drainTimer = env.timers.set(resolve, DRAIN_MS)
+      this.#idle.push(resolve)
+      // The handler has given up on the losers of a race, so they get only the usual grace period.
+      this.#onStepEnd = () => {
+        if (![...this.#running.keys()].every((name) => this.unawaited.lost.has(name))) return
+        env.timers.clear(this.#drainTimer)
+        this.#drainTimer = env.timers.set(resolve, env.killGraceMs)
+      }
+      this.#onStepEnd()
+    })
+  }
+
+  left(hasReturned: boolean): void {
+    this.#waits.storeLosses(true)
+    const { env, job, abortedBy } = this.#owner
+    if (hasReturned) this.#receipts.clear()
+    else this.#receipts.flush()
+    this.#waits.clear()
+    env.timers.clear(this.#quiet)
+    env.timers.clear(this.#drainTimer)
+    const unawaited = hasReturned ? this.unawaited.names : []
+    if (unawaited.length > 0)
+      env.warn(
+        { code: 'STEPS_NOT_AWAITED', job_id: job.id, type: job.type, steps: unawaited },
+        'a handler returned without awaiting these steps or waits: its job is completed, though they failed or may not be over',
+      )
+    if (this.#running.size === 0) return
+    const names = [...this.#running.keys()].filter((name) => !unawaited.includes(name))
+    const reason = abortedBy ?? abortReason('LEASE_LOST', 'the handler has ended without this step', job.id)
+    for (const call of this.#running.values()) call.stop(reason)
+    if (names.length === 0) return
+    env.warn(
+      { code: 'STEPS_LEFT', job_id: job.id, type: job.type, steps: names.slice(0, 10) },
+      'a handler ended while steps of it ran',
+    )
+  }
+}

@@ -1,0 +1,57 @@
+/** The half of `ctx.transaction` on the main thread: gives the record its number, and asks the store what has become of it, whatever the library says. */
+
+import type { RecordWrite } from '../../backends/transactional.ts'
+import type { HoldfastError } from '../../core/errors.ts'
+import { toFailure } from '../../core/failure.ts'
+import { misuse } from '../../core/steps/misuse.ts'
+import type { Stored } from '../../steps/checkpoint-cache.ts'
+import { refuse } from '../../transactions/caller-transaction.ts'
+import type { CommitOrder } from '../../transactions/step-commit.ts'
+import { leaseEpochOf } from '../attempt/attempt-owner.ts'
+import type { Checkpoints, Reserved } from './checkpoints.ts'
+
+/** Runs the transaction, here or in a thread. */
+export type Commit = (order: CommitOrder, askNumber: () => Promise<number>) => Promise<unknown>
+
+export class StepTransaction {
+  readonly #memory: Checkpoints
+  readonly #name: string
+  #reserved: Reserved | null = null
+  #stopped: HoldfastError | null = null
+
+  constructor(memory: Checkpoints, name: string) {
+    this.#memory = memory
+    this.#name = name
+  }
+
+  stop(reason: HoldfastError): void {
+    this.#stopped = reason
+  }
+
+  /** Resolves when it has committed and all records before it are stored; throws when it has not. */
+  async end(write: RecordWrite, commit: Commit): Promise<Stored> {
+    const { book, owner } = this.#memory
+    // A synchronous transaction in a thread cannot ask. SQLite has one writer, so that nothing would be stored before it anyway.
+    const number = write.dialect === 'sqlite' ? this.#number() : null
+    const limits = { bytes: book.bytes, payloadBytesMax: owner.env.payloadBytesMax }
+    const order = { name: this.#name, leaseEpoch: leaseEpochOf(owner.job), write, number, ...limits }
+    const failed = await commit(order, async () => this.#number()).then(
+      () => null,
+      (error: unknown) => ({ error }),
+    )
+    const stored = await this.#reserved?.settle()
+    if (stored !== undefined) return stored
+    if (failed === null)
+      throw refuse(`'${this.#name}' was not committed: call \`work\`, wait for it, commit, and let its errors pass`)
+    // The store has just said that the job is held.
+    if (this.#reserved !== null && toFailure(failed.error).code === 'LEASE_LOST')
+      throw misuse('transaction', this.#name, refuse('its database is not that of the store'))
+    throw failed.error
+  }
+
+  #number(): number {
+    if (this.#stopped !== null) throw this.#stopped
+    this.#reserved ??= this.#memory.reserve(this.#name)
+    return this.#reserved.number
+  }
+}

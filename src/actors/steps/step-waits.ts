@@ -1,0 +1,227 @@
+/**
+ * The open sleeps and signal waits of one run. A wait can end only while the handler awaits it, so the loser of a race takes no signal and no
+ * wake-up. It stays open and can end when the handler awaits it again. `step-run.ts` suspends the job when only waits are left.
+ */
+import type { StoredSignal } from '../../backends/protocol/index.ts'
+import type { TimerHandle } from '../../core/clock.ts'
+import type { Interest } from '../../core/steps/awaited.ts'
+import type { Checkpoints } from './checkpoints.ts'
+
+/** How often a run that goes on looks for signals. */
+const LOOK_MS = 1_000
+/** The name of the signal that `retryNow` sends. */
+const WAKE = ''
+
+/** How the handler uses a wait. Tracked from the call on, before the wait is open. */
+export interface WaitUse {
+  interest: Interest
+  /** How many results the handler had been given when it last began to wait for this one. */
+  awaitedAt: number
+  /** It was awaited again after losing a race. */
+  isReused: boolean
+}
+
+export interface OpenWait {
+  readonly name: string
+  /** null: it is a sleep. */
+  readonly signal: string | null
+  /** By the monotonic clock. */
+  readonly endsAt: number
+  /** By the clock of the store; null: not known before its beginning is stored. */
+  readonly until: number | null
+  /** An earlier run began it. */
+  readonly isResumed: boolean
+  readonly use: WaitUse
+  /** Its latest record says that it lost a race. */
+  isStoredAsLost: boolean
+}
+
+/** Stores the end of a wait. `signal` is null if its time is up, and has an empty name for a wake-up. */
+type Finish = (signal: StoredSignal | null) => Promise<unknown>
+
+interface Entry {
+  readonly end: (signal: StoredSignal | null) => void
+  readonly timer: TimerHandle
+  /** Its time is up, and the signals that arrived in time have been read. */
+  isDue: boolean
+}
+
+export const isActive = ({ use }: OpenWait): boolean => use.interest === 'awaited' || use.interest === 'racing'
+
+export class StepWaits {
+  /** True while a wait is about to end. */
+  isDeciding = false
+  readonly #memory: Checkpoints
+  readonly #onChange: () => void
+  readonly #open = new Map<OpenWait, Entry>()
+  #looking: TimerHandle = null
+  #isListening = false
+  #signalsChecked = 0
+
+  constructor(memory: Checkpoints, onChange: () => void) {
+    this.#memory = memory
+    this.#onChange = onChange
+  }
+
+  get size(): number {
+    return this.#open.size
+  }
+
+  get list(): readonly OpenWait[] {
+    return [...this.#open.keys()]
+  }
+
+  /** Opens a wait and resolves with the result of `finish`. `finish` must take its record number synchronously. */
+  open(wait: OpenWait, finish: Finish): Promise<unknown> {
+    const { timers, clock } = this.#memory.owner.env
+    const leftMs = wait.endsAt - clock.monotonic()
+    const isDue = leftMs <= 0 && (wait.signal === null || this.#memory.time.seenMs >= this.#untilOf(wait))
+    this.#listen()
+    return new Promise((resolve) => {
+      const timer = isDue ? null : timers.set(() => void this.#expire(wait), leftMs)
+      const end = (signal: StoredSignal | null): void => {
+        timers.clear(timer)
+        this.#open.delete(wait)
+        resolve(finish(signal))
+      }
+      this.#open.set(wait, { end, timer, isDue })
+      this.changed(wait)
+    })
+  }
+
+  /** Call this when the handler's interest in the wait has changed. */
+  changed(wait: OpenWait): void {
+    if (!this.#open.has(wait)) return
+    if (this.#canEnd(wait)) void this.#decide()
+    if (wait.signal !== null) this.#lookLater()
+    this.#onChange()
+  }
+
+  /** A signal that arrived in time still counts, for this wait or for one that races against it. */
+  async #expire(wait: OpenWait): Promise<void> {
+    const isContested = wait.use.interest === 'racing' && this.#awaitsSignal
+    if (wait.signal !== null || isContested) await this.#read()
+    const entry = this.#open.get(wait)
+    if (entry !== undefined) entry.isDue = true
+    this.changed(wait)
+  }
+
+  async #read(): Promise<void> {
+    // If the attempt is over, or the store will not answer, the next call reports it.
+    await this.#memory.look().catch(() => undefined)
+    // Thousands of waits may expire together, and each of them reads. Only a new signal can end the others.
+    if (this.#memory.signalled === this.#signalsChecked) return
+    this.#signalsChecked = this.#memory.signalled
+    if (this.list.some((wait) => this.#canEnd(wait))) void this.#decide()
+  }
+
+  #canEnd(wait: OpenWait): boolean {
+    const isWoken = wait.isResumed && this.#memory.findSignal(WAKE) !== null
+    return this.#endTime(wait) !== null || (isWoken && isActive(wait))
+  }
+
+  /** When the wait was over by the clock of the store, or null if it cannot end now. */
+  #endTime(wait: OpenWait): number | null {
+    if (!isActive(wait)) return null
+    return this.#find(wait)?.at ?? (this.#open.get(wait)?.isDue === true ? this.#untilOf(wait) : null)
+  }
+
+  async #decide(): Promise<void> {
+    if (this.isDeciding) return
+    this.isDeciding = true
+    // Any earlier result may decide a race, so the handler must see all of them before a wait takes a signal.
+    do await this.#memory.afterResults(() => this.#endReady())
+    while (this.list.some((wait) => this.#canEnd(wait)))
+    this.isDeciding = false
+    this.#onChange()
+  }
+
+  /** Ends the waits that are over, earliest first. It stops at a racing wait that an earlier one may have beaten. */
+  #endReady(): void {
+    const wake = this.#memory.findSignal(WAKE)
+    const woken = wake === null ? undefined : this.#firstToExpire()
+    if (woken !== undefined) {
+      this.#end(woken, wake)
+      return
+    }
+    const ready = this.list.flatMap((wait) => {
+      const at = this.#endTime(wait)
+      return at === null ? [] : { wait, at, number: this.#find(wait)?.number ?? Number.MAX_SAFE_INTEGER }
+    })
+    ready.sort((one, other) => one.at - other.at || one.number - other.number)
+    for (const [index, { wait }] of ready.entries()) {
+      if (index > 0 && wait.use.interest === 'racing') return
+      // An earlier wait for the same signal may have just taken it.
+      if (this.#endTime(wait) !== null) this.#end(wait, this.#find(wait))
+    }
+  }
+
+  /** The wait that a wake-up ends. */
+  #firstToExpire(): OpenWait | undefined {
+    let first: OpenWait | undefined
+    for (const wait of this.#open.keys())
+      if (wait.isResumed && isActive(wait) && (first === undefined || wait.endsAt < first.endsAt)) first = wait
+    return first
+  }
+
+  #end(wait: OpenWait, signal: StoredSignal | null): void {
+    if (signal !== null) this.#memory.takeSignal(signal)
+    this.#open.get(wait)?.end(signal)
+  }
+
+  /** An attempt that is told to end ends its waits; one that is over leaves them as they are. */
+  #listen(): void {
+    if (this.#isListening) return
+    this.#isListening = true
+    const { owner } = this.#memory
+    owner.signal().addEventListener('abort', () => {
+      if (!owner.isOver) for (const wait of this.list) this.#end(wait, null)
+    })
+  }
+
+  #find(wait: OpenWait): StoredSignal | null {
+    return wait.signal === null ? null : this.#memory.findSignal(wait.signal, this.#untilOf(wait))
+  }
+
+  #untilOf({ until, endsAt }: OpenWait): number {
+    return until ?? this.#memory.time.storeAt(endsAt)
+  }
+
+  /** Records which waits have lost a race, for `explain`. A reused wait may lose in every round of a loop, so its losses are recorded only when the run ends. */
+  storeLosses(isRunOver: boolean): void {
+    const now = this.#memory.owner.env.clock.monotonic()
+    for (const wait of this.#open.keys()) {
+      const { name, signal, until, endsAt, use } = wait
+      const lost = use.interest === 'lost'
+      if (use.interest === 'none' || lost === wait.isStoredAsLost || (lost && use.isReused && !isRunOver)) continue
+      wait.isStoredAsLost = lost
+      // It repeats the begin of the wait, which is how a 0.2.0 worker reads it.
+      const over = until === null ? { spanMs: Math.ceil(endsAt - now) } : { until }
+      const kind = signal === null ? ({ kind: 'sleep' } as const) : ({ kind: 'signal', signal } as const)
+      this.#memory.note({ name, ...kind, outcome: 'open', durationMs: null, ...over, lost }, '')
+    }
+  }
+
+  /** The run is over: nobody is told any more. */
+  clear(): void {
+    const { timers } = this.#memory.owner.env
+    timers.clear(this.#looking)
+    for (const { timer } of this.#open.values()) timers.clear(timer)
+    this.#open.clear()
+  }
+
+  get #awaitsSignal(): boolean {
+    return this.list.some(({ signal, use }) => signal !== null && use.interest !== 'lost')
+  }
+
+  #lookLater(): void {
+    if (this.#looking !== null || !this.#awaitsSignal) return
+    this.#looking = this.#memory.owner.env.timers.set(() => void this.#look(), LOOK_MS, true)
+  }
+
+  async #look(): Promise<void> {
+    await this.#read()
+    this.#looking = null
+    if (!this.#memory.owner.isOver) this.#lookLater()
+  }
+}

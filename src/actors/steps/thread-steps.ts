@@ -1,0 +1,158 @@
+/** The steps of a handler in a thread or process, by the same book as an inline one: a step calls its function over there. */
+import type {
+  AbortReason,
+  MainMessage,
+  StepAnswer,
+  StepCallRef,
+  ThreadStep,
+} from '../../../workers/handler-protocol.ts'
+import type { HoldfastError } from '../../core/errors.ts'
+import type { Failure } from '../../core/job.ts'
+import { Awaited, type Interest, outcomeOf } from '../../core/steps/awaited.ts'
+import { arrived, departing } from '../../core/values/structured-clone.ts'
+import type { StepInfo, StepOptions, WaitForOptions } from '../../definitions/step.ts'
+import { type AttemptOwner, leaseLost } from '../attempt/attempt-owner.ts'
+import { inScope, insideOf, type StepScope } from './step-call.ts'
+import { StepRun } from './step-run.ts'
+import type { Commit } from './step-transaction.ts'
+
+type Post = (message: MainMessage) => void
+
+/** What a function over there threw, as far as it was told. */
+class ThrownThere extends Error {
+  readonly code: string
+  readonly permanent: boolean
+  readonly delay: number | undefined
+
+  constructor({ code, message, name, stack, cause, permanent, retryAfterMs }: Failure) {
+    super(message, cause === undefined ? undefined : { cause })
+    this.name = retryAfterMs === undefined ? (name ?? 'Error') : 'RetryAfter'
+    this.code = code
+    this.permanent = permanent === true
+    this.delay = retryAfterMs
+    if (stack !== undefined) this.stack = stack
+  }
+}
+
+interface Running {
+  readonly resolve: (value: unknown) => void
+  readonly reject: (error: ThrownThere) => void
+  /** Of a transaction. */
+  readonly askNumber?: () => Promise<number>
+}
+
+export class ThreadSteps {
+  readonly #owner: AttemptOwner
+  readonly #run: StepRun
+  readonly #running = new Map<number, Running>()
+  readonly #waits = new Map<number, Promise<unknown>>()
+  readonly #scopes = new Map<number, StepScope>()
+  #askTurn: () => void = () => undefined
+  #afterTurn: (() => void) | null = null
+
+  constructor(owner: AttemptOwner) {
+    this.#owner = owner
+    // The turn that counts is that of the loop over there: else a later result would overtake one that the handler is about to ask for.
+    this.#run = new StepRun(owner, (next) => {
+      this.#afterTurn = next
+      // Behind the last result, which is still on its way to the port.
+      owner.env.timers.defer(this.#askTurn)
+    })
+  }
+
+  turned(): void {
+    if (this.#afterTurn !== null) this.#owner.env.timers.defer(this.#afterTurn)
+    this.#afterTurn = null
+  }
+
+  step(call: number, step: ThreadStep, post: Post): Promise<StepAnswer> {
+    const run = (info: StepInfo): Promise<unknown> =>
+      new Promise((resolve, reject) => {
+        this.#running.set(call, { resolve, reject })
+        info.signal.addEventListener('abort', () => post({ type: 'late', call, reason: reasonOf(info.signal) }))
+        post({ type: 'step', call, key: info.key, attempt: info.attempt })
+      })
+    const given = (arrived(step.options) as StepOptions | null) ?? undefined
+    const begun = this.#begin(step, post, (name) => this.#run.step(name, run, given))
+    return this.#answer(call, begun)
+  }
+
+  transaction(call: number, step: ThreadStep, post: Post): Promise<StepAnswer> {
+    const commit: Commit = (order, askNumber) =>
+      new Promise((resolve, reject) => {
+        this.#running.set(call, { resolve, reject, askNumber })
+        post({ type: 'commit', call, order })
+      })
+    const begun = this.#begin(step, post, (name) => this.#run.transaction(name, commit))
+    return this.#answer(call, begun)
+  }
+
+  async number(step: number): Promise<number> {
+    const askNumber = this.#running.get(step)?.askNumber
+    if (askNumber === undefined) throw leaseLost(this.#owner.job, 'this transaction is over')
+    return await askNumber()
+  }
+
+  /** Runs `work` in the scope of a step function that the thread has called. */
+  inCall<T>({ id, name }: StepCallRef, work: () => T): T {
+    const scope = this.#scopes.get(id) ?? { owner: this.#owner, name }
+    this.#scopes.set(id, scope)
+    return inScope(scope, work)
+  }
+
+  /** Whether a step is awaited is known only over there. */
+  unawaited(name: string): void {
+    this.#run.unawaited.add(name)
+  }
+
+  async lastWords(lost: readonly unknown[]): Promise<void> {
+    for (const name of lost) this.#run.unawaited.lost.add(name)
+    await this.#run.lastWords()
+  }
+
+  #begin({ task, name, outer }: ThreadStep, post: Post, begin: (name: string) => Promise<unknown>): Promise<unknown> {
+    this.#askTurn = () => post({ type: 'turn', task })
+    return insideOf(this.#owner, outer, () => begin(name as string))
+  }
+
+  async #answer(call: number, begun: Promise<unknown>): Promise<StepAnswer> {
+    try {
+      return { value: departing(await begun) }
+    } catch (error) {
+      if (error instanceof ThrownThere) return { hasThrown: true }
+      throw error
+    } finally {
+      this.#running.delete(call)
+    }
+  }
+
+  stepped(step: number, value: unknown, failure: Failure | undefined): void {
+    const running = this.#running.get(step)
+    if (failure === undefined) running?.resolve(arrived(value))
+    else running?.reject(new ThrownThere(failure))
+  }
+
+  /** The thread asks for the result with `awaited`, and reports with `interest` whether the handler is waiting for it. */
+  wait(wait: number, step: ThreadStep, isSleep: boolean, post: Post): void {
+    const given = arrived(step.options)
+    const begun = this.#begin(step, post, (name) =>
+      isSleep ? this.#run.sleep(name, given) : this.#run.waitFor(name, given as WaitForOptions),
+    )
+    this.#waits.set(wait, begun)
+  }
+
+  async awaited(wait: number): Promise<unknown> {
+    const begun = this.#waits.get(wait)
+    return begun === undefined ? undefined : departing(await outcomeOf(begun))
+  }
+
+  interest(wait: number, interest: Interest, isNew: boolean): void {
+    const begun = this.#waits.get(wait)
+    if (begun !== undefined) Awaited.relay(begun, interest, isNew)
+  }
+}
+
+function reasonOf({ reason }: AbortSignal): AbortReason {
+  const { code, message } = reason as HoldfastError
+  return { code, message }
+}

@@ -1,0 +1,262 @@
+/** The handler of a consumer on one batch: called with a context of its own, tried again by the retry policy, given up when its consumer cannot wait any longer. */
+import type { StoredEvent } from '../../backends/protocol/index.ts'
+import { decideFailure } from '../../backends/rules.ts'
+import type { InContext } from '../../core/async-context.ts'
+import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
+import { HoldfastError } from '../../core/errors.ts'
+import { toFailure } from '../../core/failure.ts'
+import type { Failure } from '../../core/job.ts'
+import type { Random } from '../../core/random.ts'
+import type { Logger } from '../../core/telemetry.ts'
+import { retryDelay } from '../../core/time/retry-delay.ts'
+import type { ConsumeContext, ConsumeHandler, ConsumeSettings } from '../../definitions/consumer.ts'
+import type { JobLogger } from '../../definitions/job-definition.ts'
+import { toStreamEvent } from '../../definitions/stream.ts'
+import type { SpanSwitch } from '../kernel/spans.ts'
+import type { Quarantine } from './quarantine.ts'
+import type { Slots } from './slots.ts'
+
+/** What a consumer tells of events that failed. */
+export interface BatchFailure {
+  readonly partition: number
+  /** The offsets of the first and the last of them. */
+  readonly first: number
+  readonly last: number
+  readonly attempt: number
+  readonly failure: Failure
+  /** When they are tried again, in milliseconds from now; null: they are not. */
+  readonly retryInMs: number | null
+}
+
+/** What all batches of a consumer share. */
+export interface BatchEnvironment {
+  readonly stream: string
+  readonly group: string
+  readonly clock: Clock
+  readonly timers: Timers
+  readonly random: Random
+  readonly logger: Logger
+  readonly inContext: InContext
+  readonly settings: ConsumeSettings
+  readonly spans: SpanSwitch
+  readonly slots: Slots
+  readonly quarantine: Quarantine
+  readonly handler: ConsumeHandler
+  readonly onFailed: (failure: BatchFailure) => void
+}
+
+export interface Batch {
+  readonly events: readonly StoredEvent[]
+  readonly partition: number
+  readonly epoch: number
+  readonly missed: number
+  /** Waits before the next attempt. */
+  readonly pause: (ms: number) => Promise<void>
+  /** Nothing more may be begun for it. */
+  readonly isOver: () => boolean
+  /** The same, and the store is asked where the process may have stood still for longer than the lease. */
+  readonly isStillHeld: () => Promise<boolean>
+  /** Sets the monotonic time after which the lease thread stops renewing the lease. */
+  readonly limitLease: (until: number) => void
+  /** Stores whether the quarantined event is running; null: the batch is not in quarantine. */
+  readonly recordRunning: ((isRunning: boolean) => Promise<void>) | null
+}
+
+/** A failure: the last one. `interrupted`: what came of it does not count. */
+export type AckResult = 'done' | 'interrupted' | BatchFailure
+
+class BatchContext implements ConsumeContext {
+  readonly stream: string
+  readonly group: string
+  readonly partition: number
+  readonly attempt: number
+  readonly isLastAttempt: boolean
+  readonly epoch: number
+  readonly missed: number
+  readonly #logger: Logger
+  #reason: HoldfastError | null = null
+  #controller: AbortController | null = null
+
+  constructor({ stream, group, logger, settings }: BatchEnvironment, batch: Batch, attempt: number) {
+    this.stream = stream
+    this.group = group
+    this.partition = batch.partition
+    this.attempt = attempt
+    this.isLastAttempt = attempt >= settings.retry.attempts
+    this.epoch = batch.epoch
+    this.missed = batch.missed
+    this.#logger = logger
+  }
+
+  get signal(): AbortSignal {
+    if (this.#controller === null) {
+      this.#controller = new AbortController()
+      if (this.#reason !== null) this.#controller.abort(this.#reason)
+    }
+    return this.#controller.signal
+  }
+
+  get log(): JobLogger {
+    const { stream, group, partition, attempt } = this
+    return this.#logger.child({ stream, group, partition, attempt })
+  }
+
+  abort(reason: HoldfastError): void {
+    this.#reason ??= reason
+    this.#controller?.abort(reason)
+  }
+}
+
+/** null: the handler has ended well. */
+type Attempted = { readonly error: unknown } | 'interrupted' | null
+
+export class BatchRun {
+  private readonly env: BatchEnvironment
+  private readonly batch: Batch
+  private context: BatchContext | null = null
+  private isAborted = false
+  private abandon: () => void = () => {}
+  private readonly abandoned = new Promise<void>((resolve) => {
+    this.abandon = resolve
+  })
+  private stopWaiting: () => void = () => {}
+
+  constructor(env: BatchEnvironment, batch: Batch) {
+    this.env = env
+    this.batch = batch
+  }
+
+  /** Fires the signal of the handler that runs. */
+  abort(reason: HoldfastError): void {
+    this.isAborted = true
+    this.context?.abort(reason)
+    this.cancel()
+  }
+
+  /** Stops waiting for the quarantine. A handler that has started is not affected. */
+  cancel(): void {
+    this.stopWaiting()
+  }
+
+  /** Nobody waits for the handler any more. */
+  giveUp(): void {
+    this.abandon()
+  }
+
+  async run(): Promise<AckResult> {
+    const { batch } = this
+    for (let attempt = 1; ; attempt += 1) {
+      const thrown = await this.once(attempt)
+      if (thrown === 'interrupted') return thrown
+      if (thrown === null) return 'done'
+      // It was told to stop, and did.
+      if (this.isAborted) return 'interrupted'
+      const failed = this.failed(thrown.error, attempt)
+      this.env.onFailed(failed)
+      if (failed.retryInMs === null) return failed
+      if (batch.isOver()) return 'interrupted'
+      await batch.pause(failed.retryInMs)
+      if (batch.isOver()) return 'interrupted'
+    }
+  }
+
+  private async once(attempt: number): Promise<Attempted> {
+    const { slots, quarantine } = this.env
+    const { isStillHeld, recordRunning } = this.batch
+    await slots.take()
+    const isAlone = recordRunning !== null
+    const leave = (isAlone ? null : quarantine.tryEnter()) ?? (await quarantine.enter(isAlone, this.cancelled()))
+    try {
+      // Not before the wait for a slot, which may be long.
+      if (leave === null || !(await isStillHeld())) return 'interrupted'
+      return await (recordRunning === null ? this.call(attempt) : this.callAsSuspect(attempt, recordRunning))
+    } finally {
+      leave?.()
+      slots.release()
+    }
+  }
+
+  private cancelled(): Promise<void> {
+    return new Promise((resolve) => {
+      this.stopWaiting = resolve
+      if (this.batch.isOver()) resolve()
+    })
+  }
+
+  private async callAsSuspect(
+    attempt: number,
+    recordRunning: (isRunning: boolean) => Promise<void>,
+  ): Promise<Attempted> {
+    try {
+      await recordRunning(true)
+      return this.batch.isOver() ? 'interrupted' : await this.call(attempt)
+    } finally {
+      await recordRunning(false)
+    }
+  }
+
+  private async call(attempt: number): Promise<Attempted> {
+    const { env, batch } = this
+    try {
+      const context = new BatchContext(env, batch, attempt)
+      this.context = context
+      const events = batch.events.map((event) => toStreamEvent(event, env.stream))
+      const start = (): unknown => env.handler(events, context)
+      const { timeoutMs } = env.settings
+      const run = timeoutMs === null ? start : () => this.withTimeout(start, context, timeoutMs)
+      const work = () =>
+        Promise.race([Promise.resolve(run()).then(() => null), this.abandoned.then(() => 'interrupted' as const)])
+      const { on } = env.spans
+      return await env.inContext(on === null ? work : () => on.consume(batch.events, context, work))
+    } catch (error) {
+      return { error }
+    } finally {
+      this.context = null
+    }
+  }
+
+  /** Rejects with TIMEOUT once the limit has passed, whatever the handler returns later. Jobs follow the same rule. */
+  private async withTimeout(start: () => unknown, context: BatchContext, timeoutMs: number): Promise<void> {
+    const { clock, timers, settings } = this.env
+    const { partition, limitLease } = this.batch
+    const deadline = clock.monotonic() + timeoutMs
+    let hasTimedOut = false
+    const timeOut = (): HoldfastError => {
+      const message = `the handler ran longer than its timeout of ${timeoutMs} ms`
+      const reason = new HoldfastError('TIMEOUT', message, { details: { partition, timeoutMs } })
+      hasTimedOut = true
+      context.abort(reason)
+      return reason
+    }
+    let timer: TimerHandle = null
+    const graceOver = new Promise<void>((resolve) => {
+      timer = timers.set(() => {
+        timer = timers.set(resolve, settings.killGraceMs)
+        timeOut()
+      }, timeoutMs)
+    })
+    // A handler that blocks the event loop finishes before the timer can fire, so the clock is checked too.
+    const isLate = (): boolean => hasTimedOut || clock.monotonic() >= deadline
+    limitLease(deadline + settings.killGraceMs)
+    try {
+      await Promise.race([start(), graceOver, this.abandoned.then(() => Promise.reject(context.signal.reason))])
+    } catch (error) {
+      if (!isLate()) throw error
+    } finally {
+      timers.clear(timer)
+      limitLease(Number.POSITIVE_INFINITY)
+    }
+    if (isLate()) throw timeOut()
+  }
+
+  private failed(thrown: unknown, attempt: number): BatchFailure {
+    const { clock, random, settings } = this.env
+    const { events, partition } = this.batch
+    const failure = toFailure(thrown, (value) => retryDelay(value, clock))
+    const budget = { attempt, maxAttempts: settings.retry.attempts, crashes: 0, maxCrashes: Number.POSITIVE_INFINITY }
+    const decision = decideFailure(failure, budget, settings.retry, random)
+    const [first = 0, last = first] = [events[0]?.offset, events.at(-1)?.offset]
+    const retryInMs = decision.next === 'retry' ? decision.delayMs : null
+    return { partition, first, last, attempt, failure, retryInMs }
+  }
+}

@@ -1,0 +1,320 @@
+/**
+ * One partition of a stream in the hands of one consumer. States: it asks for the partition while another consumer has it; reads, hands events to the handler in order and acknowledges them; waits
+ * when there are none; stands still where events could not be got past, until somebody moves the group; and gives the partition back. A lease that is lost takes it to the beginning.
+ */
+import type { EventsRead, StoredEvent } from '../../backends/protocol/index.ts'
+import { HoldfastError } from '../../core/errors.ts'
+import { type AckResult, type BatchEnvironment, type BatchFailure, BatchRun } from './batch-run.ts'
+import {
+  afterCrash,
+  type CrashRecord,
+  crashesOf,
+  isQuarantined,
+  mayHaveCrashed,
+  NO_CRASHES,
+  parseCrashRecord,
+  withSuspect,
+} from './crash-record.ts'
+import { EVENTS_MAX, type GroupCalls } from './group-calls.ts'
+import { stoppedHolder } from './holder.ts'
+import { Lease } from './lease.ts'
+import type { LeaseGuard } from './lease-guard.ts'
+import { Pause } from './partition-wait.ts'
+
+/** So that not more comes again after a crash, or what was read at once beside, where the store is slow to acknowledge. */
+const UNACKNOWLEDGED_MAX = 1_000
+
+export interface PartitionEnvironment extends BatchEnvironment {
+  readonly consumer: string
+  readonly link: GroupCalls
+  readonly guard: LeaseGuard
+  /** Makes a dead letter of an event; rejects where it could not. */
+  readonly bury: (event: StoredEvent, failure: BatchFailure) => Promise<void>
+  readonly onStopped: (failure: BatchFailure) => void
+  readonly onMissed: (partition: number, events: number) => void
+  /** The previous consumer of the partition crashed or lost its lease, with the events after `offset` unacknowledged. */
+  readonly onCrashed: (partition: number, offset: number) => void
+  readonly onLost: (partition: number) => void
+  /** Somebody has dropped the group, which must not begin anew by itself. */
+  readonly onDropped: () => void
+  readonly onProgress: () => void
+  readonly onError: (error: HoldfastError) => void
+}
+
+export class PartitionRun {
+  readonly partition: number
+  lease: Lease | null = null
+  /** Resolves when no handler runs any more, and none will. */
+  readonly idle: Promise<void>
+  /** Resolves when the partition is given back. Never rejects. */
+  readonly over: Promise<void>
+  private readonly env: PartitionEnvironment
+  private readonly pause: Pause
+  private readonly buffer: StoredEvent[] = []
+  /** The next read, under way while the handler works on what the last one has given. */
+  private ahead: Promise<EventsRead | null> | null = null
+  /** Up to where the partition was read. */
+  private readTo = 0
+  private missed = 0
+  private batch: BatchRun | null = null
+  private isEnding = false
+  private crashes: CrashRecord = NO_CRASHES
+  /** The crash record that came with the lease; null: this run has replaced it with its own. */
+  private inherited: CrashRecord | null = null
+
+  constructor(partition: number, env: PartitionEnvironment) {
+    this.partition = partition
+    this.env = env
+    this.pause = new Pause(env.timers)
+    this.idle = this.run()
+    this.over = this.idle.then(() => this.giveBack()).catch(env.onError)
+  }
+
+  /** There may be events. */
+  hint(): void {
+    this.pause.hint()
+  }
+
+  /** Begins nothing more, and gives the partition back when its handler has ended. */
+  end(): void {
+    this.isEnding = true
+    this.batch?.cancel()
+    this.pause.end()
+  }
+
+  abort(reason: HoldfastError): void {
+    this.batch?.abort(reason)
+  }
+
+  /** Does not wait for its handler any more. */
+  giveUp(): void {
+    this.batch?.giveUp()
+  }
+
+  private async run(): Promise<void> {
+    const { onError, settings } = this.env
+    while (!this.isEnding) {
+      try {
+        await this.step()
+      } catch (error) {
+        onError(error as HoldfastError)
+        if (!this.isEnding) await this.pause.take(settings.pollMs)
+      }
+    }
+  }
+
+  private async step(): Promise<void> {
+    const { pollMs, batch } = this.env.settings
+    const lease = this.lease ?? ((await this.isFree()) ? await this.hold(this.env.consumer) : null)
+    if (lease === null || this.isEnding) {
+      if (!this.isEnding) await this.pause.take(pollMs)
+      return
+    }
+    await this.countCrash(lease)
+    if (this.buffer.length === 0) await this.fill(lease)
+    const [next] = this.buffer
+    if (next !== undefined)
+      await this.deliver(lease, this.buffer.slice(0, isQuarantined(this.crashes, next.offset) ? 1 : batch))
+    else if (!this.isOver(lease)) await this.pause.take(pollMs, true)
+  }
+
+  /** Runs once for each lease, before the first event: counts a crash of the previous holder, and records the new one. */
+  private async countCrash(lease: Lease): Promise<void> {
+    const { inherited, partition } = this
+    if (inherited === null) return
+    let record = inherited
+    // A run that finds its own record has only lost its lease for a while.
+    if (inherited.heldBy !== null && inherited.heldBy !== this.crashes.heldBy) {
+      const { link, settings, onCrashed } = this.env
+      const { first = 1, end = 0 } = (await link.read({ partition, after: Number.MAX_SAFE_INTEGER - 1 })) ?? {}
+      const offset = Math.max(lease.grant.offset, first - 1)
+      const aheadMax = UNACKNOWLEDGED_MAX + EVENTS_MAX
+      record = afterCrash(inherited, { offset, end, batchSize: settings.batch, aheadMax })
+      if (offset < end) onCrashed(partition, offset)
+    } else if (record.suspect !== null) record = withSuspect(record, record.suspect.offset, false)
+    await this.record(lease, { ...record, heldBy: lease.grant.epoch })
+    this.inherited = null
+  }
+
+  private async record(lease: Lease, record: CrashRecord): Promise<void> {
+    const { partition, epoch } = lease.grant
+    const outcome = await this.env.link.changeOne({ kind: 'record', partition, epoch, text: JSON.stringify(record) })
+    if (outcome === 'done') this.crashes = record
+    else lease.lose()
+  }
+
+  private isOver(lease: Lease): boolean {
+    return this.isEnding || lease.isLost
+  }
+
+  /** To ask for a partition makes a group that is not there, so it is looked at first. */
+  private async isFree(): Promise<boolean> {
+    const { link, consumer, onDropped } = this.env
+    const { positions } = await link.change([])
+    if (positions.length === 0) onDropped()
+    const position = positions[this.partition]
+    return position !== undefined && (position.holder === null || position.holder === consumer)
+  }
+
+  /** null: another consumer has it. */
+  private async hold(holder: string): Promise<Lease | null> {
+    const { link, settings, clock, guard, onError } = this.env
+    const { partition } = this
+    const { leaseMs, from } = settings
+    const until = clock.monotonic() + leaseMs
+    // What the same consumer held before is another lease.
+    const before = this.lease === null ? [] : [{ kind: 'free', partition, epoch: this.lease.grant.epoch } as const]
+    const changes = [...before, { kind: 'hold', partition, holder, leaseMs, epoch: null, from } as const]
+    const { outcomes, positions } = await link.change(changes)
+    this.lease?.unguard()
+    const { offset, epoch, crashRecord } = positions[partition] ?? {}
+    const isHeld = outcomes.at(-1) === 'done' && offset !== undefined && epoch !== undefined
+    if (!isHeld && outcomes.at(-1) !== 'held')
+      throw new HoldfastError('INVALID_STATE', `the stream ${link.stream} is not there any more`)
+    this.buffer.length = 0
+    if (!isHeld) {
+      this.lease = null
+      return null
+    }
+    this.readTo = offset
+    this.ahead = null
+    this.missed = 0
+    this.inherited = parseCrashRecord(crashRecord)
+    const grant = { partition, epoch, holder, leaseMs, until, offset }
+    this.lease = new Lease(grant, { link, board: guard.board, onError, onLost: (lease) => this.lost(lease) })
+    return this.lease
+  }
+
+  private lost(lease: Lease): void {
+    if (this.lease !== lease) return
+    this.lease = null
+    this.buffer.length = 0
+    const message = `partition ${this.partition} of ${this.env.stream} was given to another consumer, or moved`
+    this.batch?.abort(new HoldfastError('LEASE_LOST', message, { details: { partition: this.partition } }))
+    this.pause.end()
+    this.env.onLost(this.partition)
+  }
+
+  private async fill(lease: Lease): Promise<void> {
+    if (lease.unacknowledged > UNACKNOWLEDGED_MAX) await lease.flush()
+    const reading = this.ahead ?? this.read()
+    this.ahead = null
+    const read = await reading
+    if (read === null || lease.isLost) return
+    this.passGap(read)
+    this.buffer.push(...read.events)
+    this.readTo = read.events.at(-1)?.offset ?? this.readTo
+    if (read.events.length === 0) {
+      await lease.flush()
+      return
+    }
+    if (this.readTo < read.end) {
+      this.ahead = this.read()
+      // Whoever waits for it is told.
+      this.ahead.catch(() => undefined)
+    }
+    this.env.onProgress()
+    // A store in this process answers at once, and so may the handler: others must have their turn.
+    await new Promise<void>((resolve) => this.env.timers.defer(resolve))
+  }
+
+  private read(): Promise<EventsRead | null> {
+    this.pause.beginLook()
+    return this.env.link.read({ partition: this.partition, after: this.readTo })
+  }
+
+  private passGap({ first, end }: EventsRead): void {
+    const gap = first - 1 - this.readTo
+    if (gap > 0) {
+      this.missed += gap
+      this.readTo = first - 1
+      this.env.onMissed(this.partition, gap)
+    }
+    // A server that has lost what it had acknowledged gives the same offsets again.
+    this.readTo = Math.min(this.readTo, end)
+  }
+
+  /** All of these are done with, one way or the other, or the lease or this run is over. */
+  private async deliver(lease: Lease, events: readonly StoredEvent[]): Promise<void> {
+    const first = events[0]?.offset ?? 0
+    const ackResult = this.crashLoopAt(first) ?? (await this.handle(lease, events))
+    if (lease.isLost || ackResult === 'interrupted') return
+    if (ackResult !== 'done') {
+      if (!this.env.settings.skipsPoison) return this.standStill(ackResult)
+      if (events.length > 1) {
+        for (const event of events) if (!this.isOver(lease)) await this.deliver(lease, [event])
+        return
+      }
+      for (const event of events) await this.env.bury(event, ackResult)
+    }
+    this.buffer.splice(0, events.length)
+    this.missed = 0
+    lease.acknowledge(events.at(-1)?.offset ?? 0)
+    // The stored offset then shows which batch was running, should the process crash again.
+    if (mayHaveCrashed(this.crashes, first)) await lease.flush()
+  }
+
+  /** The final failure of an event that has reached `maxCrashes`; null: the event may run. */
+  private crashLoopAt(offset: number): BatchFailure | null {
+    const attempt = crashesOf(this.crashes, offset)
+    if (attempt < this.env.settings.maxCrashes) return null
+    const message = `the consumer crashed or lost its lease ${attempt} times at this event, the last time while no other event ran`
+    const failure = { code: 'CRASH_LOOP', message }
+    return { partition: this.partition, first: offset, last: offset, attempt, failure, retryInMs: null }
+  }
+
+  private async handle(lease: Lease, events: readonly StoredEvent[]): Promise<AckResult> {
+    const { partition, missed } = this
+    const offset = events[0]?.offset ?? 0
+    const recordRunning = (isRunning: boolean): Promise<void> =>
+      this.record(lease, withSuspect(this.crashes, offset, isRunning))
+    this.batch = new BatchRun(this.env, {
+      ...{ events, partition, missed, epoch: lease.grant.epoch },
+      pause: (ms) => this.pause.take(ms),
+      isOver: () => this.isOver(lease),
+      isStillHeld: () => this.isStillHeld(lease),
+      limitLease: (until) => lease.limit(until),
+      recordRunning: isQuarantined(this.crashes, offset) ? recordRunning : null,
+    })
+    try {
+      return await this.batch.run()
+    } finally {
+      this.batch = null
+    }
+  }
+
+  /** A process that stood still for longer than its lease asks before it begins anything. */
+  private async isStillHeld(lease: Lease): Promise<boolean> {
+    const now = this.env.clock.monotonic()
+    // Synchronous handlers can follow each other without a timer firing in between. `maxBlocked` applies to each.
+    this.env.guard.board?.beat(now)
+    if (lease.isOverAt(now) && !lease.isLost) lease.renewed(await this.env.link.changeOne(lease.renewal), now)
+    return !this.isOver(lease)
+  }
+
+  /** The partition stays with this consumer, so that no other one runs into the same; whoever looks at the group sees it. */
+  private async standStill(failure: BatchFailure): Promise<void> {
+    await this.lease?.flush()
+    if (this.lease === null) return
+    const stopped = await this.hold(stoppedHolder(this.env.consumer))
+    if (stopped === null) return
+    // Nothing runs here from now on, so the end of this process does not count against the partition.
+    await this.record(stopped, { ...(this.inherited ?? NO_CRASHES), heldBy: null })
+    this.inherited = null
+    this.env.onStopped(failure)
+    while (!this.isOver(stopped)) await this.pause.take(this.env.settings.leaseMs)
+  }
+
+  private async giveBack(): Promise<void> {
+    const { lease, partition } = this
+    if (lease === null) return
+    const { epoch } = lease.grant
+    await lease.flush()
+    lease.unguard()
+    const text = this.crashes.crashes === 0 ? null : JSON.stringify({ ...this.crashes, heldBy: null })
+    // An inherited record stays as it is, so that the next consumer counts the crash.
+    const released = this.inherited === null ? [{ kind: 'record', partition, epoch, text } as const] : []
+    await this.env.link.change([...released, { kind: 'free', partition, epoch }])
+    this.lease = null
+  }
+}

@@ -1,0 +1,41 @@
+/** Jobs that somebody has to look at again and again, each time after twice as long. */
+import type { JobId } from '../../../core/job.ts'
+import { LOOK_AGAIN } from '../../protocol/index.ts'
+
+interface Look {
+  readonly at: number
+  /** From this look to the next. */
+  readonly waitMs: number
+}
+
+export class Intervals {
+  private readonly looks = new Map<JobId, Look>()
+
+  /** From `at` on; one that is known stays as it is. */
+  add(id: JobId, at: number, waitMs: number = LOOK_AGAIN.firstMs): void {
+    if (!this.looks.has(id)) this.looks.set(id, { at, waitMs })
+  }
+
+  /** First looked at after the shortest wait. */
+  addLater(id: JobId, now: number): void {
+    this.add(id, now + LOOK_AGAIN.firstMs, 2 * LOOK_AGAIN.firstMs)
+  }
+
+  delete(id: JobId): void {
+    this.looks.delete(id)
+  }
+
+  isDue(now: number): boolean {
+    for (const { at } of this.looks.values()) if (at <= now) return true
+    return false
+  }
+
+  /** Up to `limit` that are due, the first ones first, and puts off their next look. */
+  take(now: number, limit: number): readonly JobId[] {
+    const due = [...this.looks].filter(([, { at }]) => at <= now).sort(([, a], [, b]) => a.at - b.at)
+    return due.slice(0, limit).map(([id, { waitMs }]) => {
+      this.looks.set(id, { at: now + waitMs, waitMs: Math.min(2 * waitMs, LOOK_AGAIN.longestMs) })
+      return id
+    })
+  }
+}

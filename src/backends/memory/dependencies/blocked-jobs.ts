@@ -1,0 +1,87 @@
+/** The jobs of the memory store that wait for others, with the parents that they still wait for. */
+import type { Failure, JobId } from '../../../core/job.ts'
+import type { NotificationOutcome, ParentNotification, Reply, Request } from '../../protocol/index.ts'
+import { bury } from '../jobs/ack.ts'
+import type { JobRow } from '../jobs/row.ts'
+import { Intervals } from './backoff-schedule.ts'
+
+interface Held {
+  readonly row: JobRow
+  readonly open: Set<JobId>
+  /** Since when a parent of it is not there; null: it knows of none. */
+  unknownSince: number | null
+}
+
+export class HeldRows {
+  private readonly held = new Map<JobId, Held>()
+  private readonly questions = new Intervals()
+  private readonly onMoved: (row: JobRow) => void
+
+  constructor(onMoved: (row: JobRow) => void) {
+    this.onMoved = onMoved
+  }
+
+  add(row: JobRow, now: number): void {
+    const { id, after } = row.definition
+    this.held.set(id, { row, open: new Set(after?.parents), unknownSince: null })
+    this.questions.addLater(id, now)
+  }
+
+  /** Told of each that waits no more. */
+  delete(id: JobId): void {
+    this.held.delete(id)
+    this.questions.delete(id)
+  }
+
+  openParentsOf(id: JobId): readonly JobId[] {
+    return [...(this.held.get(id)?.open ?? [])]
+  }
+
+  tell({ news, lostAfterMs }: Request<'dependency.notify'>, now: number): readonly NotificationOutcome[] {
+    return news.map((each) => this.hear(each, lostAfterMs, now))
+  }
+
+  private hear(news: ParentNotification, lostAfterMs: number, now: number): NotificationOutcome {
+    const held = this.held.get(news.child)
+    if (held === undefined) return 'gone'
+    const { row, open } = held
+    const policy = row.definition.after?.onFailure
+    if (!open.has(news.parent)) return 'waits'
+    if (news.ended === 'unknown') {
+      held.unknownSince ??= now
+      if (now - held.unknownSince < lostAfterMs) return 'waits'
+      bury(row, news.failure, { now, keepMs: news.keepDeadMs })
+      this.onMoved(row)
+      return 'dead'
+    }
+    if (news.ended === 'badly' && policy === 'wait') return 'waits'
+    if (news.ended === 'badly' && policy === 'cancel') {
+      this.cancel(row, news.failure, { now, keepMs: news.keepCancelledMs })
+      return 'cancelled'
+    }
+    open.delete(news.parent)
+    if (open.size > 0) return 'waits'
+    this.delete(news.child)
+    // Its delay begins now.
+    row.runAt = row.definition.runAt ?? now + row.definition.delayMs
+    row.move(row.runAt > now ? 'schedule' : 'queue', now)
+    this.onMoved(row)
+    return 'released'
+  }
+
+  private cancel(row: JobRow, failure: Failure, { now, keepMs }: { now: number; keepMs: number | null }): void {
+    row.move('cancel', now)
+    row.run.lastFailure = failure
+    row.run.finishedAt = now
+    row.run.keepUntil = keepMs === null ? null : now + keepMs
+    this.onMoved(row)
+  }
+
+  isDue(now: number): boolean {
+    return this.questions.isDue(now)
+  }
+
+  due(limit: number, now: number): Reply<'dependency.due'>['questions'] {
+    return this.questions.take(now, limit).map((child) => ({ child, parents: this.openParentsOf(child) }))
+  }
+}

@@ -1,0 +1,180 @@
+/**
+ * What is noted under the parents of the memory store: which jobs wait for them, and who of these was told. A note outlives the record of its
+ * parent until everybody was told, and keeps retention away from it.
+ */
+import { isTerminal, type JobDefinition, type JobId, type TerminalState } from '../../../core/job.ts'
+import { CHILDREN_MAX, CHILDREN_SEEN, type EndedParent, type Reply, type Request } from '../../protocol/index.ts'
+import { queueOf } from '../../shared/retention.ts'
+import type { JobRow } from '../jobs/row.ts'
+import { Intervals } from './backoff-schedule.ts'
+
+interface Noted {
+  readonly untold: Set<JobId>
+  readonly told: Set<JobId>
+  /** null: it has not ended. */
+  ended: TerminalState | null
+}
+
+const NOBODY: readonly EndedParent[] = []
+
+export class Notes {
+  private readonly jobs: ReadonlyMap<JobId, JobRow>
+  private readonly notes = new Map<JobId, Noted>()
+  /** Parents that have ended and have children to tell. */
+  private readonly unheard = new Set<JobId>()
+  /** Ended badly, and the replay that has made it good. */
+  private readonly madeGood = new Map<JobId, JobId>()
+  /** Parents that retention would remove. */
+  private readonly leaving = new Intervals()
+  /** Ended since the last reply that names such parents. */
+  private fresh: JobId[] = []
+
+  constructor(jobs: ReadonlyMap<JobId, JobRow>) {
+    this.jobs = jobs
+  }
+
+  /** Notes the children with which a job was stored. */
+  add(id: JobId, children: readonly JobId[]): void {
+    for (const child of children) this.note(id, child, null)
+  }
+
+  make({ links }: Request<'dependency.create'>): Reply<'dependency.create'> {
+    const parents = links.map(({ parent, child }) => {
+      const row = this.jobs.get(parent)
+      if (row === undefined) return null
+      this.note(parent, child, isTerminal(row.state) ? row.state : null)
+      const madeGoodBy = this.madeGood.get(parent)
+      return {
+        state: row.state,
+        isResolvedByReplay: madeGoodBy !== undefined,
+        ...(madeGoodBy !== undefined && { madeGoodBy }),
+      }
+    })
+    return { parents }
+  }
+
+  private note(parent: JobId, child: JobId, ended: TerminalState | null): void {
+    const noted = this.notes.get(parent) ?? { untold: new Set(), told: new Set(), ended }
+    this.notes.set(parent, noted)
+    // Who notes it under an ended one sees from the reply how that stands.
+    if (!noted.untold.has(child) && !noted.told.has(child)) (ended === null ? noted.untold : noted.told).add(child)
+  }
+
+  /** Told of every job that has ended. */
+  ended({ definition, state }: JobRow): void {
+    const { id, replayOf } = definition
+    if (replayOf !== null && state === 'completed') this.makeGood(replayOf, definition)
+    const noted = this.notes.size === 0 ? undefined : this.notes.get(id)
+    if (noted === undefined) return
+    noted.ended = state as TerminalState
+    if (noted.untold.size > 0) this.hasToTell(id)
+  }
+
+  /** Whoever knows of the bad end hears anew; so do those who wait for what was replayed before. */
+  private makeGood(replayed: JobId, { id: by, queue }: JobDefinition): void {
+    for (let id: JobId | null = replayed; id !== null && queueOf(id) === queue; ) {
+      const source = this.jobs.get(id)
+      if (source === undefined || (source.state !== 'dlq' && source.state !== 'cancelled')) return
+      this.madeGood.set(id, by)
+      const noted = this.notes.get(id)
+      if (noted !== undefined) {
+        for (const child of noted.told) noted.untold.add(child)
+        noted.told.clear()
+        this.hasToTell(id)
+      }
+      id = source.definition.replayOf
+    }
+  }
+
+  private hasToTell(id: JobId): void {
+    this.unheard.add(id)
+    this.fresh.push(id)
+  }
+
+  /** What belongs into the reply of whatever has ended jobs. */
+  news(): readonly EndedParent[] {
+    if (this.fresh.length === 0) return NOBODY
+    const ended = this.fresh.flatMap((id) => this.entryOf(id))
+    this.fresh = []
+    return ended
+  }
+
+  private entryOf(parent: JobId): readonly EndedParent[] {
+    const noted = this.notes.get(parent)
+    if (noted === undefined || noted.ended === null || noted.untold.size === 0) return []
+    const children = firstOf(noted.untold, CHILDREN_MAX)
+    return [{ parent, state: noted.ended, isResolvedByReplay: this.madeGood.has(parent), children }]
+  }
+
+  /** Whether retention has to leave the job where it is; it is named as leaving then. */
+  keeps(id: JobId, now: number): boolean {
+    if (this.notes.size === 0 || !this.notes.has(id)) return false
+    this.leaving.add(id, now)
+    return true
+  }
+
+  /** Told of every record that is removed. */
+  removed(id: JobId): void {
+    if (this.madeGood.size > 0) this.madeGood.delete(id)
+    this.leaving.delete(id)
+    if (this.notes.size > 0 && this.notes.get(id)?.untold.size === 0) this.notes.delete(id)
+  }
+
+  isDue(now: number): boolean {
+    return this.unheard.size > 0 || this.leaving.isDue(now)
+  }
+
+  due(
+    { told, forget, limit }: Request<'dependency.due'>,
+    now: number,
+  ): Pick<Reply<'dependency.due'>, 'ended' | 'leaving'> {
+    for (const { parent, children } of told) this.heard(parent, children)
+    for (const parent of forget) this.drop(parent)
+    const leaving = this.leaving.take(now, limit).map((parent) => ({
+      parent,
+      endedAgoMs: now - (this.jobs.get(parent)?.view.finishedAt ?? now),
+      children: this.idsUnder(parent).slice(0, CHILDREN_MAX),
+    }))
+    return { ended: firstOf(this.unheard, limit).flatMap((id) => this.entryOf(id)), leaving }
+  }
+
+  private heard(parent: JobId, children: readonly JobId[]): void {
+    const noted = this.notes.get(parent)
+    if (noted === undefined) return
+    for (const child of children) if (noted.untold.delete(child)) noted.told.add(child)
+    if (noted.untold.size > 0) return
+    this.unheard.delete(parent)
+    if (!this.jobs.has(parent)) this.notes.delete(parent)
+  }
+
+  private drop(parent: JobId): void {
+    this.notes.delete(parent)
+    this.unheard.delete(parent)
+    this.leaving.delete(parent)
+  }
+
+  /** As `job.get` gives them; null: none. */
+  childrenOf(
+    parent: JobId,
+    after: JobId | undefined,
+  ): { readonly count: number; readonly ids: readonly JobId[] } | null {
+    if (!this.notes.has(parent)) return null
+    const ids = this.idsUnder(parent)
+    const page = after === undefined ? ids.slice(0, CHILDREN_SEEN) : ids.filter((id) => id > after)
+    return { count: ids.length, ids: page.slice(0, CHILDREN_MAX) }
+  }
+
+  private idsUnder(parent: JobId): readonly JobId[] {
+    const noted = this.notes.get(parent)
+    return noted === undefined ? [] : [...noted.untold, ...noted.told].sort()
+  }
+}
+
+function firstOf(ids: Iterable<JobId>, limit: number): readonly JobId[] {
+  const first: JobId[] = []
+  for (const id of ids) {
+    if (first.length >= limit) break
+    first.push(id)
+  }
+  return first
+}

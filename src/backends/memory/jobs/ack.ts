@@ -1,0 +1,137 @@
+/** Applies one settlement to a row of the memory store, guarded by the whole lease token. */
+import type { Failure, JobId } from '../../../core/job.ts'
+import type { Ack, AckResult, Checkpoint, JobUpdate, Reply, Request } from '../../protocol/index.ts'
+import { STATES_AFTER } from '../../rules.ts'
+import { CheckpointStore } from '../steps/checkpoint-store.ts'
+import { type JobRow, record } from './row.ts'
+
+function keepSteps({ run }: JobRow, steps: readonly Checkpoint[], now: number): void {
+  run.steps ??= new CheckpointStore()
+  run.steps.store(steps, now)
+}
+
+/** What the holder of the lease says. Lines that came before are known by their numbers. */
+function takeNote(row: JobRow, { progress, lines, keepLines, steps }: JobUpdate, now: number): void {
+  const { run } = row
+  if (steps !== undefined) keepSteps(row, steps, now)
+  if (progress !== null) run.progress = progress
+  if (lines.length === 0) return
+  const { leaseEpoch } = run
+  const last = run.log?.at(-1)
+  const known = last?.leaseEpoch === leaseEpoch ? last.number : 0
+  const fresh = lines.filter(({ number }) => number > known).map((line) => ({ leaseEpoch, ...line }))
+  run.log = keepLines === 0 ? null : [...(run.log ?? []), ...fresh].slice(-keepLines)
+}
+
+export function note(
+  jobs: ReadonlyMap<JobId, JobRow>,
+  { notes }: Request<'job.update'>,
+  now: number,
+): Reply<'job.update'> {
+  const ackResults = notes.map(({ id, token, ...each }) => {
+    const row = jobs.get(id)
+    if (row === undefined) return 'gone' as const
+    if (!row.isHeldBy(token)) return 'leaseLost' as const
+    takeNote(row, each, now)
+    return 'applied' as const
+  })
+  return { ackResults }
+}
+
+export function settle(row: JobRow, ack: Ack, now: number): AckResult {
+  if (!row.isHeldBy(ack.token)) {
+    return row.run.token === ack.token && STATES_AFTER[ack.kind].includes(row.state) ? 'alreadyApplied' : 'leaseLost'
+  }
+  const { kind } = ack
+  if (ack.note !== undefined) takeNote(row, ack.note, now)
+  // A reaper may have decided to requeue before the cancellation was asked for.
+  if (row.run.cancelRequested && kind !== 'complete' && kind !== 'dead' && kind !== 'cancel') {
+    const failure = 'failure' in ack ? ack.failure : { code: 'CANCELLED', message: 'cancelled on request' }
+    end(row, { ...ack, kind: 'cancel', failure }, now)
+    return 'cancelled'
+  }
+  if (ack.kind === 'release') release(row, ack, now)
+  else if (ack.kind === 'retry') putBack(row, ack, now)
+  else if (ack.kind === 'requeue') requeue(row, ack, now)
+  else if (ack.kind === 'wait') putAway(row, ack, now)
+  else end(row, ack, now)
+  return 'applied'
+}
+
+type Kind<K extends Ack['kind']> = Extract<Ack, { kind: K }>
+
+function release(row: JobRow, ack: Kind<'release'>, now: number): void {
+  if (ack.started) record(row, now, { outcome: 'released', durationMs: ack.durationMs, failure: null })
+  row.move('release', now)
+  row.run.attempts -= 1
+}
+
+function putBack(row: JobRow, ack: Kind<'retry'>, now: number): void {
+  record(row, now, {
+    outcome: ack.failure.code === 'PANIC' ? 'crashed' : 'failed',
+    durationMs: ack.durationMs,
+    failure: ack.failure,
+  })
+  row.move('retry', now)
+  row.runAt = now + ack.delayMs
+  row.run.lastFailure = ack.failure
+  row.run.crashes = ack.crashes
+  row.run.retry = ack.retry
+  row.run.maxAttempts = ack.maxAttempts
+}
+
+function requeue(row: JobRow, ack: Kind<'requeue'>, now: number): void {
+  record(row, now, { outcome: 'crashed', durationMs: null, failure: ack.failure })
+  row.move('expire', now)
+  row.run.lastFailure = ack.failure
+  row.run.crashes = ack.crashes
+}
+
+function putAway(row: JobRow, { delayMs, awaits, seen }: Kind<'wait'>, now: number): void {
+  const { run } = row
+  run.steps ??= new CheckpointStore()
+  run.steps.awaits = awaits
+  run.attempts = 0
+  run.crashes = 0
+  row.move('wait', now)
+  row.runAt = now + delayMs
+  if (awaits.length === 0 || run.steps.signalled <= seen) return
+  // Nobody would wake it for a signal that came since the run looked.
+  row.runAt = now
+  row.move('due', now)
+}
+
+function end(row: JobRow, ack: Kind<'complete' | 'dead' | 'cancel'>, now: number): void {
+  if (ack.kind === 'complete') {
+    row.move('complete', now)
+    row.run.output = ack.output
+    row.run.durationMs = ack.durationMs
+    row.run.outputUntil = ack.output === null || ack.keepOutputMs === null ? null : now + ack.keepOutputMs
+  } else {
+    const isDead = ack.kind === 'dead'
+    const { failure } = ack
+    const hasCrashed = failure.code === 'PANIC' || failure.code === 'LEASE_EXPIRED'
+    record(row, now, {
+      outcome: isDead ? (hasCrashed ? 'crashed' : 'failed') : 'cancelled',
+      durationMs: ack.durationMs,
+      failure,
+    })
+    row.move(isDead ? 'die' : 'cancel', now)
+    row.run.lastFailure = failure
+    if (isDead) {
+      row.run.dlqCode = ack.code
+      row.run.crashes = ack.crashes
+    }
+  }
+  row.run.finishedAt = now
+  row.run.keepUntil = ack.keepMs === null ? null : now + ack.keepMs
+}
+
+/** Ends a job that waits; an earlier failure stays its last one. */
+export function bury(row: JobRow, failure: Failure, { now, keepMs }: { now: number; keepMs: number | null }): void {
+  row.move('die', now)
+  row.run.dlqCode = failure.code
+  row.run.lastFailure ??= failure
+  row.run.finishedAt = now
+  row.run.keepUntil = keepMs === null ? null : now + keepMs
+}

@@ -1,0 +1,129 @@
+/** What callers do to single jobs of the memory store: cancel, remove, make ready, send a signal. Whoever holds one that is taken learns of it from its next write. */
+
+import type { Roster } from '../../../core/in-flight-set.ts'
+import { type Failure, isTerminal, type JobId } from '../../../core/job.ts'
+import type { NewSignal, RemoveOutcome, Reply, Request, SignalOutcome } from '../../protocol/index.ts'
+import { CheckpointStore } from '../steps/checkpoint-store.ts'
+import { bury } from './ack.ts'
+import type { Queue } from './queue.ts'
+import { type JobRow, record } from './row.ts'
+
+/** What this needs of the store. */
+export interface Controlled {
+  readonly jobs: ReadonlyMap<JobId, JobRow>
+  readonly running: Roster<JobRow>
+  queue(name: string): Queue
+  forget(row: JobRow): void
+  ended(row: JobRow): void
+}
+
+interface Ending {
+  readonly now: number
+  readonly keepMs: number | null
+  /** Absent: it is cancelled. */
+  readonly dead?: Failure | undefined
+}
+
+export function cancel(
+  store: Controlled,
+  { ids, force, keepMs, dead }: Request<'job.cancel'>,
+  now: number,
+): Reply<'job.cancel'> {
+  const outcomes = ids.map((id) => {
+    const row = store.jobs.get(id)
+    if (row === undefined) return 'not_found' as const
+    if (isTerminal(row.state)) return 'already_terminal' as const
+    if (row.state === 'running' && !force) {
+      row.run.cancelRequested = true
+      return 'requested' as const
+    }
+    endNow(store, row, { now, keepMs, dead })
+    return 'cancelled' as const
+  })
+  return { outcomes }
+}
+
+function endNow(store: Controlled, row: JobRow, { now, keepMs, dead }: Ending): void {
+  const wasRunning = row.state === 'running'
+  if (dead === undefined) {
+    row.move('cancel', now)
+    if (wasRunning)
+      record(row, now, {
+        outcome: 'cancelled',
+        durationMs: null,
+        failure: { code: 'CANCELLED', message: 'cancelled by force while it ran' },
+      })
+    row.run.finishedAt = now
+    row.run.keepUntil = keepMs === null ? null : now + keepMs
+  } else {
+    if (wasRunning) record(row, now, { outcome: 'failed', durationMs: null, failure: dead })
+    bury(row, dead, { now, keepMs })
+    row.run.lastFailure = dead
+  }
+  row.run.token = null
+  if (wasRunning) store.running.delete(row)
+  else store.queue(row.definition.queue).dropped()
+  store.ended(row)
+}
+
+export function remove(store: Controlled, row: JobRow | undefined, now: number): RemoveOutcome {
+  if (row === undefined) return 'not_found'
+  if (row.state === 'running') return 'running'
+  if (isTerminal(row.state)) store.forget(row)
+  else {
+    endNow(store, row, { now, keepMs: 0 })
+    // Jobs that wait for it hold up retention, not a person.
+    if (store.jobs.has(row.definition.id)) store.forget(row)
+  }
+  return 'removed'
+}
+
+export function promote(store: Controlled, { ids }: Request<'job.promote'>, now: number): Reply<'job.promote'> {
+  const outcomes = ids.map((id) => {
+    const row = store.jobs.get(id)
+    if (row === undefined) return 'not_found' as const
+    if (row.state !== 'scheduled' && row.state !== 'retry_wait') return 'invalid_state' as const
+    const { steps } = row.run
+    if (row.state === 'scheduled' && steps !== null && steps.awaits !== null) steps.wake(now)
+    makeDue(store, row, now)
+    return 'promoted' as const
+  })
+  return { outcomes }
+}
+
+function makeDue(store: Controlled, row: JobRow, now: number): void {
+  row.runAt = now
+  row.move('due', now)
+  const queue = store.queue(row.definition.queue)
+  queue.dropped()
+  queue.add(row)
+}
+
+export function signal(store: Controlled, { signals }: Request<'job.signal'>, now: number): Reply<'job.signal'> {
+  return { outcomes: signals.map((each) => signalOne(store, each, now)) }
+}
+
+/** Gives a new replay the checkpoints and signals of its source, and records the replay under the source. */
+export function continueSource(store: Controlled, row: JobRow, now: number): void {
+  const { id, replayOf, steps = [], signals = [] } = row.definition
+  row.run.steps = new CheckpointStore()
+  row.run.steps.store(steps, now)
+  for (const signal of signals) row.run.steps.accept(signal, now)
+  const source = replayOf === null ? undefined : store.jobs.get(replayOf)
+  if (source === undefined || !isTerminal(source.state)) return
+  source.run.steps ??= new CheckpointStore()
+  source.run.steps.replays.push(id)
+}
+
+function signalOne(store: Controlled, signal: NewSignal, now: number): SignalOutcome {
+  const row = store.jobs.get(signal.id)
+  if (row === undefined) return 'not_found'
+  if (isTerminal(row.state)) return row.view.steps?.outcomeWhenFinished(signal.key) ?? 'already_terminal'
+  row.run.steps ??= new CheckpointStore()
+  const { steps } = row.run
+  const accepted = steps.accept(signal, now)
+  if (accepted === 'full') return 'full'
+  if (accepted === 'known' || row.state !== 'scheduled' || steps.awaits?.includes(signal.name) !== true) return 'stored'
+  makeDue(store, row, now)
+  return 'delivered'
+}

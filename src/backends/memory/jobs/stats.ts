@@ -1,0 +1,33 @@
+/** Counts the jobs of the memory store by queue and state. */
+
+import type { QueueStats } from '../../protocol/index.ts'
+import { dueField } from '../../shared/due-counts.ts'
+import { TopicRow } from '../topics/topic.ts'
+import { noJobs } from './job-index.ts'
+import type { Queue } from './queue.ts'
+
+/** `wanted` null: all queues. */
+export function statsOf(
+  wanted: readonly string[] | null,
+  queues: ReadonlyMap<string, Queue>,
+  now: number,
+): QueueStats[] {
+  return [...new Set(wanted ?? queues.keys())].sort().map((name) => {
+    const queue = queues.get(name)
+    if (queue === undefined) return { queue: name, paused: false, counts: noJobs(), oldestReadyMs: null }
+    let readyFrom = (queue.topic ?? queue.ledger).readyFrom()
+    const due = { scheduled: 0, retry_wait: 0 }
+    for (const row of queue.dueRows(now)) {
+      due[row.state === 'retry_wait' ? 'retry_wait' : 'scheduled'] += 1
+      const canStart = !(row instanceof TopicRow) || row.line.head === row
+      if (canStart) readyFrom = Math.min(readyFrom, row.runAt)
+    }
+    return {
+      queue: name,
+      paused: queue.pause !== null,
+      counts: queue.ledger.counts(),
+      ...dueField(due),
+      oldestReadyMs: Number.isFinite(readyFrom) ? now - readyFrom : null,
+    }
+  })
+}

@@ -1,0 +1,188 @@
+/** What is seen of a row of the memory store: as a claimer gets it, as a reader gets it, and its attempts. Reads change nothing. */
+import type { AttemptRecord } from '../../../core/job.ts'
+import type {
+  ClaimedJob,
+  ExpiredLease,
+  JobSteps,
+  LogQuery,
+  Reply,
+  Request,
+  StepQuery,
+  StoredJob,
+  StoredLine,
+} from '../../protocol/index.ts'
+import { sequenceBefore } from '../../shared/cursor.ts'
+import { abridged } from '../../shared/history.ts'
+import { TopicRow } from '../topics/topic.ts'
+import type { Queue } from './queue.ts'
+import type { JobRow } from './row.ts'
+import { newestOf } from './row-heap.ts'
+
+/** What is read is the reader's own, as from every other store. */
+const copied = <T>(value: T): T => (value === null ? value : structuredClone(value))
+
+/** The attempts in order; the one that runs, or that completed the job, is read off the row itself. */
+export function attemptsOf(row: JobRow): readonly AttemptRecord[] {
+  const { view } = row
+  const past = abridged(copied(view.history) ?? [], view.leftOut)
+  if (row.state !== 'running' && row.state !== 'completed') return past
+  const last: AttemptRecord = {
+    attempt: view.attempts,
+    outcome: row.state === 'running' ? 'running' : 'succeeded',
+    workerId: view.workerId ?? '',
+    leaseEpoch: view.leaseEpoch,
+    startedAt: view.startedAt ?? row.updatedAt,
+    finishedAt: view.finishedAt,
+    durationMs: view.durationMs,
+    failure: null,
+  }
+  return [...past, last]
+}
+
+export function statesOf(
+  jobs: ReadonlyMap<string, JobRow>,
+  { ids, withProgress }: Request<'job.states'>,
+): Reply<'job.states'> {
+  const states = ids.map((id) => jobs.get(id)?.state ?? null)
+  return withProgress === true ? { states, progress: ids.map((id) => jobs.get(id)?.view.progress ?? null) } : { states }
+}
+
+/** A job as its claimer gets it. */
+export function claimedOf(row: JobRow, now: number): ClaimedJob {
+  const { definition, run } = row
+  return {
+    id: definition.id,
+    type: definition.type,
+    queue: definition.queue,
+    payload: definition.payload,
+    token: run.token ?? '',
+    attempt: run.attempts,
+    maxAttempts: run.maxAttempts,
+    maxAttemptsFixed: definition.maxAttemptsFixed,
+    crashes: run.crashes,
+    maxCrashes: definition.maxCrashes,
+    retry: run.retry,
+    timeoutMs: definition.timeoutMs,
+    deadlineAt: definition.deadlineAt,
+    deadlineInMs: definition.deadlineAt === null ? null : definition.deadlineAt - now,
+    metadata: copied(definition.metadata),
+    traceId: definition.traceId,
+    keepResultMs: definition.keepResultMs,
+    waitedMs: Math.max(0, (run.startedAt ?? now) - row.runAt),
+    ...(run.steps !== null && { resumed: true }),
+  }
+}
+
+/** A job as it is read. Without values in lists. */
+export function storedOf(row: JobRow, withValues: boolean): StoredJob {
+  const { definition, view } = row
+  const isRunning = row.state === 'running'
+  return {
+    id: definition.id,
+    type: definition.type,
+    queue: definition.queue,
+    state: row.state,
+    priority: definition.priority,
+    createdAt: row.createdAt,
+    updatedAt: row.updatedAt,
+    runAt: row.runAt,
+    deadlineAt: definition.deadlineAt,
+    timeoutMs: definition.timeoutMs,
+    attempts: view.attempts,
+    maxAttempts: view.maxAttempts,
+    maxAttemptsFixed: definition.maxAttemptsFixed,
+    crashes: view.crashes,
+    maxCrashes: definition.maxCrashes,
+    retry: view.retry,
+    idempotencyKey: definition.idempotencyKey,
+    concurrencyKey: definition.concurrencyKey,
+    metadata: copied(definition.metadata),
+    traceId: definition.traceId,
+    replayOf: definition.replayOf,
+    partition: row instanceof TopicRow ? row.line.partition : null,
+    ...(definition.keyHash !== undefined && { keyHash: definition.keyHash }),
+    workerId: view.workerId,
+    leaseEpoch: view.leaseEpoch === 0 ? null : view.leaseEpoch,
+    leaseExpiresAt: isRunning ? view.leaseExpiresAt : null,
+    startedAt: view.startedAt,
+    finishedAt: view.finishedAt,
+    cancelRequested: view.cancelRequested,
+    lastFailure: copied(view.lastFailure),
+    dlqCode: view.dlqCode,
+    keepResultMs: definition.keepResultMs,
+    payload: withValues ? definition.payload : '',
+    output: withValues ? view.output : null,
+    progress: view.progress,
+  }
+}
+
+/** What a query finds in the log of a job. */
+export function linesOf(row: JobRow | undefined, { after, limit }: LogQuery): readonly StoredLine[] {
+  const log = row?.view.log ?? []
+  if (after === null) return log.slice(0, limit)
+  const isBehind = ({ leaseEpoch, number }: StoredLine): boolean =>
+    leaseEpoch > after.leaseEpoch || (leaseEpoch === after.leaseEpoch && number > after.number)
+  return log.filter(isBehind).slice(0, limit)
+}
+
+const NO_STEPS: JobSteps = { steps: [], more: false, signals: [], signalled: 0 }
+
+export function stepsOf(
+  jobs: ReadonlyMap<string, JobRow>,
+  { queries }: Request<'job.steps'>,
+  nowMs: number,
+): Reply<'job.steps'> {
+  const read = ({ id, after }: StepQuery): JobSteps | null => {
+    const row = jobs.get(id)
+    return row === undefined ? null : (row.view.steps?.read(after) ?? NO_STEPS)
+  }
+  return { jobs: queries.map(read), nowMs }
+}
+
+/** A lease that has run out, as a reaper gets it. */
+export function expiredOf({ definition, run }: JobRow, now: number): ExpiredLease {
+  return {
+    id: definition.id,
+    token: run.token ?? '',
+    workerId: run.workerId ?? '',
+    attempt: run.attempts,
+    maxAttempts: run.maxAttempts,
+    crashes: run.crashes,
+    maxCrashes: definition.maxCrashes,
+    cancelRequested: run.cancelRequested,
+    startedAt: run.startedAt ?? now,
+    expiredForMs: now - run.leaseExpiresAt,
+  }
+}
+
+/** How many ready rows of its queue come first, up to `limit`; null: it is not ready, or goes by a key. */
+export function aheadOf(row: JobRow | undefined, queues: ReadonlyMap<string, Queue>, limit: number): number | null {
+  if (row?.state !== 'queued' || row.definition.concurrencyKey !== null || row.parkedTicket === row.ticket) return null
+  if (row instanceof TopicRow) return null
+  let count = 0
+  for (const other of queues.get(row.definition.queue)?.ledger.queued() ?? []) {
+    if (count >= limit) break
+    if (other.parkedTicket !== other.ticket && isBefore(other, row)) count += 1
+  }
+  return count
+}
+
+function isBefore(a: JobRow, b: JobRow): boolean {
+  const byPriority = b.definition.priority - a.definition.priority
+  return (byPriority || a.runAt - b.runAt || a.sequence - b.sequence) < 0
+}
+
+/** A page of those that are wanted, the newest first. */
+export function listOf(queues: ReadonlyMap<string, Queue>, query: Request<'job.list'>): Reply<'job.list'> {
+  const sought = { states: query.states, type: query.type, before: sequenceBefore(query.cursor) }
+  const meant = query.queue === null ? [...queues.values()] : [queues.get(query.queue)]
+  const lists = meant.flatMap((queue) => queue?.ledger.newest(sought) ?? [])
+  // One more than asked for tells whether there is a next page.
+  const wanted = newestOf(lists, query.limit + 1)
+  const page = wanted.slice(0, query.limit)
+  const last = page.at(-1)
+  return {
+    jobs: page.map((row) => storedOf(row, false)),
+    cursor: last === undefined || wanted.length <= query.limit ? null : String(last.sequence),
+  }
+}

@@ -1,0 +1,65 @@
+/** The schedules of the memory store: records by id that are replaced only for somebody who has seen the latest. */
+import type { JobDefinition, JobId } from '../../../core/job.ts'
+import type { Reply, Request, ScheduleChange, ScheduleOutcome, ScheduleRecord } from '../../protocol/index.ts'
+import type { Queue } from '../jobs/queue.ts'
+
+/** What it needs of the store. */
+interface Jobs {
+  readonly jobs: { has(id: JobId): boolean }
+  queue(name: string): Queue
+  enqueue(jobs: readonly JobDefinition[]): unknown
+}
+
+/** Enqueues all of these; false: a queue would refuse one, so none was. */
+function enqueueAll(definitions: readonly JobDefinition[], { jobs, queue, enqueue }: Jobs, now: number): boolean {
+  const fresh = definitions.filter(({ id }) => !jobs.has(id))
+  if (!fresh.every((each) => queue(each.queue).hasRoomFor(fresh, now))) return false
+  enqueue(definitions)
+  return true
+}
+
+export class Schedules {
+  private readonly records = new Map<string, ScheduleRecord>()
+  /** undefined: to be looked for again. */
+  private first: number | null | undefined = null
+
+  change({ changes }: Request<'schedule.change'>, store: Jobs, now: number): Reply<'schedule.change'> {
+    return { outcomes: changes.map((change) => this.apply(change, (jobs) => enqueueAll(jobs, store, now))) }
+  }
+
+  private apply(
+    { id, from, to, jobs = [] }: ScheduleChange,
+    enqueue: (jobs: readonly JobDefinition[]) => boolean,
+  ): ScheduleOutcome {
+    const revision = this.records.get(id)?.revision ?? null
+    if (revision === (to?.revision ?? null)) return 'applied'
+    if (revision !== from) return 'conflict'
+    if (!enqueue(jobs)) return 'refused'
+    if (to === null) this.records.delete(id)
+    else this.records.set(id, to)
+    this.first = undefined
+    return 'applied'
+  }
+
+  list({ ids, due, after, limit }: Request<'schedule.list'>, now: number): Reply<'schedule.list'> {
+    const isWanted = (id: string, { lookAt }: ScheduleRecord): boolean =>
+      due ? lookAt !== null && lookAt <= now : after === null || id > after
+    const schedules = [...new Set(ids ?? this.records.keys())]
+      .flatMap((id) => {
+        const record = this.records.get(id)
+        return record !== undefined && isWanted(id, record) ? [{ id, ...record }] : []
+      })
+      .sort((a, b) => (due ? (a.lookAt ?? 0) - (b.lookAt ?? 0) : 0) || (a.id < b.id ? -1 : 1))
+    return { schedules: schedules.slice(0, limit), nowMs: now, nextInMs: this.nextInMs(now) }
+  }
+
+  /** Until somebody has to look; null: nobody has to. */
+  nextInMs(now: number): number | null {
+    if (this.first === undefined) {
+      this.first = null
+      for (const { lookAt } of this.records.values())
+        if (lookAt !== null) this.first = Math.min(this.first ?? lookAt, lookAt)
+    }
+    return this.first === null ? null : Math.max(0, this.first - now)
+  }
+}

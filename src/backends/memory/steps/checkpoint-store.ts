@@ -1,0 +1,57 @@
+/** What a job of the memory store has done, and the signals that were sent to it. Made with the first of either; gone with what its runs have made. */
+import type { JobId } from '../../../core/job.ts'
+import {
+  type Checkpoint,
+  type JobSteps,
+  type NewSignal,
+  outcomeWhenFinished,
+  SIGNALS_MAX,
+  type SignalOutcome,
+  STEPS_PAGE,
+  type StoredCheckpoint,
+  type StoredSignal,
+} from '../../protocol/index.ts'
+
+export class CheckpointStore {
+  /** Of a job that was put away: the signals that wake it. null: it never was. */
+  awaits: readonly string[] | null = null
+  /** How many signals it was ever sent. */
+  signalled = 0
+  /** The replays that continue this finished job. */
+  readonly replays: JobId[] = []
+  private readonly steps: StoredCheckpoint[] = []
+  private signals: StoredSignal[] = []
+  private readonly keys = new Set<string>()
+
+  store(entries: readonly Checkpoint[], at: number): void {
+    for (const { number, head, value, takes } of entries) {
+      if (number <= (this.steps.at(-1)?.number ?? 0)) continue
+      this.steps.push({ number, at, head, value })
+      if (takes !== undefined) this.signals = this.signals.filter((signal) => signal.number !== takes)
+    }
+  }
+
+  accept({ name, key, value }: Omit<NewSignal, 'id'>, at: number): 'new' | 'known' | 'full' {
+    if (this.keys.has(key)) return 'known'
+    if (this.signals.length >= SIGNALS_MAX) return 'full'
+    this.keys.add(key)
+    this.wake(at, name, value)
+    return 'new'
+  }
+
+  outcomeWhenFinished(key: string): SignalOutcome {
+    return outcomeWhenFinished([...this.replays], this.keys.has(key))
+  }
+
+  /** Without a name it ends the wait that would have ended first. */
+  wake(at: number, name = '', value: NewSignal['value'] = ''): void {
+    this.signalled += 1
+    this.signals.push({ number: this.signalled, name, at, value })
+  }
+
+  read(after: number): JobSteps {
+    const behind = this.steps.filter(({ number }) => number > after)
+    const steps = behind.slice(0, STEPS_PAGE)
+    return { steps, more: behind.length > steps.length, signals: [...this.signals], signalled: this.signalled }
+  }
+}

@@ -1,0 +1,181 @@
+/** Streams of the memory store: for each partition its events in order, and where each group is in them. */
+import { toStored } from '../../../core/lane-aliases.ts'
+import {
+  type EventsRead,
+  FEED,
+  type JobChange,
+  type NewEvent,
+  type Reply,
+  type Request,
+  type StoredEvent,
+  type Stream,
+  type StreamChange,
+  type StreamKeep,
+  type StreamPartition,
+} from '../../protocol/index.ts'
+import { SENT_MS } from '../../rules.ts'
+import { Load } from '../../shared/claim-bytes.ts'
+import { changeGroup, positionOf, type StoredPosition } from '../../shared/group-changes.ts'
+import { feedPruning, Pruning } from '../../shared/stream-pruning.ts'
+import type { JobRow } from '../jobs/row.ts'
+
+interface Partition {
+  /** The oldest first. */
+  events: StoredEvent[]
+  /** So many at the front of `events` are pruned: they are cut off when they are an eighth, so that pruning a few does not copy all. */
+  pruned: number
+  end: number
+}
+
+interface Log {
+  readonly partitions: readonly Partition[]
+  keep: StreamKeep
+  readonly groups: Map<string, readonly StoredPosition[]>
+  /** By nonce, the oldest first. */
+  readonly sent: Map<string, { readonly at: number; readonly offsets: readonly number[] }>
+}
+
+const FOR_EVER: StreamKeep = { ageMs: null, events: null }
+const firstOf = ({ events, pruned, end }: Partition): number => events[pruned]?.offset ?? end + 1
+const boundsOf = (part: Partition): StreamPartition => ({ first: firstOf(part), end: part.end })
+const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
+
+export class Streams {
+  private readonly logs = new Map<string, Log>()
+  /** Where the ends of jobs are written; null: nowhere. */
+  private fed: Log | null = null
+  private hasMoves = false
+
+  look({ changes, names }: Request<'stream.describe'>, now: number): Reply<'stream.describe'> {
+    for (const change of changes) this.change(change)
+    const wanted = names ?? [...this.logs.keys()].sort(compare)
+    return {
+      streams: wanted.flatMap((stream) => {
+        const log = this.logs.get(stream)
+        return log === undefined ? [] : viewOf(stream, log, now)
+      }),
+      nowMs: now,
+    }
+  }
+
+  private change({ stream, partitions, keep, isFed, hasMoves }: StreamChange): void {
+    const known = this.logs.get(stream)
+    if (known !== undefined) known.keep = keep ?? known.keep
+    else
+      this.logs.set(stream, {
+        partitions: Array.from({ length: partitions ?? 1 }, () => ({ events: [], pruned: 0, end: 0 })),
+        ...{ keep: keep ?? FOR_EVER, groups: new Map(), sent: new Map() },
+      })
+    if (isFed === undefined) return
+    this.fed = isFed ? (this.logs.get(stream) ?? null) : null
+    this.hasMoves = isFed && (hasMoves ?? this.hasMoves)
+  }
+
+  /** Told of every job that is new, or in another state and has not ended. */
+  moved(row: JobRow): void {
+    if (this.hasMoves && this.fed !== null) tell(this.fed, row)
+  }
+
+  /** Told of every job that has ended. */
+  ended(row: JobRow): void {
+    if (this.fed !== null) tell(this.fed, row)
+  }
+
+  /** True: there is more to be removed. */
+  pruneFeed(now: number): boolean {
+    const log = this.logs.get(FEED)
+    return log !== undefined && this.prune(feedPruning(log.keep), now).more
+  }
+
+  publish({ stream, nonce, resend, events }: Request<'stream.publish'>, now: number): Reply<'stream.publish'> {
+    const log = this.logs.get(stream)
+    if (log === undefined || events.some(({ partition }) => log.partitions[partition] === undefined))
+      return { offsets: null }
+    const before = resend ? log.sent.get(nonce) : undefined
+    if (before !== undefined) return { offsets: before.offsets }
+    const offsets = events.map((event) => append(log, event, now))
+    for (const [old, { at }] of log.sent) {
+      if (Math.abs(now - at) <= SENT_MS) break
+      log.sent.delete(old)
+    }
+    log.sent.set(nonce, { at: now, offsets })
+    return { offsets }
+  }
+
+  read({ reads }: Request<'stream.read'>): Reply<'stream.read'> {
+    return {
+      parts: reads.map(({ stream, partition, after, limit, bytes }): EventsRead | null => {
+        const part = this.logs.get(stream)?.partitions[partition]
+        if (part === undefined) return null
+        const first = firstOf(part)
+        const from = part.pruned + Math.max(0, after + 1 - first)
+        const load = new Load(bytes)
+        const events: StoredEvent[] = []
+        for (const event of part.events.slice(from, from + limit)) {
+          if (load.isFull) break
+          events.push(event)
+          load.add(event.payload.length)
+        }
+        return { events, first, end: part.end }
+      }),
+    }
+  }
+
+  group({ stream, group, changes }: Request<'stream.group'>, now: number): Reply<'stream.group'> {
+    const log = this.logs.get(stream)
+    if (log === undefined) return { outcomes: changes.map(() => 'unknown'), positions: [] }
+    const partitions = log.partitions.map(boundsOf)
+    const { outcomes, positions } = changeGroup(log.groups.get(group) ?? null, changes, { partitions, now })
+    if (positions === null) log.groups.delete(group)
+    else log.groups.set(group, positions)
+    return { outcomes, positions: (positions ?? []).map((position) => positionOf(position, now)) }
+  }
+
+  prune(request: Request<'stream.prune'>, now: number): Reply<'stream.prune'> {
+    const log = this.logs.get(request.stream)
+    const pruning = new Pruning(request)
+    for (const [partition, part] of log?.partitions.entries() ?? []) {
+      const groups = [...(log?.groups ?? [])].map(([group, all]) => ({ group, offset: all[partition]?.offset ?? 0 }))
+      const firstYoung = firstYoungOf(part, request.olderThanMs, now)
+      part.pruned += pruning.take({ partition, ...boundsOf(part), firstYoung, groups })
+      if (part.pruned * 8 < part.events.length) continue
+      part.events = part.events.slice(part.pruned)
+      part.pruned = 0
+    }
+    return pruning.reply
+  }
+}
+
+function append({ partitions }: Log, event: NewEvent, at: number): number {
+  const part = partitions[event.partition]
+  if (part === undefined) return 0
+  part.end += 1
+  part.events.push({ ...event, offset: part.end, at })
+  return part.end
+}
+
+function firstYoungOf(part: Partition, olderThanMs: number | null, now: number): number {
+  if (olderThanMs === null) return firstOf(part)
+  return part.events.find(({ at }, index) => index >= part.pruned && now - at < olderThanMs)?.offset ?? part.end + 1
+}
+
+function viewOf(stream: string, { partitions, keep, groups }: Log, now: number): Stream {
+  return {
+    ...{ stream, keep },
+    partitions: partitions.map(boundsOf),
+    groups: [...groups]
+      .sort(([a], [b]) => compare(a, b))
+      .map(([group, positions]) => ({ group, positions: positions.map((each) => positionOf(each, now)) })),
+  }
+}
+
+function tell(feed: Log, { definition, sequence, state, view, updatedAt: at }: JobRow): void {
+  const { id, queue, type } = definition
+  const code = view.dlqCode === null ? {} : { code: view.dlqCode }
+  const job: Omit<JobChange, 'lane'> = { id, queue, type, state, attempt: view.attempts, ...code, at }
+  append(
+    feed,
+    { partition: sequence % feed.partitions.length, type: state, key: id, payload: JSON.stringify(toStored(job)) },
+    at,
+  )
+}

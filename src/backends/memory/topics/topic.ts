@@ -1,0 +1,189 @@
+/** The jobs of one topic of the memory store, in a line for each partition. Only the head of a line can start, and nobody else before it has ended. */
+import { isTerminal, type JobDefinition, type JobId } from '../../../core/job.ts'
+import { partitionOf, partitionsBefore } from '../../../partitions/partition.ts'
+import type { PartitionLine, Topic } from '../../protocol/index.ts'
+import { queueOf } from '../../shared/retention.ts'
+import { isBefore, type ReadyRows, type TypesAside } from '../jobs/deferred-types.ts'
+import { JobRow } from '../jobs/row.ts'
+import { type Order, RowQueue } from '../jobs/row-heap.ts'
+
+interface Standing {
+  readonly sequence: number
+  readonly now: number
+  readonly line: Line
+  readonly at: number
+}
+
+/** A job of a topic, and where it stands. */
+export class TopicRow extends JobRow {
+  readonly line: Line
+  readonly at: number
+
+  constructor(definition: JobDefinition, { sequence, now, line, at }: Standing) {
+    super(definition, sequence, now)
+    this.line = line
+    this.at = at
+  }
+}
+
+const placeOf = (row: JobRow): number => (row instanceof TopicRow ? row.at : row.sequence)
+const byPlace: Order = (a, b) => placeOf(a.row) - placeOf(b.row) || a.row.sequence - b.row.sequence
+
+/** The unfinished jobs of a partition in their order. */
+class Line {
+  readonly partition: number
+  private readonly rows = new RowQueue(byPlace, ({ row }) => !isTerminal(row.state))
+  /** What was granted once stays the head until it ends, whatever is put before it. */
+  private started: JobRow | null = null
+
+  constructor(partition: number) {
+    this.partition = partition
+  }
+
+  get head(): JobRow | undefined {
+    if (this.started !== null && !isTerminal(this.started.state)) return this.started
+    this.started = null
+    return this.rows.peek()
+  }
+
+  push(row: JobRow): void {
+    this.rows.push(row)
+  }
+
+  start(row: JobRow): void {
+    this.started = row
+  }
+
+  dropped(): void {
+    this.rows.noteStale()
+  }
+
+  get depth(): number {
+    return this.rows.size
+  }
+}
+
+interface Arrival {
+  readonly sequence: number
+  readonly now: number
+  readonly jobs: ReadonlyMap<JobId, JobRow>
+}
+
+export class TopicLines {
+  private readonly topic: string
+  private lines: readonly Line[]
+  /** Of the number before: a line of now opens when those that can have its keys are empty. */
+  private oldLines: readonly Line[] = []
+
+  constructor(topic: string, partitions: number) {
+    this.topic = topic
+    this.lines = linesOf(partitions)
+  }
+
+  /** False while jobs of an earlier number are left. */
+  repartition(partitions: number): boolean {
+    if (partitions === this.lines.length) return true
+    if (this.isDraining) return false
+    this.oldLines = this.lines
+    this.lines = linesOf(partitions)
+    return true
+  }
+
+  private get isDraining(): boolean {
+    if (this.oldLines.some(({ head }) => head !== undefined)) return true
+    this.oldLines = []
+    return false
+  }
+
+  /** Puts a new job into its line: at the end, or where the job stood that it replays. */
+  enter(definition: JobDefinition, { sequence, now, jobs }: Arrival): TopicRow {
+    const { keyHash = 0, replayOf } = definition
+    const source = replayOf === null ? undefined : jobs.get(replayOf)
+    const stood = source instanceof TopicRow ? source : null
+    const old = this.oldLines.find((each) => each === stood?.line && each.head !== undefined)
+    const line = old ?? (this.lines[partitionOf(keyHash, this.lines.length)] as Line)
+    // What it replays may not be kept any more: it was before all that waits.
+    const at = replayOf !== null && queueOf(replayOf) === this.topic ? (stood?.at ?? 0) : sequence
+    const row = new TopicRow(definition, { sequence, now, line, at })
+    line.push(row)
+    return row
+  }
+
+  /** The earliest `runAt` of the heads that are queued; infinite: there is none. */
+  readyFrom(): number {
+    const lines = [...this.oldLines, ...this.lines]
+    return Math.min(...lines.flatMap(({ head }) => (head?.state === 'queued' ? head.runAt : [])))
+  }
+
+  /** Told of a row that a claim was given. */
+  start(row: JobRow): void {
+    if (row instanceof TopicRow) row.line.start(row)
+  }
+
+  dropped(): void {
+    for (const line of [...this.oldLines, ...this.lines]) line.dropped()
+  }
+
+  /** The heads that can start, in the order in which they became ready. */
+  readyFor(partitions: readonly number[], types: ReadonlySet<string> | null, aside: TypesAside): ReadyRows {
+    const isFor = ({ definition }: JobRow): boolean => types === null || types.has(definition.type)
+    const heads: JobRow[] = []
+    for (const { head } of this.open(new Set(partitions))) {
+      if (head?.state !== 'queued') continue
+      if (isFor(head)) heads.push(head)
+      else if (head.parkedTicket !== head.ticket) aside.add(head)
+    }
+    heads.sort((a, b) => (isBefore(a, b) ? -1 : 1))
+    let next = 0
+    return {
+      isFor,
+      firstReady: () => heads[next],
+      takeReady: () => {
+        next += 1
+        return heads[next - 1]
+      },
+      setAside: () => undefined,
+      keepsPlaces: true,
+    }
+  }
+
+  private open(wanted: ReadonlySet<number>): readonly Line[] {
+    const isWanted = ({ partition }: Line): boolean => wanted.has(partition)
+    if (!this.isDraining) return this.lines.filter(isWanted)
+    const counts = { before: this.oldLines.length, count: this.lines.length }
+    const isOpen = ({ partition }: Line): boolean =>
+      partitionsBefore(partition, counts).every((old) => this.oldLines[old]?.head === undefined)
+    return [...this.oldLines.filter(isWanted), ...this.lines.filter(isWanted).filter(isOpen)]
+  }
+
+  look(now: number, isWanted: boolean): Topic {
+    const { topic, isDraining } = this
+    const counts = { partitions: this.lines.length, partitionsBefore: isDraining ? this.oldLines.length : null }
+    if (!isWanted) return { topic, ...counts }
+    const lines = [...this.oldLines, ...this.lines].flatMap((line) => lineOf(line, this.oldLines.includes(line), now))
+    return { topic, ...counts, lines }
+  }
+}
+
+const linesOf = (partitions: number): readonly Line[] =>
+  Array.from({ length: partitions }, (_, partition) => new Line(partition))
+
+function lineOf(line: Line, isOld: boolean, now: number): readonly PartitionLine[] {
+  const { partition, head } = line
+  if (head === undefined) return []
+  const { workerId, leaseEpoch } = head.view
+  return [
+    {
+      partition,
+      isOld,
+      depth: line.depth,
+      head: {
+        id: head.definition.id,
+        state: head.state,
+        ageMs: now - head.createdAt,
+        workerId,
+        leaseEpoch: leaseEpoch === 0 ? null : leaseEpoch,
+      },
+    },
+  ]
+}

@@ -1,0 +1,31 @@
+/** Which queues of the memory store are topics, and what is in their lines. */
+import { isTerminal } from '../../../core/job.ts'
+import type { Reply, Request } from '../../protocol/index.ts'
+import type { Queue } from '../jobs/queue.ts'
+import type { JobRow } from '../jobs/row.ts'
+import { TopicLines } from './topic.ts'
+
+/** What this needs of the store. */
+interface Content {
+  readonly jobs: ReadonlyMap<string, JobRow>
+  readonly queues: ReadonlyMap<string, Queue>
+  queue(name: string): Queue
+}
+
+export function lookAtTopics(
+  content: Content,
+  { changes, lines }: Request<'topic.describe'>,
+  now: number,
+): Reply<'topic.describe'> {
+  for (const { topic, partitions, kind } of changes) {
+    const queue = content.queue(topic)
+    if (kind === 'repartition') queue.topic?.repartition(partitions)
+    else if (queue.topic === null && !hasUnfinished(content, topic)) queue.topic = new TopicLines(topic, partitions)
+  }
+  const all = [...content.queues.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
+  const look = ({ name, topic }: Queue) => topic?.look(now, lines === null || lines.includes(name)) ?? []
+  return { topics: all.flatMap(look) }
+}
+
+const hasUnfinished = ({ jobs }: Content, queue: string): boolean =>
+  [...jobs.values()].some(({ definition, state }) => definition.queue === queue && !isTerminal(state))

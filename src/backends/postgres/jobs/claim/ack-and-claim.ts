@@ -1,0 +1,76 @@
+/** The turn of a worker: what its queues have ready, and the heads of its topics. Where no topic is used, that is a turn of queues and nothing more. */
+
+import type { Claim, ClaimedJob, ClaimResult, Reply, Request, Throttle } from '../../../protocol/index.ts'
+import { Load } from '../../../shared/claim-bytes.ts'
+import type { QueueClaim } from '../../../sql/limits/limited-claim.ts'
+import { atomically, type Plan, read } from '../../../sql/plan.ts'
+import { claimHeads, type HeadClaimResult, partitionsOf } from '../../../sql/topics/heads.ts'
+import { type AckAndClaimRow, grant, grantPicked, readClaimResult, turnQueues } from './claim.ts'
+
+export const turn = (request: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> =>
+  request.claims.some(({ partitions }) => partitions !== undefined)
+    ? ackAndClaimWithTopics(request)
+    : turnQueues(request)
+
+function* ackAndClaimWithTopics({ acks, claims, resend }: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> {
+  // The ends are committed by then, so that the next of each line is its head.
+  const queues = claims.map((claim) => (isTopicFirst(claim) ? { ...claim, limit: 0 } : claim))
+  const { claimResults, ...settled } = yield* turnQueues({ acks, claims: queues, resend })
+  const all: ClaimResult[] = []
+  for (const [index, first] of claimResults.entries()) {
+    const claim = claims[index]
+    const isHeld = resend && first.jobs.length > 0
+    all.push(claim === undefined || isHeld ? first : yield* withHeads(claim, first))
+  }
+  return { ...settled, claimResults: all }
+}
+
+/** Its other queues are served behind it. */
+function isTopicFirst(claim: Claim): boolean {
+  const [isFirst, ...others] = claim.queues.map((queue) => partitionsOf(claim, queue) !== null)
+  return isFirst === true && others.includes(false)
+}
+
+function* withHeads(claim: Claim, first: ClaimResult): Plan<ClaimResult> {
+  const jobs: ClaimedJob[] = [...first.jobs]
+  const throttled: Throttle[] = [...(first.throttled ?? [])]
+  const load = new Load(claim.bytes)
+  for (const { payload } of jobs) load.add(payload.length)
+  let { more } = first
+  // What other queues give behind them is counted from 0.
+  const firstOrdinal = isTopicFirst(claim) ? claim.limit : 0
+  for (const queue of claim.queues) {
+    if (partitionsOf(claim, queue) === null) continue
+    const wanted = load.isFull ? 0 : claim.limit - jobs.length
+    // Without room all there is to know is whether there is more.
+    if (wanted === 0 && more) break
+    const given = yield* claimTopic({ claim, queue, wanted, ordinal: firstOrdinal + jobs.length, load })
+    jobs.push(...given.jobs)
+    more ||= given.more
+    if (given.throttle !== null) throttled.push(given.throttle)
+  }
+  const limit = claim.limit - jobs.length
+  const rest =
+    isTopicFirst(claim) && limit > 0 && !load.isFull ? yield* grant({ ...claim, limit, ...load.rest }, []) : null
+  return {
+    ...first,
+    jobs: [...jobs, ...(rest?.jobs ?? [])],
+    more: more || rest?.more === true,
+    deadlined: [...first.deadlined, ...(rest?.deadlined ?? [])],
+    ...(throttled.length > 0 && { throttled }),
+    ...(rest?.forOthers !== undefined && { forOthers: rest.forOthers }),
+  }
+}
+
+function* claimTopic(queueClaim: QueueClaim): Plan<HeadClaimResult> {
+  const { claim, queue, wanted, ordinal, load } = queueClaim
+  const args = {
+    ...{ queue, partitions: partitionsOf(claim, queue), limit: wanted, ordinal },
+    ...{ worker_id: claim.workerId, nonce: claim.nonce, lease_ms: claim.leaseMs },
+    ...{ types: claim.types ?? null, bytes: load.rest.bytes ?? null },
+  }
+  const seen = yield* readClaimResult(yield* read<AckAndClaimRow>('head_claim', [args]))
+  if (seen.isBlocked) return yield* atomically(() => claimHeads(queueClaim, grantPicked), true)
+  for (const { payload } of seen.grant.jobs) load.add(payload.length)
+  return { jobs: seen.grant.jobs, more: seen.grant.more, throttle: null }
+}

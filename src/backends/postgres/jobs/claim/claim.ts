@@ -1,0 +1,263 @@
+/**
+ * The turn on PostgreSQL: one statement ends what completed and grants what is ready. What ended otherwise is settled before, and
+ * where a job is due or past its deadline, the queues are brought up to the store's time before anything of them is granted.
+ */
+
+import { isHoldfastError } from '../../../../core/errors.ts'
+import type { JobId } from '../../../../core/job.ts'
+import type {
+  Ack,
+  AckResult,
+  Claim,
+  ClaimedJob,
+  ClaimResult,
+  Reply,
+  Request,
+  Throttle,
+} from '../../../protocol/index.ts'
+import { Load } from '../../../shared/claim-bytes.ts'
+import { naming } from '../../../sql/dependencies/child.ts'
+import { type Complete, settle, tellsProgress } from '../../../sql/jobs/ack.ts'
+import { deadLetterCorrupt } from '../../../sql/jobs/corrupt-rows.ts'
+import { deadLetterExpired, MOVED_PER_CLAIM_MAX, promoteDue } from '../../../sql/jobs/due.ts'
+import { retainedOutput } from '../../../sql/jobs/finish.ts'
+import { heldBy } from '../../../sql/jobs/resent-claim.ts'
+import { readClaimed, type TimedRow } from '../../../sql/jobs/row.ts'
+import { noteLast } from '../../../sql/jobs/update.ts'
+import { type Candidate, claimLimited, claimMixed, type QueueClaim } from '../../../sql/limits/limited-claim.ts'
+import type { QueueRow } from '../../../sql/limits/policy-row.ts'
+import { atomically, change, type Plan, type Row, read } from '../../../sql/plan.ts'
+import { inClaimOrder } from './lock-order.ts'
+
+/** What a row of `job_claim` or `job_ack_and_claim` is. */
+const ENDED = 0
+const GRANTED = 1
+const SEEN = 2
+
+export type AckAndClaimRow = readonly [kind: number, i: number | null, ...TimedRow]
+
+export function* turnQueues({ acks, claims, resend }: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> {
+  const [claim] = claims
+  const completes = acks.filter((one): one is Complete => one.kind === 'complete' && !tellsProgress(one))
+  const isPlain = claims.length === 1 && !resend && completes.length > 0 && isDistinct(acks)
+  // `job_ack_and_claim` reports jobs by their position, and the runner sends them in claim order.
+  if (claim !== undefined && isPlain) return yield* turnAtOnce(acks, inClaimOrder(completes), claim)
+  const { ackResults, endedParents } = yield* settle(acks)
+  const claimResults: ClaimResult[] = []
+  for (const one of claims) claimResults.push(yield* grant(one, resend ? yield* heldBy(one) : []))
+  return { ackResults, claimResults, ...naming(endedParents) }
+}
+
+const isDistinct = (acks: readonly Ack[]): boolean => new Set(acks.map(({ id }) => id)).size === acks.length
+
+function* turnAtOnce(
+  acks: readonly Ack[],
+  completes: readonly Complete[],
+  claim: Claim,
+): Plan<Reply<'job.ackAndClaim'>> {
+  const ackResults = new Map<Ack, AckResult>()
+  const atOnce = new Set<Ack>(completes)
+  const others = acks.filter((one) => !atOnce.has(one))
+  const settled = yield* settle(others)
+  others.forEach((ack, index) => {
+    ackResults.set(ack, settled.ackResults[index] ?? 'leaseLost')
+  })
+  yield* noteLast(completes)
+  const rows = yield* read<AckAndClaimRow>(
+    'job_ack_and_claim',
+    completes.map(completionRow),
+    claimArgs(claim, claim.limit, false),
+  )
+  for (const place of listIn(rows.find(([kind]) => kind === ENDED)?.[3] ?? null)) {
+    const ack = completes[Number(place) - 1]
+    if (ack !== undefined) ackResults.set(ack, 'applied')
+  }
+  // Those that did not end are told why.
+  const missing = completes.filter((ack) => !ackResults.has(ack))
+  const explained = yield* settle(missing)
+  missing.forEach((ack, index) => {
+    ackResults.set(ack, explained.ackResults[index] ?? 'leaseLost')
+  })
+  const first = yield* readClaimResult(rows)
+  // Jobs that waited for these came too late for the statement above.
+  const hasReleased = explained.endedParents.some(({ released }) => released !== undefined)
+  const isAnew = first.isBlocked || (hasReleased && first.grant.jobs.length === 0)
+  const granted = isAnew ? yield* grant(claim, []) : yield* claimRest(claim, first)
+  return {
+    ackResults: acks.map((ack) => ackResults.get(ack) ?? 'leaseLost'),
+    claimResults: [{ ...granted, more: granted.more || (hasReleased && !isAnew) }],
+    ...naming([...settled.endedParents, ...explained.endedParents]),
+  }
+}
+
+const completionRow = ({ id, token, keepMs, durationMs, output, keepOutputMs }: Complete): Row => ({
+  id,
+  token,
+  keep_ms: keepMs,
+  duration_ms: durationMs,
+  output: retainedOutput({ output, keepMs, keepOutputMs }),
+  keep_output_ms: keepOutputMs,
+})
+
+/** `ordinal`: of the first job that is granted. */
+const claimArgs = (
+  { queues, workerId, nonce, leaseMs, types, bytes }: Claim,
+  limit: number,
+  isForced: boolean,
+  ordinal = 0,
+): Row => ({
+  queues,
+  limit,
+  worker_id: workerId,
+  nonce,
+  lease_ms: leaseMs,
+  force: isForced ? 1 : 0,
+  ordinal,
+  types: types ?? null,
+  bytes: bytes ?? null,
+})
+
+/** With what an earlier sending of the claim was `held`, nothing more is granted. */
+export function* grant(claim: Claim, held: readonly ClaimedJob[]): Plan<ClaimResult> {
+  const limit = held.length > 0 ? 0 : claim.limit
+  const first = yield* claimOnce(claimArgs(claim, limit, false))
+  if (!first.isBlocked) {
+    const granted = yield* claimRest({ ...claim, limit }, first)
+    return { ...granted, jobs: [...held, ...granted.jobs] }
+  }
+  // A paused queue stays as it is.
+  const rows = yield* read<QueueRow>('queue_list', [{}])
+  const policies = new Map(rows.flatMap((row) => (row.is_topic === 1 ? [] : [[row.lane, row]])))
+  const queues = claim.queues.filter((queue) => policies.get(queue)?.paused !== 1)
+  yield* promoteDue(queues, MOVED_PER_CLAIM_MAX)
+  const burial = { queues, limit: MOVED_PER_CLAIM_MAX, keepDead: claim }
+  const deadlined: JobId[] = [...(yield* deadLetterExpired(burial))]
+  // Forced: others may hold what is due, and more may have become due since.
+  const second = yield* claimRest({ ...claim, limit }, yield* claimOnce(claimArgs(claim, limit, true)))
+  return { ...second, jobs: [...held, ...second.jobs], deadlined }
+}
+
+/**
+ * The statement has served the queues before the first that is claimed apart, or has jobs for other workers. From there on each such queue takes a
+ * transaction and all plain ones between two of them one statement, so that none is served before its turn.
+ */
+function* claimRest(claim: Claim, first: Seen): Plan<ClaimResult> {
+  if (first.mixed === null && first.apart.length + first.limited.length === 0) return first.grant
+  const { queues } = claim
+  const jobs: ClaimedJob[] = []
+  const throttled: Throttle[] = []
+  const forOthers: string[] = []
+  const apart = new Set<string>()
+  const limited = new Set(first.limited)
+  const load = new Load(claim.bytes)
+  let more = false
+  let mixed: string | null = null
+  let at = 0
+  const nextApart = (): number => {
+    let index = at
+    while (index < queues.length && queues[index] !== mixed && !apart.has(queues[index] ?? '')) index += 1
+    return index
+  }
+  const take = (seen: Seen): void => {
+    jobs.push(...seen.grant.jobs)
+    for (const { payload } of seen.grant.jobs) load.add(payload.length)
+    for (const queue of seen.apart) apart.add(queue)
+    mixed = seen.mixed
+    more ||= mixed === null && seen.grant.more
+    at = nextApart()
+  }
+  take(first)
+  for (let queue = queues[at]; queue !== undefined && !load.isFull; queue = queues[at]) {
+    const wanted = claim.limit - jobs.length
+    // Without room all there is to know is whether there is more. What is set aside where no limit is any more is still tidied.
+    if (wanted === 0 && more && (limited.has(queue) || !apart.has(queue))) at += 1
+    else if (queue === mixed || apart.has(queue)) {
+      const queueClaim = { claim, queue, wanted, ordinal: jobs.length, load }
+      const claimQueue = queue === mixed ? claimMixed : claimLimited
+      const given = yield* atomically(() => claimQueue(queueClaim, grantPicked), true)
+      jobs.push(...given.jobs)
+      more ||= given.more
+      if (given.throttle !== null) throttled.push(given.throttle)
+      if (given.isLimited) limited.add(queue)
+      if (given.isForOthers) forOthers.push(queue)
+      at += 1
+    } else {
+      const plain = { ...claim, queues: queues.slice(at, nextApart()), ...load.rest }
+      take(yield* claimOnce(claimArgs(plain, wanted, true, jobs.length)))
+    }
+  }
+  return {
+    ...{ ...first.grant, jobs, more: more || at < queues.length },
+    ...(throttled.length > 0 && { throttled }),
+    ...(limited.size > 0 && { limited: queues.filter((queue) => limited.has(queue)) }),
+    ...(forOthers.length > 0 && { forOthers }),
+  }
+}
+
+/** What was picked under the limits of a queue. */
+export function* grantPicked(
+  picked: readonly Candidate[],
+  { claim, ordinal }: QueueClaim,
+): Plan<readonly ClaimedJob[]> {
+  const { workerId, nonce, leaseMs } = claim
+  const row = { seqs: picked.map(({ seq }) => seq), ordinal, worker_id: workerId, nonce, lease_ms: leaseMs }
+  return (yield* readClaimResult(yield* read<AckAndClaimRow>('job_grant', [row]))).grant.jobs
+}
+
+/** Until the transaction ends nobody claims; whoever claims then sees what it did. */
+export const fence = (): Plan<number> => change('queue_fence', [{}])
+
+interface Seen {
+  readonly isBlocked: boolean
+  /** A queue where jobs for other workers were met; null: none. */
+  readonly mixed: string | null
+  readonly limited: readonly string[]
+  /** Queues where jobs wait under limits or are set aside. */
+  readonly apart: readonly string[]
+  readonly grant: ClaimResult
+}
+
+const listIn = (text: string | null): readonly string[] => (text ? text.split('/') : [])
+
+function* claimOnce(args: Row): Plan<Seen> {
+  return yield* readClaimResult(yield* read<AckAndClaimRow>('job_claim', [args]))
+}
+
+/** A damaged row is put aside, so that it cannot hold up its queue for ever. */
+export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<Seen> {
+  const jobs: { readonly ordinal: number; readonly job: ClaimedJob }[] = []
+  let isBlocked = false
+  let limited: readonly string[] = []
+  let apart: readonly string[] = []
+  let mixed: string | null = null
+  let more = false
+  let dueInMs: number | null = null
+  for (const [kind, i, ...row] of rows) {
+    if (kind === GRANTED) {
+      const job = yield* decode(row)
+      if (job !== null) jobs.push({ ordinal: i ?? 0, job })
+    } else if (kind === SEEN) {
+      const [, , , , , blocked, moreReady] = row
+      limited = listIn(row[1])
+      apart = listIn(row[2])
+      mixed = row[3]
+      isBlocked = blocked === 1
+      more = moreReady === 1
+      const dueAt = row[16] as number | null
+      dueInMs = dueAt === null ? null : dueAt - row[20]
+    }
+  }
+  jobs.sort((a, b) => a.ordinal - b.ordinal)
+  return { isBlocked, mixed, limited, apart, grant: { jobs: jobs.map(({ job }) => job), more, dueInMs, deadlined: [] } }
+}
+
+function* decode(row: TimedRow): Plan<ClaimedJob | null> {
+  const token = row[17] ?? ''
+  try {
+    return readClaimed(row, { token, attempt: row[5], now: row[20] })
+  } catch (error) {
+    if (!isHoldfastError(error)) throw error
+    yield* deadLetterCorrupt({ id: row[1], from: 'running', token, problem: error.message })
+    return null
+  }
+}

@@ -1,0 +1,95 @@
+/**
+ * Runs an enqueue. The usual batch, never sent before, without keys and alike but for ids and payloads, takes a statement of its own:
+ * 5.8 µs of the server a job in place of 9.3 (1,000 a call). What that cannot do goes the way of all others.
+ */
+import { HoldfastError } from '../../../../core/errors.ts'
+import type { JobDefinition } from '../../../../core/job.ts'
+import type { Reply, Request } from '../../../protocol/index.ts'
+import { createdAs, enqueue, enqueueRow } from '../../../sql/jobs/enqueue.ts'
+import { type Plan, read } from '../../../sql/plan.ts'
+import { sqlStateOf } from '../../connection/errors.ts'
+import type { Runner } from '../../runner.ts'
+import { asBytes, isUnreadable } from '../claim/invalid-json.ts'
+
+type Enqueue = Request<'job.enqueue'>
+type Enqueued = Reply<'job.enqueue'>
+
+const UNIQUE_VIOLATION = '23505'
+
+export async function runEnqueue(runner: Runner, request: Enqueue): Promise<Enqueued> {
+  if (request.resend !== false || !areAlike(request.jobs)) return runAny(runner, request)
+  try {
+    const added = await runner.run(() => addAlike(request.jobs))
+    return added ?? (await runAny(runner, request))
+  } catch (error) {
+    if (isUnreadable(error)) return runAny(runner, request)
+    // Nothing of it was written. An id was there, so it has been sent before, whatever the request says.
+    if (sqlStateOf(error) === UNIQUE_VIOLATION) return runAny(runner, { ...request, resend: true })
+    throw error
+  }
+}
+
+/** Only what was sent before can have left a copy behind, and only then is it worth a transaction to take that back. */
+async function runAny(runner: Runner, request: Enqueue): Promise<Enqueued> {
+  const isAtomic = request.resend !== false
+  try {
+    return await runner.run(() => enqueue(request), isAtomic)
+  } catch (error) {
+    const readable = isUnreadable(error) ? asBytes(request) : null
+    if (readable === null) throw error
+    return runner.run(() => enqueue(readable), isAtomic)
+  }
+}
+
+/** Null: the queue counts what it accepts, and nothing was written. */
+function* addAlike(jobs: readonly JobDefinition[]): Plan<Enqueued | null> {
+  const [first] = jobs
+  if (first === undefined) return { results: [] }
+  const rows = jobs.map(({ id, payload }) => ({ id, payload }))
+  const [added] = yield* read<{ now: number; written: number }>('job_add', rows, enqueueRow(first, false))
+  if (added?.written === 0) return null
+  if (added?.written !== jobs.length)
+    throw new HoldfastError('INTERNAL', `job_add wrote ${added?.written} of ${jobs.length} rows`)
+  return { results: jobs.map((job) => createdAs(job, added.now)) }
+}
+
+/** All is the same but ids and payloads, and what most jobs do not have is not there. */
+function areAlike(jobs: readonly JobDefinition[]): boolean {
+  const [first] = jobs
+  return first !== undefined && isPlain(first) && jobs.every((job) => job === first || isLike(job, first))
+}
+
+const isPlain = ({
+  idempotencyKey,
+  concurrencyKey,
+  retry,
+  metadata,
+  traceId,
+  replayOf,
+  keyHash,
+  after,
+  children,
+}: JobDefinition): boolean =>
+  idempotencyKey === null &&
+  concurrencyKey === null &&
+  retry === null &&
+  metadata === null &&
+  traceId === null &&
+  replayOf === null &&
+  keyHash === undefined &&
+  after === undefined &&
+  children === undefined
+
+const isLike = (job: JobDefinition, first: JobDefinition): boolean =>
+  isPlain(job) &&
+  job.queue === first.queue &&
+  job.type === first.type &&
+  job.priority === first.priority &&
+  job.runAt === first.runAt &&
+  job.delayMs === first.delayMs &&
+  job.deadlineAt === first.deadlineAt &&
+  job.timeoutMs === first.timeoutMs &&
+  job.maxAttempts === first.maxAttempts &&
+  job.maxAttemptsFixed === first.maxAttemptsFixed &&
+  job.maxCrashes === first.maxCrashes &&
+  job.keepResultMs === first.keepResultMs

@@ -1,0 +1,42 @@
+/** The thread that renews the leases of a store: one for each URL that was opened, and one for all stores over the same pool and schema. */
+import { systemClock, systemTimers } from '../../../../core/clock.ts'
+import type { BackendOptions, LeaseKeeping } from '../../../backend.ts'
+import type { LeaseTerms } from '../../../lease/lease-policy.ts'
+import { type LeaseThread, openLeaseThread } from '../../../lease/lease-thread.ts'
+import { loginOfPool } from '../../connection/caller-pool.ts'
+import type { PostgresLocation } from '../../connection/location.ts'
+import { SharedByPool } from '../../connection/shared-resources.ts'
+import { placeOf } from './renewer.ts'
+
+export interface Leases {
+  keep(terms: LeaseTerms): LeaseKeeping
+  close(): Promise<void>
+}
+
+const threads = new SharedByPool<LeaseThread | null>()
+
+/** `ns`: the number of the namespace. null: no thread can do it. */
+export function openLeases(
+  location: PostgresLocation,
+  { ns, isPooled }: { readonly ns: number; readonly isPooled: boolean },
+  options: BackendOptions,
+): Leases | null {
+  const login = location.kind === 'pool' ? loginOfPool(location.pool) : undefined
+  const make = (): LeaseThread | null =>
+    openLeaseThread(placeOf(location, isPooled), { ...options, timers: systemTimers, login })
+  // The thread goes by the clock of who made it.
+  const isShared = location.kind === 'pool' && options.clock === systemClock
+  const { value: thread, leave } = isShared
+    ? threads.join(location.pool, location.schema, make)
+    : { value: make(), leave: () => true }
+  if (thread === null) {
+    leave()
+    return null
+  }
+  return {
+    keep: (terms) => thread.keep(terms, ns),
+    close: async () => {
+      if (leave()) await thread.close()
+    },
+  }
+}

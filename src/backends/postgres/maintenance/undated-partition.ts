@@ -1,0 +1,125 @@
+/**
+ * The partition for records that belong to no day: those that are kept for ever, or for less than two days. Where they are in `archive_rest`, as
+ * an earlier release has left them, the server reads all of them under a lock that holds up every job whenever a partition is made. So a large
+ * `archive_rest` is read once, before, with nobody waiting, and then its records move over in batches.
+ */
+import type { Clock } from '../../../core/clock.ts'
+import type { Link, Prepared } from '../connection/database.ts'
+import { inSchema } from '../statement.ts'
+
+/** What is looked at before anything is done. */
+export interface RestLook {
+  readonly has_undated: boolean
+  /** Whether `archive_rest` is known to hold nothing that belongs here; null: nobody has asked the server to see. */
+  readonly is_checked: boolean | null
+  readonly rest_bytes: number
+}
+
+/** Columns of the look, where `archive` is the table in pg_class. */
+export const REST_LOOK = `EXISTS (SELECT FROM pg_catalog.pg_inherits AS part JOIN pg_catalog.pg_class AS own ON own.oid = part.inhrelid
+    WHERE part.inhparent = archive.oid AND own.relname = 'archive_undated') AS has_undated,
+  (SELECT checked.convalidated FROM pg_catalog.pg_constraint AS checked
+    WHERE checked.conrelid = 'holdfast.archive_rest'::regclass AND checked.conname = 'archive_rest_dated') AS is_checked,
+  pg_relation_size('holdfast.archive_rest') AS rest_bytes`
+
+/** The server reads so much in a few milliseconds. */
+const SMALL_BYTES = 8 * 1024 * 1024
+const BATCH = 1_000
+/** What all batches of one run may take. */
+const SPEND_MS = 1_000
+
+/** Whoever waits for the lock of a table makes all others wait behind. */
+const PATIENCE = "SET LOCAL lock_timeout = '100ms'"
+
+const once = (text: string): Prepared => ({ name: 'undated', text, isOnce: true })
+
+export const isLarge = ({ rest_bytes }: RestLook): boolean => rest_bytes > SMALL_BYTES
+
+export class Undated {
+  private readonly link: Link
+  private readonly schema: string
+  private readonly clock: Pick<Clock, 'monotonic'>
+  /** The last id that was moved. */
+  private after = ''
+
+  constructor(link: Link, schema: string, clock: Pick<Clock, 'monotonic'>) {
+    this.link = link
+    this.schema = schema
+    this.clock = clock
+  }
+
+  /** Makes the partition where that takes no time. */
+  async prepare(look: RestLook): Promise<void> {
+    if (!look.has_undated && (!isLarge(look) || look.is_checked === true)) await this.make()
+  }
+
+  /** One step on the way, or as many batches as fit into a run. */
+  async run(look: RestLook): Promise<void> {
+    if (look.has_undated) {
+      if (isLarge(look)) await this.move()
+      return
+    }
+    if (isLarge(look) && look.is_checked !== true) await this.check(look.is_checked === null)
+    await this.make()
+  }
+
+  /** Nobody writes such records to `archive_rest` before the partition is there, so what was checked stays so until then. */
+  private make(): Promise<void> {
+    return this.alter([
+      'CREATE TABLE IF NOT EXISTS holdfast.archive_undated PARTITION OF holdfast.archive FOR VALUES FROM (-1) TO (0)',
+      'CREATE INDEX IF NOT EXISTS archive_undated_keep ON holdfast.archive_undated (ns, keep_until) WHERE keep_until IS NOT NULL',
+      'ALTER TABLE holdfast.archive_rest DROP CONSTRAINT IF EXISTS archive_rest_dated',
+    ])
+  }
+
+  /**
+   * Everybody reads and writes meanwhile. The server goes on and commits, also when this process has not waited for the answer: then the
+   * next run finds it done.
+   */
+  private async check(isNew: boolean): Promise<void> {
+    const table = 'ALTER TABLE holdfast.archive_rest'
+    if (isNew) await this.alter([`${table} ADD CONSTRAINT archive_rest_dated CHECK (expiry_day >= 0) NOT VALID`])
+    const patience = `${PATIENCE}; SET LOCAL statement_timeout = '1h'`
+    await this.link.query(this.statement(`${patience}; ${table} VALIDATE CONSTRAINT archive_rest_dated`), [])
+  }
+
+  private async alter(texts: readonly string[]): Promise<void> {
+    const work = async (query: Link['query']): Promise<void> => {
+      await query(once(PATIENCE), [])
+      for (const text of texts) await query(this.statement(text), [])
+    }
+    await this.link.transaction(work, { isRepeated: false })
+  }
+
+  private async move(): Promise<void> {
+    const until = this.clock.monotonic() + SPEND_MS
+    do {
+      const last = await this.moveBatch()
+      this.after = last ?? ''
+      if (last === null) return
+    } while (this.clock.monotonic() < until)
+  }
+
+  /** Returns the last id; null: there was none. What others have locked is met again the next time round. */
+  private moveBatch(): Promise<string | null> {
+    const text = `WITH seen AS MATERIALIZED (
+      SELECT old.ctid AS place, old.id FROM holdfast.archive AS old WHERE old.expiry_day = 0 AND old.id > $1::text
+      ORDER BY old.id LIMIT ${BATCH} FOR UPDATE SKIP LOCKED
+    ),
+    moved AS (
+      UPDATE holdfast.archive AS archive SET expiry_day = -1
+      WHERE archive.expiry_day = 0 AND archive.ctid = ANY (ARRAY(SELECT place FROM seen))
+    )
+    SELECT max(id) AS last FROM seen`
+    const work = async (query: Link['query']): Promise<string | null> => {
+      await query(once(`${PATIENCE}; SET LOCAL enable_seqscan = off; SET LOCAL enable_sort = off`), [])
+      const { rows } = await query(this.statement(text), [this.after])
+      return (rows as readonly { readonly last: string | null }[])[0]?.last ?? null
+    }
+    return this.link.transaction(work, { isRepeated: false })
+  }
+
+  private statement(text: string): Prepared {
+    return once(inSchema(text, this.schema))
+  }
+}

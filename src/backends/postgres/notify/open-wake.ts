@@ -1,0 +1,93 @@
+/** Puts together what tells and hears of new jobs, as the location of a store says. */
+import { Client, type Pool } from 'pg'
+import { type LinkOptions, wiringOf } from '../connection/connect.ts'
+import type { PostgresDatabase } from '../connection/database.ts'
+import { type PostgresLocation, serverOf, type Target } from '../connection/location.ts'
+import { clientConfig } from '../connection/own-pool.ts'
+import { driverTls } from '../connection/tls.ts'
+import type { Wiring } from '../connection/wiring.ts'
+import { channelOf, endsPayloadOf } from './channel.ts'
+import { Ends } from './finish-notifications.ts'
+import { Listener, type ListeningClient } from './listener.ts'
+import { NOTIFY, Notifier } from './notifier.ts'
+import { SharedConnection } from './shared-client.ts'
+import { Wake } from './wake.ts'
+
+export interface OpenWakeOptions extends LinkOptions {
+  readonly location: PostgresLocation
+}
+
+/** The connection for LISTEN is made when the first worker subscribes. */
+export async function openWake(link: PostgresDatabase, options: OpenWakeOptions): Promise<{ wake: Wake; ends: Ends }> {
+  const { location, namespace } = options
+  const wiring = wiringOf(options)
+  const { clock, timers } = wiring
+  const channel = channelOf(location.schema, namespace)
+  const notifier = location.isNotifying ? new Notifier({ link, channel, clock, timers }) : null
+  const source = location.isNotifying ? await listeningTo(location, { link, wiring, channel }) : null
+  const telling = notifier && new Notifier({ link, channel, clock, timers, payloadOf: endsPayloadOf })
+  if (source === null) {
+    const ends = new Ends({ clock, timers, notifier: telling, listen: null, isHearing: () => false })
+    return { wake: new Wake({ clock, notifier, listener: null }), ends }
+  }
+  let onHint = (_marks: readonly string[] | null): void => {}
+  let onCancelled = (): void => {}
+  const listener = new Listener({
+    ...source,
+    channel,
+    wiring,
+    say: (payload) => link.query(NOTIFY, [channel, payload]),
+    onHint: (marks) => onHint(marks),
+    onCancelled: () => onCancelled(),
+    onEnds: (said) => ends.heard(said),
+  })
+  const wake = new Wake({ clock, notifier, listener })
+  onHint = (marks) => wake.heard(marks)
+  onCancelled = () => wake.heardCancelled()
+  const ends = new Ends({
+    clock,
+    timers,
+    notifier: telling,
+    listen: () => listener.start(),
+    isHearing: () => listener.isReliable,
+  })
+  return { wake, ends }
+}
+
+interface Source {
+  readonly server: string
+  makeClient(attempt: number): ListeningClient
+}
+
+/** One for each pool. It is there while anybody listens. */
+const connections = new WeakMap<Pool, SharedConnection>()
+
+/** Null: nowhere. Behind a pooler only where a direct URL is given. */
+async function listeningTo(
+  location: PostgresLocation,
+  { link, wiring, channel }: { readonly link: PostgresDatabase; readonly wiring: Wiring; readonly channel: string },
+): Promise<Source | null> {
+  const { listen } = location
+  if (listen === null) return null
+  if (listen !== undefined) return listeningAt(listen, wiring)
+  if (location.isPooled || link.facts.isPooled) return null
+  if (location.kind === 'url') return listeningAt(location.target, wiring)
+  // What the pool would make; its options hold a password that a copy would not have.
+  const { pool } = location
+  const connection = connections.get(pool) ?? new SharedConnection(() => new Client(pool.options))
+  connections.set(pool, connection)
+  return { server: link.facts.server, makeClient: () => connection.client(channel) }
+}
+
+async function listeningAt(target: Target, wiring: Wiring): Promise<Source> {
+  const tls = await driverTls(target.tls)
+  const { endpoints } = target
+  return {
+    server: serverOf(target),
+    makeClient: (attempt) => {
+      const endpoint = endpoints[attempt % endpoints.length] ?? { host: 'localhost', port: 5432 }
+      const connectionTimeoutMillis = wiring.limits.connectMs
+      return new Client({ ...clientConfig(target, endpoint, tls), connectionTimeoutMillis })
+    },
+  }
+}

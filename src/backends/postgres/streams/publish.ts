@@ -1,0 +1,72 @@
+/**
+ * Publishing on PostgreSQL: one statement takes the offsets from the counters of the partitions and writes the events. Whoever sends them again first
+ * waits for the try before, which may still be at work.
+ */
+import type { Clock } from '../../../core/clock.ts'
+import type { NewEvent, Reply, Request } from '../../protocol/index.ts'
+import { SENT_MS } from '../../rules.ts'
+import { atomically, change, type Plan, read } from '../../sql/plan.ts'
+import { place } from '../../sql/streams/partition.ts'
+import { firstsIn, offsetsFrom } from '../../sql/streams/publish-receipts.ts'
+
+type Publish = Request<'stream.publish'>
+type Published = Reply<'stream.publish'>
+
+/** Between two looks for what need not be known any more. */
+const TRIM_MS = 10_000
+const TRIM_MAX = 10_000
+
+export function publishing(clock: Pick<Clock, 'monotonic'>): (request: Publish) => Plan<Published> {
+  let trimAt = Number.NEGATIVE_INFINITY
+  return function* publish(request) {
+    const published = request.resend ? yield* atomically(() => publishAgain(request)) : yield* publishNow(request)
+    if (clock.monotonic() < trimAt) return published
+    trimAt = clock.monotonic() + TRIM_MS
+    const trimmed = yield* change('sent_trim', [{ keep_ms: SENT_MS, limit: TRIM_MAX }])
+    if (trimmed === TRIM_MAX) trimAt = Number.NEGATIVE_INFINITY
+    return published
+  }
+}
+
+function* publishAgain(request: Publish): Plan<Published> {
+  const { stream, nonce, events } = request
+  const rows = [...new Set(events.map(({ partition }) => partition))].map((partition) => ({ partition }))
+  const [held] = yield* read<{ stream_id: number }>('part_lock', rows, { stream })
+  if (held === undefined) return { offsets: null }
+  const [sent] = yield* read<{ firsts: string }>('sent_find', [{ stream_id: held.stream_id, nonce }])
+  return sent === undefined
+    ? yield* publishNow(request)
+    : { offsets: offsetsFrom(firstsIn(sent.firsts, stream), events) }
+}
+
+interface TakenRow {
+  readonly part: number
+  readonly partition: number
+  readonly is_waiting: boolean
+  /** null: nothing was written. */
+  readonly before: number | null
+}
+
+function* publishNow({ stream, nonce, events }: Publish): Plan<Published> {
+  const rows = rowsOf(events)
+  let taken = yield* read<TakenRow>('event_publish', rows, { stream, nonce, force: 0 })
+  const waiting = taken.flatMap(({ part, is_waiting }) => (is_waiting ? [part] : []))
+  if (waiting.length > 0) {
+    yield* place(waiting)
+    // What has come since then was not there before this.
+    taken = yield* read<TakenRow>('event_publish', rows, { stream, nonce, force: 1 })
+  }
+  if (taken.length === 0) return { offsets: null }
+  const firsts = new Map(taken.map(({ partition, before }) => [partition, (before ?? 0) + 1]))
+  return { offsets: offsetsFrom(firsts, events) }
+}
+
+/** Each with its number among those of its partition. */
+function rowsOf(events: readonly NewEvent[]) {
+  const counts = new Map<number, number>()
+  return events.map(({ partition, type, key, payload, trace = null }) => {
+    const nth = (counts.get(partition) ?? 0) + 1
+    counts.set(partition, nth)
+    return { partition, nth, type, key, payload, trace }
+  })
+}

@@ -1,0 +1,45 @@
+/** Which of the commands that the store sends its user may not send: asked of the server, so that the answer names them all at once. */
+import { registryKey } from '../key.ts'
+import { listOf, textOf } from '../reply.ts'
+import type { RedisSession } from '../session.ts'
+
+/**
+ * Each with the fewest arguments that it takes, K being a key, or anything: some servers refuse a command with too few as if it were not permitted, and others
+ * read beyond them and may crash (Redis 7.0 with EVAL).
+ */
+const FORMS = [
+  ...['blpop K K', 'del K', 'eval K 1 K', 'evalsha K 1 K', 'exists K', 'get K', 'hdel K K', 'hexists K K', 'hget K K'],
+  ...['hincrby K K K', 'hlen K', 'hmget K K', 'hset K K K', 'hsetnx K K K', 'info', 'lindex K K', 'llen K'],
+  ...['lrange K K K', 'lset K K K', 'ltrim K K K', 'pexpire K K', 'rpush K K', 'set K K', 'time', 'zadd K K K'],
+  ...['zcard K', 'zrange K K K', 'zrangebylex K K K', 'zrangebyscore K K K', 'zrem K K', 'zremrangebyrank K K K'],
+  ...['zrevrangebyscore K K K', 'zscore K K'],
+]
+/** Only where there are streams. */
+const STREAM_FORMS = ['hgetall K', 'unlink K', 'xadd K K K K', 'xlen K', 'xrange K K K', 'xtrim K K K']
+
+export const ALL_FORMS: readonly string[] = [...FORMS, ...STREAM_FORMS]
+
+const nameOf = (form: string): string => form.replace(/ .*/, '')
+
+/** As in `docs/keyspace.md`, where a test holds both to what the code sends, but for PUBLISH and SUBSCRIBE: without these results are polled for. */
+export const NEEDED_COMMANDS: readonly string[] = FORMS.map(nameOf)
+export const STREAM_COMMANDS: readonly string[] = STREAM_FORMS.map(nameOf)
+
+/** A queue that nobody has; with it the pattern of all keys of queues is tried. */
+const NO_QUEUE = 'holdfast.doctor'
+
+/** Each such as `+blpop, +zadd`; empty: nothing is missing. */
+export interface MissingRights {
+  readonly missingRights: string
+  readonly missingStreamRights: string
+}
+
+export async function missingRights(session: RedisSession): Promise<MissingRights> {
+  const script = session.scripts.rights_check
+  const keys = [registryKey(session.namespace), session.keys(NO_QUEUE).key('meta')]
+  const replies = await Promise.all(keys.map((key) => session.servers.run(script, [key], ALL_FORMS)))
+  const missing = new Set(replies.flatMap((reply) => listOf(reply).map(textOf)))
+  const among = (names: readonly string[]): string =>
+    names.flatMap((name) => (missing.has(name) ? [`+${name}`] : [])).join(', ')
+  return { missingRights: among(NEEDED_COMMANDS), missingStreamRights: among(STREAM_COMMANDS) }
+}

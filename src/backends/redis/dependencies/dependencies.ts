@@ -1,0 +1,134 @@
+/** Jobs that wait for others: notes them under their parents, and tells them how these have ended. A parent and its child may be in two slots. */
+import type { JobDefinition, JobId, JobState, ParentPolicy } from '../../../core/job.ts'
+import type {
+  Link,
+  NotificationOutcome,
+  ParentNotification,
+  ParentStatus,
+  Reply,
+  Request,
+} from '../../protocol/index.ts'
+import type { RedisArgument } from '../connection/servers.ts'
+import type { QueueListener } from '../notify/queue-listener.ts'
+import { hasGone, listOf, meaningOf, textOf } from '../reply.ts'
+import { BATCH, chunksOf, groupByQueue, localId } from '../session.ts'
+import type { LinkContext } from './due-dependencies.ts'
+
+/** By the letters of `state.lua`. */
+export const STATES: Readonly<Record<string, JobState | null>> = {
+  n: null,
+  r: 'running',
+  q: 'queued',
+  s: 'scheduled',
+  w: 'retry_wait',
+  h: 'waiting',
+  c: 'completed',
+  k: 'cancelled',
+  d: 'dlq',
+}
+
+export async function makeLinks(
+  { session, registry }: LinkContext,
+  { links }: Request<'dependency.create'>,
+): Promise<Reply<'dependency.create'>> {
+  const parents: (ParentStatus | null)[] = links.map(() => null)
+  const calls = groupByQueue(links, ({ parent }: Link) => parent).map(async ({ queue, items }) => {
+    for (const chunk of chunksOf(items, BATCH.claimJobs, () => 0)) {
+      const args = chunk.flatMap(({ item, local }) => [local, item.child])
+      const isUnknown = (reply: unknown): boolean => listOf(reply as never).some((each) => textOf(each) === 'n')
+      const answers = listOf(await session.runNamed('dependency_create', queue, args, isUnknown)).map(textOf)
+      chunk.forEach(({ index }, place) => {
+        const answer = answers[place] ?? ''
+        const state = meaningOf(STATES, answer[0])
+        const by = answer.length > 1 && { madeGoodBy: `${queue}/${answer.slice(1)}` }
+        parents[index] = state === null ? null : { state, isResolvedByReplay: by !== false, ...by }
+      })
+      // After the notes: a queue that nobody has is in no list, and those that wait ask anyway.
+      if (answers.some((answer) => answer !== 'n')) {
+        session.links.met(queue)
+        await registry.noteLinks(queue)
+      }
+    }
+  })
+  await Promise.all(calls)
+  return { parents }
+}
+
+const OUTCOMES: Readonly<Record<string, NotificationOutcome>> = {
+  w: 'waits',
+  r: 'released',
+  c: 'cancelled',
+  d: 'dead',
+  g: 'gone',
+}
+const ENDED = { well: 'w', badly: 'b', unknown: 'u' } as const
+
+function newsArguments(news: ParentNotification): readonly RedisArgument[] {
+  const letter = ENDED[news.ended]
+  if (news.ended === 'well') return [news.parent, letter, '', '', '', '']
+  const { parent, keepCancelledMs, keepDeadMs, failure } = news
+  return [parent, letter, keepCancelledMs ?? '', keepDeadMs ?? '', failure.code, JSON.stringify(failure)]
+}
+
+const bytesOf = (news: ParentNotification): number => 200 + (news.ended === 'well' ? 0 : news.failure.message.length)
+
+export interface TellContext extends LinkContext {
+  readonly queues: QueueListener
+  readonly onEnded: (queue: string) => void
+}
+
+/** In their order: a job may be told of several parents. */
+export async function tellChildren(
+  { session, queues, onEnded }: TellContext,
+  { news, lostAfterMs }: Request<'dependency.notify'>,
+): Promise<Reply<'dependency.notify'>> {
+  const outcomes: NotificationOutcome[] = news.map(() => 'gone')
+  const calls = groupByQueue(news, ({ child }) => child).map(async ({ queue, items }) => {
+    for (const chunk of chunksOf(items, BATCH.news, ({ item }) => bytesOf(item))) {
+      const args = chunk.flatMap(({ item, local }) => [local, ...newsArguments(item)])
+      const telling = session.runNamed('dependency_notify', queue, [queue, lostAfterMs, ...args], hasGone)
+      queues.soon(queue)
+      const letters = textOf(await telling)
+      chunk.forEach(({ index }, place) => {
+        outcomes[index] = meaningOf(OUTCOMES, letters[place])
+      })
+      const hasEnded = /[cd]/.test(letters)
+      if (letters.includes('r') || (hasEnded && session.isTopic(queue))) queues.ready(queue)
+      if (hasEnded) onEnded(queue)
+    }
+  })
+  await Promise.all(calls)
+  return { outcomes, ...session.links.news() }
+}
+
+const POLICIES: Readonly<Record<ParentPolicy, string>> = { cancel: 'c', run: 'r', wait: 'w' }
+
+export const isHeld = ({ after }: JobDefinition): boolean => after !== undefined && after.parents.length > 0
+
+/** Of a replay others may wait without having said so. */
+export const hasDependencies = (job: JobDefinition): boolean =>
+  job.replayOf !== null || job.children !== undefined || job.after !== undefined
+
+const withinQueue = (ids: readonly JobId[], queue: string): string =>
+  ids.map((id) => (id.startsWith(queue) && id[queue.length] === '/' ? id.slice(queue.length + 1) : id)).join(' ')
+
+/** What `link_enqueue.lua` takes behind the arguments of the jobs; null: none of them has links. */
+export function linkArguments(jobs: readonly JobDefinition[]): readonly RedisArgument[] | null {
+  const args: RedisArgument[] = []
+  jobs.forEach((job, index) => {
+    if (!hasDependencies(job)) return
+    const { after, children = [], replayOf, queue, priority, delayMs, runAt } = job
+    const source = replayOf === null ? null : localId(replayOf)
+    const replayed = source?.queue === queue ? source.local : ''
+    const parents = after?.parents ?? []
+    if (replayed === '' && parents.length + children.length === 0) return
+    if (after === undefined && replayed === '' && children.length === 1) {
+      args.push(`${index + 1}|${withinQueue(children, queue)}`)
+      return
+    }
+    const policy = after === undefined ? '-' : POLICIES[after.onFailure]
+    const others = `${withinQueue(parents, queue)}|${withinQueue(children, queue)}`
+    args.push(`${index + 1} ${policy} ${priority} ${delayMs} ${runAt ?? '-'} ${replayed}|${others}`)
+  })
+  return args.length === 0 ? null : [...args, args.length]
+}

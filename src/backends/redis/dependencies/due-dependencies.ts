@@ -1,0 +1,95 @@
+/** What is left over of links: parents nobody has told of, questions of those that wait, and parents that retention would remove. */
+import type { JobId } from '../../../core/job.ts'
+import type { Reply, Request } from '../../protocol/index.ts'
+import type { RedisReply } from '../connection/servers.ts'
+import type { QueueRegistry } from '../queue-registry.ts'
+import { listOf, numberOf, textOf } from '../reply.ts'
+import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
+import { readEnded } from './dependency-queues.ts'
+
+export interface LinkContext {
+  readonly session: RedisSession
+  readonly registry: QueueRegistry
+}
+
+const LOOKED_AT = ['untold', 'leaving', 'questions'] as const
+const QUEUES_A_PROBE = 200
+
+/** Of these queues those where something is to be named. In a Cluster each queue is elsewhere. */
+async function dueQueues(session: RedisSession, queues: readonly string[]): Promise<readonly string[]> {
+  const most = session.servers.facts().isCluster ? 1 : QUEUES_A_PROBE
+  const parts = chunksOf(queues, most, () => 0).map(async (part) => {
+    const keys = part.flatMap((queue) => LOOKED_AT.map((role) => session.keys(queue).key(role)))
+    const found = listOf(await session.servers.run(session.scripts.dependency_probe, keys, []))
+    return part.filter((_queue, index) => numberOf(found[index]) === 1)
+  })
+  return (await Promise.all(parts)).flat()
+}
+
+/** The queues are those that the registry has listed last. */
+export const isAnyLinkDue = async (session: RedisSession, { dependencyQueues }: QueueRegistry): Promise<boolean> =>
+  dependencyQueues.length > 0 && (await dueQueues(session, dependencyQueues)).length > 0
+
+/** Notes what is known, then goes from queue to queue until there is enough of each kind. */
+export async function dependenciesDue(
+  { session, registry }: LinkContext,
+  { told, forget, limit }: Request<'dependency.due'>,
+): Promise<Reply<'dependency.due'>> {
+  await noteTold(session, told)
+  await forgetNotes(session, forget)
+  if (limit === 0) return { ended: [], questions: [], leaving: [] }
+  await registry.list()
+  const ended: Reply<'dependency.due'>['ended'][number][] = []
+  const questions: Reply<'dependency.due'>['questions'][number][] = []
+  const leaving: Reply<'dependency.due'>['leaving'][number][] = []
+  const queues = [...(await dueQueues(session, registry.dependencyQueues))]
+  for (const [index, queue] of queues.entries()) {
+    // Where one look was not enough for all that ask, nothing else is named twice.
+    const wanted = queues.indexOf(queue) < index ? [questions] : [ended, questions, leaving]
+    const left = [ended, questions, leaving].map((each) => (wanted.includes(each) ? limit - each.length : 0))
+    if (left.every((each) => each <= 0)) break
+    const [over, asking, going, now, mayAsk] = listOf(await session.run('dependency_due', queue, left))
+    if (numberOf(mayAsk) === 1) queues.push(queue)
+    const nameOf = (local: RedisReply | undefined): JobId => `${queue}/${textOf(local)}`
+    ended.push(...readEnded(queue, over))
+    for (const entry of listOf(asking)) {
+      const [child, ...parents] = listOf(entry)
+      // Somebody deleted these by hand.
+      if (parents.length === 0)
+        await session.run('dependency_notify', queue, [queue, 0, textOf(child), '', 'w', '', '', '', ''])
+      else questions.push({ child: nameOf(child), parents: parents.map(textOf) })
+    }
+    for (const entry of listOf(going)) {
+      const [parent, endedAt, ...children] = listOf(entry)
+      const endedAgoMs = numberOf(now) - numberOf(endedAt)
+      leaving.push({ parent: nameOf(parent), endedAgoMs, children: children.map(textOf) })
+    }
+  }
+  return { ended, questions, leaving }
+}
+
+async function noteTold(session: RedisSession, told: Request<'dependency.due'>['told']): Promise<void> {
+  const pairs = told.flatMap(({ parent, children }) => children.map((child) => ({ parent, child })))
+  const calls = groupByQueue(pairs, ({ parent }) => parent).flatMap(({ queue, items }) =>
+    chunksOf(items, BATCH.claimJobs, () => 0).map((chunk) =>
+      session.run(
+        'dependency_notified',
+        queue,
+        chunk.flatMap(({ item, local }) => [local, item.child]),
+      ),
+    ),
+  )
+  await Promise.all(calls)
+}
+
+/** As in `dependency_forget.lua`. */
+const NOTES_MAX = 1000
+
+async function forgetNotes(session: RedisSession, parents: readonly JobId[]): Promise<void> {
+  for (const { queue, items } of groupByQueue(parents, (id) => id)) {
+    for (const chunk of chunksOf(items, BATCH.leases, () => 0)) {
+      const ids = chunk.map(({ local }) => local)
+      while (numberOf(await session.run('dependency_forget', queue, ids)) >= NOTES_MAX);
+    }
+  }
+}

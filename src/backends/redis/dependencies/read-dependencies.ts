@@ -1,0 +1,33 @@
+/** Reads jobs with what they wait for, and who waits for them. */
+import { CHILDREN_MAX, CHILDREN_SEEN, type Reply, type Request, type StoredJob } from '../../protocol/index.ts'
+import { type JobView, readJobs } from '../jobs/read.ts'
+import { listOf, numberOf, textOf } from '../reply.ts'
+import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
+
+export async function getJobs(
+  session: RedisSession,
+  { ids, childrenAfter }: Request<'job.get'>,
+): Promise<Reply<'job.get'>> {
+  const views = await readJobs(session, ids, 'values')
+  const jobs: (StoredJob | null)[] = views.map((view) => view?.job ?? null)
+  const linked = views.filter((view): view is JobView => view?.hasDependencies === true)
+  if (linked.length === 0) return { jobs }
+  const limit = childrenAfter === undefined ? CHILDREN_SEEN : CHILDREN_MAX
+  const found = new Map<string, StoredJob>()
+  const calls = groupByQueue(linked, ({ job }) => job.id).flatMap(({ queue, items }) =>
+    chunksOf(items, BATCH.values, () => 0).map(async (chunk) => {
+      const locals = chunk.map(({ local }) => local)
+      const replies = listOf(await session.run('dependency_read', queue, [limit, childrenAfter ?? '', ...locals]))
+      chunk.forEach(({ item: { job } }, place) => {
+        const [open, count, children] = listOf(replies[place])
+        found.set(job.id, {
+          ...job,
+          ...(job.state === 'waiting' && { openParents: listOf(open).map(textOf) }),
+          ...(numberOf(count) > 0 && { children: { count: numberOf(count), ids: listOf(children).map(textOf) } }),
+        })
+      })
+    }),
+  )
+  await Promise.all(calls)
+  return { jobs: jobs.map((job) => (job === null ? null : (found.get(job.id) ?? job))) }
+}

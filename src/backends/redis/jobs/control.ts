@@ -1,0 +1,199 @@
+/** What operators and upkeep do: cancel, make due, counts, retention, health. */
+import { HoldfastError } from '../../../core/errors.ts'
+import type { Failure, JobId } from '../../../core/job.ts'
+import {
+  ASIDE_TYPES_MAX,
+  type CancelOutcome,
+  type PromoteOutcome,
+  type QueueType,
+  type Reply,
+  type Request,
+  type StateCounts,
+} from '../../protocol/index.ts'
+import { countsIn, keepDeadIn } from '../../shared/retention.ts'
+import { missingRights } from '../connection/rights.ts'
+import type { RedisArgument } from '../connection/servers.ts'
+import { KEYSPACE_VERSION } from '../keyspace.ts'
+import { keepTypes } from '../maintenance/unknown-types.ts'
+import type { QueueRegistry } from '../queue-registry.ts'
+import { hasMissing, listOf, meaningOf, numberOf, textOf } from '../reply.ts'
+import { BATCH, chunksOf, groupByQueue, type RedisSession, serverTimeMs } from '../session.ts'
+import { DEADLINE_PASSED } from './ack.ts'
+
+const CANCELLED: Readonly<Record<string, CancelOutcome | 'damaged'>> = {
+  c: 'cancelled',
+  r: 'requested',
+  t: 'already_terminal',
+  n: 'not_found',
+  x: 'damaged',
+}
+const PROMOTED: Readonly<Record<string, PromoteOutcome | 'damaged'>> = {
+  p: 'promoted',
+  i: 'invalid_state',
+  n: 'not_found',
+  x: 'damaged',
+}
+const BY_FORCE = JSON.stringify({ code: 'CANCELLED', message: 'cancelled by force while it ran' })
+
+export function sound<T extends string>(outcome: T | 'damaged', id: JobId): T {
+  if (outcome !== 'damaged') return outcome as T
+  throw new HoldfastError('STORE_CORRUPT', `the record of ${id} is damaged`, { details: { outcome: 'refused', id } })
+}
+
+const asDead = (dead: Failure, keepMs: number | null): readonly RedisArgument[] => [
+  `1=${dead.code}`,
+  keepMs ?? '',
+  JSON.stringify(dead),
+]
+
+/** `onReady`: where a running job was taken by force, a limit may let another begin; in a topic the next one can. */
+export async function cancel(
+  session: RedisSession,
+  { ids, force, keepMs, dead }: Request<'job.cancel'>,
+  onReady: (queue: string) => void,
+): Promise<Reply<'job.cancel'>> {
+  const outcomes: CancelOutcome[] = ids.map(() => 'not_found')
+  for (const { queue, items } of groupByQueue(ids, (id) => id)) {
+    for (const chunk of chunksOf(items, BATCH.moves, () => 0)) {
+      const how = dead === undefined ? [force ? 1 : 0, keepMs ?? '', BY_FORCE] : asDead(dead, keepMs)
+      const args = [...how, ...chunk.map(({ local }) => local)]
+      const letters = textOf(await session.runNamed('job_cancel', queue, args, hasMissing))
+      if ((force || session.isTopic(queue)) && letters.includes('c')) onReady(queue)
+      chunk.forEach(({ item, index }, place) => {
+        outcomes[index] = sound(meaningOf(CANCELLED, letters[place]), item)
+      })
+    }
+  }
+  return { outcomes, ...session.links.news() }
+}
+
+/** `onReady` is told of queues that have something to run now. */
+export async function promote(
+  session: RedisSession,
+  { ids }: Request<'job.promote'>,
+  onReady: (queue: string) => void,
+): Promise<Reply<'job.promote'>> {
+  const outcomes: PromoteOutcome[] = ids.map(() => 'not_found')
+  for (const { queue, items } of groupByQueue(ids, (id) => id)) {
+    for (const chunk of chunksOf(items, BATCH.moves, () => 0)) {
+      const letters = textOf(
+        await session.runNamed(
+          'job_promote',
+          queue,
+          chunk.map(({ local }) => local),
+          hasMissing,
+        ),
+      )
+      if (letters.includes('p')) onReady(queue)
+      chunk.forEach(({ item, index }, place) => {
+        outcomes[index] = sound(meaningOf(PROMOTED, letters[place]), item)
+      })
+    }
+  }
+  return { outcomes }
+}
+
+export interface ControlContext {
+  readonly session: RedisSession
+  readonly registry: QueueRegistry
+  readonly onReady: (queue: string) => void
+}
+
+/** One bounded step over all queues. */
+export async function maintain(
+  { session, registry, onReady }: ControlContext,
+  request: Request<'store.maintain'>,
+): Promise<Reply<'store.maintain'>> {
+  const { limit, keepCounts } = request
+  const total = { pruned: 0, outputsDropped: 0, promoted: 0, deadlined: 0, more: false }
+  const aside: QueueType[] = []
+  const unknownDead: JobId[] = []
+  const overdue: JobId[] = []
+  for (const queue of await registry.list()) {
+    const left = limit - total.pruned - total.outputsDropped
+    if (left <= 0) {
+      total.more = true
+      break
+    }
+    const dead = overdue.length + unknownDead.length
+    const reply = listOf(await session.end('queue_maintain', queue, () => [Math.min(left, BATCH.acks)]))
+    const [pruned = 0, dropped = 0, promoted = 0, isMore = 0, hasDeadlines = 0, hasAside = 0] = reply.map(numberOf)
+    total.pruned += pruned
+    total.outputsDropped += dropped
+    total.promoted += promoted
+    total.more ||= isMore === 1 || promoted >= PROMOTED_MAX
+    if (promoted > 0) onReady(queue)
+    const room = Math.min(left - pruned - dropped, BATCH.acks)
+    const trimmed = await trim(session, queue, { counts: countsIn(keepCounts, queue), limit: room })
+    total.pruned += trimmed
+    total.more ||= trimmed > 0 && trimmed >= room
+    if (hasDeadlines === 1) {
+      const buried = listOf(
+        await session.end('queue_expire_deadlines', queue, () => [
+          BATCH.buried,
+          keepDeadIn(request, queue) ?? '',
+          DEADLINE_PASSED,
+        ]),
+      )
+      total.deadlined += buried.length
+      overdue.push(...buried.map((id) => `${queue}/${textOf(id)}`))
+      total.more ||= buried.length >= BATCH.buried
+    }
+    if (hasAside === 1) {
+      const unknown = await keepTypes(session, queue, request, limit - unknownDead.length)
+      aside.push(...unknown.types)
+      unknownDead.push(...unknown.dead)
+      total.more ||= unknown.dead.length >= BATCH.buried
+    }
+    const hasFreed = overdue.length + unknownDead.length > dead
+    if (session.isTopic(queue) && ((await mend(session, queue)) || hasFreed)) onReady(queue)
+  }
+  if (!total.more) await registry.dropUnused(await serverTimeMs(session))
+  return {
+    ...total,
+    ...(overdue.length > 0 && { overdue: overdue.sort() }),
+    ...(aside.length > 0 && { aside: aside.slice(0, ASIDE_TYPES_MAX) }),
+    ...(unknownDead.length > 0 && { unknownDead }),
+  }
+}
+
+/** True when a line of the topic had lost its head: what stands there can start again. */
+const mend = async (session: RedisSession, topic: string): Promise<boolean> =>
+  numberOf(await session.run('topic_repair', topic, [BATCH.leases])) > 0
+
+interface Trim {
+  readonly counts: StateCounts | null
+  readonly limit: number
+}
+
+async function trim(session: RedisSession, queue: string, { counts, limit }: Trim): Promise<number> {
+  if (counts === null || limit <= 0) return 0
+  const { completed, cancelled, dlq } = counts
+  if (completed === null && cancelled === null && dlq === null) return 0
+  return numberOf(await session.end('queue_trim', queue, () => [completed ?? '', cancelled ?? '', dlq ?? '', limit]))
+}
+
+/** As in `queue_maintain.lua`, for each of both sets. */
+const PROMOTED_MAX = 500
+
+export async function health(
+  session: RedisSession,
+  { rights = false }: Request<'store.health'>,
+): Promise<Reply<'store.health'>> {
+  const nowMs = await serverTimeMs(session)
+  const { version, isCluster, maxmemoryPolicy, isAofEnabled, appendFsync, waitReplicas } = session.servers.facts()
+  return {
+    nowMs,
+    details: {
+      version,
+      cluster: isCluster,
+      maxmemoryPolicy,
+      aof: isAofEnabled,
+      appendFsync,
+      waitReplicas,
+      hints: session.servers.isWaiting,
+      keyspace: KEYSPACE_VERSION,
+      ...(rights ? await missingRights(session) : {}),
+    },
+  }
+}

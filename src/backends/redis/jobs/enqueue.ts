@@ -1,0 +1,200 @@
+/** Stores new jobs, queue by queue. Sending the same ids again creates nothing twice, so a call that fails in part is simply repeated. */
+import { HoldfastError } from '../../../core/errors.ts'
+import type { JobDefinition, JobState } from '../../../core/job.ts'
+import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
+import { together } from '../combined-call.ts'
+import { replyWordOf } from '../connection/errors.ts'
+import type { RedisArgument, RedisReply } from '../connection/servers.ts'
+import { hasDependencies, isHeld, linkArguments } from '../dependencies/dependencies.ts'
+import type { QueueListener } from '../notify/queue-listener.ts'
+import type { QueueRegistry } from '../queue-registry.ts'
+import { listOf, numberOf, textOf } from '../reply.ts'
+import { BATCH, chunksOf, groupByQueue, localId, type RedisSession } from '../session.ts'
+import { packDefinition, packSpec } from './definition.ts'
+import { bytesOf, type Packed, packed, partsOf } from './enqueue-batches.ts'
+
+export interface EnqueueContext {
+  readonly session: RedisSession
+  readonly registry: QueueRegistry
+  /** States of jobs by id, for answers about jobs that were there before. */
+  readonly statesOf: (ids: readonly string[]) => Promise<readonly (JobState | null)[]>
+  readonly queues: QueueListener
+}
+
+export function enqueue(context: EnqueueContext, request: Request<'job.enqueue'>): Promise<Reply<'job.enqueue'>> {
+  const [job] = request.jobs
+  return job !== undefined && request.jobs.length === 1 ? enqueueOne(context, job) : enqueueMany(context, request)
+}
+
+/** A plain job by itself takes a script of half the work: one awaited enqueue is mostly what it costs while both sides sleep between. */
+async function enqueueOne(context: EnqueueContext, job: JobDefinition): Promise<Reply<'job.enqueue'>> {
+  const { id, queue } = job
+  const slash = queue.length
+  if (job.keyHash !== undefined || hasDependencies(job) || context.session.isTopic(queue))
+    return enqueueMany(context, { jobs: [job] })
+  if (packSpec(job) !== '' || id[slash] !== '/' || !id.startsWith(queue)) return enqueueMany(context, { jobs: [job] })
+  const noted = context.registry.note(queue)
+  if (noted !== null) await noted
+  const list = context.queues.listFor(queue)
+  const answer = textOf(await context.session.run('job_add', queue, [id.slice(slash + 1), packDefinition(job)], list))
+  if (!answer.startsWith('q')) return enqueueMany(context, { jobs: [job] })
+  if (list === null && answer.includes('w')) context.queues.ready(queue)
+  if (answer.includes('n')) await context.registry.isFirst(queue)
+  return { results: [{ outcome: 'created', id, state: 'queued' }] }
+}
+
+async function enqueueMany(context: EnqueueContext, { jobs }: Request<'job.enqueue'>): Promise<Reply<'job.enqueue'>> {
+  for (const { id, queue } of jobs) {
+    if (localId(id)?.queue !== queue)
+      throw new HoldfastError('INTERNAL', `the id ${id} does not belong to queue ${queue}`, {
+        details: { outcome: 'refused' },
+      })
+  }
+  const results: (EnqueueResult | null)[] = jobs.map(() => null)
+  const calls = groupByQueue(jobs, ({ id }) => id).flatMap(({ queue, items }) => {
+    const storing: Promise<void>[] = []
+    const ordered = items.filter(({ item }) => item.keyHash !== undefined)
+    const others = ordered.length === 0 ? items : items.filter(({ item }) => item.keyHash === undefined)
+    for (const chunk of partsOf(others)) storing.push(store(context, queue, { chunk, jobs, results }))
+    if (ordered.length > 0) storing.push(storeInOrder(context, queue, { chunk: ordered.map(packed), jobs, results }))
+    return storing
+  })
+  await together(calls)
+  return { results: results.every(isAnswer) ? results : await answered(context, results, jobs) }
+}
+
+interface Storing {
+  readonly chunk: readonly Packed[]
+  readonly jobs: readonly JobDefinition[]
+  readonly results: (EnqueueResult | null)[]
+}
+
+/** With what is said of links, if any job has some: then the queue must be found by whoever looks for what is left over. */
+async function send(
+  { session, registry }: EnqueueContext,
+  queue: string,
+  {
+    jobs,
+    args,
+    further,
+  }: {
+    readonly jobs: readonly JobDefinition[]
+    readonly args: readonly RedisArgument[]
+    readonly further: string | null
+  },
+): Promise<RedisReply> {
+  const links = jobs.some(hasDependencies) ? linkArguments(jobs) : null
+  if (links === null) return session.run(session.isTopic(queue) ? 'topic_enqueue' : 'job_enqueue', queue, args, further)
+  const noted = registry.noteLinks(queue)
+  if (noted !== null) await noted
+  return session.enqueueLinked(queue, [...args, ...links])
+}
+
+const jobsOf = ({ chunk, jobs }: Storing): readonly JobDefinition[] =>
+  chunk.map(({ index }) => jobs[index] as JobDefinition)
+
+/** Not by `flatMap`, which took a tenth of a bulk enqueue. */
+function argumentsOf(chunk: readonly Packed[]): readonly RedisArgument[] {
+  const args: RedisArgument[] = []
+  for (const { local, spec, body } of chunk) args.push(local, spec, body)
+  return args
+}
+
+/** One script. What was there before is answered later, since its state must be read. */
+async function store(context: EnqueueContext, queue: string, storing: Storing): Promise<void> {
+  const { session, registry, queues } = context
+  if (session.isTopic(queue)) return misplace(context, storing, true)
+  const noted = registry.note(queue)
+  if (noted !== null) await noted
+  const args = argumentsOf(storing.chunk)
+  const stored = jobsOf(storing)
+  const list = stored.some(hasDependencies) ? null : queues.listFor(queue)
+  let reply: readonly RedisReply[]
+  try {
+    reply = listOf(await send(context, queue, { jobs: stored, args, further: list }))
+  } catch (error) {
+    if (replyWordOf(error) !== 'HOLDFAST_TOPIC') throw error
+    session.metTopic(queue)
+    return misplace(context, storing, true)
+  }
+  readStored(reply, queue, storing)
+  const flags = textOf(reply[2])
+  if (list === null && flags.includes('w')) queues.ready(queue)
+  if (flags.includes('n')) await registry.isFirst(queue)
+}
+
+/** Jobs of a topic: one script after the other, so that none is stored before those in front of it. */
+async function storeInOrder(context: EnqueueContext, queue: string, all: Storing): Promise<void> {
+  const { session, queues } = context
+  const { jobs, results } = all
+  for (const chunk of chunksOf(all.chunk, BATCH.enqueueJobs, bytesOf)) {
+    if (!(await session.learnTopic(queue))) return misplace(context, all, false)
+    const orders = chunk.flatMap(({ index }) => {
+      const { keyHash = 0, replayOf = null } = jobs[index] ?? {}
+      const source = replayOf === null ? null : localId(replayOf)
+      return [keyHash, source?.queue === queue ? source.local : '']
+    })
+    const args = argumentsOf(chunk)
+    const stored = jobsOf({ ...all, chunk })
+    const reply = listOf(await send(context, queue, { jobs: stored, args: [...args, ...orders], further: null }))
+    readStored(reply, queue, { chunk, jobs, results })
+    if (textOf(reply[2]).includes('w')) queues.ready(queue)
+  }
+}
+
+/** But for those that were stored before, as long as they are there: whoever sends them again is told that. */
+async function misplace({ statesOf }: EnqueueContext, storing: Storing, isTopic: boolean): Promise<void> {
+  const { chunk, jobs, results } = storing
+  const ids = chunk.map(({ index }) => jobs[index]?.id ?? '')
+  const states = await statesOf(ids)
+  chunk.forEach(({ index }, place) => {
+    if (states[place] === null) results[index] = { outcome: 'misplaced', id: ids[place] ?? '', isTopic }
+  })
+}
+
+function stateOf(letter: string, job: JobDefinition | undefined): JobState {
+  if (letter === 'q') return 'queued'
+  return job !== undefined && isHeld(job) ? 'waiting' : 'scheduled'
+}
+
+function readStored(reply: readonly RedisReply[], queue: string, { chunk, jobs, results }: Storing): void {
+  const letters = textOf(reply[0])
+  const owners = listOf(reply[1])
+  let owner = 0
+  chunk.forEach(({ index }, place) => {
+    const id = jobs[index]?.id ?? ''
+    const letter = letters[place]
+    if (letter === 'h') results[index] = { outcome: 'created', id, state: 'waiting', isWithParents: true }
+    else if (letter === 'q' || letter === 's')
+      results[index] = { outcome: 'created', id, state: stateOf(letter, jobs[index]) }
+    else if (letter === 'd') {
+      results[index] = { outcome: 'deduplicated', id: `${queue}/${textOf(owners[owner])}`, state: 'queued' }
+      owner += 1
+    } else if (letter === 'm') results[index] = { outcome: 'misplaced', id, isTopic: false }
+    else if (letter === 'r') results[index] = { outcome: 'refused', id, retryAfterMs: numberOf(reply[3]) }
+  })
+}
+
+const isAnswer = (result: EnqueueResult | null): result is EnqueueResult =>
+  result !== null && result.outcome !== 'deduplicated'
+
+/** Fills in the jobs that were there before. One that is gone by now has ended. */
+async function answered(
+  { statesOf }: EnqueueContext,
+  results: readonly (EnqueueResult | null)[],
+  jobs: readonly JobDefinition[],
+): Promise<readonly EnqueueResult[]> {
+  const asked = results.map((result, index) => {
+    if (result === null) return { outcome: 'created' as const, id: jobs[index]?.id ?? '' }
+    return result.outcome === 'deduplicated' ? { outcome: result.outcome, id: result.id } : null
+  })
+  const wanted = asked.flatMap((each) => each?.id ?? [])
+  const states = await statesOf(wanted)
+  let next = 0
+  return results.flatMap((result, index) => {
+    const each = asked[index]
+    if (each === null || each === undefined) return result ?? []
+    next += 1
+    return { ...each, state: states[next - 1] ?? 'completed' }
+  })
+}

@@ -1,0 +1,174 @@
+/** Reads: jobs with all their columns, their attempts, pages of a list. Reads never write. */
+import type { AttemptRecord, JobState } from '../../../core/job.ts'
+import type { StoredJob } from '../../protocol/index.ts'
+import { abridged, NEWEST_ATTEMPTS } from '../../shared/history.ts'
+import type { RedisReply } from '../connection/servers.ts'
+import { bufferOf, hasNone, listOf, numberOf, optionalNumber, optionalText, storedValue, textOf } from '../reply.ts'
+import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
+import { NEVER, unpackDefinition } from './definition.ts'
+import { parseAttempts, parseFailure, parseRun, parseTerms, type Run } from './record.ts'
+
+/** A job and its attempts, from one look at its columns. */
+export interface JobView {
+  readonly job: StoredJob
+  readonly sequence: number
+  readonly attempts: readonly AttemptRecord[]
+  /** Jobs of its queue have links. Only where values are read. */
+  readonly hasDependencies: boolean
+}
+
+const TERMINAL: Readonly<Record<string, JobState>> = { C: 'completed', K: 'cancelled', D: 'dlq' }
+
+function stateOf(run: Run | null, place: string, placedAt: number | null): JobState {
+  if (run !== null) {
+    if (run.state === 'R' || run.state === 'X') return 'running'
+    const terminal = TERMINAL[run.state]
+    if (terminal !== undefined) return terminal
+  }
+  if (place === 's' && placedAt === NEVER) return 'waiting'
+  return place === 's' ? 'scheduled' : place === 'w' ? 'retry_wait' : 'queued'
+}
+
+/** The columns as `job_read.lua` lists them. */
+interface Columns {
+  readonly run: Run | null
+  readonly state: JobState
+  readonly placedAt: number | null
+  readonly leaseExpiresAt: number | null
+}
+
+/** Behind the letter of its generation, the first of a place in a line. */
+const partitionOf = (place: string | null): number | null =>
+  place === null ? null : Number.parseInt(place.slice(1, 3), 16)
+
+interface Named {
+  readonly id: string
+  readonly queue: string
+  /** Where it stands in its topic; null: it is in none. */
+  readonly place: string | null
+}
+
+function viewOf({ id, queue, place: standing }: Named, reply: readonly RedisReply[]): JobView {
+  const [definition, run, place, placedAt, lease, failure, terms, output, progress, history, behind, linked] = reply
+  const runText = optionalText(run)
+  const parsed = runText === null ? null : parseRun(runText)
+  const dueAt = optionalNumber(placedAt)
+  const columns: Columns = {
+    run: parsed,
+    state: stateOf(parsed, textOf(place), dueAt),
+    placedAt: dueAt,
+    leaseExpiresAt: optionalNumber(lease),
+  }
+  const failureText = optionalText(failure)
+  const termsText = optionalText(terms)
+  const stored = unpackDefinition(bufferOf(definition))
+  const settled = termsText === null ? null : parseTerms(termsText)
+  const { options } = stored
+  const runAt = parsed?.runAt ?? columns.placedAt ?? stored.runAt
+  const job: StoredJob = {
+    id,
+    type: stored.type,
+    queue,
+    state: columns.state,
+    priority: stored.priority,
+    createdAt: stored.createdAt,
+    updatedAt: parsed?.updatedAt ?? stored.createdAt,
+    runAt: runAt === NEVER ? stored.createdAt : runAt,
+    deadlineAt: stored.deadlineAt,
+    timeoutMs: options.timeoutMs ?? null,
+    attempts: parsed?.attempts ?? 0,
+    maxAttempts: settled?.maxAttempts ?? stored.maxAttempts,
+    maxAttemptsFixed: options.maxAttemptsFixed ?? false,
+    crashes: parsed?.crashes ?? 0,
+    maxCrashes: stored.maxCrashes,
+    retry: settled?.retry ?? options.retry ?? null,
+    idempotencyKey: options.idempotencyKey ?? null,
+    concurrencyKey: options.concurrencyKey ?? null,
+    metadata: options.metadata ?? null,
+    traceId: options.traceId ?? null,
+    replayOf: options.replayOf ?? null,
+    partition: partitionOf(standing),
+    ...(options.keyHash !== undefined && { keyHash: options.keyHash }),
+    workerId: parsed?.workerId ?? null,
+    leaseEpoch: parsed?.leaseEpoch ?? null,
+    leaseExpiresAt: columns.state === 'running' ? columns.leaseExpiresAt : null,
+    startedAt: parsed?.startedAt ?? null,
+    finishedAt: parsed?.ending ? parsed.updatedAt : null,
+    cancelRequested: parsed?.state === 'X' || parsed?.ending?.cancelRequested === true,
+    lastFailure: failureText === null ? null : parseFailure(failureText),
+    dlqCode: parsed?.ending?.dlqCode ?? null,
+    keepResultMs: options.keepResultMs ?? null,
+    payload: stored.payload,
+    output: parsed?.ending?.isOutputNothing === true ? '' : storedValue(output),
+    progress: storedValue(progress),
+  }
+  return {
+    job,
+    sequence: stored.sequence,
+    hasDependencies: linked === 1,
+    attempts: attemptsOf(job, columns, pastOf(textOf(history), numberOf(behind))),
+  }
+}
+
+/** `behind`: how many there were behind the first ones. An older release beside puts its own among those. */
+function pastOf(history: string, behind: number): readonly AttemptRecord[] {
+  if (history === '') return []
+  const kept = parseAttempts(history).sort((a, b) => a.leaseEpoch - b.leaseEpoch)
+  return abridged(kept, Math.max(0, behind - NEWEST_ATTEMPTS))
+}
+
+/** The attempts in order; the one that runs, or that completed the job, is read off the run. */
+function attemptsOf(job: StoredJob, { run }: Columns, past: readonly AttemptRecord[]): readonly AttemptRecord[] {
+  if (run === null || (job.state !== 'running' && job.state !== 'completed')) return past
+  const last: AttemptRecord = {
+    attempt: job.attempts,
+    outcome: job.state === 'running' ? 'running' : 'succeeded',
+    workerId: job.workerId ?? '',
+    leaseEpoch: job.leaseEpoch ?? 0,
+    startedAt: job.startedAt ?? job.updatedAt,
+    finishedAt: job.finishedAt,
+    durationMs: run.ending?.durationMs ?? null,
+    failure: null,
+  }
+  return [...past, last]
+}
+
+/** A long history is as large as many values. */
+const READS = {
+  values: { letter: '1', count: BATCH.values },
+  attempts: { letter: 'h', count: 1 },
+  plain: { letter: '0', count: BATCH.reads },
+} as const
+
+/** Jobs in the order asked, with their attempts only where these are the `columns` that are wanted; null: not there. `sizeOf`: where it is known. */
+export async function readJobs(
+  session: RedisSession,
+  ids: readonly string[],
+  columns: 'values' | 'attempts' | 'plain',
+  sizeOf: (id: string) => number = () => 0,
+): Promise<readonly (JobView | null)[]> {
+  const views: (JobView | null)[] = ids.map(() => null)
+  const calls = groupByQueue(ids, (id) => id).flatMap(({ queue, items }) =>
+    chunksOf(items, READS[columns].count, ({ item }) => sizeOf(item)).map(async (chunk) => {
+      const locals = chunk.map(({ local }) => local)
+      const reply = listOf(await session.runNamed('job_read', queue, [READS[columns].letter, ...locals], hasNone))
+      const places = session.isTopic(queue) ? await placesOf(session, queue, locals) : []
+      chunk.forEach(({ item, index }, at) => {
+        const columns = reply[at]
+        const named = { id: item, queue, place: places[at] ?? null }
+        views[index] = columns === null || columns === undefined ? null : viewOf(named, listOf(columns))
+      })
+    }),
+  )
+  await Promise.all(calls)
+  return views
+}
+
+async function placesOf(
+  session: RedisSession,
+  queue: string,
+  locals: readonly string[],
+): Promise<readonly (string | null)[]> {
+  const key = session.keys(queue).key('places')
+  return listOf(await session.servers.command('HMGET', key, [key, ...locals])).map(optionalText)
+}

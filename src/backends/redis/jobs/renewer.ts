@@ -1,0 +1,39 @@
+/** Renews leases of a Redis store on connections of its own: what the lease keeper's thread needs of the store. */
+import { RENEWER_OPEN_MS, type Renewer, type RenewerOptions } from '../../lease/renewer.ts'
+import { openServers } from '../connection/connect.ts'
+import type { RedisLocation } from '../connection/location.ts'
+import { RedisSession } from '../session.ts'
+import { HeldEpochs } from '../streams/held-epochs.ts'
+import { GroupCall } from '../streams/stream-group.ts'
+import { StreamRecords } from '../streams/stream-record.ts'
+import { renew } from './lease.ts'
+
+/** Plain data. */
+export interface RedisPlace {
+  readonly kind: 'redis'
+  readonly location: RedisLocation
+  readonly namespace: string
+}
+
+export async function openRedisRenewer(place: RedisPlace, options: RenewerOptions): Promise<Renewer> {
+  const { namespace } = place
+  const { login } = options
+  const location = login === undefined ? place.location : { ...place.location, login }
+  // What the server's settings promise, the main thread has said.
+  const warn = (): void => {}
+  const opening = { ...options, namespace, warn, openDeadlineMs: RENEWER_OPEN_MS, purpose: 'leases' }
+  const servers = await openServers(location, opening)
+  const session = new RedisSession(servers, namespace)
+  const groups = {
+    session,
+    records: new StreamRecords(session),
+    epochs: new HeldEpochs(),
+    seen: new Map(),
+    timers: options.timers,
+  }
+  return {
+    renew: (request) => renew(session, request),
+    renewPartitions: (request) => new GroupCall(groups, request).take(),
+    close: () => servers.close(),
+  }
+}

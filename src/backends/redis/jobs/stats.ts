@@ -1,0 +1,77 @@
+/** Counts of queues: the sizes of their sets, of many queues in one call where one server has them. */
+
+import type { QueueStats, Reply, Request } from '../../protocol/index.ts'
+import { dueField } from '../../shared/due-counts.ts'
+import type { RedisReply } from '../connection/servers.ts'
+import type { QueueRegistry } from '../queue-registry.ts'
+import { listOf, numberOf, optionalNumber } from '../reply.ts'
+import { chunksOf, type RedisSession } from '../session.ts'
+
+export async function readStats(
+  { session, registry }: { readonly session: RedisSession; readonly registry: QueueRegistry },
+  { queues }: Request<'queue.stats'>,
+): Promise<Reply<'queue.stats'>> {
+  // Which of them are topics is known from there.
+  if (queues === null) return { queues: await statsOf(session, await registry.list()) }
+  const found = await statsOf(session, queues)
+  return { queues: await Promise.all(found.map((stats) => ofTopic(session, stats))) }
+}
+
+/** A topic leaves a paused queue to those who do not know it. */
+async function ofTopic(session: RedisSession, stats: QueueStats): Promise<QueueStats> {
+  const { queue, paused } = stats
+  if (!paused || session.isTopic(queue) || !(await session.learnTopic(queue))) return stats
+  return topicStats(session, queue)
+}
+
+const COUNTED = [
+  ...['meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases'],
+  ...['completed', 'cancelled', 'dlq', 'parked', 'waits'],
+] as const
+const QUEUES_A_CALL = 100
+const NUMBERS = 14
+
+async function statsOf(session: RedisSession, queues: readonly string[]): Promise<readonly QueueStats[]> {
+  const { servers, scripts } = session
+  const found = new Map<string, QueueStats>()
+  const most = servers.facts().isCluster ? 1 : QUEUES_A_CALL
+  const ordinary = queues.filter((queue) => !session.isTopic(queue))
+  await Promise.all([
+    ...chunksOf(ordinary, most, () => 0).map(async (part) => {
+      const keys = part.flatMap((queue) => COUNTED.map((role) => session.keys(queue).key(role)))
+      const counts = listOf(await servers.run(scripts.queue_stats, keys, []))
+      part.forEach((queue, index) => {
+        found.set(queue, statsFrom(queue, counts.slice(index * NUMBERS, (index + 1) * NUMBERS)))
+      })
+    }),
+    ...queues
+      .filter((queue) => session.isTopic(queue))
+      .map(async (queue) => found.set(queue, await topicStats(session, queue))),
+  ])
+  return queues.flatMap((queue) => found.get(queue) ?? [])
+}
+
+const topicStats = async (session: RedisSession, topic: string): Promise<QueueStats> =>
+  statsFrom(topic, listOf(await session.run('topic_stats', topic, [])))
+
+function statsFrom(queue: string, reply: readonly RedisReply[]): QueueStats {
+  const [paused, , queued, scheduled, retryWait, running, completed, cancelled, dlq, oldest, now, waiting] = reply
+  const [dueScheduled, dueRetryWait] = reply.slice(-2)
+  const oldestAt = optionalNumber(oldest)
+  return {
+    queue,
+    paused: numberOf(paused) === 1,
+    counts: {
+      waiting: numberOf(waiting),
+      scheduled: Math.max(0, numberOf(scheduled) - numberOf(waiting)),
+      queued: numberOf(queued),
+      running: numberOf(running),
+      retry_wait: numberOf(retryWait),
+      completed: numberOf(completed),
+      cancelled: numberOf(cancelled),
+      dlq: numberOf(dlq),
+    },
+    ...dueField({ scheduled: numberOf(dueScheduled), retry_wait: numberOf(dueRetryWait) }),
+    oldestReadyMs: oldestAt === null ? null : numberOf(now) - oldestAt,
+  }
+}

@@ -1,0 +1,148 @@
+/** What running jobs say of themselves, and reading their logs. The lines of a job are one text of a hash, trimmed as it grows. */
+import { HoldfastError } from '../../../core/errors.ts'
+import type { JobId, JobState, Payload } from '../../../core/job.ts'
+import type { AckResult, Checkpoint, JobUpdate, LogQuery, Reply, Request, StoredLine } from '../../protocol/index.ts'
+import type { RedisArgument } from '../connection/servers.ts'
+import { STATES } from '../dependencies/dependencies.ts'
+import { hasGone, hasMissing, hasNone, listOf, meaningOf, optionalText, storedValue, textOf } from '../reply.ts'
+import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
+
+const NOTED: Readonly<Record<string, AckResult>> = { a: 'applied', l: 'leaseLost', g: 'gone' }
+
+/**
+ * What a note adds to a call. Its lines are put behind those that are there, so these count too: as many as the attempt has logged, as
+ * long as those at hand, and something for earlier attempts, of which nothing is known here.
+ */
+export function updateBytes({ progress, lines, keepLines, steps = [] }: JobUpdate): number {
+  const reported = steps.reduce((sum, step) => sum + stepBytes(step), progress?.length ?? 0)
+  const last = lines.at(-1)
+  if (last === undefined) return reported
+  const own = lines.reduce((sum, { text }) => sum + text.length, 0)
+  const stored = Math.min(keepLines, last.number) * Math.max(LINE_BYTES_MIN, own / lines.length)
+  return reported + own + stored + keepLines * EARLIER_BYTES_A_LINE
+}
+
+const LINE_BYTES_MIN = 150
+const EARLIER_BYTES_A_LINE = 40
+
+/** The arguments of one note, as `note.lua` takes them. */
+export function updateArguments(
+  { progress, lines, keepLines, steps = [] }: JobUpdate,
+  { local, token }: { readonly local: string; readonly token: string },
+): readonly RedisArgument[] {
+  const epoch = token.slice(0, token.indexOf(':'))
+  const args: RedisArgument[] = [
+    local,
+    token,
+    progress === null ? '' : valueArgument(progress),
+    keepLines,
+    steps.length === 0 ? lines.length : `${lines.length}+${steps.length}`,
+    ...lines.map(({ number, text }) => `${epoch} ${number} ${text}`),
+  ]
+  for (const step of steps) args.push(...stepArguments(step))
+  return args
+}
+
+export const stepBytes = ({ head, value }: Checkpoint): number => head.length + value.length
+
+/** The arguments of one record, as `shelf_write.lua` takes them. */
+export function stepArguments({ number, takes, head, value }: Checkpoint): readonly RedisArgument[] {
+  const stored = valueArgument(value)
+  const text = typeof stored === 'string' ? `${head}\n${stored}` : Buffer.concat([Buffer.from(`${head}\n`), stored])
+  return [number, takes ?? '', text]
+}
+
+/** A value with the letter of its kind in front. */
+export function valueArgument(value: string | Uint8Array): string | Uint8Array {
+  if (typeof value === 'string') return value === '' ? 'u' : `j${value}`
+  return Buffer.concat([Buffer.from('b'), value])
+}
+
+export async function note(session: RedisSession, { notes }: Request<'job.update'>): Promise<Reply<'job.update'>> {
+  const ackResults: AckResult[] = notes.map(() => 'gone')
+  const calls = groupByQueue(notes, ({ id }) => id).flatMap(({ queue, items }) =>
+    chunksOf(items, BATCH.notes, ({ item }) => updateBytes(item)).map(async (chunk) => {
+      // Every step comes this way, and flatMap is slow.
+      const args: RedisArgument[] = [chunk.length]
+      for (const { item, local } of chunk) args.push(...updateArguments(item, { local, token: item.token }))
+      const letters = textOf(await session.runNamed('job_update', queue, args, hasGone))
+      chunk.forEach(({ index }, place) => {
+        ackResults[index] = meaningOf(NOTED, letters[place])
+      })
+    }),
+  )
+  await Promise.all(calls)
+  return { ackResults }
+}
+
+const LINE = /^(\d+) (\d+) ([\s\S]*)$/
+
+export async function logs(session: RedisSession, { queries }: Request<'job.logs'>): Promise<Reply<'job.logs'>> {
+  const found: (readonly StoredLine[])[] = queries.map(() => [])
+  const calls = groupByQueue(queries, ({ id }) => id).flatMap(({ queue, items }) =>
+    chunksOf(items, BATCH.values, () => 0).map(async (chunk) => {
+      const ids = chunk.map(({ local }) => local)
+      const texts = listOf(await session.runNamed('job_logs', queue, ids, hasNone))
+      chunk.forEach(({ item, index }, place) => {
+        found[index] = linesOf(optionalText(texts[place]), item)
+      })
+    }),
+  )
+  await Promise.all(calls)
+  return { logs: found }
+}
+
+function linesOf(text: string | null, { id, after, limit }: LogQuery): readonly StoredLine[] {
+  if (text === null) return []
+  const lines = text
+    .split('\n')
+    .slice(1, -1)
+    .map((line) => lineOf(line, id))
+  if (after === null) return lines.slice(0, limit)
+  const isBehind = ({ leaseEpoch, number }: StoredLine): boolean =>
+    leaseEpoch > after.leaseEpoch || (leaseEpoch === after.leaseEpoch && number > after.number)
+  return lines.filter(isBehind).slice(0, limit)
+}
+
+function lineOf(line: string, id: string): StoredLine {
+  const match = LINE.exec(line)
+  if (match === null)
+    throw new HoldfastError('STORE_CORRUPT', 'the Redis store holds a damaged log of a job', {
+      details: { outcome: 'refused', id },
+    })
+  const [, epoch, number, text = ''] = match
+  return { leaseEpoch: Number(epoch), number: Number(number), text }
+}
+
+export async function states(
+  session: RedisSession,
+  { ids, withProgress }: Request<'job.states'>,
+): Promise<Reply<'job.states'>> {
+  const found: (JobState | null)[] = ids.map(() => null)
+  const calls = groupByQueue(ids, (id) => id).flatMap(({ queue, items }) =>
+    chunksOf(items, BATCH.leases, () => 0).map(async (chunk) => {
+      const args = chunk.map(({ local }) => local)
+      const letters = textOf(await session.runNamed('job_states', queue, args, hasMissing))
+      chunk.forEach(({ index }, place) => {
+        found[index] = meaningOf(STATES, letters[place])
+      })
+    }),
+  )
+  await Promise.all(calls)
+  return withProgress === true ? { states: found, progress: await progressOf(session, ids) } : { states: found }
+}
+
+async function progressOf(session: RedisSession, ids: readonly JobId[]): Promise<readonly (Payload | null)[]> {
+  const found: (Payload | null)[] = ids.map(() => null)
+  const calls = groupByQueue(ids, (id) => id).flatMap(({ queue, items }) =>
+    chunksOf(items, BATCH.values, () => 0).map(async (chunk) => {
+      const key = session.keys(queue).key('progress')
+      const values = listOf(await session.servers.command('HMGET', key, [key, ...chunk.map(({ local }) => local)]))
+      chunk.forEach(({ index }, place) => {
+        found[index] = storedValue(values[place])
+      })
+    }),
+  )
+  await Promise.all(calls)
+  return found
+}

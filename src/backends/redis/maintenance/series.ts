@@ -1,0 +1,53 @@
+/**
+ * What ended on the namespace, in buckets of time under its own tag: each is a hash that goes by itself. The names of all queues and types are kept once
+ * beside them, so that a bucket is read by them.
+ */
+import { type Reply, type Request, SERIES_BUCKETS, type SeriesBucket, type SeriesPoint } from '../../protocol/index.ts'
+import type { RedisReply } from '../connection/servers.ts'
+import { seriesKey, seriesNamesKey } from '../key.ts'
+import { listOf, optionalText, textOf } from '../reply.ts'
+import { chunksOf, type RedisSession, serverTimeMs } from '../session.ts'
+
+export async function addSeries(session: RedisSession, points: readonly SeriesPoint[]): Promise<void> {
+  const { servers, scripts, namespace } = session
+  const nowMs = await serverTimeMs(session)
+  const args = points.flatMap(({ queue, type, numbers }) => [queue, type, numbers.join(' ')])
+  const added = SERIES_BUCKETS.map(({ everyMs, keepMs }) => {
+    const keys = [seriesNamesKey(namespace), seriesKey(namespace, everyMs, nowMs - (nowMs % everyMs))]
+    return servers.run(scripts.series_add, keys, [keepMs + everyMs, ...args])
+  })
+  await Promise.all(added)
+}
+
+/** A call reads as many hashes, of up to 1,000 fields each. */
+const BUCKETS_A_CALL = 20
+
+export async function readSeries(
+  session: RedisSession,
+  { everyMs, since }: Request<'store.series'>,
+): Promise<Reply<'store.series'>> {
+  const { servers, scripts, namespace } = session
+  const nowMs = await serverTimeMs(session)
+  const keepMs = SERIES_BUCKETS.find((kind) => kind.everyMs === everyMs)?.keepMs ?? 0
+  const first = Math.ceil(Math.max(since, nowMs - keepMs) / everyMs) * everyMs
+  const times = Array.from(
+    { length: Math.max(0, Math.floor((nowMs - first) / everyMs) + 1) },
+    (_, at) => first + at * everyMs,
+  )
+  const parts = chunksOf(times, BUCKETS_A_CALL, () => 0).map(async (part) => {
+    const keys = [seriesNamesKey(namespace), ...part.map((at) => seriesKey(namespace, everyMs, at))]
+    const [names, ...sums] = listOf(await servers.run(scripts.series_read, keys, [first]))
+    const named = listOf(names).map((name) => textOf(name).split('\n'))
+    return part.map((at, index): SeriesBucket => ({ at, points: pointsOf(named, sums[index]) }))
+  })
+  const buckets = (await Promise.all(parts)).flat().filter(({ points }) => points.length > 0)
+  return { buckets, nowMs }
+}
+
+function pointsOf(names: readonly (readonly string[])[], sums: RedisReply | undefined): readonly SeriesPoint[] {
+  if (sums === null || sums === undefined) return []
+  return listOf(sums).flatMap((sum, index) => {
+    const [numbers, [queue = '', type = ''] = []] = [optionalText(sum), names[index]]
+    return numbers === null ? [] : { queue, type, numbers: numbers.split(' ').map(Number) }
+  })
+}

@@ -1,0 +1,38 @@
+/** Upkeep of jobs that claims set aside since their workers had no handler: which types there are, and those that nobody has known for too long. */
+import type { JobId } from '../../../core/job.ts'
+import { ASIDE_TYPES_MAX, type QueueType, type Request } from '../../protocol/index.ts'
+import { unknownTypeFailure } from '../../rules.ts'
+import { keepDeadIn } from '../../shared/retention.ts'
+import { listOf, textOf } from '../reply.ts'
+import { BATCH, type RedisSession } from '../session.ts'
+
+export interface TypesAside {
+  readonly types: readonly QueueType[]
+  readonly dead: readonly JobId[]
+}
+
+/** One queue; `left`: how many jobs may still be buried in this call. */
+export async function keepTypes(
+  session: RedisSession,
+  queue: string,
+  request: Request<'store.maintain'>,
+  left: number,
+): Promise<TypesAside> {
+  const { known = [], unknown = [], gapMs = Number.MAX_SAFE_INTEGER, deadAfterMs = 0 } = request.types ?? {}
+  const typesIn = (all: readonly QueueType[]): readonly string[] =>
+    all.filter((each) => each.queue === queue).map(({ type }) => type)
+  const knownHere = typesIn(known)
+  const args = [
+    ...[Math.min(left, BATCH.buried), keepDeadIn(request, queue) ?? '', ASIDE_TYPES_MAX, gapMs, deadAfterMs],
+    ...[knownHere.length, ...knownHere],
+    ...typesIn(unknown).flatMap((type) => [type, JSON.stringify(unknownTypeFailure(type))]),
+  ]
+  const [types, dead] = listOf(await session.end('queue_types', queue, () => args)).map(listOf)
+  return {
+    types: (types ?? [])
+      .map(textOf)
+      .sort()
+      .map((type) => ({ queue, type })),
+    dead: (dead ?? []).map((id) => `${queue}/${textOf(id)}`),
+  }
+}

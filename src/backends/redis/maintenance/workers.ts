@@ -1,0 +1,37 @@
+/** Who works on the namespace: one record a worker under the namespace's own tag, and the time of its last beat. */
+import type { Reply, Request, SeenWorker } from '../../protocol/index.ts'
+import { readWorker, writeWorker } from '../../shared/worker-record.ts'
+import { listOf, numberOf, optionalNumber, textOf } from '../reply.ts'
+import { chunksOf, type RedisSession } from '../session.ts'
+import { addSeries } from './series.ts'
+
+const BEATS_A_CALL = 50
+
+/** One command for the workers of a process. */
+export async function beat(
+  session: RedisSession,
+  { workers, gone, forgetAfterMs, series }: Request<'worker.heartbeat'>,
+): Promise<Reply<'worker.heartbeat'>> {
+  if (gone.length > 0) await session.runShared('worker_gone', gone)
+  let scheduleInMs: number | null = null
+  for (const part of chunksOf(workers, BEATS_A_CALL, () => 0)) {
+    const records = part.flatMap((worker) => [worker.id, writeWorker(worker)])
+    scheduleInMs = optionalNumber(listOf(await session.runShared('worker_heartbeat', [forgetAfterMs, ...records]))[1])
+  }
+  // A chart with a gap is better than a worker that nobody has heard of.
+  if (series !== undefined && series.length > 0) await addSeries(session, series).catch(() => {})
+  return { noted: workers.length, ...(scheduleInMs !== null && { scheduleInMs }) }
+}
+
+export async function listWorkers(
+  session: RedisSession,
+  { forgetAfterMs, limit }: Request<'worker.list'>,
+): Promise<Reply<'worker.list'>> {
+  const [now, ...found] = listOf(await session.runShared('worker_list', [forgetAfterMs, limit]))
+  const nowMs = numberOf(now)
+  const workers: SeenWorker[] = []
+  for (let at = 0; at + 2 < found.length; at += 3) {
+    workers.push(...readWorker(textOf(found[at]), textOf(found[at + 2]), nowMs - numberOf(found[at + 1])))
+  }
+  return { workers, nowMs }
+}

@@ -1,0 +1,111 @@
+/**
+ * Hints that jobs have ended, told only while somebody waits for results: who waits says so in the queue itself, for a while and again
+ * while it lasts; a turn that settles in such a queue is told, and says so on a channel of the namespace. So ending a job costs
+ * nothing more while nobody waits, and a lost word costs the time of a poll. Events of streams are told in the same way, by their partitions.
+ */
+import type { Clock, TimerHandle, Timers } from '../../../core/clock.ts'
+import type { LuaScript } from '../../../lua/script.ts'
+import { streamHint } from '../../protocol/index.ts'
+import { EndListeners } from '../../shared/finish-listeners.ts'
+import { endsChannel } from '../key.ts'
+import type { RedisSession } from '../session.ts'
+
+const SAY_AGAIN_MS = 10_000
+const REMEMBERED_MS = 30_000
+/** How often this process tells of one queue. */
+const TELL_MS = 20
+
+export interface EndsOptions {
+  readonly session: RedisSession
+  readonly clock: Clock
+  readonly timers: Timers
+  /** The partitions of a stream, as if each were a queue. */
+  readonly placesOf: (stream: string) => Promise<readonly string[]>
+}
+
+const STREAM = streamHint('')
+
+export class Ends {
+  private readonly options: EndsOptions
+  private readonly listeners = new EndListeners()
+  /** A write that no replica needs to have. */
+  private readonly wait: LuaScript
+  private readonly told = new Set<string>()
+  private timer: TimerHandle = null
+  private isArmed = false
+  private isTelling = false
+  private isClosed = false
+
+  constructor(options: EndsOptions) {
+    this.options = options
+    this.wait = { ...options.session.scripts.queue_wait, isWriting: false }
+  }
+
+  /** Returns a function that removes the listener. */
+  add(queue: string, listener: () => void): () => void {
+    const { session } = this.options
+    session.servers.listen(endsChannel(session.namespace), (heard) => {
+      this.listeners.tell(heard === null ? null : [heard])
+    })
+    this.say(queue)
+    this.arm()
+    return this.listeners.add(queue, listener)
+  }
+
+  /** Jobs of a queue in which somebody waits have ended here. Those of a moment are told together. */
+  ended(queue: string): void {
+    this.told.add(queue)
+    if (this.isTelling) return
+    this.isTelling = true
+    this.tell()
+  }
+
+  close(): void {
+    this.isClosed = true
+    this.options.timers.clear(this.timer)
+  }
+
+  private tell(): void {
+    const { session, timers } = this.options
+    if (this.isClosed || this.told.size === 0) {
+      this.isTelling = false
+      return
+    }
+    const channel = endsChannel(session.namespace)
+    for (const queue of this.told) {
+      // Refused or lost: whoever waits polls.
+      session.servers.command('PUBLISH', channel, [channel, queue]).catch(() => {})
+    }
+    this.told.clear()
+    timers.set(() => this.tell(), TELL_MS, true)
+  }
+
+  private say(queue: string): void {
+    if (queue.startsWith(STREAM)) this.sayInStream(queue.slice(STREAM.length)).catch(() => {})
+    else this.sayIn(queue)
+  }
+
+  private async sayInStream(stream: string): Promise<void> {
+    for (const place of await this.options.placesOf(stream)) this.sayIn(place)
+  }
+
+  private sayIn(queue: string): void {
+    const { session } = this.options
+    session.servers.run(this.wait, session.keys(queue).of(session.scripts.queue_wait), [REMEMBERED_MS]).catch(() => {})
+  }
+
+  private arm(): void {
+    if (this.isArmed) return
+    this.isArmed = true
+    this.timer = this.options.timers.set(
+      () => {
+        this.isArmed = false
+        if (!this.listeners.isAwaited) return
+        for (const queue of this.listeners.awaited) this.say(queue)
+        this.arm()
+      },
+      SAY_AGAIN_MS,
+      true,
+    )
+  }
+}

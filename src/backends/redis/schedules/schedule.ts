@@ -1,0 +1,205 @@
+/**
+ * Schedules of a namespace, all in its own slot, while their jobs go to those of their queues. So a change keeps its jobs beside the schedules
+ * until they are enqueued. Whoever made it enqueues them at once; where that fails, the next who looks at the schedule does, or at any after AGAIN_MS,
+ * and until then it has no other jobs.
+ */
+
+import type { Clock } from '../../../core/clock.ts'
+import type { JobDefinition } from '../../../core/job.ts'
+import { fromStored, type StoredWithLane, toStored } from '../../../core/lane-aliases.ts'
+import type {
+  Reply,
+  Request,
+  ScheduleChange,
+  ScheduleOutcome,
+  ScheduleRecord,
+  StoredSchedule,
+} from '../../protocol/index.ts'
+import { amongNamed, batchesOf } from '../../shared/schedule-requests.ts'
+import type { RedisArgument, RedisReply } from '../connection/servers.ts'
+import { type EnqueueContext, enqueue } from '../jobs/enqueue.ts'
+import { valueArgument } from '../jobs/update.ts'
+import { bufferOf, listOf, meaningOf, numberOf, optionalNumber, storedValue, textOf } from '../reply.ts'
+import { chunksOf } from '../session.ts'
+
+export interface ScheduleContext extends EnqueueContext {
+  readonly clock: Clock
+}
+
+const AGAIN_MS = 10_000
+/** Who has stood still for so long leaves the jobs to others, who may have run them and removed their records by now. */
+const STALE_MS = 60_000
+const CHANGES_A_CALL = 100
+
+/** Jobs of one change that are kept beside the schedules. */
+interface Left {
+  readonly name: string
+  readonly jobs: readonly JobDefinition[]
+}
+
+export async function changeSchedules(
+  context: ScheduleContext,
+  { changes }: Request<'schedule.change'>,
+): Promise<Reply<'schedule.change'>> {
+  const closed = await closedQueues(context, changes)
+  const isRefused = ({ jobs = [] }: ScheduleChange): boolean => jobs.some((job) => closed.has(placeOf(job)))
+  const outcomes = new Map<ScheduleChange, ScheduleOutcome>()
+  for (const batch of batchesOf(changes.filter((one) => !isRefused(one)))) {
+    const packed = batch.map((change) => ({ change, args: pack(change) }))
+    for (const chunk of chunksOf(packed, CHANGES_A_CALL, bytesOf)) await applyTogether(context, chunk, outcomes)
+  }
+  return { outcomes: changes.map((change) => outcomes.get(change) ?? 'refused') }
+}
+
+interface Packed {
+  readonly change: ScheduleChange
+  readonly args: readonly RedisArgument[]
+}
+
+const bytesOf = ({ args }: Packed): number =>
+  args.reduce<number>((sum, arg) => sum + (typeof arg === 'number' ? 8 : arg.length), 0)
+
+async function applyTogether(
+  context: ScheduleContext,
+  packed: readonly Packed[],
+  outcomes: Map<ScheduleChange, ScheduleOutcome>,
+): Promise<void> {
+  const startedAt = context.clock.monotonic()
+  const args = packed.flatMap((each) => each.args)
+  const letters = textOf(await context.session.runShared('schedule_change', [AGAIN_MS, ...args]))
+  for (const [index, { change }] of packed.entries()) outcomes.set(change, meaningOf(OUTCOMES, letters[index]))
+  const left = packed.flatMap(({ change }, index) => (letters[index] === 'e' ? [leftBy(change)] : []))
+  if (context.clock.monotonic() - startedAt < STALE_MS) await enqueueLeft(context, left)
+}
+
+const OUTCOMES: Readonly<Record<string, ScheduleOutcome>> = { a: 'applied', e: 'applied', c: 'conflict', r: 'refused' }
+
+const placeOf = ({ queue, keyHash }: JobDefinition): string => `${keyHash === undefined ? 'plain' : 'ordered'} ${queue}`
+
+/** Where jobs would be misplaced: asked before, since a change that is made cannot be taken back. */
+async function closedQueues(
+  { session }: ScheduleContext,
+  changes: readonly ScheduleChange[],
+): Promise<ReadonlySet<string>> {
+  const jobs = new Map(changes.flatMap((change) => change.jobs ?? []).map((job) => [placeOf(job), job]))
+  const closed = new Set<string>()
+  const look = async ([place, { queue, keyHash }]: readonly [string, JobDefinition]): Promise<void> => {
+    if ((await session.learnTopic(queue)) !== (keyHash !== undefined)) closed.add(place)
+  }
+  await Promise.all([...jobs].map(look))
+  return closed
+}
+
+/** No two changes of a schedule have the same name, since none makes a revision that was there before. */
+const leftBy = ({ id, from, to, jobs = [] }: ScheduleChange): Left => ({
+  name: `${to === null ? `!${wordOf(from)}` : wordOf(to.revision)} ${id}`,
+  jobs,
+})
+/** Without blanks; nothing stands for none. */
+const wordOf = (revision: string | null): string => Buffer.from(revision ?? '').toString('base64url')
+
+function pack(change: ScheduleChange): readonly RedisArgument[] {
+  const { id, from, to } = change
+  const { name, jobs } = leftBy(change)
+  const lookAt = to?.lookAt ?? ''
+  const record = to === null ? '' : packRecord(to)
+  return [id, wordOf(from), wordOf(to?.revision ?? null), lookAt, record, name, packJobs(jobs)]
+}
+
+function packRecord({ revision, lookAt, body }: ScheduleRecord): Uint8Array {
+  const value = valueArgument(body)
+  return Buffer.concat([
+    Buffer.from(`${wordOf(revision)} ${lookAt ?? ''} `),
+    typeof value === 'string' ? Buffer.from(value) : value,
+  ])
+}
+
+function readRecord(id: string, reply: RedisReply | undefined): StoredSchedule {
+  const record = bufferOf(reply)
+  const first = record.indexOf(' ')
+  const second = record.indexOf(' ', first + 1)
+  const lookAt = record.toString('latin1', first + 1, second)
+  return {
+    id,
+    revision: Buffer.from(record.toString('latin1', 0, first), 'base64url').toString(),
+    lookAt: lookAt === '' ? null : Number(lookAt),
+    body: storedValue(record.subarray(second + 1)) ?? '',
+  }
+}
+
+/** Bytes of a payload are in `base64`, in its place. */
+type PackedJob = StoredWithLane<JobDefinition> & { readonly base64?: string }
+
+function packJobs(jobs: readonly JobDefinition[]): string {
+  if (jobs.length === 0) return ''
+  const packed = jobs.map(toStored).map((job): PackedJob => {
+    const { payload } = job
+    return typeof payload === 'string' ? job : { ...job, payload: '', base64: Buffer.from(payload).toString('base64') }
+  })
+  return JSON.stringify(packed)
+}
+
+/** null: damaged. */
+function readJobs(text: string): readonly JobDefinition[] | null {
+  if (text === '') return []
+  try {
+    const packed = JSON.parse(text) as readonly PackedJob[]
+    return packed
+      .map(fromStored)
+      .map(({ base64, ...job }) =>
+        base64 === undefined ? job : { ...job, payload: Uint8Array.from(Buffer.from(base64, 'base64')) },
+      )
+  } catch {
+    return null
+  }
+}
+
+/** Enqueues jobs and forgets them, as far as their queues take them. Whatever fails is tried again by others. */
+async function enqueueLeft(context: ScheduleContext, all: readonly Left[]): Promise<void> {
+  if (all.length === 0) return
+  try {
+    const { results } = await enqueue(context, { jobs: all.flatMap(({ jobs }) => jobs), resend: true })
+    let at = 0
+    const args = all.flatMap(({ name, jobs }): readonly RedisArgument[] => {
+      const own = results.slice(at, at + jobs.length)
+      at += jobs.length
+      const waits = own.flatMap((result) => (result.outcome === 'refused' ? [result.retryAfterMs] : []))
+      const refused = jobs.filter((_, index) => own[index]?.outcome === 'refused')
+      return [name, packJobs(refused), Math.max(0, ...waits)]
+    })
+    await context.session.runShared('schedule_confirm', args)
+  } catch {
+    // They are kept, and the change was made whatever becomes of them now.
+  }
+}
+
+export async function listSchedules(
+  context: ScheduleContext,
+  query: Request<'schedule.list'>,
+): Promise<Reply<'schedule.list'>> {
+  const { ids, due, after, limit } = query
+  const kind = ids !== undefined ? 'n' : due ? 'd' : 'a'
+  const args = [kind, after ?? '', limit, ...new Set(ids)]
+  const [now, next, left, ...found] = listOf(await context.session.runShared('schedule_list', args))
+  const names = new Set(listOf(left).map(textOf))
+  if (names.size > 0) await takeUp(context, [...names])
+  const nowMs = numberOf(now)
+  const nextAt = optionalNumber(next)
+  const schedules: StoredSchedule[] = []
+  for (let at = 0; at + 1 < found.length; at += 2) schedules.push(readRecord(textOf(found[at]), found[at + 1]))
+  return {
+    schedules: ids === undefined ? schedules : amongNamed(schedules, query, nowMs),
+    nowMs,
+    nextInMs: nextAt === null ? null : Math.max(0, nextAt - nowMs),
+  }
+}
+
+async function takeUp(context: ScheduleContext, names: readonly string[]): Promise<void> {
+  const found = listOf(await context.session.runShared('schedule_left', [AGAIN_MS, ...names]))
+  const all: Left[] = []
+  for (let at = 0; at + 1 < found.length; at += 2) {
+    const jobs = readJobs(textOf(found[at + 1]))
+    if (jobs !== null) all.push({ name: textOf(found[at]), jobs })
+  }
+  await enqueueLeft(context, all)
+}

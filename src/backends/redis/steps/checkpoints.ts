@@ -1,0 +1,150 @@
+/** Reads what jobs have stored of their steps, sends them signals, and hands a replay the records of its source. The layout is in `shelf.lua`. */
+import type { JobDefinition, Payload } from '../../../core/job.ts'
+import {
+  type JobSteps,
+  type NewSignal,
+  outcomeWhenFinished,
+  type Reply,
+  type Request,
+  SIGNALS_MAX,
+  type SignalOutcome,
+  STEPS_PAGE,
+} from '../../protocol/index.ts'
+import type { RedisArgument, RedisReply } from '../connection/servers.ts'
+import { sound } from '../jobs/control.ts'
+import { type EnqueueContext, enqueue } from '../jobs/enqueue.ts'
+import { parseJson } from '../jobs/record.ts'
+import { stepArguments, stepBytes, valueArgument } from '../jobs/update.ts'
+import { bufferOf, hasMissing, hasNone, listOf, meaningOf, numberOf, storedValue, textOf } from '../reply.ts'
+import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
+
+export async function steps(session: RedisSession, { queries }: Request<'job.steps'>): Promise<Reply<'job.steps'>> {
+  const jobs: (JobSteps | null)[] = queries.map(() => null)
+  let nowMs = 0
+  const calls = groupByQueue(queries, ({ id }) => id).map(async ({ queue, items }) => {
+    for (let done = 0; done < items.length; ) {
+      const asked = items.slice(done, done + BATCH.reads)
+      const args = [STEPS_PAGE, BATCH.bytes, ...asked.flatMap(({ item, local }) => [local, item.after])]
+      const [now, ...pages] = listOf(await session.runNamed('job_steps', queue, args, hasNone))
+      asked.slice(0, pages.length).forEach(({ index }, place) => {
+        jobs[index] = pages[place] === null ? null : pageOf(listOf(pages[place]))
+      })
+      // The earliest, also of the clocks of a Cluster: no wait is taken for over before it is.
+      nowMs = Math.min(nowMs || Number.POSITIVE_INFINITY, numberOf(now))
+      done += pages.length
+    }
+  })
+  await Promise.all(calls)
+  return { jobs, nowMs }
+}
+
+const pageOf = ([records, more, signals, signalled]: readonly RedisReply[]): JobSteps => ({
+  steps: entriesOf(listOf(records)),
+  more: more === 1,
+  signals: entriesOf(listOf(signals)).map(({ head, ...rest }) => ({
+    ...rest,
+    name: parseJson<string>(head, 'signal'),
+  })),
+  signalled: numberOf(signalled),
+})
+
+interface Entry {
+  readonly number: number
+  readonly at: number
+  readonly head: string
+  readonly value: Payload
+}
+
+const TIME_DIGITS = 13
+
+/** Of pairs of a number and a text: the time, a line of JSON, the value. A damaged one has no head, which fails whoever reads it. */
+function entriesOf(pairs: readonly RedisReply[]): readonly Entry[] {
+  return Array.from({ length: pairs.length / 2 }, (_, index) => {
+    const bytes = bufferOf(pairs[2 * index + 1])
+    const end = bytes.indexOf('\n')
+    return {
+      number: numberOf(pairs[2 * index]),
+      at: Number(bytes.toString('latin1', 0, TIME_DIGITS)),
+      head: bytes.toString('utf8', TIME_DIGITS, end),
+      value: storedValue(bytes.subarray(end + 1)) ?? '',
+    }
+  })
+}
+
+const SIGNALLED: Readonly<Record<string, Extract<SignalOutcome, string> | 'damaged'>> = {
+  d: 'delivered',
+  s: 'stored',
+  f: 'full',
+  t: 'already_terminal',
+  n: 'not_found',
+  x: 'damaged',
+}
+
+/** One script after the other, so that signals keep their order. `onReady` is told of queues in which a job was woken. */
+export async function signal(
+  session: RedisSession,
+  { signals }: Request<'job.signal'>,
+  onReady: (queue: string) => void,
+): Promise<Reply<'job.signal'>> {
+  const outcomes: SignalOutcome[] = signals.map(() => 'not_found')
+  for (const { queue, items } of groupByQueue(signals, ({ id }) => id)) {
+    for (const chunk of chunksOf(items, BATCH.moves, ({ item }) => item.value.length)) {
+      const args = chunk.flatMap(({ item, local }) => [local, ...signalArguments(item)])
+      const letters = textOf(await session.runNamed('job_signal', queue, [SIGNALS_MAX, ...args], hasMissing))
+      if (letters.includes('d')) onReady(queue)
+      for (const [place, { item, local, index }] of chunk.entries()) {
+        const outcome = sound(meaningOf(SIGNALLED, letters[place]), item.id)
+        outcomes[index] =
+          outcome === 'already_terminal' ? await signalFinished(session, queue, local, item.key) : outcome
+      }
+    }
+  }
+  return { outcomes }
+}
+
+const signalArguments = ({ key, name, value }: Omit<NewSignal, 'id'>): readonly RedisArgument[] => [
+  key,
+  JSON.stringify(name),
+  valueArgument(value),
+]
+
+async function signalFinished(
+  session: RedisSession,
+  queue: string,
+  local: string,
+  key: string,
+): Promise<SignalOutcome> {
+  const [isDuplicate, ...replays] = listOf(await session.run('signal_finished', queue, [local, key]))
+  return outcomeWhenFinished(replays.map(textOf), isDuplicate === 1)
+}
+
+export const inheritsSteps = ({ steps }: JobDefinition): boolean => steps !== undefined
+
+/** The records go first, in calls of the usual size, so that no claim finds the job without them. Upkeep removes those whose job never came. */
+export async function enqueueWithSteps(
+  context: EnqueueContext,
+  request: Request<'job.enqueue'>,
+): Promise<Reply<'job.enqueue'>> {
+  const { session, registry } = context
+  const heirs = groupByQueue(request.jobs, ({ id }) => id).flatMap(({ queue, items }) =>
+    items.filter(({ item }) => inheritsSteps(item)).map((each) => ({ queue, ...each })),
+  )
+  for (const { queue, local, item } of heirs) {
+    if (!(await session.learnTopic(queue))) await registry.note(queue)
+    for (const chunk of chunksOf(item.steps ?? [], STEPS_PAGE, stepBytes))
+      await session.run('job_inherit', queue, [local, ...chunk.flatMap(stepArguments)])
+    for (const chunk of chunksOf(item.signals ?? [], BATCH.moves, ({ value }) => value.length))
+      await session.run('signal_inherit', queue, [local, ...chunk.flatMap(signalArguments)])
+    // Recorded first, so that no replay runs without receiving signals. A replay that is never stored is not found later.
+    for (const source of groupByQueue(item.replayOf === null ? [] : [item.replayOf], (id) => id)) {
+      const args = [...source.items.map((each) => each.local), item.id]
+      await session.runNamed('signal_forward', source.queue, args, (reply) => reply === 0)
+    }
+  }
+  const reply = await enqueue(context, request)
+  for (const { queue, local, index } of heirs) {
+    // What was stored must be answered, whatever becomes of this: upkeep does the same later.
+    if (reply.results[index]?.outcome !== 'created') await session.run('job_inherit', queue, [local]).catch(() => null)
+  }
+  return reply
+}

@@ -1,0 +1,210 @@
+/**
+ * One call about a group: its changes in their order, then where it is in every partition. That the group is there stands in the slot of the namespace,
+ * where it is in that of each partition: who joins is noted there first, so that pruning waits for it, and takes its place wherever it comes first.
+ */
+import { delay, type Timers } from '../../../core/clock.ts'
+import type { GroupChange, GroupOutcome, GroupPosition, GroupStart, Reply, Request } from '../../protocol/index.ts'
+import { together } from '../combined-call.ts'
+import type { RedisArgument } from '../connection/servers.ts'
+import { listOf, meaningOf, textOf } from '../reply.ts'
+import type { RedisSession } from '../session.ts'
+import type { HeldEpochs } from './held-epochs.ts'
+import { type PartitionView, placeOf, positionOf, readView } from './stream-partition.ts'
+import type { Member, StreamRecord, StreamRecords } from './stream-record.ts'
+
+export interface GroupContext {
+  readonly session: RedisSession
+  readonly records: StreamRecords
+  readonly epochs: HeldEpochs
+  /** Where groups were last in each partition. */
+  readonly seen: Map<string, GroupPosition>
+  readonly timers: Timers
+}
+
+/** How long a partition of a Cluster is waited for that no change is about. */
+const PATIENCE_MS = 250
+
+const OUTCOMES: Readonly<Record<string, GroupOutcome>> = { d: 'done', h: 'held', l: 'lost', b: 'beyond' }
+
+type PlacedChange = Exclude<GroupChange, { readonly kind: 'join' | 'drop' }>
+
+interface Pending {
+  readonly change: PlacedChange
+  /** Among all changes of the call. */
+  readonly index: number
+}
+
+export class GroupCall {
+  private readonly context: GroupContext
+  private readonly request: Request<'stream.group'>
+  private readonly outcomes: GroupOutcome[]
+  private record: StreamRecord | null = null
+  /** Whether what is known of the group was asked for in this call. */
+  private isFresh = false
+  private learning: Promise<void> | null = null
+  private pending: Pending[] = []
+
+  constructor(context: GroupContext, request: Request<'stream.group'>) {
+    this.context = context
+    this.request = request
+    this.outcomes = request.changes.map(() => 'unknown')
+  }
+
+  async take(): Promise<Reply<'stream.group'>> {
+    const { stream, changes } = this.request
+    this.record = await this.context.records.find(stream)
+    if (this.record === null) return { outcomes: this.outcomes, positions: [] }
+    // Somebody else may have dropped it; whoever does not join hears of that from the partitions.
+    if (this.member === undefined || changes.some(isJoining)) await this.learn(this.record)
+    for (const [index, change] of changes.entries()) await this.prepare(change, index)
+    const positions = await this.flush(true)
+    return { outcomes: this.outcomes, positions }
+  }
+
+  private get member(): Member | undefined {
+    return this.record?.members.find(({ group }) => group === this.request.group)
+  }
+
+  private get partitions(): number {
+    return this.record?.partitions ?? 0
+  }
+
+  private async prepare(change: GroupChange, index: number): Promise<void> {
+    if (change.kind === 'drop') {
+      await this.flush(false)
+      await this.drop()
+    } else if (change.kind === 'join') await this.join(change.from)
+    else {
+      if (!(change.partition >= 0 && change.partition < this.partitions)) return
+      if (isJoining(change)) await this.join(change.from)
+      if (this.member !== undefined) this.pending.push({ change, index })
+      else this.outcomes[index] = refusalOf(change)
+      return
+    }
+    this.outcomes[index] = 'done'
+  }
+
+  private async join(from: GroupStart): Promise<void> {
+    if (this.member !== undefined) return
+    const { stream, group } = this.request
+    this.record = await this.context.records.join(stream, group, from)
+    this.isFresh = true
+  }
+
+  private async drop(): Promise<void> {
+    const { session, records } = this.context
+    const { stream, group } = this.request
+    this.record = await records.drop(stream, group)
+    this.isFresh = true
+    const join = this.record?.joins ?? 0
+    const places = Array.from({ length: this.partitions }, (_, partition) => placeOf(stream, partition))
+    await together(places.map((place) => session.run('stream_leave', place, [group, join])))
+  }
+
+  /** Reads once more what is known of the group, unless that is another than `seen` by now. */
+  private async learn(seen: StreamRecord | null): Promise<void> {
+    if (this.record !== seen) return
+    this.learning ??= this.context.records.read(this.request.stream).then((record) => {
+      this.record = record
+      this.isFresh = true
+      this.learning = null
+    })
+    await this.learning
+  }
+
+  /** Sends what is pending, and where all positions are wanted, asks every partition. */
+  private async flush(isWhole: boolean): Promise<readonly GroupPosition[]> {
+    const { pending } = this
+    this.pending = []
+    const asked = new Set(pending.map(({ change }) => change.partition))
+    const mustAnswer = (partition: number): boolean =>
+      asked.has(partition) || this.request.changes.length === 0 || !this.context.session.servers.facts().isCluster
+    const partitions = Array.from({ length: this.partitions }, (_, partition) => partition)
+    const calls = partitions
+      .filter((partition) => isWhole || asked.has(partition))
+      .map((partition) => {
+        const own = pending.filter(({ change }) => change.partition === partition)
+        const position = this.change(partition, own)
+        return mustAnswer(partition) ? position : this.orLastSeen(position, partition)
+      })
+    return (await together(calls)).flatMap((position) => position ?? [])
+  }
+
+  /** While a partition cannot be reached, a group goes on in the others. One that begins at the end must have been told where that is. */
+  private async orLastSeen(position: Promise<GroupPosition | null>, partition: number): Promise<GroupPosition | null> {
+    const { member } = this
+    const begun = member?.from === 'start' ? { offset: 0, epoch: 0, holder: null, heldMs: null } : undefined
+    const last = this.context.seen.get(`${this.nameIn(partition)} ${member?.join}`) ?? begun
+    if (last === undefined) return position
+    const late = delay(PATIENCE_MS, this.context.timers, true).then(() => last)
+    return Promise.race([position.catch(() => last), late])
+  }
+
+  private nameIn(partition: number): string {
+    return `${placeOf(this.request.stream, partition)} ${this.request.group}`
+  }
+
+  /** null: there is no such group. */
+  private async change(partition: number, own: readonly Pending[]): Promise<GroupPosition | null> {
+    const { session, epochs, seen } = this.context
+    const name = this.nameIn(partition)
+    const sent = own.filter(({ change, index }) => {
+      const isDoubted = change.kind !== 'seek' && change.epoch !== null && epochs.isDoubted(name, change.epoch)
+      if (isDoubted && change.kind !== 'free') this.outcomes[index] = 'lost'
+      return !isDoubted || change.kind === 'free'
+    })
+    const doubted = epochs.doubtedIn(name)
+    const isAnew = doubted !== undefined && sent.some(({ change }) => change.kind === 'hold')
+    const args = [...(isAnew ? ['free', doubted, '', ''] : []), ...sent.flatMap(({ change }) => argumentsOf(change))]
+    for (let later = ''; ; ) {
+      const { record, member } = this
+      if (member === undefined) {
+        for (const { change, index } of own) this.outcomes[index] = refusalOf(change)
+        return null
+      }
+      const from = this.isFresh ? member.from.charAt(0) : ''
+      const place = placeOf(this.request.stream, partition)
+      const reply = listOf(await session.run('stream_group', place, [member.group, member.join, later, from, ...args]))
+      if (reply.length === 1) {
+        later = textOf(reply[0])
+        await this.learn(record)
+        continue
+      }
+      const view: PartitionView = readView(reply)
+      const position = positionOf(member, view, view.places)
+      const letters = textOf(reply[4]).slice(isAnew ? 1 : 0)
+      for (const [at, { change, index }] of sent.entries()) {
+        const outcome = meaningOf(OUTCOMES, letters[at])
+        this.outcomes[index] = outcome
+        if (change.kind === 'hold' && outcome === 'done') epochs.given(name, position.epoch)
+      }
+      seen.set(`${name} ${member.join}`, position)
+      return position
+    }
+  }
+}
+
+type Joining = Extract<GroupChange, { readonly from: GroupStart }>
+
+const isJoining = (change: GroupChange): change is Joining =>
+  change.kind === 'join' || (change.kind === 'hold' && change.epoch === null)
+
+/** What becomes of a change where there is no such group. */
+const refusalOf = (change: PlacedChange): GroupOutcome =>
+  change.kind === 'seek' || change.epoch === null ? 'unknown' : 'lost'
+
+/** Kind, epoch, number and holder, as `stream_group` takes them. */
+function argumentsOf(change: PlacedChange): readonly RedisArgument[] {
+  switch (change.kind) {
+    case 'hold':
+      return ['hold', change.epoch ?? '', change.leaseMs, change.holder]
+    case 'free':
+      return ['free', change.epoch, '', '']
+    case 'ack':
+      return ['ack', change.epoch ?? '', change.offset, '']
+    case 'record':
+      return ['record', change.epoch, '', change.text ?? '']
+    case 'seek':
+      return ['seek', '', change.offset, '']
+  }
+}

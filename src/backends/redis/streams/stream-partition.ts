@@ -1,0 +1,138 @@
+/**
+ * One partition of a stream, which has a slot of its own: its events are a native stream of Redis whose ids are their offsets, so that the server
+ * itself refuses an offset twice. Payloads go through no script but the one that appends them.
+ */
+
+import {
+  type EventRead,
+  type EventsRead,
+  type GroupPosition,
+  type NewEvent,
+  type StoredEvent,
+  type StreamPartition,
+  streamHint,
+} from '../../protocol/index.ts'
+import { Load } from '../../shared/claim-bytes.ts'
+import type { RedisArgument, RedisReply } from '../connection/servers.ts'
+import { valueArgument } from '../jobs/update.ts'
+import { bufferOf, listOf, numberOf, optionalText, storedValue } from '../reply.ts'
+import type { RedisSession } from '../session.ts'
+import type { Member } from './stream-record.ts'
+
+/** What stands for a queue in the names of its keys. No queue can have it. */
+export const placeOf = (stream: string, partition: number): string => `${streamHint(stream)}/${partition}`
+
+/** The two arguments of an event. */
+export const packEvent = ({ type, key, payload }: NewEvent): readonly RedisArgument[] => [
+  key === null ? type : `${type}\n${key}`,
+  valueArgument(payload),
+]
+
+/** The arguments of `stream_publish`. A trace context is sent once for each run of events that share it. */
+export const packEvents = (events: readonly NewEvent[]): readonly RedisArgument[] =>
+  events.flatMap((event, index) =>
+    event.trace === events[index - 1]?.trace ? packEvent(event) : ['', event.trace ?? '', ...packEvent(event)],
+  )
+
+/** The fields of a group in the `positions` hash: its position and its crash record. */
+export const fieldsOf = (group: string): readonly string[] => [group, `${group}\ncrashes`]
+
+/** Digits of a time, in front of what is said of an event. */
+const TIME_LENGTH = 13
+const NEWLINE = 10
+
+function readEvent(entry: RedisReply, partition: number): StoredEvent {
+  const [id, fields] = listOf(entry)
+  const [said, value, , trace] = listOf(fields)
+  const about = bufferOf(said)
+  const line = about.indexOf(NEWLINE)
+  const event = {
+    partition,
+    type: about.toString('utf8', TIME_LENGTH + 1, line === -1 ? about.length : line),
+    key: line === -1 ? null : about.toString('utf8', line + 1),
+    payload: storedValue(value) ?? '',
+    offset: Number.parseInt(bufferOf(id).toString('latin1'), 10),
+    at: Number(about.toString('latin1', 0, TIME_LENGTH)),
+  }
+  return trace === undefined ? event : { ...event, trace: bufferOf(trace).toString() }
+}
+
+export async function eventsAfter(
+  session: RedisSession,
+  { stream, partition, after, limit }: EventRead,
+): Promise<readonly StoredEvent[]> {
+  if (limit <= 0) return []
+  const key = session.keys(placeOf(stream, partition)).key('events')
+  const reply = await session.servers.command('XRANGE', key, [key, after + 1, '+', 'COUNT', limit])
+  return listOf(reply).map((entry) => readEvent(entry, partition))
+}
+
+/** How a partition stands, and where groups are in it, as `stream_describe` tells both. */
+export interface PartitionView extends StreamPartition {
+  readonly nowMs: number
+  readonly places: readonly (string | null)[]
+}
+
+export function readView([now, end, first, places]: readonly RedisReply[]): PartitionView {
+  return {
+    nowMs: numberOf(now),
+    end: numberOf(end),
+    first: numberOf(first),
+    places: listOf(places).map(optionalText),
+  }
+}
+
+export const lookAt = async (session: RedisSession, place: string, groups: readonly string[]): Promise<PartitionView> =>
+  readView(listOf(await session.run('stream_describe', place, groups)))
+
+/** Where a group is. One without a place, or with that of an earlier time, will begin where it joined. */
+export function positionOf(
+  { join, from }: Member,
+  { nowMs, first, end }: PartitionView,
+  [place, record]: readonly (string | null)[],
+): GroupPosition {
+  const [, joined, offset, epoch, until, holder = ''] = /^(\d+) (\d+) (\d+) (\d+) (.*)$/s.exec(place ?? '') ?? []
+  if (!(Number(joined) >= join))
+    return { offset: from === 'start' ? first - 1 : end, epoch: 0, holder: null, heldMs: null }
+  const heldMs = Number(until) - nowMs
+  const isHeld = holder !== '' && heldMs > 0
+  return {
+    offset: Math.min(Number(offset), end),
+    epoch: Number(epoch),
+    holder: isHeld ? holder : null,
+    heldMs: isHeld ? heldMs : null,
+    // Release 0.2.0 leaves the record behind when it drops a group, so the record names the join that it belongs to.
+    ...(record?.startsWith(`${joined} `) === true && { crashRecord: record.slice(`${joined} `.length) }),
+  }
+}
+
+/** How much more than all before the next look of a read may bring that is bounded in bytes: Redis can only be told how many events. */
+const GROWTH = 8
+
+async function eventsWithin(session: RedisSession, read: EventRead): Promise<readonly StoredEvent[]> {
+  if (read.bytes === undefined) return eventsAfter(session, read)
+  const load = new Load(read.bytes)
+  const events: StoredEvent[] = []
+  while (events.length < read.limit && !load.isFull) {
+    const wanted = Math.min(read.limit - events.length, Math.max(1, events.length) * GROWTH)
+    const limit = load.next(wanted)
+    const found = await eventsAfter(session, { ...read, after: events.at(-1)?.offset ?? read.after, limit })
+    for (const event of found) {
+      if (load.isFull) break
+      events.push(event)
+      load.add(event.payload.length)
+    }
+    if (found.length < limit) break
+  }
+  return events
+}
+
+export async function readPartition(session: RedisSession, read: EventRead): Promise<EventsRead> {
+  const looking = lookAt(session, placeOf(read.stream, read.partition), [])
+  const [{ first, end }, events] = await Promise.all([looking, eventsWithin(session, read)])
+  // Between the two some may have come, or gone; or somebody has deleted some by hand.
+  const [next] = events
+  const last = Math.max(end, events.at(-1)?.offset ?? 0)
+  const isGap = next !== undefined && next.offset > Math.max(first, read.after + 1)
+  return { events, first: isGap ? next.offset : first, end: last }
+}

@@ -1,0 +1,118 @@
+/** Removes the oldest events of a stream, partition by partition, a bounded number in each step. */
+import type { Reply, Request } from '../../protocol/index.ts'
+import type { RedisReply } from '../connection/servers.ts'
+import { listOf, numberOf } from '../reply.ts'
+import type { RedisSession } from '../session.ts'
+import { eventsAfter, lookAt, placeOf } from './stream-partition.ts'
+import type { StreamRecord, StreamRecords } from './stream-record.ts'
+
+/** What one script removes: a fraction of a millisecond. */
+const STEP_EVENTS = 10_000
+
+export interface PruneContext {
+  readonly session: RedisSession
+  readonly records: StreamRecords
+}
+
+export async function prune(context: PruneContext, request: Request<'stream.prune'>): Promise<Reply<'stream.prune'>> {
+  const record = await context.records.read(request.stream)
+  const missed = new Map<string, number>()
+  let [removed, more] = [0, false]
+  for (let partition = 0; partition < (record?.partitions ?? 0); partition += 1) {
+    const pruning = new PartitionPrune(context, request, partition)
+    const limit = request.limit - removed
+    const through = Math.max(request.through?.[partition] ?? 0, await pruning.lastOfAge(limit))
+    const part = await pruning.run(through, { limit, missed })
+    removed += part.removed
+    more ||= part.more
+  }
+  return { removed, more, missed: [...missed].map(([group, events]) => ({ group, events })) }
+}
+
+interface Bounds {
+  readonly limit: number
+  /** By group, added to. */
+  readonly missed: Map<string, number>
+}
+
+class PartitionPrune {
+  private readonly context: PruneContext
+  private readonly request: Request<'stream.prune'>
+  private readonly partition: number
+
+  constructor(context: PruneContext, request: Request<'stream.prune'>, partition: number) {
+    this.context = context
+    this.request = request
+    this.partition = partition
+  }
+
+  async run(through: number, { limit, missed }: Bounds): Promise<{ readonly removed: number; readonly more: boolean }> {
+    let [removed, more] = [0, true]
+    do {
+      const step = Math.min(STEP_EVENTS, limit - removed)
+      const part = await this.step(through, { limit: step, missed })
+      removed += part.removed
+      more = part.more
+    } while (more && removed < limit)
+    return { removed, more }
+  }
+
+  private async step(through: number, { limit, missed }: Bounds) {
+    const { records } = this.context
+    const { stream } = this.request
+    let seen = 0
+    for (let record = await records.find(stream); record !== null; record = await records.read(stream)) {
+      const joins = Math.max(record.joins, seen)
+      const [removed, more, lost] = await this.send(record, { through, limit, joins })
+      if (more === undefined) {
+        // A group has joined that this process has not heard of. What is read now has it, unless it has gone again.
+        seen = numberOf(removed)
+        continue
+      }
+      for (const [index, { group }] of record.members.entries()) {
+        const events = numberOf(listOf(lost)[index])
+        if (events > 0) missed.set(group, (missed.get(group) ?? 0) + events)
+      }
+      return { removed: numberOf(removed), more: numberOf(more) === 1 }
+    }
+    return { removed: 0, more: false }
+  }
+
+  private async send(
+    { members }: StreamRecord,
+    { through, limit, joins }: { readonly through: number; readonly limit: number; readonly joins: number },
+  ): Promise<readonly RedisReply[]> {
+    const { stream, events, force } = this.request
+    const groups = members.flatMap(({ group, join, from }) => [group, join, from.charAt(0)])
+    const args = [through, events ?? '', force ? 1 : 0, limit, joins, ...groups]
+    return listOf(await this.context.session.run('stream_prune', placeOf(stream, this.partition), args))
+  }
+
+  /**
+   * The last of the oldest events that are old enough, or one beyond `limit` of them; 0: none is. Times rise with offsets, so a few single events
+   * tell: in steps that double, then halve.
+   */
+  async lastOfAge(limit: number): Promise<number> {
+    const { olderThanMs, stream } = this.request
+    if (olderThanMs === null) return 0
+    const { first, end, nowMs } = await lookAt(this.context.session, placeOf(stream, this.partition), [])
+    const isOld = async (offset: number): Promise<boolean> => {
+      const read = { stream, partition: this.partition, after: offset - 1, limit: 1 }
+      const [event] = await eventsAfter(this.context.session, read)
+      return event !== undefined && nowMs - event.at >= olderThanMs
+    }
+    const last = Math.min(end, first + limit)
+    let [old, young] = [first - 1, last + 1]
+    for (let step = 1; old + 1 < young; ) {
+      const next = Math.min(old + step, young - 1)
+      if (await isOld(next)) {
+        old = next
+        step *= 2
+      } else {
+        young = next
+        step = Math.max(1, Math.floor((young - old) / 2))
+      }
+    }
+    return old
+  }
+}

@@ -1,0 +1,154 @@
+/** The messages about streams on Redis. One about several partitions is a script for each, since each may be on a node of its own. */
+import type { Clock, Timers } from '../../../core/clock.ts'
+import {
+  FEED,
+  type GroupPosition,
+  type NewEvent,
+  type Reply,
+  type Request,
+  type Stream,
+  streamHint,
+} from '../../protocol/index.ts'
+import { feedPruning } from '../../shared/stream-pruning.ts'
+import { together } from '../combined-call.ts'
+import type { QueueRegistry } from '../queue-registry.ts'
+import { listOf, numberOf } from '../reply.ts'
+import { type RedisSession, serverTimeMs } from '../session.ts'
+import { Feed } from './feed.ts'
+import { HeldEpochs } from './held-epochs.ts'
+import { GroupCall } from './stream-group.ts'
+import { fieldsOf, lookAt, packEvents, placeOf, positionOf, readPartition } from './stream-partition.ts'
+import { prune } from './stream-prune.ts'
+import { type StreamRecord, StreamRecords } from './stream-record.ts'
+
+export interface StreamsOptions {
+  readonly session: RedisSession
+  readonly timers: Timers
+  readonly clock: Clock
+  readonly registry: QueueRegistry
+  /** Told of streams whose events somebody waits for, when there are some. */
+  readonly onPublished: (hint: string) => void
+}
+
+const partitionsOf = ({ partitions }: StreamRecord): readonly number[] =>
+  Array.from({ length: partitions }, (_, partition) => partition)
+
+export class Streams {
+  private readonly session: RedisSession
+  private readonly timers: Timers
+  private readonly onPublished: (hint: string) => void
+  private readonly records: StreamRecords
+  private readonly epochs = new HeldEpochs()
+  private readonly seen = new Map<string, GroupPosition>()
+  private readonly feed: Feed
+
+  constructor({ session, timers, clock, registry, onPublished }: StreamsOptions) {
+    this.session = session
+    this.timers = timers
+    this.onPublished = onPublished
+    this.records = new StreamRecords(session)
+    this.feed = new Feed({ session, registry, clock, timers, onPublished, records: this.records })
+  }
+
+  async look({ changes, names }: Request<'stream.describe'>): Promise<Reply<'stream.describe'>> {
+    for (const change of changes) {
+      await this.records.make(change)
+      if (change.isFed !== undefined) await this.feed.turn(change.isFed, change.isFed && change.hasMoves)
+    }
+    const found = await (names === null ? this.records.all() : this.records.named(names))
+    if (found.has(FEED)) await this.feed.carry()
+    const [nowMs, ...streams] = await Promise.all([
+      serverTimeMs(this.session),
+      ...[...found].map(([stream, record]) => this.viewOf(stream, record)),
+    ])
+    return { streams, nowMs }
+  }
+
+  private async viewOf(stream: string, record: StreamRecord): Promise<Stream> {
+    const { keep, members } = record
+    const names = members.flatMap(({ group }) => fieldsOf(group))
+    const views = await Promise.all(
+      partitionsOf(record).map((partition) => lookAt(this.session, placeOf(stream, partition), names)),
+    )
+    const groups = members.map((member, index) => ({
+      group: member.group,
+      positions: views.map((view) => positionOf(member, view, view.places.slice(2 * index, 2 * index + 2))),
+    }))
+    return {
+      ...{ stream, keep },
+      partitions: views.map(({ first, end }) => ({ first, end })),
+      groups: groups.sort((a, b) => (a.group < b.group ? -1 : 1)),
+    }
+  }
+
+  async publish(request: Request<'stream.publish'>): Promise<Reply<'stream.publish'>> {
+    const { stream, events } = request
+    const record = await this.records.find(stream)
+    const isKnown = ({ partition }: NewEvent): boolean => partition >= 0 && partition < (record?.partitions ?? 0)
+    if (record === null || !events.every(isKnown)) return { offsets: null }
+    const parts = new Map<number, NewEvent[]>()
+    for (const event of events) {
+      const part = parts.get(event.partition)
+      if (part === undefined) parts.set(event.partition, [event])
+      else part.push(event)
+    }
+    const next = new Map(await together([...parts].map((part) => this.append(request, part))))
+    const offsets = events.map(({ partition }) => {
+      const offset = next.get(partition) ?? 0
+      next.set(partition, offset + 1)
+      return offset
+    })
+    return { offsets }
+  }
+
+  /** All or none; answers the offset of the first. */
+  private async append(
+    { stream, nonce, resend }: Request<'stream.publish'>,
+    [partition, events]: readonly [number, readonly NewEvent[]],
+  ): Promise<readonly [partition: number, first: number]> {
+    const args = [nonce, resend ? 1 : 0, ...packEvents(events)]
+    const [first, isWaited] = listOf(await this.session.run('stream_publish', placeOf(stream, partition), args))
+    if (numberOf(isWaited) === 1) this.onPublished(streamHint(stream))
+    return [partition, numberOf(first)]
+  }
+
+  async read({ reads }: Request<'stream.read'>): Promise<Reply<'stream.read'>> {
+    if (reads.some(({ stream }) => stream === FEED)) await this.feed.carryNow()
+    const parts = reads.map(async (read) => {
+      const { partitions } = (await this.records.find(read.stream)) ?? { partitions: 0 }
+      return read.partition >= 0 && read.partition < partitions ? readPartition(this.session, read) : null
+    })
+    return { parts: await Promise.all(parts) }
+  }
+
+  async group(request: Request<'stream.group'>): Promise<Reply<'stream.group'>> {
+    // Who reads by hand asks first where the group is.
+    if (request.stream === FEED && request.changes.every(({ kind }) => kind === 'join')) await this.feed.carry()
+    const { session, records, epochs, seen, timers } = this
+    return new GroupCall({ session, records, epochs, seen, timers }, request).take()
+  }
+
+  /** Tells whether there is more to be removed of the feed. */
+  async pruneFeed(): Promise<boolean> {
+    const record = await this.records.read(FEED)
+    if (record === null) return false
+    await this.feed.carry()
+    return (await this.prune(feedPruning(record.keep))).more
+  }
+
+  prune(request: Request<'stream.prune'>): Promise<Reply<'stream.prune'>> {
+    return prune({ session: this.session, records: this.records }, request)
+  }
+
+  /** Where it must be said that somebody waits for events of this stream. */
+  async placesOf(stream: string): Promise<readonly string[]> {
+    const record = await this.records.find(stream)
+    return record === null ? [] : partitionsOf(record).map((partition) => placeOf(stream, partition))
+  }
+
+  /** A server may be another one than before. */
+  doubt(): void {
+    this.records.forget()
+    this.epochs.doubtAll()
+  }
+}

@@ -1,0 +1,86 @@
+/** Topics of the Redis store: registers them, changes how many partitions they have, and tells how these stand. */
+import type { PartitionLine, Reply, Request, Topic, TopicChange } from '../../protocol/index.ts'
+import type { RedisReply } from '../connection/servers.ts'
+import { readJobs } from '../jobs/read.ts'
+import { QueueKeys } from '../key.ts'
+import type { QueueRegistry } from '../queue-registry.ts'
+import { listOf, numberOf, optionalNumber, textOf } from '../reply.ts'
+import type { RedisSession } from '../session.ts'
+
+export interface TopicContext {
+  readonly session: RedisSession
+  readonly registry: QueueRegistry
+}
+
+export async function lookAtTopics(
+  context: TopicContext,
+  { changes, lines }: Request<'topic.describe'>,
+): Promise<Reply<'topic.describe'>> {
+  for (const change of changes) await (change.kind === 'register' ? register : repartition)(context, change)
+  const names = await context.registry.topics()
+  const topics = await Promise.all(
+    names.map((name) => topicOf(context.session, name, lines === null || lines.includes(name))),
+  )
+  return { topics: topics.flatMap((topic) => topic ?? []) }
+}
+
+/** What may be left in a queue without unfinished jobs. */
+const KEPT = [
+  ...['meta', 'defs', 'run', 'failures', 'terms', 'history', 'outputs', 'progress', 'logs', 'idempotency', 'keyed'],
+  ...['concurrency', 'completed', 'cancelled', 'dlq', 'keep', 'keep_outputs', 'steps', 'stepped'],
+  ...['parents', 'children', 'untold', 'leaving', 'feed'],
+]
+
+/** A crash in between leaves a topic that is missing in their list until it is registered again. */
+async function register({ session, registry }: TopicContext, { topic, partitions }: TopicChange): Promise<void> {
+  const { namespace, scripts, servers } = session
+  if (!(await session.learnTopic(topic))) {
+    const [queue, own] = [new QueueKeys(namespace, topic), new QueueKeys(namespace, topic, true)]
+    const named = ['meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases', 'parked'].map((role) => queue.key(role))
+    const moved = KEPT.flatMap((role) => [queue.key(role), own.key(role)])
+    await servers.run(scripts.topic_register, [...named, own.key('meta'), ...moved], [partitions])
+    if (!(await session.learnTopic(topic))) return
+  }
+  await registry.noteTopic(topic)
+}
+
+async function repartition({ session }: TopicContext, { topic, partitions }: TopicChange): Promise<void> {
+  if (await session.learnTopic(topic)) await session.run('topic_change', topic, [partitions])
+}
+
+/** null: somebody deleted it by hand. */
+async function topicOf(session: RedisSession, topic: string, isWanted: boolean): Promise<Topic | null> {
+  const reply = listOf(await session.run('topic_describe', topic, [isWanted ? 1 : 0]))
+  if (reply.length === 0) return null
+  const counts = { partitions: numberOf(reply[0]), partitionsBefore: optionalNumber(reply[1]) }
+  return isWanted ? { topic, ...counts, lines: await linesOf(session, topic, reply) } : { topic, ...counts }
+}
+
+/** Behind the numbers of the topic and the time, four of each partition. */
+async function linesOf(
+  session: RedisSession,
+  topic: string,
+  reply: readonly RedisReply[],
+): Promise<readonly PartitionLine[]> {
+  const now = numberOf(reply[2])
+  const found: { isOld: boolean; partition: number; depth: number; id: string }[] = []
+  for (let at = 3; at < reply.length; at += 4)
+    found.push({
+      isOld: textOf(reply[at]) === 'o',
+      partition: numberOf(reply[at + 1]),
+      depth: numberOf(reply[at + 2]),
+      id: `${topic}/${textOf(reply[at + 3])}`,
+    })
+  const heads = await readJobs(
+    session,
+    found.map(({ id }) => id),
+    'plain',
+  )
+  return found.flatMap(({ id, ...line }, index) => {
+    const job = heads[index]?.job
+    // It ended meanwhile.
+    if (job === undefined || job.finishedAt !== null) return []
+    const { state, workerId, leaseEpoch, createdAt } = job
+    return { ...line, head: { id, state, ageMs: now - createdAt, workerId: workerId || null, leaseEpoch } }
+  })
+}

@@ -1,0 +1,66 @@
+/** Who of this process wants to know that jobs of a queue may have ended, and which queues a message may have ended jobs of. */
+
+import { FEED, type MessageType, type Request, streamHint } from '../protocol/index.ts'
+import { queueOf } from './retention.ts'
+
+export class EndListeners {
+  private readonly queues = new Map<string, Set<() => void>>()
+
+  get isAwaited(): boolean {
+    return this.queues.size > 0
+  }
+
+  get awaited(): readonly string[] {
+    return [...this.queues.keys()]
+  }
+
+  /** Returns a function that removes the listener. */
+  add(queue: string, listener: () => void): () => void {
+    const listeners = this.queues.get(queue) ?? new Set()
+    this.queues.set(queue, listeners.add(listener))
+    return () => {
+      listeners.delete(listener)
+      if (listeners.size === 0 && this.queues.get(queue) === listeners) this.queues.delete(queue)
+    }
+  }
+
+  /** null: in any queue. */
+  tell(queues: Iterable<string> | null): void {
+    for (const queue of queues ?? [...this.queues.keys()])
+      for (const listener of this.queues.get(queue) ?? []) listener()
+  }
+}
+
+const NONE: ReadonlySet<string> = new Set()
+/** Whoever reads the feed hears of queues as those do who wait for a result. */
+const FED = streamHint(FEED)
+const ENDING: ReadonlySet<MessageType> = new Set<MessageType>([
+  'job.ackAndClaim',
+  'lease.reap',
+  'job.cancel',
+  'job.remove',
+])
+
+/** null: it may be any. */
+export function queuesEnded(type: MessageType, request: object): ReadonlySet<string> | null {
+  if (type === 'store.maintain') return null
+  if (type === 'stream.publish') return new Set([streamHint((request as Request<'stream.publish'>).stream)])
+  if (type === 'queue.purge') return new Set([(request as Request<'queue.purge'>).queue, FED])
+  if (type === 'dependency.notify')
+    return new Set((request as Request<'dependency.notify'>).news.map(({ child }) => queueOf(child))).add(FED)
+  const { acks, decisions, ids } = request as {
+    readonly acks?: readonly { readonly id: string }[]
+    readonly decisions?: readonly { readonly id: string }[]
+    readonly ids?: readonly string[]
+  }
+  if (!ENDING.has(type)) return NONE
+  const ended = (acks ?? decisions)?.map(({ id }) => id) ?? ids ?? []
+  return ended.length === 0 ? NONE : new Set(ended.map(queueOf)).add(FED)
+}
+
+/** The same for streams alone. */
+export function streamsWritten(type: MessageType, request: object): ReadonlySet<string> {
+  const queues = queuesEnded(type, request)
+  if (type === 'stream.publish' && queues !== null) return queues
+  return queues === null || queues.has(FED) ? new Set([FED]) : NONE
+}

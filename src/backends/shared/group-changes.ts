@@ -1,0 +1,115 @@
+/** What each change makes of the places of a group in the partitions of a stream, the same for every store that does not decide by itself. Pure. */
+import type { GroupChange, GroupOutcome, GroupPosition, GroupStart, StreamPartition } from '../protocol/index.ts'
+import { nextEpoch } from '../rules.ts'
+
+export interface StoredPosition {
+  readonly offset: number
+  readonly epoch: number
+  readonly holder: string | null
+  /** On the store's clock. */
+  readonly until: number
+  readonly crashRecord: string | null
+}
+
+interface Surroundings {
+  readonly partitions: readonly StreamPartition[]
+  readonly now: number
+}
+
+interface Changed {
+  readonly outcomes: readonly GroupOutcome[]
+  /** By partition; what did not change is the same object as before. null: there is no such group. */
+  readonly positions: readonly StoredPosition[] | null
+}
+
+export function changeGroup(
+  before: readonly StoredPosition[] | null,
+  changes: readonly GroupChange[],
+  surroundings: Surroundings,
+): Changed {
+  let positions = before
+  const outcomes = changes.map((change) => {
+    const step = apply(positions, change, surroundings)
+    positions = step.positions
+    return step.outcome
+  })
+  return { outcomes, positions }
+}
+
+interface Step {
+  readonly outcome: GroupOutcome
+  readonly positions: readonly StoredPosition[] | null
+}
+
+function apply(positions: readonly StoredPosition[] | null, change: GroupChange, around: Surroundings): Step {
+  if (change.kind === 'drop') return { outcome: 'done', positions: null }
+  if (change.kind === 'join') return { outcome: 'done', positions: positions ?? joined(change.from, around) }
+  const { partition } = change
+  const part = around.partitions[partition]
+  if (part === undefined) return { outcome: 'unknown', positions }
+  const isJoining = change.kind === 'hold' && change.epoch === null
+  const all = isJoining ? (positions ?? joined(change.from, around)) : positions
+  const position = all?.[partition]
+  if (all === null || position === undefined)
+    return { outcome: change.kind === 'seek' || change.epoch === null ? 'unknown' : 'lost', positions }
+  const moved = move(position, change, { part, now: around.now })
+  if (typeof moved === 'string') return { outcome: moved, positions: all }
+  return { outcome: 'done', positions: all.map((each, index) => (index === partition ? moved : each)) }
+}
+
+const placeOf = (from: number | GroupStart, { first, end }: StreamPartition): number =>
+  typeof from === 'number' ? from : from === 'end' ? end : first - 1
+
+const joined = (from: GroupStart, { partitions }: Surroundings): readonly StoredPosition[] =>
+  partitions.map((part) => ({ offset: placeOf(from, part), epoch: 0, holder: null, until: 0, crashRecord: null }))
+
+const isHeld = ({ holder, until }: StoredPosition, now: number): boolean => holder !== null && until > now
+
+type Move = Exclude<GroupChange, { readonly kind: 'join' | 'drop' }>
+
+/** The position as it is then, or why it stays as it was. */
+function move(
+  position: StoredPosition,
+  change: Move,
+  { part, now }: { readonly part: StreamPartition; readonly now: number },
+): StoredPosition | GroupOutcome {
+  const { epoch } = position
+  switch (change.kind) {
+    case 'hold':
+      return hold(position, change, now)
+    case 'free':
+      return epoch === change.epoch ? { ...position, holder: null } : 'lost'
+    case 'record':
+      return epoch === change.epoch ? { ...position, crashRecord: change.text } : 'lost'
+    case 'seek': {
+      const offset = placeOf(change.offset, part)
+      if (offset < 0 || offset > part.end) return 'beyond'
+      return { ...position, offset, epoch: nextEpoch(epoch, now), holder: null, crashRecord: null }
+    }
+    case 'ack':
+      if (change.epoch !== null && change.epoch !== epoch) return 'lost'
+      if (change.epoch === null && isHeld(position, now)) return 'held'
+      if (change.offset < 0 || change.offset > part.end) return 'beyond'
+      return { ...position, offset: Math.max(position.offset, change.offset) }
+    default:
+      return change satisfies never
+  }
+}
+
+function hold(
+  position: StoredPosition,
+  { holder, leaseMs, epoch }: GroupChange & { readonly kind: 'hold' },
+  now: number,
+): StoredPosition | GroupOutcome {
+  const isOwn = position.holder === holder
+  if (epoch !== null && (!isOwn || position.epoch !== epoch)) return 'lost'
+  if (!isOwn && isHeld(position, now)) return 'held'
+  return { ...position, holder, until: now + leaseMs, epoch: isOwn ? position.epoch : nextEpoch(position.epoch, now) }
+}
+
+export function positionOf(position: StoredPosition, now: number): GroupPosition {
+  const { offset, epoch, holder, until, crashRecord } = position
+  const held = isHeld(position, now)
+  const shown = { offset, epoch, holder: held ? holder : null, heldMs: held ? until - now : null }
+  return crashRecord === null ? shown : { ...shown, crashRecord }
+}

@@ -1,0 +1,48 @@
+/** How far one call prunes the partitions of a stream, and what the groups miss by it, the same for every store that does not decide by itself. */
+import { FEED, type Reply, type StreamKeep, type StreamPartition, type StreamPrune } from '../protocol/index.ts'
+
+const FEED_STEP = 10_000
+
+/** What upkeep removes of the feed, whoever has not read it: nobody who forgot a group may fill the store. */
+export const feedPruning = ({ ageMs, events }: StreamKeep): StreamPrune => ({
+  ...{ stream: FEED, through: null, olderThanMs: ageMs, events, force: true, limit: FEED_STEP },
+})
+
+export interface PrunedPart extends StreamPartition {
+  readonly partition: number
+  /** The first event that is too young to go for its age; `end` + 1: none is. */
+  readonly firstYoung: number
+  readonly groups: readonly { readonly group: string; readonly offset: number }[]
+}
+
+export class Pruning {
+  private readonly request: StreamPrune
+  private readonly missed = new Map<string, number>()
+  private removed = 0
+  private more = false
+
+  constructor(request: StreamPrune) {
+    this.request = request
+  }
+
+  /** How many of the oldest events of the partition go now. */
+  take({ partition, first, end, firstYoung, groups }: PrunedPart): number {
+    const { through, events, force, limit } = this.request
+    const slowest = force ? end : Math.min(end, ...groups.map(({ offset }) => offset))
+    const unwanted = Math.max(through?.[partition] ?? 0, events === null ? 0 : end - events, firstYoung - 1)
+    const wanted = Math.max(0, Math.min(slowest, unwanted) + 1 - first)
+    const count = Math.min(wanted, limit - this.removed)
+    this.removed += count
+    this.more ||= count < wanted
+    for (const { group, offset } of groups) {
+      const lost = first + count - 1 - Math.max(offset, first - 1)
+      if (lost > 0) this.missed.set(group, (this.missed.get(group) ?? 0) + lost)
+    }
+    return count
+  }
+
+  get reply(): Reply<'stream.prune'> {
+    const { removed, more, missed } = this
+    return { removed, more, missed: [...missed].map(([group, events]) => ({ group, events })) }
+  }
+}

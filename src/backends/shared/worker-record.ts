@@ -1,0 +1,47 @@
+/** A worker as one text, the way stores keep it. What cannot be read, such as one of a later release, is left out and harms nobody. */
+import type { Heartbeat, SeenWorker } from '../protocol/index.ts'
+
+export function writeWorker({ id: _id, queues, moreQueues, ...info }: Heartbeat): string {
+  return JSON.stringify({ lanes: queues, moreLanes: moreQueues, ...info })
+}
+
+const isText = (value: unknown): value is string => typeof value === 'string'
+const texts = (value: unknown): readonly string[] => (Array.isArray(value) ? value.filter(isText) : [])
+const count = (value: unknown): number => (typeof value === 'number' && Number.isFinite(value) ? value : 0)
+
+const stepOf = (step: Readonly<Record<string, unknown>> | null): NonNullable<Heartbeat['steps']> =>
+  isText(step?.id) && isText(step.name) ? [{ id: step.id, name: step.name, forMs: count(step.forMs) }] : []
+
+/** A list of one, or of none. */
+export function readWorker(id: string, text: string, heartbeatAgoMs: number): readonly SeenWorker[] {
+  let info: Readonly<Record<string, unknown>> | null
+  try {
+    info = JSON.parse(text)
+  } catch {
+    return []
+  }
+  if (typeof info !== 'object' || info === null) return []
+  return [
+    {
+      id,
+      queues: texts(info.lanes),
+      types: texts(info.types),
+      moreTypes: count(info.moreTypes),
+      moreQueues: count(info.moreLanes),
+      concurrency: count(info.concurrency),
+      running: count(info.running),
+      isStopping: info.isStopping === true,
+      host: isText(info.host) ? info.host : '',
+      pid: count(info.pid),
+      upMs: count(info.upMs),
+      nodeVersion: isText(info.nodeVersion) ? info.nodeVersion : '',
+      version: isText(info.version) ? info.version : '',
+      ...(typeof info.leaseMs === 'number' && info.leaseMs > 0 ? { leaseMs: info.leaseMs } : {}),
+      ...(isText(info.release) ? { release: info.release } : {}),
+      ...(Array.isArray(info.topics) ? { topics: texts(info.topics) } : {}),
+      ...(Array.isArray(info.groups) ? { groups: texts(info.groups) } : {}),
+      ...(Array.isArray(info.steps) ? { steps: info.steps.flatMap(stepOf) } : {}),
+      heartbeatAgoMs: Math.max(0, heartbeatAgoMs),
+    },
+  ]
+}

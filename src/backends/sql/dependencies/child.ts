@@ -1,0 +1,118 @@
+/**
+ * Jobs that wait for others. What such a child waits for stands in its own row, so that nothing else has to be swept when it ends; whoever tells it
+ * of a parent locks that row, reads, decides and writes.
+ */
+import type { JobDefinition, JobId } from '../../../core/job.ts'
+import {
+  type BadNews,
+  type EndedParent,
+  type Link,
+  LOOK_AGAIN,
+  type NotificationOutcome,
+  type ParentNotification,
+  type Reply,
+  type Request,
+} from '../../protocol/index.ts'
+import { ENDING, type Ending } from '../jobs/finish.ts'
+import { writeObject } from '../jobs/row.ts'
+import { atomically, byId, change, type Plan, type Row, read } from '../plan.ts'
+import { end } from './parent.ts'
+import { type ChildRow, type Waits, waitsIn } from './release.ts'
+
+/** Until the next question, or look, after so many. */
+export const pauseAfter = (count: number): number =>
+  Math.min(LOOK_AGAIN.firstMs * 2 ** Math.min(count, 30), LOOK_AGAIN.longestMs)
+
+export const isWaiting = ({ after }: JobDefinition): boolean => after !== undefined && after.parents.length > 0
+
+/** Of a job that was just stored. */
+export function holdRow({ id, queue, after, runAt, delayMs }: JobDefinition): Row {
+  const waits: Waits = {
+    parents: after?.parents ?? [],
+    onFailure: after?.onFailure ?? 'cancel',
+    delayMs: runAt === null ? delayMs : null,
+  }
+  return { id, queue, waits: writeObject(waits), in_ms: pauseAfter(0) }
+}
+
+export const openParentsIn = (text: string | null, id: JobId): readonly JobId[] => waitsIn(text, id).parents
+
+export const tell = ({ news, lostAfterMs }: Request<'dependency.notify'>): Plan<Reply<'dependency.notify'>> =>
+  atomically(() => tellAll(news, lostAfterMs))
+
+/** Children are locked in the order of their ids, so that two who tell wait for one another in one order. */
+function* tellAll(news: readonly ParentNotification[], lostAfterMs: number): Plan<Reply<'dependency.notify'>> {
+  const ids = [...new Set(news.map(({ child }) => child))].sort()
+  const rows = yield* read<ChildRow>('child_find', byId(ids))
+  const children = new Map(rows.flatMap((row) => (row.state === 'waiting' ? [[row.id, new Child(row)]] : [])))
+  const outcomes = news.map((one): NotificationOutcome => children.get(one.child)?.hear(one, lostAfterMs) ?? 'gone')
+  const all = [...children.values()]
+  const of = (outcome: NotificationOutcome): readonly Child[] => all.filter((child) => child.outcome === outcome)
+  yield* change(
+    'child_set',
+    of('waits').flatMap((child) => child.changedRows),
+  )
+  yield* change(
+    'child_release',
+    of('released').map(({ row, waits }) => ({ id: row.id, delay_ms: waits.delayMs })),
+  )
+  const { endedParents } = yield* end(all.flatMap(({ ending }) => ending ?? []))
+  return { outcomes, ...naming(endedParents) }
+}
+
+/** Absent where there are none. */
+export const naming = (endedParents: readonly EndedParent[]): { readonly endedParents?: readonly EndedParent[] } =>
+  endedParents.length === 0 ? {} : { endedParents }
+
+/** A waiting job that hears of its parents, one after the other. */
+class Child {
+  readonly row: ChildRow
+  waits: Waits
+  outcome: NotificationOutcome = 'waits'
+  ending: Ending | null = null
+  private hasChanged = false
+
+  constructor(row: ChildRow) {
+    this.row = row
+    this.waits = waitsIn(row.waits, row.id)
+  }
+
+  hear(news: ParentNotification, lostAfterMs: number): NotificationOutcome {
+    if (this.outcome !== 'waits') return 'gone'
+    if (!this.waits.parents.includes(news.parent)) return 'waits'
+    const { onFailure } = this.waits
+    if (news.ended === 'unknown') this.miss(news, lostAfterMs)
+    else if (news.ended === 'well' || onFailure === 'run') this.leave(news.parent)
+    else if (onFailure === 'cancel') this.end('cancelled', news)
+    return this.outcome
+  }
+
+  get changedRows(): readonly Row[] {
+    return this.hasChanged ? [{ id: this.row.id, waits: writeObject(this.waits) }] : []
+  }
+
+  private leave(parent: JobId): void {
+    const parents = this.waits.parents.filter((id) => id !== parent)
+    this.waits = { ...this.waits, parents }
+    this.hasChanged = true
+    if (parents.length === 0) this.outcome = 'released'
+  }
+
+  private miss(news: Link & BadNews, lostAfterMs: number): void {
+    const { now } = this.row
+    const { unknownSince = now } = this.waits
+    this.hasChanged ||= this.waits.unknownSince === undefined
+    this.waits = { ...this.waits, unknownSince }
+    if (now - unknownSince >= lostAfterMs) this.end('dead', news)
+  }
+
+  private end(outcome: 'cancelled' | 'dead', { failure, keepCancelledMs, keepDeadMs }: BadNews): void {
+    const { id, token } = this.row
+    const how = { ...ENDING, id, from: 'waiting', token, failure }
+    this.outcome = outcome
+    this.ending =
+      outcome === 'dead'
+        ? { ...how, to: 'dlq', keepMs: keepDeadMs, dlqCode: failure.code }
+        : { ...how, to: 'cancelled', keepMs: keepCancelledMs }
+  }
+}

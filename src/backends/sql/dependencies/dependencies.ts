@@ -1,0 +1,136 @@
+/** Between jobs and those that wait for them: notes under a parent, and what is left to be told, asked and forgotten. */
+import { isTerminal, type JobId } from '../../../core/job.ts'
+import { CHILDREN_MAX, type Link, type ParentStatus, type Reply, type Request } from '../../protocol/index.ts'
+import { LOOKS_MAX, restless } from '../jobs/control.ts'
+import { readState } from '../jobs/row.ts'
+import { atomically, byId, change, missed, type Plan, type Row, read, write } from '../plan.ts'
+import { openParentsIn, pauseAfter } from './child.ts'
+import { childrenIn, ENDED, inOrder, MADE_GOOD, type ParentRow, withChildren } from './parent.ts'
+import { settleTold } from './release.ts'
+
+interface StandingRow {
+  readonly id: JobId
+  readonly state: string
+  readonly is_noted: number
+  readonly made_good_by: JobId | null
+}
+
+const look = (ids: readonly JobId[]): Plan<readonly StandingRow[]> => read<StandingRow>('parent_check', byId(ids))
+
+const isLive = ({ state, id }: StandingRow): boolean => !isTerminal(readState(state, id))
+
+export function* make({ links }: Request<'dependency.create'>): Plan<Reply<'dependency.create'>> {
+  const ids = [...new Set(links.map(({ parent }) => parent))].sort()
+  for (let count = 0; count < LOOKS_MAX; count += 1) {
+    const { rows, busy } = yield* atomically(() => note(links, ids))
+    if (busy.length === 0) return { parents: links.map(({ parent }) => standingOf(rows.get(parent))) }
+    // Each is waited for with nothing else in hand, so that nobody waits in a circle.
+    for (const id of busy) yield* write('parent_mark', [{ id, waits: 1 }])
+  }
+  throw restless(ids.length, 'waited for')
+}
+
+interface Noted {
+  readonly rows: ReadonlyMap<JobId, StandingRow>
+  /** Somebody else changes these; nothing was noted. */
+  readonly busy: readonly JobId[]
+}
+
+function* note(links: readonly Link[], ids: readonly JobId[]): Plan<Noted> {
+  const found = yield* look(ids)
+  const fresh = found.filter(({ is_noted }) => is_noted === 0)
+  const live = fresh.filter(isLive).map(({ id }) => id)
+  const left = missed(live, yield* write('parent_mark', live.map(markRow)))
+  const again = yield* look(left)
+  const busy = again.filter(isLive).map(({ id }) => id)
+  const rows = new Map([...found.filter(({ id }) => !left.includes(id)), ...again].map((row) => [row.id, row]))
+  if (busy.length > 0) return { rows, busy }
+  yield* change('parent_pin', byId([...fresh, ...again].filter((row) => !isLive(row)).map(({ id }) => id)))
+  yield* change(
+    'dependency_add',
+    links.toSorted(inOrder).flatMap((link) => linkRows(link, rows.get(link.parent))),
+  )
+  return { rows, busy }
+}
+
+export const markRow = (id: JobId): Row => ({ id, waits: 0 })
+
+/** Whoever makes a note is told how the parent stands, and has heard that news. */
+function linkRows({ parent, child }: Link, row: StandingRow | undefined): readonly Row[] {
+  if (row === undefined) return []
+  const news = row.made_good_by === null ? ENDED : MADE_GOOD
+  return [{ parent, child, told: isLive(row) ? 0 : news }]
+}
+
+const standingOf = (row: StandingRow | undefined): ParentStatus | null =>
+  row === undefined
+    ? null
+    : {
+        state: readState(row.state, row.id),
+        isResolvedByReplay: row.made_good_by !== null,
+        ...(row.made_good_by !== null && { madeGoodBy: row.made_good_by }),
+      }
+
+export const due = ({ told, forget, limit }: Request<'dependency.due'>): Plan<Reply<'dependency.due'>> =>
+  atomically(function* () {
+    yield* change(
+      'dependency_notified',
+      told.flatMap(({ parent, children }) => children.map((child) => ({ parent, child }))).sort(inOrder),
+    )
+    yield* settleTold([...new Set(told.map(({ parent }) => parent))].sort())
+    yield* change('parent_forget', byId([...new Set(forget)].sort()))
+    // Who has only something to say.
+    if (limit === 0) return { ended: [], questions: [], leaving: [] }
+    return { ended: yield* ended(limit), questions: yield* questions(limit), leaving: yield* leaving(limit) }
+  })
+
+function* ended(limit: number): Plan<Reply<'dependency.due'>['ended']> {
+  const parents = yield* read<ParentRow>('parent_telling', [{ limit }])
+  const named = yield* withChildren(parents)
+  const isNamed = new Set(named.map(({ parent }) => parent))
+  yield* settleTold(parents.map(({ id }) => id).filter((id) => !isNamed.has(id)))
+  return named
+}
+
+interface AskingRow {
+  readonly id: JobId
+  readonly waits: string
+  readonly asked: number
+  readonly is_waiting: number
+}
+
+function* questions(limit: number): Plan<Reply<'dependency.due'>['questions']> {
+  const rows = yield* read<AskingRow>('child_ask', [{ limit }])
+  const waiting = rows.filter(({ is_waiting }) => is_waiting === 1)
+  yield* change('child_drop', byId(rows.filter(({ is_waiting }) => is_waiting === 0).map(({ id }) => id)))
+  yield* change(
+    'child_defer',
+    waiting.map(({ id, asked }) => ({ id, in_ms: pauseAfter(asked + 1) })),
+  )
+  return waiting.map(({ id, waits }) => ({ child: id, parents: openParentsIn(waits, id) }))
+}
+
+interface LeavingRow {
+  readonly id: JobId
+  readonly looks: number
+  readonly ended_ago_ms: number
+}
+
+function* leaving(limit: number): Plan<Reply<'dependency.due'>['leaving']> {
+  const rows = yield* read<LeavingRow>('parent_leaving', [{ limit }])
+  const links = yield* read<Link>(
+    'dependency_list',
+    rows.map(({ id }) => ({ id, after: '', limit: CHILDREN_MAX })),
+  )
+  yield* change(
+    'parent_defer',
+    rows.map(({ id, looks }) => ({ id, in_ms: pauseAfter(looks) })),
+  )
+  const children = childrenIn(links)
+  return rows.map(({ id, ended_ago_ms: endedAgoMs }) => ({ parent: id, endedAgoMs, children: children.get(id) ?? [] }))
+}
+
+/** Whether `dependency.due` has anything to name. */
+export function* areDependenciesDue(): Plan<boolean> {
+  return (yield* read('dependency_due', [{}])).length > 0
+}

@@ -1,0 +1,171 @@
+/**
+ * The end of a job, whoever else it concerns. A job with children noted under it, and a replay that ends well, are passed over by the statement that
+ * ends all others; they end in a transaction that also notes who is to be told.
+ */
+import type { JobId, TerminalState } from '../../../core/job.ts'
+import { CHILDREN_MAX, type EndedParent, type Link } from '../../protocol/index.ts'
+import { queueOf } from '../../shared/retention.ts'
+import { type Ending, endRow } from '../jobs/finish.ts'
+import { atomically, byId, change, missed, type Plan, type Row, read, type Written, write } from '../plan.ts'
+import { lighten, settleTold } from './release.ts'
+
+/** What children hear of a parent: that it has ended, and after a bad end, that a replay has made it good. */
+export const ENDED = 1
+export const MADE_GOOD = 2
+
+export interface ParentRow {
+  readonly id: JobId
+  readonly state: TerminalState
+  readonly news: number
+}
+
+export interface Ended extends Written {
+  readonly endedParents: readonly EndedParent[]
+}
+
+export function* end(endings: readonly Ending[]): Plan<Ended> {
+  const plain = yield* write(
+    'job_finish',
+    endings.map((ending) => endRow(ending)),
+  )
+  const left = missed(endings, plain)
+  const found = yield* read<LinkedRow>('parent_find', byId(left.map(({ id }) => id)))
+  if (found.length === 0) return { ...plain, endedParents: [] }
+  const rows = new Map(found.map((row) => [row.id, row]))
+  const linked = left.filter(({ id }) => rows.has(id))
+  const { done, endedParents } = yield* atomically(() => endLinked(linked, rows))
+  const written = endings.map((ending, index) => plain.written[index] === true || done.includes(ending))
+  return { ...plain, written, endedParents }
+}
+
+interface Replay {
+  readonly id: JobId
+  readonly replay_of: JobId | null
+}
+
+interface SourceRow extends Replay {
+  readonly state: string
+}
+
+interface LinkedRow extends Replay {
+  readonly is_parent: number
+}
+
+interface LinkedEnd {
+  readonly done: readonly Ending[]
+  readonly endedParents: readonly EndedParent[]
+}
+
+function* endLinked(endings: readonly Ending[], rows: ReadonlyMap<JobId, LinkedRow>): Plan<LinkedEnd> {
+  const isParent = ({ id }: Ending): boolean => rows.get(id)?.is_parent === 1
+  // Its record stays until its children have ended, unless somebody removes it.
+  const isHeld = (ending: Ending): boolean => isParent(ending) && ending.isRemoval !== true
+  const outcome = yield* write(
+    'job_finish',
+    endings.map((ending) => endRow(isHeld(ending) ? { ...ending, keepMs: null, keepOutputMs: null } : ending, true)),
+  )
+  const done = endings.filter((_, index) => outcome.written[index] === true)
+  yield* change('child_drop', byId(done.filter(({ from }) => from === 'waiting').map(({ id }) => id)))
+  const parents = done.filter(isParent)
+  yield* change('parent_finish', parents.map(parentRow))
+  const mended: ParentRow[] = []
+  for (const { id, to } of done)
+    if (to === 'completed') mended.push(...(yield* makeGood({ id, replay_of: rows.get(id)?.replay_of ?? null })))
+  const heard = yield* release(parents.filter(({ to }) => to === 'completed').map(({ id }) => id))
+  const ended = parents.flatMap(({ id, to }) => (heard.over.has(id) ? [] : [{ id, state: to, news: ENDED }]))
+  return { done, endedParents: [...heard.released, ...(yield* withChildren([...ended, ...mended]))] }
+}
+
+/** Children that hear of the end of their parents in the same step, about: the others are told by messages. */
+const AT_ONCE = 500
+
+interface Heard {
+  /** Parents with nobody left to be told. */
+  readonly over: ReadonlySet<JobId>
+  readonly released: readonly EndedParent[]
+}
+
+function* release(parents: readonly JobId[]): Plan<Heard> {
+  const limit = Math.max(1, Math.floor(AT_ONCE / Math.max(1, parents.length)))
+  const links = yield* read<LinkRow>(
+    'dependency_pending',
+    parents.map((id) => ({ id, news: ENDED, limit })),
+  )
+  const children = childrenIn(links)
+  const over = new Set(parents.filter((id) => (children.get(id)?.length ?? 0) < limit))
+  if (links.length === 0) return { over, released: [] }
+  const free = yield* lighten(links)
+  yield* change('dependency_notified', links.map(({ parent, child }) => ({ parent, child })).sort(inOrder))
+  yield* settleTold([...children.keys()].sort())
+  const [parent = ''] = parents
+  const released: EndedParent = { parent, state: 'completed', isResolvedByReplay: false, children: [], released: free }
+  return { over, released: free.length === 0 ? [] : [released] }
+}
+
+const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
+
+/** Whoever writes several links does so in one order. */
+export const inOrder = (a: Link, b: Link): number => compare(a.parent, b.parent) || compare(a.child, b.child)
+
+/** Until when its record and output would be kept if nobody waited for it, and which comes first. */
+function parentRow({ id, to, isRemoval, output, ...ending }: Ending): Row {
+  const keepMs = isRemoval === true ? null : ending.keepMs
+  const keepOutputMs = output === null ? null : ending.keepOutputMs
+  const leaveMs = Math.min(keepMs ?? Number.POSITIVE_INFINITY, keepOutputMs ?? Number.POSITIVE_INFINITY)
+  const isLeaving = leaveMs < Number.POSITIVE_INFINITY
+  return {
+    id,
+    queue: queueOf(id),
+    state: to,
+    keep_ms: keepMs,
+    keep_output_ms: keepOutputMs,
+    leave_ms: isLeaving ? leaveMs : null,
+  }
+}
+
+/** A replay of a replay makes good what both come from. */
+const REPLAYS_MAX = 100
+
+function* makeGood(replay: Replay): Plan<readonly ParentRow[]> {
+  const mended: ParentRow[] = []
+  let next = replay
+  for (let count = 0; count < REPLAYS_MAX; count += 1) {
+    const source = next.replay_of
+    if (source === null || queueOf(source) !== queueOf(next.id)) break
+    const [found] = yield* read<SourceRow>('parent_check', [{ id: source }])
+    if (found?.state !== 'dlq' && found?.state !== 'cancelled') break
+    yield* change('parent_resolve', [{ id: source, by: replay.id }])
+    mended.push({ id: source, state: found.state, news: MADE_GOOD })
+    next = found
+  }
+  return mended
+}
+
+interface LinkRow {
+  readonly parent: JobId
+  readonly child: JobId
+}
+
+/** Those with children that have not heard the news. */
+export function* withChildren(parents: readonly ParentRow[]): Plan<readonly EndedParent[]> {
+  const links = yield* read<LinkRow>(
+    'dependency_pending',
+    parents.map(({ id, news }) => ({ id, news, limit: CHILDREN_MAX })),
+  )
+  const children = childrenIn(links)
+  return parents.flatMap(({ id, state, news }) => {
+    const untold = children.get(id)
+    return untold === undefined ? [] : [{ parent: id, state, isResolvedByReplay: news === MADE_GOOD, children: untold }]
+  })
+}
+
+/** By parent. */
+export function childrenIn(links: readonly LinkRow[]): ReadonlyMap<JobId, readonly JobId[]> {
+  const children = new Map<JobId, JobId[]>()
+  for (const { parent, child } of links) {
+    const known = children.get(parent)
+    if (known === undefined) children.set(parent, [child])
+    else known.push(child)
+  }
+  return children
+}

@@ -1,0 +1,213 @@
+/**
+ * Applies settlements, each guarded by its whole lease token: one step for all of a kind, then a look at those that did not
+ * apply to tell why. A job that is settled twice in one call is settled in the order of the call.
+ */
+
+import type { Ack, AckResult, EndedParent } from '../../protocol/index.ts'
+import { STATES_AFTER } from '../../rules.ts'
+import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../../shared/history.ts'
+import { end } from '../dependencies/parent.ts'
+import { atomically, byId, change, missed, type Plan, type Row, read, write } from '../plan.ts'
+import { ENDING, type Ending } from './finish.ts'
+import { type FoundRow, readState, writeObject } from './row.ts'
+import { noteLast } from './update.ts'
+
+type Kind<K extends Ack['kind']> = Extract<Ack, { kind: K }>
+export type Complete = Kind<'complete'>
+
+export interface Settled {
+  readonly ackResults: readonly AckResult[]
+  readonly endedParents: readonly EndedParent[]
+}
+
+/** What a step has applied. */
+interface Applied {
+  readonly written: readonly boolean[]
+  readonly endedParents?: readonly EndedParent[]
+}
+
+/** `ifExpired`: only where the lease has run out; of the reaper. */
+export function* settle(acks: readonly Ack[], ifExpired = false): Plan<Settled> {
+  const ackResults = new Map<Ack, AckResult>()
+  const parents: EndedParent[] = []
+  for (const group of groupsOf(acks)) {
+    const { written, endedParents = [] } = yield* applyWithNotes(group, ifExpired)
+    parents.push(...endedParents)
+    group.forEach((ack, index) => {
+      if (written[index] === true) ackResults.set(ack, 'applied')
+    })
+    yield* trim(group.filter((ack) => ackResults.has(ack)))
+    const rest = group.filter((ack) => !ackResults.has(ack))
+    for (const [ack, ackResult] of yield* explain(rest, { ifExpired, parents })) ackResults.set(ack, ackResult)
+  }
+  return { ackResults: acks.map((ack) => ackResults.get(ack) ?? 'leaseLost'), endedParents: parents }
+}
+
+/**
+ * The attempt says with its end how far it came, or what it did. An older value may still be on its way, and must not come in between; nor may anybody
+ * take the job between its records and its end.
+ */
+export const tellsProgress = ({ note }: Ack): boolean =>
+  note !== undefined && (note.progress !== null || note.steps !== undefined)
+
+/** Of `group` all tell their progress, or none. */
+function* applyWithNotes(group: readonly Ack[], ifExpired: boolean): Plan<Applied> {
+  const plan = function* (): Plan<Applied> {
+    yield* noteLast(group)
+    return yield* apply(group, ifExpired)
+  }
+  return yield* group.some(tellsProgress) ? atomically(plan) : plan()
+}
+
+/** By kind, in the order in which the kinds first come; one by one when a job occurs twice. */
+function groupsOf(acks: readonly Ack[]): readonly (readonly Ack[])[] {
+  if (acks.length < 2) return acks.length === 0 ? [] : [acks]
+  if (new Set(acks.map(({ id }) => id)).size < acks.length) return acks.map((one) => [one])
+  const groups = new Map<string, Ack[]>()
+  for (const ack of acks) {
+    const name = `${ack.kind} ${tellsProgress(ack)}`
+    const group = groups.get(name)
+    if (group === undefined) groups.set(name, [ack])
+    else group.push(ack)
+  }
+  return [...groups.values()]
+}
+
+const ofKind = <K extends Ack['kind']>(group: readonly Ack[], kind: K): readonly Kind<K>[] =>
+  group.filter((ack): ack is Kind<K> => ack.kind === kind)
+
+/** All of `group` are of one kind. */
+function* apply(group: readonly Ack[], ifExpired: boolean): Plan<Applied> {
+  const kind = group[0]?.kind ?? 'complete'
+  switch (kind) {
+    case 'complete':
+      return yield* complete(ofKind(group, kind))
+    case 'dead':
+      return yield* end(ofKind(group, kind).map((one) => ({ ...deathOf(one), ifExpired })))
+    case 'cancel':
+      return yield* end(ofKind(group, kind).map((one) => ({ ...cancellationOf(one), ifExpired })))
+    case 'retry':
+      return yield* write('job_retry', ofKind(group, kind).map(retryRow(ifExpired)))
+    case 'release':
+      return yield* write('job_release', ofKind(group, kind).map(releaseRow(ifExpired)))
+    case 'requeue':
+      return yield* write('job_requeue', ofKind(group, kind).map(requeueRow(ifExpired)))
+    case 'wait':
+      return yield* write('job_wait', ofKind(group, kind).map(waitRow))
+    default:
+      return kind satisfies never
+  }
+}
+
+/** Of a job that may have been tried so often, only the first and the newest attempts stay on record. */
+function* trim(group: readonly Ack[]): Plan<void> {
+  const mayBeMany = group.filter(
+    (one) =>
+      one.kind === 'requeue' ||
+      (one.kind === 'release' && one.started) ||
+      (one.kind === 'retry' && one.maxAttempts > FIRST_ATTEMPTS + NEWEST_ATTEMPTS),
+  )
+  const rows = mayBeMany.map(({ id }) => ({ id, first: FIRST_ATTEMPTS, newest: NEWEST_ATTEMPTS }))
+  yield* change('attempt_trim', rows)
+}
+
+interface Explaining {
+  readonly ifExpired: boolean
+  /** Takes those that end now. */
+  readonly parents: EndedParent[]
+}
+
+/** Why these did not apply. A retry, release or requeue of a job whose cancellation was requested becomes its cancellation. */
+function* explain(rest: readonly Ack[], { ifExpired, parents }: Explaining): Plan<ReadonlyMap<Ack, AckResult>> {
+  const ackResults = new Map<Ack, AckResult>()
+  const found = yield* read<FoundRow>('job_find', byId(rest.map(({ id }) => id)))
+  const rows = new Map(found.map((row) => [row.id, row]))
+  const cancelled: Ack[] = []
+  for (const ack of rest) {
+    const row = rows.get(ack.id)
+    if (row === undefined) ackResults.set(ack, 'gone')
+    else if (row.token !== ack.token) ackResults.set(ack, 'leaseLost')
+    else if (row.state === 'running' && row.cancel_requested === 1) cancelled.push(ack)
+    else ackResults.set(ack, isAfter(ack, row) ? 'alreadyApplied' : 'leaseLost')
+  }
+  const outcome = yield* end(cancelled.map((one) => ({ ...cancellationOf(one), ifExpired })))
+  parents.push(...outcome.endedParents)
+  cancelled.forEach((ack, index) => {
+    ackResults.set(ack, outcome.written[index] === true ? 'cancelled' : 'leaseLost')
+  })
+  return ackResults
+}
+
+const isAfter = ({ kind, id }: Ack, { state }: FoundRow): boolean => STATES_AFTER[kind].includes(readState(state, id))
+
+/** Most jobs of a fast queue that keeps nothing end in the first step. */
+function* complete(acks: readonly Complete[]): Plan<Applied> {
+  const unkept = acks.filter(({ keepMs }) => keepMs === 0)
+  const deleted = yield* write('job_delete', unkept.map(deletionOf))
+  const done = new Set(unkept.filter((_, index) => deleted.written[index] === true))
+  const rest = acks.filter((ack) => !done.has(ack))
+  const ended = yield* end(rest.map(completionOf))
+  const missing = new Set(missed(rest, ended))
+  return { written: acks.map((ack) => !missing.has(ack)), endedParents: ended.endedParents }
+}
+
+const deletionOf = ({ id, token }: Complete): Row => ({ id, from: 'running', token })
+
+function completionOf({ id, token, keepMs, durationMs, output, keepOutputMs }: Complete): Ending {
+  return { ...ENDING, id, from: 'running', token, to: 'completed', keepMs, durationMs, output, keepOutputMs }
+}
+
+function deathOf({ id, token, keepMs, durationMs, failure, crashes, code }: Kind<'dead'>): Ending {
+  const hasCrashed = failure.code === 'PANIC' || failure.code === 'LEASE_EXPIRED'
+  const attempt = { outcome: hasCrashed ? 'crashed' : 'failed', failure } as const
+  const ending = { ...ENDING, id, from: 'running', token, to: 'dlq', keepMs, durationMs, attempt } as const
+  return { ...ending, failure, crashes, dlqCode: code }
+}
+
+function cancellationOf(ack: Ack): Ending {
+  const { id, token, keepMs, durationMs } = ack
+  const failure = 'failure' in ack ? ack.failure : { code: 'CANCELLED', message: 'cancelled on request' }
+  const attempt = { outcome: 'cancelled', failure } as const
+  return { ...ENDING, id, from: 'running', token, to: 'cancelled', keepMs, durationMs, attempt, failure }
+}
+
+const flag = (is: boolean): number => (is ? 1 : 0)
+
+const retryRow =
+  (ifExpired: boolean) =>
+  (ack: Kind<'retry'>): Row => ({
+    id: ack.id,
+    token: ack.token,
+    outcome: ack.failure.code === 'PANIC' ? 'crashed' : 'failed',
+    delay_ms: ack.delayMs,
+    duration_ms: ack.durationMs,
+    failure: writeObject(ack.failure),
+    crashes: ack.crashes,
+    retry: writeObject(ack.retry),
+    max_attempts: ack.maxAttempts,
+    if_expired: flag(ifExpired),
+  })
+
+const releaseRow =
+  (ifExpired: boolean) =>
+  ({ id, token, started, durationMs }: Kind<'release'>): Row => ({
+    id,
+    token,
+    started: flag(started),
+    duration_ms: durationMs,
+    if_expired: flag(ifExpired),
+  })
+
+const waitRow = ({ id, token, delayMs, awaits, seen }: Kind<'wait'>): Row => ({
+  ...{ id, token, delay_ms: delayMs, awaits: writeObject(awaits), is_awaiting: flag(awaits.length > 0), seen },
+})
+
+const requeueRow =
+  (ifExpired: boolean) =>
+  ({ id, token, failure, crashes }: Kind<'requeue'>): Row => ({
+    id,
+    token,
+    failure: writeObject(failure),
+    crashes,
+    if_expired: flag(ifExpired),
+  })

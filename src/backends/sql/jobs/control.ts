@@ -1,0 +1,106 @@
+/** What operators and clients do to jobs from outside: cancel and promote. */
+import { HoldfastError } from '../../../core/errors.ts'
+import { type Failure, isTerminal, type JobId } from '../../../core/job.ts'
+import type { CancelOutcome, EndedParent, PromoteOutcome, Reply, Request } from '../../protocol/index.ts'
+import { naming } from '../dependencies/child.ts'
+import { end } from '../dependencies/parent.ts'
+import { atomically, byId, missed, type Plan, read, write } from '../plan.ts'
+import { wake } from '../steps/checkpoints.ts'
+import { ENDING, type Ending } from './finish.ts'
+import type { FoundRow } from './row.ts'
+import { readState } from './row.ts'
+
+/** A job that changes between the look and the act is looked at again; it cannot change in every round. */
+export const LOOKS_MAX = 10
+
+export function* cancel({ ids, force, keepMs, dead }: Request<'job.cancel'>): Plan<Reply<'job.cancel'>> {
+  const outcomes = new Map<JobId, CancelOutcome>()
+  const parents: EndedParent[] = []
+  let open: readonly JobId[] = [...new Set(ids)]
+  const isRepeated = open.length < ids.length
+  for (let look = 0; look < LOOKS_MAX && open.length > 0; look += 1) {
+    for (const [id, outcome] of yield* cancelOnce(open, { force, keepMs, dead, parents })) outcomes.set(id, outcome)
+    open = open.filter((id) => !outcomes.has(id))
+  }
+  if (open.length > 0) throw restless(open.length, 'cancelled')
+  const seen = new Set<JobId>()
+  return {
+    outcomes: ids.map((id) => {
+      const outcome = outcomes.get(id) ?? 'not_found'
+      // The second of the same id finds what the first has done.
+      if (isRepeated && outcome === 'cancelled' && seen.has(id)) return keepMs === 0 ? 'not_found' : 'already_terminal'
+      seen.add(id)
+      return outcome
+    }),
+    ...naming(parents),
+  }
+}
+
+/** Some may have been, which the same call sent again is told. */
+export const restless = (count: number, what: 'cancelled' | 'removed' | 'waited for'): HoldfastError =>
+  new HoldfastError('STORE_BUSY', `${count} jobs changed whenever they were to be ${what}`, {
+    details: { outcome: 'unknown' },
+  })
+
+interface CancelHow {
+  readonly force: boolean
+  readonly keepMs: number | null
+  /** Absent: it is cancelled. */
+  readonly dead: Failure | undefined
+  /** Takes those that end now. */
+  readonly parents: EndedParent[]
+}
+
+/** Answers for those that were as they were seen. */
+function* cancelOnce(ids: readonly JobId[], how: CancelHow): Plan<ReadonlyMap<JobId, CancelOutcome>> {
+  const outcomes = new Map<JobId, CancelOutcome>()
+  const found = yield* read<FoundRow>('job_find', byId(ids))
+  const rows = new Map(found.map((row) => [row.id, row]))
+  const requests: JobId[] = []
+  const endings: Ending[] = []
+  for (const id of ids) {
+    const row = rows.get(id)
+    if (row === undefined) outcomes.set(id, 'not_found')
+    else if (isTerminal(readState(row.state, id))) outcomes.set(id, 'already_terminal')
+    else if (row.state === 'running' && !how.force) requests.push(id)
+    else endings.push(endingOf(row, how))
+  }
+  const requested = yield* write('cancel_request', byId(requests))
+  requests.forEach((id, index) => {
+    if (requested.written[index] === true) outcomes.set(id, 'requested')
+  })
+  const ended = yield* end(endings)
+  how.parents.push(...ended.endedParents)
+  endings.forEach(({ id }, index) => {
+    if (ended.written[index] === true) outcomes.set(id, 'cancelled')
+  })
+  return outcomes
+}
+
+function endingOf({ id, state, token }: FoundRow, { keepMs, dead }: CancelHow): Ending {
+  const isRunning = state === 'running'
+  const ending = { ...ENDING, id, from: state, token, keepMs, keepsToken: false } as const
+  if (dead !== undefined) {
+    const attempt = isRunning ? ({ outcome: 'failed', failure: dead } as const) : null
+    return { ...ending, to: 'dlq', attempt, failure: dead, dlqCode: dead.code }
+  }
+  const failure = { code: 'CANCELLED', message: 'cancelled by force while it ran' }
+  return { ...ending, to: 'cancelled', attempt: isRunning ? { outcome: 'cancelled', failure } : null }
+}
+
+export function* promote({ ids }: Request<'job.promote'>): Plan<Reply<'job.promote'>> {
+  const distinct = [...new Set(ids)]
+  const outcome = yield* atomically(function* () {
+    yield* wake(distinct)
+    return yield* write('job_promote', byId(distinct))
+  })
+  const left = missed(distinct, outcome)
+  const known = new Set((yield* read<FoundRow>('job_find', byId(left))).map(({ id }) => id))
+  // The second of the same id finds it promoted.
+  const fresh = new Set(distinct.filter((id) => !left.includes(id)))
+  const outcomes = ids.map((id): PromoteOutcome => {
+    if (fresh.delete(id)) return 'promoted'
+    return known.has(id) || !left.includes(id) ? 'invalid_state' : 'not_found'
+  })
+  return { outcomes }
+}

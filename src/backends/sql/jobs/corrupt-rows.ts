@@ -1,0 +1,18 @@
+/** A job whose row cannot be read becomes a dead letter, so that it cannot hold up its queue for ever. */
+import type { JobId } from '../../../core/job.ts'
+import { end } from '../dependencies/parent.ts'
+import type { Plan } from '../plan.ts'
+import { ENDING } from './finish.ts'
+
+export interface Damaged {
+  readonly id: JobId
+  readonly from: string
+  readonly token: string | null
+  readonly problem: string
+}
+
+export function* deadLetterCorrupt({ problem, ...row }: Damaged): Plan<void> {
+  const dlqCode = 'STORE_CORRUPT'
+  const failure = { code: dlqCode, message: problem }
+  yield* end([{ ...ENDING, ...row, to: 'dlq', keepMs: null, failure, dlqCode }])
+}

@@ -1,0 +1,173 @@
+/**
+ * Pages of jobs, the newest first. What no index finds is looked for a few thousand numbers at a time, so that a page can end when its time is over
+ * and says how far it looked.
+ */
+import type { Clock } from '../../../core/clock.ts'
+import { isTerminal, JOB_STATES, type JobState, TERMINAL_STATES } from '../../../core/job.ts'
+import type { ListQuery, Reply, Request, StoredJob } from '../../protocol/index.ts'
+import { sequenceBefore } from '../../shared/cursor.ts'
+import { type Plan, type Row, read } from '../plan.ts'
+import { type JobRow, readJob, writeObject } from './row.ts'
+
+/** Numbers of the first look. The next one is wider where few of them were jobs, or narrower. */
+const REACH = 5_000
+const LOOKED = { few: 10_000, many: 40_000 } as const
+/** So many jobs are found by the indexes of their states sooner than among all others. */
+const FEW = 5_000
+
+export function* list(query: Request<'job.list'>, clock: Pick<Clock, 'monotonic'>): Plan<Reply<'job.list'>> {
+  const before = sequenceBefore(query.cursor)
+  if (!Number.isSafeInteger(before)) return { jobs: [], cursor: null }
+  const sieve = yield* sieveOf(query)
+  if (query.budgetMs !== undefined && isSlow(sieve))
+    return yield* listWithin(sieve, { before, endsAt: clock.monotonic() + query.budgetMs, clock })
+  // One more than asked for tells whether there is a next page.
+  const rows = yield* rowsOf(sieve, { before, floor: 0, limit: query.limit + 1 })
+  const page = rows.slice(0, query.limit)
+  return { jobs: page.map(readListed), cursor: rows.length > query.limit ? cursorBehind(page) : null }
+}
+
+const cursorBehind = (page: readonly JobRow[]): string | null => {
+  const last = page.at(-1)
+  return last === undefined ? null : String(last.seq)
+}
+
+interface Sieve {
+  readonly query: ListQuery
+  /** States of live jobs that are asked for; null: all. */
+  readonly live: readonly JobState[] | null
+  readonly ended: readonly JobState[]
+  /** The numbers of the live jobs that may be meant; null: they are too many. */
+  readonly few: readonly number[] | null
+}
+
+const LIVE_STATES = JOB_STATES.filter((state) => !isTerminal(state))
+/** The names of all queues lie between these. */
+const ALL_QUEUES = { first: '', last: '~' } as const
+
+function* sieveOf(query: ListQuery): Plan<Sieve> {
+  const { states, queue } = query
+  const live = states?.filter((state) => !isTerminal(state)) ?? null
+  const ended = TERMINAL_STATES.filter((state) => states === null || states.includes(state))
+  if (live?.length === 0) return { query, live, ended, few: [] }
+  if (live === null && queue === null) return { query, live, ended, few: null }
+  const queues = queue === null ? ALL_QUEUES : { first: queue, last: queue }
+  const row = { ...queues, states: JSON.stringify(live ?? LIVE_STATES), limit: FEW }
+  const [found] = yield* read<{ seqs: string | null }>('list_few', [row])
+  return { query, live, ended, few: JSON.parse(found?.seqs ?? 'null') as readonly number[] | null }
+}
+
+/** True when many jobs may have to be looked at for one that fits. */
+function isSlow({ query: { type, queue }, live, few }: Sieve): boolean {
+  return type !== null || (few === null && (queue !== null || live !== null))
+}
+
+/** False when it is not slow whatever the store holds. */
+export function maySearch({ type, queue, states }: ListQuery): boolean {
+  return type !== null || (states?.some((state) => !isTerminal(state) && state !== 'running') ?? queue !== null)
+}
+
+interface Limits {
+  readonly before: number
+  readonly endsAt: number
+  readonly clock: Pick<Clock, 'monotonic'>
+}
+
+function* listWithin(sieve: Sieve, { before: first, endsAt, clock }: Limits): Plan<Reply<'job.list'>> {
+  const { limit } = sieve.query
+  const rows: JobRow[] = []
+  let before = sieve.query.cursor === null ? yield* behindNext(sieve, first) : first
+  let reach = REACH
+  let looked = 0
+  do {
+    const floor = Math.max(0, before - reach)
+    rows.push(...(yield* rowsOf(sieve, { before, floor, limit: limit - rows.length })))
+    const end = rows.length < limit ? floor : (rows.at(-1)?.seq ?? floor)
+    const jobs = yield* countBetween(sieve, before, end)
+    looked += jobs
+    before = end
+    // A look that grew across a gap would take in all that lies behind it.
+    if (jobs === 0) before = yield* behindNext(sieve, before)
+    else if (jobs < LOOKED.few) reach *= 4
+    else if (jobs > LOOKED.many) reach = Math.ceil(reach / 2)
+  } while (rows.length < limit && before > 1 && clock.monotonic() < endsAt)
+  return { jobs: rows.map(readListed), cursor: before <= 1 ? null : String(before), looked }
+}
+
+/** Whether it goes through all ended jobs, by no index. */
+const readsEvery = ({ query, ended }: Sieve): boolean => query.queue === null && ended.includes('completed')
+
+/** One more than the number of the next job that would be looked at. */
+function* behindNext(sieve: Sieve, before: number): Plan<number> {
+  const bounds = { before, floor: 0, limit: 1 }
+  const query = { ...sieve.query, type: null }
+  const rows = [
+    ...(yield* liveRows({ ...sieve, query: { ...query, queue: null }, live: null }, bounds)),
+    ...(yield* archivedRows({ ...sieve, query, ended: readsEvery(sieve) ? TERMINAL_STATES : sieve.ended }, bounds)),
+  ]
+  return Math.max(0, ...rows.map(({ seq }) => seq)) + 1
+}
+
+function* countBetween(sieve: Sieve, before: number, floor: number): Plan<number> {
+  const { query, ended, few } = sieve
+  const every = readsEvery(sieve)
+  const row = { queue: query.queue, before, floor, live: few === null ? 1 : 0, every: every ? 1 : 0 }
+  const [looked] = yield* read<{ jobs: number }>('list_probe', [{ ...row, states: JSON.stringify(every ? [] : ended) }])
+  return (looked?.jobs ?? 0) + between(few ?? [], { before, floor }).length
+}
+
+const between = (seqs: readonly number[], { before, floor }: Omit<Bounds, 'limit'>): readonly number[] =>
+  seqs.filter((seq) => seq < before && seq >= floor)
+
+interface Bounds {
+  /** Numbers below this, down to `floor`. */
+  readonly before: number
+  readonly floor: number
+  readonly limit: number
+}
+
+/** The newest of them, up to `limit`. What is live is read first: a job that ends in between is then seen twice, not missed. */
+function* rowsOf(sieve: Sieve, bounds: Bounds): Plan<readonly JobRow[]> {
+  const live = yield* liveRows(sieve, bounds)
+  const archived = yield* archivedRows(sieve, bounds)
+  const rows = [...new Map([...live, ...archived].map((row) => [row.seq, row])).values()]
+  return rows.sort((a, b) => b.seq - a.seq).slice(0, bounds.limit)
+}
+
+function* liveRows({ query: { queue, type }, live, few }: Sieve, bounds: Bounds): Plan<readonly JobRow[]> {
+  const row = { ...bounds, queue, type, states: live === null ? null : JSON.stringify(live) }
+  if (few === null) return yield* read<JobRow>('job_list', [row])
+  const seqs = between(few, bounds)
+  return seqs.length === 0 ? [] : yield* read<JobRow>('job_list_few', [{ ...row, seqs: JSON.stringify(seqs) }])
+}
+
+/** Takes the index that fits the question; ended jobs may be millions. */
+function* archivedRows({ query: { queue, type }, ended }: Sieve, bounds: Bounds): Plan<readonly JobRow[]> {
+  const row = { ...bounds, type }
+  if (queue !== null)
+    return yield* read<JobRow>(
+      'archive_list_queue',
+      ended.map((state) => ({ ...row, queue, state })),
+    )
+  if (ended.length === TERMINAL_STATES.length) return yield* read<JobRow>('archive_list', [{ ...row, state: null }])
+  // Most of the archive has completed, so from the newest on; the others have an index of their own.
+  const rowsIn = (isCompleted: boolean): readonly Row[] =>
+    ended.filter((state) => (state === 'completed') === isCompleted).map((state) => ({ ...row, state }))
+  return [
+    ...(yield* read<JobRow>('archive_list', rowsIn(true))),
+    ...(yield* read<JobRow>('archive_list_state', rowsIn(false))),
+  ]
+}
+
+/** One damaged record must not hide all others: it is listed by what can be read of it, with the damage as its failure. */
+function readListed(row: JobRow): StoredJob {
+  try {
+    return readJob(row)
+  } catch (error) {
+    const failure = writeObject({
+      code: 'STORE_CORRUPT',
+      message: error instanceof Error ? error.message : String(error),
+    })
+    return readJob({ ...row, payload: '', metadata: null, retry: null, progress: null, last_failure: failure })
+  }
+}

@@ -1,0 +1,99 @@
+/** Reads: single jobs, lists and attempts. Nothing here writes, so none of it needs the write lock. */
+
+import type { AttemptRecord, JobId } from '../../../core/job.ts'
+import { CHILDREN_MAX, CHILDREN_SEEN, type Reply, type Request, type StoredJob } from '../../protocol/index.ts'
+import { abridged } from '../../shared/history.ts'
+import { openParentsIn } from '../dependencies/child.ts'
+import { byId, type Plan, read } from '../plan.ts'
+import { type AttemptRow, type FoundRow, type JobRow, readAttempt, readJob, readPayload, readState } from './row.ts'
+
+export function* get({ ids, childrenAfter }: Request<'job.get'>): Plan<Reply<'job.get'>> {
+  const rows = yield* read<GotRow>('job_get', byId([...new Set(ids)]))
+  const jobs = new Map(rows.map((row) => [row.id, readJob(row)]))
+  for (const { id, state, waits, is_parent } of rows) {
+    const job = jobs.get(id)
+    if (job === undefined || !(state === 'waiting' || is_parent === 1)) continue
+    const openParents = state === 'waiting' && { openParents: openParentsIn(waits, id) }
+    const children = is_parent === 1 && { children: yield* childrenOf(id, childrenAfter) }
+    jobs.set(id, { ...job, ...openParents, ...children })
+  }
+  return { jobs: ids.map((id) => jobs.get(id) ?? null) }
+}
+
+interface GotRow extends JobRow {
+  readonly is_parent: number
+  readonly waits: string | null
+}
+
+function* childrenOf(id: JobId, after: JobId | undefined): Plan<NonNullable<StoredJob['children']>> {
+  const [row] = yield* read<{ children: number }>('dependency_count', [{ id }])
+  const links = yield* read<{ child: JobId }>('dependency_list', [
+    { id, after: after ?? '', limit: after === undefined ? CHILDREN_SEEN : CHILDREN_MAX },
+  ])
+  return { count: row?.children ?? 0, ids: links.map(({ child }) => child) }
+}
+
+/** Only the head of the queue is looked at: what is not in it has `limit` jobs or more ahead. */
+export function* ahead({ ids, limit }: Request<'job.position'>): Plan<Reply<'job.position'>> {
+  const rows = yield* read<{ id: string; ahead: number }>(
+    'job_position',
+    [...new Set(ids)].map((id) => ({ id, limit })),
+  )
+  const found = new Map(rows.map((row) => [row.id, row.ahead]))
+  return { ahead: ids.map((id) => found.get(id) ?? null) }
+}
+
+export function* states({ ids, withProgress }: Request<'job.states'>): Plan<Reply<'job.states'>> {
+  const rows = yield* read<FoundRow>('job_find', byId([...new Set(ids)]))
+  const found = new Map(rows.map(({ id, state }) => [id, readState(state, id)]))
+  const states = ids.map((id) => found.get(id) ?? null)
+  if (withProgress !== true) return { states }
+  const reported = yield* read<{ id: string; progress: unknown }>('job_progress', byId([...found.keys()]))
+  const values = new Map(reported.map(({ id, progress }) => [id, readPayload(progress, id, 'progress')]))
+  return { states, progress: ids.map((id) => values.get(id) ?? null) }
+}
+
+interface LastAttemptRow extends Omit<AttemptRow, 'outcome' | 'failure' | 'started_at' | 'finished_at' | 'worker_id'> {
+  readonly id: string
+  readonly state: string
+  readonly worker_id: string | null
+  readonly started_at: number | null
+  readonly updated_at: number
+  readonly finished_at: number | null
+  /** null: none. */
+  readonly left_out: number | null
+}
+
+export function* history({ ids }: Request<'job.history'>): Plan<Reply<'job.history'>> {
+  const last = yield* read<LastAttemptRow>('attempt_last', byId([...new Set(ids)]))
+  const past = yield* read<AttemptRow & { readonly id: string }>('attempt_list', byId(last.map(({ id }) => id)))
+  return {
+    attempts: ids.map((id) =>
+      attemptsOf(
+        last.find((row) => row.id === id),
+        past,
+      ),
+    ),
+  }
+}
+
+function attemptsOf(
+  row: LastAttemptRow | undefined,
+  all: readonly (AttemptRow & { readonly id: string })[],
+): readonly AttemptRecord[] {
+  if (row === undefined) return []
+  const kept = all.filter(({ id }) => id === row.id).map((attempt) => readAttempt(attempt, row.id))
+  const past = abridged(kept, row.left_out ?? 0)
+  if (row.state !== 'running' && row.state !== 'completed') return past
+  const last: AttemptRecord = {
+    attempt: row.attempt,
+    outcome: row.state === 'running' ? 'running' : 'succeeded',
+    workerId: row.worker_id ?? '',
+    leaseEpoch: row.lease_epoch,
+    startedAt: row.started_at ?? row.updated_at,
+    finishedAt: row.finished_at,
+    durationMs: row.duration_ms,
+    failure: null,
+  }
+  return [...past, last]
+}

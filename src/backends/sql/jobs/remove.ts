@@ -1,0 +1,87 @@
+/**
+ * Jobs that are to go before their time: one that waits is cancelled and kept for no time, the record of one that has ended is deleted.
+ * What runs stays.
+ */
+import { isTerminal, type JobId, type JobState, TERMINAL_STATES } from '../../../core/job.ts'
+import type { RemoveOutcome, Reply, Request } from '../../protocol/index.ts'
+import { cursorAt, placeAt, SET_BACK_MS } from '../../shared/cursor.ts'
+import { end } from '../dependencies/parent.ts'
+import { byId, change, missed, type Plan, read, write } from '../plan.ts'
+import { LOOKS_MAX, restless } from './control.ts'
+import { ENDING } from './finish.ts'
+import { type FoundRow, readState } from './row.ts'
+
+export function* remove({ ids }: Request<'job.remove'>): Plan<Reply<'job.remove'>> {
+  const outcomes = new Map<JobId, RemoveOutcome>()
+  let open: readonly JobId[] = [...new Set(ids)]
+  for (let look = 0; look < LOOKS_MAX && open.length > 0; look += 1) {
+    const found = yield* read<FoundRow>('job_find', byId(open))
+    const rows = new Map(found.map((row) => [row.id, row]))
+    for (const id of open) if (!rows.has(id)) outcomes.set(id, 'not_found')
+    for (const { id, state } of found) if (state === 'running') outcomes.set(id, 'running')
+    for (const id of yield* removeFound(found)) outcomes.set(id, 'removed')
+    open = open.filter((id) => !outcomes.has(id))
+  }
+  if (open.length > 0) throw restless(open.length, 'removed')
+  // The second of the same id finds that the first is gone.
+  const isGone = new Set<JobId>()
+  return {
+    outcomes: ids.map((id) => {
+      const outcome = isGone.has(id) ? 'not_found' : (outcomes.get(id) ?? 'not_found')
+      if (outcome === 'removed') isGone.add(id)
+      return outcome
+    }),
+  }
+}
+
+type Found = Pick<FoundRow, 'id' | 'state' | 'token'>
+
+/** Those that were still as they were seen. Most that wait have left nothing beside their row. */
+function* removeFound(found: readonly Found[]): Plan<readonly JobId[]> {
+  const ended = found.filter(({ id, state }) => isTerminal(readState(state, id)))
+  const waiting = found.filter((row) => !ended.includes(row) && row.state !== 'running')
+  const forgotten = yield* write('archive_remove', byId(ended.map(({ id }) => id)))
+  yield* change('parent_drop', byId(ended.map(({ id }) => id)))
+  const plain = yield* write(
+    'job_delete',
+    waiting.map(({ id, state, token }) => ({ id, from: state, token })),
+  )
+  const rest = missed(waiting, plain)
+  const how = { ...ENDING, to: 'cancelled', keepMs: 0, isRemoval: true } as const
+  const withdrawn = yield* end(rest.map(({ id, state, token }) => ({ ...how, id, from: state, token })))
+  const left = new Set([...missed(ended, forgotten), ...missed(rest, withdrawn)])
+  return [...ended, ...waiting].flatMap((row) => (left.has(row) ? [] : [row.id]))
+}
+
+interface ScannedRow extends Found {
+  readonly seq: number
+  readonly lane: string
+  /** Since it ended, or was enqueued. */
+  readonly age_ms: number
+  readonly enqueued_ms: number
+}
+
+/** All that is live is one order, each state of ended jobs another: what ends meanwhile comes up again there. */
+const ordersOf = (states: readonly JobState[]): readonly JobState[] => [
+  ...states.filter((state) => !isTerminal(state)).slice(0, 1),
+  ...TERMINAL_STATES.filter((state) => states.includes(state)),
+]
+
+export function* purge(request: Request<'queue.purge'>): Plan<Reply<'queue.purge'>> {
+  const { queue, states, olderThanMs, limit } = request
+  const { order, after } = placeAt(request.cursor)
+  const orders = ordersOf(states)
+  const state = orders[order]
+  if (state === undefined) return { removed: 0, cursor: null }
+  const rows = yield* isTerminal(state)
+    ? read<ScannedRow>('archive_scan', [{ queue, state, after, limit }])
+    : read<ScannedRow>('job_scan', [{ after, limit }])
+  const old = rows.filter(
+    (row) => row.lane === queue && row.age_ms >= olderThanMs && states.includes(readState(row.state, row.id)),
+  )
+  const removed = yield* removeFound(old)
+  const last = rows.at(-1)
+  const isOver = last === undefined || rows.length < limit || last.enqueued_ms < olderThanMs - SET_BACK_MS
+  const next = isOver ? { order: order + 1, after: 0 } : { order, after: last.seq }
+  return { removed: removed.length, cursor: next.order < orders.length ? cursorAt(next) : null }
+}

@@ -1,0 +1,57 @@
+/** How many jobs the queues have in each state, and how long the oldest that is ready has been so. */
+import { JOB_STATES, type JobState } from '../../../core/job.ts'
+import type { DueCounts, QueueStats, Reply, Request } from '../../protocol/index.ts'
+import { dueField } from '../../shared/due-counts.ts'
+import { type Plan, read } from '../plan.ts'
+import type { HeadRow } from '../topics/heads.ts'
+import { allHeads } from '../topics/topic.ts'
+import { readState } from './row.ts'
+
+const noJobs = (): Record<JobState, number> =>
+  Object.fromEntries(JOB_STATES.map((state) => [state, 0])) as Record<JobState, number>
+
+const canStart = ({ state, run_at, now }: HeadRow): boolean =>
+  state === 'queued' || ((state === 'scheduled' || state === 'retry_wait') && run_at <= now)
+
+export function* stats({ queues, atMost }: Request<'queue.stats'>): Plan<Reply<'queue.stats'>> {
+  const policies = yield* read<{ lane: string; paused: number }>('queue_list', [{}])
+  const paused = new Set(policies.filter((policy) => policy.paused === 1).map(({ lane }) => lane))
+  const counts = new Map((queues ?? policies.map(({ lane }) => lane)).map((queue) => [queue, noJobs()]))
+  const most = atMost === undefined ? Number.MAX_SAFE_INTEGER : atMost + 1
+  const oldestFor = new Map<string, number>()
+  const dueIn = new Map<string, DueCounts>()
+  for (const { lane: queue, state, jobs, oldest_ms, due } of yield* countRows(queues, most)) {
+    const count = counts.get(queue) ?? noJobs()
+    counts.set(queue, count)
+    count[readState(state, queue)] += jobs
+    if (due > 0) dueIn.set(queue, { scheduled: 0, retry_wait: 0, ...dueIn.get(queue), [state]: due })
+    if (oldest_ms !== null) oldestFor.set(queue, Math.max(oldest_ms, oldestFor.get(queue) ?? oldest_ms))
+  }
+  // Those that are set aside are counted apart, so that there may be more than either count went to.
+  for (const count of counts.values()) count.queued = Math.min(count.queued, most)
+  // What is ready in a topic are its heads, which are not counted by time.
+  for (const [queue, { queued }] of counts) {
+    if ((queued === 0 && !dueIn.has(queue)) || oldestFor.has(queue)) continue
+    const ages = (yield* allHeads(queue)).filter(canStart).map(({ now, run_at }) => now - run_at)
+    if (ages.length > 0) oldestFor.set(queue, Math.max(...ages))
+  }
+  const all = [...counts].map(([queue, count]): QueueStats => {
+    const oldestReadyMs = oldestFor.get(queue) ?? null
+    return { queue, paused: paused.has(queue), counts: count, ...dueField(dueIn.get(queue)), oldestReadyMs }
+  })
+  return { queues: all.sort((a, b) => (a.queue < b.queue ? -1 : 1)) }
+}
+
+interface CountRow {
+  readonly lane: string
+  readonly state: string
+  readonly jobs: number
+  readonly oldest_ms: number | null
+  readonly due: number
+}
+
+/** Several rows may be of one state. What has to be counted one by one is counted up to `most` in each. */
+export const countRows = (queues: readonly string[] | null, most: number): Plan<readonly CountRow[]> =>
+  read<CountRow>('stats_count', [
+    { wanted: queues === null ? null : JSON.stringify([...new Set(queues)]), limit: most },
+  ])

@@ -1,0 +1,66 @@
+/** Which queues may have become ready by a message, so that whoever waits can be told; null stands for some queue. */
+
+import type { MessageType, Reply, Request, WithEndedParents } from '../../protocol/index.ts'
+import { queueOf } from '../../shared/retention.ts'
+
+const ANY: readonly null[] = [null]
+
+export function hintsOf<T extends MessageType>(
+  type: T,
+  request: Request<T>,
+  reply: Reply<T>,
+): readonly (string | null)[] {
+  const released = 'endedParents' in reply ? queuesReleased(reply) : []
+  return released.length === 0
+    ? filledQueues(type, request, reply)
+    : [...released, ...filledQueues(type, request, reply)]
+}
+
+/** Of children that were released as their parents completed. */
+const queuesReleased = ({ endedParents = [] }: WithEndedParents): readonly string[] => [
+  ...new Set(endedParents.flatMap(({ released = [] }) => released.map(queueOf))),
+]
+
+function filledQueues<T extends MessageType>(
+  type: T,
+  request: Request<T>,
+  reply: Reply<T>,
+): readonly (string | null)[] {
+  if ('jobs' in request) return enqueuedQueues(request, reply as Reply<'job.enqueue'>)
+  if (type === 'job.promote' || type === 'job.signal') return ANY
+  if (type === 'schedule.change')
+    return firedQueues(request as Request<'schedule.change'>, reply as Reply<'schedule.change'>)
+  if (type === 'dependency.notify')
+    return releasedQueues(request as Request<'dependency.notify'>, reply as Reply<'dependency.notify'>)
+  if ('promoted' in reply && reply.promoted > 0) return ANY
+  if (type === 'queue.policy') {
+    const { changes } = request as Request<'queue.policy'>
+    return changes.filter(({ paused }) => paused !== true).map(({ queue }) => queue)
+  }
+  return []
+}
+
+function releasedQueues(
+  { news }: Request<'dependency.notify'>,
+  { outcomes }: Reply<'dependency.notify'>,
+): readonly string[] {
+  return [...new Set(news.filter((_, index) => outcomes[index] === 'released').map(({ child }) => queueOf(child)))]
+}
+
+function enqueuedQueues({ jobs }: Request<'job.enqueue'>, { results }: Reply<'job.enqueue'>): readonly string[] {
+  const queues = new Set<string>()
+  results.forEach((result, index) => {
+    const queue = jobs[index]?.queue
+    if (result.outcome === 'created' && result.state === 'queued' && queue !== undefined) queues.add(queue)
+  })
+  return [...queues]
+}
+
+/** Where schedules have put jobs. */
+function firedQueues(
+  { changes }: Request<'schedule.change'>,
+  { outcomes }: Reply<'schedule.change'>,
+): readonly string[] {
+  const fired = changes.filter((_, index) => outcomes[index] === 'applied')
+  return [...new Set(fired.flatMap(({ jobs = [] }) => jobs.map(({ queue }) => queue)))]
+}

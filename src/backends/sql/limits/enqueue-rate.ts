@@ -1,0 +1,86 @@
+/** Accepts jobs of queues that count what they accept, entry by entry in the order of the call, inside a transaction that has the count. */
+import type { JobDefinition } from '../../../core/job.ts'
+import type { EnqueueResult } from '../../protocol/index.ts'
+import { nextTokenInMs, taken, tokensAt } from '../../shared/limits.ts'
+import { atomically, change, type Plan, read } from '../plan.ts'
+import { bucketOf, type GateRow, gateRateOf } from './policy-row.ts'
+
+export type Results = ReadonlyMap<JobDefinition, EnqueueResult>
+
+export interface Stored {
+  readonly created: Results
+  readonly left: readonly JobDefinition[]
+}
+
+export const isForTopic = ({ keyHash }: JobDefinition): boolean => keyHash !== undefined
+
+/** How jobs are written, and how those are answered that were there before. */
+interface Ways {
+  store(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<Stored>
+  findKnown(jobs: readonly JobDefinition[]): Plan<Results>
+  readonly isAnySent: boolean
+}
+
+export function admit(jobs: readonly JobDefinition[], ways: Ways): Plan<Results> {
+  return atomically(function* () {
+    const results = new Map<JobDefinition, EnqueueResult>()
+    const queues = [...new Set(jobs.map(({ queue }) => queue))].sort()
+    const gates = yield* read<GateRow>(
+      'gate_lock',
+      queues.map((queue) => ({ queue })),
+    )
+    for (const queue of queues) {
+      const ofQueue = jobs.filter((job) => job.queue === queue)
+      const gate = gates.find((row) => row.lane === queue)
+      for (const [job, result] of yield* admitTo(gate, ofQueue, ways)) results.set(job, result)
+    }
+    return results
+  })
+}
+
+/** What has the key of an earlier one is known by then, and not counted. */
+function* admitTo(
+  gate: GateRow | undefined,
+  all: readonly JobDefinition[],
+  { store, findKnown, isAnySent }: Ways,
+): Plan<Results> {
+  const isTopic = (gate?.partitions ?? null) !== null
+  const jobs = all.filter((job) => isForTopic(job) === isTopic)
+  const results = new Map<JobDefinition, EnqueueResult>()
+  for (const job of all)
+    if (isForTopic(job) !== isTopic) results.set(job, { outcome: 'misplaced', id: job.id, isTopic })
+  if (jobs.length === 0) return results
+  if (gate === undefined) {
+    // Nothing counts here, so a job of the very id was in the way: this enqueue, sent before, which has run and gone since.
+    const gone = isAnySent ? jobs.filter(({ idempotencyKey }) => idempotencyKey === null) : []
+    for (const job of gone) results.set(job, { outcome: 'created', id: job.id, state: 'queued' })
+    return results
+  }
+  const keys = new Set<string>()
+  const first = jobs.filter(({ idempotencyKey }) => {
+    if (idempotencyKey === null) return true
+    const isFirst = !keys.has(idempotencyKey)
+    keys.add(idempotencyKey)
+    return isFirst
+  })
+  const rate = gateRateOf(gate)
+  let bucket = bucketOf(gate)
+  const tokens = rate === null ? first.length : tokensAt(rate, bucket, gate.now)
+  const { created } = yield* store(first.slice(0, tokens), true)
+  for (const [job, result] of created) results.set(job, result)
+  const rest = jobs.filter((job) => !results.has(job))
+  for (const [job, result] of yield* findKnown(rest)) results.set(job, result)
+  if (rate === null) return results
+  if (created.size > 0) {
+    bucket = taken(rate, bucket, gate.now, created.size)
+    yield* change(isTopic ? 'topic_rate' : 'gate_set', [
+      { ...gate, queue: gate.lane, rate_debt: bucket.debt, rate_at: bucket.at },
+    ])
+  }
+  const refused = jobs.filter((job) => !results.has(job))
+  if (refused.length === 0) return results
+  yield* change('throttle_add', [{ queue: gate.lane, reason: 'ENQUEUE_RATE_EXCEEDED', count: refused.length }])
+  const retryAfterMs = Math.max(1, nextTokenInMs(rate, bucket, gate.now))
+  for (const job of refused) results.set(job, { outcome: 'refused', id: job.id, retryAfterMs })
+  return results
+}

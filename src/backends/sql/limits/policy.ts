@@ -1,0 +1,134 @@
+/**
+ * Policies of queues, set and read. A change is made behind a fence: no claim that began before it ends after it, so that nothing of a queue
+ * is claimed once its pause was answered, and what runs under a limit is all that runs.
+ */
+
+import type { PolicyChange, QueuePolicy, QueueUsage, Reply, Request, ThrottleCount } from '../../protocol/index.ts'
+import { FULL_KEYS_MAX } from '../../protocol/index.ts'
+import { bucketUnder, changed, FULL_BUCKET, isLimited, limitsClaims, NO_LIMITS, tokensAt } from '../../shared/limits.ts'
+import { atomically, change, type Plan, read } from '../plan.ts'
+import {
+  bucketOf,
+  type GateRow,
+  gateRateOf,
+  gateRow,
+  limitsOf,
+  pauseOf,
+  type QueueRow,
+  queueRow,
+} from './policy-row.ts'
+
+export function* policy(
+  { changes, usage = [] }: Request<'queue.policy'>,
+  fence: (() => Plan<unknown>) | null,
+): Plan<Reply<'queue.policy'>> {
+  if (changes.length > 0) {
+    yield* atomically(function* () {
+      if (fence !== null) yield* fence()
+      for (const one of changes) yield* changeQueue(one)
+    })
+  }
+  const rows = yield* read<QueueRow>('queue_list', [{}])
+  const gates = yield* read<GateRow>('gate_list', [{}])
+  const used: QueueUsage[] = []
+  for (const queue of usage) {
+    const same = (row: { readonly lane: string }): boolean => row.lane === queue
+    used.push(yield* usageOf(queue, rows.find(same), gates.find(same)))
+  }
+  return { policies: policiesOf(rows, gates), usage: used }
+}
+
+function policiesOf(rows: readonly QueueRow[], gates: readonly GateRow[]): readonly QueuePolicy[] {
+  const queues = [...new Set([...rows, ...gates].map(({ lane }) => lane))]
+  return queues.flatMap((queue) => {
+    const row = rows.find((each) => each.lane === queue)
+    const limits = limitsOf(
+      row,
+      gates.find((each) => each.lane === queue),
+    )
+    const paused = row?.paused === 1
+    const pause = pauseOf(row)
+    return paused || isLimited(limits) ? [{ queue, paused, ...(pause !== null && { pause }), ...limits }] : []
+  })
+}
+
+const NOW = 0
+
+/** Of a queue that is paused again the words are new and the time is not. */
+function pauseAfter(row: QueueRow | undefined, { paused, pause }: PolicyChange): Pick<QueuePolicy, 'pause'> {
+  const before = pauseOf(row)
+  if (paused === undefined) return before === null ? {} : { pause: before }
+  return paused ? { pause: { by: null, reason: null, ...pause, since: before?.since ?? NOW } } : {}
+}
+
+function* changeQueue(wanted: PolicyChange): Plan<void> {
+  const { queue, paused } = wanted
+  const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
+  const [gate] = yield* read<GateRow>('gate_lock', [{ queue }])
+  const before = limitsOf(row, gate)
+  const after = changed(before, wanted)
+  const isPaused = paused ?? row?.paused === 1
+  const hasParked = row?.limited === 1 && (yield* isAnyParked(queue))
+  const mustLook = limitsClaims(after) || hasParked
+  if (isPaused || mustLook) {
+    const bucket = row === undefined ? FULL_BUCKET : bucketUnder(before.rate, after.rate, bucketOf(row))
+    const policy = { queue, paused: isPaused, ...pauseAfter(row, wanted), ...after }
+    const set = { ...queueRow(policy, bucket), limited: mustLook ? 1 : 0 }
+    yield* change('queue_set', [set])
+  } else if (row !== undefined) yield* change('queue_drop', [{ queue }])
+  const isTopic = (gate?.partitions ?? null) !== null
+  if (after.enqueueRate !== null || isTopic) {
+    const rate = after.enqueueRate
+    const bucket = gate === undefined ? FULL_BUCKET : bucketUnder(before.enqueueRate, rate, bucketOf(gate))
+    yield* change(isTopic ? 'topic_rate' : 'gate_set', [gateRow(queue, rate, bucket)])
+  } else if (gate !== undefined) yield* change('gate_drop', [{ queue }])
+  if (!isLimited(after) && !hasParked && isLimited(before)) yield* change('throttle_drop', [{ queue }])
+}
+
+/** `after`: only those whose key comes after it. */
+export function* isAnyParked(queue: string, after = ''): Plan<boolean> {
+  return (yield* read('parked_keys', [{ queue, after, limit: 1 }])).length > 0
+}
+
+interface HolderRow {
+  readonly key: string | null
+  readonly jobs: number
+}
+
+/** How many jobs of a queue run, and how many with each key. */
+export function* holdersOf(queue: string): Plan<{ readonly inFlight: number; readonly keys: Map<string, number> }> {
+  const rows = yield* read<HolderRow>('holder_count', [{ queue }])
+  const keys = new Map<string, number>()
+  for (const { key, jobs } of rows) if (key !== null) keys.set(key, jobs)
+  return { inFlight: rows.reduce((sum, { jobs }) => sum + jobs, 0), keys }
+}
+
+interface ThrottleRow {
+  readonly reason: ThrottleCount['reason']
+  readonly count: number
+  readonly first_at: number
+  readonly last_at: number
+}
+
+function* usageOf(queue: string, row: QueueRow | undefined, gate: GateRow | undefined): Plan<QueueUsage> {
+  const { rate, maxPerKey } = row === undefined ? NO_LIMITS : limitsOf(row, gate)
+  const { inFlight, keys } = yield* holdersOf(queue)
+  const full = [...keys].filter(([, held]) => maxPerKey !== null && held >= maxPerKey).map(([key]) => key)
+  const [parked] = yield* read<{ jobs: number }>('parked_count', [{ queue }])
+  const enqueueRate = gate === undefined ? null : gateRateOf(gate)
+  const throttles = yield* read<ThrottleRow>('throttle_list', [{ queue }])
+  return {
+    queue,
+    inFlight,
+    tokens: row === undefined || rate === null ? null : tokensAt(rate, bucketOf(row), row.now),
+    enqueueTokens: gate === undefined || enqueueRate === null ? null : tokensAt(enqueueRate, bucketOf(gate), gate.now),
+    fullKeys: full.sort().slice(0, FULL_KEYS_MAX),
+    parked: parked?.jobs ?? 0,
+    throttles: throttles.map(({ reason, count, first_at, last_at }) => ({
+      reason,
+      count,
+      firstAt: first_at,
+      lastAt: last_at,
+    })),
+  }
+}

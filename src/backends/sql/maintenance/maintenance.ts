@@ -1,0 +1,141 @@
+/** The upkeep of the store: what retention gives up, what time does to waiting jobs, and jobs of types that no live worker knows. */
+import type { JobId } from '../../../core/job.ts'
+import { ASIDE_TYPES_MAX, type QueueType, type Reply, type Request, type TypeRoll } from '../../protocol/index.ts'
+import { unknownTypeFailure } from '../../rules.ts'
+import { keepDeadIn } from '../../shared/retention.ts'
+import { end } from '../dependencies/parent.ts'
+import { isLabel, labelOf, typeIn } from '../jobs/deferred-types.ts'
+import { deadLetterExpired, promoteDue } from '../jobs/due.ts'
+import { ENDING } from '../jobs/finish.ts'
+import type { QueueRow } from '../limits/policy-row.ts'
+import { change, type Plan, read } from '../plan.ts'
+import { pruneFeed } from '../streams/group.ts'
+import type { TopicLines } from '../topics/partition-queue.ts'
+import { listTopics, moveLate, readyHeads } from '../topics/topic.ts'
+import type { Trim } from './retention-by-count.ts'
+
+/** Each kind of work is done up to `limit`, so one call never holds the tables for long. */
+export function* maintain(request: Request<'store.maintain'>, trim: Trim): Plan<Reply<'store.maintain'>> {
+  const { limit, keepCounts } = request
+  if (request.goesOn !== true) trim.forget()
+  let pruned = yield* change('archive_prune', [{ limit }])
+  const outputsDropped = pruned < limit ? yield* change('output_drop', [{ limit: limit - pruned }]) : 0
+  const room = limit - pruned - outputsDropped
+  if (keepCounts !== undefined && room > 0) pruned += yield* trim.run(keepCounts, room)
+  let promoted = 0
+  for (const { lane: queue } of yield* read<{ lane: string }>('due_queues', [{}])) {
+    if (promoted < limit) promoted += yield* promoteDue([queue], limit - promoted)
+  }
+  const overdue: JobId[] = []
+  for (const { lane: queue } of yield* read<{ lane: string }>('deadline_queues', [{}])) {
+    if (overdue.length < limit)
+      overdue.push(...(yield* deadLetterExpired({ queues: [queue], limit: limit - overdue.length, keepDead: request })))
+  }
+  const deadlined = overdue.length
+  const queues = yield* read<QueueRow>('queue_list', [{}])
+  // An earlier release that ends a pause leaves the words about it.
+  yield* change(
+    'pause_drop',
+    queues
+      .filter(({ paused, pause_since }) => paused === 0 && pause_since !== null)
+      .map(({ lane }) => ({ queue: lane })),
+  )
+  const topics = queues.some(({ is_topic }) => is_topic === 1) ? yield* listTopics() : []
+  yield* change(
+    'topic_close',
+    topics.map(({ queue }) => ({ queue })),
+  )
+  for (const topic of topics) yield* moveLate(topic)
+  const aside = [...(yield* typesAside(queues)), ...(yield* typesOfHeads(topics))].slice(0, ASIDE_TYPES_MAX)
+  const now = (queues[0] ?? topics[0])?.now
+  const { types } = request
+  const unknownDead = types === undefined || now === undefined ? [] : yield* deadLetterUnknown(request, types, now)
+  const isFeedLong = yield* pruneFeed()
+  const more =
+    isFeedLong || [pruned + outputsDropped, promoted, deadlined, unknownDead.length].some((count) => count >= limit)
+  return {
+    ...{ pruned, outputsDropped, promoted, deadlined, more },
+    ...(overdue.length > 0 && { overdue: overdue.sort() }),
+    ...(aside.length > 0 && { aside }),
+    ...(unknownDead.length > 0 && { unknownDead }),
+  }
+}
+
+/** Types whose jobs are parked under their label. Only queues where claims look at what is set aside have any. */
+function* typesAside(queues: readonly QueueRow[]): Plan<readonly QueueType[]> {
+  const aside: QueueType[] = []
+  for (const { lane: queue, limited } of queues) {
+    const limit = ASIDE_TYPES_MAX - aside.length
+    if (limited === 0 || limit === 0) continue
+    const keys = yield* read<{ key: string }>('parked_keys', [{ queue, after: '', limit }])
+    for (const { key } of keys) if (isLabel(key)) aside.push({ queue, type: typeIn(key) })
+  }
+  return aside
+}
+
+/** A head stays where it is, whoever passes over it, so those that have been ready for so long are asked about. */
+const HEAD_WAITS_MS = 10_000
+
+function* typesOfHeads(topics: readonly TopicLines[]): Plan<readonly QueueType[]> {
+  const found: QueueType[] = []
+  for (const { queue } of topics) {
+    const old = (yield* readyHeads(queue)).filter(({ now, updated_at }) => now - updated_at >= HEAD_WAITS_MS)
+    for (const type of new Set(old.map((head) => head.type))) found.push({ queue, type })
+  }
+  return found
+}
+
+interface UnknownRow extends QueueType {
+  readonly since: number
+  readonly said_at: number
+}
+
+/** Takes note of what is said of the types; gives the jobs that have waited for one of them for too long and are dead letters now. */
+function* deadLetterUnknown(request: Request<'store.maintain'>, roll: TypeRoll, now: number): Plan<readonly JobId[]> {
+  yield* change(
+    'type_drop',
+    roll.known.map(({ queue, type }) => ({ queue, type })),
+  )
+  if (roll.unknown.length === 0) return []
+  const before = yield* read<UnknownRow>('type_list', [{}])
+  const rows = roll.unknown.map(({ queue, type }) => {
+    const last = before.find((row) => row.queue === queue && row.type === type)
+    return {
+      queue,
+      type,
+      since: last === undefined || now - last.said_at > roll.gapMs ? now : last.since,
+      said_at: now,
+    }
+  })
+  yield* change('type_set', rows)
+  const dead: JobId[] = []
+  for (const { queue, type, since } of rows)
+    if (now - since >= roll.deadAfterMs && dead.length < request.limit)
+      dead.push(
+        ...(yield* buryType({ queue, type }, request, {
+          before: now - roll.deadAfterMs,
+          limit: request.limit - dead.length,
+        })),
+      )
+  return dead
+}
+
+function* buryType(
+  { queue, type }: QueueType,
+  request: Request<'store.maintain'>,
+  old: { readonly before: number; readonly limit: number },
+): Plan<readonly JobId[]> {
+  const parked = yield* read<{ id: JobId; token: string | null }>('parked_old', [{ queue, key: labelOf(type), ...old }])
+  const heads = (yield* readyHeads(queue)).filter((head) => head.type === type && head.updated_at <= old.before)
+  const rows = [...parked, ...heads.map(({ id, token }) => ({ id, token }))].slice(0, old.limit)
+  const failureIfNone = unknownTypeFailure(type)
+  const how = {
+    from: 'queued',
+    to: 'dlq',
+    keepMs: keepDeadIn(request, queue),
+    failureIfNone,
+    dlqCode: failureIfNone.code,
+  } as const
+  const { written } = yield* end(rows.map((row) => ({ ...ENDING, ...how, ...row })))
+  return rows.filter((_, index) => written[index] === true).map(({ id }) => id)
+}

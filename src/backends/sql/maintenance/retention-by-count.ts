@@ -1,0 +1,53 @@
+/**
+ * Retention by count. To find what is too many takes a walk past all that stay: the latest ones, and on PostgreSQL those of other states. So the
+ * calls of one maintenance go on where the last one ended.
+ */
+import { TERMINAL_STATES } from '../../../core/job.ts'
+import type { KeepCounts } from '../../protocol/index.ts'
+import { countsIn } from '../../shared/retention.ts'
+import { type Plan, type Row, read } from '../plan.ts'
+
+/** Of `seq`. */
+interface Range {
+  readonly after: number
+  readonly last: number
+}
+
+export class Trim {
+  /** What calls that reached their limit have left, by queue, state and count. */
+  readonly #left = new Map<string, Range>()
+
+  /** Another maintenance begins. */
+  forget(): void {
+    this.#left.clear()
+  }
+
+  /** Removes what is too many of its queue and state, those that came first; up to `limit` of all. */
+  *run(counts: KeepCounts, limit: number): Plan<number> {
+    let trimmed = 0
+    for (const { lane: queue } of yield* read<{ lane: string }>('archive_queues', [{}])) {
+      const most = countsIn(counts, queue)
+      for (const state of TERMINAL_STATES) {
+        const count = most?.[state] ?? null
+        if (count !== null && trimmed < limit) trimmed += yield* this.#some({ queue, state, count }, limit - trimmed)
+      }
+    }
+    return trimmed
+  }
+
+  *#some(kept: Row, limit: number): Plan<number> {
+    const key = JSON.stringify(kept)
+    const range = this.#left.get(key) ?? (yield* surplusOf(kept))
+    if (range === undefined) return 0
+    const gone = yield* read<{ seq: number }>('archive_trim', [{ ...kept, ...range, limit }])
+    const after = gone.reduce((latest, { seq }) => Math.max(latest, seq), range.after)
+    if (gone.length < limit) this.#left.delete(key)
+    else this.#left.set(key, { after, last: range.last })
+    return gone.length
+  }
+}
+
+function* surplusOf(kept: Row): Plan<Range | undefined> {
+  const [found] = yield* read<{ seq: number }>('archive_surplus', [kept])
+  return found && { after: Number.MIN_SAFE_INTEGER, last: found.seq }
+}

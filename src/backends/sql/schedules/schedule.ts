@@ -1,0 +1,100 @@
+/**
+ * Schedules: records that are kept unread. One is replaced only for who has seen the latest, in one transaction with the jobs that this
+ * enqueues. The records are held first, in the order of their ids, then keys and gates as by every enqueue, so that no two wait for one another.
+ */
+import type { JobDefinition } from '../../../core/job.ts'
+import type {
+  Reply,
+  Request,
+  ScheduleChange,
+  ScheduleOutcome,
+  ScheduleQuery,
+  ScheduleRecord,
+} from '../../protocol/index.ts'
+import { amongNamed, batchesOf } from '../../shared/schedule-requests.ts'
+import { enqueue } from '../jobs/enqueue.ts'
+import { readPayload } from '../jobs/row.ts'
+import { atomically, byId, change, type Plan, type Row, read, write } from '../plan.ts'
+
+export function* changeSchedules({ changes }: Request<'schedule.change'>): Plan<Reply<'schedule.change'>> {
+  const outcomes: ScheduleOutcome[] = []
+  for (const batch of batchesOf(changes)) {
+    const together = yield* atomically(() => apply(batch))
+    if (together !== null) outcomes.push(...together)
+    else for (const one of batch) outcomes.push(...((yield* atomically(() => apply([one]))) ?? REFUSED))
+  }
+  return { outcomes }
+}
+
+const REFUSED: readonly ScheduleOutcome[] = ['refused']
+
+/** Runs in a transaction. null: a queue does not take all the jobs, and nothing was written. */
+function* apply(changes: readonly ScheduleChange[]): Plan<readonly ScheduleOutcome[] | null> {
+  const held = yield* read<{ id: string; revision: string }>('schedule_lock', byId(changes.map(({ id }) => id)))
+  const revisions = new Map(held.map(({ id, revision }) => [id, revision]))
+  const revisionOf = ({ id }: ScheduleChange): string | null => revisions.get(id) ?? null
+  const isDone = (one: ScheduleChange): boolean => revisionOf(one) === (one.to?.revision ?? null)
+  const meant = changes.filter((one) => !isDone(one) && revisionOf(one) === one.from)
+  const mayEnqueue = meant.some(({ jobs = [] }) => jobs.length > 0)
+  if (mayEnqueue) yield* change('savepoint_set', [{}])
+  const written = new Set(yield* writeAll(meant))
+  const jobs = [...written].flatMap((one) => one.jobs ?? [])
+  if (jobs.length > 0 && !(yield* areTaken(jobs))) {
+    yield* change('savepoint_undo', [{}])
+    return null
+  }
+  return changes.map((one) => (written.has(one) || isDone(one) ? 'applied' : 'conflict'))
+}
+
+/** Those that were written: somebody else may have added the same one meanwhile. */
+function* writeAll(changes: readonly ScheduleChange[]): Plan<readonly ScheduleChange[]> {
+  const rowsOf = (some: readonly ScheduleChange[]): readonly Row[] =>
+    some.flatMap(({ id, to }) => (to === null ? [] : [rowOf(id, to)]))
+  const fresh = changes.filter(({ from }) => from === null)
+  const known = changes.filter(({ from }) => from !== null)
+  const added = yield* write('schedule_add', rowsOf(fresh))
+  yield* change('schedule_set', rowsOf(known))
+  yield* change('schedule_remove', byId(known.filter(({ to }) => to === null).map(({ id }) => id)))
+  return [...fresh.filter((_, index) => added.written[index] === true), ...known]
+}
+
+const rowOf = (id: string, { revision, lookAt, body }: ScheduleRecord): Row => ({ id, revision, look_at: lookAt, body })
+
+function* areTaken(jobs: readonly JobDefinition[]): Plan<boolean> {
+  const { results } = yield* enqueue({ jobs })
+  return results.every(({ outcome }) => outcome === 'created' || outcome === 'deduplicated')
+}
+
+/** The first row has none of the columns of a schedule where none was found. */
+interface PageRow extends NextLookRow {
+  readonly id: string | null
+  readonly revision: string
+  readonly look_at: number | null
+  readonly body: unknown
+}
+
+/** When the first schedule of all has to be looked at, and the store's time. */
+export interface NextLookRow {
+  readonly now: number
+  readonly next_at: number | null
+}
+
+/** null: no schedule has to be looked at. */
+export const nextLookIn = (row: NextLookRow | undefined): number | null =>
+  row === undefined || row.next_at === null ? null : Math.max(0, row.next_at - row.now)
+
+export function* listSchedules(query: Request<'schedule.list'>): Plan<Reply<'schedule.list'>> {
+  const rows = yield* page(query)
+  const nowMs = rows[0]?.now ?? 0
+  const found = rows.flatMap(({ id, revision, look_at: lookAt, body }) =>
+    id === null ? [] : [{ id, revision, lookAt, body: readPayload(body, id, 'body') }],
+  )
+  const schedules = query.ids === undefined ? found : amongNamed(found, query, nowMs)
+  return { schedules, nowMs, nextInMs: nextLookIn(rows[0]) }
+}
+
+function page({ ids, due, after, limit }: ScheduleQuery): Plan<readonly PageRow[]> {
+  if (ids !== undefined && ids.length > 0) return read('schedule_find', byId([...new Set(ids)]))
+  const most = ids === undefined ? limit : 0
+  return due ? read('schedule_due', [{ limit: most }]) : read('schedule_list', [{ after: after ?? '', limit: most }])
+}

@@ -1,0 +1,169 @@
+/**
+ * What the runs of jobs have done, and the signals that they were sent, in tables of their own beside the job. Of the signals the job itself has a
+ * count, so that one which comes while it is put away is seen.
+ */
+import type { JobDefinition, JobId } from '../../../core/job.ts'
+import {
+  type JobSteps,
+  type JobUpdate,
+  type LeaseRef,
+  type NewSignal,
+  outcomeWhenFinished,
+  type Reply,
+  type Request,
+  SIGNALS_MAX,
+  type SignalOutcome,
+  STEPS_PAGE,
+} from '../../protocol/index.ts'
+import { type FoundRow, readObject, readPayload } from '../jobs/row.ts'
+import { atomically, byId, change, type Plan, type Row, read, write } from '../plan.ts'
+
+/** In the transaction of the note that has found the job held. */
+export function* addSteps(notes: readonly (LeaseRef & JobUpdate)[]): Plan<void> {
+  const rows = notes.flatMap(({ id, token, steps = [] }) =>
+    steps.map(({ number, head, value, takes = null }): Row => ({ id, token, number, head, value, takes })),
+  )
+  yield* change('step_add', rows)
+}
+
+/** A signal row whose key has this prefix names a replay that continues the finished job. No other key starts with it. */
+const REPLAY_KEY = '>'
+
+/** Gives new replays the checkpoints and signals of their sources, and records each replay under its source. */
+export function* continueSources(jobs: readonly JobDefinition[]): Plan<void> {
+  const rows = jobs.flatMap(({ id, steps = [] }) =>
+    steps.map(({ number, head, value }): Row => ({ id, number, head, value })),
+  )
+  yield* change('step_copy', rows)
+  for (const { id, replayOf, steps, signals = [] } of jobs) {
+    for (const signal of signals) yield* signalOne({ id, ...signal })
+    if (steps !== undefined && replayOf !== null)
+      yield* change('signal_forward', [{ id: replayOf, key: REPLAY_KEY + id }])
+  }
+}
+
+interface StepJobRow {
+  readonly id: string
+  readonly seq: number
+  readonly signals: number
+  readonly now: number
+}
+
+interface StepRow {
+  /** The place of the query that it answers. */
+  readonly query: number
+  readonly number: number
+  readonly at: number
+  readonly head: string
+  readonly value: unknown
+  /** Of all that there are. */
+  readonly last: number
+}
+
+interface SignalRow {
+  readonly query: number
+  readonly number: number
+  readonly at: number
+  readonly name: string
+  readonly value: unknown
+}
+
+/** Of the records of one job in a reply, and of all; about, since each job gets one at least. */
+const PAGE_BYTES = 512 * 1024
+const REPLY_BYTES = 16 * PAGE_BYTES
+
+/** Three statements however many jobs are asked for: on PostgreSQL each is a round trip, and many that slept wake at once. */
+export function* steps({ queries }: Request<'job.steps'>): Plan<Reply<'job.steps'>> {
+  // The count comes first: a signal that is read beside it wakes the job once more at worst.
+  const found = yield* read<StepJobRow>('step_job', byId(queries.map(({ id }) => id)))
+  const known = new Map(found.map((job) => [job.id, job]))
+  const bytes = Math.min(PAGE_BYTES, Math.ceil(REPLY_BYTES / queries.length))
+  const pages = queries.flatMap(({ id, after }, query) => {
+    const job = known.get(id)
+    return job === undefined ? [] : { query, seq: job.seq, id, after, bytes, limit: STEPS_PAGE }
+  })
+  const records = byQuery(yield* read<StepRow>('step_list', pages))
+  const signalled = pages.filter(({ id }) => known.get(id)?.signals !== 0)
+  const signals = byQuery(yield* read<SignalRow>('signal_list', signalled))
+  const jobs = queries.map(({ id }, query) => {
+    const job = known.get(id)
+    return job === undefined ? null : stepsOf(job, records.get(query) ?? [], signals.get(query) ?? [])
+  })
+  return { jobs, nowMs: found[0]?.now ?? 0 }
+}
+
+function byQuery<T extends { readonly query: number }>(rows: readonly T[]): ReadonlyMap<number, readonly T[]> {
+  const groups = new Map<number, T[]>()
+  for (const row of rows) {
+    const group = groups.get(row.query)
+    if (group === undefined) groups.set(row.query, [row])
+    else group.push(row)
+  }
+  return groups
+}
+
+function stepsOf(
+  { id, signals: signalled }: StepJobRow,
+  rows: readonly StepRow[],
+  signals: readonly SignalRow[],
+): JobSteps {
+  const last = rows.at(-1)
+  return {
+    steps: rows.map(({ number, at, head, value }) => ({ number, at, head, value: readPayload(value, id, 'value') })),
+    more: last !== undefined && last.number < last.last,
+    signals: signals.map(({ number, at, name, value }) => ({
+      ...{ number, at, name },
+      value: readPayload(value, id, 'value'),
+    })),
+    signalled,
+  }
+}
+
+/** A job that stays as it is until the transaction ends. */
+interface LockedRow {
+  readonly seq: number
+  readonly id: string
+  readonly state: string
+  readonly awaits: string | null
+  readonly signals: number
+}
+
+export function* signal({ signals }: Request<'job.signal'>): Plan<Reply<'job.signal'>> {
+  const outcomes: SignalOutcome[] = []
+  for (const each of signals) outcomes.push(yield* atomically(() => signalOne(each)))
+  return { outcomes }
+}
+
+/** PostgreSQL archives the unconsumed signals of a job in one value, which must stay below the 256 MB limit of jsonb. */
+const SIGNAL_BYTES_MAX = 64 * 1024 * 1024
+
+function* signalOne({ id, name, key, value }: NewSignal): Plan<SignalOutcome> {
+  const [job] = yield* read<LockedRow>('signal_lock', byId([id]))
+  if (job === undefined) return yield* signalFinished(id, key)
+  const sought = { seq: job.seq, key }
+  const [found] = yield* read<{ is_known: number; waiting: number; bytes: number }>('signal_find', [sought], sought)
+  if (found?.is_known === 1) return 'stored'
+  if ((found?.waiting ?? 0) >= SIGNALS_MAX || (found?.bytes ?? 0) >= SIGNAL_BYTES_MAX) return 'full'
+  const awaits = readObject<readonly string[]>(job.awaits, id, 'awaits') ?? []
+  const wakes = job.state === 'scheduled' && awaits.includes(name)
+  yield* write('signal_add', [{ seq: job.seq, number: job.signals + 1, key, name, value, wakes: wakes ? 1 : 0 }])
+  return wakes ? 'delivered' : 'stored'
+}
+
+function* signalFinished(id: JobId, key: string): Plan<SignalOutcome> {
+  if ((yield* read<FoundRow>('job_find', byId([id]))).length === 0) return 'not_found'
+  const keys = (yield* read<{ key: string }>('signal_finished', [{ id, key }])).map((row) => row.key)
+  const replays = keys.filter((each) => each.startsWith(REPLAY_KEY)).map((each) => each.slice(REPLAY_KEY.length))
+  return outcomeWhenFinished(replays, keys.includes(key))
+}
+
+/** Those that sleep get a signal without a name, which ends a wait of theirs; in the transaction that makes them due. */
+export function* wake(ids: readonly JobId[]): Plan<void> {
+  const jobs = yield* read<LockedRow>('signal_lock', byId(ids))
+  const sleepers = jobs.filter(({ state, awaits }) => state === 'scheduled' && awaits !== null)
+  const rows = sleepers.map(({ seq, signals }): Row => {
+    const number = signals + 1
+    return { seq, number, key: `~${number}`, name: '', value: '', wakes: 0 }
+  })
+  yield* write('signal_add', rows)
+}

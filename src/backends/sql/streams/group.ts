@@ -1,0 +1,171 @@
+/** Groups of a stream: where each is in the partitions, what changes that, and pruning, which waits for them. */
+
+import { FEED, type GroupChange, type Reply, type Request, type StreamGroup } from '../../protocol/index.ts'
+import { changeGroup, positionOf, type StoredPosition } from '../../shared/group-changes.ts'
+import { feedPruning, Pruning } from '../../shared/stream-pruning.ts'
+import { atomically, change, type Plan, type Row, read, write } from '../plan.ts'
+import { listParts, type PartRow, placedParts, type StreamRow } from './partition.ts'
+
+interface GroupRow {
+  readonly stream_id: number
+  readonly name: string
+  readonly partition: number
+  readonly place: number
+  readonly epoch: number
+  readonly holder: string | null
+  readonly held_until: number
+  readonly crash_record: string | null
+}
+
+const storedOf = ({ place, epoch, holder, held_until, crash_record }: GroupRow): StoredPosition => ({
+  ...{ offset: place, epoch, holder, until: held_until, crashRecord: crash_record },
+})
+
+interface FoundGroup {
+  readonly stream_id: number
+  readonly name: string
+  readonly positions: readonly StoredPosition[]
+  shownAt(now: number): StreamGroup
+}
+
+/** By name. */
+export function* groupsOf(streamIds: readonly number[]): Plan<readonly FoundGroup[]> {
+  const groups: (FoundGroup & { readonly positions: StoredPosition[] })[] = []
+  const wanted = streamIds.map((stream_id) => ({ stream_id }))
+  for (const row of yield* read<GroupRow>('group_list', wanted)) {
+    const { stream_id, name } = row
+    let group = groups.at(-1)
+    if (group?.stream_id !== stream_id || group.name !== name) {
+      const positions: StoredPosition[] = []
+      const shownAt = (now: number): StreamGroup => ({
+        ...{ group: name, positions: positions.map((position) => positionOf(position, now)) },
+      })
+      group = { stream_id, name, positions, shownAt }
+      groups.push(group)
+    }
+    group.positions.push(storedOf(row))
+  }
+  return groups
+}
+
+type GroupRequest = Request<'stream.group'>
+type GroupReply = Reply<'stream.group'>
+
+export function* changeGroups(request: GroupRequest): Plan<GroupReply> {
+  const { stream, group: name, changes } = request
+  if (!(yield* areKept(changes, { stream, name }))) {
+    const [found] = yield* read<StreamRow>('stream_find', [{ stream }])
+    if (found !== undefined) yield* placedParts([found.stream_id])
+    return yield* atomically(() => changeHeld(request))
+  }
+  const rows = yield* read<GroupRow & { readonly now: number }>('group_find', [{ stream, name }])
+  return { outcomes: changes.map(() => 'done'), positions: rows.map((row) => positionOf(storedOf(row), row.now)) }
+}
+
+/**
+ * What consumers do all the time, to acknowledge and to renew, takes one statement and no lock that lasts, which a process that stands still would keep.
+ * False: something stands against it, or it is more than that.
+ */
+function* areKept(changes: readonly GroupChange[], group: Row): Plan<boolean> {
+  const rows = keepingRows(changes)?.map((row) => ({ ...group, ...row }))
+  return rows !== undefined && (yield* write('group_keep', rows)).written.every(Boolean)
+}
+
+interface KeepingRow {
+  readonly partition: number
+  readonly epoch: number | null
+  /** null: nothing is acknowledged. */
+  readonly place: number | null
+  /** null: nothing is renewed. */
+  readonly holder: string | null
+  readonly lease_ms: number | null
+}
+
+/** One for each partition, in their order; undefined: the changes are others, or depend on each other. */
+function keepingRows(changes: readonly GroupChange[]): readonly KeepingRow[] | undefined {
+  const rows = new Map<number, KeepingRow>()
+  for (const change of changes) {
+    if (change.kind !== 'ack' && (change.kind !== 'hold' || change.epoch === null)) return undefined
+    const { partition, epoch } = change
+    const row = rows.get(partition) ?? { partition, epoch, place: null, holder: null, lease_ms: null }
+    if (row.epoch !== epoch) return undefined
+    if (change.kind === 'ack') {
+      if (change.offset < 0) return undefined
+      rows.set(partition, { ...row, place: Math.max(row.place ?? 0, change.offset) })
+    } else {
+      if (row.holder !== null && row.holder !== change.holder) return undefined
+      rows.set(partition, { ...row, holder: change.holder, lease_ms: change.leaseMs })
+    }
+  }
+  return [...rows.values()].sort((a, b) => a.partition - b.partition)
+}
+
+/** Runs in a transaction: whoever else moves a group or prunes waits for the stream, and whoever acknowledges for the group. */
+function* changeHeld({ stream, group: name, changes }: GroupRequest): Plan<GroupReply> {
+  const [held] = yield* read<StreamRow>('stream_lock', [{ stream }])
+  if (held === undefined) return { outcomes: changes.map(() => 'unknown'), positions: [] }
+  const { stream_id, now } = held
+  const rows = (yield* read<GroupRow>('group_lock', [{ stream_id, name }])).map(storedOf)
+  const partitions = (yield* listParts([stream_id])).map(({ first, last }) => ({ first, end: last }))
+  const before = rows.length === 0 ? null : rows
+  const { outcomes, positions } = changeGroup(before, changes, { partitions, now })
+  const isGone = before !== null && changes.some(({ kind }) => kind === 'drop')
+  if (isGone) yield* change('group_drop', [{ stream_id, name }])
+  const moved = (positions ?? []).flatMap((position, partition) =>
+    isGone || position !== before?.[partition] ? [rowOf(position, { stream_id, name, partition })] : [],
+  )
+  yield* change('group_set', moved)
+  return { outcomes, positions: (positions ?? []).map((position) => positionOf(position, now)) }
+}
+
+const rowOf = ({ offset, epoch, holder, until, crashRecord }: StoredPosition, place: Row): Row => ({
+  ...place,
+  ...{ place: offset, epoch, holder, held_until: until, crash_record: crashRecord },
+})
+
+export function* prune(request: Request<'stream.prune'>): Plan<Reply<'stream.prune'>> {
+  const [found] = yield* read<StreamRow>('stream_find', [{ stream: request.stream }])
+  if (found !== undefined) yield* placedParts([found.stream_id])
+  return yield* atomically(() => pruneHeld(request))
+}
+
+/** Tells whether there is more to be removed. */
+export function* pruneFeed(): Plan<boolean> {
+  const [feed] = yield* read<StreamRow>('stream_find', [{ stream: FEED }])
+  if (feed === undefined) return false
+  return (yield* prune(feedPruning({ ageMs: feed.keep_ms, events: feed.keep_events }))).more
+}
+
+/** Runs in a transaction, so that no group moves back meanwhile to what goes. */
+function* pruneHeld(request: Request<'stream.prune'>): Plan<Reply<'stream.prune'>> {
+  const pruning = new Pruning(request)
+  const [held] = yield* read<StreamRow>('stream_lock', [{ stream: request.stream }])
+  if (held === undefined) return pruning.reply
+  const groups = yield* groupsOf([held.stream_id])
+  const parts = yield* listParts([held.stream_id])
+  const young = yield* firstYoung(parts, request)
+  const going = parts.flatMap(({ part, partition, first, last }) => {
+    const offsets = groups.map(({ name, positions }) => ({ group: name, offset: positions[partition]?.offset ?? 0 }))
+    const bounds = { partition, first, end: last, firstYoung: young.get(part) ?? first }
+    const count = pruning.take({ ...bounds, groups: offsets })
+    return count === 0 ? [] : [{ part, first, until: first + count }]
+  })
+  yield* change('event_drop', going)
+  yield* change(
+    'part_first',
+    going.map(({ part, until }) => ({ part, first: until })),
+  )
+  return pruning.reply
+}
+
+/** By partition. Where as many as may go are old enough, what is behind them is not looked at: there is more then. */
+function* firstYoung(
+  parts: readonly PartRow[],
+  { olderThanMs, limit }: Request<'stream.prune'>,
+): Plan<ReadonlyMap<number, number>> {
+  if (olderThanMs === null) return new Map()
+  const wanted = parts.map(({ part, first }) => ({ part, first, limit: limit + 1, older_ms: olderThanMs }))
+  const found = yield* read<{ part: number; place: number }>('event_young', wanted)
+  const oldest = parts.map(({ part, first, last }) => [part, Math.min(last + 1, first + limit + 1)] as const)
+  return new Map([...oldest, ...found.map(({ part, place }) => [part, place] as const)])
+}

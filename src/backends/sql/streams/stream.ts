@@ -1,0 +1,97 @@
+/** Streams: made, shown and read. Offsets are given where events are published, which is the one thing that each dialect does in its own way. */
+import type { EventRead, EventsRead, Reply, Request, StoredEvent, Stream, StreamChange } from '../../protocol/index.ts'
+import { readPayload } from '../jobs/row.ts'
+import { atomically, change, type Plan, read } from '../plan.ts'
+import { groupsOf } from './group.ts'
+import { place, placedParts, type StreamRow } from './partition.ts'
+
+export function* lookAtStreams(
+  { changes, names }: Request<'stream.describe'>,
+  fence: (() => Plan<unknown>) | null,
+): Plan<Reply<'stream.describe'>> {
+  for (const one of changes) {
+    yield* apply(one)
+    if (one.isFed !== undefined) yield* feed(one, fence)
+  }
+  const wanted = names === null ? [{}] : names.map((stream) => ({ stream }))
+  const rows = yield* read<StreamRow>(names === null ? 'stream_list' : 'stream_find', wanted)
+  const ids = [...new Set(rows.map(({ stream_id }) => stream_id))]
+  // Before the ends of the partitions, so that nothing is acknowledged beyond them.
+  const groups = yield* groupsOf(ids)
+  const parts = yield* placedParts(ids)
+  const streams = rows.map(({ stream_id, stream, keep_ms, keep_events, now }): Stream => {
+    const isOwn = (row: { readonly stream_id: number }): boolean => row.stream_id === stream_id
+    return {
+      ...{ stream, keep: { ageMs: keep_ms, events: keep_events } },
+      partitions: parts.filter(isOwn).map(({ first, last }) => ({ first, end: last })),
+      groups: groups.filter(isOwn).map((group) => group.shownAt(now)),
+    }
+  })
+  return { streams: names === null ? streams : inOrder(streams, names), nowMs: rows[0]?.now ?? 0 }
+}
+
+function inOrder(streams: readonly Stream[], names: readonly string[]): readonly Stream[] {
+  const byName = new Map(streams.map((one) => [one.stream, one]))
+  return names.flatMap((name) => byName.get(name) ?? [])
+}
+
+function* apply({ stream, partitions, keep }: StreamChange): Plan<void> {
+  const kept = { keep_ms: keep?.ageMs ?? null, keep_events: keep?.events ?? null }
+  const added = yield* change('stream_add', [{ stream, partitions: partitions ?? 1, ...kept }])
+  if (added === 0 && keep !== null) yield* change('stream_keep', [{ stream, ...kept }])
+}
+
+/**
+ * Behind the fence: whoever was about to end jobs has done so before, and whoever ends one after it knows. Moves are written by triggers, which
+ * come and go outside of it: they wait for the table of jobs, whose writers may be waiting for the fence.
+ */
+function* feed({ stream, isFed = false, hasMoves }: StreamChange, fence: (() => Plan<unknown>) | null): Plan<void> {
+  const [stored] = yield* read<{ has_moves: number }>('feed_find', [{}])
+  const hadMoves = stored?.has_moves === 1
+  const wantsMoves = isFed && (hasMoves ?? hadMoves)
+  if (hadMoves && !wantsMoves) yield* change('stream_moves', [{ stream, has_moves: 0 }])
+  if ((stored !== undefined) !== isFed)
+    yield* atomically(function* () {
+      if (fence !== null) yield* fence()
+      return yield* change('stream_feed', [{ stream, is_fed: isFed ? 1 : 0 }])
+    })
+  if (wantsMoves && !hadMoves) yield* change('stream_moves', [{ stream, has_moves: 1 }])
+}
+
+/** The columns of `event_list`. The first row of each read has no event, and the bounds of the partition. */
+type EventRow = readonly [
+  i: number,
+  place: number | null,
+  at: number,
+  type: string,
+  key: string | null,
+  payload: unknown,
+  first: number,
+  last: number,
+  waiting: number,
+  trace: string | null,
+]
+
+export function* readEvents({ reads }: Request<'stream.read'>): Plan<Reply<'stream.read'>> {
+  const wanted = reads.map(({ stream, partition, after, limit, bytes }, i) => ({
+    ...{ i, stream, partition, limit, after: Math.max(0, after), bytes: bytes ?? null },
+  }))
+  const rows = yield* read<EventRow>('event_list', wanted)
+  const waiting = rows.flatMap((row) => (row[1] === null && row[8] > 0 ? [row[8]] : []))
+  if (waiting.length === 0) return { parts: gather(reads, rows) }
+  yield* place(waiting)
+  return { parts: gather(reads, yield* read<EventRow>('event_list', wanted)) }
+}
+
+function gather(reads: readonly EventRead[], rows: readonly EventRow[]): readonly (EventsRead | null)[] {
+  const parts: ((EventsRead & { readonly events: StoredEvent[] }) | null)[] = reads.map(() => null)
+  for (const [i, offset, at, type, key, payload, first, last, , trace] of rows) {
+    if (offset === null) parts[i] = { events: [], first, end: last }
+    else {
+      const partition = reads[i]?.partition ?? 0
+      const event = { partition, type, key, payload: readPayload(payload, `${type} ${offset}`, 'payload'), offset, at }
+      parts[i]?.events.push(trace === null ? event : { ...event, trace })
+    }
+  }
+  return parts
+}

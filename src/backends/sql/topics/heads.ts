@@ -1,0 +1,105 @@
+/**
+ * Claims the heads of a topic, inside a transaction that holds its gate and the policy of its queue. Of each line at most its head can start, and a
+ * limit that holds it back holds back the line.
+ */
+
+import type { Claim, ClaimedJob, Throttle } from '../../protocol/index.ts'
+import {
+  allowanceOf,
+  limitsClaims,
+  mayGiveMore,
+  NO_LIMITS,
+  nextTokenInMs,
+  taken,
+  throttleOf,
+} from '../../shared/limits.ts'
+import type { Candidate, QueueClaim } from '../limits/limited-claim.ts'
+import { holdersOf } from '../limits/policy.ts'
+import { bucketOf, type GateRow, limitsOf, type QueueRow } from '../limits/policy-row.ts'
+import { change, type Plan, read } from '../plan.ts'
+import { allLines, isOld, linesIn, linesOf, openHeads, partitionIn, type TopicLines } from './partition-queue.ts'
+
+export interface HeadRow extends Omit<Candidate, 'isParked' | 'place'> {
+  readonly line: number
+  readonly state: string
+  readonly token: string | null
+  readonly created_at: number
+  readonly updated_at: number
+  readonly worker_id: string | null
+  readonly lease_epoch: number
+  readonly now: number
+}
+
+export interface HeadClaimResult {
+  readonly jobs: readonly ClaimedJob[]
+  readonly more: boolean
+  readonly throttle: Throttle | null
+}
+
+/** The partitions of a queue that the claim asks for; null: it does not take the queue for a topic. */
+export const partitionsOf = ({ partitions }: Claim, queue: string): readonly number[] | null =>
+  partitions !== undefined && Object.hasOwn(partitions, queue) ? (partitions[queue] ?? null) : null
+
+export const headsIn = (queue: string, lines: readonly number[]): Plan<readonly HeadRow[]> =>
+  read<HeadRow>(
+    'head_list',
+    lines.map((line) => ({ queue, line })),
+  )
+
+const NOTHING: HeadClaimResult = { jobs: [], more: false, throttle: null }
+const NOBODY = { inFlight: 0, keys: new Map<string, number>() }
+
+/** `grant` gives leases to what was picked, in that order. */
+export function* claimHeads(
+  queueClaim: QueueClaim,
+  grant: (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>,
+): Plan<HeadClaimResult> {
+  const { claim, queue, wanted, load } = queueClaim
+  const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
+  const topic = linesIn((yield* read<GateRow>('gate_lock', [{ queue }]))[0])
+  if (topic === null || row?.paused === 1) return NOTHING
+  const ready = (yield* lookAt(topic, partitionsOf(claim, queue) ?? []))
+    .filter(({ state, type }) => state === 'queued' && claim.types?.includes(type) !== false)
+    .sort((a, b) => a.run_at - b.run_at || a.seq - b.seq)
+  const limits = row === undefined ? NO_LIMITS : limitsOf(row, undefined)
+  const { inFlight, keys } = limitsClaims(limits) ? yield* holdersOf(queue) : NOBODY
+  const bucket = bucketOf(row ?? { rate_debt: 0, rate_at: 0 })
+  const allowance = allowanceOf(limits, bucket, inFlight, topic.now)
+  const allowed = Math.min(wanted, allowance.slots, allowance.tokens)
+  const picked: Candidate[] = []
+  let looked = 0
+  for (const head of ready) {
+    if (picked.length >= allowed || load.isFull) break
+    looked += 1
+    const held = head.key === null ? 0 : (keys.get(head.key) ?? 0)
+    if (head.key !== null && limits.maxPerKey !== null) {
+      if (held >= limits.maxPerKey) continue
+      keys.set(head.key, held + 1)
+    }
+    picked.push({ ...head, isParked: false })
+    load.add(head.bytes)
+  }
+  const jobs = picked.length > 0 ? yield* grant(picked, queueClaim) : []
+  const hasParked = looked > picked.length
+  const outcome = { wanted, granted: picked.length, hasReady: looked < ready.length, hasParked }
+  const more = mayGiveMore(allowance, outcome)
+  const reason = throttleOf(allowance, outcome)
+  if (reason !== null) yield* change('throttle_add', [{ queue, reason, count: 1 }])
+  if (row === undefined || limits.rate === null)
+    return { jobs, more, throttle: reason && { queue, reason, inMs: null } }
+  const after = jobs.length > 0 ? taken(limits.rate, bucket, topic.now, jobs.length) : bucket
+  const use = { queue, rate_debt: after.debt, rate_at: after.at, parked_after: row.parked_after }
+  if (jobs.length > 0) yield* change('limit_use', [use])
+  const inMs = reason === 'RATE_EXCEEDED' ? nextTokenInMs(limits.rate, after, topic.now) : null
+  return { jobs, more, throttle: reason && { queue, reason, inMs } }
+}
+
+/** The heads of these partitions that may start. Who finds nothing left of the number before ends the change. */
+function* lookAt(topic: TopicLines, wanted: readonly number[]): Plan<readonly HeadRow[]> {
+  const { queue, partitions, before, firstLine } = topic
+  if (before === null) return yield* headsIn(queue, linesOf(topic, wanted))
+  const heads = yield* headsIn(queue, allLines(topic))
+  if (!heads.some(({ line }) => isOld(topic, line)))
+    yield* change('topic_set', [{ queue, partitions, partitions_before: null, first_line: firstLine }])
+  return openHeads(topic, heads).filter(({ line }) => wanted.includes(partitionIn(line)))
+}

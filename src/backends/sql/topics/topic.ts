@@ -1,0 +1,102 @@
+/** Topics: registered, given another number of partitions, shown, and what upkeep and counts ask of them. */
+import { isTerminal } from '../../../core/job.ts'
+import type { PartitionLine, Reply, Request, Topic, TopicChange } from '../../protocol/index.ts'
+import { readState } from '../jobs/row.ts'
+import type { GateRow } from '../limits/policy-row.ts'
+import { atomically, change, type Plan, read } from '../plan.ts'
+import { type HeadRow, headsIn } from './heads.ts'
+import { isLate, isOld, linesIn, nextLines, partitionIn, type TopicLines } from './partition-queue.ts'
+
+export function* lookAtTopics({ changes, lines }: Request<'topic.describe'>): Plan<Reply<'topic.describe'>> {
+  for (const one of changes) yield* atomically(() => (one.kind === 'register' ? register(one) : repartition(one)))
+  const topics: Topic[] = []
+  for (const topic of yield* listTopics())
+    topics.push(yield* show(topic, lines === null || lines.includes(topic.queue)))
+  return { topics }
+}
+
+export function* listTopics(): Plan<readonly TopicLines[]> {
+  return (yield* read<GateRow>('gate_list', [{}])).flatMap((gate) => linesIn(gate) ?? [])
+}
+
+function* find(queue: string): Plan<TopicLines | null> {
+  return linesIn((yield* read<GateRow>('gate_lock', [{ queue }]))[0])
+}
+
+function* register({ topic: queue, partitions }: TopicChange): Plan<void> {
+  if ((yield* find(queue)) !== null) return
+  const counts = yield* read<{ state: string; jobs: number }>('stats_count', [
+    { wanted: JSON.stringify([queue]), limit: 1 },
+  ])
+  if (counts.some(({ state, jobs }) => jobs > 0 && !isTerminal(readState(state, queue)))) return
+  yield* change('topic_add', [{ queue, partitions }])
+  yield* change('topic_close', [{ queue }])
+}
+
+function* repartition({ topic: queue, partitions }: TopicChange): Plan<void> {
+  const topic = yield* find(queue)
+  if (topic === null || topic.partitions === partitions) return
+  if ((yield* linesOf(queue)).some(({ line }) => isOld(topic, line))) return
+  const next = { partitions_before: topic.partitions, first_line: nextLines(topic) }
+  yield* change('topic_set', [{ queue, partitions, ...next }])
+}
+
+interface LineRow {
+  readonly line: number
+  readonly depth: number
+}
+
+const countLines = (queue: string): Plan<readonly LineRow[]> => read<LineRow>('line_list', [{ queue }])
+/** Those that have a job. */
+const linesOf = (queue: string) => read<Pick<LineRow, 'line'>>('line_numbers', [{ queue }])
+
+function* show(topic: TopicLines, isWanted: boolean): Plan<Topic> {
+  const { queue, partitions, before } = topic
+  const counts = isWanted ? yield* countLines(queue) : []
+  const held = isWanted || before === null ? counts : yield* linesOf(queue)
+  const isDraining = held.some(({ line }) => isOld(topic, line))
+  const shown = { topic: queue, partitions, partitionsBefore: isDraining ? before : null }
+  if (!isWanted) return shown
+  const heads = yield* headsIn(
+    queue,
+    counts.map(({ line }) => line),
+  )
+  const depths = new Map(counts.map(({ line, depth }) => [line, depth]))
+  const lines = heads.map((head) => lineOf(head, { isOld: isOld(topic, head.line), depth: depths.get(head.line) ?? 1 }))
+  return { ...shown, lines }
+}
+
+function lineOf(head: HeadRow, line: Pick<PartitionLine, 'isOld' | 'depth'>): PartitionLine {
+  const { id, lease_epoch, worker_id: workerId, now, created_at } = head
+  return {
+    ...line,
+    partition: partitionIn(head.line),
+    head: {
+      id,
+      state: readState(head.state, id),
+      ageMs: now - created_at,
+      workerId,
+      leaseEpoch: lease_epoch === 0 ? null : lease_epoch,
+    },
+  }
+}
+
+/** The head of each partition of a topic that has jobs. */
+export function* allHeads(queue: string): Plan<readonly HeadRow[]> {
+  const lines = (yield* linesOf(queue)).map(({ line }) => line)
+  return yield* headsIn(queue, lines)
+}
+
+/** The heads of a topic that are ready. */
+export function* readyHeads(queue: string): Plan<readonly HeadRow[]> {
+  return (yield* allHeads(queue)).filter(({ state }) => state === 'queued')
+}
+
+/** Jobs that a transaction had put into lines that are over when it ended go to those of now. On SQLite nobody else writes meanwhile. */
+export function* moveLate(topic: TopicLines): Plan<void> {
+  const late = (yield* linesOf(topic.queue)).filter(({ line }) => isLate(topic, line))
+  yield* change(
+    'line_move',
+    late.map(({ line }) => ({ queue: topic.queue, line })),
+  )
+}

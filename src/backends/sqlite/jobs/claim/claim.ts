@@ -1,0 +1,165 @@
+/**
+ * The turn on SQLite: settles what ended, then grants what the queues have ready, row by row under the write lock. A queue is
+ * first brought up to the store's time: what is due becomes ready, what is past its deadline goes to the dead letters.
+ */
+import { isHoldfastError } from '../../../../core/errors.ts'
+import type { JobId } from '../../../../core/job.ts'
+import type { Claim, ClaimedJob, ClaimResult, Reply, Request, Throttle } from '../../../protocol/index.ts'
+import { leaseToken, nextEpoch } from '../../../rules.ts'
+import { Load } from '../../../shared/claim-bytes.ts'
+import { naming } from '../../../sql/dependencies/child.ts'
+import { settle } from '../../../sql/jobs/ack.ts'
+import { deadLetterCorrupt } from '../../../sql/jobs/corrupt-rows.ts'
+import { deadLetterExpired, MOVED_PER_CLAIM_MAX, promoteDue } from '../../../sql/jobs/due.ts'
+import { heldBy } from '../../../sql/jobs/resent-claim.ts'
+import { type ClaimRow, type Granted, readClaimed } from '../../../sql/jobs/row.ts'
+import { type Candidate, claimLimited, claimMixed, type QueueClaim } from '../../../sql/limits/limited-claim.ts'
+import { change, type Plan, type Row, read, write } from '../../../sql/plan.ts'
+import { claimHeads, partitionsOf } from '../../../sql/topics/heads.ts'
+
+/** A claim on more queues ends when it is full, and passes over the empty ones once the first have not filled it. */
+const FEW_QUEUES = 32
+const FIRST_QUEUES = 4
+
+/** `now`: the store's time of the message at hand. */
+export function turnAt(now: () => number): (request: Request<'job.ackAndClaim'>) => Plan<Reply<'job.ackAndClaim'>> {
+  return function* turn({ acks, claims, resend }) {
+    const { ackResults, endedParents } = yield* settle(acks)
+    const claimResults: ClaimResult[] = []
+    for (const claim of claims) claimResults.push(yield* grant(claim, { now: now(), resend }))
+    return { ackResults, claimResults, ...naming(endedParents) }
+  }
+}
+
+function* grant(claim: Claim, { now, resend }: { now: number; resend: boolean }): Plan<ClaimResult> {
+  const jobs = resend ? yield* heldBy(claim) : []
+  const limit = jobs.length > 0 ? jobs.length : claim.limit
+  const load = new Load(claim.bytes)
+  const deadlined: JobId[] = []
+  let dueAt: number | null = null
+  let more = false
+  const limited: string[] = []
+  const throttled: Throttle[] = []
+  const isMany = claim.queues.length > FEW_QUEUES
+  let occupied: ReadonlySet<string> | null = null
+  for (const [index, queue] of claim.queues.entries()) {
+    if (load.isFull || (isMany && jobs.length >= limit)) {
+      more = true
+      break
+    }
+    if (isMany && index === FIRST_QUEUES) occupied = yield* occupiedQueues(claim)
+    if (occupied?.has(queue) === false) continue
+    const [policy] = yield* read<{ paused: number; limited: number }>('queue_find', [{ queue }])
+    if (policy?.paused === 1) continue
+    const firstDueAt = yield* nextDueAt(queue)
+    if (firstDueAt !== null && firstDueAt <= now) yield* promoteDue([queue], MOVED_PER_CLAIM_MAX)
+    const burial = { queues: [queue], limit: MOVED_PER_CLAIM_MAX, keepDead: claim }
+    deadlined.push(...(yield* deadLetterExpired(burial)))
+    if (partitionsOf(claim, queue) !== null) {
+      const queueClaim = { claim, queue, wanted: limit - jobs.length, ordinal: jobs.length, load }
+      const given = yield* claimHeads(queueClaim, (picked, of) => leasePicked(picked, of, now))
+      jobs.push(...given.jobs)
+      if (given.throttle !== null) throttled.push(given.throttle)
+      more ||= given.more
+    }
+    const isLimited = policy?.limited === 1
+    if (isLimited || !(yield* claimReady({ claim, queue, now, limit, load }, jobs))) {
+      const queueClaim = { claim, queue, wanted: limit - jobs.length, ordinal: jobs.length, load }
+      const claimQueue = isLimited ? claimLimited : claimMixed
+      const given = yield* claimQueue(queueClaim, (picked, of) => leasePicked(picked, of, now))
+      jobs.push(...given.jobs)
+      if (given.isLimited) limited.push(queue)
+      if (given.throttle !== null) throttled.push(given.throttle)
+      more ||= given.more
+    } else more ||= (yield* read('ready_first', [{ queue }])).length > 0
+    const queueDueAt = yield* nextDueAt(queue)
+    if (queueDueAt !== null) dueAt = Math.min(dueAt ?? queueDueAt, queueDueAt)
+  }
+  return {
+    jobs,
+    more,
+    dueInMs: dueAt === null ? null : dueAt - now,
+    deadlined,
+    ...(throttled.length > 0 && { throttled }),
+    ...(limited.length > 0 && { limited }),
+  }
+}
+
+/** With the topics of the claim. null: the namespace has jobs in so many queues that to find them costs more than it saves. */
+function* occupiedQueues({ queues, partitions = {} }: Claim): Plan<ReadonlySet<string> | null> {
+  const limit = 4 * queues.length
+  const rows = yield* read<{ lane: string }>('occupied_queues', [{ limit }])
+  return rows.length >= limit ? null : new Set([...rows.map(({ lane }) => lane), ...Object.keys(partitions)])
+}
+
+function* nextDueAt(queue: string): Plan<number | null> {
+  return (yield* read<{ run_at: number }>('due_next', [{ queue }]))[0]?.run_at ?? null
+}
+
+interface QueueReady {
+  readonly claim: Claim
+  readonly queue: string
+  readonly now: number
+  readonly limit: number
+  readonly load: Load
+}
+
+/**
+ * Adds to `jobs` until `limit`; false: it has met jobs for other workers. A damaged row is put aside before it is leased, so that it cannot
+ * hold up its queue for ever.
+ */
+function* claimReady({ claim, queue, now, limit, load }: QueueReady, jobs: ClaimedJob[]): Plan<boolean> {
+  const { types } = claim
+  while (jobs.length < limit && !load.isFull) {
+    const wanted = load.next(limit - jobs.length)
+    const rows = yield* read<ClaimRow>('ready_list', [{ queue, limit: wanted }])
+    if (types !== undefined && !rows.every((row) => types.includes(row[2]))) return false
+    yield* lease(rows, { claim, now }, jobs)
+    for (const row of rows) load.add(sizeOf(row[4]))
+    if (rows.length < wanted) return true
+  }
+  return true
+}
+
+const sizeOf = (payload: unknown): number => (payload as { readonly length?: number }).length ?? 0
+
+/** What was picked under the limits of a queue. */
+function* leasePicked(picked: readonly Candidate[], { claim, ordinal }: QueueClaim, now: number): Plan<ClaimedJob[]> {
+  const seqs = (candidates: readonly Candidate[]): readonly Row[] => candidates.map(({ seq }) => ({ seq }))
+  yield* change('job_unpark', seqs(picked.filter(({ isParked }) => isParked)))
+  const jobs: ClaimedJob[] = []
+  yield* lease(yield* read<ClaimRow>('ready_one', seqs(picked)), { claim, now, ordinal }, jobs)
+  return jobs
+}
+
+/** Adds the jobs of these rows, from `ordinal` on. */
+function* lease(
+  rows: readonly ClaimRow[],
+  { claim, now, ordinal = 0 }: { claim: Claim; now: number; ordinal?: number },
+  jobs: ClaimedJob[],
+): Plan<void> {
+  const { workerId, nonce, leaseMs } = claim
+  const leases: Row[] = []
+  for (const row of rows) {
+    const attempts = row[5] + 1
+    const epoch = nextEpoch(row[16], now)
+    const token = leaseToken(epoch, workerId, nonce, ordinal + jobs.length)
+    const job = decode(row, { token, attempt: attempts, now })
+    if (typeof job === 'string') yield* deadLetterCorrupt({ id: row[1], from: 'queued', token: row[17], problem: job })
+    else {
+      jobs.push(job)
+      leases.push({ attempts, lease_epoch: epoch, token, worker_id: workerId, lease_ms: leaseMs, seq: row[0] })
+    }
+  }
+  yield* write('lease_grant', leases)
+}
+
+/** The job, or what is wrong with its row. */
+function decode(row: ClaimRow, granted: Granted): ClaimedJob | string {
+  try {
+    return readClaimed(row, granted)
+  } catch (error) {
+    if (!isHoldfastError(error)) throw error
+    return error.message
+  }
+}

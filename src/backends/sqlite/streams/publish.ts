@@ -1,0 +1,50 @@
+/** Publishing on SQLite: under the write lock the next offsets of a partition are its own, also in a transaction of the caller's. */
+import type { NewEvent, Reply, Request } from '../../protocol/index.ts'
+import { SENT_MS } from '../../rules.ts'
+import { change, type Plan, read } from '../../sql/plan.ts'
+import type { StreamRow } from '../../sql/streams/partition.ts'
+import { type Firsts, firstsIn, offsetsFrom } from '../../sql/streams/publish-receipts.ts'
+
+export function* publish({ stream, nonce, resend, events }: Request<'stream.publish'>): Plan<Reply<'stream.publish'>> {
+  const [found] = yield* read<StreamRow>('stream_find', [{ stream }])
+  if (found === undefined || events.some(({ partition }) => partition >= found.partitions)) return { offsets: null }
+  const { stream_id } = found
+  const [sent] = resend ? yield* read<{ firsts: string }>('sent_find', [{ stream_id, nonce }]) : []
+  if (sent !== undefined) return { offsets: offsetsFrom(firstsIn(sent.firsts, stream), events) }
+  const firsts = yield* append(stream_id, events)
+  yield* change('sent_add', [{ stream_id, nonce, firsts: JSON.stringify([...firsts]), keep_ms: SENT_MS }])
+  return { offsets: offsetsFrom(firsts, events) }
+}
+
+/** Events for partitions that are there. */
+export function* append(stream_id: number, events: readonly NewEvent[]): Plan<Firsts> {
+  const firsts = new Map<number, number>()
+  for (const [partition, some] of byPartition(events)) {
+    const wanted = { stream_id, partition, events: some.length }
+    const [taken] = yield* read<{ part: number; before: number }>('event_take', [wanted])
+    const { part, before } = taken ?? { part: 0, before: 0 }
+    firsts.set(partition, before + 1)
+    yield* change(
+      'event_add',
+      some.map(({ type, key, payload, trace = null }, index) => ({
+        part,
+        place: before + 1 + index,
+        type,
+        key,
+        payload,
+        trace,
+      })),
+    )
+  }
+  return firsts
+}
+
+function byPartition(events: readonly NewEvent[]): ReadonlyMap<number, readonly NewEvent[]> {
+  const groups = new Map<number, NewEvent[]>()
+  for (const event of events) {
+    const group = groups.get(event.partition)
+    if (group === undefined) groups.set(event.partition, [event])
+    else group.push(event)
+  }
+  return groups
+}

@@ -1,0 +1,65 @@
+/** A job with those that wait for it, as a small tree; what it waits for itself stands above. */
+import type { Holdfast, JobDetail, JobId, JobRelative, JobState } from '../../index.ts'
+import { stateCell } from './explanation.ts'
+import type { Output } from './output.ts'
+
+export interface JobNode {
+  readonly id: JobId
+  /** null: it is not there any more. */
+  readonly type: string | null
+  readonly state: JobState | null
+  readonly children: readonly JobNode[]
+  /** Children that are not listed. */
+  readonly more: number
+}
+
+export interface JobTree extends JobNode {
+  readonly parents: readonly (JobRelative & Pick<JobNode, 'type'>)[]
+}
+
+/** Of all jobs in a tree: it is for people, and each costs a call. */
+const NODES_MAX = 200
+
+export async function treeOf(store: Holdfast, job: JobDetail): Promise<JobTree> {
+  const seen = new Set<JobId>()
+  const nodeOf = async ({ id, type, state, children }: JobDetail): Promise<JobNode> => {
+    seen.add(id)
+    const nodes: JobNode[] = []
+    for (const { id: child, state: childState } of children?.first ?? []) {
+      if (seen.size >= NODES_MAX) break
+      // Of a job that waits for several the rest stands where it came first.
+      const found = seen.has(child) ? null : await store.get(child)
+      nodes.push(
+        found === null ? { id: child, type: null, state: childState, children: [], more: 0 } : await nodeOf(found),
+      )
+    }
+    return { id, type, state, children: nodes, more: (children?.count ?? 0) - nodes.length }
+  }
+  const parents = job.parents ?? []
+  const found = await Promise.all(parents.slice(0, NODES_MAX).map(({ id }) => store.get(id)))
+  return {
+    ...(await nodeOf(job)),
+    parents: parents.map((parent, index) => ({ ...parent, type: found[index]?.type ?? null })),
+  }
+}
+
+export function showTree(output: Output, tree: JobTree): void {
+  for (const { id, type, state } of tree.parents)
+    output.line('after ', { text: id, style: 'id' }, `  ${type ?? '…'}  `, stateOf(state))
+  showNode(output, tree, { line: '', below: '' })
+}
+
+const stateOf = (state: JobState | null) => (state === null ? 'not there any more' : stateCell(state))
+
+function showNode(
+  output: Output,
+  node: JobNode,
+  { line, below }: { readonly line: string; readonly below: string },
+): void {
+  output.line(line, { text: node.id, style: 'id' }, `  ${node.type ?? '…'}  `, stateOf(node.state))
+  node.children.forEach((child, index) => {
+    const isLast = index === node.children.length - 1 && node.more === 0
+    showNode(output, child, { line: `${below}${isLast ? '└─ ' : '├─ '}`, below: `${below}${isLast ? '   ' : '│  '}` })
+  })
+  if (node.more > 0) output.line({ text: `${below}└─ and ${node.more} more`, style: 'dim' })
+}

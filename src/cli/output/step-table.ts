@@ -1,0 +1,71 @@
+/** The steps of a job as a waterfall in the terminal, and what it runs or waits for now. */
+import { toJson } from '../../core/values/json-value.ts'
+import type { Holdfast, JobDetail, StepRecord, StepStanding } from '../../index.ts'
+import { isWait, outcomeWord, type StepBar, stepWaterfall, withRuns } from '../../steps/waterfall.ts'
+import type { Cell, Output, Style } from './output.ts'
+import { shorten, showNumber, showSpan } from './text.ts'
+
+const BAR_CHARS = 24
+const NAME_CHARS = 40
+const VALUE_CHARS = 60
+const STYLES: Readonly<Record<StepRecord['outcome'], Style>> = {
+  done: 'green',
+  failed: 'red',
+  timed_out: 'yellow',
+  open: 'yellow',
+  lost: 'dim',
+}
+
+export interface JobSteps extends Pick<StepStanding, 'waits' | 'running' | 'unawaited'> {
+  readonly steps: readonly StepRecord[]
+  /** By the store's clock; of a job that has ended its end. */
+  readonly asOf: number
+}
+
+/** null: the job knows nothing of steps. */
+export async function stepsOf(store: Holdfast, { id, createdAt }: JobDetail): Promise<JobSteps | null> {
+  const [steps, explanation] = await Promise.all([store.steps(id), store.explain(id)])
+  if (steps.length === 0 && explanation?.steps === undefined) return null
+  const { waits = [], running = [], unawaited = [] } = explanation?.steps ?? {}
+  return { steps, waits, running, unawaited, asOf: createdAt + (explanation?.durations.totalMs ?? 0) }
+}
+
+/** Only the `last` records. */
+export function showSteps(output: Output, job: JobDetail, found: JobSteps, last = found.steps.length): void {
+  const { steps, waits, running, unawaited, asOf } = found
+  if (steps.length > last)
+    output.line({ text: `${showNumber(steps.length - last)} earlier steps: holdfast steps ${job.id}`, style: 'dim' })
+  const rows = stepWaterfall(withRuns(steps).slice(-last), asOf).map((bar): readonly Cell[] => {
+    const { step, ms } = bar
+    const style = STYLES[step.outcome]
+    return [
+      step.run === 0 ? '-' : String(step.run),
+      shorten(step.name, NAME_CHARS),
+      { text: outcomeWord(step, job.finishedAt !== null), style },
+      bar.place === null && isWait(step.kind) ? '-' : showSpan(ms),
+      { text: drawn(bar), style },
+      shorten(resultOf(step), VALUE_CHARS),
+    ]
+  })
+  if (rows.length > 0) output.table(['RUN', 'STEP', 'OUTCOME', 'TOOK', 'WHEN', 'RESULT'], rows)
+  const since = (at: number): string => `since ${new Date(at).toISOString()} (${showSpan(Math.max(0, asOf - at))})`
+  for (const step of running) output.line(`It runs '${step.name}' ${since(step.since)}.`)
+  for (const wait of waits.slice(0, last)) {
+    const what = wait.signal === null ? `sleeps in '${wait.name}'` : `waits for the signal '${wait.signal}'`
+    output.line(`It ${what} ${since(wait.since)}, until ${new Date(wait.until).toISOString()}.`)
+  }
+  for (const { name, count } of unawaited)
+    output.line(`Nobody waits for the signal '${name}', which was sent ${count === 1 ? 'once' : `${count} times`}.`)
+}
+
+function resultOf({ failure, value }: StepRecord): string {
+  if (failure !== null) return `${failure.code}: ${failure.message}`
+  return value === undefined ? '' : toJson(value)
+}
+
+function drawn({ step, place }: StepBar<StepRecord>): string {
+  if (place === null) return 'taken over'
+  const from = Math.min(BAR_CHARS - 1, Math.round(place.from * BAR_CHARS))
+  const width = Math.max(1, Math.round((place.from + place.width) * BAR_CHARS) - from)
+  return ' '.repeat(from) + (isWait(step.kind) ? '·' : '█').repeat(width)
+}

@@ -1,0 +1,43 @@
+/** A client as dashboard and metrics see it. */
+import type { BackendActor } from '../actors/kernel/backend-actor.ts'
+import type { Clock } from '../core/clock.ts'
+import type { Logger } from '../core/telemetry.ts'
+import { VERSION } from '../core/version.ts'
+import type { Served, ServedCalls } from '../dashboard/server/client.ts'
+import { type DashboardClient, dashboards } from '../dashboard/server/dashboard.ts'
+import { readHeads } from '../explain/step-summaries.ts'
+import { toRecords } from '../steps/checkpoint.ts'
+import { polledCounts } from './cached-counts.ts'
+import { withForeignCalls } from './foreign-calls.ts'
+import { replayOnce } from './jobs/replay-once.ts'
+
+interface Engine {
+  readonly backend: BackendActor
+  readonly clock: Clock
+  readonly logger: Logger
+  readonly payloadBytesMax: number
+}
+
+/** A client with what shows it to others. */
+export const withViews = <Calls extends ServedCalls>(engine: Engine, calls: Calls): Calls & DashboardClient =>
+  Object.freeze(withForeignCalls({ ...calls, dashboard: dashboards(served(calls, engine), engine.logger) }))
+
+export const served = (calls: ServedCalls, { backend, clock, payloadBytesMax }: Omit<Engine, 'logger'>): Served => ({
+  ...calls,
+  replayOnce: (ids, options) => replayOnce(ids, options, { backend, clock, payloadBytesMax }),
+  stepHeads: async (job) => (calls.capabilities.steps ? toRecords((await readHeads(job, backend)).steps) : []),
+  store: backend.backend.name,
+  version: VERSION,
+  now: () => clock.now(),
+  stats: polledCounts(backend, clock),
+  usage: async (queue) => {
+    if (!backend.backend.capabilities.rateLimits) return null
+    return (await backend.ask('queue.policy', { changes: [], usage: [queue] })).usage[0] ?? null
+  },
+  publishedAfter: async (places) => {
+    if (places.length === 0) return []
+    const { parts } = await backend.ask('stream.read', { reads: places.map((place) => ({ ...place, limit: 1 })) })
+    return parts.map((part) => part?.events[0]?.at ?? null)
+  },
+  series: (request) => backend.ask('store.series', request),
+})

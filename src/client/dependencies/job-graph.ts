@@ -1,0 +1,123 @@
+/**
+ * The entries of one `enqueueMany` that wait for each other: names become ids, circles are found, and parents come before their children.
+ * Pure: nothing was written when this throws.
+ */
+
+import { type HoldfastError, invalidArgument } from '../../core/errors.ts'
+import type { JobDefinition, JobId } from '../../core/job.ts'
+import { parseName } from '../../core/options/config.ts'
+import { extended } from '../../core/values/extended.ts'
+import { isJobId } from '../jobs/job-id.ts'
+
+export interface GraphEntry {
+  readonly job: JobDefinition
+  /** What other entries call it; null: nothing. */
+  readonly name: string | null
+}
+
+/**
+ * Jobs that can be stored one after the other, parents first. Those of a later stage wait for one that has an idempotency key: under which id
+ * that is kept is known once the stage before is stored.
+ */
+export type Stages = readonly (readonly JobDefinition[])[]
+
+const inEntry = (index: number, problem: string): HoldfastError =>
+  invalidArgument('after', `requests[${index}]: ${problem}`, { index })
+
+export function toStages(entries: readonly GraphEntry[]): Stages {
+  const names = namesOf(entries)
+  const jobs = entries.map(({ job }, index) => withIds(job, index, names))
+  const places = new Map(jobs.map(({ id }, index) => [id, index]))
+  const children = new Map<JobId, JobId[]>()
+  for (const { id, after } of jobs)
+    for (const parent of after?.parents ?? []) if (places.has(parent)) childrenOf(children, parent).push(id)
+  const stages: JobDefinition[][] = []
+  const stageAfter = new Map<string, number>()
+  for (const index of parentsFirst(jobs, places, entries)) {
+    const job = jobs[index] as JobDefinition
+    const own = children.get(job.id)
+    const key = job.keyHash === undefined ? null : `${job.queue} ${job.keyHash}`
+    let stage = key === null ? 0 : (stageAfter.get(key) ?? 0)
+    for (const parent of job.after?.parents ?? []) stage = Math.max(stage, stageAfter.get(parent) ?? 0)
+    const after = own !== undefined && job.idempotencyKey !== null ? stage + 1 : stage
+    if (after > 0) stageAfter.set(job.id, after)
+    // Jobs of one key in a topic run in the order in which they are stored.
+    if (key !== null) stageAfter.set(key, stage)
+    const stored = stages[stage] ?? []
+    stages[stage] = stored
+    stored.push(own === undefined ? job : extended(job, { children: job.children?.concat(own) ?? own }))
+  }
+  return stages.filter((stage) => stage !== undefined)
+}
+
+function childrenOf(children: Map<JobId, JobId[]>, parent: JobId): JobId[] {
+  const own = children.get(parent) ?? []
+  children.set(parent, own)
+  return own
+}
+
+function namesOf(entries: readonly GraphEntry[]): ReadonlyMap<string, JobId> {
+  const names = new Map<string, JobId>()
+  entries.forEach(({ name, job }, index) => {
+    if (name === null) return
+    parseName(name, `requests[${index}].as`)
+    if (names.has(name)) throw invalidArgument('as', `requests[${index}]: another entry is called '${name}'`, { index })
+    names.set(name, job.id)
+  })
+  return names
+}
+
+function withIds(job: JobDefinition, index: number, names: ReadonlyMap<string, JobId>): JobDefinition {
+  if (job.after === undefined) return job
+  const parents = job.after.parents.map((parent) => {
+    const id = names.get(parent) ?? parent
+    if (isJobId(id)) return id
+    throw inEntry(index, `no entry is called '${parent}' (as), and it is no id of a job`)
+  })
+  return { ...job, after: { ...job.after, parents: [...new Set(parents)] } }
+}
+
+/** The entries in their order, but for those that wait for later ones. */
+function parentsFirst(
+  jobs: readonly JobDefinition[],
+  places: ReadonlyMap<JobId, number>,
+  entries: readonly GraphEntry[],
+): readonly number[] {
+  const order: number[] = []
+  const isDone = jobs.map(() => false)
+  const next = jobs.map(() => 0)
+  for (const [start, { after }] of jobs.entries()) {
+    if (isDone[start] === true) continue
+    // Nearly always in the order in which they are named.
+    if (after === undefined || after.parents.every((parent) => isDone[places.get(parent) ?? -1] !== false)) {
+      isDone[start] = true
+      order.push(start)
+      continue
+    }
+    // From a job to one that it waits for, and so on; not by recursion, since a chain may be long.
+    const path = [start]
+    const onPath = new Set(path)
+    for (let at = path.at(-1); at !== undefined; at = path.at(-1)) {
+      const parent = jobs[at]?.after?.parents[next[at] as number]
+      if (parent === undefined) {
+        isDone[at] = true
+        order.push(at)
+        onPath.delete(at)
+        path.pop()
+        continue
+      }
+      next[at] = (next[at] as number) + 1
+      const place = places.get(parent)
+      if (place === undefined || isDone[place] === true) continue
+      if (onPath.has(place)) throw circle([...path.slice(path.indexOf(place)), place], entries)
+      path.push(place)
+      onPath.add(place)
+    }
+  }
+  return order
+}
+
+function circle(path: readonly number[], entries: readonly GraphEntry[]): HoldfastError {
+  const names = path.map((index) => entries[index]?.name ?? `requests[${index}]`)
+  return inEntry(path[0] as number, `it would wait for itself: ${names.slice(0, 10).join(' → ')}`)
+}

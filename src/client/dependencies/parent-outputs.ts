@@ -1,0 +1,132 @@
+/** `ctx.parents()`: reads the parents of a job and decodes their outputs, within a share of the heap. */
+import type { ParentsReader } from '../../actors/attempt/attempt.ts'
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { decodeValue } from '../../backends/codec.ts'
+import type { StoredJob } from '../../backends/protocol/index.ts'
+import { HoldfastError } from '../../core/errors.ts'
+import { heapBytesOf, PARENT_OUTPUT_BYTES_MAX } from '../../core/heap.ts'
+import type { JobId } from '../../core/job.ts'
+import { originOf } from '../../core/origin.ts'
+import type { ParentJob } from '../../definitions/dependencies.ts'
+import { makeLinks } from './parents.ts'
+import { eachJob } from './relatives.ts'
+
+/** The memory that one call has decoded. The handler is assumed to hold it until its attempt is over. */
+interface Reservation {
+  readonly attempt: WeakRef<ParentsReader['attempt']>
+  bytes: number
+  isReading: boolean
+}
+
+/** All clients of a process share its heap. */
+const reservations = new Set<Reservation>()
+let reservedBytes = 0
+
+/** Calls below this size are not tracked, so that ordinary graphs pay nothing. */
+const UNTRACKED_BYTES = 64 * 1024
+
+const ADVICE =
+  'Read the outputs one at a time with hf.result(id), using the ids in (await hf.get(ctx.jobId)).parents, or raise --max-old-space-size'
+
+export async function parentsOf(reader: ParentsReader, backend: BackendActor): Promise<readonly ParentJob[]> {
+  const { parents: ids = [], awaitsReplays = false, allowsMissingParents = false } = originOf(reader.metadata) ?? {}
+  const decoder = new OutputDecoder(reader)
+  try {
+    const parents = await decoder.read(ids, backend)
+    const links = [...parents.values()].flatMap(({ id, state }) =>
+      state === 'completed' ? [] : [{ parent: id, child: reader.id }],
+    )
+    const standings = await makeLinks(links, backend)
+    const replayIds = new Map(links.map(({ parent }, index) => [parent, standings[index]?.madeGoodBy]))
+    const replays = await decoder.read(
+      [...replayIds.values()].flatMap((id) => id ?? []),
+      backend,
+    )
+    return ids.map((id) => {
+      const [parent, replayId] = [parents.get(id), replayIds.get(id)]
+      const replay = replayId === undefined ? undefined : replays.get(replayId)
+      const isLost = replayId === undefined ? awaitsReplays && parent === undefined : replay === undefined
+      if (isLost && !allowsMissingParents) throw replayLost(reader.id, id)
+      if (parent === undefined) return { id, type: null, state: null, output: undefined, failure: null }
+      if (replay === undefined) return parent
+      return awaitsReplays ? replay : { ...parent, output: replay.output }
+    })
+  } catch (error) {
+    decoder.release()
+    throw error
+  } finally {
+    decoder.finish()
+  }
+}
+
+class OutputDecoder {
+  readonly #reader: ParentsReader
+  #bytes = 0
+  #reservation: Reservation | null = null
+
+  constructor(reader: ParentsReader) {
+    this.#reader = reader
+  }
+
+  async read(ids: readonly JobId[], backend: BackendActor): Promise<ReadonlyMap<JobId, ParentJob>> {
+    const found = new Map<JobId, ParentJob>()
+    for await (const job of eachJob(ids, backend)) found.set(job.id, this.#decode(job))
+    return found
+  }
+
+  finish(): void {
+    if (this.#reservation !== null) this.#reservation.isReading = false
+  }
+
+  release(): void {
+    if (this.#reservation !== null) release(this.#reservation)
+  }
+
+  #decode({ id, type, state, output: encoded, lastFailure }: StoredJob): ParentJob {
+    const output = encoded === null ? undefined : decodeValue(encoded)
+    this.#bytes += heapBytesOf(output)
+    if (this.#bytes > UNTRACKED_BYTES) this.#reserve()
+    return { id, type, state, output, failure: state === 'completed' ? null : lastFailure }
+  }
+
+  #reserve(): void {
+    this.#reservation ??= newReservation(this.#reader.attempt)
+    reservedBytes += this.#bytes - this.#reservation.bytes
+    this.#reservation.bytes = this.#bytes
+    if (reservedBytes > PARENT_OUTPUT_BYTES_MAX) releaseUnused(this.#reader.attempt)
+    if (reservedBytes <= PARENT_OUTPUT_BYTES_MAX) return
+    // Released at once, so that one of several concurrent readers can finish.
+    this.release()
+    const limit = PARENT_OUTPUT_BYTES_MAX
+    const details = { field: 'parents', jobId: this.#reader.id, limit }
+    const problem = `more than ${limit} bytes of memory, a quarter of the heap of this process`
+    if (this.#bytes > limit)
+      throw new HoldfastError('PAYLOAD_TOO_LARGE', `ctx.parents(): the outputs need ${problem}. ${ADVICE}`, { details })
+    const message = `ctx.parents(): the outputs that running jobs have read need ${problem}. Lower the worker's concurrency, or raise --max-old-space-size`
+    throw new HoldfastError('OVERLOADED', message, { details })
+  }
+}
+
+function newReservation(attempt: ParentsReader['attempt']): Reservation {
+  releaseUnused(attempt)
+  const reservation = { attempt: new WeakRef(attempt), bytes: 0, isReading: true }
+  reservations.add(reservation)
+  return reservation
+}
+
+/** A new call replaces the earlier results of the same attempt. */
+function releaseUnused(current: ParentsReader['attempt']): void {
+  for (const each of reservations) {
+    const attempt = each.attempt.deref()
+    if (!each.isReading && (attempt === undefined || attempt.isOver || attempt === current)) release(each)
+  }
+}
+
+function release(reservation: Reservation): void {
+  if (reservations.delete(reservation)) reservedBytes -= reservation.bytes
+}
+
+function replayLost(jobId: JobId, parent: JobId): HoldfastError {
+  const message = `ctx.parents(): the parent ${parent}, or the replay that has its output, has expired or was removed. Keep both until this job has finished`
+  return new HoldfastError('RESULT_NOT_KEPT', message, { details: { field: 'parents', jobId, missing: [parent] } })
+}

@@ -1,0 +1,50 @@
+/** The jobs that one waited for, and those that wait for it, as they are read. */
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import type { StoredJob } from '../../backends/protocol/index.ts'
+import type { JobDetail, JobId, JobRelative } from '../../core/job.ts'
+import { originOf } from '../../core/origin.ts'
+
+/** Records include inputs and outputs, so the size of a batch follows the size of the records read so far. */
+const READ = { firstJobs: 4, mostJobs: 20, bytes: 2 * 1024 * 1024 } as const
+
+/** Yields the jobs that exist, in order, and holds only one batch of them in memory. */
+export async function* eachJob(ids: readonly JobId[], backend: BackendActor): AsyncGenerator<StoredJob> {
+  let largest = 1
+  for (let from = 0, size: number = READ.firstJobs; from < ids.length; ) {
+    const { jobs } = await backend.ask('job.get', { ids: ids.slice(from, from + size) })
+    for (const job of jobs) {
+      if (job === null) continue
+      largest = Math.max(largest, job.payload.length + (job.output?.length ?? 0))
+      yield job
+    }
+    from += size
+    size = Math.min(READ.mostJobs, Math.ceil(READ.bytes / largest))
+  }
+}
+
+export async function readJobs(ids: readonly JobId[], backend: BackendActor): Promise<ReadonlyMap<JobId, StoredJob>> {
+  const found = new Map<JobId, StoredJob>()
+  for await (const job of eachJob(ids, backend)) found.set(job.id, job)
+  return found
+}
+
+/** What `get` says of them; nothing of a job that has none. */
+export async function relativesOf(
+  job: StoredJob,
+  backend: BackendActor,
+): Promise<Pick<JobDetail, 'parents' | 'children'>> {
+  const parents = originOf(job.metadata)?.parents ?? []
+  const children = job.children?.ids ?? []
+  if (parents.length + children.length === 0) return {}
+  const { states } = await backend.ask('job.states', { ids: [...parents, ...children] })
+  const relative = (id: JobId, at: number): JobRelative => ({ id, state: states[at] ?? null })
+  return {
+    ...(parents.length > 0 && { parents: parents.map(relative) }),
+    ...(job.children !== undefined && {
+      children: {
+        count: job.children.count,
+        first: children.map((id, index) => relative(id, parents.length + index)),
+      },
+    }),
+  }
+}

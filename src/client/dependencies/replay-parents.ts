@@ -1,0 +1,66 @@
+/** A replay reads the same parents as its source, so it is accepted only while their outputs are still stored. */
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { readStates } from '../../actors/kernel/job-states.ts'
+import { HoldfastError } from '../../core/errors.ts'
+import type { JobDefinition, JobId } from '../../core/job.ts'
+import { originOf, withOrigin } from '../../core/origin.ts'
+import { makeLinks } from './parents.ts'
+import { eachJob } from './relatives.ts'
+
+/**
+ * Links replays to their parents, so that retention keeps those until the replays have finished. Rejects with
+ * RESULT_NOT_KEPT if a parent or its output is gone. With `allowMissing` the replays run without them instead.
+ */
+export async function retainParents(
+  replays: readonly JobDefinition[],
+  backend: BackendActor,
+  allowMissing = false,
+): Promise<readonly JobDefinition[]> {
+  const own = new Set(replays.map(({ id }) => id))
+  const needs = replays.flatMap((job) =>
+    (job.after?.parents ?? originOf(job.metadata)?.parents ?? []).flatMap((parent) =>
+      own.has(parent) ? [] : [{ parent, child: job.id, source: job.replayOf }],
+    ),
+  )
+  if (needs.length === 0) return replays
+  const rejectIf = (isMissing: (parent: JobId) => boolean): void => {
+    const missing = allowMissing ? [] : needs.filter(({ parent }) => isMissing(parent))
+    if (missing[0] !== undefined)
+      throw parentsGone(missing[0].source, [...new Set(missing.map(({ parent }) => parent))])
+  }
+  // Checked before linking too, so that the usual rejection leaves no link to a job that is never stored.
+  const states = await readStates(
+    needs.map(({ parent }) => parent),
+    backend,
+  )
+  rejectIf((parent) => states.get(parent) === null)
+
+  const links = needs.map(({ parent, child }) => ({ parent, child }))
+  const standings = await makeLinks(links, backend)
+  // The output of a failed parent is that of its completed replay.
+  const holders = new Map(links.map(({ parent }, index) => [parent, standings[index]?.madeGoodBy ?? parent]))
+  const holderOf = (parent: JobId): JobId => holders.get(parent) ?? parent
+  await makeLinks(
+    links.flatMap(({ parent, child }) => (holderOf(parent) === parent ? [] : [{ parent: holderOf(parent), child }])),
+    backend,
+  )
+  const readable = new Set<JobId>()
+  for await (const { id, state, output, keepResultMs } of eachJob([...new Set(holders.values())], backend))
+    if (state !== 'completed' || output !== null || keepResultMs === null) readable.add(id)
+  rejectIf((parent) => !readable.has(holderOf(parent)))
+  return allowMissing ? replays.map((job) => allowingMissing(job, (parent) => states.get(parent) === null)) : replays
+}
+
+function allowingMissing(job: JobDefinition, isGone: (parent: JobId) => boolean): JobDefinition {
+  const metadata = withOrigin(job.metadata, { allowsMissingParents: true })
+  if (job.after === undefined) return { ...job, metadata }
+  return { ...job, metadata, after: { ...job.after, parents: job.after.parents.filter((parent) => !isGone(parent)) } }
+}
+
+function parentsGone(jobId: JobId | null, missing: readonly JobId[]): HoldfastError {
+  const more = missing.length > 1 ? ` (and ${missing.length - 1} more)` : ''
+  const message =
+    `cannot replay ${jobId}: its parent ${missing[0]}${more} or that parent's output has expired or was removed. ` +
+    'Enqueue the graph again, or pass allowMissingParents: true (--allow-missing-parents) if the handler does not need it'
+  return new HoldfastError('RESULT_NOT_KEPT', message, { details: { field: 'parents', jobId, missing } })
+}

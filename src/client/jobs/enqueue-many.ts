@@ -1,0 +1,202 @@
+/** Enqueues many jobs at once, which may wait for each other. All are checked before the first is written. */
+import { weightOf } from '../../actors/kernel/backend-actor.ts'
+import { type SpanSwitch, traced } from '../../actors/kernel/spans.ts'
+import type { EnqueueResult } from '../../backends/protocol/index.ts'
+import { HoldfastError, invalidArgument } from '../../core/errors.ts'
+import type { JobDefinition, JobId } from '../../core/job.ts'
+import { LIMITS, refuseUnknown } from '../../core/options/config.ts'
+import { chunksOf } from '../../core/values/chunks.ts'
+import type { JobContract } from '../../definitions/job-definition.ts'
+import type { EnqueueRequest } from '../../definitions/job-requests.ts'
+import { type Stages, toStages } from '../dependencies/job-graph.ts'
+import { dependenciesOf, type ParentsContext, registerWithParents, withParents } from '../dependencies/parents.ts'
+import { BatchRoom } from './bulk-limit.ts'
+import { checkTaken, type DefinitionContext, type EnqueueTarget, takeJob, toTarget } from './enqueue.ts'
+import { requireAccepted } from './enqueue-errors.ts'
+
+export interface EnqueueManyContext extends ParentsContext {
+  readonly definition: DefinitionContext
+  /** Looks at a batch before it is written; rejects when a job of it is for a topic and should not be, or the other way round. */
+  readonly checkTopics: (definitions: readonly JobDefinition[]) => Promise<void>
+  readonly spans: SpanSwitch
+}
+
+const REQUEST_KEYS = new Set(['job', 'input', 'options', 'as'])
+
+/** One result for each request, in their order. Batches larger than the store's limit are written in several steps. */
+export async function enqueueMany(
+  context: EnqueueManyContext,
+  requests: readonly EnqueueRequest[],
+): Promise<readonly EnqueueResult[]> {
+  if (!Array.isArray(requests)) throw invalidArgument('requests', 'expected an array')
+  if (requests.length > LIMITS.enqueueBatch * 100)
+    throw invalidArgument('requests', `at most ${LIMITS.enqueueBatch * 100} entries at once`)
+  const definitions = await takeAll(requests, context)
+  await context.checkTopics(definitions)
+  return traced(context.spans, definitions, (jobs) => storeAll(context, jobs, requests))
+}
+
+function storeAll(
+  context: EnqueueManyContext,
+  definitions: readonly JobDefinition[],
+  requests: readonly EnqueueRequest[],
+): Promise<readonly EnqueueResult[]> {
+  const isGraph = requests.some(({ as }) => as !== undefined) || definitions.some(({ after }) => after !== undefined)
+  if (!isGraph) return store(definitions, context)
+  return storeGraph(
+    toStages(definitions.map((job, index) => ({ job, name: requests[index]?.as ?? null }))),
+    context,
+    definitions,
+  )
+}
+
+/** Stores jobs that may wait for each other by their ids. A job whose id is already stored is skipped. */
+export const storeJobs = (
+  definitions: readonly JobDefinition[],
+  context: EnqueueManyContext,
+): Promise<readonly EnqueueResult[]> =>
+  traced(context.spans, definitions, (jobs) =>
+    storeGraph(toStages(jobs.map((job) => ({ job, name: null }))), { ...context, resend: true }, jobs),
+  )
+
+async function takeAll(
+  requests: readonly EnqueueRequest[],
+  { definition: context }: EnqueueManyContext,
+): Promise<readonly JobDefinition[]> {
+  const room = new BatchRoom(context.payloadBytesMax)
+  const checked = new Map<number, EnqueueTarget>()
+  const definitions = requests.map((request, index) => {
+    const definition = inEntry(index, () => {
+      refuseUnknown(request, REQUEST_KEYS, 'request')
+      const target = toTarget(request.job as JobContract | string)
+      if (target.input !== null) checked.set(index, target)
+      return takeJob(target, request.input, request.options ?? {}, context)
+    })
+    room.takeJob(definition, request.as !== undefined)
+    return definition
+  })
+  if (checked.size > 0) await checkAll(checked, definitions)
+  return definitions
+}
+
+async function store(
+  definitions: readonly JobDefinition[],
+  { backend }: EnqueueManyContext,
+): Promise<readonly EnqueueResult[]> {
+  const all: EnqueueResult[] = []
+  const size = backend.backend.limits.enqueueJobs
+  for (const jobs of chunksOf(definitions, weightOf, { size })) {
+    const { results } = await backend.ask('job.enqueue', { jobs, resend: false })
+    all.push(...results)
+    requireAccepted(all)
+  }
+  return all
+}
+
+/** `resend`: some of the ids may be stored already. */
+type GraphContext = EnqueueManyContext & { readonly resend?: boolean }
+
+async function storeGraph(
+  stages: Stages,
+  context: GraphContext,
+  definitions: readonly JobDefinition[],
+): Promise<readonly EnqueueResult[]> {
+  const isOwn = new Set(definitions.map(({ id }) => id))
+  const results = new Map<JobId, EnqueueResult>()
+  // Those from elsewhere first: whether they are there has to be known before anything is written.
+  const noted = await registerWithParents(stages.flat().map(withParents), context, (parent) => !isOwn.has(parent))
+  let from = 0
+  for (const { length } of stages) {
+    const stage = noted.slice(from, from + length)
+    from += length
+    const jobs = await behindKept(stage, results, context)
+    for (const result of await storeStage(jobs, results, context)) results.set(result[0], result[1])
+    // A parent that waits itself has not ended; one that did not may have, before its children were stored.
+    const mayHaveEnded = (parent: JobId): boolean => stateOf(results.get(parent)) !== 'waiting'
+    const apart = jobs.filter(({ id }) => !isWithParents(results.get(id)))
+    context.dependencyResolver.ask(dependenciesOf(apart).filter(({ parent }) => mayHaveEnded(parent)))
+  }
+  return definitions.map(({ id }) => results.get(id) as EnqueueResult)
+}
+
+const stateOf = (result: EnqueueResult | undefined): string | null =>
+  result !== undefined && 'state' in result ? result.state : null
+
+const isWithParents = (result: EnqueueResult | undefined): boolean => result !== undefined && 'isWithParents' in result
+
+/** Where a key was taken, its job is the one that is waited for. */
+async function behindKept(
+  jobs: readonly JobDefinition[],
+  results: ReadonlyMap<JobId, EnqueueResult>,
+  context: EnqueueManyContext,
+): Promise<readonly JobDefinition[]> {
+  const kept = new Set<JobId>()
+  const keptOf = (parent: JobId): JobId => {
+    const result = results.get(parent)
+    if (result?.outcome !== 'deduplicated') return parent
+    kept.add(result.id)
+    return result.id
+  }
+  const behind = jobs.map((job) => {
+    if (job.after?.parents.some((parent) => results.get(parent)?.outcome === 'deduplicated') !== true) return job
+    return withParents({ ...job, after: { ...job.after, parents: job.after.parents.map(keptOf) } })
+  })
+  return kept.size === 0 ? jobs : registerWithParents(behind, context, (parent) => kept.has(parent))
+}
+
+/** A queue that refuses a part would leave children without their parents: then what was stored of the graph is taken back. */
+async function storeStage(
+  jobs: readonly JobDefinition[],
+  before: ReadonlyMap<JobId, EnqueueResult>,
+  context: GraphContext,
+): Promise<readonly (readonly [JobId, EnqueueResult])[]> {
+  const all: EnqueueResult[] = []
+  const size = context.backend.backend.limits.enqueueJobs
+  for (const some of chunksOf(jobs, weightOf, { size })) {
+    const { results } = await context.backend.ask('job.enqueue', { jobs: some, resend: context.resend ?? false })
+    all.push(...results)
+    if (results.some(({ outcome }) => outcome === 'refused')) await takeBack([...before.values(), ...all], context)
+    requireAccepted(results)
+  }
+  return all.map((result, index) => [jobs[index]?.id ?? '', result])
+}
+
+/** Throws ENQUEUE_RATE_EXCEEDED; `details.stored` names what had started already. */
+async function takeBack(results: readonly EnqueueResult[], { backend }: EnqueueManyContext): Promise<never> {
+  const ids = results.flatMap(({ outcome, id }) => (outcome === 'created' ? [id] : []))
+  const { outcomes } = await backend.ask('job.remove', { ids })
+  const removed = new Set(ids.filter((_, index) => outcomes[index] === 'removed'))
+  requireAccepted(
+    results.map((result) => (removed.has(result.id) ? { outcome: 'refused', id: result.id, retryAfterMs: 0 } : result)),
+  )
+  throw new HoldfastError('INTERNAL', 'a refused graph was accepted')
+}
+
+function inEntry<T>(index: number, work: () => T): T {
+  try {
+    return work()
+  } catch (error) {
+    if (!(error instanceof HoldfastError)) throw error
+    throw new HoldfastError(error.code, `requests[${index}]: ${error.message}`, {
+      details: { ...error.details, index },
+      cause: error,
+    })
+  }
+}
+
+/** One after another: a schema may ask a server. */
+async function checkAll(
+  targets: ReadonlyMap<number, EnqueueTarget>,
+  definitions: readonly JobDefinition[],
+): Promise<void> {
+  for (const [index, target] of targets) {
+    try {
+      const checking = checkTaken(target, definitions[index] as JobDefinition)
+      if (checking !== undefined) await checking
+    } catch (error) {
+      inEntry(index, () => {
+        throw error
+      })
+    }
+  }
+}

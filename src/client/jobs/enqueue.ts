@@ -1,0 +1,281 @@
+/**
+ * From what a caller writes to a `JobDefinition`: validates input against the contract's schema, checks every option, encodes
+ * values. Everything wrong is one typed error before anything is sent to a store.
+ */
+import { types } from 'node:util'
+import type { StandardSchemaV1 } from '@standard-schema/spec'
+import { decodeValue, encodeValue } from '../../backends/codec.ts'
+import { HoldfastError, invalidArgument } from '../../core/errors.ts'
+import { toFailure } from '../../core/failure.ts'
+import type { JobDefinition, RetryPolicy } from '../../core/job.ts'
+import {
+  DEFAULTS,
+  isText,
+  LIMITS,
+  parseInteger,
+  parseJobType,
+  parseShortText,
+  parseText,
+  refuseUnknown,
+} from '../../core/options/config.ts'
+import { refuseOrigin } from '../../core/origin.ts'
+import { parseDuration, parseTimeout } from '../../core/time/duration.ts'
+import { parseInstant, parseRunAt } from '../../core/time/instant.ts'
+import { extended } from '../../core/values/extended.ts'
+import { parseAfter } from '../../definitions/dependencies.ts'
+import { type EnqueueOptions, type JobContract, parseRetryPolicy } from '../../definitions/job-definition.ts'
+import { placeOf } from './job-routing.ts'
+
+export interface DefinitionContext {
+  readonly ulid: () => string
+  /** Epoch milliseconds. */
+  readonly now: () => number
+  readonly payloadBytesMax: number
+  /** Throws where the store has no topics. */
+  readonly requireTopics: () => void
+  /** Throws where no job can wait for another. */
+  readonly requireContinuations: () => void
+}
+
+export const ENQUEUE_OPTIONS = new Set([
+  'queue',
+  'priority',
+  'delay',
+  'runAt',
+  'deadline',
+  'timeout',
+  'retry',
+  'maxAttempts',
+  'maxCrashes',
+  'idempotencyKey',
+  'concurrencyKey',
+  'metadata',
+  'traceId',
+  'keepResult',
+  'topic',
+  'key',
+  'after',
+  'onParentFailure',
+])
+
+/** The part of a contract that an enqueue needs; a bare type name stands for one without options. */
+export type EnqueueTarget = Pick<
+  JobContract,
+  'type' | 'queue' | 'retry' | 'timeoutMs' | 'maxCrashes' | 'keepResultMs' | 'input' | 'topic' | 'key'
+>
+
+export function toTarget(job: JobContract | string): EnqueueTarget {
+  if (typeof job !== 'string') {
+    if (typeof job?.type === 'string' && typeof job.queue === 'string' && 'input' in job) return job
+    throw invalidArgument('job', 'expected a contract made by defineJob, or the name of a job type')
+  }
+  return {
+    type: parseJobType(job),
+    queue: DEFAULTS.queue,
+    retry: null,
+    timeoutMs: null,
+    maxCrashes: DEFAULTS.maxCrashes,
+    keepResultMs: null,
+    input: null,
+  }
+}
+
+/** Takes everything at this moment: a schema may answer when the caller has gone on with the same objects. */
+export function takeJob(
+  target: EnqueueTarget,
+  input: unknown,
+  options: EnqueueOptions,
+  context: DefinitionContext,
+): JobDefinition {
+  try {
+    return toDefinition(target, input, options, context)
+  } catch (problem) {
+    // A schema that answers at once says better what is wrong with the input.
+    checkInput(target, input)?.catch(() => undefined)
+    throw problem
+  }
+}
+
+/**
+ * Shows the schema what is stored; what it makes of it is not kept, since the handler's side parses it again. Throws VALIDATION_FAILED at
+ * once when the schema answers at once; a promise is given only by a schema that gave one.
+ */
+export function checkTaken(target: EnqueueTarget, { payload }: JobDefinition): Check {
+  return target.input === null ? undefined : checkInput(target, decodeValue(payload))
+}
+
+export function checkInput({ type, input: schema }: Pick<JobContract, 'type' | 'input'>, input: unknown): Check {
+  if (schema === null) return
+  let result: unknown
+  try {
+    result = schema['~standard'].validate(input)
+  } catch (cause) {
+    throw schemaFailed(type, cause)
+  }
+  if (!isThenable(result)) return judge(type, result)
+  return Promise.resolve(result).then(
+    (later) => judge(type, later),
+    (cause) => {
+      throw schemaFailed(type, cause)
+    },
+  )
+}
+
+type Check = void | Promise<void>
+
+const isThenable = (value: unknown): value is PromiseLike<unknown> =>
+  typeof value === 'object' && value !== null && typeof Reflect.get(value, 'then') === 'function'
+
+interface Issue {
+  readonly path: string
+  readonly message: string
+}
+
+function judge(type: string, result: unknown): void {
+  const issues = issuesOf(type, result)
+  if (issues === null) return
+  const [first] = issues
+  throw new HoldfastError(
+    'VALIDATION_FAILED',
+    `input of '${type}' is not valid: ${first === undefined ? 'the schema refused it' : `${first.path}: ${first.message}`}`,
+    { details: { field: 'input', issues } },
+  )
+}
+
+/** What the schema found wrong; null: nothing. One that gives an answer that is none has not found the input valid. */
+function issuesOf(type: string, result: unknown): readonly Issue[] | null {
+  try {
+    if (typeof result !== 'object' || result === null) throw new TypeError('it gave no result')
+    const issues: unknown = Reflect.get(result, 'issues')
+    if (issues === undefined) return null
+    return Array.isArray(issues) ? issues.slice(0, 10).map(readIssue) : []
+  } catch (cause) {
+    throw schemaFailed(type, cause)
+  }
+}
+
+function schemaFailed(type: string, cause: unknown): HoldfastError {
+  const problem = `the schema of '${type}' failed: ${toFailure(cause).message}`
+  return new HoldfastError('VALIDATION_FAILED', problem, { details: { field: 'input', issues: [] }, cause })
+}
+
+const readIssue = (issue: StandardSchemaV1.Issue): Issue => ({ path: pathOf(issue.path), message: issue.message })
+
+function pathOf(path: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined): string {
+  const keys = (path ?? []).map((part) => String(typeof part === 'object' ? part.key : part))
+  return ['input', ...keys].join('.')
+}
+
+function toDefinition(
+  target: EnqueueTarget,
+  input: unknown,
+  options: EnqueueOptions,
+  context: DefinitionContext,
+): JobDefinition {
+  refuseUnknown(options, ENQUEUE_OPTIONS, 'options')
+  if (options.delay !== undefined && options.runAt !== undefined) {
+    throw invalidArgument('delay', 'give either delay or runAt, not both')
+  }
+  const {
+    priority,
+    delay,
+    runAt,
+    deadline,
+    timeout,
+    maxAttempts,
+    maxCrashes,
+    idempotencyKey,
+    concurrencyKey,
+    traceId,
+    keepResult,
+  } = options
+  const { queue, keyHash } = placeOf(target, input, options)
+  const metadata = parseMetadata(options.metadata)
+  const retry = options.retry === undefined ? null : parseJobRetry(options.retry)
+  const explicit = maxAttempts === undefined ? null : parseInteger(maxAttempts, 'maxAttempts', 1, LIMITS.attempts)
+  const fromContract = typeof target.retry === 'object' ? target.retry?.attempts : undefined
+  const definition: JobDefinition = {
+    id: `${queue}/${context.ulid()}`,
+    type: target.type,
+    queue,
+    payload: encodeValue(input, 'input', context.payloadBytesMax),
+    priority: priority === undefined ? 0 : parseInteger(priority, 'priority', -LIMITS.priority - 1, LIMITS.priority),
+    runAt: runAt === undefined ? null : parseRunAt(runAt, 'runAt', context.now()),
+    delayMs: delay === undefined ? 0 : parseDuration(delay, 'delay'),
+    deadlineAt: deadline === undefined ? null : parseInstant(deadline, 'deadline'),
+    timeoutMs: timeout === undefined ? target.timeoutMs : parseTimeout(timeout, 'timeout'),
+    maxAttempts: explicit ?? retry?.attempts ?? fromContract ?? DEFAULTS.attempts,
+    maxAttemptsFixed: explicit !== null || retry !== null,
+    retry,
+    maxCrashes:
+      maxCrashes === undefined ? target.maxCrashes : parseInteger(maxCrashes, 'maxCrashes', 1, LIMITS.attempts),
+    idempotencyKey:
+      idempotencyKey === undefined || idempotencyKey === null
+        ? null
+        : parseText(idempotencyKey, 'idempotencyKey', LIMITS.idempotencyKeyChars),
+    concurrencyKey:
+      concurrencyKey === undefined || concurrencyKey === null
+        ? null
+        : parseShortText(concurrencyKey, 'concurrencyKey', LIMITS.concurrencyKeyBytes),
+    metadata,
+    traceId: traceId === undefined ? findTraceId(metadata, input) : parseText(traceId, 'traceId', LIMITS.nameChars),
+    keepResultMs: keepResult === undefined ? target.keepResultMs : parseDuration(keepResult, 'keepResult'),
+    replayOf: null,
+  }
+  const held = withAfter(definition, options, context)
+  if (keyHash === undefined) return held
+  context.requireTopics()
+  return extended(held, { keyHash })
+}
+
+function withAfter(job: JobDefinition, options: EnqueueOptions, context: DefinitionContext): JobDefinition {
+  const after = parseAfter(options)
+  if (after === null) return job
+  context.requireContinuations()
+  return extended(job, { after })
+}
+
+function parseJobRetry(value: unknown): RetryPolicy {
+  if (typeof value === 'function') {
+    throw invalidArgument('retry', 'a function cannot be stored with a job; give it to the contract or the worker')
+  }
+  return parseRetryPolicy(value, 'retry')
+}
+
+function parseMetadata(value: unknown): Readonly<Record<string, unknown>> | null {
+  if (value === undefined || value === null) return null
+  if (typeof value !== 'object' || Array.isArray(value)) throw invalidArgument('metadata', 'expected a plain object')
+  refuseOrigin(value as Readonly<Record<string, unknown>>)
+  const encoded = encodeValue(value, 'metadata', LIMITS.metadataBytes)
+  // Dates and undefined are in it, or what JSON lacks.
+  if (typeof encoded !== 'string') return parseMetadata(JSON.parse(JSON.stringify(decodeValue(encoded), asJson)))
+  return Object.freeze(JSON.parse(encoded) as Record<string, unknown>)
+}
+
+/** A replacer of `JSON.stringify` that refuses what would be lost without a word; it is called with the object that holds the value. */
+function asJson(this: object, key: string, value: unknown): unknown {
+  const given: unknown = Reflect.get(this, key)
+  const isLost = typeof given === 'number' ? !Number.isFinite(given) : typeof given === 'bigint' || isBox(given)
+  if (!isLost) return value
+  throw new HoldfastError('INVALID_PAYLOAD', `metadata: only JSON values can be kept, which '${key}' is not`, {
+    details: { path: 'metadata' },
+  })
+}
+
+const isBox = (value: unknown): boolean =>
+  types.isMap(value) || types.isSet(value) || types.isAnyArrayBuffer(value) || ArrayBuffer.isView(value)
+
+const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null
+
+function traceIdIn(place: unknown): string | null {
+  if (!isRecord(place)) return null
+  const { traceId, trace_id: other } = place
+  if (isText(traceId, LIMITS.nameChars)) return traceId
+  return isText(other, LIMITS.nameChars) ? other : null
+}
+
+/** The trace a job belongs to when none is given: looked up in its metadata, its input and its input's metadata. */
+function findTraceId(metadata: Readonly<Record<string, unknown>> | null, input: unknown): string | null {
+  return traceIdIn(metadata) ?? traceIdIn(input) ?? (isRecord(input) ? traceIdIn(input.metadata) : null)
+}

@@ -1,0 +1,159 @@
+/**
+ * Pages of jobs, the newest first. What a store does not choose by is chosen here, from as many of its pages as it takes. A page always ends where
+ * one of the store does, so that its cursor goes on exactly there.
+ */
+
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import type { ListQuery, Reply, StoredJob } from '../../backends/protocol/index.ts'
+import type { Clock } from '../../core/clock.ts'
+import { HoldfastError, invalidArgument } from '../../core/errors.ts'
+import { JOB_STATES, type JobState, parseJobState } from '../../core/job.ts'
+import { withCurrentNames } from '../../core/lane-aliases.ts'
+import {
+  DEFAULTS,
+  LIMITS,
+  parseInteger,
+  parseJobType,
+  parseName,
+  parseText,
+  refuseUnknown,
+  show,
+} from '../../core/options/config.ts'
+import { ownMetadata } from '../../core/origin.ts'
+import { parseDuration } from '../../core/time/duration.ts'
+import { parseInstant } from '../../core/time/instant.ts'
+import type { JobPage, ListOptions } from '../../definitions/job-requests.ts'
+import { toRecord } from './job-record.ts'
+
+const OPTIONS = new Set([
+  ...['queue', 'state', 'type', 'limit', 'cursor'],
+  ...['key', 'worker', 'metadata', 'since', 'until', 'within'],
+])
+/** Fewest jobs of one look where some are left out: times of enqueueing may be out of order among neighbours. */
+const LOOK_MIN = 100
+
+type Chosen = (job: StoredJob) => boolean
+
+interface Wish {
+  readonly query: Omit<ListQuery, 'limit' | 'cursor' | 'budgetMs'>
+  readonly limit: number
+  readonly cursor: string | null
+  /** What the store does not look at; null: nothing. */
+  readonly isChosen: Chosen | null
+  /** Older ones end the list. */
+  readonly since: number
+  readonly withinMs: number
+}
+
+export interface ListContext {
+  readonly backend: BackendActor
+  readonly clock: Clock
+}
+
+export async function listJobs(options: ListOptions, { backend, clock }: ListContext): Promise<JobPage> {
+  const { query, limit, cursor: first, isChosen, since, withinMs } = parseList(withCurrentNames(options))
+  const endsAt = clock.monotonic() + withinMs
+  const lookAt = (cursor: string | null, size: number): Promise<Reply<'job.list'>> => {
+    const budget = withinMs === Number.POSITIVE_INFINITY ? {} : { budgetMs: Math.max(1, endsAt - clock.monotonic()) }
+    return backend.ask('job.list', { ...query, ...budget, limit: size, cursor })
+  }
+  const jobs: StoredJob[] = []
+  let cursor = first
+  let looked = 0
+  let size = isChosen === null ? limit : Math.max(limit, LOOK_MIN)
+  do {
+    let page = await lookAt(cursor, size)
+    let chosen = page.jobs.filter(isChosen ?? (() => true))
+    while (chosen.length > limit - jobs.length) {
+      // The same again, up to the last one that has room.
+      page = await lookAt(cursor, page.jobs.indexOf(chosen[limit - jobs.length - 1] as StoredJob) + 1)
+      chosen = page.jobs.filter(isChosen ?? (() => true))
+    }
+    jobs.push(...chosen)
+    looked += page.looked ?? page.jobs.length
+    const isPast = page.jobs.length > 0 && page.jobs.every(({ createdAt }) => createdAt < since)
+    cursor = isPast ? null : page.cursor
+    if (isChosen !== null) size = LIMITS.listLimit
+  } while (cursor !== null && jobs.length < (isChosen === null ? 1 : limit) && clock.monotonic() < endsAt)
+  return { jobs: jobs.map(toRecord), cursor, looked }
+}
+
+/** Throws before a store is asked. */
+function parseList(options: ListOptions): Wish {
+  refuseUnknown(options, OPTIONS, 'options')
+  const { queue, state, type, limit, cursor = null, since, until, within } = options
+  const times = {
+    since: since === undefined ? Number.NEGATIVE_INFINITY : parseInstant(since, 'since'),
+    until: until === undefined ? Number.POSITIVE_INFINITY : parseInstant(until, 'until'),
+  }
+  if (times.since >= times.until) throw invalidArgument('until', 'expected a later time than since')
+  return {
+    query: {
+      queue: queue === undefined ? null : parseName(queue, 'queue'),
+      states: state === undefined ? null : parseStates(state),
+      type: type === undefined ? null : parseJobType(type),
+    },
+    limit: limit === undefined ? DEFAULTS.listLimit : parseInteger(limit, 'limit', 1, LIMITS.listLimit),
+    cursor: cursor === null ? null : parseCursor(cursor),
+    isChosen: choiceOf(options, times),
+    since: times.since,
+    withinMs: within === undefined ? Number.POSITIVE_INFINITY : parseDuration(within, 'within'),
+  }
+}
+
+function choiceOf(
+  { key, worker, metadata, since, until }: ListOptions,
+  times: { readonly since: number; readonly until: number },
+): Chosen | null {
+  const rules: Chosen[] = []
+  if (since !== undefined || until !== undefined)
+    rules.push(({ createdAt }) => createdAt >= times.since && createdAt < times.until)
+  if (key !== undefined) {
+    const wanted = parseText(key, 'key', LIMITS.idempotencyKeyChars)
+    rules.push(({ concurrencyKey, idempotencyKey }) => concurrencyKey === wanted || idempotencyKey === wanted)
+  }
+  if (worker !== undefined) {
+    const wanted = parseText(worker, 'worker', LIMITS.idempotencyKeyChars)
+    rules.push(({ workerId }) => workerId === wanted)
+  }
+  if (metadata !== undefined) {
+    const wanted = parseMetadata(metadata)
+    rules.push((job) => {
+      const own = ownMetadata(job.metadata)
+      return own !== null && wanted.every(([name, text]) => Object.hasOwn(own, name) && textOf(own[name]) === text)
+    })
+  }
+  return rules.length === 0 ? null : (job) => rules.every((isRight) => isRight(job))
+}
+
+/** null: it is no single value. */
+const textOf = (value: unknown): string | null =>
+  typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value) : null
+
+function parseMetadata(metadata: unknown): readonly (readonly [name: string, text: string])[] {
+  if (typeof metadata !== 'object' || metadata === null || Array.isArray(metadata))
+    throw invalidArgument('metadata', 'expected an object such as { tenant: 42 }')
+  return Object.entries(metadata).map(([name, value]) => {
+    const text = textOf(value)
+    if (text === null)
+      throw invalidArgument(`metadata.${name}`, `expected a text, a number or true or false; got ${show(value)}`)
+    return [name, text]
+  })
+}
+
+export function parseStates(value: unknown): readonly JobState[] {
+  return (Array.isArray(value) ? value : [value]).map((each: unknown) => {
+    const state = typeof each === 'string' ? parseJobState(each) : null
+    if (state === null)
+      throw new HoldfastError('INVALID_STATE', `state: expected one of ${JOB_STATES.join(', ')}; got ${show(each)}`, {
+        details: { field: 'state' },
+      })
+    return state
+  })
+}
+
+/** Opaque; the store that made it knows more. */
+function parseCursor(value: unknown): string {
+  if (typeof value === 'string' && /^[A-Za-z0-9_-]{1,65536}$/.test(value)) return value
+  throw invalidArgument('cursor', 'expected the cursor of the page before')
+}

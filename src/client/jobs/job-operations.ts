@@ -1,0 +1,227 @@
+/** What a client does with single jobs: enqueue, read, explain, cancel, replay. Every input is checked before a store is asked. */
+
+import type { EnqueueResult, StoredJob } from '../../backends/protocol/index.ts'
+import type { Clock } from '../../core/clock.ts'
+import { HoldfastError, invalidArgument } from '../../core/errors.ts'
+import { type AttemptRecord, isTerminal, type JobDefinition, type JobDetail, type JobId } from '../../core/job.ts'
+import { parseFlag, refuseUnknown } from '../../core/options/config.ts'
+import { onceIdOf } from '../../core/replay-id.ts'
+import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
+import type { EnqueueRequest, JobPage, ListOptions, ReplayOptions } from '../../definitions/job-requests.ts'
+import { type Retention, retentionOf } from '../../definitions/retention.ts'
+import { type Explanation, explainJob } from '../../explain/explain.ts'
+import { contextOf } from '../../explain/explain-context.ts'
+import { dependenciesOf, registerWithParents, requireIds, withParents } from '../dependencies/parents.ts'
+import { relativesOf } from '../dependencies/relatives.ts'
+import { replayWithChildren } from '../dependencies/replay-children.ts'
+import { retainParents } from '../dependencies/replay-parents.ts'
+import type { ProgressFeeds } from '../results/progress-feed.ts'
+import { notFound } from '../results/result-outcome.ts'
+import type { ResultWaiters } from '../results/result-waiters.ts'
+import { takenOver } from '../steps/replay-steps.ts'
+import { checkTaken, takeJob, toTarget } from './enqueue.ts'
+import { accepted } from './enqueue-errors.ts'
+import { type EnqueueManyContext, enqueueMany } from './enqueue-many.ts'
+import { type EnqueueTxRequest, enqueueTx } from './enqueue-tx.ts'
+import { createHandle, type JobHandle, parseResultTimeout, type ResultOptions } from './job-handle.ts'
+import { isJobId } from './job-id.ts'
+import { listJobs } from './job-list.ts'
+import { type LogLine, type LogOptions, queryOf, toLogLine } from './job-logs.ts'
+import { toDetail, toRecord } from './job-record.ts'
+import { replayOf } from './replay.ts'
+
+export interface JobOperationsContext extends EnqueueManyContext {
+  readonly results: ResultWaiters
+  readonly feeds: ProgressFeeds
+  readonly clock: Clock
+  readonly retention: Retention
+  /** Fires the signal of a job that runs in this process. */
+  readonly cancelRunning: (id: JobId) => void
+}
+
+const CANCEL_OPTIONS = new Set(['force'])
+const REPLAY_OPTIONS = new Set([
+  'queue',
+  'runAt',
+  'input',
+  'children',
+  'fromStep',
+  'resume',
+  'once',
+  'allowMissingParents',
+])
+
+export class JobOperations {
+  readonly #context: JobOperationsContext
+
+  constructor(context: JobOperationsContext) {
+    this.#context = context
+  }
+
+  async enqueue(job: JobContract | string, input: unknown, options: EnqueueOptions = {}): Promise<JobHandle> {
+    this.#context.backend.requireRoom()
+    const target = toTarget(job)
+    const definition = takeJob(target, input, options, this.#context.definition)
+    const checking = checkTaken(target, definition)
+    if (checking !== undefined) await checking
+    return await this.#store(definition)
+  }
+
+  #store(definition: JobDefinition, resend = false): Promise<JobHandle> {
+    const { on } = this.#context.spans
+    if (on === null) return this.#storeOne(definition, resend)
+    return on.enqueue([definition], ([job = definition]) => this.#storeOne(job, resend))
+  }
+
+  /** One that waits for others is noted under them first, and asks once more how they stand when it is stored. */
+  async #storeOne(definition: JobDefinition, resend: boolean): Promise<JobHandle> {
+    const { backend, dependencyResolver } = this.#context
+    let jobs: readonly JobDefinition[] = [definition]
+    if (definition.after !== undefined) {
+      requireIds(definition)
+      jobs = await registerWithParents([withParents(definition)], this.#context)
+    }
+    const { results } = await backend.ask('job.enqueue', { jobs, resend })
+    if (definition.after !== undefined) dependencyResolver.ask(dependenciesOf(jobs))
+    return this.#handle(results[0])
+  }
+
+  /** Rejects; inside a synchronous transaction it throws. */
+  enqueueTx(transaction: unknown, request: EnqueueTxRequest): Promise<JobHandle> {
+    return enqueueTx(this.#context, transaction, request).then((result) => {
+      const { id, outcome, state } = accepted(result)
+      return createHandle({ id, deduplicated: outcome === 'deduplicated', state, isCommitted: false }, this.#context)
+    })
+  }
+
+  async enqueueMany(requests: readonly EnqueueRequest[]): Promise<JobHandle[]> {
+    return (await enqueueMany(this.#context, requests)).map((result) => this.#handle(result))
+  }
+
+  #notFound(id: string): HoldfastError {
+    return notFound(id, this.#context.namespace)
+  }
+
+  #handle(result: EnqueueResult | undefined): JobHandle {
+    if (result === undefined) throw new HoldfastError('INTERNAL', 'the store left an enqueue unanswered')
+    const { id, outcome, state } = accepted(result)
+    return createHandle({ id, deduplicated: outcome === 'deduplicated', state, isCommitted: true }, this.#context)
+  }
+
+  async result(id: JobId, options: ResultOptions = {}): Promise<unknown> {
+    const timeoutMs = parseResultTimeout(options)
+    if (!isJobId(id)) throw this.#notFound(id)
+    return this.#context.results.wait({ id, timeoutMs, mayAppear: false, wasSeen: false })
+  }
+
+  async get(id: JobId): Promise<JobDetail | null> {
+    const job = await this.#stored(id)
+    return job === null ? null : { ...toDetail(job), ...(await relativesOf(job, this.#context.backend)) }
+  }
+
+  async #stored(id: unknown): Promise<StoredJob | null> {
+    if (!isJobId(id)) return null
+    return (await this.#context.backend.ask('job.get', { ids: [id] })).jobs[0] ?? null
+  }
+
+  async #existing(id: unknown): Promise<StoredJob> {
+    const job = await this.#stored(id)
+    if (job === null) throw this.#notFound(String(id))
+    return job
+  }
+
+  async list(options: ListOptions = {}): Promise<JobPage> {
+    return listJobs(options, this.#context)
+  }
+
+  /** In order, the oldest that is kept first. Empty for an unknown id. */
+  async logs(id: JobId, options: LogOptions = {}): Promise<readonly LogLine[]> {
+    const query = queryOf(id, options)
+    if (!isJobId(id)) return []
+    const { logs } = await this.#context.backend.ask('job.logs', { queries: [query] })
+    return (logs[0] ?? []).map(toLogLine)
+  }
+
+  /** In order; the running one last. Empty for an unknown id. */
+  async attempts(id: JobId): Promise<readonly AttemptRecord[]> {
+    if ((await this.#stored(id)) === null) return []
+    return (await this.#context.backend.ask('job.history', { ids: [id] })).attempts[0] ?? []
+  }
+
+  async explain(id: JobId): Promise<Explanation | null> {
+    const job = await this.#stored(id)
+    if (job === null) return null
+    const { backend } = this.#context
+    const [attempts = []] = (await backend.ask('job.history', { ids: [id] })).attempts
+    return explainJob(toRecord(job), attempts, await contextOf(job, attempts, backend))
+  }
+
+  /**
+   * Cancels a job that waits; asks the owner of a running one to stop, or with `force` takes it from its owner at once. What the
+   * handler has done already is not undone. Rejects with JOB_NOT_FOUND.
+   */
+  async cancel(
+    id: JobId,
+    options: { readonly force?: boolean } = {},
+  ): Promise<'cancelled' | 'requested' | 'already_terminal'> {
+    refuseUnknown(options, CANCEL_OPTIONS, 'options')
+    const force = parseFlag(options.force, 'force')
+    const job = await this.#existing(id)
+    const { backend, retention, cancelRunning, results } = this.#context
+    const { outcomes } = await backend.ask('job.cancel', {
+      ids: [id],
+      force,
+      keepMs: retentionOf(retention, job).cancelledMs,
+    })
+    const outcome = outcomes[0] ?? 'not_found'
+    if (outcome === 'not_found') throw this.#notFound(id)
+    if (outcome === 'requested' || (outcome === 'cancelled' && force)) cancelRunning(id)
+    if (outcome === 'cancelled') results.notify(id)
+    return outcome
+  }
+
+  /** Makes a new job from an ended one, with `replayOf` set, no idempotency key and a fresh budget; the source is left as it is. */
+  async replay(id: JobId, options: ReplayOptions = {}): Promise<JobHandle> {
+    refuseUnknown(options, REPLAY_OPTIONS, 'options')
+    const withChildren = parseFlag(options.children, 'children')
+    const allowMissing = parseFlag(options.allowMissingParents, 'allowMissingParents')
+    const isOnce = parseFlag(options.once, 'once')
+    if (isOnce && options.queue !== undefined)
+      throw invalidArgument('once', 'cannot be combined with queue; omit one of them')
+    const source = await this.#existing(id)
+    if (!isTerminal(source.state)) {
+      throw new HoldfastError('INVALID_STATE', `the job is ${source.state}; only an ended job can be replayed`, {
+        details: { jobId: id, state: source.state },
+      })
+    }
+    const steps = await takenOver(id, options, this.#context.backend)
+    const replay = await replayOf(source, options, this.#context)
+    const first = { ...replay, ...steps, ...(isOnce && { id: onceIdOf(source) }) }
+    if (withChildren) return this.#handle(await replayWithChildren(source, first, this.#context, allowMissing))
+    return isOnce ? this.#storeOnce(first, allowMissing) : this.#storeReplay(first, allowMissing)
+  }
+
+  async #storeReplay(replay: JobDefinition, allowMissing: boolean, resend = false): Promise<JobHandle> {
+    const [job = replay] = await retainParents([replay], this.#context.backend, allowMissing)
+    return this.#store(job, resend)
+  }
+
+  /** Of two who find nothing at the same moment the store takes one, by the id. */
+  async #storeOnce(job: JobDefinition, allowMissing: boolean): Promise<JobHandle> {
+    const [state = null] = (await this.#context.backend.ask('job.states', { ids: [job.id] })).states
+    return state === null
+      ? this.#storeReplay(job, allowMissing, true)
+      : this.#handle({ outcome: 'deduplicated', id: job.id, state })
+  }
+
+  /** Makes a scheduled or retrying job ready now. Rejects with JOB_NOT_FOUND or INVALID_STATE. */
+  async retryNow(id: JobId): Promise<void> {
+    const job = await this.#existing(id)
+    const { outcomes } = await this.#context.backend.ask('job.promote', { ids: [id] })
+    if (outcomes[0] === 'promoted') return
+    if (outcomes[0] === 'not_found') throw this.#notFound(id)
+    const hint = isTerminal(job.state) ? '; replay makes a new job from an ended one' : ''
+    const problem = `the job is ${job.state}; only a scheduled or retrying job can be made ready${hint}`
+    throw new HoldfastError('INVALID_STATE', problem, { details: { jobId: id, state: job.state } })
+  }
+}

@@ -1,0 +1,20 @@
+/** Jobs as callers read them, from what a store keeps: values decoded, and nothing that only the product needs. */
+import { decodeValue } from '../../backends/codec.ts'
+import type { StoredJob } from '../../backends/protocol/index.ts'
+import type { JobDetail, JobRecord } from '../../core/job.ts'
+import { originOf, ownMetadata } from '../../core/origin.ts'
+
+export function toRecord(job: StoredJob): JobRecord {
+  const { payload: _payload, output: _output, progress, ...stored } = job
+  const { maxAttemptsFixed: _fixed, keepResultMs: _keep, keyHash: _hash, ...known } = stored
+  const { openParents: _open, children: _children, ...record } = known
+  const { id: scheduleId = null, at: scheduledFor = null } = originOf(record.metadata)?.schedule ?? {}
+  const origin = { metadata: ownMetadata(record.metadata), scheduleId, scheduledFor }
+  return { ...record, ...origin, lane: record.queue, progress: progress === null ? null : decodeValue(progress) }
+}
+
+export function toDetail(job: StoredJob): JobDetail {
+  const hasOutput = job.output !== null
+  const output = job.output === null ? undefined : decodeValue(job.output)
+  return { ...toRecord(job), input: decodeValue(job.payload), output, hasOutput }
+}

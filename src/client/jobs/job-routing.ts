@@ -1,0 +1,35 @@
+/** Which queue a job goes to, and what orders it there when that is a topic. Pure; whether the topic is there the store knows. */
+
+import { invalidArgument } from '../../core/errors.ts'
+import { toFailure } from '../../core/failure.ts'
+import type { JobDefinition } from '../../core/job.ts'
+import { parseName } from '../../core/options/config.ts'
+import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
+import { besideTopic, parseTopicKey } from '../../definitions/topic.ts'
+import { hashOfKey } from '../../partitions/partition.ts'
+
+export type JobPlace = Pick<JobDefinition, 'queue' | 'keyHash'>
+
+type Target = Pick<JobContract, 'type' | 'queue' | 'topic' | 'key'>
+
+export function placeOf(target: Target, input: unknown, options: EnqueueOptions): JobPlace {
+  const { queue, priority, key } = options
+  const topic = options.topic ?? target.topic
+  if (topic === undefined) {
+    if (key !== undefined)
+      throw invalidArgument('key', 'only a job of a topic has one: give topic too, or concurrencyKey for limits')
+    return { queue: queue === undefined ? target.queue : parseName(queue, 'queue') }
+  }
+  if (queue !== undefined) throw besideTopic('queue')
+  if (priority !== undefined && priority !== 0) throw besideTopic('priority')
+  return { queue: parseName(topic, 'topic'), keyHash: hashOfKey(parseTopicKey(key ?? keyFrom(target, input))) }
+}
+
+function keyFrom({ type, key }: Target, input: unknown): unknown {
+  if (key === undefined) throw invalidArgument('key', `a job of a topic needs one, and '${type}' says none`)
+  try {
+    return (key as (input: unknown) => unknown)(input)
+  } catch (cause) {
+    throw invalidArgument('key', `the function of '${type}' failed: ${toFailure(cause).message}`)
+  }
+}

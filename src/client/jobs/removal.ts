@@ -1,0 +1,82 @@
+/** Deletes jobs before their time is over, with all that is kept of them: one by its id, or those of a queue by state and age. */
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import type { Reply } from '../../backends/protocol/index.ts'
+import { HoldfastError } from '../../core/errors.ts'
+import type { JobId, JobState } from '../../core/job.ts'
+import { parseName, refuseUnknown } from '../../core/options/config.ts'
+import { type Duration, parseDuration } from '../../core/time/duration.ts'
+import { notFound } from '../results/result-outcome.ts'
+import type { ResultWaiters } from '../results/result-waiters.ts'
+import { isJobId } from './job-id.ts'
+import { parseStates } from './job-list.ts'
+
+/** Which jobs of a queue are removed. */
+export interface PurgeOptions {
+  /** One state or several, all but `running`. */
+  readonly state: JobState | readonly JobState[] | 'succeeded' | 'canceled' | 'failed'
+  /** Only those that ended so long ago or, if they have not, were enqueued so long ago. Default: of any age. */
+  readonly olderThan?: Duration
+}
+
+const PURGE_OPTIONS = new Set(['state', 'olderThan'])
+/** Jobs of one call of the store: it holds up others for some milliseconds. */
+const STEP = 200
+
+export interface RemovalContext {
+  readonly namespace: string
+  readonly backend: BackendActor
+  readonly results: ResultWaiters
+}
+
+export class Removal {
+  readonly #context: RemovalContext
+
+  constructor(context: RemovalContext) {
+    this.#context = context
+  }
+
+  async remove(id: JobId): Promise<void> {
+    const { namespace, backend, results } = this.#context
+    if (!isJobId(id)) throw notFound(id, namespace)
+    // Where the answer of the first sending was lost, the next one finds nothing.
+    const { states } = await backend.ask('job.states', { ids: [id] })
+    const { outcomes } = await backend.ask('job.remove', { ids: [id] })
+    if (outcomes[0] === 'running') throw stillRunning(id)
+    if (outcomes[0] === 'not_found' && states[0] === null) throw notFound(id, namespace)
+    results.notify(id)
+  }
+
+  async purge(name: string, options: Partial<PurgeOptions> = {}): Promise<number> {
+    const queue = parseName(name, 'queue')
+    refuseUnknown(options, PURGE_OPTIONS, 'options')
+    if (options.state === undefined) throw withoutState()
+    const states = parseStates(options.state)
+    if (states.includes('running')) throw notWhileRunning()
+    const olderThanMs = options.olderThan === undefined ? 0 : parseDuration(options.olderThan, 'olderThan')
+    let removed = 0
+    let cursor: string | null = null
+    do {
+      const step = { queue, states, olderThanMs, limit: STEP, cursor }
+      const reply: Reply<'queue.purge'> = await this.#context.backend.ask('queue.purge', step)
+      removed += reply.removed
+      cursor = reply.cursor
+    } while (cursor !== null)
+    return removed
+  }
+}
+
+function stillRunning(jobId: JobId): HoldfastError {
+  const state: JobState = 'running'
+  const problem = 'the job is running; cancel it first, by force if its worker does not let go, then remove it'
+  return new HoldfastError('INVALID_STATE', problem, { details: { jobId, state } })
+}
+
+const notWhileRunning = (): HoldfastError =>
+  new HoldfastError('INVALID_STATE', 'state: running jobs are not removed; cancel them first', {
+    details: { field: 'state' },
+  })
+
+const withoutState = (): HoldfastError =>
+  new HoldfastError('INVALID_STATE', "state is missing: say which jobs go, such as { state: ['completed', 'dlq'] }", {
+    details: { field: 'state' },
+  })

@@ -1,0 +1,87 @@
+/**
+ * Replays under ids that are made of a mark and their source: whoever sends the same again, after an answer that was lost or from another process,
+ * finds the first and adds nothing. Of dead letters that many are replayed at once the mark is the same for everybody.
+ */
+import { type BackendActor, weightOf } from '../../actors/kernel/backend-actor.ts'
+import type { StoredJob } from '../../backends/protocol/index.ts'
+import type { Clock } from '../../core/clock.ts'
+import { isTerminal, type JobDefinition, type JobId } from '../../core/job.ts'
+import { FOR_ALL, replayUlid } from '../../core/replay-id.ts'
+import { chunksOf } from '../../core/values/chunks.ts'
+import type { ReplayedOnce, ReplayOnceOptions } from '../../dashboard/server/client.ts'
+import { readJobs } from '../dependencies/relatives.ts'
+import { retainParents } from '../dependencies/replay-parents.ts'
+import { takenOver } from '../steps/replay-steps.ts'
+import { requireAccepted } from './enqueue-errors.ts'
+import { isJobId } from './job-id.ts'
+import { replayOf } from './replay.ts'
+
+interface Context {
+  readonly backend: BackendActor
+  readonly clock: Clock
+  readonly payloadBytesMax: number
+}
+
+/** Inputs and outputs are read with the jobs. */
+const SOURCES_AT_ONCE = 50
+
+export async function replayOnce(
+  ids: readonly JobId[],
+  options: ReplayOnceOptions,
+  context: Context,
+): Promise<readonly ReplayedOnce[]> {
+  const replayed: ReplayedOnce[] = []
+  for (const some of chunksOf(ids, () => 1, { size: SOURCES_AT_ONCE })) {
+    const found = await readJobs(some.filter(isJobId), context.backend)
+    const wanted = await Promise.all(
+      some.map((id, index) => wantedFor(found.get(id), { ...options, index: replayed.length + index }, context)),
+    )
+    const made = await withoutOlder(wanted, options.askedAt, context.backend)
+    const jobs = made.flatMap((job) => (typeof job === 'string' ? [] : [job]))
+    await store(await retainParents(jobs, context.backend), context.backend)
+    replayed.push(...made.map((job): ReplayedOnce => (typeof job === 'string' ? job : { id: job.id })))
+  }
+  return replayed
+}
+
+type Wanted = JobDefinition | Exclude<ReplayedOnce, object>
+
+/** Whoever presses the button again, since the dead letters are still there, must not do everything twice. */
+async function withoutOlder(
+  wanted: readonly Wanted[],
+  askedAt: number | undefined,
+  backend: BackendActor,
+): Promise<readonly Wanted[]> {
+  if (askedAt === undefined) return wanted
+  const ids = wanted.flatMap((job) => (typeof job === 'string' ? [] : [job.id]))
+  const known = await readJobs(ids, backend)
+  return wanted.map((job) =>
+    typeof job !== 'string' && (known.get(job.id)?.createdAt ?? askedAt) < askedAt ? 'before' : job,
+  )
+}
+
+async function wantedFor(
+  source: StoredJob | undefined,
+  { mark, askedAt, runAt, index, ...options }: ReplayOnceOptions & { readonly index: number },
+  { backend, clock, payloadBytesMax }: Context,
+): Promise<Wanted> {
+  if (source === undefined) return 'gone'
+  if (!isTerminal(source.state)) return 'open'
+  const isForAll = askedAt !== undefined && source.state === 'dlq'
+  const at = runAt?.(index) ?? null
+  const job = await replayOf(
+    source,
+    { ...options, ...(at !== null && { runAt: at }) },
+    {
+      backend,
+      clock,
+      definition: { payloadBytesMax, ulid: () => replayUlid(source, isForAll ? FOR_ALL : mark) },
+    },
+  )
+  return { ...job, ...(await takenOver(source.id, options, backend)) }
+}
+
+async function store(definitions: readonly JobDefinition[], backend: BackendActor): Promise<void> {
+  for (const jobs of chunksOf(definitions, weightOf, { size: backend.backend.limits.enqueueJobs }))
+    requireAccepted((await backend.ask('job.enqueue', { jobs, resend: true })).results)
+}

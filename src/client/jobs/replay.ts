@@ -1,0 +1,61 @@
+/** Builds the replay of a finished job. `replay-children.ts` adds the replays of its descendants. */
+import { childrenOf } from '../../actors/kernel/read-children.ts'
+import { encodeValue } from '../../backends/codec.ts'
+import type { StoredJob } from '../../backends/protocol/index.ts'
+import type { Clock } from '../../core/clock.ts'
+import type { JobDefinition } from '../../core/job.ts'
+import { parseName } from '../../core/options/config.ts'
+import { replayMetadata } from '../../core/origin.ts'
+import { parseRunAt } from '../../core/time/instant.ts'
+import type { ReplayOptions } from '../../definitions/job-requests.ts'
+import type { EnqueueManyContext } from './enqueue-many.ts'
+
+export interface ReplayContext extends Pick<EnqueueManyContext, 'backend'> {
+  readonly clock: Clock
+  readonly definition: Pick<EnqueueManyContext['definition'], 'ulid' | 'payloadBytesMax'>
+}
+
+/** The replay inherits the children of its source, so that its output is retained for those that wait for the source. */
+export async function replayOf(
+  source: StoredJob,
+  options: ReplayOptions,
+  context: ReplayContext,
+): Promise<JobDefinition> {
+  const replay = replayed(source, options, context)
+  const children = await childrenOf(source, context.backend)
+  return children.length === 0 ? replay : { ...replay, children }
+}
+
+export function replayed(
+  source: StoredJob,
+  options: ReplayOptions,
+  { definition, clock }: ReplayContext,
+): JobDefinition {
+  const queue = options.queue === undefined ? source.queue : parseName(options.queue, 'queue')
+  // Elsewhere it is an ordinary job, which a topic does not take.
+  const { keyHash } = queue === source.queue ? source : {}
+  const isPast = source.deadlineAt !== null && source.deadlineAt <= clock.now()
+  return {
+    id: `${queue}/${definition.ulid()}`,
+    type: source.type,
+    queue,
+    payload: 'input' in options ? encodeValue(options.input, 'input', definition.payloadBytesMax) : source.payload,
+    priority: source.priority,
+    runAt: options.runAt === undefined ? null : parseRunAt(options.runAt, 'runAt', clock.now()),
+    delayMs: 0,
+    // A deadline that has passed would end the new job before it could start.
+    deadlineAt: isPast ? null : source.deadlineAt,
+    timeoutMs: source.timeoutMs,
+    maxAttempts: source.maxAttempts,
+    maxAttemptsFixed: source.maxAttemptsFixed,
+    retry: source.maxAttemptsFixed ? source.retry : null,
+    maxCrashes: source.maxCrashes,
+    idempotencyKey: null,
+    concurrencyKey: source.concurrencyKey,
+    metadata: replayMetadata(source.metadata, clock.now()),
+    traceId: source.traceId,
+    keepResultMs: source.keepResultMs,
+    replayOf: source.id,
+    ...(keyHash !== undefined && { keyHash }),
+  }
+}

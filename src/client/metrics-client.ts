@@ -1,0 +1,71 @@
+/** A client as its metrics see it, and the call that gives them. */
+import type { BackendActor } from '../actors/kernel/backend-actor.ts'
+import type { MeterSwitch } from '../actors/kernel/meter.ts'
+import type { EndCount } from '../actors/maintenance/attempt-counts.ts'
+import type { Clock, Timers } from '../core/clock.ts'
+import { Metrics } from '../observe/metrics.ts'
+import type { QueueAndType } from '../observe/process-metrics.ts'
+import type { MetricsRegistry } from '../observe/registry.ts'
+import type { WorkerSettings } from '../worker/engine.ts'
+import type { Runtime } from '../worker/runtime.ts'
+import { listWorkers } from '../worker/worker-list.ts'
+import { polledCounts } from './cached-counts.ts'
+import type { StreamOperations } from './streams/stream-operations.ts'
+import type { TopicOperations } from './topics/topic-operations.ts'
+
+export interface MetricsClient {
+  /**
+   * What Prometheus reads: all that is in the registry of `connect`; without one, what Holdfast says. Answers within a
+   * second, whatever the store does.
+   */
+  metrics(): Promise<string>
+}
+
+interface Parts {
+  readonly namespace: string
+  readonly backend: BackendActor
+  readonly clock: Clock
+  readonly timers: Timers
+  readonly topics: TopicOperations
+  readonly streams: StreamOperations
+  readonly runtimes: ReadonlySet<Runtime>
+  readonly meter: MeterSwitch
+  readonly ends: EndCount
+  /** null: there is none yet. */
+  readonly registry: MetricsRegistry | null
+}
+
+export function metricsOf({
+  namespace,
+  backend,
+  clock,
+  timers,
+  topics,
+  streams,
+  runtimes,
+  meter,
+  ends,
+  registry,
+}: Parts): Metrics {
+  const source = {
+    ended: () => ends.all(),
+    ...{ namespace, clock, timers, store: backend.backend.name },
+    ping: () => backend.ask('store.health', {}),
+    queues: polledCounts(backend, clock),
+    workers: () => listWorkers(backend),
+    topics: async () => (backend.backend.capabilities.partitions ? topics.list() : []),
+    streams: async () => (backend.backend.capabilities.streams ? streams.list() : []),
+    handled: () => [...runtimes].flatMap(({ settings }) => handledBy(settings)),
+    slots: () => [...runtimes].map(({ present, lostSlots }) => ({ ...present, lostSlots })),
+  }
+  return new Metrics(source, meter, registry)
+}
+
+/** Each type is expected in the queue of its definition. A queue that no definition names can receive any type. */
+function handledBy({ queues, handlers }: WorkerSettings): readonly QueueAndType[] {
+  const definitions = [...handlers.values()].map(({ contract }) => contract)
+  return queues.flatMap((queue) => {
+    const own = definitions.filter((definition) => definition.queue === queue)
+    return (own.length > 0 ? own : definitions).map(({ type }) => ({ queue, type }))
+  })
+}

@@ -1,0 +1,77 @@
+/**
+ * Hints that jobs have ended, of the queues in which somebody of this client waits for results. A busy queue gives many that are about
+ * the jobs of others: looks that find nothing become rarer, so that one who waits costs a busy store little.
+ */
+import type { Backend } from '../../backends/backend.ts'
+import type { Clock } from '../../core/clock.ts'
+import type { JobId } from '../../core/job.ts'
+
+const GAP_MIN_MS = 20
+const GAP_MAX_MS = 250
+
+interface QueueHints {
+  waiters: number
+  gapMs: number
+  /** When the last look by a hint is or was due. */
+  dueAt: number
+  readonly stop: () => void
+}
+
+export interface ResultHintsOptions {
+  readonly backend: Pick<Backend, 'awaitEnds'>
+  readonly clock: Clock
+  /** A look at those who wait for jobs of this queue is worth it at this monotonic time. */
+  readonly onHint: (queue: string, at: number) => void
+}
+
+const queueOf = (id: JobId): string => id.slice(0, id.indexOf('/'))
+
+export class ResultHints {
+  private readonly options: ResultHintsOptions
+  private readonly queues = new Map<string, QueueHints>()
+
+  constructor(options: ResultHintsOptions) {
+    this.options = options
+  }
+
+  add(id: JobId): void {
+    const queue = queueOf(id)
+    const known = this.queues.get(queue)
+    if (known !== undefined) {
+      known.waiters += 1
+      return
+    }
+    const stop = this.options.backend.awaitEnds(queue, () => this.heard(queue))
+    this.queues.set(queue, { waiters: 1, gapMs: GAP_MIN_MS, dueAt: Number.NEGATIVE_INFINITY, stop })
+  }
+
+  remove(id: JobId): void {
+    const queue = queueOf(id)
+    const hints = this.queues.get(queue)
+    if (hints === undefined) return
+    hints.waiters -= 1
+    if (hints.waiters > 0) return
+    hints.stop()
+    this.queues.delete(queue)
+  }
+
+  /** Somebody waited for this one: hints are worth following at once again. */
+  ended(id: JobId): void {
+    const hints = this.queues.get(queueOf(id))
+    if (hints !== undefined) hints.gapMs = GAP_MIN_MS
+  }
+
+  close(): void {
+    for (const { stop } of this.queues.values()) stop()
+    this.queues.clear()
+  }
+
+  private heard(queue: string): void {
+    const hints = this.queues.get(queue)
+    const now = this.options.clock.monotonic()
+    if (hints === undefined || hints.dueAt > now) return
+    hints.dueAt = Math.max(now, hints.dueAt + hints.gapMs)
+    hints.gapMs = Math.min(GAP_MAX_MS, hints.gapMs * 2)
+    this.options.onHint(queue, hints.dueAt)
+  }
+}

@@ -1,0 +1,74 @@
+/** What `result()` makes of a job that has ended, or did not in time. */
+import { decodeValue } from '../../backends/codec.ts'
+import type { StoredJob } from '../../backends/protocol/index.ts'
+import { HoldfastError } from '../../core/errors.ts'
+import type { Failure, JobId, JobState } from '../../core/job.ts'
+import { show } from '../../core/options/config.ts'
+
+/** The output. Throws JOB_CANCELLED, JOB_DEAD with the failure, or RESULT_NOT_KEPT. */
+export function outcomeOf(job: StoredJob): unknown {
+  const { id: jobId, state, lastFailure: failure } = job
+  switch (state) {
+    case 'completed':
+      if (job.output === null) throw outputMissing(job)
+      return decodeValue(job.output)
+    case 'cancelled':
+      throw new HoldfastError('JOB_CANCELLED', `the job was cancelled${reasonOf(failure)}`, {
+        details: { jobId, failure },
+      })
+    default: {
+      const { dlqCode } = job
+      const message = `the job is in the dead letters with ${dlqCode ?? 'no code'}: ${failure?.message ?? ''}`
+      throw new HoldfastError('JOB_DEAD', message, { details: { jobId, dlqCode, failure } })
+    }
+  }
+}
+
+/** A job that never ran was cancelled for what another one did. */
+const reasonOf = (failure: Failure | null): string =>
+  failure?.code === 'PARENT_FAILED' ? `, since ${failure.message}` : ''
+
+/** Often it is in another namespace. */
+export const notFound = (id: string, namespace: string): HoldfastError =>
+  new HoldfastError('JOB_NOT_FOUND', `no job has the id ${show(id)} in the namespace ${namespace}`, {
+    details: { jobId: id, namespace },
+  })
+
+/** The record does not say why an output is missing, so the message names every cause that the job's options allow. */
+function outputMissing({ id: jobId, keepResultMs }: StoredJob): HoldfastError {
+  const dropped =
+    'is larger than payloadBytesMax or cannot be serialized. The job log has the reason. Raise payloadBytesMax in connect(), or store the output elsewhere and return its location'
+  const cause =
+    keepResultMs === null
+      ? `Its output ${dropped}`
+      : keepResultMs === 0
+        ? 'The job has keepResult: 0'
+        : `Its output has expired (keepResult is ${keepResultMs} ms), or it ${dropped}`
+  return new HoldfastError('RESULT_NOT_KEPT', `the job completed, but its result was not kept. ${cause}.`, {
+    details: { jobId },
+  })
+}
+
+export const resultLost = (jobId: JobId): HoldfastError =>
+  new HoldfastError(
+    'RESULT_NOT_KEPT',
+    'the job has finished or was removed, and its result was not kept. Set keepCompleted in connect() to retain finished jobs.',
+    {
+      details: { jobId },
+    },
+  )
+
+/** `state`: when it was last looked at; null: it was not there, or nobody knows. `failure`: the last one, as far as it was read. */
+export function resultTimedOut(
+  { id: jobId, timeoutMs, mayAppear }: { readonly id: JobId; readonly timeoutMs: number; readonly mayAppear: boolean },
+  state: JobState | null,
+  failure: Failure | null,
+): HoldfastError {
+  const problem =
+    state !== null
+      ? `the job is ${state}; it did not end within ${timeoutMs} ms${failure === null ? '' : `; its last failure was ${failure.code}: ${failure.message}`}`
+      : mayAppear
+        ? `the transaction of the job was not committed within ${timeoutMs} ms`
+        : `the store did not say within ${timeoutMs} ms what became of the job`
+  return new HoldfastError('RESULT_TIMEOUT', problem, { details: { jobId, state, failure } })
+}

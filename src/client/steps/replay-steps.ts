@@ -1,0 +1,62 @@
+/** Selects the checkpoints and signals that a replay takes over from its source. */
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { readSteps } from '../../actors/kernel/read-checkpoints.ts'
+import { refuseWithout } from '../../backends/capabilities.ts'
+import type { StoredCheckpoint } from '../../backends/protocol/index.ts'
+import { invalidArgument } from '../../core/errors.ts'
+import type { JobDefinition, JobId } from '../../core/job.ts'
+import { parseFlag, show } from '../../core/options/config.ts'
+import type { ReplayOptions } from '../../definitions/job-requests.ts'
+import { headOf, headText, isReceipts } from '../../steps/checkpoint.ts'
+import { TAKEN_OVER } from '../../steps/waterfall.ts'
+
+/** How many names an error lists. */
+const NAMES_MAX = 20
+
+export async function takenOver(
+  source: JobId,
+  { fromStep, resume }: ReplayOptions,
+  backend: BackendActor,
+): Promise<Pick<JobDefinition, 'steps' | 'signals'>> {
+  const isResumed = parseFlag(resume, 'resume')
+  if (fromStep === undefined && !isResumed) return {}
+  if (fromStep !== undefined && isResumed) throw invalidArgument('resume', 'give either this or fromStep')
+  refuseWithout('steps', backend.backend, 'steps')
+  // Receipts are keyed by the id of the source, so they are of no use to the replay.
+  const stored = (await readSteps(source, backend)).filter((step) => !isReceipts(headOf(step)))
+  const kept = fromStep === undefined ? goneWell(stored) : before(stored, fromStep)
+  const marked = (step: StoredCheckpoint): string => headText({ ...headOf(step), leaseEpoch: TAKEN_OVER })
+  return {
+    steps: kept.map((step) => ({ number: step.number, head: marked(step), value: step.value })),
+    signals: await unconsumedSignals(source, stored.at(-1)?.number ?? 0, backend),
+  }
+}
+
+async function unconsumedSignals(
+  id: JobId,
+  lastStep: number,
+  backend: BackendActor,
+): Promise<NonNullable<JobDefinition['signals']>> {
+  const [job] = (await backend.ask('job.steps', { queries: [{ id, after: lastStep }] })).jobs
+  // A signal without a name is a `retryNow` for a wait of the source. The replay starts its waits again.
+  const named = (job?.signals ?? []).filter(({ name }) => name !== '')
+  return named.map(({ number, name, value }) => ({ name, key: `:inherited ${number}`, value }))
+}
+
+/** Without failures; a wait that is not over begins anew. */
+function goneWell(stored: readonly StoredCheckpoint[]): readonly StoredCheckpoint[] {
+  const heads = stored.map(headOf)
+  const ended = new Set(heads.flatMap(({ name, outcome }) => (outcome === 'open' ? [] : [name])))
+  return stored.filter((_, index) => {
+    const head = heads[index]
+    return head !== undefined && head.outcome !== 'failed' && ended.has(head.name)
+  })
+}
+
+function before(stored: readonly StoredCheckpoint[], name: unknown): readonly StoredCheckpoint[] {
+  const names = stored.map((step) => headOf(step).name)
+  const place = names.indexOf(String(name))
+  if (place >= 0) return stored.slice(0, place)
+  const known = [...new Set(names)].slice(0, NAMES_MAX).join(', ')
+  throw invalidArgument('fromStep', `the job has no step ${show(name)}; it has ${known === '' ? 'none' : known}`)
+}

@@ -1,0 +1,92 @@
+/** What a client does about the steps of jobs: send signals that they wait for, and see what they have done. */
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { readSteps } from '../../actors/kernel/read-checkpoints.ts'
+import { refuseWithout } from '../../backends/capabilities.ts'
+import { encodeValue } from '../../backends/codec.ts'
+import { type NewSignal, SIGNALS_MAX, type SignalOutcome } from '../../backends/protocol/index.ts'
+import type { Clock } from '../../core/clock.ts'
+import { HoldfastError } from '../../core/errors.ts'
+import type { JobId } from '../../core/job.ts'
+import { LIMITS, parseText, refuseUnknown } from '../../core/options/config.ts'
+import { createUlidFactory, type Random } from '../../core/random.ts'
+import type { StepRecord } from '../../definitions/step.ts'
+import { toRecords } from '../../steps/checkpoint.ts'
+import { parseStepName } from '../../steps/options.ts'
+import { isJobId } from '../jobs/job-id.ts'
+import { notFound } from '../results/result-outcome.ts'
+
+export interface SignalOptions {
+  /** Of signals with one key a job takes one, however often they are sent. */
+  readonly key?: string
+}
+
+/** The part of a client that is about steps. */
+export interface StepClient {
+  /**
+   * Sends a value to a job that waits for it with `ctx.waitFor`, or will. `delivered`: the job slept until this came. `stored`: it is kept until the job
+   * takes it. A signal to a finished job is forwarded to the replays that continue it (`resume` or `fromStep`).
+   * Rejects with JOB_NOT_FOUND, SIGNALS_FULL, and UNSUPPORTED unless `capabilities.steps`.
+   */
+  signal(
+    id: JobId,
+    name: string,
+    value?: unknown,
+    options?: SignalOptions,
+  ): Promise<'delivered' | 'stored' | 'already_terminal'>
+  /** What the job has stored of its steps and waits, by number; also of one that has ended. Empty for an unknown id. */
+  steps(id: JobId): Promise<readonly StepRecord[]>
+}
+
+export interface StepOperationsContext {
+  readonly namespace: string
+  readonly backend: BackendActor
+  readonly clock: Clock
+  readonly random: Random
+  readonly payloadBytesMax: number
+}
+
+const SIGNAL_OPTIONS = new Set(['key'])
+
+export function stepCalls(context: StepOperationsContext): StepClient {
+  const { backend, clock, random } = context
+  const ulid = createUlidFactory(clock, random)
+  const requireOffered = (): void => refuseWithout('steps', backend.backend, 'steps')
+  return {
+    signal: async (id, name, value, options = {}) => {
+      requireOffered()
+      refuseUnknown(options, SIGNAL_OPTIONS, 'options')
+      const signal = {
+        ...{ id, name: parseStepName(name) },
+        // One of its own, so that it is known when it is sent again after a lost reply.
+        key: options.key === undefined ? `:${ulid()}` : `=${parseText(options.key, 'key', LIMITS.idempotencyKeyChars)}`,
+        value: encodeValue(value ?? null, 'value', context.payloadBytesMax),
+      }
+      if (!isJobId(id)) throw notFound(String(id), context.namespace)
+      return sent(await send(signal, backend), id, context.namespace)
+    },
+    steps: async (id) => {
+      requireOffered()
+      return isJobId(id) ? toRecords(await readSteps(id, backend)) : []
+    },
+  }
+}
+
+type FinalOutcome = Extract<SignalOutcome, string>
+
+/** When several replays continue one job, the first of these that any of them reports is the result. */
+const REPORTED_FIRST: readonly FinalOutcome[] = ['full', 'delivered', 'stored']
+
+/** Sends a signal to a job. If the job has finished, forwards the signal to every replay that continues it. */
+async function send(signal: NewSignal, backend: BackendActor): Promise<FinalOutcome> {
+  const [outcome = 'not_found'] = (await backend.ask('job.signal', { signals: [signal] })).outcomes
+  if (typeof outcome === 'string') return outcome
+  const forwarded = await Promise.all(outcome.forwardTo.map((id) => send({ ...signal, id }, backend)))
+  return REPORTED_FIRST.find((each) => forwarded.includes(each)) ?? 'already_terminal'
+}
+
+function sent(outcome: FinalOutcome, id: JobId, namespace: string): 'delivered' | 'stored' | 'already_terminal' {
+  if (outcome === 'not_found') throw notFound(id, namespace)
+  if (outcome !== 'full') return outcome
+  const problem = `the job has reached the limit of unconsumed signals (${SIGNALS_MAX}, or 64 MiB on SQLite and PostgreSQL). Check that it waits for these signal names.`
+  throw new HoldfastError('SIGNALS_FULL', problem, { details: { jobId: id, limit: SIGNALS_MAX } })
+}

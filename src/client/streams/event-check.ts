@@ -1,0 +1,13 @@
+/** Holds events against the schemas that their stream was opened with. */
+import { decodeValue } from '../../backends/codec.ts'
+import { invalidArgument } from '../../core/errors.ts'
+import type { EventSchemas, UnplacedEvent } from '../../definitions/stream.ts'
+import { checkInput } from '../jobs/enqueue.ts'
+
+/** Shows a schema what is stored. Throws VALIDATION_FAILED; a promise is given only by a schema that gave one. */
+export function checkEvent(schemas: EventSchemas | undefined, { type, payload }: UnplacedEvent): void | Promise<void> {
+  if (schemas === undefined) return
+  const schema = Object.hasOwn(schemas, type) ? schemas[type] : undefined
+  if (schema !== undefined) return checkInput({ type, input: schema }, decodeValue(payload))
+  throw invalidArgument('type', `the stream has no events '${type}'; known are ${Object.keys(schemas).join(', ')}`)
+}

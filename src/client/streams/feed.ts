@@ -1,0 +1,28 @@
+/** The feed of what becomes of jobs: whether the store writes it is stored with the namespace, so that all processes do. */
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { refuseWithout } from '../../backends/capabilities.ts'
+import { FEED } from '../../backends/protocol/index.ts'
+import type { ParsedFeed } from '../../definitions/feed.ts'
+
+/** So many consumers of a group can share it. */
+const PARTITIONS = 8
+const DAY_MS = 86_400_000
+const EVENTS = 1_000_000
+
+/** Resolves when what was asked for is written of every job from now on. */
+export async function switchFeed(backend: BackendActor, { isOn, changes, keepMs, max }: ParsedFeed): Promise<void> {
+  if (isOn) refuseWithout('streams', backend.backend, 'streams')
+  else if (!backend.backend.capabilities.streams) return
+  const { streams } = await backend.ask('stream.describe', { changes: [], names: [FEED] })
+  const stored = streams[0]?.keep
+  if (!isOn && stored === undefined) return
+  const keep = {
+    ageMs: keepMs ?? stored?.ageMs ?? DAY_MS,
+    events: max === null ? (stored?.events ?? EVENTS / PARTITIONS) : Math.ceil(max / PARTITIONS),
+  }
+  const moves = changes === null ? {} : { hasMoves: changes === 'all' }
+  await backend.ask('stream.describe', {
+    changes: [{ stream: FEED, partitions: PARTITIONS, keep: isOn ? keep : null, isFed: isOn, ...moves }],
+    names: [],
+  })
+}

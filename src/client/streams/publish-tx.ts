@@ -1,0 +1,85 @@
+/** Publishing events inside the caller's own transaction, in the way in which `enqueueTx` enqueues a job. */
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import {
+  awaitSteps,
+  runSteps,
+  type TransactionalEvent,
+  type TransactionalPublished,
+} from '../../backends/transactional.ts'
+import { HoldfastError } from '../../core/errors.ts'
+import type { UnplacedEvent } from '../../definitions/stream.ts'
+import { hashOfKey } from '../../partitions/partition.ts'
+import type { AsynchronousTransaction, SynchronousTransaction } from '../../transactions/caller-transaction.ts'
+import { storeOf, throughTransaction, toHoldfastError } from '../jobs/enqueue-tx.ts'
+import type { StreamLog } from './stream-log.ts'
+
+interface Taken {
+  readonly log: StreamLog
+  readonly events: readonly UnplacedEvent[]
+}
+
+type Placed = readonly TransactionalPublished[]
+
+/** Rejects; inside an open synchronous transaction it throws. `take` checks what the caller has given, before anything is written. */
+export const publishTx = (backend: BackendActor, transaction: unknown, take: () => Taken): Promise<Placed> =>
+  throughTransaction(backend, transaction, {
+    now: (caller) => traced(take(), (taken) => publishNow(backend, caller, taken)),
+    later: async (caller) => traced(take(), (taken) => publishLater(backend, caller, taken)),
+  })
+
+const traced = <T>({ log, events }: Taken, store: (taken: Taken) => T): T =>
+  log.traced(events, (withTrace) => store({ log, events: withTrace }))
+
+/** Those without a key stay together, and so in their order. */
+function eventsOf({ log, events }: Taken): readonly TransactionalEvent[] {
+  const turn = log.nextTurn()
+  return events.map((event) => ({
+    ...{ ...event, stream: log.name },
+    hash: event.key === null ? turn : hashOfKey(event.key),
+  }))
+}
+
+function publishNow(backend: BackendActor, caller: SynchronousTransaction, taken: Taken): Placed {
+  const store = storeOf(backend, caller)
+  const events = eventsOf(taken)
+  const [event] = events
+  if (event === undefined) return []
+  try {
+    const placed = runSteps(store.publish(events), caller.execute)
+    if (placed === null) throw noStream(event.stream)
+    store.published?.(event, null)
+    return placed
+  } catch (error) {
+    throw toHoldfastError(store, error)
+  }
+}
+
+async function publishLater(backend: BackendActor, caller: AsynchronousTransaction, taken: Taken): Promise<Placed> {
+  const store = storeOf(backend, caller)
+  const events = eventsOf(taken)
+  const [event] = events
+  if (event === undefined) return []
+  try {
+    const probing = caller.probe()
+    if (probing !== null) await probing
+    let placed = await awaitSteps(store.publish(events), caller.execute)
+    if (placed === null && store.dialect === 'postgres') {
+      // Nobody waits there for the caller's transaction, which sees what is committed meanwhile unless it was told not to.
+      await taken.log.open()
+      placed = await awaitSteps(store.publish(events), caller.execute)
+    }
+    if (placed === null) throw noStream(event.stream)
+    store.published?.(event, caller.onEnd ?? null)
+    return placed
+  } catch (error) {
+    throw toHoldfastError(store, error)
+  }
+}
+
+/** To make it would wait for the transaction, or would not be seen in it. */
+const noStream = (stream: string): HoldfastError =>
+  new HoldfastError(
+    'INVALID_STATE',
+    `there is no stream ${stream} yet, and it cannot be made inside a transaction: use it once before, such as await hf.stream('${stream}').groups()`,
+    { details: { stream } },
+  )

@@ -1,0 +1,210 @@
+/** Groups of readers of a stream, by hand: where each is, what it reads next, what it has acknowledged. */
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { readHolder } from '../../actors/streams/holder.ts'
+import type {
+  EventsRead,
+  GroupChange,
+  GroupOutcome,
+  GroupPosition,
+  Reply,
+  Stream,
+} from '../../backends/protocol/index.ts'
+import { HoldfastError, invalidArgument } from '../../core/errors.ts'
+import { parseInteger, parseName, show } from '../../core/options/config.ts'
+import { type EventPlace, type StreamEvent, toStreamEvent } from '../../definitions/stream.ts'
+import type { StreamLog } from './stream-log.ts'
+
+/** Where a group is in a partition. */
+export interface GroupPartition {
+  readonly partition: number
+  /** The last event that it has acknowledged; 0: none. */
+  readonly offset: number
+  /** Events that are kept and that it has not acknowledged. */
+  readonly lag: number
+  /** Events that were removed before it had acknowledged them. */
+  readonly missed: number
+  /** The consumer that has the partition now; null: none, and it can be read by hand. */
+  readonly consumer: string | null
+  /** That consumer has stopped there, since it could not get past the next event; its log says why. `seek` makes it go on. */
+  readonly isStopped: boolean
+}
+
+export interface GroupInfo {
+  readonly group: string
+  /** Of all partitions together. */
+  readonly lag: number
+  readonly partitions: readonly GroupPartition[]
+}
+
+/** Events that a group reads next. */
+export interface EventBatch<Events = Record<string, unknown>> extends ReadonlyArray<StreamEvent<Events>> {
+  /** Events before these that were removed before the group had acknowledged them, as `prune` with `force` does. */
+  readonly missed: number
+}
+
+export const READ_DEFAULT = 100
+const READ_MAX = 1_000
+/** Of the values that one read gives, about. */
+const READ_BYTES_MAX = 16 * 1024 * 1024
+
+/** Any whole number; what is beyond 1 to 1,000 counts as the nearest of them. */
+export const parseLimit = (limit: unknown): number =>
+  Math.min(READ_MAX, Math.max(1, parseInteger(limit, 'limit', Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)))
+
+export const infoOf = ({ partitions, groups }: Pick<Stream, 'partitions' | 'groups'>): readonly GroupInfo[] =>
+  groups.map(({ group, positions }) => {
+    const own = positions.map(({ offset, holder }, partition): GroupPartition => {
+      const { first = 1, end = 0 } = partitions[partition] ?? {}
+      const missed = Math.max(0, first - 1 - offset)
+      return { partition, offset, lag: Math.max(0, end - offset - missed), missed, ...readHolder(holder) }
+    })
+    return { group, lag: own.reduce((sum, { lag }) => sum + lag, 0), partitions: own }
+  })
+
+interface Part {
+  readonly partition: number
+  readonly after: number
+  readonly read: EventsRead
+}
+
+export class StreamGroups {
+  readonly #log: StreamLog
+  readonly #backend: BackendActor
+  /** Those that are there for sure. */
+  readonly #joined = new Set<string>()
+
+  constructor(log: StreamLog, backend: BackendActor) {
+    this.#log = log
+    this.#backend = backend
+  }
+
+  async read(reads: readonly { readonly partition: number; readonly after: number; readonly limit: number }[]) {
+    const stream = this.#log.name
+    const wanted = reads.map((read) => ({ ...read, stream, bytes: Math.ceil(READ_BYTES_MAX / reads.length) }))
+    const { parts } = await this.#backend.ask('stream.read', { reads: wanted })
+    return parts.map((part, index): Part => {
+      const { partition = 0, after = 0 } = reads[index] ?? {}
+      return { partition, after, read: part ?? { events: [], first: 1, end: 0 } }
+    })
+  }
+
+  async #change(group: string, changes: readonly GroupChange[]): Promise<Reply<'stream.group'>> {
+    await this.#log.open()
+    return this.#backend.ask('stream.group', { stream: this.#log.name, group, changes })
+  }
+
+  /** The group is there from now on. */
+  async #positions(group: string): Promise<readonly GroupPosition[]> {
+    if (this.#joined.has(group)) {
+      const { positions } = await this.#change(group, [])
+      if (positions.length > 0) return positions
+    }
+    const { positions } = await this.#change(group, [{ kind: 'join', from: 'start' }])
+    this.#joined.add(group)
+    return positions
+  }
+
+  /** The partitions share the limit evenly; what some do not need the others get. */
+  async next(name: string, limit: number): Promise<EventBatch> {
+    const positions = await this.#positions(parseName(name, 'group'))
+    const share = Math.ceil(limit / positions.length)
+    const parts = await this.read(
+      positions.map(({ offset }, partition) => ({ partition, after: offset, limit: share })),
+    )
+    const missed = parts.reduce((sum, { after, read }) => sum + Math.max(0, read.first - 1 - after), 0)
+    const events = parts.map(({ read }) => [...read.events])
+    let left = limit - events.reduce((sum, { length }) => sum + length, 0)
+    for (const { partition, read } of parts) {
+      const last = read.events.at(-1)?.offset ?? read.end
+      if (left <= 0 || last >= read.end) continue
+      const [more] = await this.read([{ partition, after: last, limit: left }])
+      events[partition]?.push(...(more?.read.events ?? []))
+      left -= more?.read.events.length ?? 0
+    }
+    const batch = events
+      .flat()
+      .slice(0, limit)
+      .map((event) => toStreamEvent(event, this.#log.name))
+    return Object.defineProperty(batch, 'missed', { value: missed }) as unknown as EventBatch
+  }
+
+  /** Of several events the last of each partition counts. */
+  async ack(name: string, events: EventPlace | readonly EventPlace[]): Promise<void> {
+    const group = parseName(name, 'group')
+    const last = new Map<number, number>()
+    for (const { partition, offset } of toPlaces(events, 'events'))
+      last.set(partition, Math.max(offset, last.get(partition) ?? 0))
+    if (last.size === 0) return
+    const changes = [...last].map(([partition, offset]) => ({ kind: 'ack', partition, offset, epoch: null }) as const)
+    const { outcomes, positions } = await this.#change(group, changes)
+    for (const [index, change] of changes.entries()) this.#require(outcomes[index], { group, ...change, positions })
+    this.#log.keepUp()
+  }
+
+  async seek(name: string, to: 'start' | 'end' | EventPlace): Promise<void> {
+    const group = parseName(name, 'group')
+    const partitions = await this.#log.open()
+    const all = Array.from({ length: partitions }, (_, partition) => partition)
+    const places =
+      to === 'start' || to === 'end'
+        ? all.map((partition) => ({ partition, offset: to }))
+        : toPlaces(to, 'to').slice(0, 1)
+    const changes = places.map((place) => ({ kind: 'seek', ...place }) as const)
+    const { outcomes, positions } = await this.#change(group, [{ kind: 'join', from: 'start' }, ...changes])
+    for (const [index, change] of changes.entries()) this.#require(outcomes[index + 1], { group, ...change, positions })
+  }
+
+  async drop(name: string): Promise<boolean> {
+    const group = parseName(name, 'group')
+    this.#joined.delete(group)
+    const isThere = (await this.#log.look()).groups.some((each) => each.group === group)
+    if (isThere) await this.#change(group, [{ kind: 'drop' }])
+    return isThere
+  }
+
+  async lag(name: string): Promise<number> {
+    const group = parseName(name, 'group')
+    const found = infoOf(await this.#log.look()).find((each) => each.group === group)
+    if (found === undefined) throw this.#noGroup(group)
+    return found.lag
+  }
+
+  #noGroup(group: string): HoldfastError {
+    const problem = `the stream ${this.#log.name} has no group ${group}; its first readNext, consume or seek makes one`
+    return invalidArgument('group', problem)
+  }
+
+  #require(outcome: GroupOutcome | undefined, asked: Asked): void {
+    if (outcome === 'done') return
+    const { group, partition, offset, positions } = asked
+    if (positions.length === 0) throw this.#noGroup(group)
+    const place = `partition ${partition} of ${this.#log.name}`
+    const details = { stream: this.#log.name, group, partition }
+    if (outcome === 'unknown') throw invalidArgument('partition', `there is no ${place}`, details)
+    if (outcome === 'beyond') throw invalidArgument('offset', `${place} has no event ${offset}`, details)
+    const { consumer } = readHolder(positions[partition]?.holder ?? null)
+    const problem = `${place} is the consumer's ${consumer ?? ''} of the group ${group}: nobody else acknowledges there`
+    throw new HoldfastError('INVALID_STATE', problem, { details: { ...details, consumer } })
+  }
+}
+
+interface Asked {
+  readonly group: string
+  readonly partition: number
+  readonly offset: number | 'start' | 'end'
+  readonly positions: readonly GroupPosition[]
+}
+
+/** One place or several. Events are places. */
+export function toPlaces(given: unknown, field: string): readonly EventPlace[] {
+  const places: readonly unknown[] = Array.isArray(given) ? given : [given]
+  return places.map((place) => {
+    if (typeof place !== 'object' || place === null)
+      throw invalidArgument(field, `expected events, or { partition, offset }; got ${show(place)}`)
+    const { partition, offset } = place as Partial<EventPlace>
+    return {
+      partition: parseInteger(partition, `${field}.partition`, 0, Number.MAX_SAFE_INTEGER),
+      offset: parseInteger(offset, `${field}.offset`, 0, Number.MAX_SAFE_INTEGER),
+    }
+  })
+}

@@ -1,0 +1,167 @@
+/**
+ * One stream as this client uses it: registered at the first use, written in the order in which events are published, and relieved of what is older than it keeps, once a
+ * minute at most by whoever publishes or consumes.
+ */
+import { type BackendActor, weightOf } from '../../actors/kernel/backend-actor.ts'
+import type { SpanSwitch } from '../../actors/kernel/spans.ts'
+import { FEED, type NewEvent, type Request, type Stream } from '../../backends/protocol/index.ts'
+import type { Clock } from '../../core/clock.ts'
+import { HoldfastError, invalidArgument } from '../../core/errors.ts'
+import { nonce, type Random } from '../../core/random.ts'
+import type { Warn } from '../../core/telemetry.ts'
+import { chunksOf } from '../../core/values/chunks.ts'
+import type { EventPlace, ParsedStream, UnplacedEvent } from '../../definitions/stream.ts'
+import { hashOfKey, partitionOf } from '../../partitions/partition.ts'
+
+export interface StreamContext {
+  readonly backend: BackendActor
+  readonly clock: Clock
+  readonly random: Random
+  readonly warn: Warn
+  readonly spans: SpanSwitch
+  readonly payloadBytesMax: number
+}
+
+export interface PruneResult {
+  /** Events that went. */
+  readonly removed: number
+  /** Groups that had not acknowledged some of them, with their numbers; only after `force`. */
+  readonly missed: readonly { readonly group: string; readonly events: number }[]
+}
+
+const KEEP_EVERY_MS = 60_000
+/** Events that one call removes. */
+const PRUNE_STEP = 10_000
+
+export class StreamLog {
+  readonly name: string
+  readonly #options: ParsedStream
+  readonly #context: StreamContext
+  #opening: Promise<number> | null = null
+  #prunedAt = Number.NEGATIVE_INFINITY
+  /** Counts calls, so that events without a key go to all partitions in turn. */
+  #turn: number
+
+  constructor(name: string, options: ParsedStream, context: StreamContext) {
+    this.name = name
+    this.#options = options
+    this.#context = context
+    this.#turn = Math.floor(context.random.next() * 256)
+  }
+
+  /** Its number of partitions. Makes the stream where it is not there; rejects with INVALID_ARGUMENT where it has another number than was asked for. */
+  open(): Promise<number> {
+    this.#opening ??= this.#register().catch((error: unknown) => {
+      this.#opening = null
+      throw error
+    })
+    return this.#opening
+  }
+
+  async #register(): Promise<number> {
+    const { partitions, keep } = this.#options
+    if (this.name === FEED) await this.#requireFeed()
+    const found = await this.#look([{ stream: this.name, partitions, keep }])
+    const stored = found.partitions.length
+    if (partitions !== null && stored !== partitions)
+      throw invalidArgument('partitions', `the stream ${this.name} has ${stored}, not ${partitions}`, { stored })
+    if (isForEver(found)) this.#prunedAt = this.#context.clock.monotonic()
+    return stored
+  }
+
+  async #requireFeed(): Promise<void> {
+    const { streams } = await this.#context.backend.ask('stream.describe', { changes: [], names: [FEED] })
+    if (streams.length > 0) return
+    const problem = 'nothing writes how jobs end: say feed: true in the connect of one process'
+    throw new HoldfastError('INVALID_STATE', problem, { details: { stream: FEED } })
+  }
+
+  /** What the store knows of it now. */
+  async look(): Promise<Stream> {
+    await this.open()
+    return this.#look([])
+  }
+
+  async #look(changes: Request<'stream.describe'>['changes']): Promise<Stream> {
+    const { streams } = await this.#context.backend.ask('stream.describe', { changes, names: [this.name] })
+    if (streams[0] !== undefined) return streams[0]
+    throw new HoldfastError('INTERNAL', `the store does not know the stream ${this.name}, which was made`)
+  }
+
+  /** Where those without a key go. */
+  nextTurn(): number {
+    this.#turn += 1
+    return this.#turn
+  }
+
+  /** If the application traces, calls `store` in a producer span, with events that carry its context. */
+  traced<T>(events: readonly UnplacedEvent[], store: (events: readonly UnplacedEvent[]) => T): T {
+    const { on } = this.#context.spans
+    if (on === null || events.length === 0) return store(events)
+    return on.publish(this.name, events.length, (trace) => store(events.map((event) => ({ ...event, trace }))))
+  }
+
+  publish(events: readonly UnplacedEvent[]): Promise<readonly EventPlace[]> {
+    return this.traced(events, (traced) => this.#publish(traced))
+  }
+
+  /** More than the store takes in one call are written in several steps. */
+  async #publish(events: readonly UnplacedEvent[]): Promise<readonly EventPlace[]> {
+    const turn = this.nextTurn()
+    const count = await this.open()
+    const placed = events.map((event) => ({
+      ...event,
+      partition: partitionOf(event.key === null ? turn : hashOfKey(event.key), count),
+    }))
+    const places: EventPlace[] = []
+    const size = this.#context.backend.backend.limits.enqueueJobs
+    for (const some of chunksOf(placed, weightOf, { size })) places.push(...(await this.#store(some)))
+    this.keepUp()
+    return places
+  }
+
+  async #store(events: readonly NewEvent[]): Promise<readonly EventPlace[]> {
+    const { backend, random } = this.#context
+    const request = { stream: this.name, nonce: nonce(random), resend: false, events }
+    const { offsets } = await backend.ask('stream.publish', request)
+    if (offsets !== null) return events.map(({ partition }, index) => ({ partition, offset: offsets[index] ?? 0 }))
+    // Somebody has emptied the store: the next call makes the stream anew.
+    this.#opening = null
+    const problem = `the stream ${this.name} is not there any more; nothing was published`
+    throw new HoldfastError('INVALID_STATE', problem, { details: { stream: this.name } })
+  }
+
+  async prune(
+    wanted: Pick<Request<'stream.prune'>, 'through' | 'olderThanMs' | 'events' | 'force'>,
+  ): Promise<PruneResult> {
+    const { backend } = this.#context
+    const missed = new Map<string, number>()
+    for (let removed = 0; ; ) {
+      const reply = await backend.ask('stream.prune', { stream: this.name, ...wanted, limit: PRUNE_STEP })
+      removed += reply.removed
+      for (const { group, events } of reply.missed) missed.set(group, (missed.get(group) ?? 0) + events)
+      if (!reply.more) return { removed, missed: [...missed].map(([group, events]) => ({ group, events })) }
+    }
+  }
+
+  /** Removes what the stream does not keep, if that was not done just now. Nobody waits for it. */
+  keepUp(): void {
+    const { clock, warn } = this.#context
+    const now = clock.monotonic()
+    if (now - this.#prunedAt < KEEP_EVERY_MS) return
+    this.#prunedAt = now
+    this.pruneOld().catch((error: HoldfastError) => {
+      if (error.code !== 'CLOSED') warn({ code: error.code, stream: this.name }, 'old events could not be removed')
+    })
+  }
+
+  /** What `keep` says of it now, which another process may have changed. */
+  async pruneOld(force = false): Promise<PruneResult> {
+    const found = await this.look()
+    if (isForEver(found)) return { removed: 0, missed: [] }
+    const { ageMs: olderThanMs, events } = found.keep
+    return this.prune({ through: null, olderThanMs, events, force })
+  }
+}
+
+const isForEver = ({ keep }: Stream): boolean => keep.ageMs === null && keep.events === null

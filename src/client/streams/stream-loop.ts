@@ -1,0 +1,152 @@
+/**
+ * The events of a group as a loop: a consumer whose handler hands over one event, and has ended when the loop asks for the next. What a loop leaves behind with `break`, or by throwing, is not acknowledged.
+ */
+import type { ConsumeContext, ConsumeHandler } from '../../definitions/consumer.ts'
+import type { StreamEvent } from '../../definitions/stream.ts'
+import type { Consumer } from '../../worker/consumer.ts'
+
+/** The events of a group, one after the other. It waits for more until `break`, until its `signal` option aborts, or until the client is closed. */
+export interface EventLoop<Events = Record<string, unknown>>
+  extends AsyncIterableIterator<StreamEvent<Events>, void, undefined> {
+  /**
+   * The signal for the current event; read it in the loop body. It fires when the partition is lost, when the deadline
+   * of `close` passes, or when the `signal` option aborts.
+   */
+  readonly signal: AbortSignal
+  /** Ends it, also while `next` waits. */
+  return(): Promise<IteratorReturnResult<void>>
+  [Symbol.asyncIterator](): EventLoop<Events>
+}
+
+type Next = IteratorResult<StreamEvent, void>
+
+const DONE: IteratorReturnResult<void> = { done: true, value: undefined }
+
+interface Offer {
+  readonly event: StreamEvent
+  readonly taken: () => void
+  readonly signal: AbortSignal
+}
+
+/** Starts the consumer; `onStopped` is called when it was stopped. */
+export type StartLoop = (handler: ConsumeHandler, onStopped: () => void) => Promise<Consumer>
+
+export class StreamLoop implements EventLoop {
+  readonly #start: StartLoop
+  #consumer: Promise<Consumer> | null = null
+  #offer: Offer | null = null
+  /** The event that the loop works on. */
+  #current: Offer | null = null
+  #waiting: ((next: Next) => void) | null = null
+  #last: Promise<unknown> = Promise.resolve()
+  #hasEnded = false
+
+  readonly #cancel: AbortSignal | null
+  /** Backs `signal`. It is created on first use, once for each event. */
+  #controller: AbortController | null = null
+
+  constructor(cancel: AbortSignal | null, start: StartLoop) {
+    this.#cancel = cancel
+    this.#start = start
+  }
+
+  get signal(): AbortSignal {
+    this.#controller ??= new AbortController()
+    const aborted = [this.#current?.signal, this.#cancel].find((each) => each?.aborted)
+    if (aborted) this.#controller.abort(aborted.reason)
+    return this.#controller.signal
+  }
+
+  /** The event in the loop body gets the default stop deadline to finish. Without one, the consumer stops at once. */
+  readonly #onCancel = (): void => {
+    this.#controller?.abort(this.#cancel?.reason)
+    const options = this.#current === null ? { deadline: 0 } : {}
+    this.#end()
+    // If the consumer could not start, `next` reports the error.
+    this.#consumer?.then((consumer) => consumer.stop(options)).catch(() => {})
+  }
+
+  /** One after the other, however many are asked for at once. */
+  next(): Promise<Next> {
+    const next = (): Promise<Next> => this.#next()
+    const answer = this.#last.then(next, next)
+    this.#last = answer
+    return answer
+  }
+
+  async #next(): Promise<Next> {
+    this.#current?.taken()
+    this.#current = null
+    const next = this.#hasEnded || this.#cancel?.aborted ? DONE : await this.#nextOffer()
+    // A cancelled loop ends only after its acknowledgements are stored and its partitions are released.
+    return next.done && this.#cancel?.aborted ? this.return() : next
+  }
+
+  async #nextOffer(): Promise<Next> {
+    this.#consumer ??= this.#startConsumer()
+    await this.#consumer
+    return new Promise((resolve) => {
+      this.#waiting = resolve
+      this.#match()
+    })
+  }
+
+  async #startConsumer(): Promise<Consumer> {
+    this.#cancel?.addEventListener('abort', this.#onCancel)
+    try {
+      return await this.#start(
+        ([event], context) => this.#take(event as StreamEvent, context),
+        () => this.#end(),
+      )
+    } catch (error) {
+      this.#cancel?.removeEventListener('abort', this.#onCancel)
+      throw error
+    }
+  }
+
+  /** Resolves when the loop has done with the event. */
+  #take(event: StreamEvent, { signal }: ConsumeContext): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const offer = { event, taken: resolve, signal }
+      this.#offer = offer
+      signal.addEventListener('abort', () => {
+        if (this.#offer === offer) this.#offer = null
+        if (this.#current === offer) this.#controller?.abort(signal.reason)
+        reject(signal.reason)
+      })
+      this.#match()
+    })
+  }
+
+  #match(): void {
+    const [waiting, offer] = [this.#waiting, this.#offer]
+    if (waiting === null) return
+    if (this.#hasEnded) {
+      this.#waiting = null
+      waiting(DONE)
+    } else if (offer !== null) {
+      this.#waiting = null
+      this.#offer = null
+      this.#current = offer
+      this.#controller = null
+      waiting({ done: false, value: offer.event })
+    }
+  }
+
+  #end(): void {
+    this.#hasEnded = true
+    this.#cancel?.removeEventListener('abort', this.#onCancel)
+    this.#match()
+  }
+
+  async return(): Promise<IteratorReturnResult<void>> {
+    this.#end()
+    const consumer = await this.#consumer?.catch(() => null)
+    await consumer?.stop({ deadline: 0 })
+    return DONE
+  }
+
+  [Symbol.asyncIterator](): this {
+    return this
+  }
+}

@@ -1,0 +1,233 @@
+/**
+ * A promise that reports whether the handler is waiting for it, and whether it has lost a race. A wait may take a signal only while the handler
+ * is waiting for it. Otherwise the signal would be consumed and never read.
+ */
+import { AsyncLocalStorage } from 'node:async_hooks'
+import { invalidArgument } from '../errors.ts'
+import { misuse } from './misuse.ts'
+
+/** `none`: not awaited yet. `racing`: awaited only in races that are undecided. `lost`: awaited only in races that are decided. */
+export const INTERESTS = ['none', 'lost', 'racing', 'awaited'] as const
+export type Interest = (typeof INTERESTS)[number]
+
+/** `isNew` is true if the handler has just started to wait, and false if only a race has changed. */
+export type InterestListener = (interest: Interest, isNew: boolean) => void
+
+/** A `Promise.race` or `Promise.any`, or one branch of a `ctx.race`. */
+class Contest {
+  isOver = false
+  /** Called when the contest is over. */
+  readonly members: (() => void)[] = []
+
+  end(): void {
+    this.isOver = true
+    for (const notify of this.members.splice(0)) notify()
+  }
+}
+
+/** One `await` or `then`. */
+interface Subscription {
+  /** The subscription is abandoned as soon as one of these is over. */
+  readonly contests: Contest[]
+  /** The promise that `then` returned. Its subscribers decide the interest, once it has any. */
+  readonly derived?: Awaited<unknown>
+  /** A `catch` alone does not wait for the value. */
+  readonly wantsValue: boolean
+}
+
+/** The promises that were given one resolve function. */
+interface Group {
+  readonly contest: Contest
+  readonly reject: unknown
+  /** Adds the first promise to the contest. Called when a second one joins, because one promise alone is no race. */
+  addFirst: (() => void) | null
+  /** True for `Promise.race`. `Promise.any` gives each member its own reject function and continues after a rejection. */
+  endsOnRejection: boolean
+}
+
+const groups = new WeakMap<object, Group>()
+/** The `ctx.race` branches that the current code runs in, outermost first. */
+const branches = new AsyncLocalStorage<readonly Contest[]>()
+
+/** True for the functions that the engine creates to settle a promise. Application callbacks may be shared without being a race. */
+const isResolver = (callback: unknown): callback is (value: unknown) => never =>
+  typeof callback === 'function' &&
+  callback.name === '' &&
+  Function.prototype.toString.call(callback).endsWith('{ [native code] }')
+
+let isUnobserved = false
+
+/** Calls `attach` without counting its reads of `constructor` as an `await`. */
+function unobserved<T>(attach: () => T): T {
+  isUnobserved = true
+  try {
+    return attach()
+  } finally {
+    isUnobserved = false
+  }
+}
+
+/** Returns a plain promise with the same outcome, without counting as interest in `promise`. */
+export const outcomeOf = <T>(promise: Promise<T>): Promise<T> =>
+  unobserved(() => Promise.prototype.then.call(promise) as Promise<T>)
+
+export class Awaited<T> extends Promise<T> {
+  static {
+    // `Promise.race` calls `then` with its own resolve function only on a promise whose `constructor` is `Promise`, and wraps any other.
+    // `await` never calls `then` on such a promise, so the read of `constructor` is the only sign of it.
+    // biome-ignore lint/complexity/noThisInStatic: the compiler replaces the class name with an alias that is not set yet
+    Object.defineProperty(this.prototype, 'constructor', {
+      get(this: object): PromiseConstructor {
+        if (!isUnobserved && #listener in this) this.#noteAwait()
+        return Promise
+      },
+    })
+  }
+
+  /** The promise may be left alone: its rejection is never reported as unhandled. */
+  static of<T>(work: Promise<T>, listener: InterestListener): Awaited<T> {
+    const promise: Awaited<T> = new Awaited<T>((resolve, reject) => {
+      work.then(resolve, (error: unknown) => {
+        outcomeOf(promise).catch(() => undefined)
+        reject(error)
+      })
+    })
+    promise.#listener = listener
+    return promise
+  }
+
+  /** Reports the interest in a stand-in for `promise`, such as its counterpart in a thread. */
+  static relay(promise: Promise<unknown>, interest: Interest, isNew: boolean): void {
+    if (#listener in promise) promise.#listener(interest, isNew)
+  }
+
+  #listener: InterestListener = () => undefined
+  #subscriptions: Subscription[] = []
+  #hasLost = false
+  /** The latest read of `constructor`, while a `then` of the same combinator may still follow it. */
+  #provisional: Subscription | null = null
+
+  // biome-ignore lint/suspicious/noThenProperty: this is a promise
+  override then<Kept = T, Caught = never>(
+    onFulfilled?: ((value: T) => Kept | PromiseLike<Kept>) | null,
+    onRejected?: ((reason: unknown) => Caught | PromiseLike<Caught>) | null,
+  ): Promise<Kept | Caught> {
+    if (isResolver(onFulfilled)) return this.#join(onFulfilled, onRejected)
+    const next = unobserved(() => super.then(onFulfilled, onRejected))
+    return this.#derive(next, typeof onFulfilled === 'function')
+  }
+
+  override finally(onFinally?: (() => void) | null): Promise<T> {
+    return this.#derive(outcomeOf(this).finally(onFinally), true)
+  }
+
+  #noteAwait(): void {
+    this.#provisional = { contests: [], wantsValue: true }
+    this.#subscribe(this.#provisional)
+    queueMicrotask(() => {
+      this.#provisional = null
+    })
+  }
+
+  #derive<Next>(next: Promise<Next>, wantsValue: boolean): Promise<Next> {
+    const derived = new Awaited<Next>((resolve, reject) => void next.then(resolve, reject))
+    derived.#listener = (_, isNew) => this.#report(isNew)
+    this.#subscribe({ contests: [], derived, wantsValue })
+    return derived
+  }
+
+  /** `Promise.race` and `Promise.any` pass the same resolve function to all their members. `Promise.all` and `allSettled` do not. */
+  #join<Caught>(
+    resolve: (value: unknown) => never,
+    reject: ((reason: unknown) => Caught | PromiseLike<Caught>) | null | undefined,
+  ): Promise<Caught> {
+    const subscription: Subscription = { contests: [], wantsValue: true }
+    const known = groups.get(resolve)
+    const group = known ?? { contest: new Contest(), reject, addFirst: null, endsOnRejection: Boolean(reject) }
+    if (known === undefined) {
+      groups.set(resolve, group)
+      group.addFirst = () => {
+        this.#enter(subscription, group.contest)
+        this.#report(false)
+      }
+    } else {
+      group.endsOnRejection &&= reject === group.reject
+      group.addFirst?.()
+      group.addFirst = null
+      this.#enter(subscription, group.contest)
+    }
+    this.#subscriptions = this.#subscriptions.filter((each) => each !== this.#provisional)
+    this.#subscribe(subscription)
+    const fulfilled = (value: T): never => {
+      group.contest.end()
+      return resolve(value)
+    }
+    const rejected = (reason: unknown): Caught | PromiseLike<Caught> => {
+      if (group.endsOnRejection) group.contest.end()
+      if (typeof reject !== 'function') throw reason
+      return reject(reason)
+    }
+    return unobserved(() => super.then(fulfilled, rejected))
+  }
+
+  #enter(subscription: Subscription, contest: Contest): void {
+    subscription.contests.push(contest)
+    contest.members.push(() => this.#report(false))
+  }
+
+  #subscribe(subscription: Subscription): void {
+    for (const branch of branches.getStore() ?? []) this.#enter(subscription, branch)
+    this.#subscriptions.push(subscription)
+    this.#report(true)
+  }
+
+  #report(isNew: boolean): void {
+    this.#listener(this.#interest(), isNew)
+  }
+
+  /** The strongest interest of any subscription. */
+  #interest(): Interest {
+    let rank = this.#hasLost ? INTERESTS.indexOf('lost') : 0
+    this.#subscriptions = this.#subscriptions.filter(({ contests, derived, wantsValue }) => {
+      let interest = derived === undefined ? 'none' : derived.#interest()
+      if (interest === 'none' && contests.some(({ isOver }) => isOver)) interest = 'lost'
+      if (interest === 'none' && wantsValue) interest = contests.length > 0 ? 'racing' : 'awaited'
+      rank = Math.max(rank, INTERESTS.indexOf(interest))
+      // A wait can lose a race in every round of a loop, so lost subscriptions are dropped. A derived promise can be awaited again.
+      const isDropped = interest === 'lost' && derived === undefined
+      this.#hasLost ||= isDropped
+      return !isDropped
+    })
+    return INTERESTS[rank] ?? 'none'
+  }
+}
+
+/** Settles like the first branch that settles. Whatever the other branches await, now or later, counts as lost. */
+function raceBranches(runs: readonly (() => unknown)[]): Promise<unknown> {
+  const outer = branches.getStore() ?? []
+  const contests: Contest[] = []
+  const outcomes = runs.map((run) => {
+    const own = new Contest()
+    contests.push(own)
+    return branches
+      .run([...outer, own], async () => await run())
+      .finally(() => {
+        if (!own.isOver) for (const other of contests) if (other !== own) other.end()
+      })
+  })
+  return Promise.race(outcomes)
+}
+
+const RACE_EXAMPLE = "ctx.race([() => ctx.waitFor('paid', { timeout: '7d' }), () => ctx.sleep('pause', '1d')])"
+
+/** `ctx.race`. It keeps no state of its own, so inline handlers and threads share it. */
+export function race(runs: unknown): Promise<never> {
+  const isValid = Array.isArray(runs) && runs.length > 0 && [...runs].every((run) => typeof run === 'function')
+  const problem = `expected an array of one or more functions, such as ${RACE_EXAMPLE}`
+  const outcome = isValid
+    ? raceBranches(runs)
+    : Promise.reject(misuse('race', null, invalidArgument('branches', problem)))
+  // As with the other calls of `ctx`, a forgotten `await` must not end the process.
+  outcome.catch(() => undefined)
+  return outcome as Promise<never>
+}

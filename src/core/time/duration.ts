@@ -1,0 +1,86 @@
+/**
+ * Reading spans of time as people write them, everywhere alike: milliseconds, text such as `30s` or `1 hour 30 minutes`, ISO 8601 such as
+ * `PT5M`, and the durations of libraries for dates.
+ */
+
+import { HoldfastError, invalidArgument } from '../errors.ts'
+import { LIMITS, show } from '../options/config.ts'
+import { writtenForm } from './instant.ts'
+
+type Unit =
+  | ('ms' | 'msec' | 'msecs' | 'millisecond' | 'milliseconds')
+  | ('s' | 'sec' | 'secs' | 'second' | 'seconds')
+  | ('m' | 'min' | 'mins' | 'minute' | 'minutes')
+  | ('h' | 'hr' | 'hrs' | 'hour' | 'hours')
+  | ('d' | 'day' | 'days' | 'w' | 'week' | 'weeks')
+
+type Part = `${number}${Unit}` | `${number} ${Unit}`
+
+/** A number of milliseconds, or text: `250ms`, `30s`, `5 minutes`, `1h30m`, `2 days`, `1w`, or ISO 8601 such as `PT5M`. */
+export type Duration = number | Part | `${Part} ${string}` | `${Part}${number}${string}` | `P${string}`
+
+/** From the longest to the shortest, as they follow each other in one text. Months and years are missing: their length is not fixed. */
+const UNITS = [
+  { names: 'w|weeks?', ms: 604_800_000 },
+  { names: 'd|days?', ms: 86_400_000 },
+  { names: 'h|hrs?|hours?', ms: 3_600_000 },
+  { names: 'm|mins?|minutes?', ms: 60_000 },
+  { names: 's|secs?|seconds?', ms: 1_000 },
+  { names: 'ms|msecs?|milliseconds?', ms: 1 },
+] as const
+
+const COUNT = String.raw`(\d+(?:\.\d+)?|\.\d+)`
+const PARTS = UNITS.map(({ names }) => String.raw`(?:${COUNT}\s*(?:${names})\s*)?`)
+const SPOKEN = new RegExp(String.raw`^\s*${PARTS.join('')}$`, 'i')
+const ISO = new RegExp(`^P(?:${COUNT}W)?(?:${COUNT}D)?(?:T(?:${COUNT}H)?(?:${COUNT}M)?(?:${COUNT}S)?)?$`, 'i')
+/** Some write months so. */
+const CAPITAL_M = /^[\d.\s]+M\s*$/
+/** Only between a unit and the next count: `1,5h` is no duration. */
+const JOINT = /(?<=[a-z])(?:,\s*(?:and\s+)?|\s+and\s+)(?=\.?\d)/gi
+const WITHOUT_UNIT = /^\d{1,16}(?:\.\d{1,16})?$/
+
+/** NaN: it is no duration. */
+function readText(text: string): number {
+  const match = CAPITAL_M.test(text) ? null : (ISO.exec(text) ?? SPOKEN.exec(text.replace(JOINT, ' ')))
+  const counts = match?.slice(1) ?? []
+  if (counts.every((count) => count === undefined)) return Number.NaN
+  return counts.reduce((sum, count, index) => sum + Number(count ?? 0) * (UNITS[index]?.ms ?? 0), 0)
+}
+
+/**
+ * Milliseconds of a duration as every option reads it, at least 0 and at most 100 years. Throws INVALID_DURATION naming `field`, and `word`
+ * where that may be given too.
+ */
+export function parseDuration(value: unknown, field = 'duration', word?: string): number {
+  return parseSpan(value, field, LIMITS.durationMs, word)
+}
+
+const YEAR_MS = 365 * 86_400_000
+
+/** The same, for a field whose refusal names a lower limit, of whole years; whoever calls holds it to that. */
+export function parseSpan(value: unknown, field: string, limitMs: number, word?: string): number {
+  const written = writtenForm(value)
+  const ms = typeof written === 'string' ? readText(written) : written
+  if (typeof ms === 'number' && ms >= 0 && ms <= LIMITS.durationMs) return Math.round(ms) || Math.ceil(ms)
+  const count = typeof written === 'string' ? written.trim() : ''
+  const expected = WITHOUT_UNIT.test(count)
+    ? `a unit, such as '${count}s' or '${count}ms'`
+    : `milliseconds from 0 to ${Math.floor(limitMs / YEAR_MS)} years, or text in weeks, days, hours, minutes, seconds or ms such as '30s', '5 minutes' or '1h30m'`
+  throw new HoldfastError(
+    'INVALID_DURATION',
+    `${field}: expected ${expected}${word === undefined ? '' : `, or '${word}'`}; got ${show(written)}`,
+    { details: { field, limitMs } },
+  )
+}
+
+/** How long an attempt may run; null: without limit, which 0 says. Throws INVALID_DURATION naming `field`. */
+export const parseTimeout = (value: unknown, field: string): number | null => parseDuration(value, field) || null
+
+const LEASE_MS_MIN = 100
+
+/** Milliseconds of a lease, at least 100. Throws INVALID_DURATION or INVALID_ARGUMENT naming `field`. */
+export function parseLease(value: unknown, field: string): number {
+  const leaseMs = parseDuration(value, field)
+  if (leaseMs >= LEASE_MS_MIN) return leaseMs
+  throw invalidArgument(field, `expected at least ${LEASE_MS_MIN} ms`, { min: LEASE_MS_MIN })
+}

@@ -1,0 +1,21 @@
+/** The routes of the data API about jobs. */
+
+import type { Routes } from '../context.ts'
+import { showCauses } from '../dead-letters/cause-scan.ts'
+import { OPERATION_ROUTES } from '../operations/operations.ts'
+import { ACT_ROUTES } from './job-actions.ts'
+import { showJob, showLogs, showValues } from './job-detail.ts'
+import { listJobs } from './job-list.ts'
+import { showSteps, showStepValue } from './job-steps.ts'
+
+export const JOB_ROUTES: Routes = {
+  'GET jobs': listJobs,
+  'GET causes': showCauses,
+  'GET jobs/:queue/:id': showJob,
+  'GET jobs/:queue/:id/values': showValues,
+  'GET jobs/:queue/:id/logs': showLogs,
+  'GET jobs/:queue/:id/steps': showSteps,
+  'GET jobs/:queue/:id/steps/:number': showStepValue,
+  ...ACT_ROUTES,
+  ...OPERATION_ROUTES,
+}

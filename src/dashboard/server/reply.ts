@@ -1,0 +1,58 @@
+/** Responses of the dashboard: JSON, errors as `Problem` with the status that fits, and the headers that all of them have. */
+
+import { type ErrorCategory, type ErrorCode, HoldfastError, isHoldfastError } from '../../core/errors.ts'
+import { withLaneKeys } from '../../core/lane-aliases.ts'
+import { toJson } from '../../core/values/json-value.ts'
+import type { Problem } from '../api.ts'
+
+export const HEADERS = {
+  'cache-control': 'no-store',
+  'cross-origin-resource-policy': 'same-origin',
+  'referrer-policy': 'no-referrer',
+  'x-content-type-options': 'nosniff',
+  'x-frame-options': 'DENY',
+} as const
+
+const JSON_TYPE = 'application/json; charset=utf-8'
+
+export const reply = (value: unknown, status = 200, headers: Readonly<Record<string, string>> = {}): Response =>
+  new Response(toJson(withLaneKeys(value)), {
+    status,
+    headers: { ...HEADERS, 'content-type': JSON_TYPE, ...headers },
+  })
+
+const STATUS_OF: Readonly<Partial<Record<ErrorCode, number>>> = {
+  FORBIDDEN: 403,
+  JOB_NOT_FOUND: 404,
+  SCHEDULE_NOT_FOUND: 404,
+  PAYLOAD_TOO_LARGE: 413,
+  UNSUPPORTED: 501,
+  CAPABILITY_MISSING: 501,
+  CLOSED: 503,
+}
+const STATUS_OF_CATEGORY: Readonly<Record<ErrorCategory, number>> = {
+  caller: 400,
+  conflict: 409,
+  lost: 409,
+  unavailable: 503,
+  handler: 409,
+  internal: 500,
+}
+
+/** `status` where the code does not say it. What is no HoldfastError is a mistake of ours, and its text stays here. */
+export function refusal(error: unknown, status?: number): Response {
+  const known = isHoldfastError(error) ? error : new HoldfastError('INTERNAL', 'the dashboard failed; the log says how')
+  const { code, message, retryable, category, details } = known
+  const problem: Problem = { error: { code, message, retryable, details } }
+  const chosen = status ?? STATUS_OF[code] ?? STATUS_OF_CATEGORY[category]
+  return reply(problem, chosen, chosen === 503 ? { 'retry-after': '2' } : {})
+}
+
+/** The same, as text for somebody who opens the page in a browser. */
+export function refusalFor({ headers }: Request, error: HoldfastError): Response {
+  const problem = refusal(error)
+  if (!/\btext\/html\b/.test(headers.get('accept') ?? '')) return problem
+  const text = error.message.charAt(0).toUpperCase() + error.message.slice(1)
+  const type = { 'content-type': 'text/plain; charset=utf-8' }
+  return new Response(`${text}.\n`, { status: problem.status, headers: { ...HEADERS, ...type } })
+}

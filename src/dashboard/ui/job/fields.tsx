@@ -1,0 +1,88 @@
+/** Every field of a job's record, each to be copied by a press. */
+import type { ComponentChildren } from 'preact'
+import type { Job } from '../../job-api.ts'
+import { Copy } from '../parts/copy.tsx'
+import { wholeTime } from '../parts/format.ts'
+import { Text } from '../parts/text.tsx'
+import { session } from '../requests.ts'
+import { jobPath, path, to } from '../routes.ts'
+import { zone } from '../settings.ts'
+
+type Record = Job['job']
+
+const LINKS: Readonly<Partial<{ [Name in keyof Record]: (value: string) => string }>> = {
+  queue: (queue) => path('queues', queue),
+  type: (type) => `/jobs?type=${encodeURIComponent(type)}`,
+  replayOf: jobPath,
+  workerId: (worker) => `/jobs?worker=${encodeURIComponent(worker)}`,
+  concurrencyKey: (key) => `/jobs?key=${encodeURIComponent(key)}`,
+}
+
+const isTime = (name: string): boolean => name.endsWith('At') || name === 'scheduledFor'
+
+export function Fields({ job: { job } }: { job: Job }) {
+  const { metadata, ...fields } = job
+  const meta = Object.entries(metadata ?? {})
+  return (
+    <dl class="fields">
+      {(Object.keys(fields) as (keyof typeof fields)[]).map((name) => (
+        <Field key={name} name={name} value={fields[name]} />
+      ))}
+      {meta.map(([name, value]) => (
+        <Row key={`metadata ${name}`} name={`metadata.${name}`} text={textOf(value)}>
+          <a href={to(`/jobs?${new URLSearchParams({ [`meta.${name}`]: textOf(value) })}`)}>
+            <Text>{textOf(value)}</Text>
+          </a>
+        </Row>
+      ))}
+    </dl>
+  )
+}
+
+const textOf = (value: unknown): string => (typeof value === 'string' ? value : (JSON.stringify(value) ?? ''))
+
+function Field({ name, value }: { name: keyof Record; value: unknown }) {
+  if (value === null || value === undefined) return <Row name={name}>–</Row>
+  const text = textOf(value)
+  if (typeof value === 'number' && isTime(name))
+    return (
+      <Row name={name} text={text}>
+        {wholeTime(value, zone.value)}
+      </Row>
+    )
+  const place = LINKS[name]?.(text)
+  const trace = name === 'traceId' ? traceAt(text) : null
+  return (
+    <Row name={name} text={text}>
+      {place !== undefined ? (
+        <a href={to(place)}>
+          <Text>{text}</Text>
+        </a>
+      ) : trace !== null ? (
+        <a href={trace} target="_blank" rel="noreferrer">
+          {text}
+        </a>
+      ) : (
+        <Text>{text}</Text>
+      )}
+    </Row>
+  )
+}
+
+/** null: nobody said where traces are, or it is no web address. */
+function traceAt(traceId: string): string | null {
+  const url = session.value?.traceUrl?.replaceAll('{traceId}', encodeURIComponent(traceId))
+  return url !== undefined && /^https?:\/\//i.test(url) ? url : null
+}
+
+const Row = ({ name, text, children }: { name: string; text?: string; children: ComponentChildren }) => (
+  <div>
+    <dt>
+      <Text>{name}</Text>
+    </dt>
+    <dd>
+      {children}
+      {text !== undefined && <Copy what={name} text={text} />}
+    </dd>
+  </div>
+)

@@ -1,0 +1,30 @@
+/** Charts for screens: their library comes when the first of them is drawn, and their room is kept until then. */
+import { signal } from '@preact/signals'
+import { useEffect } from 'preact/hooks'
+import type uPlot from 'uplot'
+import { go } from '../routes.ts'
+import { Chart, type ChartProps } from './chart.tsx'
+
+const loaded = signal<typeof uPlot | null>(null)
+
+/** A drag over a time shows the jobs that were enqueued in it. */
+const showJobs = (from: number, until: number): void => go(`/jobs?since=${Math.floor(from)}&until=${Math.ceil(until)}`)
+
+export function LazyChart(props: Omit<ChartProps, 'onSpan'>) {
+  useEffect(() => {
+    void import('uplot').then((module) => {
+      loaded.value = module.default
+    })
+  }, [])
+  const Plot = loaded.value
+  if (props.data.lines.every(({ values }) => values.every((value) => value === null)))
+    return (
+      <figure class="chart is-unknown">
+        <figcaption>
+          <h2>{props.title}</h2>
+        </figcaption>
+        <p class="second">Nothing is known of this time. Workers tell what has ended while they are there.</p>
+      </figure>
+    )
+  return Plot !== null ? <Chart {...props} Plot={Plot} onSpan={showJobs} /> : <div class="chart is-empty" />
+}

@@ -1,0 +1,31 @@
+/** What is said of a worker in a few words, and workers as short rows for the page of a queue. */
+import type { WorkerInfo } from '../../../worker/worker-list.ts'
+import { age, number } from './format.ts'
+import { Table } from './table.tsx'
+
+export function WorkerState({ worker: { isAlive, isStopping, lastBeatMs } }: { worker: WorkerInfo }) {
+  if (!isAlive) return <span class="queue-state is-bad">silent for {age(lastBeatMs)}</span>
+  return isStopping ? <span class="queue-state is-warn">stopping</span> : <span class="queue-state is-good">alive</span>
+}
+
+export const Slots = ({ worker }: { worker: Pick<WorkerInfo, 'running' | 'concurrency'> }) => (
+  <span class="slots">
+    <progress value={worker.running} max={worker.concurrency} aria-label="Slots in use" />
+    {number(worker.running)} of {number(worker.concurrency)}
+  </span>
+)
+
+export const WorkerRows = ({ workers }: { workers: readonly WorkerInfo[] }) => (
+  <Table
+    isNarrow
+    name="Workers"
+    rows={workers}
+    keyOf={({ id }) => id}
+    opens={() => '/workers'}
+    columns={[
+      { head: 'worker', isWide: true, cell: ({ id, host }) => <span title={`on ${host}`}>{id}</span> },
+      { head: 'state', cell: (worker) => <WorkerState worker={worker} /> },
+      { head: 'slots', isNumber: true, cell: (worker) => <Slots worker={worker} /> },
+    ]}
+  />
+)

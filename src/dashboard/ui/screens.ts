@@ -1,0 +1,38 @@
+/** The screens of the page and where they are. All come in one file: a request, which `authorize` is asked for, costs more than their bytes. */
+import type { FunctionComponent } from 'preact'
+import type { IconName } from './parts/icon.tsx'
+import type { ScreenProps } from './routes.ts'
+import { CauseScreen } from './screens/cause.tsx'
+import { DeadScreen } from './screens/dead.tsx'
+import { JobScreen } from './screens/job.tsx'
+import { JobsScreen } from './screens/jobs.tsx'
+import { OperationScreen } from './screens/operation.tsx'
+import { OverviewScreen } from './screens/overview.tsx'
+import { QueueScreen } from './screens/queue.tsx'
+import { QueuesScreen } from './screens/queues.tsx'
+import { SchedulesScreen } from './screens/schedules.tsx'
+import { StreamsScreen } from './screens/streams.tsx'
+import { TopicsScreen } from './screens/topics.tsx'
+import { WorkersScreen } from './screens/workers.tsx'
+
+export interface Screen {
+  readonly path: string
+  readonly component: FunctionComponent<ScreenProps>
+  /** In the navigation: its name, its sign, and the letter after `g`. */
+  readonly nav?: { readonly name: string; readonly icon: IconName; readonly letter: string }
+}
+
+export const SCREENS: readonly Screen[] = [
+  { path: '/', component: OverviewScreen, nav: { name: 'Overview', icon: 'overview', letter: 'o' } },
+  { path: '/queues', component: QueuesScreen, nav: { name: 'Queues', icon: 'queues', letter: 'q' } },
+  { path: '/queues/:queue', component: QueueScreen },
+  { path: '/jobs', component: JobsScreen, nav: { name: 'Jobs', icon: 'jobs', letter: 'j' } },
+  { path: '/jobs/:queue/:id', component: JobScreen },
+  { path: '/dead', component: DeadScreen, nav: { name: 'Dead letters', icon: 'dead', letter: 'd' } },
+  { path: '/dead/:cause', component: CauseScreen },
+  { path: '/operations/:queue/:id', component: OperationScreen },
+  { path: '/schedules', component: SchedulesScreen, nav: { name: 'Schedules', icon: 'schedules', letter: 's' } },
+  { path: '/topics', component: TopicsScreen, nav: { name: 'Topics', icon: 'topics', letter: 't' } },
+  { path: '/streams', component: StreamsScreen, nav: { name: 'Streams', icon: 'streams', letter: 'r' } },
+  { path: '/workers', component: WorkersScreen, nav: { name: 'Workers', icon: 'workers', letter: 'w' } },
+]

@@ -1,0 +1,158 @@
+/** How long and how many ended jobs are kept: read from the options of a client, resolved for a queue. Pure. */
+
+import { invalidArgument } from '../core/errors.ts'
+import { withCurrentNames } from '../core/lane-aliases.ts'
+import { DEFAULTS, LIMITS, parseInteger, parseName, refuseUnknown } from '../core/options/config.ts'
+import { originOf } from '../core/origin.ts'
+import { type Duration, parseDuration } from '../core/time/duration.ts'
+
+/** An age, or an age and the most to keep, whichever removes a job first. `{ count }` alone leaves the age as it is by default. */
+export type Keep = Duration | 'forever' | { readonly age?: Duration | 'forever'; readonly count?: number }
+
+/** What is not said is as for all queues. */
+export interface QueueRetentionOptions {
+  /** Jobs that completed. Default 7 days. */
+  readonly completed?: Keep
+  /** Jobs that were cancelled. Default 7 days. */
+  readonly cancelled?: Keep
+  /** Dead letters stay until this says otherwise. */
+  readonly dead?: Keep
+}
+
+export interface RetentionOptions extends QueueRetentionOptions {
+  /** By queue. */
+  readonly queues?: Readonly<Record<string, QueueRetentionOptions>>
+  /** @deprecated Use `queues`. */
+  readonly lanes?: Readonly<Record<string, QueueRetentionOptions>>
+}
+
+/** Ages in milliseconds; null: for ever; 0: not at all. Counts: the most of a state that a queue keeps, those that came first removed; null: any number. */
+export interface QueueRetention {
+  readonly completedMs: number | null
+  readonly cancelledMs: number | null
+  readonly deadMs: number | null
+  readonly completedCount: number | null
+  readonly cancelledCount: number | null
+  readonly deadCount: number | null
+}
+
+export interface Retention extends QueueRetention {
+  readonly queues: ReadonlyMap<string, QueueRetention>
+  /** @deprecated Use `queues`. */
+  readonly lanes: ReadonlyMap<string, QueueRetention>
+}
+
+/** What counts for a queue. */
+export function retentionIn(retention: Retention, queue: string): QueueRetention {
+  return retention.queues.size === 0 ? retention : (retention.queues.get(queue) ?? retention)
+}
+
+/** Whoever makes a job of a schedule a second time must find the first, also where nothing is kept. */
+const OCCURRENCE_MS = 600_000
+const atLeast = (ms: number | null): number | null => (ms === null ? null : Math.max(ms, OCCURRENCE_MS))
+
+/** What counts for a job. */
+export function retentionOf(
+  retention: Retention,
+  { queue, metadata }: { readonly queue: string; readonly metadata: Readonly<Record<string, unknown>> | null },
+): QueueRetention {
+  const own = retentionIn(retention, queue)
+  if (metadata === null || originOf(metadata)?.schedule === undefined) return own
+  const { completedMs, cancelledMs, deadMs } = own
+  return { ...own, completedMs: atLeast(completedMs), cancelledMs: atLeast(cancelledMs), deadMs: atLeast(deadMs) }
+}
+
+const BASE: QueueRetention = {
+  completedMs: DEFAULTS.keepCompletedMs,
+  cancelledMs: DEFAULTS.keepCancelledMs,
+  deadMs: null,
+  completedCount: null,
+  cancelledCount: null,
+  deadCount: null,
+}
+
+const STATES = new Set(['completed', 'cancelled', 'dead'])
+const OPTIONS = new Set([...STATES, 'queues'])
+const KEEP = new Set(['age', 'count'])
+
+export interface RetentionSettings {
+  readonly keepCompleted?: Duration | 'forever'
+  readonly keepCancelled?: Duration | 'forever'
+  readonly keepDead?: Duration | 'forever'
+  readonly retention?: RetentionOptions
+}
+
+/** `keepCompleted` is the short form of `retention.completed`, and so on; each may be said once. Throws INVALID_ARGUMENT, INVALID_DURATION or INVALID_NAME. */
+export function parseRetention({
+  keepCompleted,
+  keepCancelled,
+  keepDead,
+  retention: given = {},
+}: RetentionSettings): Retention {
+  const retention = withCurrentNames(given)
+  refuseUnknown(retention, OPTIONS, 'retention')
+  const { queues = {}, ...long } = retention
+  const short = { completed: keepCompleted, cancelled: keepCancelled, dead: keepDead }
+  for (const [state, name] of [
+    ['completed', 'keepCompleted'],
+    ['cancelled', 'keepCancelled'],
+    ['dead', 'keepDead'],
+  ] as const) {
+    if (short[state] !== undefined && long[state] !== undefined)
+      throw invalidArgument(name, `give either ${name} or retention.${state}`)
+  }
+  const named = parseQueue(BASE, { completed: keepCompleted, cancelled: keepCancelled, dead: keepDead }, NAME_OF_SHORT)
+  const all = parseQueue(named, long, (state) => `retention.${state}`)
+  if (typeof queues !== 'object' || queues === null) throw invalidArgument('retention.queues', 'expected an object')
+  const byQueue = Object.entries(queues).map(([queue, options]): [string, QueueRetention] => {
+    const field = `retention.queues.${queue}`
+    refuseUnknown(options, STATES, field)
+    return [parseName(queue, 'retention.queues'), parseQueue(all, options, (state) => `${field}.${state}`)]
+  })
+  const overrides = new Map(byQueue)
+  return { ...all, queues: overrides, lanes: overrides }
+}
+
+type KeptState = keyof QueueRetentionOptions
+const NAME_OF_SHORT = (state: KeptState): string => `keep${state[0]?.toUpperCase() ?? ''}${state.slice(1)}`
+
+type Given = { readonly [S in KeptState]?: Keep | undefined }
+
+function parseQueue(base: QueueRetention, given: Given, nameOf: (state: KeptState) => string): QueueRetention {
+  const completed = parseKeep(given.completed, nameOf('completed'), {
+    ms: base.completedMs,
+    count: base.completedCount,
+  })
+  const cancelled = parseKeep(given.cancelled, nameOf('cancelled'), {
+    ms: base.cancelledMs,
+    count: base.cancelledCount,
+  })
+  const dead = parseKeep(given.dead, nameOf('dead'), { ms: base.deadMs, count: base.deadCount })
+  return {
+    completedMs: completed.ms,
+    cancelledMs: cancelled.ms,
+    deadMs: dead.ms,
+    completedCount: completed.count,
+    cancelledCount: cancelled.count,
+    deadCount: dead.count,
+  }
+}
+
+interface Kept {
+  readonly ms: number | null
+  readonly count: number | null
+}
+
+function parseKeep(value: Keep | undefined, field: string, base: Kept): Kept {
+  if (value === undefined) return base
+  if (typeof value !== 'object' || value === null) return { ms: parseAge(value, field), count: null }
+  refuseUnknown(value, KEEP, field)
+  const { age, count } = value
+  return {
+    ms: age === undefined ? base.ms : parseAge(age, `${field}.age`),
+    count: count === undefined ? base.count : parseInteger(count, `${field}.count`, 0, LIMITS.keepCount),
+  }
+}
+
+const parseAge = (value: Duration | 'forever', field: string): number | null =>
+  value === 'forever' ? null : parseDuration(value, field, 'forever')

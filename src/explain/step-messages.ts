@@ -1,0 +1,72 @@
+/** What an explanation says of steps, waits and signals. Pure. */
+import type { JobRecord } from '../core/job.ts'
+import { nearest } from '../core/options/nearest.ts'
+import { shellWord } from '../core/options/shell-word.ts'
+import { failedForGood } from '../steps/checkpoint.ts'
+import { span } from './blockers.ts'
+import type { StepStanding } from './step-status.ts'
+
+const NAMES_MAX = 3
+
+const many = (count: number, what: string): string =>
+  `${count.toLocaleString('en-US')} ${what}${count === 1 ? '' : 's'}`
+
+const listed = (texts: readonly string[], between: string): string =>
+  texts.slice(0, NAMES_MAX).join(between) + (texts.length > NAMES_MAX ? ` and ${texts.length - NAMES_MAX} more` : '')
+
+export const awaitedOf = ({ waits }: StepStanding): readonly string[] => [
+  ...new Set(waits.flatMap(({ signal }) => signal ?? [])),
+]
+
+/** Of a job that was put away; null: it was not. */
+export function waitText({ runAt }: JobRecord, steps: StepStanding | undefined, nowMs: number): string | null {
+  const first = steps?.waits.find(({ signal }) => signal !== null) ?? steps?.waits[0]
+  if (steps === undefined || first === undefined) return null
+  const signals = awaitedOf(steps).map((name) => `'${name}'`)
+  const what = signals.length === 0 ? `sleeps in '${first.name}'` : `waits for the signal ${listed(signals, ' or ')}`
+  const until = new Date(runAt).toISOString().replace(/\.\d+/, '')
+  return `${what}, for ${span(Math.max(0, nowMs - first.since))} now and until ${until} at most`
+}
+
+/** What the step said that a job died of, on one line. */
+export const fatalReason = ({ lastFailure }: JobRecord, name: string): string =>
+  lastFailure?.message.slice(failedForGood(name).length).split('\n', 1)[0] ?? ''
+
+/** null: the job did not die of a step. */
+export function fatalText(job: JobRecord, steps: StepStanding | undefined): string | null {
+  if (steps?.fatal == null) return null
+  const { name, tries } = steps.fatal
+  return `dead: step '${name}' failed${(tries ?? 1) > 1 ? ` ${tries} times` : ''}: ${fatalReason(job, name)}`
+}
+
+/** What follows the summary, whatever the state. */
+export function stepsText(steps: StepStanding | undefined, nowMs: number): string {
+  if (steps === undefined) return ''
+  const running = steps.running.map(({ name, since }) => `'${name}' for ${span(Math.max(0, nowMs - since))}`)
+  const unawaited = steps.unawaited.map(({ name, count }) => `${many(count, 'signal')} '${name}'`)
+  return [
+    running.length > 0 ? `; runs ${listed(running, ', ')}` : '',
+    steps.done > 0 ? `; ${many(steps.done, 'step')} done` : '',
+    unawaited.length > 0 ? `; ${listed(unawaited, ', ')} that nobody waits for` : '',
+  ].join('')
+}
+
+/** `usual`: what would be said of the job if it had no steps. */
+export function stepAdvice(
+  { id, state }: JobRecord,
+  steps: StepStanding | undefined,
+  usual: string | null,
+): string | null {
+  if (steps === undefined) return usual
+  if (steps.fatal !== null)
+    return `When its cause is mended, replay the job from that step (holdfast replay ${id} --from-step ${shellWord(steps.fatal.name)}).`
+  if (state === 'dlq' && steps.done > 0)
+    return `${usual ?? ''} A replay of the rest keeps the steps that are done (holdfast replay ${id} --resume).`.trim()
+  const awaited = awaitedOf(steps)
+  if (state !== 'scheduled' || awaited[0] === undefined) return usual
+  const near = awaited.slice(0, NAMES_MAX)
+  const slip = steps.unawaited.slice(0, NAMES_MAX).find(({ name }) => nearest(name, near) !== null)
+  const signal = (slip && nearest(slip.name, near)) ?? awaited[0]
+  const asked = slip === undefined ? '' : `Was '${slip.name}' meant to be '${signal}'? `
+  return `${asked}It goes on when it is sent the signal (holdfast signal ${id} ${shellWord(signal)} JSON). ${usual ?? ''}`.trim()
+}

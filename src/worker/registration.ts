@@ -1,0 +1,43 @@
+/**
+ * How a worker is announced to its store: by its settings, and by the machine and the versions it runs on; and what is said when no job
+ * that its contracts enqueue would reach it.
+ */
+import { hostname } from 'node:os'
+import { HeartbeatSender, type MembershipOptions, type WorkerIdentity } from '../actors/maintenance/heartbeat.ts'
+import { DEFAULTS } from '../core/options/config.ts'
+import type { Warn } from '../core/telemetry.ts'
+import { NODE_VERSION, VERSION } from '../core/version.ts'
+import type { WorkerEngine, WorkerSettings } from './engine.ts'
+
+const NAMES_MAX = 10
+
+type Tell = Pick<MembershipOptions, 'look' | 'onHeartbeat'>
+
+export function announce(engine: WorkerEngine, settings: WorkerSettings, tell: Tell): HeartbeatSender {
+  const { id, queues, handlers, leaseMs, typeLeases } = settings
+  warnOfOtherQueues(settings, engine.warn)
+  const shortestMs = Math.min(leaseMs, ...typeLeases.values())
+  return announceAs(engine, { id, queues, types: [...handlers.keys()], leaseMs: shortestMs }, tell)
+}
+
+/** Consumers of streams too are among the workers. */
+export function announceAs(
+  { backend, clock, timers, random, warn, ends, release }: WorkerEngine,
+  own: Pick<WorkerIdentity, 'id' | 'queues' | 'types' | 'leaseMs'>,
+  tell: Tell,
+): HeartbeatSender {
+  const machine = { host: hostname(), pid: process.pid, nodeVersion: NODE_VERSION, version: VERSION }
+  const identity = { ...own, ...machine, ...(release !== null && { release }) }
+  return new HeartbeatSender({ backend, clock, timers, random, warn, ends, identity, ...tell })
+}
+
+/**
+ * Else the worker would wait for ever without a word. A contract that names no queue says nothing: its jobs are given their queues at `enqueue`.
+ */
+function warnOfOtherQueues({ id, queues, handlers }: WorkerSettings, warn: Warn): void {
+  const declared = [...new Set([...handlers.values()].map(({ contract }) => contract.queue))]
+  if (declared.some((queue) => queue === DEFAULTS.queue || queues.includes(queue))) return
+  const [taken, meant] = [queues, declared].map((names) => names.slice(0, NAMES_MAX).join(', '))
+  const message = `the worker takes jobs of the queues ${taken}, but the contracts of its handlers enqueue into ${meant}`
+  warn({ code: 'OTHER_LANES', worker_id: id }, message)
+}

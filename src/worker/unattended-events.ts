@@ -1,0 +1,98 @@
+/**
+ * Tells of jobs that ended with nobody at their side: their worker had died, their deadline passed while they waited, or no live worker
+ * knows their type. Only whoever has ended such a job in the store hears of it, so one worker of all tells it, once.
+ */
+
+import type { Reaped } from '../actors/maintenance/reaper.ts'
+import { expiryFailure } from '../backends/rules.ts'
+import type { Failure, JobId } from '../core/job.ts'
+import { withLane } from '../core/lane-aliases.ts'
+import type { WorkerEngine } from './engine.ts'
+import type { WorkerListeners } from './worker-events.ts'
+
+/** Their inputs come along. */
+const READ_AT_ONCE = 20
+
+interface Death {
+  /** null: it was cancelled. */
+  readonly dlqCode: string | null
+  readonly failure: Failure
+}
+
+export const DEADLINE_PASSED: Failure = {
+  code: 'DEADLINE_EXCEEDED',
+  message: 'a job passed its deadline before it could start',
+}
+export const UNKNOWN_TYPE: Failure = {
+  code: 'UNKNOWN_JOB_TYPE',
+  message: 'no live worker has known the type of a job for unknownTypeAfter',
+}
+
+/** What the end of a lease that ran out counts as; the job that is requeued runs again. */
+const AFTER = { requeue: 'failed', retry: 'failed', dead: 'dlq', cancel: 'cancelled' } as const
+
+export class Deaths {
+  private readonly engine: WorkerEngine
+  private readonly events: WorkerListeners
+  private readonly workerId: string
+
+  constructor(engine: WorkerEngine, events: WorkerListeners, workerId: string) {
+    this.engine = engine
+    this.events = events
+    this.workerId = workerId
+  }
+
+  reaped({ lease, ack }: Reaped): void {
+    const { kind } = ack
+    this.engine.logger.warn(
+      { job_id: lease.id, owner: lease.workerId, attempt: lease.attempt, outcome: kind },
+      'a lease ran out',
+    )
+    if (kind !== 'release') this.engine.ends.others(AFTER[kind])
+    if (kind === 'dead' || kind === 'cancel') this.engine.onEnded(lease.id)
+    if (kind === 'dead') void this.tell([lease.id], { dlqCode: ack.code, failure: expiryFailure(lease.workerId) })
+  }
+
+  /** Jobs that are dead letters without a run that ended them. */
+  buried(ids: readonly JobId[], failure: Failure): void {
+    this.engine.ends.others('dlq', ids.length)
+    for (const id of ids) {
+      this.engine.logger.warn({ job_id: id, dlq_code: failure.code }, failure.message)
+      this.engine.onEnded(id)
+    }
+    void this.tell(ids, { dlqCode: failure.code, failure })
+  }
+
+  /** A job that was cancelled because of one that it waited for. */
+  cancelled(id: JobId, failure: Failure): void {
+    this.engine.ends.others('cancelled')
+    this.engine.logger.warn({ job_id: id, error: failure }, 'a job was cancelled with one that it waited for')
+    this.engine.onEnded(id)
+    void this.tell([id], { dlqCode: null, failure })
+  }
+
+  /** What the event says beside the death is read from the store; where that fails, or nothing is kept, the id has to do. */
+  private async tell(ids: readonly JobId[], death: Death): Promise<void> {
+    const event = death.dlqCode === null ? 'cancelled' : 'dead'
+    if (!this.events.has(event)) return
+    for (let from = 0; from < ids.length; from += READ_AT_ONCE) {
+      const some = ids.slice(from, from + READ_AT_ONCE)
+      const { jobs } = await this.engine.backend.ask('job.get', { ids: some }).catch(() => ({ jobs: [] }))
+      some.forEach((jobId, index) => {
+        const job = jobs[index]
+        this.events.emit(event, {
+          ...death,
+          jobId,
+          type: job?.type ?? '',
+          ...withLane({ queue: jobId.slice(0, jobId.lastIndexOf('/')) }),
+          attempt: job?.attempts ?? 0,
+          workerId: this.workerId,
+          durationMs: 0,
+          state: death.dlqCode === null ? 'cancelled' : 'dlq',
+          traceId: job?.traceId ?? null,
+          retryInMs: null,
+        })
+      })
+    }
+  }
+}
