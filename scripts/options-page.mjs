@@ -58,9 +58,9 @@ const SECTIONS = [
   ['`failHead(topic, partition, options)`', 'client/topics/topic-operations.ts', 'FailHeadOptions'],
   ['A partition in `topics()`', 'client/topics/topic-operations.ts', 'PartitionInfo'],
   ['`pause(queue, options)`', 'definitions/queue-policy.ts', 'PauseOptions'],
-  ['`setPolicy(queue, policy)`', 'definitions/queue-policy.ts', 'LanePolicyOptions'],
+  ['`setPolicy(queue, policy)`', 'definitions/queue-policy.ts', 'QueuePolicyOptions'],
   ['`connect`: `feed`', 'definitions/feed.ts', 'FeedOptions'],
-  ['`connect`: `retention`, and each of its `queues`', 'definitions/retention.ts', 'LaneRetentionOptions'],
+  ['`connect`: `retention`, and each of its `queues`', 'definitions/retention.ts', 'QueueRetentionOptions'],
   ['`health(options)`', 'client/store-operations.ts', 'HealthOptions'],
 ]
 

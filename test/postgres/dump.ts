@@ -3,7 +3,7 @@ import type { Client, ClientConfig } from 'pg'
 import { recount, type Tables } from '../sql/recount.ts'
 import type { PostgresServer } from '../support/postgres-server.ts'
 
-const COLUMNS = `seq::float8 AS seq, ns, id, queue, state, attempts, max_attempts, lease_epoch::float8 AS lease_epoch,
+const COLUMNS = `seq::float8 AS seq, ns, id, lane, state, attempts, max_attempts, lease_epoch::float8 AS lease_epoch,
   idempotency_key, token, worker_id, started_at::float8 AS started_at, cancel_requested`
 const QUERIES: Readonly<Record<keyof Tables, string>> = {
   jobs: `SELECT ${COLUMNS}, recorded, lease_expires_at::float8 AS lease_expires_at FROM holdfast.job`,

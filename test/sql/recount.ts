@@ -6,7 +6,7 @@ export interface JobRow {
   readonly seq: number
   readonly ns: number
   readonly id: string
-  readonly queue: string
+  readonly lane: string
   readonly state: string
   readonly attempts: number
   readonly max_attempts: number
@@ -39,11 +39,11 @@ export interface Tables {
   readonly lines: readonly { readonly job_seq: number }[]
   /** Null: the rows of jobs are the only place of their keys. */
   readonly keys:
-    | readonly { readonly ns: number; readonly queue: string; readonly key: string; readonly id: string }[]
+    | readonly { readonly ns: number; readonly lane: string; readonly key: string; readonly id: string }[]
     | null
   /** Null: nothing is counted apart. */
   readonly counters:
-    | readonly { readonly ns: number; readonly queue: string; readonly state: string; readonly jobs: number }[]
+    | readonly { readonly ns: number; readonly lane: string; readonly state: string; readonly jobs: number }[]
     | null
 }
 
@@ -60,13 +60,13 @@ export function recount(tables: Tables): readonly string[] {
 function doubles({ jobs, archive }: Tables): string[] {
   const found: string[] = []
   const [ids, seqs, keys] = [new Set<string>(), new Set<number>(), new Set<string>()]
-  for (const { ns, id, seq, queue, idempotency_key: key } of [...jobs, ...archive]) {
+  for (const { ns, id, seq, lane, idempotency_key: key } of [...jobs, ...archive]) {
     if (ids.has(`${ns} ${id}`)) found.push(`${id} is there twice`)
     if (seqs.has(seq)) found.push(`${id} has sequence ${seq} of another job`)
-    if (key !== null && keys.has(`${ns} ${queue} ${key}`)) found.push(`${id} is not the only job of the key ${key}`)
+    if (key !== null && keys.has(`${ns} ${lane} ${key}`)) found.push(`${id} is not the only job of the key ${key}`)
     ids.add(`${ns} ${id}`)
     seqs.add(seq)
-    if (key !== null) keys.add(`${ns} ${queue} ${key}`)
+    if (key !== null) keys.add(`${ns} ${lane} ${key}`)
   }
   return found
 }
@@ -79,7 +79,7 @@ function jobFaults(job: JobRow): string[] {
   if (state === 'running' && (lease.includes(null) || attempts < 1)) found.push(`${id} runs without a whole lease`)
   if (state !== 'running' && job.lease_expires_at !== null) found.push(`${id} is ${state} and has a lease`)
   if (state !== 'running' && job.cancel_requested) found.push(`${id} is ${state} and to be cancelled`)
-  if (!id.startsWith(`${job.queue}/`)) found.push(`${id} is in queue ${job.queue}`)
+  if (!id.startsWith(`${job.lane}/`)) found.push(`${id} is in lane ${job.lane}`)
   if (attempts < 0 || attempts > most) found.push(`${id} has ${attempts} attempts of ${most}`)
   if (token !== null && !token.startsWith(`${job.lease_epoch}:`))
     found.push(`${id} has token ${token} not of its epoch`)
@@ -118,10 +118,10 @@ function attemptFaults({ jobs, archive, attempts, lines, keys }: Tables): string
 function keyFaults({ jobs, archive, keys }: Tables): string[] {
   if (keys === null) return []
   const found: string[] = []
-  const owners = new Map(keys.map(({ ns, queue, key, id }) => [`${ns} ${queue} ${key}`, id]))
-  for (const { ns, queue, id, idempotency_key: key } of [...jobs, ...archive]) {
+  const owners = new Map(keys.map(({ ns, lane, key, id }) => [`${ns} ${lane} ${key}`, id]))
+  for (const { ns, lane, id, idempotency_key: key } of [...jobs, ...archive]) {
     if (key === null) continue
-    const name = `${ns} ${queue} ${key}`
+    const name = `${ns} ${lane} ${key}`
     if (owners.get(name) !== id) found.push(`the key ${key} of ${id} leads to ${owners.get(name) ?? 'nothing'}`)
     owners.delete(name)
   }
@@ -133,7 +133,7 @@ function counterFaults({ archive, counters }: Tables): string[] {
   if (counters === null) return []
   const left = new Map<string, number>()
   const add = (name: string, count: number): Map<string, number> => left.set(name, (left.get(name) ?? 0) + count)
-  for (const { ns, queue, state, jobs } of counters) add(`${ns} ${queue} ${state}`, jobs)
-  for (const { ns, queue, state } of archive) add(`${ns} ${queue} ${state}`, -1)
+  for (const { ns, lane, state, jobs } of counters) add(`${ns} ${lane} ${state}`, jobs)
+  for (const { ns, lane, state } of archive) add(`${ns} ${lane} ${state}`, -1)
   return [...left].flatMap(([name, count]) => (count === 0 ? [] : [`the counter of ${name} is off by ${count}`]))
 }

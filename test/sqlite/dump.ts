@@ -2,7 +2,7 @@
 import Database from 'better-sqlite3'
 import { recount, type Tables } from '../sql/recount.ts'
 
-const COLUMNS = `seq, ns, id, queue, state, attempts, max_attempts, lease_epoch, idempotency_key, token, worker_id, started_at,
+const COLUMNS = `seq, ns, id, lane, state, attempts, max_attempts, lease_epoch, idempotency_key, token, worker_id, started_at,
   cancel_requested, recorded`
 const LIVE = `SELECT ${COLUMNS}, lease_expires_at FROM holdfast_job`
 const ENDED = `SELECT ${COLUMNS}, 0 AS history FROM holdfast_archive`
