@@ -1,6 +1,6 @@
 /**
- * Why a job does not run now, as a list that an operator can act upon: pure, from the record of the job and what is known of its queue.
- * What is not known is left out, so that no store ever says less than the truth.
+ * Lists the reasons why a job is not running. These are pure functions of the job record and the state of its queue. A
+ * reason that depends on unknown data is omitted rather than guessed.
  */
 
 import type { QueuePolicy } from '../backends/protocol/index.ts'
@@ -9,57 +9,57 @@ import type { LaneAlias } from '../core/lane-aliases.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
 import type { StepStanding } from './step-status.ts'
 
-/** What the policy of a queue allows and what of it is in use; absent or null: not limited, or not known. */
+/** The limits of a queue and their current usage. An absent or null field means no limit, or unknown. */
 export interface QueueLimits {
   readonly maxInFlight?: number | null
   readonly inFlight?: number | null
   readonly rate?: { readonly limit: number; readonly perMs: number } | null
-  /** Until the rate lets the next job of the queue start; 0 or less: it does now. */
+  /** Time until the rate limit allows the next job to start. 0 or less means that a job can start now. */
   readonly throttledInMs?: number | null
   readonly maxPerKey?: number | null
   readonly concurrencyKey?: string | null
   readonly keyInFlight?: number | null
-  /** Ids of jobs that hold places of the key. */
+  /** IDs of the running jobs that have this concurrency key. */
   readonly holders?: readonly string[] | null
 }
 
-/** What is known beside the job itself. */
+/** The data an explanation uses besides the job record. */
 export interface ExplainContext {
   /** The store's clock. */
   readonly nowMs: number
-  /** null: not known. */
+  /** Null if unknown. */
   readonly workers: readonly WorkerInfo[] | null
   readonly isPaused: boolean | null
-  /** Absent: who paused it, why and when is not known. */
+  /** Who paused the queue, why and when. Absent if unknown. */
   readonly pause?: QueuePolicy['pause']
-  /** Ready jobs of the queue that come first, counted up to `max`; null: not known. */
+  /** Queue position: the number of ready jobs ahead of this one, counted up to `max`. Null if unknown. */
   readonly ahead: { readonly count: number; readonly max: number } | null
   readonly limits: QueueLimits | null
-  /** Of a topic: the job that must end before this one starts; absent: there is none, or it is not known. */
+  /** In a topic, the job that must finish before this one starts. Absent if there is none or it is unknown. */
   readonly head?: Head
-  /** What a job still waits for; absent: nothing, or it is not known. */
+  /** The parents that the job is still waiting for. Absent if there are none or they are unknown. */
   readonly parents?: readonly JobRelative[]
-  /** Of a dead letter; absent: no replay is known. */
+  /** The replay of a dead letter, if one is known. */
   readonly replayedAs?: JobRelative
-  /** It was enqueued behind others, whether or not they have ended. */
+  /** Whether the job was enqueued with parents, finished or not. */
   readonly hasParents?: boolean
-  /** How many jobs wait for this one, or did; absent: none. */
+  /** The number of jobs that depend or depended on this one. Absent if there are none. */
   readonly children?: number
-  /** Absent: it has none, or they are not known. */
+  /** Absent if the job has no steps or they are unknown. */
   readonly steps?: StepStanding
 }
 
-/** A job that others of its partition wait for. */
+/** The first job of a partition. The other jobs in the partition wait for it. */
 export type Head = Pick<JobRecord, 'id' | 'state' | 'runAt' | 'workerId'>
 
-interface Told {
-  /** One sentence for people. */
+interface Described {
+  /** A human-readable description. */
   readonly text: string
 }
 
-/** One reason why a job does not run now, or not on. */
-export type Blocker = Told &
-  /** Who paused it and why, as they said it, and since when; absent: it was paused by a release that did not keep it. */
+/** A reason why a job is not running or not making progress. */
+export type Blocker = Described &
+  /** `by`, `reason` and `since` are absent if the queue was paused by a release that did not store them. */
   (
     | {
         readonly kind: 'paused'
@@ -77,10 +77,10 @@ export type Blocker = Told &
         readonly workers: number
         readonly types: readonly string[]
       }
-    /** Never given, since a worker claims only types that it knows. Here so that programs that name it compile. */
+    /** Never returned, because a worker only claims types it can handle. It remains so that existing code compiles. */
     | { readonly kind: 'mixed_handlers'; readonly type: string; readonly withHandler: number; readonly without: number }
     | { readonly kind: 'not_due'; readonly at: number; readonly inMs: number }
-    /** The jobs that it still waits for; empty: they are not known. */
+    /** `parents` lists the unfinished parents. It is empty if they are unknown. */
     | { readonly kind: 'waiting_for_parent'; readonly parents: readonly JobRelative[] }
     | { readonly kind: 'deadline_passed'; readonly at: number }
     | { readonly kind: 'limit'; readonly maxInFlight: number; readonly inFlight: number }
@@ -92,19 +92,19 @@ export type Blocker = Told &
         readonly keyInFlight: number
         readonly holders: readonly string[]
       }
-    /** All slots of the workers that could run it are taken. */
+    /** Every worker that could run the job has all its slots in use. */
     | { readonly kind: 'busy'; readonly workers: number; readonly slots: number }
     | { readonly kind: 'behind'; readonly ahead: number; readonly isMore: boolean }
-    /** Jobs of a partition run one after the other. */
+    /** An earlier job in the same partition has not finished. */
     | { readonly kind: 'behind_head'; readonly jobId: JobId; readonly state: JobState }
-    /** It runs, and its worker has not been heard of. */
+    /** The job is running, but its worker has stopped sending heartbeats. */
     | { readonly kind: 'owner_silent'; readonly workerId: string; readonly lastBeatMs: number }
-    /** Its worker is lost, and nobody has taken the job back. */
+    /** The lease has expired and the job has not been recovered yet. */
     | { readonly kind: 'lease_expired'; readonly workerId: string; readonly expiredForMs: number }
   )
 
 const NAMES_MAX = 10
-/** Workers look every few seconds; a lease that is over for longer is looked after by nobody. */
+/** How long a lease must have been expired before it is reported. Live workers recover expired leases themselves. */
 const UNREAPED_MS = 1_000
 
 export function blockersOf(job: JobRecord, context: ExplainContext): readonly Blocker[] {
@@ -124,7 +124,7 @@ export function blockersOf(job: JobRecord, context: ExplainContext): readonly Bl
         ...deadlinePassed(job, context),
         ...queueBlockers(job, context),
         ...headBlockers(context),
-        // What waits for another job has nothing to do with limits and slots yet.
+        // Limits and slots do not matter until the job is the head of its partition.
         ...(context.head === undefined ? limitBlockers(job, context.limits) : []),
         ...(context.head === undefined ? backlogBlockers(job, context) : []),
       ]
@@ -142,24 +142,24 @@ export function blockersOf(job: JobRecord, context: ExplainContext): readonly Bl
 function notDue({ state, runAt }: JobRecord, { nowMs }: ExplainContext): Blocker {
   const inMs = Math.max(0, runAt - nowMs)
   const what = state === 'retry_wait' ? 'its next attempt is due' : 'it is due'
-  const when = inMs === 0 ? `${what}, and becomes ready when a worker looks` : `${what} in ${span(inMs)}`
+  const when = inMs === 0 ? `${what} and becomes ready at the next worker poll` : `${what} in ${span(inMs)}`
   return { kind: 'not_due', at: runAt, inMs, text: when }
 }
 
 function deadlinePassed({ deadlineAt }: JobRecord, { nowMs }: ExplainContext): readonly Blocker[] {
   if (deadlineAt === null || deadlineAt > nowMs) return []
-  const text = 'its deadline has passed: the next worker that looks puts it into the dead letters'
+  const text = 'its deadline has passed, so the next worker to poll will dead-letter it'
   return [{ kind: 'deadline_passed', at: deadlineAt, text }]
 }
 
 const serves = (queue: string) => (worker: WorkerInfo) => worker.queues.includes(queue) || worker.moreQueues > 0
 const mayHandle = (type: string) => (worker: WorkerInfo) => worker.types.includes(type) || worker.moreTypes > 0
 
-const isTaking = ({ isAlive, isStopping }: WorkerInfo): boolean => isAlive && !isStopping
+const isClaiming = ({ isAlive, isStopping }: WorkerInfo): boolean => isAlive && !isStopping
 
-/** Those that take jobs of the queue. */
-const takersOf = (queue: string, workers: readonly WorkerInfo[]): readonly WorkerInfo[] =>
-  workers.filter(isTaking).filter(serves(queue))
+/** The live workers that claim jobs from the queue. */
+const workersServing = (queue: string, workers: readonly WorkerInfo[]): readonly WorkerInfo[] =>
+  workers.filter(isClaiming).filter(serves(queue))
 
 function pauseBlocker(queue: string, { pause, nowMs }: ExplainContext): Blocker {
   if (pause === undefined) return { kind: 'paused', queue, lane: queue, text: `queue ${queue} is paused` }
@@ -174,62 +174,62 @@ function queueBlockers({ queue, type }: JobRecord, context: ExplainContext): rea
   const { isPaused, workers } = context
   const paused: readonly Blocker[] = isPaused === true ? [pauseBlocker(queue, context)] : []
   if (workers === null) return paused
-  const takers = takersOf(queue, workers)
-  if (takers.length === 0) return [...paused, noWorker(queue, type, workers)]
-  return [...paused, ...handlerBlockers(type, takers)]
+  const serving = workersServing(queue, workers)
+  if (serving.length === 0) return [...paused, noWorker(queue, type, workers)]
+  return [...paused, ...handlerBlockers(type, serving)]
 }
 
 function noWorker(queue: string, type: string, workers: readonly WorkerInfo[]): Blocker {
   const last = workers.find(serves(queue))
-  const able = workers.find((worker) => isTaking(worker) && worker.types.includes(type))
-  const was =
+  const capable = workers.find((worker) => isClaiming(worker) && worker.types.includes(type))
+  const lastSeen =
     last === undefined
       ? ''
-      : `; ${last.id} ${last.isAlive ? 'is stopping' : `was last heard of ${span(last.lastBeatMs)} ago`}`
+      : `; ${last.id} ${last.isAlive ? 'is stopping' : `sent its last heartbeat ${span(last.lastBeatMs)} ago`}`
   const elsewhere =
-    able === undefined ? '' : `; ${able.id} has a handler for ${type}, but takes jobs of ${names(able.queues)}`
-  const text = `no live worker takes jobs of queue ${queue}${was}${elsewhere}`
+    capable === undefined ? '' : `; ${capable.id} has a handler for ${type}, but serves ${names(capable.queues)}`
+  const text = `no live worker serves queue ${queue}${lastSeen}${elsewhere}`
   return { kind: 'no_worker', queue, lane: queue, lastWorkerId: last?.id ?? null, text }
 }
 
-/** One worker with a handler is enough: the others are not given the job. */
-function handlerBlockers(type: string, takers: readonly WorkerInfo[]): readonly Blocker[] {
-  if (takers.some(mayHandle(type))) return []
-  const types = [...new Set(takers.flatMap((worker) => worker.types))].sort()
-  const text = `no live worker has a handler for ${type}; ${count(takers.length, 'worker')} of the queue ${takers.length === 1 ? 'has' : 'have'} ${names(types)}`
-  return [{ kind: 'no_handler', type, workers: takers.length, types, text }]
+/** One worker with a handler is enough, because workers without one never claim the job. */
+function handlerBlockers(type: string, serving: readonly WorkerInfo[]): readonly Blocker[] {
+  if (serving.some(mayHandle(type))) return []
+  const types = [...new Set(serving.flatMap((worker) => worker.types))].sort()
+  const text = `no live worker has a handler for ${type}; the queue's ${count(serving.length, 'worker')} can handle ${names(types)}`
+  return [{ kind: 'no_handler', type, workers: serving.length, types, text }]
 }
 
 function limitBlockers({ queue }: JobRecord, limits: QueueLimits | null): readonly Blocker[] {
   if (limits === null) return []
   const { maxInFlight, inFlight, rate, throttledInMs, maxPerKey, concurrencyKey, keyInFlight, holders } = limits
   const found: Blocker[] = []
-  if (isGiven(maxInFlight) && isGiven(inFlight) && inFlight >= maxInFlight) {
-    const text = `queue ${queue} runs at most ${maxInFlight} at once, and ${inFlight} ${inFlight === 1 ? 'runs' : 'run'}`
+  if (isSet(maxInFlight) && isSet(inFlight) && inFlight >= maxInFlight) {
+    const text = `queue ${queue} is at its concurrency limit of ${maxInFlight} (${inFlight} running)`
     found.push({ kind: 'limit', maxInFlight, inFlight, text })
   }
-  if (isGiven(throttledInMs) && throttledInMs > 0) {
-    const limit = isGiven(rate) ? `at most ${rate.limit} in ${span(rate.perMs)}` : 'a limited rate'
-    const text = `queue ${queue} starts ${limit}; the next may start in ${span(throttledInMs)}`
+  if (isSet(throttledInMs) && throttledInMs > 0) {
+    const limit = isSet(rate) ? ` to ${rate.limit} per ${span(rate.perMs)}` : ''
+    const text = `queue ${queue} is rate limited${limit}; the next job can start in ${span(throttledInMs)}`
     found.push({ kind: 'rate', throttledInMs, text })
   }
-  if (isGiven(maxPerKey) && isGiven(concurrencyKey) && isGiven(keyInFlight) && keyInFlight >= maxPerKey) {
-    const held = holders ?? []
-    const by = held.length === 0 ? '' : `, held by ${names(held)}`
-    const text = `key ${concurrencyKey} of queue ${queue} allows ${maxPerKey} at once, and ${keyInFlight} ${keyInFlight === 1 ? 'runs' : 'run'}${by}`
-    found.push({ kind: 'key_limit', concurrencyKey, maxPerKey, keyInFlight, holders: held, text })
+  if (isSet(maxPerKey) && isSet(concurrencyKey) && isSet(keyInFlight) && keyInFlight >= maxPerKey) {
+    const running = holders ?? []
+    const by = running.length === 0 ? '' : `: ${names(running)}`
+    const text = `key ${concurrencyKey} in queue ${queue} is at its concurrency limit of ${maxPerKey} (${keyInFlight} running${by})`
+    found.push({ kind: 'key_limit', concurrencyKey, maxPerKey, keyInFlight, holders: running, text })
   }
   return found
 }
 
 function backlogBlockers({ queue, type }: JobRecord, { ahead, workers }: ExplainContext): readonly Blocker[] {
-  const able = takersOf(queue, workers ?? []).filter(mayHandle(type))
-  const slots = able.reduce((sum, { concurrency }) => sum + concurrency, 0)
-  const isBusy = able.length > 0 && able.every(({ running, concurrency }) => running >= concurrency)
+  const capable = workersServing(queue, workers ?? []).filter(mayHandle(type))
+  const slots = capable.reduce((sum, { concurrency }) => sum + concurrency, 0)
+  const isBusy = capable.length > 0 && capable.every(({ running, concurrency }) => running >= concurrency)
   const found: Blocker[] = []
   if (isBusy) {
-    const text = `all ${count(slots, 'slot')} of ${count(able.length, 'live worker')} of the queue ${slots === 1 ? 'is' : 'are'} taken`
-    found.push({ kind: 'busy', workers: able.length, slots, text })
+    const text = `all worker slots are in use (${count(slots, 'slot')} on ${count(capable.length, 'live worker')})`
+    found.push({ kind: 'busy', workers: capable.length, slots, text })
   }
   if (ahead !== null && ahead.count > 0) {
     const isMore = ahead.count >= ahead.max
@@ -238,7 +238,7 @@ function backlogBlockers({ queue, type }: JobRecord, { ahead, workers }: Explain
       kind: 'behind',
       ahead: ahead.count,
       isMore,
-      text: `${many} of the queue ${ahead.count === 1 ? 'is' : 'are'} ahead of it`,
+      text: `${many} ${ahead.count === 1 ? 'is' : 'are'} ahead of it in the queue`,
     })
   }
   return found
@@ -252,13 +252,13 @@ function ownerBlockers(job: JobRecord, { nowMs, workers }: ExplainContext): read
   if (owner !== undefined && !owner.isAlive) {
     const then =
       expiredForMs > 0
-        ? 'its lease has run out'
-        : `its lease runs out in ${span(-expiredForMs)}, then ${job.cancelRequested ? 'the job is cancelled' : 'the job runs again'}`
-    const text = `${workerId} was last heard of ${span(owner.lastBeatMs)} ago; ${then}`
+        ? 'the lease has expired'
+        : `the lease expires in ${span(-expiredForMs)}, then ${job.cancelRequested ? 'the job is cancelled' : 'the job runs again'}`
+    const text = `${workerId} sent its last heartbeat ${span(owner.lastBeatMs)} ago; ${then}`
     found.push({ kind: 'owner_silent', workerId, lastBeatMs: owner.lastBeatMs, text })
   }
   if (expiredForMs > UNREAPED_MS) {
-    const text = `its lease ran out ${span(expiredForMs)} ago, and nobody has taken it back: workers do, and so does holdfast maintain`
+    const text = `its lease expired ${span(expiredForMs)} ago and has not been recovered by a worker or by holdfast maintain`
     found.push({ kind: 'lease_expired', workerId, expiredForMs, text })
   }
   return found
@@ -267,34 +267,34 @@ function ownerBlockers(job: JobRecord, { nowMs, workers }: ExplainContext): read
 function headBlockers({ head, nowMs }: ExplainContext): readonly Blocker[] {
   if (head === undefined) return []
   const { id: jobId, state } = head
-  return [{ kind: 'behind_head', jobId, state, text: `it is behind ${jobId}, which ${whatOf(head, nowMs)}` }]
+  return [{ kind: 'behind_head', jobId, state, text: `it is blocked by ${jobId}, which ${describeHead(head, nowMs)}` }]
 }
 
-function whatOf({ state, runAt, workerId }: Head, nowMs: number): string {
+function describeHead({ state, runAt, workerId }: Head, nowMs: number): string {
   const inTime = span(Math.max(0, runAt - nowMs))
-  if (state === 'running') return `runs on ${workerId ?? 'a worker'}`
+  if (state === 'running') return `is running on ${workerId ?? 'a worker'}`
   if (state === 'scheduled') return `is due in ${inTime}`
-  if (state === 'retry_wait') return `runs again in ${inTime}`
-  return state === 'waiting' ? 'waits for its parent' : 'is ready and has not started'
+  if (state === 'retry_wait') return `retries in ${inTime}`
+  return state === 'waiting' ? 'is waiting for its parent' : 'is ready and has not started'
 }
 
 function parentBlocker(parents: readonly JobRelative[]): Blocker {
-  const known = parents.map(({ id, state }) => `${id} (${state ?? 'not there'})`)
-  const text = known.length === 0 ? 'it waits for its parent to complete' : `it waits for ${names(known)}`
+  const known = parents.map(({ id, state }) => `${id} (${state ?? 'not found'})`)
+  const text = known.length === 0 ? 'it is waiting for its parent to complete' : `it is waiting for ${names(known)}`
   return { kind: 'waiting_for_parent', parents, text }
 }
 
-const isGiven = <T>(value: T | null | undefined): value is T => value !== null && value !== undefined
+const isSet = <T>(value: T | null | undefined): value is T => value !== null && value !== undefined
 
 const count = (number: number, what: string): string => `${number} ${what}${number === 1 ? '' : 's'}`
 
-/** The first few, and how many more there are. */
+/** Joins the first few names and counts the rest. */
 function names(all: readonly string[]): string {
   const listed = all.slice(0, NAMES_MAX).join(', ')
   return all.length > NAMES_MAX ? `${listed} and ${all.length - NAMES_MAX} more` : listed
 }
 
-/** A span as people say it; the same in all texts of an explanation. */
+/** Formats a duration for people. All texts in an explanation use this format. */
 export function span(ms: number): string {
   if (ms < 99_950) return `${Math.round(ms / 100) / 10} s`
   if (ms < 5_970_000) return `${Math.round(ms / 60_000)} min`

@@ -1,6 +1,6 @@
 /**
- * Explains a job from its record and attempts: what happened, why, who owned it, what comes next. Pure, and so worded alike
- * on every store.
+ * Explains a job from its record and attempts: what happened, why, which workers ran it and what happens next. These
+ * are pure functions, so the wording is the same on every backend.
  */
 
 import {
@@ -29,13 +29,13 @@ export type NextAction =
       readonly workerId: string
       readonly startedAt: number | null
       readonly leaseExpiresAt: number | null
-      /** Whether its worker is heard of; `unknown`: it is not among the workers that the store knows. */
+      /** Whether the worker is sending heartbeats. `unknown` means that the store has no record of the worker. */
       readonly owner: 'alive' | 'silent' | 'unknown'
     }
   | { readonly kind: 'wait_for_parent' }
-  /** In `ctx.sleep`, until `at`. */
+  /** The job is suspended in `ctx.sleep` until `at`. */
   | { readonly kind: 'asleep'; readonly name: string; readonly at: number }
-  /** In `ctx.waitFor`: it goes on with one of these, or at `at`. */
+  /** The job is suspended in `ctx.waitFor`. It resumes when one of `signals` arrives, or at `at`. */
   | { readonly kind: 'wait_for_signal'; readonly signals: readonly string[]; readonly at: number }
   | { readonly kind: 'replayable' }
   | { readonly kind: 'none' }
@@ -49,7 +49,7 @@ export interface ExplainEvent {
   readonly workerId: string | null
   readonly durationMs: number | null
   readonly error: Failure | null
-  /** How many attempts before this one are no longer kept. */
+  /** The number of earlier attempts that are no longer retained. */
   readonly omittedBefore?: number
 }
 
@@ -62,53 +62,60 @@ export interface Explanation extends LaneAlias {
   readonly maxAttempts: number
   /** Attempts after the first. */
   readonly retryCount: number
-  /** Every worker that held the job, in order of first lease. */
+  /** Every worker that leased the job, in order of first lease. */
   readonly workers: readonly string[]
   readonly lastWorkerId: string | null
   readonly lastError: Failure | null
   readonly dlqCode: string | null
   readonly replayOf: JobId | null
-  /** Of a dead letter: its replay, where that was made with `once`, as dashboard and command line do, and is still kept. */
+  /**
+   * The replay of this dead letter, if it is still retained and was created with `once`, as the dashboard and the CLI
+   * do.
+   */
   readonly replayedAs?: JobRelative
-  /** The schedule that made it, and the tick that it is for; null: none did. */
+  /** The schedule that created the job, and the tick it was created for. Null if no schedule created it. */
   readonly schedule: { readonly id: string; readonly at: number } | null
-  /** Somebody asked for its cancellation while it ran. */
+  /** Whether cancellation was requested while the job was running. */
   readonly cancelRequested: boolean
   readonly traceId: string | null
-  /** `processingMs` leaves out attempts whose worker was lost, since nobody knows how long they ran, and those that are no longer kept. */
+  /**
+   * `processingMs` excludes attempts that are no longer retained, and attempts whose worker was lost, because their
+   * duration is unknown.
+   */
   readonly durations: { readonly totalMs: number; readonly processingMs: number; readonly waitingMs: number }
   readonly nextAction: NextAction
-  /** Why it does not run now, the reason to look at first in front; empty when nothing is known to hold it up. */
+  /** Why the job is not running, most important reason first. Empty if nothing is known to block it. */
   readonly blockers: readonly Blocker[]
-  /** What a person may do about it; null when nothing is wrong. */
+  /** What an operator can do. Null if nothing is wrong. */
   readonly suggestedAction: string | null
   readonly events: readonly ExplainEvent[]
-  /** How many jobs wait for it, or did. */
+  /** The number of jobs that depend or depended on this one. */
   readonly children: number
-  /** Absent: it has no steps, waits or signals. */
+  /** Absent if the job has no steps, waits or signals. */
   readonly steps?: StepStanding
-  /** One line that says it all. */
+  /** A one-line summary. */
   readonly summary: string
 }
 
 const SUGGESTIONS: Readonly<Record<string, string>> = {
-  MAX_ATTEMPTS_EXCEEDED: 'Look at the last error; when its cause is mended, replay the job.',
-  PERMANENT_ERROR: 'The handler said that no retry can help; mend the input or the handler, then replay.',
-  PERMANENT: 'The handler said that no retry can help; mend the input or the handler, then replay.',
-  PANIC: 'The handler ends its thread; look at its memory use and native modules before replaying.',
-  CRASH_LOOP: 'Its workers die or stop renewing while they run it; look at their logs and memory before replaying.',
-  DEADLINE_EXCEEDED: 'It came too late; add workers or lengthen the deadline, then replay.',
+  MAX_ATTEMPTS_EXCEEDED: 'Check the last error, fix its cause, then replay the job.',
+  PERMANENT_ERROR: 'The handler reported a permanent error. Fix the input or the handler, then replay the job.',
+  PERMANENT: 'The handler reported a permanent error. Fix the input or the handler, then replay the job.',
+  PANIC: 'The handler crashed its thread. Check its memory use and native modules before you replay the job.',
+  CRASH_LOOP:
+    'Workers keep crashing or losing the lease while they run this job. Check their logs and memory use before you replay it.',
+  DEADLINE_EXCEEDED: 'The job missed its deadline. Add workers or extend the deadline, then replay the job.',
   HEAD_FAILED:
-    'Somebody failed it so that its partition goes on; when its cause is mended, replay it: it runs before what waits there.',
+    'The job was failed manually to unblock its partition. Fix the cause, then replay it. The replay runs before the other jobs in the partition.',
   PARENT_FAILED:
-    'Mend what failed first, and replay it with those that were cancelled for it (holdfast replay ID --children).',
-  PARENT_LOST: 'A job that it waited for is not kept any more; replay it if it may run all the same.',
-  UNKNOWN_JOB_TYPE: 'No live worker had a handler for this type; deploy one, then replay.',
-  BAD_PAYLOAD: 'The input does not satisfy the contract; replay with a corrected input.',
+    'Fix the parent that failed, then replay it together with its cancelled children (holdfast replay ID --children).',
+  PARENT_LOST: 'A parent of this job is no longer retained. Replay the job if it can run without that parent.',
+  UNKNOWN_JOB_TYPE: 'No live worker had a handler for this job type. Deploy one, then replay the job.',
+  BAD_PAYLOAD: 'The input does not match the job definition. Replay the job with corrected input.',
   BAD_OUTPUT:
-    'The handler returned what its contract does not allow; mend the handler, and mind that its effects have happened.',
-  TIMEOUT: 'The handler ran longer than its timeout; make it faster or lengthen the timeout.',
-  LEASE_EXPIRED: 'Its worker died or stopped renewing; it runs again by itself.',
+    "The handler's output does not match the job definition. Fix the handler. Its side effects have already happened.",
+  TIMEOUT: 'The handler exceeded its timeout. Make it faster or increase the timeout.',
+  LEASE_EXPIRED: 'The worker crashed or stopped renewing the lease. The job runs again automatically.',
 }
 
 export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], context: ExplainContext): Explanation {
@@ -121,7 +128,7 @@ export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], c
   const totalMs = Math.max(0, (job.finishedAt ?? nowMs) - job.createdAt)
   const isCause = job.state === 'retry_wait' || job.state === 'queued' || isCancelledWithParent(job)
   const code = job.dlqCode ?? (isCause ? job.lastFailure?.code : undefined)
-  const advice = adviceOn(blockers) ?? (code === undefined ? null : (SUGGESTIONS[code] ?? 'Look at the last error.'))
+  const advice = adviceOn(blockers) ?? (code === undefined ? null : (SUGGESTIONS[code] ?? 'Check the last error.'))
   return {
     jobId: job.id,
     type: job.type,
@@ -152,37 +159,38 @@ export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], c
 }
 
 function replayedText({ id, state }: JobRelative): string {
-  if (state === 'completed') return `It was replayed as ${id}, which completed; this one can be removed.`
-  return `It was replayed as ${id}, which is ${state === 'dlq' ? 'a dead letter too' : state}; look at that one.`
+  if (state === 'completed') return `The job was replayed as ${id}, which completed. You can remove this dead letter.`
+  return `The job was replayed as ${id}, which is ${state === 'dlq' ? 'also a dead letter' : state}. Check that job.`
 }
 
 const scheduleOf = ({ scheduleId: id, scheduledFor: at }: JobRecord): Explanation['schedule'] =>
   id === null || at === null ? null : { id, at }
 
-/** Nobody knows how long an attempt ran whose worker was lost; only that it was not to its end. */
+/** An attempt whose worker was lost counts as 0, because its real duration is unknown. */
 function inHandlerMs({ startedAt, finishedAt, durationMs }: AttemptRecord, nowMs: number): number {
   if (durationMs !== null) return durationMs
   return finishedAt === null ? Math.max(0, nowMs - startedAt) : 0
 }
 
-/** What to do about what holds a job up; kinds that pass by themselves have none. */
+/** The suggested action for each kind of blocker. Blockers that clear on their own have none. */
 const ADVICE: Partial<Readonly<Record<Blocker['kind'], string>>> = {
-  paused: 'Resume the queue (holdfast resume QUEUE) when whatever it was paused for is over.',
-  no_worker: 'Start a worker for the queue, or look why those that were there have gone (holdfast workers).',
-  no_handler: 'Start a worker with a handler for this type; until then the job keeps its place.',
-  owner_silent: 'Look at the process and host of the worker; its lease runs out by itself.',
-  deadline_passed: 'It came too late; add workers, or lengthen the deadline, and replay it once it is a dead letter.',
-  lease_expired: 'Start a worker, or run holdfast maintain; both take it back.',
-  busy: 'Add workers or slots if it must start sooner, or look at what runs (holdfast jobs --state running).',
+  paused: 'Resume the queue when the pause is no longer needed (holdfast resume QUEUE).',
+  no_worker: 'Start a worker for the queue, or find out why its workers stopped (holdfast workers).',
+  no_handler: 'Start a worker with a handler for this job type. Until then, the job keeps its position in the queue.',
+  owner_silent: "Check the worker's process and host. The lease expires automatically.",
+  deadline_passed:
+    'The job missed its deadline. Add workers or extend the deadline, then replay the job once it is dead-lettered.',
+  lease_expired: 'Start a worker or run holdfast maintain to recover the job.',
+  busy: 'To start the job sooner, add workers or raise their concurrency, or check the running jobs (holdfast jobs --state running).',
   behind_head:
-    'Wait for that job to end; one that cannot can be failed by hand (holdfast topic fail-head), and replayed when its cause is mended.',
-  key_limit: 'Wait for the jobs that hold the key, or look at why they take so long.',
+    'Wait for the blocking job to finish. If it cannot succeed, fail it manually (holdfast topic fail-head) and replay it after you fix the cause.',
+  key_limit: 'Wait for the running jobs with the same key, or check why they are slow.',
 }
 
 function adviceOn(blockers: readonly Blocker[]): string | null {
-  // Once the lease has run out, the worker that had it matters no more.
-  const isFree = blockers.some(({ kind }) => kind === 'lease_expired')
-  const left = isFree ? blockers.filter(({ kind }) => kind !== 'owner_silent') : blockers
+  // Once the lease has expired, the state of its worker no longer matters.
+  const isExpired = blockers.some(({ kind }) => kind === 'lease_expired')
+  const left = isExpired ? blockers.filter(({ kind }) => kind !== 'owner_silent') : blockers
   return left.map(({ kind }) => ADVICE[kind]).find((advice) => advice !== undefined) ?? null
 }
 
@@ -228,14 +236,17 @@ function ownerOf({ workerId }: JobRecord, workers: ExplainContext['workers']): '
   return owner.isAlive ? 'alive' : 'silent'
 }
 
-/** A job that was let go by its parents has the time of that, one that was retried or has slept the time of that. */
+/**
+ * Infers the state in which the job was enqueued. `runAt` alone is not enough, because it is overwritten when the
+ * parents release the job, on a retry and on a sleep.
+ */
 function firstStateOf(
   job: JobRecord,
   attempts: readonly AttemptRecord[],
   { hasParents = false, steps }: ExplainContext,
 ): JobState {
   const isLater = job.runAt > job.createdAt
-  // The replay of one that waited may run at once.
+  // The replay of a job with parents can be ready immediately.
   if (job.state === 'waiting' || (hasParents && (job.replayOf === null || isLater))) return 'waiting'
   return isLater && !wasRetried(job, attempts) && !steps?.suspended.count ? 'scheduled' : 'queued'
 }
@@ -283,24 +294,24 @@ function summaryOf(job: JobRecord, { nowMs, steps }: ExplainContext, blockers: r
   const why = first === undefined ? '' : `; ${first.text}`
   switch (job.state) {
     case 'waiting':
-      return (blockers.at(-1)?.text ?? 'it waits for its parent to complete').replace('it waits', 'waits')
+      return (blockers.at(-1)?.text ?? 'it is waiting for its parent to complete').replace('it is waiting', 'waiting')
     case 'scheduled':
       return `${waitText(job, steps, nowMs) ?? `not due yet; becomes ready in ${inTime}`}${why}`
     case 'queued':
       return readySummary(job, error, why)
     case 'running': {
       const cancelled = job.cancelRequested ? '; cancellation was requested' : ''
-      return `${tries} runs on ${job.workerId ?? 'a worker'}${cancelled}${why}`
+      return `${tries} is running on ${job.workerId ?? 'a worker'}${cancelled}${why}`
     }
     case 'retry_wait':
-      return `${tries} failed with ${error}; runs again in ${inTime}${why}`
+      return `${tries} failed with ${error}; retries in ${inTime}${why}`
     case 'completed':
       return job.attempts <= 1
         ? `completed at the first attempt on ${job.workerId ?? 'a worker'}`
         : `completed at ${tries} on ${job.workerId ?? 'a worker'}`
     case 'cancelled':
       if (isCancelledWithParent(job)) return `cancelled before it ran; ${error}`
-      if (steps?.suspended.isLast === true) return 'cancelled while it waited in its handler'
+      if (steps?.suspended.isLast === true) return 'cancelled while suspended'
       return job.attempts === 0
         ? 'cancelled before it ran'
         : `cancelled after ${job.attempts} attempt${job.attempts === 1 ? '' : 's'}`
@@ -316,14 +327,14 @@ function summaryOf(job: JobRecord, { nowMs, steps }: ExplainContext, blockers: r
 
 function readySummary({ queue }: JobRecord, error: string, why: string): string {
   if (error !== '') return `ready to run again after ${error}${why}`
-  return why === '' ? `ready; waits for a worker of queue ${queue}` : `ready${why}`
+  return why === '' ? `ready; waiting for a worker on queue ${queue}` : `ready${why}`
 }
 
 function childrenText({ state }: JobRecord, { children = 0 }: ExplainContext): string {
   if (children === 0 || state === 'completed') return ''
   const many = `${children} job${children === 1 ? '' : 's'}`
-  if (!isTerminal(state)) return `; ${many} ${children === 1 ? 'waits' : 'wait'} for it`
-  return `; ${many} waited for it, and what was cancelled with it can be replayed with it (children)`
+  if (!isTerminal(state)) return `; ${many} ${children === 1 ? 'is' : 'are'} waiting for it`
+  return `; ${many} depended on it, and cancelled children can be replayed with it`
 }
 
 const firstLine = (text: string): string => text.split('\n', 1)[0] ?? ''

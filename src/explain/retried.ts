@@ -1,13 +1,16 @@
-/** Whether a job was retried, from its record and attempts: from then on its time is that of the retry, and tells nothing of its beginning. Pure. */
+/**
+ * Determines from a job's record and attempts whether it was retried. After a retry, `runAt` is the time of the retry
+ * and no longer shows whether the job was enqueued with a delay.
+ */
 import { type AttemptRecord, isTerminal, type JobRecord } from '../core/job.ts'
 
 type Ended = Pick<JobRecord, 'state' | 'finishedAt'>
 
-/** Not while it waited for the next attempt. */
+/** Whether this attempt is the job's current or final one. False if the job finished while waiting for a retry. */
 export const endedWith = ({ state, finishedAt }: Ended, attempt: AttemptRecord): boolean =>
   state === 'running' || (isTerminal(state) && (attempt.finishedAt === null || finishedAt === attempt.finishedAt))
 
-/** Whether a retry follows, unless the job ended with it. */
+/** Whether an attempt with this outcome is followed by a retry, provided that it was not the final attempt. */
 export const isRetried = ({ outcome, failure }: AttemptRecord): boolean =>
   outcome === 'failed' || (outcome === 'crashed' && failure?.code !== 'LEASE_EXPIRED')
 

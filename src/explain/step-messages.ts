@@ -1,4 +1,4 @@
-/** What an explanation says of steps, waits and signals. Pure. */
+/** Builds the parts of an explanation that describe steps, waits and signals. */
 import type { JobRecord } from '../core/job.ts'
 import { nearest } from '../core/options/nearest.ts'
 import { shellWord } from '../core/options/shell-word.ts'
@@ -18,40 +18,41 @@ export const awaitedOf = ({ waits }: StepStanding): readonly string[] => [
   ...new Set(waits.flatMap(({ signal }) => signal ?? [])),
 ]
 
-/** Of a job that was put away; null: it was not. */
+/** Describes what a suspended job is waiting for. Returns null if the job is not suspended. */
 export function waitText({ runAt }: JobRecord, steps: StepStanding | undefined, nowMs: number): string | null {
   const first = steps?.waits.find(({ signal }) => signal !== null) ?? steps?.waits[0]
   if (steps === undefined || first === undefined) return null
   const signals = awaitedOf(steps).map((name) => `'${name}'`)
-  const what = signals.length === 0 ? `sleeps in '${first.name}'` : `waits for the signal ${listed(signals, ' or ')}`
+  const what =
+    signals.length === 0 ? `sleeping in '${first.name}'` : `waiting for the signal ${listed(signals, ' or ')}`
   const until = new Date(runAt).toISOString().replace(/\.\d+/, '')
-  return `${what}, for ${span(Math.max(0, nowMs - first.since))} now and until ${until} at most`
+  return `${what} for ${span(Math.max(0, nowMs - first.since))}, until ${until} at the latest`
 }
 
-/** What the step said that a job died of, on one line. */
+/** The first line of the error from the step that dead-lettered the job. */
 export const fatalReason = ({ lastFailure }: JobRecord, name: string): string =>
   lastFailure?.message.slice(failedForGood(name).length).split('\n', 1)[0] ?? ''
 
-/** null: the job did not die of a step. */
+/** Returns null unless a step failure dead-lettered the job. */
 export function fatalText(job: JobRecord, steps: StepStanding | undefined): string | null {
   if (steps?.fatal == null) return null
   const { name, tries } = steps.fatal
-  return `dead: step '${name}' failed${(tries ?? 1) > 1 ? ` ${tries} times` : ''}: ${fatalReason(job, name)}`
+  return `dead-lettered: step '${name}' failed${(tries ?? 1) > 1 ? ` ${tries} times` : ''}: ${fatalReason(job, name)}`
 }
 
-/** What follows the summary, whatever the state. */
+/** The text about steps that is appended to the summary in every state. */
 export function stepsText(steps: StepStanding | undefined, nowMs: number): string {
   if (steps === undefined) return ''
   const running = steps.running.map(({ name, since }) => `'${name}' for ${span(Math.max(0, nowMs - since))}`)
   const unawaited = steps.unawaited.map(({ name, count }) => `${many(count, 'signal')} '${name}'`)
   return [
-    running.length > 0 ? `; runs ${listed(running, ', ')}` : '',
+    running.length > 0 ? `; running ${listed(running, ', ')}` : '',
     steps.done > 0 ? `; ${many(steps.done, 'step')} done` : '',
-    unawaited.length > 0 ? `; ${listed(unawaited, ', ')} that nobody waits for` : '',
+    unawaited.length > 0 ? `; ${listed(unawaited, ', ')} received but not awaited` : '',
   ].join('')
 }
 
-/** `usual`: what would be said of the job if it had no steps. */
+/** `usual` is the advice that the job would get if it had no steps. */
 export function stepAdvice(
   { id, state }: JobRecord,
   steps: StepStanding | undefined,
@@ -59,14 +60,14 @@ export function stepAdvice(
 ): string | null {
   if (steps === undefined) return usual
   if (steps.fatal !== null)
-    return `When its cause is mended, replay the job from that step (holdfast replay ${id} --from-step ${shellWord(steps.fatal.name)}).`
+    return `Fix the cause, then replay the job from that step (holdfast replay ${id} --from-step ${shellWord(steps.fatal.name)}).`
   if (state === 'dlq' && steps.done > 0)
-    return `${usual ?? ''} A replay of the rest keeps the steps that are done (holdfast replay ${id} --resume).`.trim()
+    return `${usual ?? ''} Resume the job to skip its completed steps (holdfast replay ${id} --resume).`.trim()
   const awaited = awaitedOf(steps)
   if (state !== 'scheduled' || awaited[0] === undefined) return usual
   const near = awaited.slice(0, NAMES_MAX)
-  const slip = steps.unawaited.slice(0, NAMES_MAX).find(({ name }) => nearest(name, near) !== null)
-  const signal = (slip && nearest(slip.name, near)) ?? awaited[0]
-  const asked = slip === undefined ? '' : `Was '${slip.name}' meant to be '${signal}'? `
-  return `${asked}It goes on when it is sent the signal (holdfast signal ${id} ${shellWord(signal)} JSON). ${usual ?? ''}`.trim()
+  const typo = steps.unawaited.slice(0, NAMES_MAX).find(({ name }) => nearest(name, near) !== null)
+  const signal = (typo && nearest(typo.name, near)) ?? awaited[0]
+  const hint = typo === undefined ? '' : `Was '${typo.name}' meant to be '${signal}'? `
+  return `${hint}Send the signal to resume the job (holdfast signal ${id} ${shellWord(signal)} JSON). ${usual ?? ''}`.trim()
 }

@@ -1,4 +1,4 @@
-/** How far a job has come with its steps, from its records, its signals and what its worker said last. Pure. */
+/** Computes a job's step progress from its checkpoints, its signals and its worker's last heartbeat. */
 import type { SeenWorker, StoredCheckpoint } from '../backends/protocol/index.ts'
 import { type AttemptRecord, isTerminal, type JobRecord } from '../core/job.ts'
 import { endOf, failedForGood, headOf, isReceipts, type StepHead } from '../steps/checkpoint.ts'
@@ -8,26 +8,29 @@ import type { StepHeads } from './step-summaries.ts'
 /** A sleep, or a wait for a signal, in a handler. Times are the store's, in epoch milliseconds. */
 export interface OpenWait {
   readonly name: string
-  /** null: it sleeps. */
+  /** The awaited signal, or null for a sleep. */
   readonly signal: string | null
   readonly since: number
   readonly until: number
 }
 
 export interface StepStanding {
-  /** Steps and transactions whose result is stored. */
+  /** The number of steps and transactions whose result is stored. */
   readonly done: number
-  /** Of the last record; 0: there is none. */
+  /** The number of the last checkpoint, or 0 if there is none. */
   readonly lastNumber: number
-  /** The first to end first. A job that has ended has none. */
+  /** Open waits, earliest timeout first. A finished job has none. */
   readonly waits: readonly OpenWait[]
-  /** What its worker said with its last beat, up to 5 s ago, and has no result since; the oldest first. */
+  /** Steps that were running at the worker's last heartbeat (up to 5 s ago) and have no result yet, oldest first. */
   readonly running: readonly { readonly name: string; readonly since: number }[]
-  /** The step that the job died of; `tries` null: it is not known how often it was called. */
+  /** The step whose failure dead-lettered the job. `tries` is null if the number of calls is unknown. */
   readonly fatal: { readonly name: string; readonly tries: number | null } | null
-  /** Runs that ended in a wait, which are no attempts: how many, how long their steps took, and whether the last run was one. */
+  /**
+   * Runs that ended in a suspension, which do not count as attempts: their number, the time spent in their steps, and
+   * whether the latest run was one of them.
+   */
   readonly suspended: { readonly count: number; readonly processingMs: number; readonly isLast: boolean }
-  /** Signals that were sent to it and that no open wait is for. */
+  /** Signals that the job received but that no open wait matches. */
   readonly unawaited: readonly { readonly name: string; readonly count: number }[]
 }
 
@@ -38,8 +41,8 @@ export interface Runs {
   readonly attempts: readonly AttemptRecord[]
 }
 
-/** null: the job knows nothing of steps. */
-export function stepStanding(job: Job, heads: StepHeads, { running, attempts }: Runs): StepStanding | null {
+/** Returns null if the job has no steps, waits or signals. */
+export function stepStatus(job: Job, heads: StepHeads, { running, attempts }: Runs): StepStanding | null {
   const { steps, signals } = heads
   if (steps.length + signals.length + running.length === 0) return null
   const read = steps.map((step) => ({ step, head: headOf(step) })).filter(({ head }) => !isReceipts(head))
@@ -52,7 +55,7 @@ export function stepStanding(job: Job, heads: StepHeads, { running, attempts }: 
     const { name, kind, signal = name } = head
     return { name, signal: kind === 'sleep' ? null : signal, since: step.at, until: endOf(step, head) }
   })
-  // One without a name is that of `retryNow`.
+  // `retryNow` sends a signal with an empty name.
   const awaited = new Set(['', ...waits.map(({ signal }) => signal)])
   const counts = new Map<string, number>()
   for (const { name } of signals) if (!awaited.has(name)) counts.set(name, (counts.get(name) ?? 0) + 1)
@@ -92,10 +95,10 @@ function suspendedOf(
   }
 }
 
-/** Of a beat in the present run of the job. */
+/** The running steps reported by the worker's last heartbeat. A heartbeat from before the current run is ignored. */
 export function runningSteps(job: Job, owner: SeenWorker | undefined, nowMs: number): StepStanding['running'] {
   if (job.state !== 'running' || owner?.steps === undefined) return []
-  const beatAt = nowMs - owner.heartbeatAgoMs
-  if (beatAt < (job.startedAt ?? 0)) return []
-  return owner.steps.flatMap(({ id, name, forMs }) => (id === job.id ? [{ name, since: beatAt - forMs }] : []))
+  const heartbeatAt = nowMs - owner.heartbeatAgoMs
+  if (heartbeatAt < (job.startedAt ?? 0)) return []
+  return owner.steps.flatMap(({ id, name, forMs }) => (id === job.id ? [{ name, since: heartbeatAt - forMs }] : []))
 }

@@ -1,6 +1,7 @@
 /**
- * The records of a job without their values, for those who look again and again. A record never changes, so of the last few jobs only what is new is
- * read: an open page would else load all results of a running job each second.
+ * Reads a job's checkpoints without their values, for callers that poll. Checkpoints are immutable, so those of the
+ * last few jobs are cached and only new ones are read. Otherwise an open dashboard page would load every step result of
+ * a running job each second.
  */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { StoredCheckpoint, StoredSignal } from '../backends/protocol/index.ts'
@@ -10,19 +11,19 @@ const JOBS_MAX = 4
 
 export interface StepHeads {
   readonly steps: readonly StoredCheckpoint[]
-  /** Those that nobody has taken. */
+  /** Signals that the job has not consumed. */
   readonly signals: readonly StoredSignal[]
 }
 
-const seen = new WeakMap<BackendActor, Map<string, readonly StoredCheckpoint[]>>()
+const cache = new WeakMap<BackendActor, Map<string, readonly StoredCheckpoint[]>>()
 
 export async function readHeads(
   { id, createdAt }: Pick<JobRecord, 'id' | 'createdAt'>,
   backend: BackendActor,
 ): Promise<StepHeads> {
-  const jobs = seen.get(backend) ?? new Map<string, readonly StoredCheckpoint[]>()
-  seen.set(backend, jobs)
-  // The id of a job that was removed may be given again.
+  const jobs = cache.get(backend) ?? new Map<string, readonly StoredCheckpoint[]>()
+  cache.set(backend, jobs)
+  // The ID of a removed job can be reused.
   const key = `${id} ${createdAt}`
   const steps = [...(jobs.get(key) ?? [])]
   for (;;) {
@@ -31,7 +32,7 @@ export async function readHeads(
     steps.push(...page.steps.map((step) => ({ ...step, value: '' })))
     if (page.more) continue
     jobs.delete(key)
-    // A number that is missing may still come.
+    // A missing checkpoint can still arrive, so only those before the first gap are cached.
     const gapless = steps.filter(({ number }, index) => number === index + 1)
     if (gapless.length > 0) jobs.set(key, gapless)
     for (const oldest of jobs.keys()) if (jobs.size > JOBS_MAX) jobs.delete(oldest)

@@ -184,15 +184,15 @@ export function explainSuite({ harness }: SuiteContext): void {
   describe('why a job does not run', () => {
     const kindsOf = ({ blockers }: Explanation) => blockers.map(({ kind }) => kind)
 
-    it('128 no live worker takes jobs of its queue', async () => {
+    it('128 no live worker serves its queue', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const { id } = await hf.enqueue(task, null)
       const never = await explainChecked(hf, id)
       expect(never.blockers).toEqual([
-        { kind: 'no_worker', queue: 'default', lastWorkerId: null, text: 'no live worker takes jobs of queue default' },
+        { kind: 'no_worker', queue: 'default', lastWorkerId: null, text: 'no live worker serves queue default' },
       ])
-      expect(never.summary).toBe('ready; no live worker takes jobs of queue default')
+      expect(never.summary).toBe('ready; no live worker serves queue default')
       expect(never.suggestedAction).toMatch(/start a worker/i)
       await announce(raw, [beatOf('elsewhere', { queues: ['other'] }), beatOf('dead'), beatOf('leaves')])
       expect(kindsOf(await explainChecked(hf, id))).toEqual([])
@@ -200,12 +200,12 @@ export function explainSuite({ harness }: SuiteContext): void {
       await announce(raw, [beatOf('elsewhere', { queues: ['other'] }), beatOf('leaves', { isStopping: true })])
       const [stopping] = (await explainChecked(hf, id)).blockers
       expect(stopping).toMatchObject({ kind: 'no_worker', lastWorkerId: 'leaves' })
-      const elsewhere = 'elsewhere has a handler for task, but takes jobs of other'
-      expect(stopping?.text).toBe(`no live worker takes jobs of queue default; leaves is stopping; ${elsewhere}`)
+      const elsewhere = 'elsewhere has a handler for task, but serves other'
+      expect(stopping?.text).toBe(`no live worker serves queue default; leaves is stopping; ${elsewhere}`)
       await announce(raw, [], ['leaves'])
       const [gone] = (await explainChecked(hf, id)).blockers
       expect(gone?.text).toMatch(
-        /^no live worker takes jobs of queue default; dead was last heard of 2\d(\.\d)? s ago; elsewhere has .* other$/,
+        /^no live worker serves queue default; dead sent its last heartbeat 2\d(\.\d)? s ago; elsewhere has .* other$/,
       )
     })
 
@@ -215,7 +215,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       const { id } = await hf.enqueue(task, null)
       await announce(raw, [beatOf('a', { types: ['other'] }), beatOf('b', { types: ['another'] })])
       const explained = await explainChecked(hf, id)
-      const text = 'no live worker has a handler for task; 2 workers of the queue have another, other'
+      const text = "no live worker has a handler for task; the queue's 2 workers can handle another, other"
       expect(explained.blockers).toEqual([
         { kind: 'no_handler', type: 'task', workers: 2, types: ['another', 'other'], text },
       ])
@@ -237,7 +237,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       await hf.pause('default')
       const paused = await explainChecked(hf, id)
       expect(paused.blockers).toMatchObject([{ kind: 'paused', queue: 'default' }])
-      expect(paused.summary).toMatch(/lane default .*paused/)
+      expect(paused.summary).toMatch(/queue default .*paused/)
       expect(paused.suggestedAction).toMatch(/resume/i)
       await hf.resume('default')
       expect(kindsOf(await explainChecked(hf, id))).toEqual([])
@@ -278,8 +278,8 @@ export function explainSuite({ harness }: SuiteContext): void {
       const cancelled = await hf.enqueue(task, null, { priority: 6 })
       await hf.cancel(cancelled.id)
       expect((await explainChecked(hf, second.id)).blockers).toEqual([
-        { kind: 'busy', workers: 2, slots: 6, text: 'all 6 slots of 2 live workers of the queue are taken' },
-        { kind: 'behind', ahead: 3, isMore: false, text: '3 jobs of the queue are ahead of it' },
+        { kind: 'busy', workers: 2, slots: 6, text: 'all worker slots are in use (6 slots on 2 live workers)' },
+        { kind: 'behind', ahead: 3, isMore: false, text: '3 jobs are ahead of it in the queue' },
       ])
       expect((await explainChecked(hf, low.id)).blockers).toContainEqual(
         expect.objectContaining({ kind: 'behind', ahead: 5 }),
@@ -304,15 +304,15 @@ export function explainSuite({ harness }: SuiteContext): void {
         nextAction: { owner: 'silent' },
       })
       expect(silent.summary).toMatch(
-        /owner was last heard of 2\d(\.\d)? s ago; its lease runs out in \d.*the job runs again$/,
+        /owner sent its last heartbeat 2\d(\.\d)? s ago; the lease expires in \d.*the job runs again$/,
       )
       await hf.cancel(id)
-      expect((await explainChecked(hf, id)).summary).toMatch(/its lease runs out in .*, then the job is cancelled$/)
+      expect((await explainChecked(hf, id)).summary).toMatch(/the lease expires in .*, then the job is cancelled$/)
       await harness().advance(20_000)
       const over = await explainChecked(hf, id)
       expect(kindsOf(over)).toEqual(['owner_silent', 'lease_expired'])
       expect(over.suggestedAction).toMatch(/holdfast maintain/)
-      expect(over.blockers[1]?.text).toMatch(/^its lease ran out (9|1\d)(\.\d)? s ago, and nobody has taken it back/)
+      expect(over.blockers[1]?.text).toMatch(/^its lease expired (9|1\d)(\.\d)? s ago and has not been recovered/)
       await hf.maintain()
       const ended = await explainChecked(hf, id)
       expect(ended).toMatchObject({ state: 'cancelled', blockers: [], summary: 'cancelled after 1 attempt' })
@@ -326,7 +326,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       await harness().advance(10_000)
       const late = await explainChecked(hf, id)
       expect(kindsOf(late)[0]).toBe('deadline_passed')
-      expect(late.suggestedAction).toMatch(/too late/)
+      expect(late.suggestedAction).toMatch(/missed its deadline/)
     })
 
     it('128 a store that refuses to tell of workers and queues still explains the job', async () => {
@@ -342,7 +342,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       expect(await explainChecked(hf, id)).toMatchObject({
         state: 'queued',
         blockers: [],
-        summary: 'ready; waits for a worker of queue default',
+        summary: 'ready; waiting for a worker on queue default',
       })
     })
   })

@@ -286,10 +286,10 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       expect(explanation?.blockers).toMatchObject([
         { kind: 'waiting_for_parent', parents: [{ id: page.id, state: 'queued' }] },
       ])
-      expect(explanation?.summary).toBe(`waits for ${page.id} (queued)`)
+      expect(explanation?.summary).toBe(`waiting for ${page.id} (queued)`)
       expect(await hf.explain(page.id)).toMatchObject({
         children: 1,
-        summary: expect.stringContaining('; 1 job waits for it'),
+        summary: expect.stringContaining('; 1 job is waiting for it'),
       })
     })
 

@@ -32,7 +32,7 @@ export function stepWaitSuite({ capabilities, harness }: SuiteContext): void {
         { name: 'before' },
         { name: 'nap', kind: 'sleep', outcome: 'open' },
       ])
-      expect((await hf.explain(job.id))?.summary).toMatch(/^sleeps in 'nap', .* at most/)
+      expect((await hf.explain(job.id))?.summary).toMatch(/^sleeping in 'nap' for .* at the latest/)
       expect((await hf.explain(job.id))?.steps).toMatchObject({ done: 1, suspended: { count: 1, isLast: true } })
       await harness().advance(DAY / 48)
       await runAll(hf, nap)
@@ -159,7 +159,7 @@ export function stepWaitSuite({ capabilities, harness }: SuiteContext): void {
       }
       await runAll(hf, handler)
       expect((await hf.get(job.id))?.state).toBe('scheduled')
-      expect((await hf.explain(job.id))?.summary).toMatch(/^waits for the signal 'late', .* at most/)
+      expect((await hf.explain(job.id))?.summary).toMatch(/^waiting for the signal 'late' for .* at the latest/)
       expect(await hf.signal(job.id, 'late')).toBe('delivered')
       await runAll(hf, handler)
       expect(await job.result()).toEqual([{ by: 'ada' }, 2, null])

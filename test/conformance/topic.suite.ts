@@ -122,7 +122,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       expect(explanation?.blockers).toContainEqual(
         expect.objectContaining({ kind: 'behind_head', jobId: first.id, state: 'retry_wait' }),
       )
-      expect(JSON.stringify(explanation)).toContain(`it is behind ${first.id}, which runs again in 60 min`)
+      expect(JSON.stringify(explanation)).toContain(`it is blocked by ${first.id}, which retries in 60 min`)
       await harness().advance(HOUR)
       expect(await starts(hf)).toEqual([`${a} 1`, `${a} 1`])
     })

@@ -58,8 +58,8 @@ test('a worker that died is said to be gone and never busy, and what it left beh
   await page.getByText('no live worker').waitFor()
   for (const [id, why] of [
     [ids.late, /deadline has passed/],
-    [ids.orphan, /worker-a was last heard of/],
-    [ids.orphan, /lease ran out .* ago/],
+    [ids.orphan, /worker-a sent its last heartbeat/],
+    [ids.orphan, /lease expired .* ago/],
   ] as const) {
     await page.goto(`${base}/jobs/${id}`)
     expect(await page.locator('.why').innerText()).not.toMatch(/busy|slots? .* taken/)

@@ -130,15 +130,15 @@ test('each reason why a job does not run leads to its cure', async () => {
   await eventually(async () => (await hf.stats()).counts.running >= 5, 'the places are taken')
   const at = async (queue: string, options: EnqueueOptions = {}) => hf.enqueue(hold, null, { queue, ...options })
   const held: readonly [JobHandle<unknown>, RegExp, string][] = [
-    [await at('nobody'), /no live worker takes/, 'Workers'],
+    [await at('nobody'), /no live worker serves/, 'Workers'],
     [await hf.enqueue(send, { to: 1 }, { queue: 'free' }), /no live worker has a handler/, 'Workers'],
-    [await at('few'), /at most 1 at once/, 'Lane'],
-    [await at('slow'), /at most 1 in/, 'Lane'],
-    [await at('keys', { concurrencyKey: 'acme' }), /key acme .* allows 1/, '…'],
-    [await at('full'), /slot .* taken/, 'What runs'],
+    [await at('few'), /concurrency limit of 1/, 'Lane'],
+    [await at('slow'), /rate limited to 1 per/, 'Lane'],
+    [await at('keys', { concurrencyKey: 'acme' }), /key acme .* concurrency limit of 1/, '…'],
+    [await at('full'), /slots are in use/, 'What runs'],
     [await at('full'), /ahead of it/, 'What is ready'],
-    [await at('free', { after: parent }), /waits for/, `…${parent.id.slice(-6)}`],
-    [await hf.enqueue(ship, { order: 1 }), /behind orders/, `…${head.id.slice(-6)}`],
+    [await at('free', { after: parent }), /waiting for/, `…${parent.id.slice(-6)}`],
+    [await hf.enqueue(ship, { order: 1 }), /blocked by orders/, `…${head.id.slice(-6)}`],
     [await at('paused'), /paused for .* by anna: deploy/, 'Resume'],
     [parent, /due in/, 'Run it now'],
   ]

@@ -76,24 +76,24 @@ describe('the limits of a queue', () => {
   test('of jobs at once, when it is reached', () => {
     expect(textsOf(withLimits({ maxInFlight: 3, inFlight: 2 }))).toEqual([])
     expect(withLimits({ maxInFlight: 3, inFlight: 3 })).toEqual([
-      { kind: 'limit', maxInFlight: 3, inFlight: 3, text: 'queue mail runs at most 3 at once, and 3 run' },
+      { kind: 'limit', maxInFlight: 3, inFlight: 3, text: 'queue mail is at its concurrency limit of 3 (3 running)' },
     ])
     expect(textsOf(withLimits({ maxInFlight: 1, inFlight: 1 }))).toEqual([
-      'queue mail runs at most 1 at once, and 1 runs',
+      'queue mail is at its concurrency limit of 1 (1 running)',
     ])
     expect(textsOf(withLimits({ maxInFlight: null, inFlight: 9 }))).toEqual([])
     expect(textsOf(withLimits({ maxInFlight: 0, inFlight: 0 }))).toEqual([
-      'queue mail runs at most 0 at once, and 0 run',
+      'queue mail is at its concurrency limit of 0 (0 running)',
     ])
   })
 
   test('of starts in a time, while it holds back', () => {
     expect(textsOf(withLimits({ rate: { limit: 5, perMs: 60_000 }, throttledInMs: 0 }))).toEqual([])
     expect(textsOf(withLimits({ rate: { limit: 5, perMs: 60_000 }, throttledInMs: 2_500 }))).toEqual([
-      'queue mail starts at most 5 in 60 s; the next may start in 2.5 s',
+      'queue mail is rate limited to 5 per 60 s; the next job can start in 2.5 s',
     ])
     expect(textsOf(withLimits({ throttledInMs: 2_500 }))).toEqual([
-      'queue mail starts a limited rate; the next may start in 2.5 s',
+      'queue mail is rate limited; the next job can start in 2.5 s',
     ])
   })
 
@@ -108,7 +108,7 @@ describe('the limits of a queue', () => {
         maxPerKey: 1,
         keyInFlight: 1,
         holders: ['mail/0'],
-        text: 'key tenant-7 of queue mail allows 1 at once, and 1 runs, held by mail/0',
+        text: 'key tenant-7 in queue mail is at its concurrency limit of 1 (1 running: mail/0)',
       },
     ])
     const many = Array.from({ length: 13 }, (_, index) => `mail/${index}`)
@@ -123,7 +123,7 @@ describe('the limits of a queue', () => {
     const later = blockersOf(jobOf({ state: 'scheduled', runAt: NOW + 1 }), { ...context, limits })
     expect(later.map(({ kind }) => kind)).toEqual(['not_due', 'paused', 'no_worker'])
     expect(textsOf(blockersOf(jobOf(), { ...nothing, ahead: { count: 1_000, max: 1_000 } }))).toEqual([
-      '1000 or more jobs of the queue are ahead of it',
+      '1000 or more jobs are ahead of it in the queue',
     ])
   })
 })
@@ -132,7 +132,7 @@ test('a queue without a worker names a live one that has a handler for the type 
   const gone = workerOf({ id: 'gone', isAlive: false, lastBeatMs: 20_000 })
   const workers = [gone, workerOf({ id: 'other', types: ['else'], queues: ['a'] }), workerOf({ queues: ['a', 'b'] })]
   expect(textsOf(blockersOf(jobOf(), { ...nothing, workers }))).toEqual([
-    'no live worker takes jobs of queue mail; gone was last heard of 20 s ago; w has a handler for send, but takes jobs of a, b',
+    'no live worker serves queue mail; gone sent its last heartbeat 20 s ago; w has a handler for send, but serves a, b',
   ])
 })
 

@@ -15,7 +15,7 @@ const NAMED_MAX = 5
 /** What the command line would do: there are buttons here. */
 const COMMAND = /\s*\((?:holdfast|failHead|children)\b(?:\\'|'[^']*'|[^)'\\])*\)/g
 /** The end of a wait, which is shown in the zone of the viewer. */
-const UNTIL = /(?<= now and until )\d{4}-\d\d-\d\dT[\d:]{8}Z(?= at most)/
+const UNTIL = /(?<=, until )\d{4}-\d\d-\d\dT[\d:]{8}Z(?= at the latest)/
 
 export function Why({ job: { job, explanation, parents, cause } }: { job: Job }) {
   const { summary, suggestedAction, steps, replayedAs } = explanation
