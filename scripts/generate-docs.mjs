@@ -1,6 +1,6 @@
-// Writes what is made from the code: docs/lifecycle.md from the machine, docs/errors.md from the tables of codes, docs/options.md from the types, and in
-// docs/keyspace.md the keys of each script and the permissions of a Redis user, in docs/schedules.md what happens when the clocks change, in docs/metrics.md the series.
-// `--check` writes nothing and fails when a page is out of date. Needs a build.
+// Generates documentation from the code: docs/lifecycle.md, docs/errors.md and docs/options.md, and sections of
+// docs/keyspace.md (script keys and Redis ACL), docs/schedules.md (clock changes) and docs/metrics.md (series). Run the
+// build first. With `--check`, it writes nothing and fails if a page is out of date.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { ERROR_CODES } from '../dist/src/core/errors.js'
@@ -106,7 +106,7 @@ any more.
 `
 }
 
-/** Which script is given which key of a queue. */
+/** Lists the scripts that receive each key of a queue. */
 function keysOfScripts() {
   const scripts = Object.values(loadCatalog()).filter(
     ({ name }) =>
@@ -155,7 +155,7 @@ Histograms have the classes ${BUCKETS_S.join(', ')} and +Inf, in seconds.
 `
 }
 
-/** A page that is written by hand but for one part. */
+/** Replaces one generated section in a page that is otherwise edited manually. */
 function withSection(text, name, section) {
   const begin = `<!-- ${name}: made by scripts/generate-docs.mjs -->\n`
   const end = `<!-- /${name} -->`

@@ -1,6 +1,7 @@
 /**
- * Where each thread and process of Holdfast begins; its first argument says as what (`worker-file.ts`). Nothing imports it. A bundled
- * application needs it as a further entry point, `holdfast/worker`.
+ * The entry point of every thread and process that Holdfast starts. The first argument selects its role (see
+ * `worker-file.ts`). No module imports this file, so a bundled application must add `holdfast/worker` as an entry
+ * point.
  */
 import type { WorkerRole } from './worker-file.ts'
 
@@ -12,10 +13,10 @@ const BEGIN: Readonly<Record<WorkerRole, () => Promise<object>>> = {
   'sqlite-store': () => import('../workers/sqlite-store.ts'),
 }
 
-// Taken away, so that handler code finds the arguments that it would find without us.
+// Remove the role from `argv`, so that handler code does not see an extra argument.
 const [role = ''] = process.argv.splice(2, 1)
 const begin = new Map<string, () => Promise<object>>(Object.entries(BEGIN)).get(role)
 if (begin === undefined) throw new Error('this file is started by Holdfast, as a thread or a process')
 
-/** What piscina calls for each task of a handler thread; it waits for it. In the others: nothing. */
+/** The task function of a handler thread. piscina awaits this promise. It resolves to undefined for the other roles. */
 export const onTask: Promise<unknown> = begin().then((module) => Reflect.get(module, 'onTask'))

@@ -1,2 +1,2 @@
-/** What `scripts/build.mjs` makes of `package.json`, which a bundle does not bring along. */
+/** `scripts/build.mjs` generates this module from `package.json`, because a bundle does not include that file. */
 export declare const VERSION: string

@@ -1,22 +1,22 @@
 /**
- * Where threads and processes of Holdfast begin: one file for all of them, `holdfast-worker.js`. It is looked for beside this one, which
- * in a bundled application is beside the bundle: there it is a further entry point of the bundler, with the ending of the bundle.
+ * Locates `holdfast-worker.js`, the entry point of all Holdfast threads and processes. It must be next to this file. In
+ * a bundled application it is an additional entry point next to the bundle, with the same file extension.
  */
 import { existsSync } from 'node:fs'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { HoldfastError } from './core/errors.ts'
 
-/** As what a thread or a process begins; its first argument. */
+/** The role of a thread or process, passed as its first argument. */
 export type WorkerRole = 'handler-worker' | 'handler-process' | 'lease-keeper' | 'parent-watch' | 'sqlite-store'
 
-/** The URL of this file, or of the bundle that it has become a part of. A bundle in CommonJS has no `import.meta`. */
+/** The URL of this file, or of the bundle that contains it. A CommonJS bundle has no `import.meta`. */
 export const HERE: string = import.meta.url ?? pathToFileURL(__filename).href
 
 let found: string | null = null
 
 /**
- * The path of that file. Throws DEPENDENCY_MISSING when it is not there; once it was, never again: a thread or process that is started in
- * place of another finds out for itself, where somebody hears of it, when the file was taken away meanwhile, such as by a deployment.
+ * Returns the path of the entry point, or throws DEPENDENCY_MISSING. The path is cached once found. If a deployment
+ * removes the file later, the replacement thread or process fails to start and reports the error itself.
  */
 export function workerFile(): string {
   if (found !== null) return found
@@ -33,6 +33,6 @@ export function workerFile(): string {
   )
 }
 
-/** A thread inherits the options of Node, and does not start from a file with those of `node --input-type=module -e …`. */
+/** A thread inherits Node's options, and it cannot start from a file if they include `--input-type`. */
 export const threadOptions = (): { readonly execArgv?: string[] } =>
   process.execArgv.some((option) => option.startsWith('--input-type')) ? { execArgv: [] } : {}

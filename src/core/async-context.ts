@@ -1,17 +1,19 @@
 /**
- * In which asynchronous context code of the application runs. What a worker does goes from promise to timer to promise, and would carry on in
- * the context of whoever woke it, such as the request that enqueued a job. So all that comes from outside enters through here.
+ * Controls the async context in which application code runs. A worker's activity is a chain of promises and timers,
+ * which would inherit the context of the code that woke it, such as the request that enqueued a job. Every external
+ * trigger therefore enters the worker through this module.
  */
 import { AsyncResource } from 'node:async_hooks'
 import type { Timers } from './clock.ts'
 
-/** Calls `run` in the context in which this was made. */
+/** Calls `run` in the captured async context. */
 export type InContext = <Args extends unknown[], Result>(run: (...args: Args) => Result, ...args: Args) => Result
 
 /**
- * Keeps the context of the caller. Each call has a resource of its own: until Node 24 `enterWith` writes into the resource in which it is called,
- * so that one handler would choose the context of all later ones. It reads what was kept through its prototype: 20 ns a call, where a new
- * `AsyncResource` costs 65 (Node 20, December 2026).
+ * Captures the caller's async context. Each call gets its own resource: before Node 24, `enterWith` writes to the
+ * current resource, so one handler would set the context of all later handlers. The resource inherits the captured
+ * context through its prototype, which costs 20 ns per call against 65 ns for a new `AsyncResource` (Node 20, December
+ * 2026).
  */
 export function keepContext(): InContext {
   function Call(): void {}
@@ -20,7 +22,7 @@ export function keepContext(): InContext {
   return (run, ...args) => new Resource().runInAsyncScope(run, undefined, ...args)
 }
 
-/** Timers whose time is up in that context, whoever set them. */
+/** Wraps timers so that their callbacks run in the captured context, regardless of where they were set. */
 export const timersIn = (inContext: InContext, timers: Timers): Timers => ({
   set: (run, delayMs, background) => timers.set(() => inContext(run), delayMs, background),
   clear: (handle) => timers.clear(handle),

@@ -1,20 +1,20 @@
 /**
- * Time as the engine sees it: a wall clock, a monotonic clock and timers, handed in from outside.
- * Nothing in the engine reads the platform's clock or sets its timers directly, so that whole systems run in virtual
- * time under a seed. Only this file touches `Date`, `performance` and `setTimeout`.
+ * The wall clock, the monotonic clock and the timers that are injected into the engine. The engine never uses the
+ * platform's clock or timers directly, so tests can run a whole system deterministically in virtual time. Only this
+ * file uses `Date`, `performance` and `setTimeout`.
  *
- * Timers are taken when this file is loaded, `Date` whenever it is asked: a test that replaces all of them afterwards moves what is due in
- * the memory store, and the engine still runs.
+ * The timer functions are captured at load time, but `Date` is looked up on every call. A test that installs fake
+ * timers later can therefore make jobs in the memory store due without stalling the engine.
  */
 
 const { setTimeout, clearTimeout, setImmediate } = globalThis
 const sinceStart = performance.now.bind(performance)
 const highResolution = process.hrtime.bigint
 
-/** Calls `run` when the code that runs now has returned. */
+/** The platform's `queueMicrotask`, captured at load time. */
 export const { queueMicrotask } = globalThis
 
-/** False when the timers had been replaced before this file was loaded: nothing that waits would ever go on. */
+/** Returns false if fake timers were installed before this file was loaded. No wait would ever finish in that case. */
 export function areTimersReal(): boolean {
   const countTimers = (): number => process.getActiveResourcesInfo().filter((kind) => kind === 'Timeout').length
   const before = countTimers()
@@ -27,7 +27,7 @@ export function areTimersReal(): boolean {
 export interface Clock {
   /** Milliseconds since the epoch; may jump. */
   now(): number
-  /** Milliseconds from an arbitrary start; never goes back. For measuring waits only. */
+  /** Milliseconds since an arbitrary origin; never decreases. Use it only to measure elapsed time. */
   monotonic(): number
 }
 
@@ -37,7 +37,7 @@ export interface Timers {
   /** Calls `run` once after `delayMs`. The timer does not keep the process alive when `background` is true. */
   set(run: () => void, delayMs: number, background?: boolean): TimerHandle
   clear(handle: TimerHandle): void
-  /** Calls `run` after the work that is ready now, I/O included: what arrives meanwhile can be done in one go. */
+  /** Calls `run` after pending I/O has been processed, so that work arriving in the meantime can be batched. */
   defer(run: () => void): void
 }
 
@@ -46,10 +46,10 @@ export const systemClock: Clock = {
   monotonic: () => sinceStart(),
 }
 
-/** Longest delay that the platform's timers take; they run at once after a longer one. */
+/** The longest delay that `setTimeout` accepts. With a longer delay it fires immediately. */
 const TIMER_DELAY_MAX_MS = 2 ** 31 - 1
 
-/** A wait that the platform's timers cannot make in one go. */
+/** Chains timers to wait longer than `setTimeout` allows. */
 class LongTimer {
   private handle: NodeJS.Timeout | undefined
 
@@ -114,5 +114,5 @@ export function delay(delayMs: number, timers: Timers, background = false): Prom
   })
 }
 
-/** Milliseconds of the one monotonic clock that all threads of the process share; each counts its own from its own start. */
+/** Monotonic milliseconds that are comparable between threads. `performance.now()` has a separate origin per thread. */
 export const sharedMonotonic = (): number => Number(highResolution()) / 1e6

@@ -1,7 +1,6 @@
 /**
- * Every error Holdfast gives to a user: one class, one table of codes.
- * The table is the truth; the types and `docs/errors.md` are derived from it (a test compares them).
- * A driver's or platform's own error never leaves its folder except as the `cause` of one of these.
+ * The error class of the public API and its table of codes. The types and `docs/errors.md` are derived from the table.
+ * Driver and platform errors reach the user only as the `cause` of a `HoldfastError`.
  */
 import { types } from 'node:util'
 
@@ -123,8 +122,9 @@ export interface HoldfastErrorOptions {
 }
 
 /**
- * The one error class of the API. `code` says what happened (see `docs/errors.md`), `category` who can do something
- * about it, `retryable` whether the same call may succeed later, `details` the field, limit or id concerned.
+ * The error that every Holdfast API throws. `code` identifies the problem (see `docs/errors.md`) and `category` says
+ * who can fix it. `retryable` is true if the same call may succeed later. `details` names the field, limit or id
+ * involved.
  */
 export class HoldfastError extends Error {
   readonly code: ErrorCode
@@ -149,7 +149,7 @@ export function isHoldfastError(error: unknown): error is HoldfastError {
   return error instanceof Error && 'brand' in error && error.brand === BRAND
 }
 
-/** Thrown by a handler: this attempt failed and no retry can help; the job goes to the dead letters at once. */
+/** Throw this from a handler when a retry cannot help. The job is dead-lettered immediately. */
 export class PermanentError extends Error {
   readonly code: string
   readonly permanent = true
@@ -162,12 +162,12 @@ export class PermanentError extends Error {
 }
 
 /**
- * Thrown by a handler: try again after `delay`, in place of the delay that the retry policy would choose: a duration, a Date, or the
- * `Retry-After` header of a response as it came (seconds or a date); without one (null) the policy chooses. The attempt counts against the
- * budget all the same.
+ * Throw this from a handler to retry after `delay` instead of the retry policy's backoff. `delay` is a duration, a
+ * Date, or the raw value of a `Retry-After` header (seconds or a date). If it is null, the retry policy chooses the
+ * delay. The attempt still counts towards `maxAttempts`.
  */
 export class RetryAfter extends Error {
-  /** Empty: the policy chooses. */
+  /** An empty string means that the retry policy chooses the delay. */
   readonly delay: number | string
 
   constructor(
@@ -186,7 +186,7 @@ export class RetryAfter extends Error {
 
 const dateText = (date: Date): string => (Number.isNaN(date.getTime()) ? String(date) : date.toISOString())
 
-/** A caller's mistake in one field, as every check of input reports it. */
+/** Creates the INVALID_ARGUMENT error for one invalid field. */
 export function invalidArgument(
   field: string,
   problem: string,

@@ -1,7 +1,7 @@
 /**
- * Turns whatever a handler threw into a `Failure`: plain, bounded data with a code. Used on both sides of a thread.
- * No getter, `toJSON` or `toString` of user objects is called: only plain data of them is read. (The platform itself reads the name
- * and the message of an error when it writes its stack.)
+ * Converts any value that a handler throws into a `Failure`: size-limited plain data with a code. Both the main thread
+ * and handler threads use it. It reads only data properties and never calls a user-defined getter, `toJSON` or
+ * `toString`. (V8 itself reads an error's name and message when it formats the stack.)
  */
 import { types } from 'node:util'
 import type { Failure } from './job.ts'
@@ -13,16 +13,16 @@ const STACK_BYTES_MAX = 8_000
 const NAME_BYTES_MAX = 128
 const CAUSE_DEPTH_MAX = 4
 const ERRORS_MAX = 10
-/** Of the errors in an error that was thrown: each attempt keeps them. */
+/** The limit on nested errors of a thrown error. It is low because they are stored with every attempt. */
 const THROWN_ERRORS_MAX = 5
 const INNER_STACK_BYTES_MAX = 1_000
-/** What `fetch` says of everything; only its cause says what was wrong. */
+/** The generic messages of `fetch`. Only the error's cause describes the real problem. */
 const EMPTY_WORDS = new Set<unknown>(['fetch failed', 'terminated'])
 const CODE = /^[A-Za-z][A-Za-z0-9_]{1,63}$/
-/** `CODE: message`; codes of the table count in any letter case, others only in capitals. */
+/** Matches `CODE: message`. Known codes are accepted in any letter case, other codes only in upper case. */
 const PREFIX = /^([A-Za-z][A-Za-z0-9_]{1,63}):\s/
 
-/** Getters of the platform: `name`, `message` and `code` of a DOMException, and `stack` where it is one. */
+/** Built-in getters that are safe to call: `name`, `message` and `code` of a DOMException, and `stack`. */
 const TRUSTED_GETTERS: ReadonlySet<unknown> = new Set(
   [
     ...['name', 'message', 'code'].map((key) => Object.getOwnPropertyDescriptor(DOMException.prototype, key)),
@@ -32,7 +32,7 @@ const TRUSTED_GETTERS: ReadonlySet<unknown> = new Set(
 )
 const PROTOTYPES_MAX = 32
 
-/** A property as plain data, its own or inherited. A getter of the thrown object is passed over, never called. */
+/** Reads an own or inherited data property. User-defined getters are skipped, never called. */
 function read(value: object, key: string): unknown {
   try {
     let holder: object | null = value
@@ -43,7 +43,7 @@ function read(value: object, key: string): unknown {
       holder = Object.getPrototypeOf(holder)
     }
   } catch {
-    // A proxy, whose traps may throw.
+    // The value is a proxy with a trap that throws.
   }
   return undefined
 }
@@ -51,7 +51,9 @@ function read(value: object, key: string): unknown {
 const text = (value: unknown, limit: number): string | undefined =>
   typeof value === 'string' ? boundedBytes(value, limit) : undefined
 
-/** How much is looked at of a thrown object that is no error; its message is cut far below. */
+/**
+ * Limits for describing a thrown object that is not an Error. The message is truncated well before they are reached.
+ */
 const DESCRIBED = { depth: 8, parts: 1_000, chars: MESSAGE_BYTES_MAX }
 
 function describe(value: unknown): string {
@@ -74,7 +76,7 @@ function isError(value: unknown): value is Error {
   return types.isNativeError(value) || value instanceof Error
 }
 
-/** The errors of an AggregateError, and of others that carry some. */
+/** Returns the nested errors of an AggregateError, or of any other error with an `errors` array. */
 function errorsIn(thrown: object): readonly unknown[] {
   try {
     const errors = read(thrown, 'errors')
@@ -91,7 +93,7 @@ const flat = ({ code, message, name, stack }: Failure): Failure => ({
   ...(stack === undefined ? {} : { stack: boundedBytes(stack, INNER_STACK_BYTES_MAX) }),
 })
 
-/** What an error says, and the reasons inside it that it does not say itself. */
+/** Returns the error's message, followed by the messages of nested errors that it does not already contain. */
 function wordsOf(thrown: unknown, own: unknown, { cause, errors = [] }: Pick<Failure, 'cause' | 'errors'>): string {
   const said = typeof own === 'string' ? own : ''
   const inner = cause !== undefined && EMPTY_WORDS.has(said) ? [cause] : errors
@@ -101,7 +103,7 @@ function wordsOf(thrown: unknown, own: unknown, { cause, errors = [] }: Pick<Fai
 
 type ReadDelay = (value: unknown) => number | undefined
 
-/** What is inside an error that was thrown, as far as that is looked at. */
+/** Converts the cause and the nested errors of a thrown error, up to the depth limit. */
 function insideOf(thrown: object | null, depth: number, durationOf?: ReadDelay): Pick<Failure, 'cause' | 'errors'> {
   if (thrown === null || depth >= CAUSE_DEPTH_MAX - 1) return {}
   const cause = read(thrown, 'cause') ?? undefined
@@ -112,10 +114,10 @@ function insideOf(thrown: object | null, depth: number, durationOf?: ReadDelay):
   }
 }
 
-/** Kept beside an error, which reaches the handler unchanged. */
+/** Maps an error to the step that threw it, so that the error reaches the handler unmodified. */
 const steps = new WeakMap<object, Pick<Failure, 'step'>>()
 
-/** The failure of what `answer` rejects with will name the step. A handler may leave the promise alone. */
+/** Records the step name for the error that `answer` rejects with. This also marks the rejection as handled. */
 export function ofStep<T>(name: unknown, answer: Promise<T>): Promise<T> {
   answer.catch((thrown: unknown) => {
     if (typeof name === 'string' && typeof thrown === 'object' && thrown !== null)
@@ -127,7 +129,7 @@ export function ofStep<T>(name: unknown, answer: Promise<T>): Promise<T> {
 const stepOf = (thrown: object | null): Pick<Failure, 'step'> | undefined =>
   thrown === null ? undefined : steps.get(thrown)
 
-/** `durationOf` reads the delay of a `RetryAfter`; it is handed in so that this file needs no parser of its own. */
+/** `durationOf` parses the delay of a `RetryAfter`. It is injected so that this file does not depend on the parser. */
 export function toFailure(thrown: unknown, durationOf?: ReadDelay, depth = 0): Failure {
   const object = (typeof thrown === 'object' || typeof thrown === 'function') && thrown !== null ? thrown : null
   const inside = insideOf(object, depth, durationOf)
@@ -149,7 +151,7 @@ export function toFailure(thrown: unknown, durationOf?: ReadDelay, depth = 0): F
   return durationOf === undefined ? withoutStacks(failure) : awaited(failure, read(object, 'delay'), durationOf)
 }
 
-/** The failure of a handler that asked for a delay; where none is given the policy chooses. */
+/** Adds the delay of a `RetryAfter` to its failure. Without a valid delay, the retry policy chooses one. */
 function awaited(failure: Failure, delay: unknown, durationOf: ReadDelay): Failure {
   const short = withoutStacks(failure)
   const retryAfterMs = durationOf(delay)
@@ -160,7 +162,7 @@ function awaited(failure: Failure, delay: unknown, durationOf: ReadDelay): Failu
     : { ...short, message: `${short.message} (no delay that is understood: the retry policy chooses)` }
 }
 
-/** A job that asks for its next time may do so for days; where in the handler it asked is of no use to anybody. */
+/** Drops stack traces. A job may throw `RetryAfter` repeatedly for days, and those stacks have no diagnostic value. */
 function withoutStacks({ stack: _stack, cause, errors, ...rest }: Failure): Failure {
   return {
     ...rest,
@@ -170,8 +172,9 @@ function withoutStacks({ stack: _stack, cause, errors, ...rest }: Failure): Fail
 }
 
 /**
- * An error inside a value as the plain data that is kept of it: name, message, stack, code and cause, the errors of an AggregateError, and
- * what else it carries in texts, numbers and booleans, such as the status of a response. null: it is no error.
+ * Converts an error inside a payload to the plain data that is stored: name, message, stack, code, cause, the errors of
+ * an AggregateError, and any other string, number or boolean property, such as an HTTP status. Returns null if the
+ * value is not an error.
  */
 export function errorData(value: unknown, depth = 0): Readonly<Record<string, unknown>> | null {
   if (!isError(value)) return null

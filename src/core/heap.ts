@@ -1,7 +1,7 @@
-/** How much memory may be taken by what is encoded and not yet stored. */
+/** Memory limits, derived from the heap size, for data that is encoded but not yet stored. */
 import { getHeapStatistics } from 'node:v8'
 
-/** The caller's own values, and what is being sent, need room as well. */
+/** Leaves room for the caller's own values and for requests in flight. */
 const SHARE_OF_HEAP = 4
 
 export const UNSENT_BYTES_MAX = Math.floor(getHeapStatistics().heap_size_limit / SHARE_OF_HEAP)

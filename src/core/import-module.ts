@@ -1,12 +1,13 @@
 /**
- * Imports a module of handlers, in TypeScript too: as Node reads it, else through tsx where the project has that. A loader of the main program
- * reaches no thread, and Node alone neither translates syntax nor finds the `.ts` behind an import of `./other.js`.
+ * Imports a handler module, which may be TypeScript. It tries Node first and falls back to tsx if the project has it
+ * installed. The fallback is needed because threads do not inherit the main program's loader, and Node neither
+ * transpiles TypeScript syntax nor resolves `./other.js` to a `.ts` file.
  */
 import { existsSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 
-/** The file itself; in place of a `.js` that is not there the `.ts` from which it would be built. */
+/** Returns the path if the file exists. For a missing `.js` file, returns the matching `.ts` source if there is one. */
 export function sourceOf(path: string): string {
   if (existsSync(path)) return path
   const source = path.replace(/\.([cm]?)js$/, '.$1ts')
@@ -14,8 +15,8 @@ export function sourceOf(path: string): string {
 }
 
 /**
- * Rejects with what the module throws, or with what Node says of it and a way out: where it is TypeScript that Node does not read, or an
- * ES module that Node takes for CommonJS.
+ * Rejects with the module's own error. If Node cannot load the TypeScript, or treats an ES module as CommonJS, the
+ * error also explains how to fix that.
  */
 export async function importModule(href: string): Promise<object> {
   const path = fileURLToPath(href)
@@ -32,16 +33,16 @@ export async function importModule(href: string): Promise<object> {
   }
 }
 
-/** Told before anything of the module has run. */
+/** True for errors that tsx may fix. Node raises them before any code of the module has run. */
 function isUnread(error: unknown, href: string): boolean {
   const { code, url } = Object(error) as { readonly code?: unknown; readonly url?: unknown }
   if (code === 'ERR_UNKNOWN_FILE_EXTENSION') return true
   if (!/\.[cm]?ts$/.test(href)) return false
-  // An import as TypeScript has it; that of a package that is missing has no URL.
+  // A TypeScript-style import fails with a URL. The error for a missing package has none.
   return error instanceof SyntaxError || (code === 'ERR_MODULE_NOT_FOUND' && url !== undefined && url !== href)
 }
 
-/** A `package.json` that says `commonjs`, as `npm init` writes it, keeps Node from looking at the syntax. */
+/** With `"type": "commonjs"` in `package.json`, which `npm init` writes, Node does not detect ES module syntax. */
 const isTakenForCommonJs = (error: unknown): error is SyntaxError =>
   error instanceof SyntaxError &&
   /^(?:Unexpected token 'export'|Cannot use import statement outside|await is only valid)/.test(error.message)
@@ -61,7 +62,7 @@ async function findTsx(href: string): Promise<Load | null> {
   } catch {
     return null
   }
-  // Node 20 cannot use the CommonJS twin, which is what `require` finds.
+  // `require.resolve` finds the CommonJS build, which Node 20 cannot use.
   const api = (await import(pathToFileURL(path.replace(/\.cjs$/, '.mjs')).href)) as { readonly tsImport: Load }
   return api.tsImport
 }

@@ -1,11 +1,12 @@
 /**
- * A set of things in flight whose members know their own place, so that adding and removing touch one array cell.
- * A Set would do, but its table is rebuilt every few hundred removals, and a rebuilt table that has reached the old generation
- * keeps all later ones alive until the next full collection. Measured 2026-11-29, memory store, 100 slots: half of the young
- * generation survived each scavenge after the first full one; with this, nearly nothing does.
+ * A set whose members store their own array index, so that adding and removing take constant time without a hash table.
+ * A `Set` rebuilds its table every few hundred removals. Once such a table is promoted to the old generation, it keeps
+ * all later tables alive until the next full collection. Measured 2026-11-29 (memory store, 100 slots): with a `Set`,
+ * half of the young generation survived each scavenge after the first full collection. With this class, almost nothing
+ * survives.
  */
 export interface Member {
-  /** Kept by the roster; -1 when in none. A member is in one roster at a time. */
+  /** The member's index, maintained by the set, or -1 if it is in none. A member can be in only one set at a time. */
   place: number
 }
 
@@ -17,7 +18,7 @@ export class Roster<T extends Member> {
   }
 
   has(member: T): boolean {
-    // To the engine -1 is no index but the name of a property, which makes every look here a slow one.
+    // V8 treats -1 as a property name rather than an index, which would deoptimize every lookup here.
     return member.place !== -1 && this.members[member.place] === member
   }
 
@@ -42,7 +43,7 @@ export class Roster<T extends Member> {
     this.members.length = 0
   }
 
-  /** A copy, in no order to rely on. */
+  /** Returns a copy of the members in unspecified order. */
   list(): T[] {
     return [...this.members]
   }

@@ -1,7 +1,7 @@
 /**
- * The lifecycle of a job: one XState machine, and the only place where a move is defined.
- * The table that the hot path and the memory store use is derived from it when this file loads; `docs/lifecycle.md` is
- * drawn from it. `new` is not a state of a stored job: it stands for the moment before the store accepts it.
+ * The job lifecycle as an XState machine. This is the only place that defines state transitions. The table used by the
+ * hot path and the memory store is derived from it at load time, and `docs/lifecycle.md` is generated from it. No
+ * stored job has the state `new`: it represents a job that the store has not accepted yet.
  */
 import { setup } from 'xstate'
 import type { JobState } from './job.ts'
@@ -48,13 +48,13 @@ function deriveTable(): TransitionTable {
   return Object.freeze(Object.fromEntries(rows))
 }
 
-/** Every legal move, derived from the machine. */
+/** Every legal transition, derived from the machine. */
 export const TRANSITIONS: TransitionTable = deriveTable()
 
-/** The same as maps: a job makes four moves, and objects of nine shapes are slow to ask by a name that varies. */
+/** The same table as Maps. A job makes four transitions, and dynamic key lookups on nine object shapes are slow. */
 const MOVES = new Map(Object.entries(TRANSITIONS).map(([state, moves]) => [state, new Map(Object.entries(moves))]))
 
-/** The state after `event`, or null when the move is not legal. */
+/** Returns the state after `event`, or null if the transition is not legal. */
 export function nextState(state: MachineState, event: JobEventType): JobState | null {
   return MOVES.get(state)?.get(event) ?? null
 }

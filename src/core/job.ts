@@ -1,11 +1,10 @@
 /**
- * The vocabulary of jobs: states, failures, attempts and the record of a job.
- * These words are the same in the stores, the metrics, the machine and the docs; nothing here has behaviour but
- * small pure look-ups.
+ * The core job types: states, failures, attempts and job records. The stores, the metrics, the state machine and the
+ * docs all use these names. This file contains only types, constants and small pure lookups.
  */
 import type { LaneAlias } from './lane-aliases.ts'
 
-/** The eight states of a job. The legal moves between them are in `actors/job-machine.ts`. */
+/** The eight states of a job. `job-machine.ts` defines the transitions between them. */
 export const JOB_STATES = [
   'waiting',
   'scheduled',
@@ -22,7 +21,7 @@ export type JobState = (typeof JOB_STATES)[number]
 export const TERMINAL_STATES = ['completed', 'cancelled', 'dlq'] as const satisfies readonly JobState[]
 export type TerminalState = (typeof TERMINAL_STATES)[number]
 
-/** True when no move leaves the state. */
+/** Returns true if the job has finished and its state can no longer change. */
 export function isTerminal(state: JobState): state is TerminalState {
   return state === 'completed' || state === 'cancelled' || state === 'dlq'
 }
@@ -33,28 +32,28 @@ const STATE_ALIASES: Readonly<Record<string, JobState>> = {
   failed: 'dlq',
 }
 
-/** The state that a text names, `succeeded`, `canceled` and `failed` included; null for anything else. */
+/** Parses a state name, including the aliases `succeeded`, `canceled` and `failed`. Returns null if it is unknown. */
 export function parseJobState(text: string): JobState | null {
   const alias = Object.hasOwn(STATE_ALIASES, text) ? STATE_ALIASES[text] : undefined
   return alias ?? JOB_STATES.find((state) => state === text) ?? null
 }
 
-/** `<queue>/<ulid>`: opaque to users, self-routing for the stores. */
+/** A job id of the form `<queue>/<ulid>`. Treat it as opaque. Stores use the queue prefix to locate the job. */
 export type JobId = string
 
-/** `epoch:worker:nonce`, compared whole. See `docs/semantics.md`, lease tokens. */
+/** A fencing token of the form `epoch:worker:nonce`, always compared as a whole. See `docs/semantics.md`. */
 export type LeaseToken = string
 
 /**
- * An encoded value: JSON text when the value is pure JSON, bytes around MessagePack when it is not, empty text for
- * `undefined`. Stores keep it unread. See `backends/codec.ts`.
+ * An encoded value: JSON text for pure JSON, MessagePack bytes for other values, and an empty string for `undefined`.
+ * Stores treat it as opaque. See `backends/codec.ts`.
  */
 export type Payload = string | Uint8Array
 
-/** Why an attempt ended badly, in the classes that decide what happens next. */
+/** The class of a failure, which decides whether the job is retried, dead-lettered or cancelled. */
 export type FailureClass = 'retryable' | 'permanent' | 'timeout' | 'system' | 'panic' | 'cancelled' | 'deadline'
 
-/** Codes of attempts with a class of their own; any other code is `retryable`. Spelling is folded to upper case. */
+/** The classes of the known failure codes. Any other code is `retryable`. Codes are compared in upper case. */
 export const FAILURE_CLASSES = {
   HANDLER_ERROR: 'retryable',
   TIMEOUT: 'timeout',
@@ -82,13 +81,13 @@ export const FAILURE_CLASSES = {
   PARENT_LOST: 'permanent',
 } as const satisfies Record<string, FailureClass>
 
-/** The class of a failure code, in any letter case. */
+/** Returns the class of a failure code. The lookup is case-insensitive. */
 export function failureClass(code: string): FailureClass {
   const folded = code.toUpperCase()
   return Object.hasOwn(FAILURE_CLASSES, folded) ? FAILURE_CLASSES[folded as keyof typeof FAILURE_CLASSES] : 'retryable'
 }
 
-/** How an attempt failed, as plain data. `message` is at most 2,000 characters, `stack` at most 8,000. */
+/** The error of a failed attempt, as plain data. `message` has at most 2,000 characters and `stack` at most 8,000. */
 export interface Failure {
   readonly code: string
   readonly message: string
@@ -97,11 +96,11 @@ export interface Failure {
   readonly cause?: Failure
   /** The first few errors of an AggregateError, without their causes. */
   readonly errors?: readonly Failure[]
-  /** The handler said that no retry can help, whatever the class of the code. */
+  /** Set if the handler marked the error as permanent. The job is then not retried, regardless of the code. */
   readonly permanent?: true
-  /** The delay that the handler or a provider asked for, in milliseconds. */
+  /** The retry delay that the handler or an upstream service requested, in milliseconds. */
   readonly retryAfterMs?: number
-  /** The step that threw it. */
+  /** The name of the step that threw the error. */
   readonly step?: string
   /** Set when the retry policy itself failed and the worker's default was used. */
   readonly policyError?: string
@@ -109,7 +108,7 @@ export interface Failure {
 
 export type AttemptOutcome = 'running' | 'succeeded' | 'failed' | 'crashed' | 'cancelled' | 'released'
 
-/** One grant of a job to a worker. `attempt` counts from 1; times are the store's, in epoch milliseconds. */
+/** One attempt to run a job. `attempt` starts at 1. Times are epoch milliseconds on the store's clock. */
 export interface AttemptRecord {
   readonly attempt: number
   readonly outcome: AttemptOutcome
@@ -119,11 +118,14 @@ export interface AttemptRecord {
   readonly finishedAt: number | null
   readonly durationMs: number | null
   readonly failure: Failure | null
-  /** How many attempts between the one before and this one are no longer kept. */
+  /** The number of attempts that were pruned from the history between the previous record and this one. */
   readonly omittedBefore?: number
 }
 
-/** A retry policy as data. `attempts` counts all runs, the first too; delays in milliseconds; jitter is a share. */
+/**
+ * A retry policy as plain data. `attempts` includes the first run. Delays are in milliseconds, and `jitter` is a
+ * fraction of the delay.
+ */
 export interface RetryPolicy {
   readonly kind: 'exponential' | 'fixed' | 'immediate' | 'none'
   readonly attempts: number
@@ -132,39 +134,50 @@ export interface RetryPolicy {
   readonly jitter: number
 }
 
-/** What a producer asked for, immutable from then on. All times in epoch milliseconds, spans in milliseconds. */
+/**
+ * The immutable fields of a job, set when it is enqueued. Times are epoch milliseconds and durations are milliseconds.
+ */
 export interface JobDefinition {
   readonly id: JobId
   readonly type: string
   readonly queue: string
   readonly payload: Payload
   readonly priority: number
-  /** Absolute time of eligibility; null: `delayMs` after the store accepts the job. */
+  /** The earliest time at which the job may run. If null, it may run `delayMs` after the store accepts it. */
   readonly runAt: number | null
   readonly delayMs: number
   readonly deadlineAt: number | null
   readonly timeoutMs: number | null
-  /** The budget in all runs, the first too: the job's own, else its contract's, else the default. */
+  /**
+   * The maximum number of attempts, including the first. It comes from the enqueue options, the job definition or the
+   * default, in that order.
+   */
   readonly maxAttempts: number
-  /** True when the job itself fixes `maxAttempts`, so that no policy resolved later may change it. */
+  /** True if the job sets `maxAttempts` itself. A retry policy that is resolved later cannot override it. */
   readonly maxAttemptsFixed: boolean
-  /** The job's own policy; null: resolved by the worker at the first failure and stored then. */
+  /** The job's own retry policy. If null, the worker resolves a policy at the first failure and stores it. */
   readonly retry: RetryPolicy | null
-  /** Crashes in a row (dead thread, expired lease) after which the job is dead-lettered whatever its budget. */
+  /**
+   * The number of consecutive crashes (a dead thread or an expired lease) that dead-letters the job, even if it has
+   * attempts left.
+   */
   readonly maxCrashes: number
   readonly idempotencyKey: string | null
-  /** Jobs of a queue with the same key share its `maxPerKey`; null: the job counts for none. */
+  /** Jobs in a queue that have the same key share the queue's `maxPerKey` limit. If null, that limit does not apply. */
   readonly concurrencyKey: string | null
   readonly metadata: Readonly<Record<string, unknown>> | null
   readonly traceId: string | null
-  /** How long the output is kept after completion; null: as long as the job itself. */
+  /** How long the output is retained after completion. If null, it is retained as long as the job. */
   readonly keepResultMs: number | null
   readonly replayOf: JobId | null
-  /** Of a job in a topic, which is its queue: 32 bits of its key, from which the store finds the partition. Absent: a job of an ordinary queue. */
+  /** A 32-bit hash of the job's key, from which the store derives the partition. Only set for jobs in a topic. */
   readonly keyHash?: number
-  /** It is `waiting` until all these have ended as `onFailure` wants it; its delay counts from then. Absent: it waits for nobody. */
+  /**
+   * The job's dependencies. It stays `waiting` until all parents have finished in a way that `onFailure` accepts, and
+   * its delay starts then. Absent if the job has no dependencies.
+   */
   readonly after?: { readonly parents: readonly JobId[]; readonly onFailure: ParentPolicy }
-  /** Jobs that wait for this one and are stored after it, noted under it in the same step. Absent: none. */
+  /** Jobs that depend on this one and are stored after it. The store registers them atomically with this job. */
   readonly children?: readonly JobId[]
   /**
    * The checkpoints that a replay copies from its source. Such a replay continues the source: the store records it under
@@ -175,21 +188,24 @@ export interface JobDefinition {
   readonly signals?: readonly { readonly name: string; readonly key: string; readonly value: Payload }[]
 }
 
-/** One record of what a job did or waits for. It may come twice: one whose number is known is stored already. */
+/** A stored record of a step, sleep or signal wait. Writes are idempotent: a known `number` is not stored again. */
 export interface Checkpoint {
-  /** 1, 2, 3 … in the job, through all of its runs. */
+  /** The sequence number within the job. It starts at 1 and continues across attempts. */
   readonly number: number
-  /** What it is about, as JSON. */
+  /** The checkpoint's header (such as its name, kind and outcome), as JSON. */
   readonly head: string
   readonly value: Payload
-  /** The signal that is taken by this, and handed to no later run any more; absent: none. */
+  /** The signal that this checkpoint consumes, if any. Later runs do not receive that signal again. */
   readonly takes?: number
 }
 
-/** What becomes of a job when one that it waits for ends badly: it is cancelled, runs all the same, or waits until a replay of that one ends well. */
+/**
+ * Decides what happens to a job when a parent fails or is cancelled. `cancel` cancels the job, `run` runs it anyway,
+ * and `wait` blocks it until a replay of the parent completes.
+ */
 export type ParentPolicy = 'cancel' | 'run' | 'wait'
 
-/** A job as read back. Times are the store's, in epoch milliseconds. */
+/** A stored job. Times are epoch milliseconds on the store's clock. */
 export interface JobRecord extends LaneAlias {
   readonly id: JobId
   readonly type: string
@@ -201,7 +217,7 @@ export interface JobRecord extends LaneAlias {
   readonly runAt: number
   readonly deadlineAt: number | null
   readonly timeoutMs: number | null
-  /** Attempts charged so far, the running one included. */
+  /** The number of attempts used so far, including one that is running. */
   readonly attempts: number
   readonly maxAttempts: number
   readonly crashes: number
@@ -212,13 +228,13 @@ export interface JobRecord extends LaneAlias {
   readonly metadata: Readonly<Record<string, unknown>> | null
   readonly traceId: string | null
   readonly replayOf: JobId | null
-  /** The schedule that made the job, or what it replays; null: none did. */
+  /** The schedule that enqueued this job, or the job that it replays. Null if no schedule did. */
   readonly scheduleId: string | null
-  /** The tick of that schedule. */
+  /** The time of the schedule tick that enqueued the job. */
   readonly scheduledFor: number | null
-  /** Of its topic, in which jobs run one after the other; null: its queue is no topic. */
+  /** The job's topic partition. Jobs in one partition run one at a time. Null if the queue is not a topic. */
   readonly partition: number | null
-  /** The worker that holds the lease, or held it last. */
+  /** The worker that holds the lease, or that held it last. */
   readonly workerId: string | null
   readonly leaseEpoch: number | null
   readonly leaseExpiresAt: number | null
@@ -226,29 +242,29 @@ export interface JobRecord extends LaneAlias {
   readonly finishedAt: number | null
   readonly cancelRequested: boolean
   readonly lastFailure: Failure | null
-  /** Why the job is in the dead letters. */
+  /** The reason code if the job was dead-lettered. */
   readonly dlqCode: string | null
   readonly progress: unknown
 }
 
-/** A job with its decoded input and, once completed and kept, output. */
+/** A job with its decoded input, and its output if it has completed and the output is still retained. */
 export interface JobDetail extends JobRecord {
   readonly input: unknown
   readonly output: unknown
-  /** False when the job has not completed, or its output was not kept. */
+  /** False if the job has not completed or its output was not retained. */
   readonly hasOutput: boolean
-  /** What it waited for, or still does, in the order of `after`. Absent: nothing. */
+  /** The jobs that this job depends on, in the order of `after`. Absent if there are none. */
   readonly parents?: readonly JobRelative[]
-  /** What waits for it, or did; the first 25 by id. Absent: nothing. */
+  /** The jobs that depend on this job: their count and the first 25 by id. Absent if there are none. */
   readonly children?: { readonly count: number; readonly first: readonly JobRelative[] }
 }
 
-/** A job that another one waits for, or that waits for another one. `state` null: it is not there any more. */
+/** A parent or child of a job. `state` is null if that job no longer exists. */
 export interface JobRelative {
   readonly id: JobId
   readonly state: JobState | null
 }
 
-/** True of a job that never ran, since one that it waited for failed or was cancelled. */
+/** Returns true if the job never ran because a parent failed or was cancelled. */
 export const isCancelledWithParent = ({ state, lastFailure }: Pick<JobRecord, 'state' | 'lastFailure'>): boolean =>
   state === 'cancelled' && lastFailure?.code === 'PARENT_FAILED'

@@ -1,6 +1,7 @@
 /**
- * The machine of a job and what an inspector is told of it, as users see them. XState takes both; its own types are not named here, since
- * they fail to compile under `exactOptionalPropertyTypes`, and so would whatever imports this package.
+ * The public types of the job state machine and its inspection events. They are compatible with XState but do not
+ * import its types. XState's types fail to compile under `exactOptionalPropertyTypes`, which would break every project
+ * that uses that option and imports this package.
  */
 import type { JobState } from './job.ts'
 
@@ -21,7 +22,7 @@ export type JobEvent =
 export type JobEventType = JobEvent['type']
 export type MachineState = JobState | 'new'
 
-/** Members that only XState itself reads: it takes them as they are. */
+/** Members that only XState reads. They are typed `never` so that they are assignable to XState's own types. */
 type ForXState<Names extends string> = Readonly<Record<Names, never>>
 
 export interface JobStateNode
@@ -32,7 +33,7 @@ export interface JobStateNode
   readonly key: MachineState
   readonly id: string
   readonly type: 'atomic' | 'final'
-  /** By the name of the event; where it leads. */
+  /** The outgoing transitions, keyed by event name. */
   readonly transitions: Map<string, JobTransition[]>
 }
 
@@ -40,7 +41,7 @@ export interface JobTransition extends ForXState<'source' | 'actions' | 'reenter
   readonly target: readonly JobStateNode[] | undefined
 }
 
-/** Where an actor of the machine is. */
+/** The current state of an actor that runs the machine. */
 export interface JobSnapshot
   extends ForXState<
     'machine' | 'tags' | 'context' | 'historyValue' | '_nodes' | 'children' | 'hasTag' | 'getMeta' | 'toJSON'
@@ -53,7 +54,7 @@ export interface JobSnapshot
   can(event: JobEvent): boolean
 }
 
-/** What `createActor` and the other functions of XState take. */
+/** The job state machine. Pass it to `createActor` or to other XState functions. */
 export interface JobMachine
   extends ForXState<
     | ('config' | 'schemas' | 'implementations' | 'options' | 'root' | 'events' | 'definition' | 'provide')

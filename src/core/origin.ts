@@ -1,6 +1,7 @@
 /**
- * Where a job comes from: its schedule, its trace, and the jobs that it waited for. It rides in the metadata under a key of ours, so that every store, every replay
- * and every earlier release carries it unread, and jobs without one pay nothing.
+ * The origin of a job: its schedule, its trace and its parents. The origin is stored in the job's metadata under a
+ * reserved key. Stores, replays and older releases therefore preserve it without knowing about it, and jobs without an
+ * origin have no overhead.
  */
 import { invalidArgument } from './errors.ts'
 import type { JobId } from './job.ts'
@@ -17,9 +18,9 @@ export interface JobOrigin {
     /** Set on a replay, which the schedule did not enqueue itself. Epoch milliseconds. */
     readonly replayedAt?: number
   }
-  /** The span that enqueued it, as the propagators of OpenTelemetry write it. */
+  /** The context of the span that enqueued the job, as written by the OpenTelemetry propagators. */
   readonly trace?: Readonly<Record<string, string>>
-  /** In the order in which the caller named them. */
+  /** The job's parents, in the order that the caller listed them. */
   readonly parents?: readonly JobId[]
   /** Set on a replayed join that waits for replays of its failed parents. `ctx.parents()` then returns those replays. */
   readonly awaitsReplays?: boolean
@@ -43,7 +44,7 @@ export function replayMetadata(metadata: Metadata | null, replayedAt: number): M
   return schedule === undefined ? metadata : withOrigin(metadata, { schedule: { ...schedule, replayedAt } })
 }
 
-/** What the user gave. */
+/** Returns the user's metadata without the reserved key. */
 export function ownMetadata(metadata: Metadata | null): Metadata | null {
   if (metadata === null || !Object.hasOwn(metadata, KEY)) return metadata
   const { [KEY]: _origin, ...own } = metadata

@@ -1,6 +1,6 @@
 /**
- * Randomness as the engine sees it, handed in from outside so that a seed reproduces a run, and the ids made from it.
- * Only this file takes randomness from `node:crypto`.
+ * The source of randomness that is injected into the engine, and the ids generated from it. Injection lets a seed
+ * reproduce a run. Only this file takes randomness from `node:crypto`.
  */
 import { randomBytes } from 'node:crypto'
 import type { Clock } from './clock.ts'
@@ -40,12 +40,12 @@ const CROCKFORD = Buffer.from('0123456789ABCDEFGHJKMNPQRSTVWXYZ', 'latin1')
 const TIME_CHARS = 10
 const RANDOM_CHARS = 16
 
-/** 96 random bits as 24 hexadecimal characters: the part of a lease token that no other grant shares. */
+/** Returns 96 random bits as 24 hexadecimal characters. The nonce makes a lease token unique to one claim. */
 export function nonce(random: Random): string {
   return Buffer.from(random.bytes(12)).toString('hex')
 }
 
-/** The ULID of a time and of the first ten bytes of a hash. */
+/** Builds a deterministic ULID from a time and the first ten bytes of a hash. */
 export function ulidOf(timeMs: number, hash: Uint8Array): string {
   const text = Buffer.alloc(TIME_CHARS + RANDOM_CHARS)
   writeTime(text, timeMs)
@@ -64,12 +64,12 @@ function writeTime(text: Uint8Array, timeMs: number): void {
 }
 
 /**
- * Makes ULIDs that sort in the order they were made, also within one millisecond and when the clock goes back:
- * the time part never falls, and within one time part the random part counts up by one.
+ * Returns a generator of monotonic ULIDs. They sort in creation order, even within one millisecond or when the clock
+ * goes back: the time part never decreases, and the random part is incremented while the time part stays the same.
  */
 export function createUlidFactory(clock: Clock, random: Random): () => string {
   const digits = new Uint8Array(RANDOM_CHARS)
-  // One flat string is cut from this buffer: joining characters would leave a rope of 26 pieces behind in every id.
+  // Decoding a buffer gives a flat string. Concatenating characters would leave a rope of 26 pieces in every id.
   const text = Buffer.alloc(TIME_CHARS + RANDOM_CHARS)
   let lastMs = -1
 

@@ -1,11 +1,14 @@
-/** Ids of replays that are the same whoever asks, and whenever: so a replay is found from its source, of which the record never changes. */
+/**
+ * Deterministic ids for replays. The id depends only on the immutable record of the source job, so every process
+ * derives the same id and can find a replay from its source.
+ */
 import { createHash } from 'node:crypto'
 import type { JobId, JobRecord } from './job.ts'
 import { ulidOf } from './random.ts'
 
 type Source = Pick<JobRecord, 'id' | 'queue' | 'createdAt' | 'finishedAt'>
 
-/** The mark that everybody shares. Ids in stores are made of it. */
+/** The salt that all callers share. Stored ids are derived from it, so it must not change. */
 export const FOR_ALL = 'dlq'
 
 export function replayUlid({ id, createdAt, finishedAt }: Source, mark: string): string {

@@ -1,23 +1,24 @@
 /**
- * What workers count of the attempts that end, for charts: numbers in a fixed order, so that a store adds them up without knowing what they are.
- * Spans are counted in classes, each about half as long again as the one before, from which medians and the like are read.
+ * The time series that workers record about finished attempts, for charts. A data point is an array of counters in a
+ * fixed order, so a store can sum points without interpreting them. Durations are counted in histogram buckets of
+ * growing width, from which percentiles are estimated.
  */
 
-/** The first numbers of a point. `failed`: attempts that a retry follows; the others are ends of jobs. */
+/** The first counters of a point. `failed` counts attempts that will be retried. The others count finished jobs. */
 export const SERIES_OUTCOMES = ['completed', 'failed', 'dlq', 'cancelled'] as const
 export type SeriesOutcome = (typeof SERIES_OUTCOMES)[number]
 
-/** Upper ends of the classes, in milliseconds; one more holds what is longer. */
+/** The upper bounds of the buckets, in milliseconds. One extra bucket counts longer durations. */
 export const SPAN_CLASSES_MS: readonly number[] = [
   1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 30_000, 60_000, 300_000, 1_800_000, 7_200_000,
 ]
 const CLASSES = SPAN_CLASSES_MS.length + 1
 const AT = { run: SERIES_OUTCOMES.length, wait: SERIES_OUTCOMES.length + CLASSES } as const
 
-/** How many numbers a point has at most; zeros at its end may be left out. */
+/** The maximum number of counters in a point. Trailing zeros may be omitted. */
 export const SERIES_NUMBERS = SERIES_OUTCOMES.length + 2 * CLASSES
 
-/** `run`: how long a handler ran. `wait`: from when a job could run until it did. */
+/** `run` is the handler's run time. `wait` is the queue latency, from when the job was ready until it started. */
 export type SeriesSpan = keyof typeof AT
 
 export type SeriesNumbers = readonly number[]
@@ -30,7 +31,7 @@ export function addNumbers(sum: number[], more: SeriesNumbers): void {
   })
 }
 
-/** Counts one end of an attempt. `waitMs` null: not known. */
+/** Counts one finished attempt. A null duration is unknown and is not counted. */
 export function countEnd(
   sum: number[],
   { outcome, runMs, waitMs }: { outcome: SeriesOutcome; runMs: number | null; waitMs: number | null },
@@ -45,7 +46,7 @@ function addOne(sum: number[], index: number): void {
   sum[index] = (sum[index] ?? 0) + 1
 }
 
-/** A loop, since it is walked for every job that ends. */
+/** Uses a plain loop because it runs for every finished job. */
 function classOf(ms: number): number {
   let index = 0
   for (const end of SPAN_CLASSES_MS) {
@@ -58,7 +59,7 @@ function classOf(ms: number): number {
 export const outcomeIn = (numbers: SeriesNumbers, outcome: SeriesOutcome): number =>
   numbers[SERIES_OUTCOMES.indexOf(outcome)] ?? 0
 
-/** How many were in each class, and a length that stands for it. */
+/** Returns the count and the midpoint of each bucket. */
 export const classesIn = (
   numbers: SeriesNumbers,
   span: SeriesSpan,
@@ -68,7 +69,7 @@ export const classesIn = (
     return { ms: (low + (SPAN_CLASSES_MS[index] ?? low * 2)) / 2, count: numbers[AT[span] + index] ?? 0 }
   })
 
-/** The span that a `share` of all is not longer than, between the ends of its class; null: nothing was counted. */
+/** Estimates the quantile `share` (0 to 1) by interpolating within its bucket. Returns null if there are no samples. */
 export function quantileIn(numbers: SeriesNumbers, span: SeriesSpan, share: number): number | null {
   const counts = Array.from({ length: CLASSES }, (_, index) => numbers[AT[span] + index] ?? 0)
   const total = counts.reduce((sum, count) => sum + count, 0)

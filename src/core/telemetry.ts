@@ -1,6 +1,6 @@
 /**
- * What the engine says of itself: a structured logger and the one line written for each job that ends.
- * No payload, result, URL or token is ever logged; text is bounded and stays on one line because pino encodes it.
+ * The structured logger and the log line for each finished attempt. Payloads, results, URLs and tokens are never
+ * logged. Text is size-limited, and pino's JSON encoding keeps it on one line.
  */
 
 import { type Logger, pino } from 'pino'
@@ -11,15 +11,15 @@ import type { LaneAlias } from './lane-aliases.ts'
 
 export type { Logger } from 'pino'
 
-/** Of lines, the lowest first. */
+/** The log levels, from least to most severe. */
 export const LOG_LEVELS = ['trace', 'debug', 'info', 'warn', 'error', 'fatal'] as const
 export type LogLevel = (typeof LOG_LEVELS)[number]
-/** Of `HOLDFAST_LOG`. */
+/** The values that `HOLDFAST_LOG` accepts. */
 const LOGGER_LEVELS: readonly string[] = [...LOG_LEVELS, 'silent']
 
 /**
- * Logs to standard error, at `HOLDFAST_LOG` (default `warn`, also when it is empty), so that standard output stays the program's own.
- * Throws INVALID_ARGUMENT for an unknown level.
+ * Creates a logger that writes to standard error, which leaves standard output to the application. The level comes from
+ * `HOLDFAST_LOG` and is `warn` if that is unset or empty. Throws INVALID_ARGUMENT for an unknown level.
  */
 export function createLogger(wanted: string = process.env.HOLDFAST_LOG || 'warn'): Logger {
   const level = wanted.trim().toLowerCase()
@@ -29,8 +29,8 @@ export function createLogger(wanted: string = process.env.HOLDFAST_LOG || 'warn'
 }
 
 /**
- * A caller's logger, made harmless: a log line that cannot be written must not stop the work it tells of.
- * Throws INVALID_ARGUMENT when it is not made like one of pino's.
+ * Wraps the caller's logger so that a logging error cannot interrupt job processing. Throws INVALID_ARGUMENT if the
+ * logger lacks pino's methods.
  */
 export function guardLogger(logger: Logger): Logger {
   for (const name of [...LOG_LEVELS, 'child', 'isLevelEnabled'] as const) {
@@ -70,12 +70,13 @@ function guard(logger: Logger): Logger {
 /** Writes one warning. */
 export type Warn = (fields: Readonly<Record<string, unknown>>, message: string) => void
 
-/** Least time between two warnings of one code. */
+/** The minimum interval between two warnings with the same code. */
 const WARNING_EVERY_MS = 1_000
 
 /**
- * Lets through one warning of each `code` a second; the next one says in `left_out` how many were held back. A store that is away
- * fails everybody who asks, again and again, and one line says as much as a thousand. What has no code always goes through.
+ * Rate-limits warnings to one per second for each `code`, because an unavailable store makes every call fail with the
+ * same error. The next warning reports the number of suppressed ones in `left_out`. Warnings without a code are never
+ * suppressed.
  */
 export function limitWarnings(warn: Warn, clock: Pick<Clock, 'monotonic'>): Warn {
   const lastOf = new Map<unknown, { readonly at: number; leftOut: number }>()
@@ -106,13 +107,13 @@ export interface JobEventFields extends LaneAlias {
   readonly state: JobState
   readonly traceId: string | null
   readonly failure: Failure | null
-  /** When it runs again, in milliseconds from now; null: it does not. */
+  /** Milliseconds until the next attempt, or null if the job will not be retried. */
   readonly retryInMs: number | null
-  /** Why it was dead-lettered. */
+  /** The reason code if the job was dead-lettered. */
   readonly dlqCode: string | null
 }
 
-/** Writes the line of one ended attempt: failures as warnings, the rest at debug level. */
+/** Logs a finished attempt: failures at warn level, everything else at debug level. */
 export function logAttempt(logger: Logger, fields: JobEventFields): void {
   const isBad = fields.failure !== null && fields.state !== 'cancelled'
   if (!logger.isLevelEnabled(isBad ? 'warn' : 'debug')) return

@@ -1,6 +1,6 @@
 /**
- * Which worker runs which partition of a topic: pure, from the live workers that take it. It is a preference and never a condition of order,
- * so two processes may differ for a while.
+ * Assigns the partitions of a topic to its live workers. The assignment is only a preference and ordering never depends
+ * on it, so two processes may disagree for a while.
  */
 import type { Choose } from './rendezvous.ts'
 
@@ -9,17 +9,17 @@ export interface Member {
   readonly concurrency: number
 }
 
-/** So many slots count as one entry in the ranking, as many as a worker has by default. */
+/** The number of slots that count as one share in the ranking. It equals the default concurrency. */
 const SLOTS_OF_SHARE = 6
 const SHARES_MAX = 4
 
-/** The ranking knows no weights, so a member enters once for each share. `#` is in no id. */
+/** Rendezvous hashing has no weights, so a member is entered once per share. Ids never contain `#`. */
 function sharesOf({ id, concurrency }: Member): readonly string[] {
   const shares = Math.min(SHARES_MAX, Math.max(1, Math.round(concurrency / SLOTS_OF_SHARE)))
   return Array.from({ length: shares }, (_, share) => `${id}#${share}`)
 }
 
-/** The winners of the partitions of one topic. They are kept with their shares, so that a change of members asks for little. */
+/** The owners of the partitions of one topic. They are cached, so that a membership change needs little hashing. */
 export class Winners {
   private readonly topic: string
   private readonly choose: Choose
@@ -31,18 +31,18 @@ export class Winners {
     this.choose = choose
   }
 
-  /** The id of each winner, by partition; null: there is no member. */
+  /** Returns the owner's id for each partition, or null if there are no members. */
   among(members: readonly Member[], count: number): readonly (string | null)[] {
     const shares = new Set(members.flatMap(sharesOf))
     const added = [...shares].filter((share) => !this.shares.has(share))
     for (let partition = 0; partition < count; partition += 1) {
       const before = this.best[partition]
-      // Who won against all that were there has only the new ones to win against.
+      // The previous owner already outranked the existing shares, so it only competes with the new ones.
       const isThere = before !== undefined && before !== null && shares.has(before)
       if (isThere && added.length === 0) continue
       this.best[partition] = this.choose(`${this.topic}/${partition}`, isThere ? [before, ...added] : [...shares])
     }
-    // A partition beyond the count was not looked at, and knows nothing of the members of now.
+    // Drop the cached owners beyond `count`: they were not compared with the current members.
     this.best.length = count
     this.shares = shares
     return this.best.map((share) => (share === null ? null : share.slice(0, share.lastIndexOf('#'))))

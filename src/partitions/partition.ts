@@ -1,19 +1,21 @@
 /**
- * Which partition of a topic a key belongs to, and what has to be over before a partition opens. Pure, and the same in every process and
- * release: jobs of one key that went to two partitions would overtake each other.
+ * Maps keys to topic partitions, and determines which old partitions must drain after the partition count changes. The
+ * results must be identical in every process and release. Otherwise jobs with the same key could run out of order.
  */
 import { hash as digest } from 'node:crypto'
 
 export const PARTITIONS_MAX = 256
 
-/** The first 32 bits of the SHA-256 of the key as UTF-8. Stored with a job, so that it fits any number of partitions. */
+/**
+ * The first 32 bits of the SHA-256 of the UTF-8 key. The hash is stored with the job and works for any partition count.
+ */
 export const hashOfKey = (key: string): number => Number.parseInt(digest('sha256', key).slice(0, 8), 16)
 
 export const partitionOf = (hash: number, count: number): number => hash % count
 
 /**
- * The partitions of the number `before` that may hold jobs of the keys of partition `partition` of the number `count`: nothing of it starts
- * until they are empty. A single one where the number was doubled.
+ * After the partition count changes from `before` to `count`, returns the old partitions that may hold keys of
+ * `partition`. No job in `partition` starts until they are empty. If the count was doubled, there is exactly one.
  */
 export function partitionsBefore(partition: number, { before, count }: Counts): readonly number[] {
   const step = greatestCommonDivisor(before, count)

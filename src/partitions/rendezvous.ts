@@ -1,16 +1,16 @@
 /**
- * Chooses one of several by rendezvous hashing: with `rendezvous-hash`, wrapped since that warns of `new Buffer` in every bundle that loads
- * it, and ranks by MD5, which a FIPS build of Node refuses. There an own ranking stands in.
+ * Wraps the `rendezvous-hash` package. The wrapper suppresses the `new Buffer` deprecation warning that the package
+ * triggers in bundles. It also falls back to SHA-256 on FIPS builds of Node, which reject the package's MD5.
  */
 /// <reference path="./rendezvous-hash.d.ts" />
 import { createHash } from 'node:crypto'
 
-/** The same one for the same key and names, in whatever order they come; null: there is none. */
+/** Picks a name for a key, independent of the order of `names`. Returns null if `names` is empty. */
 export type Choose = (key: string, names: readonly string[]) => string | null
 
 let loaded: Promise<Choose> | null = null
 
-/** Loaded once, at the first use. */
+/** Loads the implementation on first use. */
 export function loadRendezvous(): Promise<Choose> {
   loaded ??= load()
   return loaded
@@ -24,7 +24,7 @@ async function load(): Promise<Choose> {
     const choose = inOrder((key, names) => {
       const shards: Record<string, string> = Object.create(null)
       for (const name of names) shards[name] = name
-      // It finds nobody when all have the rank 0.
+      // The package returns undefined if every rank is 0.
       return select(key, shards) ?? names[0] ?? null
     })
     choose('key', ['name'])
@@ -36,7 +36,7 @@ async function load(): Promise<Choose> {
   }
 }
 
-/** Of two with equal ranks the first wins. */
+/** Sorts the names so that ties are broken consistently: the first name wins. */
 const inOrder =
   (choose: Choose): Choose =>
   (key, names) =>

@@ -1,6 +1,6 @@
 /**
- * Cron expressions: which ones there are, and the ticks of one in a time zone, computed by croner. Times are epoch
- * milliseconds; no clock is read.
+ * Validates cron expressions and computes their ticks in a time zone, using croner. Times are epoch milliseconds. This
+ * module never reads the clock.
  */
 import { Cron, CronDate } from 'croner'
 import { invalidArgument } from '../core/errors.ts'
@@ -12,9 +12,9 @@ export interface CronRule {
   readonly timeZone: string
 }
 
-/** With these many fields the last is a year. */
+/** An expression with this many fields ends with a year. */
 const WITH_YEAR = 7
-/** All dates that ever come come within this time: a leap day falls on each day of the week once in 28 years. */
+/** Every possible date occurs in this range, because a leap day falls on each weekday once in 28 years. */
 const YEARS = { first: 2_000, last: 2_030 }
 
 /** Returns the expression as it is stored. Throws INVALID_ARGUMENT, also when no date ever matches. */
@@ -27,15 +27,16 @@ export function parseCron(value: unknown): string {
 function ticksEver(text: string): boolean {
   if (text.startsWith('@')) return true
   const count = text.split(' ').length
-  // A search without an end in sight takes a tenth of a second (2026-12-22).
+  // Limit the years: an unbounded search that finds nothing takes 100 ms (measured 2026-12-22).
   const bounded = `${count === 5 ? '0 ' : ''}${text} ${YEARS.first}-${YEARS.last}`
   const cron = new Cron(count === WITH_YEAR ? text : bounded, { utcOffset: 0 })
   return cron.nextRun(new Date(Date.UTC(YEARS.first - 1, 11, 31))) !== null
 }
 
-/** A zone of the IANA database, such as `Europe/Berlin`. Throws INVALID_ARGUMENT. */
+/** Validates an IANA time zone name, such as `Europe/Berlin`. Throws INVALID_ARGUMENT. */
 export function parseTimeZone(value: unknown): string {
-  // Some releases of Node take offsets as well, which others on the same store would not know.
+  // Reject offsets. Only some Node versions accept them, and other workers on the store may run a version that does
+  // not.
   if (typeof value === 'string' && /^[A-Za-z]/.test(value) && isZone(value)) return value
   throw invalidArgument('timeZone', `expected a time zone such as 'Europe/Berlin' or 'UTC'; got ${show(value)}`)
 }
@@ -50,23 +51,24 @@ function isZone(timeZone: string): boolean {
 }
 
 /**
- * A time of day that the clocks skip comes when they have gone on, one that comes twice counts once; what ticks by `*` or a step goes on in
- * real time. So lists such as `0 2,14 * * *` are times of day too.
+ * Sets the daylight saving rules. A fixed time of day that is skipped runs after the clock change, and one that occurs
+ * twice runs once. Lists such as `0 2,14 * * *` count as fixed times. Expressions with `*` or a step follow elapsed
+ * time.
  */
 const compile = ({ cron, timeZone }: CronRule): Cron =>
   new Cron(cron, { timezone: timeZone, fixedTimeRule: 'no-wildcard' })
 
-/** The first tick after an instant; null: none follows. */
+/** Returns the first tick after `at`, or null if there is none. */
 export const cronAfter = (rule: CronRule, at: number): number | null =>
   compile(rule).nextRun(new Date(at))?.getTime() ?? null
 
-/** The last tick before an instant; null: there was none. */
+/** Returns the last tick before `at`, or null if there is none. */
 export const cronBefore = (rule: CronRule, at: number): number | null =>
   compile(rule).previousRuns(1, new Date(at))[0]?.getTime() ?? null
 
 /**
- * How many ticks lie between two of them, `max` standing for so many or more. By the offset of the zone at the second: a tenth of the work, and a
- * change of clocks between them moves ticks but makes none.
+ * Counts the ticks strictly between two ticks, up to `max`. It uses the fixed UTC offset at `last`, which is ten times
+ * faster than using the time zone. A clock change in between shifts ticks but does not add any.
  */
 export function cronBetween(
   { cron, timeZone }: CronRule,
@@ -82,7 +84,7 @@ export function cronBetween(
   return max
 }
 
-/** In minutes. */
+/** Returns the UTC offset of the time zone at `at`, in minutes. */
 function offsetAt(at: number, timeZone: string): number {
   const local = new CronDate(new Date(at), timeZone)
   const { year, month, day, hour, minute, second } = local

@@ -1,34 +1,34 @@
-/** What follows when somebody looks at a schedule: which ticks become jobs now, which are passed over, and when the next one comes. Pure. */
+/** Evaluates a schedule: decides which due ticks become jobs, which are dropped, and when the next tick is. Pure. */
 import type { JobId } from '../core/job.ts'
 import type { CatchUp, Plan, Progress, Schedule } from './schedule.ts'
 import { countTicks, tickAfter, tickUntil } from './tick.ts'
 
 export interface Situation {
-  /** By the store's clock. */
+  /** The current time on the store's clock. */
   readonly now: number
-  /** A job lives that has to end first. */
+  /** True if an earlier job of the schedule must finish first. */
   readonly isBusy: boolean
-  /** The most ticks that may become jobs at once; 0: none can, so what is due waits. */
+  /** The maximum number of ticks to fire now. With 0, due ticks are postponed. */
   readonly ticksMax: number
 }
 
 export interface Step {
-  /** Each becomes a job, in this order. */
+  /** The ticks to enqueue a job for, in order. */
   readonly ticks: readonly number[]
   readonly progress: Progress
 }
 
-/** Ticks that `catchUp: 'all'` fires late, one after the other. */
+/** The maximum number of consecutive late ticks that `catchUp: 'all'` fires. */
 export const CATCH_UP_MAX = 1_000
-/** So many ticks of a cron expression that are passed over at once are counted. */
+/** The limit on counting the cron ticks that one evaluation drops. */
 const COUNT_MAX = 1_000
-/** A tick that is later than this, and than the time to the next, was missed: nobody was there to fire it. */
+/** A tick counts as missed if it is more than `most` late, or more than `least` late with the next tick already due. */
 const LATE_MS = { least: 3_000, most: 60_000 }
 
 export const isDue = ({ progress: { isPaused, nextAt } }: Schedule, now: number): boolean =>
   !isPaused && nextAt !== null && nextAt <= now
 
-/** null: nothing is due. */
+/** Returns null if no tick is due. */
 export function look(schedule: Schedule, { now, isBusy, ticksMax }: Situation): Step | null {
   const { plan, progress } = schedule
   const { nextAt } = progress
@@ -52,13 +52,13 @@ interface Due extends Schedule {
   readonly now: number
 }
 
-/** Ticks that are only late all count, unless they would overlap. */
+/** Chooses the catch-up mode. Ticks that are late but not missed all fire, unless their jobs must not overlap. */
 function catchUpOf({ plan, first, now }: Due, wasHeld: boolean): CatchUp {
   const { overlap, catchUp } = plan
   const isMissed = wasHeld || isMissedAt(plan, first, now)
   if (!isMissed && overlap === 'allow') return 'all'
   if (!isMissed && catchUp === 'none') return 'last'
-  // Together they would overlap.
+  // The jobs would overlap if all ticks fired together.
   return overlap === 'skip' && catchUp === 'all' ? 'last' : catchUp
 }
 
@@ -95,7 +95,7 @@ function fireEach(due: Due, most: number): Step {
   return { ticks, progress: { ...progress, nextAt, caughtUp: isLate ? progress.caughtUp + ticks.length : 0 } }
 }
 
-/** After jobs were made for ticks, the last of which was `at`. */
+/** Returns the progress after jobs were enqueued for ticks. `at` is the last of those ticks. */
 export function fired(
   { overlap }: Plan,
   progress: Progress,

@@ -1,4 +1,7 @@
-/** The job of a tick. Its id is made of schedule and tick, so that whoever makes it a second time finds the first. */
+/**
+ * Builds the job for a schedule tick. Its id is derived from the schedule and the tick, so firing a tick twice enqueues
+ * only one job.
+ */
 import { createHash } from 'node:crypto'
 import type { JobDefinition } from '../core/job.ts'
 import { withOrigin } from '../core/origin.ts'
@@ -7,11 +10,11 @@ import type { Plan } from './schedule.ts'
 
 export interface Occurrence {
   readonly scheduleId: string
-  /** The tick. */
+  /** The time of the tick. */
   readonly at: number
-  /** By the store's clock. */
+  /** The current time on the store's clock. */
   readonly now: number
-  /** What tells it from the job of the same tick; absent: it is that job. */
+  /** Distinguishes an extra job from the regular job of the same tick. Absent for the regular job. */
   readonly mark?: string
 }
 
@@ -20,7 +23,7 @@ export function occurrenceOf({ job, jitterMs, deadlineMs, overlap }: Plan, occur
   const hash = createHash('sha256')
     .update(JSON.stringify([scheduleId, at, mark]), 'utf8')
     .digest()
-  // Every process finds the same delay.
+  // The jitter comes from the hash, so that every process computes the same delay.
   const jitter = Math.floor((hash.readUInt32BE(16) / 2 ** 32) * jitterMs)
   const runAt = at + job.delayMs + jitter
   const schedule = { id: scheduleId, at, ...(overlap === 'queue' && { isAwaited: true as const }) }

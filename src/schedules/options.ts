@@ -1,4 +1,4 @@
-/** Reads what a caller says of a schedule. Everything wrong is one typed error that names the option. */
+/** Validates the options of `hf.schedule()`. Each error names the invalid option. */
 
 import { invalidArgument } from '../core/errors.ts'
 import { refuseUnknown, show } from '../core/options/config.ts'
@@ -9,35 +9,47 @@ import { parseCron, parseTimeZone } from './cron.ts'
 import type { CatchUp, Overlap, Plan } from './schedule.ts'
 import { type Timing, tickAfter } from './tick.ts'
 
-/** When a schedule ticks, and the options of its jobs. */
+/** The timing of a schedule and the options of the jobs that it enqueues. */
 export interface ScheduleOptions extends Omit<EnqueueOptions, 'runAt' | 'deadline' | 'after' | 'onParentFailure'> {
-  /** Minute, hour, day of month, month, day of week; with a sixth field in front, seconds. Also `@hourly`, `@daily` and their like. */
+  /**
+   * A cron expression: minute, hour, day of month, month and day of week, optionally preceded by seconds. Nicknames
+   * such as `@hourly` and `@daily` also work.
+   */
   readonly cron?: string
-  /** Of `cron`, such as `Europe/Berlin`. Default `UTC`, wherever the process runs. */
+  /** The time zone for `cron`, such as `Europe/Berlin`. Default `UTC`, regardless of the system time zone. */
   readonly timeZone?: string
-  /** In place of `cron`: the time between two ticks, at least a second. Counts from `startAt`, else from the first registration. */
+  /**
+   * A fixed interval of at least one second, as an alternative to `cron`. It counts from `startAt`, or from when the
+   * schedule was first registered.
+   */
   readonly every?: Duration
   /**
    * No tick comes before this instant. With `every`, the first tick is at this instant. Passing the current time again at a later
    * registration does not restart the schedule.
    */
   readonly startAt?: Instant | LibraryInstant
-  /** No tick after this instant. */
+  /** No tick comes after this instant. */
   readonly endAt?: Instant | LibraryInstant
   /**
-   * When a tick comes while the job of the one before has not ended: `allow` runs both, which is the default, `skip` passes the tick over, `queue`
-   * has it wait for the end.
+   * Handles a tick that is due while the previous job has not finished. `allow` (the default) runs both jobs, `skip`
+   * drops the tick, and `queue` delays it until the previous job has finished.
    */
   readonly overlap?: Overlap
-  /** Of ticks that came while nobody could fire them: `last`, which is the default, runs one job for all of them, `none` none, `all` one for each, up to 1,000. */
+  /**
+   * Handles ticks that were missed, for example during downtime. `last` (the default) runs one job for all of them,
+   * `none` runs no job, and `all` runs one job per tick, up to 1,000.
+   */
   readonly catchUp?: CatchUp
-  /** Each job is delayed by up to this much, the same for everybody who looks. */
+  /** Delays each job by a pseudo-random time up to this duration. Every process computes the same delay for a tick. */
   readonly jitter?: Duration
-  /** Counts from the tick. An instant counts for the first tick from `startAt` on, and moves with the ticks. */
+  /**
+   * The deadline of each job, counted from its tick. An instant applies to the first tick at or after `startAt`, and
+   * later ticks get the same offset.
+   */
   readonly deadline?: Duration | Instant | LibraryInstant
 }
 
-/** Those that a job by itself does not have, or means otherwise. */
+/** Options that `enqueue` does not have, or that mean something else there. */
 const TIMING_OPTIONS: readonly string[] = [
   ...['cron', 'timeZone', 'every', 'startAt', 'endAt'],
   ...['overlap', 'catchUp', 'jitter', 'deadline'],
@@ -45,15 +57,18 @@ const TIMING_OPTIONS: readonly string[] = [
 
 const OVERLAPS: readonly Overlap[] = ['allow', 'skip', 'queue']
 const CATCH_UPS: readonly CatchUp[] = ['last', 'none', 'all']
-/** As with the seconds of a cron expression. */
+/** Matches the one-second resolution of cron expressions. */
 const EVERY_MS_MIN = 1_000
-/** A smaller number is a duration: as an instant it would lie in early 1970. */
+/** Smaller numbers are durations. As instants they would fall in early 1970. */
 const INSTANT_MIN = 1e9
 
-/** Options of a job by itself that a schedule refuses. */
+/** Options of `enqueue` that a schedule rejects. */
 const NOT_OF_SCHEDULES = ['runAt', 'after', 'onParentFailure']
 
-/** `ofJobs`: the options of `enqueue`. Types do not help those who write plain JavaScript, and leave the input out. */
+/**
+ * Rejects unknown options. `ofJobs` lists the options of `enqueue`. The first check catches JavaScript callers who omit
+ * the input argument.
+ */
 export function checkNames(options: unknown, ofJobs: Iterable<string>): void {
   if (typeof options !== 'object' || options === null)
     throw invalidArgument(
@@ -67,7 +82,7 @@ export function checkNames(options: unknown, ofJobs: Iterable<string>): void {
   refuseUnknown(options, new Set(known), 'options')
 }
 
-/** The options that are those of each job. */
+/** Returns the options that apply to each enqueued job. */
 export function jobOptionsOf(options: ScheduleOptions): EnqueueOptions {
   return Object.fromEntries(Object.entries(options).filter(([name]) => !TIMING_OPTIONS.includes(name)))
 }
@@ -123,7 +138,7 @@ function parseDeadline(value: NonNullable<ScheduleOptions['deadline']>, timing: 
   return at - first
 }
 
-/** null: it is an instant, or nothing. */
+/** Returns null if the value is not a duration. It may then be an instant. */
 function durationOf(value: unknown): number | null {
   if (typeof value === 'number' && value >= INSTANT_MIN) return null
   try {

@@ -1,4 +1,4 @@
-/** A schedule as it is stored: what its owner said, and how far it is. Stores keep it unread. */
+/** The stored form of a schedule: its definition (`Plan`) and its state (`Progress`). Stores treat it as opaque. */
 
 import { isDeepStrictEqual } from 'node:util'
 import { decodeValue, encodeValue } from '../backends/codec.ts'
@@ -8,40 +8,40 @@ import type { JobDefinition, JobId } from '../core/job.ts'
 import { fromStored, type StoredWithLane, toStored } from '../core/lane-aliases.ts'
 import type { Timing } from './tick.ts'
 
-/** Of a tick that comes while the run before lives: runs beside it, is passed over, or waits for its end. */
+/** Handles a tick that is due while the previous job is unfinished: run both, drop the tick, or wait for that job. */
 export type Overlap = 'allow' | 'skip' | 'queue'
-/** Of ticks that nobody could fire in time: the last one runs, none, or each. */
+/** Selects which missed ticks run: the last one, none, or all. */
 export type CatchUp = 'last' | 'none' | 'all'
 
-/** What every job of the schedule has in common. */
+/** The fields that all jobs of the schedule share. */
 export type JobTemplate = Omit<JobDefinition, 'id' | 'runAt' | 'deadlineAt' | 'replayOf'>
 
 export interface Plan extends Timing {
   readonly overlap: Overlap
   readonly catchUp: CatchUp
   readonly jitterMs: number
-  /** After the tick. */
+  /** The deadline of each job, counted from its tick. */
   readonly deadlineMs: number | null
   readonly job: JobTemplate
 }
 
 export interface Progress {
-  /** The first tick that nobody has dealt with; null: none follows. */
+  /** The next unprocessed tick, or null if there are no more ticks. */
   readonly nextAt: number | null
   readonly isPaused: boolean
-  /** A tick has come and waits, for a run to end or for its queue to take jobs. */
+  /** True if a due tick is waiting for the previous job to finish or for its queue to accept jobs. */
   readonly isHeld: boolean
   readonly lastAt: number | null
   readonly lastJobId: JobId | null
-  /** Jobs that have to end before the next tick fires. */
+  /** The jobs that must finish before the next tick fires. */
   readonly running: readonly JobId[]
-  /** Ticks passed over because a run lived. */
+  /** The number of ticks that were skipped because the previous job had not finished. */
   readonly skipped: number
   /** The last tick that was skipped. Absent if there is none, or if an earlier release skipped it. */
   readonly lastSkippedAt?: number
-  /** Ticks given up since nobody could fire them in time. */
+  /** The number of ticks that were dropped because no process fired them in time. */
   readonly missed: number
-  /** Ticks in a row that were fired late. */
+  /** The number of consecutive ticks that were fired late. */
   readonly caughtUp: number
 }
 
@@ -68,28 +68,28 @@ export const BEGINNING: Progress = {
   caughtUp: 0,
 }
 
-/** Raised when an earlier release could not read the schedule as it was meant. */
+/** The format version. Increment it when an older release would misread the stored schedule. */
 const FORM = 1
-/** How long a tick that waits is left alone. Whoever ends what it waits for looks at once. */
+/** The recheck interval for a blocked tick. The process that finishes the blocking job also rechecks immediately. */
 const HELD_MS = 5_000
 
-/** `now`: by the store's clock. */
+/** `now` is the time on the store's clock. */
 export function toRecord({ plan, progress }: Schedule, revision: string, now: number): ScheduleRecord {
   const { nextAt, isPaused, isHeld } = progress
   const lookAt = isPaused || nextAt === null ? null : isHeld ? now + HELD_MS : nextAt
   return { revision, lookAt, body: encode({ form: FORM, plan: { ...plan, job: toStored(plan.job) }, progress }) }
 }
 
-/** Whatever its input is, it was allowed when it came. */
+/** No size limit applies here, because the input was checked when the schedule was registered. */
 const encode = (value: unknown): ScheduleRecord['body'] => encodeValue(value, 'schedule', Number.MAX_SAFE_INTEGER)
 
-/** Throws UNSUPPORTED for one of a later release. */
+/** Decodes a stored schedule. Throws UNSUPPORTED if a newer release wrote it in another format. */
 export function readRecord({ id, body }: Pick<StoredSchedule, 'id' | 'body'>): Schedule {
   const { form, plan, progress } = decodeValue(body) as StoredBody
   if (form === FORM) return { plan: { ...plan, job: fromStored(plan.job) }, progress }
   throw new HoldfastError('UNSUPPORTED', `schedule ${id} was made by a later release, which has to run it`)
 }
 
-/** Whether both say the same, however they came here. */
+/** Compares two values as they would be stored, by encoding and decoding both. */
 export const isSamePart = (one: unknown, other: unknown): boolean =>
   isDeepStrictEqual(decodeValue(encode(one)), decodeValue(encode(other)))

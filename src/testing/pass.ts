@@ -1,4 +1,7 @@
-/** One pass of a rehearsal: a job from its enqueue to its end, on a memory store of its own. Later ones are held to the first, and with `crash` killed behind each record. */
+/**
+ * One pass of a rehearsal: runs a job from enqueue to finish on its own memory store. Later passes are compared with
+ * the first. With the `crash` option, they simulate a crash after each checkpoint.
+ */
 import { isDeepStrictEqual, types } from 'node:util'
 import { isThenable } from '../actors/attempt/user-values.ts'
 import type { Backend } from '../backends/backend.ts'
@@ -17,7 +20,7 @@ import type { Rehearsal, RehearseOptions } from './rehearsal.ts'
 import { SkippingTime } from './skipping-time.ts'
 import { type RunWatcher, WatchedRun } from './watched-run.ts'
 
-/** Of its own, so that what the handler enqueues does not run. */
+/** A dedicated queue, so that jobs that the handler enqueues do not run. */
 const QUEUE = 'rehearsal'
 const RUNS_MAX = 2 * RECORDS_MAX
 
@@ -31,14 +34,14 @@ export class Pass implements RunWatcher {
   readonly queue: string
   readonly names = new Set<string>()
   readonly signals = new Set<string>()
-  /** By step: what its function gave, where that is not what it gave in the first pass. */
+  /** The step results that differ from those of the first pass, keyed by step name. */
   readonly otherResults = new Map<string, unknown>()
   readonly #handler: InlineHandler<unknown>
   readonly #options: RehearseOptions<unknown>
   readonly #first: Pass | null
   readonly #store: Backend
   readonly #made = new Map<string, number>()
-  /** The run in which the function of a step threw last. */
+  /** The number of the run in which each step last threw. */
   readonly #thrownIn = new Map<string, number>()
   readonly #transactions = new Set<string>()
   #records = new Map<string, StepRecord>()
@@ -96,7 +99,7 @@ export class Pass implements RunWatcher {
     }
   }
 
-  /** Both passes have the same job: its id and the keys of its steps may be in names and output. */
+  /** Every pass enqueues the identical job, because its id and step keys may appear in step names and in the output. */
   async #enqueue(hf: Holdfast, input: unknown): Promise<JobId> {
     const { signals = {} } = this.#options
     this.#enqueued = this.#first === null ? null : this.#first.#enqueued
@@ -117,7 +120,7 @@ export class Pass implements RunWatcher {
     }
   }
 
-  /** What the store is sent in place of a request. Of a run that was killed it hears only that the job is free, which charges nothing. */
+  /** Intercepts store requests. The ack of a killed run is replaced by a release, which does not use an attempt. */
   #sent(type: string, request: unknown): unknown {
     if (type === 'job.enqueue') this.#enqueued ??= request as Request<'job.enqueue'>
     if (type === 'job.update' && this.#first !== null && this.#options.crash !== undefined) {
@@ -172,7 +175,8 @@ export class Pass implements RunWatcher {
       const value = isGiven ? results[name] : await run()
       if (before?.outcome !== 'done') return value
       if (!isDeepStrictEqual(value, before.value)) this.otherResults.set(name, value)
-      // It may be chance, which must not lead this pass another way.
+      // Return the first pass's result. The difference may be random, and it must not send this pass down another
+      // branch.
       return before.value
     } catch (error) {
       if (watched?.context.signal.aborted === false && !watched.isKilled) this.#thrownIn.set(name, number)
@@ -187,7 +191,7 @@ export class Pass implements RunWatcher {
     let result: unknown
     await transaction?.((given) => {
       result = run(given as never)
-      // The query of a builder runs each time that it is awaited.
+      // A query builder runs its query each time it is awaited, so convert it to a promise once.
       if (isThenable(result)) result = Promise.resolve(result)
       return result as never
     })

@@ -1,23 +1,31 @@
-/** What a rehearsal is given and what it gives. */
+/** The options and the result of `rehearse()`. */
 import type { AppContext } from '../definitions/job-definition.ts'
 import type { StepRecord } from '../definitions/step.ts'
 
 export interface RehearseOptions<Context = AppContext> {
-  /** By the name of a step or transaction: its result, in place of a call of its function. An `Error` is thrown. */
+  /**
+   * Stubbed results, keyed by step or transaction name. A stubbed function is not called. An `Error` value is thrown.
+   */
   readonly results?: Readonly<Record<string, unknown>>
-  /** Sent before the first run: values by name, or pairs where a name comes more than once. Every other `waitFor` times out. */
+  /**
+   * Signals to send before the first run: values keyed by name, or `[name, value]` pairs if a name repeats. Any other
+   * `waitFor` times out.
+   */
   readonly signals?: Readonly<Record<string, unknown>> | readonly (readonly [name: string, value: unknown])[]
-  /** Does the job a second time, killed behind each record, and rejects with the first difference. */
+  /** Runs the job again with a simulated crash after each checkpoint, and rejects at the first difference. */
   readonly crash?: 'everywhere'
-  /** What the handler gets as `ctx.context`. */
+  /** The value of `ctx.context` in the handler. */
   readonly context?: Context
-  /** Calls `work` with what the function of a `ctx.transaction` is to be given. Without it each needs an entry in `results`. */
+  /**
+   * Calls `work` with the transaction to pass to `ctx.transaction` callbacks. Without this option, each transaction
+   * needs an entry in `results`.
+   */
   readonly transaction?: (work: (transaction: unknown) => never) => unknown
 }
 
 export interface Rehearsal {
   readonly output: unknown
   readonly steps: readonly StepRecord[]
-  /** How often the handler was called; with `crash`, in the job that was killed. */
+  /** The number of times the handler was called. With `crash`, this counts the pass with simulated crashes. */
   readonly runs: number
 }

@@ -1,4 +1,7 @@
-/** `holdfast/testing`: runs a handler to its end without a store and without waiting, and finds what would go another way after a crash. */
+/**
+ * The `holdfast/testing` entry point. It runs a handler to completion without a database and without waiting, and
+ * detects behaviour that would change after a crash.
+ */
 import { inspect, isDeepStrictEqual } from 'node:util'
 import { invalidArgument, isHoldfastError } from '../core/errors.ts'
 import { refuseUnknown, show } from '../core/options/config.ts'
@@ -11,7 +14,10 @@ export type { Rehearsal, RehearseOptions }
 
 const OPTIONS = new Set(['results', 'signals', 'crash', 'context', 'transaction'])
 
-/** Sleeps, timeouts of waits and delays of retries take no time. Rejects with JOB_DEAD as `job.result()` does, and with BAD_STEP at a difference. */
+/**
+ * Runs a handler to completion and skips sleeps, wait timeouts and retry delays. Rejects with JOB_DEAD if the job is
+ * dead-lettered, and with BAD_STEP if a simulated crash changes its behaviour.
+ */
 export async function rehearse<Context = AppContext>(
   handler: InlineHandler<Context>,
   input: unknown,
@@ -56,10 +62,16 @@ export async function rehearse<Context = AppContext>(
   throw differs(`the step '${changed}' gives ${inspect(is)} and not ${inspect(was)}; ${remedy}`, changed)
 }
 
-/** Passes that are calm and killed. So many that a coin follows them once in a million times, and in no rhythm that a counter has. */
+/**
+ * The sequence of control passes: `c` runs normally and `k` simulates crashes. A random result matches the sequence
+ * about once in a million times, and it is aperiodic so that a counter cannot match it.
+ */
 const CONTROLS = 'cckckkcckkkcckckkck'
 
-/** Tells lost state from chance: the first of these steps that has another result whenever the job is killed, and never else. */
+/**
+ * Distinguishes lost state from randomness. Returns the first step whose result differs in every pass with crashes and
+ * in no other pass.
+ */
 async function changedByKills(
   steps: readonly string[],
   again: (isKilled: boolean) => Pass,
@@ -71,7 +83,7 @@ async function changedByKills(
     const isKilled = control === 'k'
     const pass = again(isKilled)
     const [{ status }] = await Promise.allSettled([pass.play(input)])
-    // Steps that cannot be done so often prove nothing.
+    // The result is inconclusive if the steps cannot be repeated this often.
     if (status === 'rejected') return undefined
     suspects = suspects.filter((name) => pass.otherResults.has(name) === isKilled)
   }

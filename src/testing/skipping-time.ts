@@ -1,4 +1,4 @@
-/** Time that passes as usual, since steps may do real work, and can be skipped where nothing but waiting is left. */
+/** A clock that runs in real time, because steps may do real work, but can skip ahead when the job is only waiting. */
 import { type Clock, systemClock, systemTimers, type TimerHandle, type Timers } from '../core/clock.ts'
 
 interface Timer {
@@ -45,7 +45,7 @@ export class SkippingTime implements Clock, Timers {
     for (const timer of this.#timers.keys()) this.#arm(timer)
   }
 
-  /** Fires the next timer now, unless there is work that takes no time. */
+  /** Skips to the next timer and fires it, unless deferred callbacks are pending. */
   skipToNext(): void {
     const [next] = [...this.#timers.keys()].sort((one, other) => one.at - other.at)
     if (next === undefined || this.#deferred > 0) return

@@ -1,4 +1,7 @@
-/** One run of a handler in a rehearsal. It stands between the handler and its `ctx`, so that it knows when only time has to pass, and can die. */
+/**
+ * One run of a handler in a rehearsal. It proxies `ctx` to detect when the handler is only waiting for time to pass,
+ * and to simulate a crash.
+ */
 
 import { systemTimers } from '../core/clock.ts'
 import { Awaited, outcomeOf } from '../core/steps/awaited.ts'
@@ -9,13 +12,13 @@ import type { SkippingTime } from './skipping-time.ts'
 export interface RunWatcher {
   readonly time: SkippingTime
   readonly queue: string
-  /** Those that the handler has waited for. */
+  /** The names of the signals that the handler has waited for. */
   readonly signals: Set<string>
   named(name: string, isTransaction: boolean): void
-  /** In place of the function of a step. */
+  /** Called instead of a step's function. */
   call(name: string, run: () => unknown): Promise<unknown>
   transact(name: string, run: (transaction: never) => unknown): Promise<unknown>
-  /** A job or an event was made. */
+  /** Records that a job was enqueued or an event was published. */
   made(what: string): void
 }
 
@@ -26,7 +29,7 @@ export class WatchedRun {
   isKilled = false
   readonly #watcher: RunWatcher
   readonly #real: JobContext<unknown>
-  /** Calls that the handler waits for, and functions of steps that run. */
+  /** The calls that the handler is awaiting. `#working` holds the steps whose functions are running. */
   readonly #awaited = new Set<object>()
   readonly #working = new Set<StepInfo>()
   #isOver = false
@@ -40,7 +43,7 @@ export class WatchedRun {
     this.context = new Proxy(real, { get: (_, key) => Reflect.get(Object.hasOwn(own, key) ? own : real, key) })
   }
 
-  /** Settles as the handler does, or when it is killed. */
+  /** Settles with the handler's outcome, or resolves when the run is killed. */
   outcomeOf(handler: () => unknown): Promise<unknown> {
     return new Promise((resolve, reject) => {
       this.#die = () => resolve(undefined)
@@ -56,7 +59,7 @@ export class WatchedRun {
     this.#isOver = true
   }
 
-  /** As with a process that died, no `catch` and no `finally` of the handler runs. */
+  /** Simulates a process crash: none of the handler's `catch` or `finally` blocks run. */
   kill(): void {
     this.isKilled = true
     this.#die()
@@ -83,7 +86,8 @@ export class WatchedRun {
         return made
       },
       publish: (stream, type, value, options) => {
-        // In a step that was cut short it may be published twice, which no handler can help.
+        // Publishes inside a step are not counted. An interrupted step may publish twice, and no handler can prevent
+        // that.
         if (this.#working.size === 0 && !this.isKilled) watcher.made(`an event '${type}' was published`)
         return this.#alive(() => real.publish(stream, type, value, options))
       },
@@ -107,7 +111,7 @@ export class WatchedRun {
     return this.#ask(name, () => this.#real.step(name, typeof run === 'function' ? watched : run, options))
   }
 
-  /** A wait counts from when it is awaited, so that is passed on. */
+  /** Wraps a durable call. A wait only starts when it is awaited, so the wrapper relays that to the real call. */
   #ask(name: string, call: () => Promise<unknown>): Promise<never> {
     if (!this.isKilled) this.#watcher.named(name, false)
     const asked = this.#alive(call)

@@ -1,9 +1,9 @@
-/** A `Database` of better-sqlite3 inside a transaction. It is synchronous: what is to be written is written at once. */
+/** The adapter for a better-sqlite3 `Database` inside a transaction. It writes synchronously. */
 import { type CallerTransaction, hasMethods, memberOf, methodOf, refuse, rowsOf } from './caller-transaction.ts'
 
 type All = (values: readonly unknown[]) => unknown
 
-/** Preparing costs more than running; the statements go with their Database. */
+/** Caches statements per Database, because preparing a statement costs more than running it. */
 const prepared = new WeakMap<object, Map<string, All>>()
 
 export function adaptBetterSqlite3(value: unknown): CallerTransaction | null {

@@ -1,12 +1,12 @@
 /**
- * What a caller may give as a transaction, by shape and without a type of any library, so that none has to be installed; and
- * what an adapter makes of it. Each adapter answers null to what is not of its library, and refuses what is of its library and
- * no open transaction.
+ * The transaction types that callers can pass, and the interface that adapters convert them to. The types are
+ * structural, so no database library has to be installed. An adapter returns null for a value from another library, and
+ * throws for a value from its own library that is not an open transaction.
  */
 import type { Dialect, TransactionHandle, TransactionRows, TransactionValue } from '../backends/transactional.ts'
 import { type HoldfastError, invalidArgument } from '../core/errors.ts'
 
-/** A transaction of a caller as `enqueueTx` works with it. */
+/** A caller's transaction, adapted for `enqueueTx`. */
 export type CallerTransaction = SynchronousTransaction | AsynchronousTransaction
 
 export interface SynchronousTransaction {
@@ -22,68 +22,76 @@ export interface AsynchronousTransaction {
   readonly isSynchronous: false
   /** Throws INVALID_ARGUMENT when the library knows that no transaction is open. */
   requireOpen(): void
-  /** Asks what can only be asked of the server: rejects with INVALID_ARGUMENT unless a transaction is open. Null: nothing to ask. */
+  /**
+   * Asks the server whether a transaction is open, and rejects with INVALID_ARGUMENT if not. Returns null if no check
+   * is needed.
+   */
   probe(): Promise<void> | null
   execute(text: string, values: TransactionValue[]): TransactionRows | PromiseLike<TransactionRows>
-  /** Calls once, when the transaction has ended, however it did. Missing: the library does not tell. */
+  /** Calls `listener` once after commit or rollback. Absent if the library does not report that. */
   readonly onEnd?: (listener: () => void) => void
 }
 
-/** Gives null when the value is not of the library of this adapter. Throws INVALID_ARGUMENT when it is, and can be no transaction. */
+/**
+ * Returns null for a value from another library. Throws INVALID_ARGUMENT if the value is from this adapter's library
+ * but is not a transaction.
+ */
 export type Adapter = (value: unknown) => CallerTransaction | null
 
-/** `pg`: a `Client` or `PoolClient` on which BEGIN was run. A `Pool` is none: each of its queries may go elsewhere. */
+/**
+ * `pg`: a `Client` or `PoolClient` after BEGIN. A `Pool` is rejected, because each query may use another connection.
+ */
 export interface PgTransaction {
   query(text: string, values?: unknown[]): PromiseLike<unknown>
   escapeIdentifier(text: string): string
   readonly totalCount?: never
 }
 
-/** `postgres`: what `sql.begin` hands to its function, or a connection of `sql.reserve` on which BEGIN was run. */
+/** `postgres`: the argument of the `sql.begin` callback, or a connection from `sql.reserve` after BEGIN. */
 export type PostgresJsTransaction = PostgresJsSql & ({ savepoint(run: never): unknown } | { release(): void })
 
 interface PostgresJsSql {
   unsafe(text: string, values?: (string | number | null)[]): PromiseLike<readonly object[]>
 }
 
-/** Kysely: what `db.transaction().execute` hands to its function, or a controlled transaction. */
+/** Kysely: the argument of the `db.transaction().execute` callback, or a controlled transaction. */
 export interface KyselyTransaction {
   readonly isTransaction: true
   executeQuery(query: never): PromiseLike<{ readonly rows: readonly unknown[] }>
 }
 
-/** Drizzle on `pg`, `postgres` or `better-sqlite3`: what `db.transaction` hands to its function. */
+/** Drizzle on `pg`, `postgres` or `better-sqlite3`: the argument of the `db.transaction` callback. */
 export interface DrizzleTransaction {
   readonly _: object
   rollback(): never
 }
 
-/** Knex: what `knex.transaction` hands to its function, or gives. */
+/** Knex: the argument of the `knex.transaction` callback, or the transaction that it returns. */
 export interface KnexTransaction {
   raw(text: string, values: readonly (string | number | null)[]): PromiseLike<unknown>
   isCompleted(): boolean
 }
 
-/** Prisma: what the function of an interactive `$transaction` is called with. */
+/** Prisma: the argument of an interactive `$transaction` callback. */
 export interface PrismaTransaction {
   $queryRawUnsafe<T = unknown>(text: string, ...values: (string | number | null)[]): PromiseLike<T>
   readonly $connect?: never
 }
 
-/** `better-sqlite3`: a `Database` inside a transaction, be it by `db.transaction(…)` or by BEGIN. */
+/** `better-sqlite3`: a `Database` inside `db.transaction(…)` or after BEGIN. */
 export interface BetterSqlite3Transaction {
   readonly inTransaction: boolean
   prepare(text: string): object
 }
 
-/** `node:sqlite`: a `DatabaseSync` on which BEGIN was run. */
+/** `node:sqlite`: a `DatabaseSync` after BEGIN. */
 export interface NodeSqliteTransaction {
   prepare(text: string): object
   exec(text: string): void
   createSession(...options: never): object
 }
 
-/** What `enqueueTx` takes. For a library that is not here, give a `TransactionHandle`. */
+/** A transaction that `enqueueTx` accepts. For any other library, pass a `TransactionHandle`. */
 export type Transaction =
   | PgTransaction
   | PostgresJsTransaction
@@ -96,12 +104,13 @@ export type Transaction =
   | TransactionHandle
 
 /**
- * Opens a transaction, calls `work` with it, and commits; rolls back when that throws or rejects. `work` answers as the library needs it, at once or
- * with a promise: `never` is the type that all of them take.
+ * Opens a transaction, calls `work` with it and commits. It must roll back if `work` throws or rejects. `work` is
+ * synchronous or returns a promise, as the library requires. Its return type is `never` because every library accepts
+ * that type.
  */
 export type OpenTransaction = (work: (transaction: Transaction) => never) => unknown
 
-/** The error of everything that is no transaction to write in. */
+/** Creates the error for a value that is not a usable transaction. */
 export const refuse = (problem: string, details: Readonly<Record<string, unknown>> = {}): HoldfastError =>
   invalidArgument('transaction', problem, { outcome: 'refused', ...details })
 
@@ -118,7 +127,7 @@ export function requireDialect({ dialect }: CallerTransaction, ofStore: Dialect)
 
 type Method = (...values: readonly unknown[]) => unknown
 
-/** The member of that name, called on its owner; null: there is none, or it is no function. */
+/** Returns the named method bound to its object, or null if there is no such method. */
 export function methodOf(value: unknown, name: string): Method | null {
   const member = memberOf(value, name)
   return typeof member === 'function' ? (...values) => Reflect.apply(member, value, values) : null
@@ -132,13 +141,13 @@ export function memberOf(value: unknown, name: string): unknown {
 export const hasMethods = (value: unknown, ...names: readonly string[]): boolean =>
   names.every((name) => methodOf(value, name) !== null)
 
-/** The rows in an answer of the library: the array itself, or its `rows`. */
+/** Extracts the rows from a query result, which is either an array or an object with `rows`. */
 export function rowsOf(answer: unknown): readonly object[] {
   const rows: unknown = Array.isArray(answer) ? answer : memberOf(answer, 'rows')
   return Array.isArray(rows) ? rows.filter((row) => typeof row === 'object' && row !== null) : []
 }
 
-/** What the placeholders and quotes of a statement say of its dialect; null: neither of the two. */
+/** Infers the dialect from the placeholders and quotes of compiled SQL. Returns null if it is not supported. */
 export function dialectOf(compiled: unknown): Dialect | null {
   if (typeof compiled !== 'string' || !compiled.includes('"')) return null
   if (compiled.includes('$1')) return 'postgres'

@@ -1,7 +1,9 @@
-/** Transactions of Drizzle: its session holds the transaction of the library below, which is what is written through. */
+/**
+ * The adapter for Drizzle transactions. It writes through the underlying driver's transaction in the Drizzle session.
+ */
 import { type CallerTransaction, memberOf, refuse } from './caller-transaction.ts'
 
-/** `adaptClient` knows the libraries that Drizzle may stand on. */
+/** `adaptClient` adapts the drivers that Drizzle can run on. */
 export function adaptDrizzle(
   value: unknown,
   adaptClient: (client: unknown) => CallerTransaction | null,

@@ -1,8 +1,8 @@
-/** Transactions of Knex, whose raw statements have `?` for values in every dialect. */
+/** The adapter for Knex transactions. Raw Knex statements use `?` placeholders in every dialect. */
 import type { Dialect, TransactionValue } from '../backends/transactional.ts'
 import { type CallerTransaction, hasMethods, memberOf, methodOf, refuse, rowsOf } from './caller-transaction.ts'
 
-/** By Knex's name for it, which its variants share or keep for themselves. */
+/** Keyed by Knex's dialect name. Some variant clients share these names, and others have their own. */
 const DIALECTS: Readonly<Record<string, Dialect>> = { postgresql: 'postgres', sqlite3: 'sqlite' }
 
 export function adaptKnex(value: unknown): CallerTransaction | null {
@@ -31,7 +31,7 @@ export function adaptKnex(value: unknown): CallerTransaction | null {
   }
 }
 
-/** `$n` as `?`, each with a value of its own. */
+/** Rewrites `$n` placeholders as `?` and lists one value for each occurrence. */
 function inOrder(text: string, values: readonly TransactionValue[]): { text: string; values: TransactionValue[] } {
   const ordered: TransactionValue[] = []
   const positional = text.replaceAll(/\?|\$(\d+)/g, (found, number?: string) => {

@@ -1,4 +1,6 @@
-/** Transactions of Kysely. Plug-ins see the rows but never the statement, which is handed over as compiled already. */
+/**
+ * The adapter for Kysely transactions. Statements are passed precompiled, so plugins see the rows but not the query.
+ */
 import type { Dialect } from '../backends/transactional.ts'
 import {
   type CallerTransaction,
@@ -32,10 +34,10 @@ export function adaptKysely(value: unknown): CallerTransaction | null {
   }
 }
 
-/** What Kysely says of a transaction that has ended; the error has nothing else to know it by. */
+/** Kysely's message for a finished transaction. The error has no code to match on. */
 const ENDED = /^Transaction is already (committed|rolled back)/
 
-/** Kysely has no name for its dialect; how it writes a parameter and a column tells. */
+/** Kysely does not expose its dialect, so this infers it from how a parameter and a column are compiled. */
 function compiledDialect(kysely: unknown): Dialect {
   const select = methodOf(
     kysely,
@@ -46,7 +48,7 @@ function compiledDialect(kysely: unknown): Dialect {
   return dialect
 }
 
-/** What `CompiledQuery.raw` of Kysely makes. */
+/** Builds the same object as Kysely's `CompiledQuery.raw`. */
 function compiled(sql: string, parameters: readonly unknown[]): object {
   const query = { kind: 'RawNode', sqlFragments: [sql], parameters: [] }
   return { sql, parameters, query, queryId: { queryId: 'holdfast' } }

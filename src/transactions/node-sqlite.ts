@@ -1,4 +1,4 @@
-/** A `DatabaseSync` of node:sqlite inside a transaction. It is synchronous: what is to be written is written at once. */
+/** The adapter for a node:sqlite `DatabaseSync` inside a transaction. It writes synchronously. */
 import { type CallerTransaction, hasMethods, memberOf, methodOf, refuse, rowsOf } from './caller-transaction.ts'
 
 const NONE_IS_OPEN = 'no transaction is open on this DatabaseSync; run BEGIN first'
@@ -17,7 +17,9 @@ export function adaptNodeSqlite(value: unknown): CallerTransaction | null {
   }
 }
 
-/** For Node before 22.16: a second BEGIN is refused, and does nothing, exactly where a transaction is open. */
+/**
+ * Node before 22.16 has no `isTransaction`. BEGIN fails, without side effects, only if a transaction is already open.
+ */
 function refusesBegin(database: unknown): boolean {
   const exec = methodOf(database, 'exec')
   try {

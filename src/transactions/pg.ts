@@ -1,4 +1,4 @@
-/** Clients of `pg`, and of what has its shape: the connection that the caller has taken from a pool, or made. */
+/** The adapter for `pg` clients and compatible objects, either standalone or checked out from a pool. */
 import type { TransactionRows, TransactionValue } from '../backends/transactional.ts'
 import { type CallerTransaction, hasMethods, memberOf, methodOf, refuse, rowsOf } from './caller-transaction.ts'
 import { HAS_FAILED, probe } from './savepoint.ts'
@@ -16,7 +16,7 @@ export function adaptPg(value: unknown): CallerTransaction | null {
     requireOpen: () => {
       if (statusOf(value) === 'E') throw refuse(HAS_FAILED)
     },
-    // What is still under way may begin a transaction, or end one; and earlier releases cannot say anything.
+    // Probe unless the status is reliable: a pending query may begin or end a transaction, and older pg has no status.
     probe: () => (isQuiet(value) && statusOf(value) === 'T' ? null : probe((text) => run({ text }))),
     execute: async (text: string, values: TransactionValue[]): Promise<TransactionRows> =>
       rowsOf(await run({ text, values, rowMode: 'array' })),
@@ -24,7 +24,7 @@ export function adaptPg(value: unknown): CallerTransaction | null {
   }
 }
 
-/** Who waits for the end of the transaction on a client: one listener of its own for all of them, and none afterwards. */
+/** The callbacks waiting for each client's transaction to end. They share one event listener, which is then removed. */
 const waiting = new WeakMap<object, Set<() => void>>()
 
 function onEnd(client: object, listener: () => void): void {
@@ -33,7 +33,7 @@ function onEnd(client: object, listener: () => void): void {
     listener()
     return
   }
-  // Earlier releases never say it.
+  // Older versions of pg do not report the transaction status.
   if (typeof status !== 'string') return
   const known = waiting.get(client)
   if (known !== undefined) {
@@ -42,7 +42,7 @@ function onEnd(client: object, listener: () => void): void {
   }
   const listeners = new Set([listener])
   waiting.set(client, listeners)
-  // Said when all that was sent has been answered, before the answer to a COMMIT reaches whoever awaits it.
+  // pg emits `drain` when all queries have been answered, before the code that awaits the COMMIT resumes.
   const look = (): void => {
     if (statusOf(client) !== 'I') return
     methodOf(client, 'removeListener')?.('drain', look)
@@ -52,14 +52,14 @@ function onEnd(client: object, listener: () => void): void {
   methodOf(client, 'on')?.('drain', look)
 }
 
-/** Nothing is under way on it and nothing waits, so that what the server said last holds. */
+/** True if no query is running or queued, so that the last reported status is current. */
 const isQuiet = (client: unknown): boolean => memberOf(client, 'readyForQuery') === true
 
-/** What the server said last: `I` idle, `T` in a transaction, `E` in one that failed. */
+/** The last status that the server reported: `I` is idle, `T` is in a transaction, and `E` is in a failed one. */
 function statusOf(client: unknown): unknown {
   try {
     return methodOf(client, 'getTransactionStatus')?.()
   } catch {
-    return null // The native client needs a later libpq for this.
+    return null // The native client needs a newer libpq for this.
   }
 }

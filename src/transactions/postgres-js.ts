@@ -1,4 +1,6 @@
-/** Transactions of `postgres`. One that has ended looks like one that has not, so the server is asked. */
+/**
+ * The adapter for `postgres` transactions. The library does not expose whether one has ended, so the server is probed.
+ */
 import { type CallerTransaction, methodOf, refuse, rowsOf } from './caller-transaction.ts'
 import { probe } from './savepoint.ts'
 

@@ -1,13 +1,13 @@
-/** The client that Prisma hands to the function of an interactive transaction. */
+/** The adapter for the client that Prisma passes to an interactive transaction callback. */
 import type { Dialect } from '../backends/transactional.ts'
 import { type CallerTransaction, memberOf, methodOf, refuse, rowsOf } from './caller-transaction.ts'
 
 const DIALECTS: Readonly<Record<string, Dialect>> = { postgresql: 'postgres', postgres: 'postgres', sqlite: 'sqlite' }
 
-/** "Transaction API error", for one that was committed, rolled back, or ran out of its time. */
+/** Prisma's "Transaction API error" code: the transaction was committed, was rolled back or timed out. */
 const ENDED = 'P2028'
 
-/** Prisma puts what happened below a picture of the call. */
+/** Prisma's messages start with a code excerpt and end with the reason. */
 const lastLine = (error: unknown): string => String(memberOf(error, 'message')).trim().split('\n').at(-1) ?? ''
 
 export function adaptPrisma(value: unknown): CallerTransaction | null {

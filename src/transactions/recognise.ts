@@ -1,4 +1,4 @@
-/** From what a caller gave as a transaction to what can be written through: the libraries are told apart by their shape. */
+/** Selects the adapter for a caller's transaction. Libraries are detected by the shape of their objects. */
 import type { TransactionHandle, TransactionRows } from '../backends/transactional.ts'
 import { show } from '../core/options/config.ts'
 import { adaptBetterSqlite3 } from './better-sqlite3.ts'
@@ -24,7 +24,7 @@ function firstOf(adapters: readonly Adapter[], value: unknown): CallerTransactio
 
 const adaptClient: Adapter = (value) => firstOf(CLIENTS, value)
 
-/** The caller's transaction. Throws INVALID_ARGUMENT when the value is of no known library, or can be no transaction. */
+/** Adapts a caller's transaction. Throws INVALID_ARGUMENT if the value is not a transaction of a supported library. */
 export function recogniseTransaction(value: unknown): CallerTransaction {
   const known = firstOf(LAYERS, value) ?? adaptDrizzle(value, adaptClient) ?? adaptClient(value)
   if (known !== null) return known
@@ -34,7 +34,7 @@ export function recogniseTransaction(value: unknown): CallerTransaction {
   )
 }
 
-/** A handle that the caller has made; whoever makes one answers for its transaction being open. */
+/** Adapts a custom `TransactionHandle`. The caller is responsible for keeping its transaction open. */
 function adaptHandle(value: unknown): CallerTransaction | null {
   const dialect = memberOf(value, 'dialect')
   if (typeof dialect !== 'string' || methodOf(value, 'execute') === null) return null

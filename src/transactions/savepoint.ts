@@ -1,4 +1,7 @@
-/** Asks PostgreSQL itself whether a transaction is open, where a library cannot tell: outside of one it refuses a savepoint. */
+/**
+ * Checks whether a PostgreSQL transaction is open, for libraries that do not expose this. The server rejects a
+ * savepoint outside a transaction.
+ */
 import { driverErrorOf } from '../backends/transactional.ts'
 import { refuse } from './caller-transaction.ts'
 
@@ -9,7 +12,7 @@ const FAILED_TRANSACTION = '25P02'
 export const NONE_IS_OPEN = 'no transaction is open on it; run BEGIN first'
 export const HAS_FAILED = 'it has failed and can only be rolled back'
 
-/** Two statements in one message; neither costs a transaction id. */
+/** Sends both statements in one message. Neither allocates a transaction id. */
 export async function probe(run: (text: string) => PromiseLike<unknown>): Promise<void> {
   try {
     await run(PROBE)

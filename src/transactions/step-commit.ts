@@ -1,6 +1,7 @@
 /**
- * The half of `ctx.transaction` that runs where the handler does: opens a transaction of the application, calls the function, and writes the record of
- * the step behind it on the same connection, so that the row of the job is locked for the commit alone. Synchronous for as long as the library is.
+ * The part of `ctx.transaction` that runs in the handler's thread. It opens an application transaction, calls the
+ * step's function, and then writes the checkpoint on the same connection. Writing it last keeps the job's row locked
+ * only for the commit. The code stays synchronous if the library is synchronous.
  */
 
 import { types } from 'node:util'
@@ -31,14 +32,14 @@ import {
 } from './caller-transaction.ts'
 import { recogniseTransaction } from './recognise.ts'
 
-/** All that is needed to write the record; plain data, since it goes to threads. */
+/** The data needed to write the checkpoint. It is plain data because it is sent to threads. */
 export interface CommitOrder {
   readonly name: string
   readonly leaseEpoch: number
   readonly write: RecordWrite
-  /** Of the record; null: it is asked for when the function has ended. */
+  /** The checkpoint number. If null, it is requested after the function returns. */
   readonly number: number | null
-  /** Of the records that the job has. */
+  /** The total size of the job's existing checkpoints. */
   readonly bytes: number
   readonly payloadBytesMax: number
 }
@@ -46,21 +47,24 @@ export interface CommitOrder {
 export interface CommitParts {
   readonly order: CommitOrder
   readonly askNumber: () => Promise<number>
-  /** null: the application has not said how. */
+  /** Null if the application did not set the `transaction` option. */
   readonly open: OpenTransaction | null
   readonly run: (transaction: never) => unknown
-  /** Calls as inside of the step. */
+  /** Runs `call` in the context of the step. */
   readonly inside: (call: () => unknown) => unknown
   readonly clock: Clock
 }
 
-/** The database has rolled back and asks for another try. Under REPEATABLE READ a renewal of the lease is enough for that. */
+/**
+ * Errors after which the database has rolled back and the transaction can be retried. Under REPEATABLE READ, a
+ * concurrent lease renewal is enough to cause one.
+ */
 const CONFLICTS = new Set(['40001', '40P01', 'SQLITE_BUSY_SNAPSHOT'])
 const TRIES_MAX = 5
 const LATE_WRITES =
   'What it wrote before its first await is rolled back; what it writes after an await is outside of the transaction and stays: look for such rows before a replay'
 
-/** Whether it resolves or rejects, only the store knows whether the transaction has committed. */
+/** Runs the step's transaction. Whether this resolves or rejects, only the store knows if the transaction committed. */
 export async function commitStep(parts: CommitParts): Promise<void> {
   const { open, order } = parts
   if (open === null) {
@@ -82,7 +86,7 @@ export async function commitStep(parts: CommitParts): Promise<void> {
 }
 
 class StepCommit {
-  /** What is written from now on would be outside of the transaction. */
+  /** Once this is true, any further write would be outside the transaction. */
   hasEnded = false
   readonly #parts: CommitParts
   readonly #startedAt: number
@@ -103,7 +107,7 @@ class StepCommit {
       return undefined
     }
     const done = this.#later(caller, call)
-    // Who does not wait for it is told so by the missing record.
+    // If the opener does not await this promise, the missing checkpoint reveals the failure.
     done.catch(() => undefined)
     return done
   }
@@ -117,7 +121,7 @@ class StepCommit {
     const result = call()
     if (types.isPromise(result)) result.catch(() => undefined)
     if (hasMethods(result, 'then')) throw refused(`${notAtOnce}. ${LATE_WRITES}`)
-    // The function may have committed: a retry would write its rows again.
+    // The function may have committed the transaction itself. A retry would then write its rows again.
     checked('transaction', order.name, () => this.#requireOpen(caller))
     runSteps(this.#write(order.number, this.#encode(result)), caller.execute)
   }
@@ -126,7 +130,7 @@ class StepCommit {
     const { order, askNumber } = this.#parts
     await caller.probe()
     const value = this.#encode(await call())
-    // The function may have rolled back: the record would commit alone.
+    // The function may have rolled back. The checkpoint would then commit without the function's writes.
     await caller.probe()
     this.#requireOpen(caller)
     await awaitSteps(this.#write(order.number ?? (await askNumber()), value), caller.execute)

@@ -1,6 +1,6 @@
 /**
- * Looks through a value before anything is written: what nothing keeps is refused by the name of its place, and afterwards it is known
- * in which form the rest is kept.
+ * Validates a value before it is encoded. It rejects anything that cannot be serialized, with the path in the error,
+ * and determines which encoding the value needs.
  */
 import { types } from 'node:util'
 import { HoldfastError } from '../../core/errors.ts'
@@ -24,18 +24,21 @@ const isPlain = (value: object): boolean => {
 }
 
 /**
- * Every value takes at least a byte when encoded, so looking at more than the limit allows ends the walk: an object that refers to
- * the same parts many times over would otherwise be walked for ever.
+ * Traverses one value. Every part takes at least one byte when encoded, so the traversal stops once it has visited more
+ * parts than the byte limit. Without that bound, an object with many shared references could take practically forever.
  */
 export class Inspection {
-  /** JSON keeps all of it. */
+  /** True if JSON can represent the value without loss. */
   isJson = true
-  /** Something has a kind that only marked values may have. */
+  /** True if the value contains a type that needs the marked format (see `kind.ts`). */
   isMarked = false
-  /** Errors are in it, of which plain data are kept. */
+  /** True if the value contains errors, which are stored as plain data. */
   hasErrors = false
   private left: number
-  /** Characters take a byte at least. What is up to twice too large is encoded, so that its size can be told. */
+  /**
+   * The remaining characters, each at least one byte. The allowance is twice the limit, so that a moderately oversized
+   * value is still encoded and the error can report its exact size.
+   */
   private textLeft: number
   private readonly root: string
   private readonly limitBytes: number
@@ -95,7 +98,7 @@ export class Inspection {
     if (depth >= VALUE_DEPTH_MAX) refuse(path, `nested deeper than ${VALUE_DEPTH_MAX} levels, or refers to itself`)
     if (Array.isArray(value)) this.lookIntoArray(value, path, depth)
     else if (isPlain(value)) this.lookIntoPlain(value, path, depth)
-    // By what they are and not by their class: those of another realm, such as a test's, have another.
+    // Use `util.types` rather than `instanceof`: objects from another realm, such as a test VM, have other classes.
     else if (types.isDate(value)) {
       if (Number.isNaN(value.getTime())) refuse(path, 'an invalid Date cannot be kept')
       this.isJson = false
@@ -109,7 +112,7 @@ export class Inspection {
     for (let index = 0; index < value.length; index += 1) {
       const item = value[index]
       if (item === undefined && !(index in value)) refuse(`${path}[${index}]`, 'a hole in an array cannot be kept')
-      // Numbers and strings are the bulk of large arrays; asking in place spares a path per item.
+      // Large arrays mostly hold numbers and strings. Checking them inline avoids building a path for each item.
       if (typeof item === 'string') characters += item.length
       else if (typeof item !== 'number' || item === 0 || !Number.isFinite(item))
         this.look(item, `${path}[${index}]`, depth + 1)
@@ -134,7 +137,7 @@ export class Inspection {
     if (Object.getOwnPropertySymbols(value).length > 0) refuse(path, 'symbol keys cannot be kept')
   }
 
-  /** Memory that several views show is written for each of them. */
+  /** Views that share a buffer are each encoded, and counted, separately. */
   private lookAtBytes(value: ArrayBuffer | ArrayBufferView, path: string): void {
     if (value.byteLength === 0 && isGone(value)) {
       refuse(path, `${article(nameOf(value))} whose buffer was transferred cannot be kept`)
@@ -174,7 +177,7 @@ export class Inspection {
   }
 }
 
-/** A view of memory that is gone cannot be made anew. */
+/** Detects a transferred buffer, for which creating a view throws. */
 function isGone(value: ArrayBuffer | ArrayBufferView): boolean {
   try {
     new Uint8Array(ArrayBuffer.isView(value) ? value.buffer : value)

@@ -1,7 +1,8 @@
 /**
- * The kinds of values that MessagePack itself lacks or would change, as extensions: their numbers, which are for ever, and the bytes
- * of each that has no other value inside. The first seven are what version 0.1 reads; a value with any other begins with `MARK` and
- * the number of its form, which no MessagePack does, so that a reader which cannot know the kind refuses the whole.
+ * MessagePack extension types for values that MessagePack lacks or would alter. The type numbers are stored and must
+ * never change. Version 0.1 reads only the first seven. A value that contains any other type is "marked": it starts
+ * with `MARK` and the format number. No valid MessagePack starts that way, so an older reader rejects the whole value
+ * instead of misreading it.
  */
 import { types } from 'node:util'
 import { HoldfastError } from '../../core/errors.ts'
@@ -9,14 +10,14 @@ import { HoldfastError } from '../../core/errors.ts'
 export const MARK = 0xc1
 export const FORM = 1
 
-/** Known to every reader. */
+/** The types that every release can read. */
 export const KIND = { undefined: 1, date: 2, bigint: 3, bytes: 4, buffer: 5, number: 6, utf16: 7 } as const
 export const LAST_OLD_KIND = 7
 
-/** In values that are marked. A map and a set hold the MessagePack of an array. */
+/** The types that only marked values contain. The content of a Map or Set is a MessagePack array. */
 export const MARKED_KIND = { map: 16, set: 17, url: 18, arrayBuffer: 19 } as const
 
-/** Views of memory by the names of their classes. Numbers lie there with their lowest byte first. */
+/** Typed arrays and DataView, keyed by class name. Their elements are stored little-endian. */
 const VIEW_KINDS: Readonly<Record<string, number>> = {
   DataView: 32,
   Int8Array: 33,
@@ -33,10 +34,10 @@ const VIEW_KINDS: Readonly<Record<string, number>> = {
 }
 const VIEW_NAMES = new Map(Object.entries(VIEW_KINDS).map(([name, kind]) => [kind, name]))
 
-/** A value as an extension. */
+/** A value encoded as a MessagePack extension. */
 export interface Leaf {
   readonly kind: number
-  /** Bytes, or ASCII. */
+  /** Bytes or ASCII text. */
   readonly data: Uint8Array | string
 }
 
@@ -47,7 +48,7 @@ const typedArrayName = Object.getOwnPropertyDescriptor(Object.getPrototypeOf(Uin
 
 const kindOfView = (view: ArrayBufferView): number | undefined => VIEW_KINDS[typedArrayName.call(view) ?? 'DataView']
 
-/** The leaf of what has a marked kind and no other value inside; null: it is something else. */
+/** Returns the extension for a view, an ArrayBuffer or a URL, or null for any other object. */
 export function markedLeaf(value: object): Leaf | null {
   if (ArrayBuffer.isView(value)) {
     const kind = kindOfView(value)
@@ -59,7 +60,7 @@ export function markedLeaf(value: object): Leaf | null {
 
 type ViewClass = new (buffer: ArrayBuffer) => ArrayBufferView
 
-/** The view that was stored, over memory of its own; null: no such kind. Throws when the bytes are none of its kind. */
+/** Decodes a view into its own buffer. Returns null for an unknown type, and throws if the byte length is invalid. */
 export function readView(kind: number, bytes: Uint8Array): ArrayBufferView | null {
   const name = VIEW_NAMES.get(kind)
   if (name === undefined) return null

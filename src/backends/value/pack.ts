@@ -1,7 +1,7 @@
 /**
- * Writes a value with more in it than JSON keeps, as MessagePack. msgpackr packs what MessagePack keeps as it is; it is given nothing but
- * plain objects, arrays and primitives, because its extensions are those of the whole process and belong to the application. What is an
- * extension of ours is carried beside the value and put in its place afterwards.
+ * Encodes values that JSON cannot represent as MessagePack. msgpackr receives only plain objects, arrays and
+ * primitives, because its extension registry is global and belongs to the application. Holdfast's own extension types
+ * are replaced by placeholders before packing and spliced into the bytes afterwards.
  */
 import { types } from 'node:util'
 import { Packr } from 'msgpackr/pack'
@@ -12,13 +12,13 @@ import { FORM, KIND, type Leaf, MARK, MARKED_KIND, markedLeaf, UNDEFINED } from 
 const packr = new Packr({ useRecords: false, variableMapSize: true, useToJSON: false })
 
 /**
- * Stands where an extension goes. Nothing else is packed as these data: no token and no UTF-8 has the byte 0xC1, so eight in a row are
- * one number of eight bytes, and numbers of JavaScript are packed behind another first byte than a bigint.
+ * The placeholder for an extension. No other value packs to these bytes. No MessagePack token or UTF-8 text contains
+ * 0xC1, so eight in a row must be one 8-byte number, and JavaScript numbers have a different type byte than a bigint.
  */
 const PLACE = 0xc1c1c1c1c1c1c1c1n
 const PLACE_BYTES = Buffer.from('cfc1c1c1c1c1c1c1c1', 'hex')
 
-/** A value as msgpackr may see it, and what goes in its places, in their order. */
+/** Builds a copy of a value with placeholders for msgpackr, and collects the extensions in order. */
 class Skeleton {
   readonly leaves: Leaf[] = []
 
@@ -69,7 +69,7 @@ class Skeleton {
       }
       copy[key] = this.of(item)
     }
-    // By its constructor msgpackr tells what is plain; a Map it packs as the same bytes.
+    // msgpackr detects plain objects by their `constructor` property. A Map packs to the same bytes.
     return Object.hasOwn(copy, 'constructor') ? new Map(Object.entries(copy)) : copy
   }
 
@@ -79,19 +79,19 @@ class Skeleton {
   }
 }
 
-/** The first bytes of extensions whose length they say. */
+/** The MessagePack `fixext` tokens, keyed by data length. */
 const FIXED: Readonly<Record<number, number>> = { 1: 0xd4, 2: 0xd5, 4: 0xd6, 8: 0xd7, 16: 0xd8 }
 
-/** How many bytes stand before those of an extension. */
+/** Returns the size of an extension's header in bytes. */
 function headSize(length: number): number {
   if (FIXED[length] !== undefined) return 2
   return length < 0x1_00 ? 3 : length < 0x1_00_00 ? 4 : 6
 }
 
-/** Fewer bytes than this are copied, and looked through, faster one by one than by a call out of JavaScript. */
+/** Below this many bytes, a JavaScript loop copies and searches faster than a native call. */
 const FEW = 48
 
-/** The bytes that are made of a skeleton and what goes in its places. */
+/** Builds the final bytes by replacing each placeholder in the packed skeleton with its extension. */
 class Assembly {
   readonly whole: Uint8Array
   private readonly packed: Buffer
@@ -153,14 +153,14 @@ class Assembly {
   }
 }
 
-/** Packs one tree behind `room` free bytes. */
+/** Packs one value and leaves `room` free bytes at the start. */
 function packTree(value: unknown, room: number): Uint8Array {
   const skeleton = new Skeleton()
   const packed = packr.encode(skeleton.of(value))
   return new Assembly(packed, skeleton.leaves, room).whole
 }
 
-/** `isMarked`: something in the value has a kind that only marked ones may have. */
+/** `isMarked` must be true if the value contains a type that needs the marked format. */
 export function packValue(value: unknown, isMarked: boolean): Uint8Array {
   if (!isMarked) return packTree(value, 0)
   const whole = packTree(value, 2)

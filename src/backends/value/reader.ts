@@ -1,7 +1,7 @@
 /**
- * Reads the MessagePack that `pack.ts` writes, and no other: whatever the bytes are, they give plain data or an error. msgpackr does not
- * read them, since its extensions are the process's: bytes that somebody damaged or made would run what the application registered, or
- * make objects of msgpackr's own kinds. Memory is taken for what was read, never for what a length claims.
+ * Decodes the subset of MessagePack that `pack.ts` writes. Any input yields either plain data or an error. msgpackr is
+ * not used here because its extensions are global: corrupt or crafted bytes could run the application's extensions or
+ * create msgpackr's own types. Memory is allocated only for bytes that are present, never for a declared length.
  */
 import { KIND, LAST_OLD_KIND, MARKED_KIND, readView } from './kind.ts'
 
@@ -11,7 +11,7 @@ const NUMBERS: Readonly<Record<string, number>> = {
   Infinity: Number.POSITIVE_INFINITY,
   '-Infinity': Number.NEGATIVE_INFINITY,
 }
-/** Up to here a text is read faster by hand. */
+/** Up to this length, a JavaScript loop decodes text faster than `Buffer.toString`. */
 const SHORT_TEXT = 16
 
 function damaged(problem: string): never {
@@ -19,9 +19,9 @@ function damaged(problem: string): never {
 }
 
 export interface ReaderOptions {
-  /** Levels of values in values. */
+  /** The maximum nesting depth. */
   readonly depthMax: number
-  /** Where the MessagePack begins. */
+  /** The offset at which the MessagePack data starts. */
   readonly start: number
   readonly isMarked: boolean
 }
@@ -42,7 +42,7 @@ export class Reader {
     this.at = start
   }
 
-  /** The one value that the bytes are. */
+  /** Decodes the value. Throws if any bytes follow it. */
   whole(): unknown {
     const value = this.read(0)
     if (this.at !== this.bytes.length) damaged('more bytes than the value has')
@@ -118,14 +118,14 @@ export class Reader {
     }
   }
 
-  /** A length of 1, 2 or 4 bytes. */
+  /** Reads a length of 1, 2 or 4 bytes. */
   private readLength(size: number): number {
     const { view, at } = this
     this.at += 1 << size
     return size === 0 ? view.getUint8(at) : size === 1 ? view.getUint16(at) : view.getUint32(at)
   }
 
-  /** Passes over so many bytes that must be there; gives back where they begin. */
+  /** Consumes `count` bytes and returns their offset. Throws if the input is too short. */
   private take(count: number): number {
     const from = this.at
     this.at += count
@@ -188,7 +188,7 @@ export class Reader {
     }
   }
 
-  /** The array that the bytes of an extension are. */
+  /** Decodes the array inside a Map or Set extension. */
   private readInside(from: number, depth: number): readonly unknown[] {
     const end = this.at
     this.at = from

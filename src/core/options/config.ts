@@ -1,13 +1,13 @@
 /**
- * Reading what users write: names, text and numbers, each checked once with one clear error that names the field and the limit; durations
- * and instants have files of their own. Pure; defaults and limits of the whole system are here.
+ * The defaults and limits of the whole system, and validators for names, text and numbers. Each validator throws an
+ * error that names the field and the limit. Durations and instants are parsed in `../time/`.
  */
 import { types } from 'node:util'
 import { HoldfastError, invalidArgument } from '../errors.ts'
 import { insteadOf } from './foreign-names.ts'
 
 export const LIMITS = {
-  /** The shortest pause between two looks at a store that has nothing: 0 would keep it, and the process, busy with nothing. */
+  /** The shortest poll interval. With 0, an idle worker would keep the store and the process busy. */
   pauseMs: 50,
   payloadBytes: 1024 * 1024,
   nameChars: 128,
@@ -16,7 +16,7 @@ export const LIMITS = {
   metadataBytes: 16 * 1024,
   priority: 2 ** 31 - 1,
   attempts: 10_000,
-  /** The longest duration and the latest instant: 8.64e15 ms is where `Date` ends. */
+  /** The longest duration: 100 years. */
   durationMs: 100 * 365 * 86_400_000,
   concurrency: 10_000,
   prefetch: 1_000,
@@ -24,9 +24,9 @@ export const LIMITS = {
   keepLogs: 1_000,
   enqueueBatch: 10_000,
   keepCount: 1_000_000,
-  /** Of each limit of a queue. */
+  /** The maximum value of each limit in a queue policy. */
   queuePolicy: 1_000_000,
-  /** The longest period of a rate. */
+  /** The longest period of a rate limit. */
   ratePeriodMs: 30 * 86_400_000,
 } as const
 
@@ -35,9 +35,11 @@ export const DEFAULTS = {
   namespace: 'default',
   concurrency: 6,
   leaseMs: 30_000,
-  /** Of a worker that takes a topic: what stands behind a job there waits until the lease of a worker that died has run out. */
+  /**
+   * The lease of a topic worker. It is short because a crashed worker blocks its partitions until the lease expires.
+   */
   topicLeaseMs: 10_000,
-  /** How long a main loop may stand still before its leases are given up. */
+  /** How long the event loop may be blocked before the worker stops renewing its leases. */
   maxBlockedMs: 60_000,
   attempts: 7,
   retryBaseMs: 2_000,
@@ -48,33 +50,36 @@ export const DEFAULTS = {
   keepCancelledMs: 7 * 86_400_000,
   pollMs: 1_000,
   reapMs: 5_000,
-  /** Of a worker that takes a topic: with its lease and a little for the rest that makes less than 15 s. */
+  /** The reap interval of a topic worker. With `topicLeaseMs`, it keeps recovery from a crash under 15 s. */
   topicReapMs: 2_500,
   maintainMs: 60_000,
   killGraceMs: 2_000,
-  /** What a thread or process gets to end when it is ended by force, before its slot counts as lost. */
+  /** How long a killed thread or process has to exit before its slot counts as lost. */
   lostAfterMs: 1_000,
-  /** What a process that was heard of before gets to take its next job. It does at once, unless a handler has left it busy or deaf. */
+  /**
+   * How long a previously responsive process has to accept its next job. It accepts immediately unless a handler left
+   * it busy or unresponsive.
+   */
   takeDeadlineMs: 5_000,
-  /** A worker says this often that it is there; */
+  /** The interval between worker heartbeats. */
   heartbeatMs: 5_000,
-  /** … counts as gone when it has not for so long, by the store's clock; */
+  /** A worker counts as dead after this long without a heartbeat, measured on the store's clock. */
   workerLiveMs: 15_000,
-  /** … wins no partition of a topic when it has not for so long, a beat being lost now and then; */
+  /** A worker loses its topic partitions after this long without a heartbeat. This tolerates one late heartbeat. */
   ownerSilentMs: 9_500,
-  /** … and is forgotten after this. */
+  /** A worker is removed from the registry after this long without a heartbeat. */
   workerForgetMs: 300_000,
   workerListMax: 1_000,
-  /** How long jobs wait for a worker that knows their type; */
+  /** How long jobs wait for a worker that has a handler for their type. */
   unknownTypeMs: 86_400_000,
-  /** … which begins anew when nobody has looked for so long: all workers may have been down. */
+  /** The `unknownTypeMs` wait restarts after this long without a check, because all workers may have been down. */
   unknownTypeGapMs: 600_000,
   callDeadlineMs: 10_000,
-  /** Longest that `health()` waits for the store. */
+  /** The longest time that `health()` waits for the store. */
   healthDeadlineMs: 2_000,
   prefetch: 200,
   stopDeadlineMs: 30_000,
-  /** Silence of the store after which a worker past its deadline stops without it. */
+  /** After its stop deadline, a worker gives up on a store that has not responded for this long. */
   stopSilenceMs: 400,
   closeDeadlineMs: 5_000,
   listLimit: 100,
@@ -83,7 +88,7 @@ export const DEFAULTS = {
 
 const NAME = /^[A-Za-z0-9_.-]+$/
 
-/** A queue or namespace: 1 to 128 of `A-Z a-z 0-9 _ . -`. Throws INVALID_NAME naming `field`. */
+/** Validates a queue or namespace name: 1 to 128 characters of `A-Z a-z 0-9 _ . -`. Throws INVALID_NAME. */
 export function parseName(value: unknown, field: string): string {
   if (typeof value === 'string' && value.length <= LIMITS.nameChars && NAME.test(value)) return value
   throw new HoldfastError(
@@ -110,7 +115,7 @@ export function parseJobType(value: unknown, field = 'type'): string {
   )
 }
 
-/** What every store can keep as a key or trace id: 1 to `limit` printable characters. */
+/** Returns true for text that every store accepts as a key or trace id: 1 to `limit` printable characters. */
 export const isText = (value: unknown, limit: number): value is string =>
   typeof value === 'string' && value.length > 0 && value.length <= limit && !UNSAFE_TEXT.test(value)
 
@@ -119,7 +124,7 @@ export function parseText(value: unknown, field: string, limit: number): string 
   throw invalidArgument(field, `expected text of 1 to ${limit} printable characters; got ${show(value)}`, { limit })
 }
 
-/** Text as `parseText` takes it, and no longer than `limit` bytes of UTF-8. */
+/** Like `parseText`, but also limits the text to `limit` bytes of UTF-8. */
 export function parseShortText(value: unknown, field: string, limit: number): string {
   const text = parseText(value, field, limit)
   if (new TextEncoder().encode(text).length <= limit) return text
@@ -140,7 +145,7 @@ export function parseNumber(value: unknown, field: string, min: number, max: num
 
 const namesOf = (known: ReadonlySet<string>): string => [...known].sort().join(', ')
 
-/** Refuses what is no object, and option names that are not known: a misspelt option is an error and not silence. */
+/** Throws unless `options` is an object with only known keys, so that a misspelled option is never silently ignored. */
 export function refuseUnknown(options: unknown, known: ReadonlySet<string>, field: string): void {
   if (typeof options !== 'object' || options === null)
     throw invalidArgument(field, `expected an object; known are ${namesOf(known)}`)
@@ -150,13 +155,13 @@ export function refuseUnknown(options: unknown, known: ReadonlySet<string>, fiel
   }
 }
 
-/** False when it is not given. Throws INVALID_ARGUMENT naming `field`. */
+/** Parses an optional boolean, which defaults to false. Throws INVALID_ARGUMENT naming `field`. */
 export function parseFlag(value: unknown, field: string): boolean {
   if (value === undefined || typeof value === 'boolean') return value === true
   throw invalidArgument(field, `expected true or false; got ${show(value)}`)
 }
 
-/** A short, safe picture of a value for an error message; never a whole payload. */
+/** Formats a value briefly for an error message. It never includes a whole payload. */
 export function show(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value.length > 40 ? `${value.slice(0, 40)}…` : value)
   if (value === null || value === undefined || typeof value === 'number' || typeof value === 'boolean')

@@ -1,13 +1,13 @@
-/** Which of the names that there are somebody may have meant. Pure. */
+/** Finds the closest known name for a "did you mean" hint. */
 
-/** The name that looks most like what was typed; null: none is near. */
+/** Returns the name most similar to `typed`, or null if none is close enough. */
 export function nearest(typed: string, names: readonly string[]): string | null {
   const ranked = names.map((name) => ({ name, steps: editSteps(typed, name) })).sort((a, b) => a.steps - b.steps)
   const [best] = ranked
   return best !== undefined && best.steps <= Math.max(1, Math.floor(best.name.length / 3)) ? best.name : null
 }
 
-/** How many letters must be added, dropped, changed or swapped with a neighbour (optimal string alignment). */
+/** The edit distance: insertions, deletions, substitutions and adjacent swaps (optimal string alignment). */
 function editSteps(from: string, to: string): number {
   const rows: number[][] = [Array.from({ length: to.length + 1 }, (_, column) => column)]
   const at = (row: number, column: number): number => rows[row]?.[column] ?? Number.POSITIVE_INFINITY

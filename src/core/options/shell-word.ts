@@ -1,3 +1,3 @@
-/** One word of a command that somebody may copy into a shell. */
+/** Quotes one argument of a command that the user may paste into a shell. */
 export const shellWord = (text: string): string =>
   /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`

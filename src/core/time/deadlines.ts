@@ -1,6 +1,6 @@
 /**
- * The deadlines of many calls under one timer. Nearly every call ends long before its own, and setting and clearing a timer for each cost
- * more than the rest of a call to a store that sleeps meanwhile (2026-11-30).
+ * Tracks the deadlines of many calls with a single timer. Almost every call finishes long before its deadline, and
+ * setting and clearing a timer per call cost more CPU than the rest of a store call (measured 2026-11-30).
  */
 import type { Clock, TimerHandle, Timers } from '../clock.ts'
 import { type Member, Roster } from '../in-flight-set.ts'
@@ -22,7 +22,7 @@ export class Deadlines {
     this.timers = timers
   }
 
-  /** Calls `expire` after `timeoutMs`, unless `delete` is called with what this returns. */
+  /** Calls `expire` after `timeoutMs`, unless the returned deadline is passed to `delete` first. */
   add(timeoutMs: number, expire: () => void): Deadline {
     const deadline = { at: this.clock.monotonic() + timeoutMs, expire, place: -1 }
     this.pending.add(deadline)
@@ -34,7 +34,7 @@ export class Deadlines {
     this.pending.delete(deadline)
   }
 
-  /** Forgets all. */
+  /** Cancels all deadlines. */
   clear(): void {
     this.pending.clear()
     this.disarm()
@@ -46,7 +46,7 @@ export class Deadlines {
     this.firesAt = Number.POSITIVE_INFINITY
   }
 
-  /** In the background: what is waited for has a socket or a thread of its own that keeps the process alive. */
+  /** Uses a background timer, because each pending call has a socket or thread that keeps the process alive. */
   private arm(at: number): void {
     this.disarm()
     this.firesAt = at

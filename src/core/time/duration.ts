@@ -1,6 +1,6 @@
 /**
- * Reading spans of time as people write them, everywhere alike: milliseconds, text such as `30s` or `1 hour 30 minutes`, ISO 8601 such as
- * `PT5M`, and the durations of libraries for dates.
+ * Parses durations for all options: milliseconds, text such as `30s` or `1 hour 30 minutes`, ISO 8601 such as `PT5M`,
+ * and the duration objects of date libraries.
  */
 
 import { HoldfastError, invalidArgument } from '../errors.ts'
@@ -19,7 +19,7 @@ type Part = `${number}${Unit}` | `${number} ${Unit}`
 /** A number of milliseconds, or text: `250ms`, `30s`, `5 minutes`, `1h30m`, `2 days`, `1w`, or ISO 8601 such as `PT5M`. */
 export type Duration = number | Part | `${Part} ${string}` | `${Part}${number}${string}` | `P${string}`
 
-/** From the longest to the shortest, as they follow each other in one text. Months and years are missing: their length is not fixed. */
+/** The units in the order that they must appear in a text. Months and years are omitted because their length varies. */
 const UNITS = [
   { names: 'w|weeks?', ms: 604_800_000 },
   { names: 'd|days?', ms: 86_400_000 },
@@ -33,13 +33,13 @@ const COUNT = String.raw`(\d+(?:\.\d+)?|\.\d+)`
 const PARTS = UNITS.map(({ names }) => String.raw`(?:${COUNT}\s*(?:${names})\s*)?`)
 const SPOKEN = new RegExp(String.raw`^\s*${PARTS.join('')}$`, 'i')
 const ISO = new RegExp(`^P(?:${COUNT}W)?(?:${COUNT}D)?(?:T(?:${COUNT}H)?(?:${COUNT}M)?(?:${COUNT}S)?)?$`, 'i')
-/** Some write months so. */
+/** A capital M is rejected because some libraries use it for months. */
 const CAPITAL_M = /^[\d.\s]+M\s*$/
-/** Only between a unit and the next count: `1,5h` is no duration. */
+/** Matches a comma or "and" only between a unit and the next number, so that `1,5h` stays invalid. */
 const JOINT = /(?<=[a-z])(?:,\s*(?:and\s+)?|\s+and\s+)(?=\.?\d)/gi
 const WITHOUT_UNIT = /^\d{1,16}(?:\.\d{1,16})?$/
 
-/** NaN: it is no duration. */
+/** Returns NaN if the text is not a duration. */
 function readText(text: string): number {
   const match = CAPITAL_M.test(text) ? null : (ISO.exec(text) ?? SPOKEN.exec(text.replace(JOINT, ' ')))
   const counts = match?.slice(1) ?? []
@@ -48,8 +48,8 @@ function readText(text: string): number {
 }
 
 /**
- * Milliseconds of a duration as every option reads it, at least 0 and at most 100 years. Throws INVALID_DURATION naming `field`, and `word`
- * where that may be given too.
+ * Parses a duration into milliseconds, from 0 to 100 years. Throws INVALID_DURATION naming `field`. If the option also
+ * accepts a keyword, pass it as `word` to include it in the error message.
  */
 export function parseDuration(value: unknown, field = 'duration', word?: string): number {
   return parseSpan(value, field, LIMITS.durationMs, word)
@@ -57,7 +57,7 @@ export function parseDuration(value: unknown, field = 'duration', word?: string)
 
 const YEAR_MS = 365 * 86_400_000
 
-/** The same, for a field whose refusal names a lower limit, of whole years; whoever calls holds it to that. */
+/** Like `parseDuration`, but the error message names a lower limit, in whole years. The caller enforces that limit. */
 export function parseSpan(value: unknown, field: string, limitMs: number, word?: string): number {
   const written = writtenForm(value)
   const ms = typeof written === 'string' ? readText(written) : written
@@ -73,12 +73,12 @@ export function parseSpan(value: unknown, field: string, limitMs: number, word?:
   )
 }
 
-/** How long an attempt may run; null: without limit, which 0 says. Throws INVALID_DURATION naming `field`. */
+/** Parses an attempt timeout. Returns null for 0, which means no timeout. Throws INVALID_DURATION naming `field`. */
 export const parseTimeout = (value: unknown, field: string): number | null => parseDuration(value, field) || null
 
 const LEASE_MS_MIN = 100
 
-/** Milliseconds of a lease, at least 100. Throws INVALID_DURATION or INVALID_ARGUMENT naming `field`. */
+/** Parses a lease duration of at least 100 ms. Throws INVALID_DURATION or INVALID_ARGUMENT naming `field`. */
 export function parseLease(value: unknown, field: string): number {
   const leaseMs = parseDuration(value, field)
   if (leaseMs >= LEASE_MS_MIN) return leaseMs

@@ -1,6 +1,6 @@
 /**
- * Reading points in time: a Date of any realm, ISO text with a zone, epoch milliseconds or seconds, and the instants of libraries for dates
- * (Temporal, Luxon, Day.js, Moment), none of which is imported.
+ * Parses points in time: a Date from any realm, an ISO string with a time zone, epoch milliseconds or seconds, and the
+ * objects of date libraries (Temporal, Luxon, Day.js, Moment). None of those libraries is imported.
  */
 import { types } from 'node:util'
 import { HoldfastError } from '../errors.ts'
@@ -9,29 +9,31 @@ import { show } from '../options/config.ts'
 /** A Date, an ISO 8601 string with a zone, or epoch milliseconds. */
 export type Instant = Date | string | number
 
-/** An instant of Temporal, Luxon, Day.js or Moment: whatever writes itself as ISO 8601. */
+/** A Temporal, Luxon, Day.js or Moment instant, or any other object whose `toJSON` returns ISO 8601. */
 export interface LibraryInstant {
   toJSON(): string | null
 }
 
-/** An object that writes itself as text, as those of libraries for dates do in ISO 8601, is that text; all else is itself. */
+/**
+ * Returns the result of `toJSON` if it is a string, as it is for date libraries. Other values are returned unchanged.
+ */
 export function writtenForm(value: unknown): unknown {
   if (typeof value !== 'object' || value === null || types.isDate(value)) return value
   try {
     const text: unknown = 'toJSON' in value && typeof value.toJSON === 'function' ? value.toJSON() : undefined
     return typeof text === 'string' ? text : value
   } catch {
-    // Day.js throws where it has no valid date.
+    // Day.js throws for an invalid date.
     return value
   }
 }
 
 const ZONED_ISO = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}(:\d{2}(\.\d+)?)?(Z|[+-]\d{2}:?\d{2})$/
-/** What Temporal puts behind the offset. */
+/** The bracketed zone name that Temporal appends to the offset. */
 const ZONE_NAME = /\[[^\]]*\]$/
 const INSTANT_MAX_MS = 8.64e15
 
-/** The platform reads 31 February as 3 March; that is somebody's mistake, not an instant. */
+/** Rejects dates such as 31 February, which `Date.parse` would silently read as 3 March. */
 function isOnCalendar(isoText: string): boolean {
   const day = isoText.slice(0, 10)
   const ms = Date.parse(`${day}T00:00:00Z`)
@@ -44,8 +46,8 @@ function readText(text: string): number {
 }
 
 /**
- * Epoch seconds, as tokens and other languages have them, lie here from 2001 to 2286; as milliseconds these are days of early 1970, which
- * no job can mean.
+ * Numbers in this range are epoch seconds between 2001 and 2286, as used by JWTs and other languages. As milliseconds
+ * they would fall in early 1970, which is never the intended time of a job.
  */
 const isInSeconds = (epoch: number): boolean => epoch >= 1e9 && epoch < 1e10
 
@@ -56,7 +58,7 @@ function toMs(value: unknown): unknown {
   return typeof written === 'number' && isInSeconds(written) ? written * 1_000 : written
 }
 
-/** Epoch milliseconds of an instant. Throws INVALID_INSTANT naming `field`. */
+/** Parses an instant into epoch milliseconds. Throws INVALID_INSTANT naming `field`. */
 export function parseInstant(value: unknown, field: string): number {
   const ms = toMs(value)
   if (typeof ms === 'number' && Math.abs(ms) <= INSTANT_MAX_MS) return Math.round(ms)
@@ -68,8 +70,8 @@ export function parseInstant(value: unknown, field: string): number {
 }
 
 /**
- * When a job may run; null: now, which whatever lies behind `nowMs` means too. A time long ago would put it before what has waited since.
- * Throws INVALID_INSTANT naming `field`.
+ * Parses the time at which a job may run. Returns null, meaning now, for a time that is not after `nowMs`: a time in
+ * the past would let the job overtake jobs that are already queued. Throws INVALID_INSTANT naming `field`.
  */
 export function parseRunAt(value: unknown, field: string, nowMs: number): number | null {
   const ms = parseInstant(value, field)

@@ -1,14 +1,14 @@
-/** The delay that a handler asks for with `RetryAfter`: a duration, an instant, or the `Retry-After` header of a response as it came. */
+/** Parses the delay of a `RetryAfter`: a duration, an instant, or the raw value of a `Retry-After` header. */
 import type { Clock } from '../clock.ts'
 import { parseDuration } from './duration.ts'
 import { parseInstant } from './instant.ts'
 
-/** The header has whole seconds, */
+/** The header as a whole number of seconds. */
 const SECONDS = /^\s*\d+\s*$/
-/** … or the date of HTTP, such as `Wed, 21 Oct 2026 07:28:00 GMT`. */
+/** The header as an HTTP date, such as `Wed, 21 Oct 2026 07:28:00 GMT`. */
 const HTTP_DATE = /^\s*[A-Z][a-z]{2}, \d{2} [A-Z][a-z]{2} \d{4} \d{2}:\d{2}:\d{2} GMT\s*$/
 
-/** Milliseconds from now; undefined: it is neither of them, and the policy chooses. */
+/** Returns the delay in milliseconds from now, or undefined if the value cannot be parsed. */
 export function retryDelay(value: unknown, clock: Clock): number | undefined {
   const isText = typeof value === 'string'
   if (isText && SECONDS.test(value)) return attempt(() => parseDuration(`${value}s`))

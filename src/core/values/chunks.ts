@@ -1,6 +1,6 @@
-/** Cutting lists into calls. */
+/** Splits a list into batches. */
 
-/** Parts in their order of at most `count` items and, all together, `size`; an item that is larger goes alone. */
+/** Returns batches of at most `count` items and a total of `size`, in order. An oversized item gets its own batch. */
 export function chunksOf<T>(
   items: readonly T[],
   sizeOf: (item: T) => number,

@@ -1,24 +1,24 @@
 /**
- * Any value that a job can hold as JSON, which the command line prints and the dashboard sends: what JSON lacks is told apart by one key. And
- * back again. Pure.
+ * Converts job values to and from the JSON that the CLI prints and the dashboard sends. A type that JSON lacks is
+ * written as an object with a single tag key.
  */
 import { isDeepStrictEqual } from 'node:util'
 
-/** What JSON leaves as it is but a terminal may act on, escaped; the value stays the same. */
+/** Characters that JSON does not escape but that a terminal may interpret. Escaping them does not change the value. */
 const UNSAFE_JSON = /[\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/g
 const escapeUnit = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`
 
 /**
- * JSON of any value that a job can hold: what JSON lacks is told apart by one key, `$bigint`, `$bytes` (base64) or
- * `$number` (`NaN`, `Infinity`, `-Infinity`), else by its class in lower case, such as `$map` or `$float32array`; dates are ISO strings;
- * `undefined` is left out.
+ * Serializes any job value as JSON. Types that JSON lacks are tagged: `$bigint`, `$bytes` (base64), `$number` (`NaN`,
+ * `Infinity`, `-Infinity`), or the class name in lower case, such as `$map` or `$float32array`. Dates become ISO
+ * strings, and `undefined` is omitted.
  */
 export function toJson(value: unknown, indent?: number): string {
   const text = JSON.stringify(jsonable(value), null, indent) ?? 'null'
   return text.replace(UNSAFE_JSON, escapeUnit)
 }
 
-/** The same as plain data, but for dates, which are left as they are. */
+/** Like `toJson`, but returns plain data instead of text. Dates are left unchanged. */
 export function jsonable(value: unknown): unknown {
   if (typeof value === 'bigint') return { $bigint: String(value) }
   if (typeof value === 'number') return Number.isFinite(value) ? value : { $number: String(value) }
@@ -28,7 +28,7 @@ export function jsonable(value: unknown): unknown {
   return jsonableKind(value) ?? Object.fromEntries(Object.entries(value).map(([key, item]) => [key, jsonable(item)]))
 }
 
-/** null: a plain object. */
+/** Returns the tagged form of a built-in type, or null for a plain object. */
 function jsonableKind(value: object): object | null {
   if (value instanceof Map) return { $map: [...value].map((entry) => entry.map(jsonable)) }
   if (value instanceof Set) return { $set: [...value].map(jsonable) }
@@ -43,7 +43,7 @@ function jsonableKind(value: object): object | null {
 const base64 = ({ buffer, byteOffset, byteLength }: ArrayBufferView): string =>
   Buffer.from(buffer, byteOffset, byteLength).toString('base64')
 
-/** By the names that `toJson` gives them. */
+/** The typed array classes, keyed by their `toJson` tag. */
 const VIEWS = new Map(
   Object.getOwnPropertyNames(globalThis)
     .filter((name) => /^(?!Uint8Array)\w+\d+(?:Clamped)?Array$/.test(name))
@@ -59,7 +59,7 @@ const ODD_NUMBERS: Readonly<Record<string, number>> = {
 }
 const BYTES = new Set(['$bytes', '$arraybuffer', '$dataview'])
 
-/** The value that `jsonable` writes as an object with this one key; undefined: there is none. */
+/** Restores a value from the tag and content that `jsonable` wrote. Returns undefined if they are not a valid pair. */
 export function reviveKind(name: string, held: unknown): unknown {
   if (typeof held === 'string') return reviveText(name, held)
   if (!Array.isArray(held)) return undefined
@@ -94,8 +94,8 @@ export const isPlain = (value: unknown): value is Readonly<Record<string, unknow
 type Shown = Readonly<Record<string, unknown>>
 
 /**
- * The value of edited JSON, beside the value that was shown and what was shown of it: what was left as it was shown is that value itself, with its
- * dates and all that was hidden in it.
+ * Converts JSON that a user edited back into a value. `source` is the original value and `shown` is the JSON that was
+ * displayed for it. Unedited parts are taken from `source`, which preserves their dates and redacted fields.
  */
 export function reviveEdited(edited: unknown, shown: unknown, source: unknown): unknown {
   if (isDeepStrictEqual(edited, shown)) return source

@@ -1,22 +1,22 @@
 /**
- * What a handler logs as plain, bounded data: what a logger is given, and what leaves a thread or a process. No getter, `toJSON`
- * or `toString` of what was logged is called for it, so a line cannot fail its handler. Used by `ctx.log` inline and in the threads;
- * the stored line is bounded further in `actors/log-line.ts`.
+ * Converts the arguments of `ctx.log` into size-limited plain data that can be passed to a logger or sent from a thread
+ * or process. It never calls a getter, `toJSON` or `toString` of a logged value, so logging cannot fail the handler.
+ * Stricter limits apply when the line is stored.
  */
 import { toFailure } from '../failure.ts'
 import { measuredPlain, type PlainLimits } from './plain-data.ts'
 
-/** Far more than a line should have, and little enough that a few hundred of them hold up nobody. */
+/** These limits are generous for one line, but low enough that a few hundred lines do not stall the worker. */
 const LOGGED: PlainLimits = { depth: 8, parts: 1_000, chars: 16_384, allChars: 32_768 }
 
 export interface LoggedLine {
   readonly fields: Readonly<Record<string, unknown>>
   readonly message: string | undefined
-  /** About as many bytes. */
+  /** The approximate size in bytes. */
   readonly size: number
 }
 
-/** `instanceof` alone would throw for a proxy that was revoked. */
+/** A bare `instanceof` would throw for a revoked proxy. */
 export function isError(value: unknown): value is Error {
   try {
     return value instanceof Error
@@ -25,7 +25,7 @@ export function isError(value: unknown): value is Error {
   }
 }
 
-/** The two arguments of `ctx.log.info` and the like. A text may come first; an error first gives the message as well. */
+/** Parses the two arguments of a `ctx.log` method. If the first is text or an error, it also provides the message. */
 export function loggedLine(first: unknown, second: unknown): LoggedLine {
   const isText = typeof first !== 'object'
   const own = isError(first) ? { err: first } : isText ? undefined : first
@@ -36,7 +36,7 @@ export function loggedLine(first: unknown, second: unknown): LoggedLine {
   return { fields, message, size: size + (message?.length ?? 0) }
 }
 
-/** A message of any type as text. */
+/** Converts a message of any type to text. */
 export function loggedText(value: unknown): string {
   const plain = loggedValue(value)
   return typeof plain === 'object' ? JSON.stringify(plain) : String(plain ?? '')
@@ -50,7 +50,7 @@ export function loggedFields(value: unknown): Readonly<Record<string, unknown>> 
   return loggedLine(value, undefined).fields
 }
 
-/** What is an object for the handler and nothing with names as data, such as a date, is given one. */
+/** Returns log fields as a record. A value without named fields, such as a date or an array, is put under `value`. */
 export function asRecord(plain: unknown): Readonly<Record<string, unknown>> {
   if (plain === null || plain === undefined) return {}
   return typeof plain === 'object' && !Array.isArray(plain) ? { ...plain } : { value: plain }
@@ -59,7 +59,10 @@ export function asRecord(plain: unknown): Readonly<Record<string, unknown>> {
 const messageOf = (shown: unknown): unknown =>
   typeof shown === 'object' && shown !== null && 'message' in shown ? shown.message : undefined
 
-/** As loggers show an error: what it is, then what else it carries. Without a prototype, from which pino would take its type. */
+/**
+ * Formats an error as loggers do: the standard fields first, then its other properties. The result has no prototype,
+ * because pino would derive the error type from it.
+ */
 function shownError(error: Error): object {
   const { name, message, code, stack, cause, errors } = toFailure(error)
   const shown: Record<string, unknown> = Object.assign(Object.create(null), { name, message, stack, cause, errors })

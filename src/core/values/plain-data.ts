@@ -1,22 +1,22 @@
 /**
- * A copy of any value as bounded plain data, without running code of the value: no getter, `toJSON`, `toString` or iterator is
- * called. What cannot be read so, or is too deep or too much, is replaced by a word for it. Used where foreign values are shown,
- * such as thrown objects and the fields of log lines; never to keep a value unchanged, see `backends/codec.ts`.
+ * Copies any value into size-limited plain data without calling its getters, `toJSON`, `toString` or iterators. Parts
+ * that are unreadable, too deep or too large are replaced by a placeholder. The copy is lossy and is meant for display,
+ * such as thrown objects and log fields. `backends/codec.ts` stores values without loss.
  */
 import { types } from 'node:util'
 
 export interface PlainLimits {
-  /** Levels of objects in objects. */
+  /** The maximum nesting depth. */
   readonly depth: number
-  /** Values in all. */
+  /** The maximum total number of values. */
   readonly parts: number
-  /** UTF-16 units of one text. */
+  /** The maximum length of one string, in UTF-16 code units. */
   readonly chars: number
-  /** Of all texts together, names included; without it only the others count. */
+  /** The maximum total length of all strings, including keys. Unlimited if absent. */
   readonly allChars?: number
 }
 
-/** `text`, well-formed and no longer than `chars`; one that was cut ends with an ellipsis. */
+/** Returns well-formed text of at most `chars` code units. Truncated text ends with an ellipsis. */
 function boundedText(text: string, chars: number): string {
   const cut = text.length > chars ? `${text.slice(0, chars - 1)}…` : text
   return cut.toWellFormed()
@@ -24,18 +24,18 @@ function boundedText(text: string, chars: number): string {
 
 const ELLIPSIS_BYTES = 3
 
-/** The same by bytes of UTF-8. */
+/** Like `boundedText`, but the limit is in bytes of UTF-8. */
 export function boundedBytes(text: string, bytes: number): string {
   if (text.length * 3 <= bytes) return text.toWellFormed()
   const encoded = Buffer.from(text.slice(0, bytes + 1))
   if (encoded.byteLength <= bytes) return text.toWellFormed()
   let end = bytes - ELLIPSIS_BYTES
-  // Not in the middle of a character.
+  // Move back to a character boundary.
   while (end > 0 && ((encoded[end] ?? 0) & 0xc0) === 0x80) end -= 1
   return `${encoded.toString('utf8', 0, end)}…`
 }
 
-/** The value of a property that is plain data; undefined when a getter or a trap would have to run, or it is not there. */
+/** Reads an own data property. Returns undefined if it is missing or is a getter, or if a proxy trap throws. */
 function ownData(value: object, key: string): unknown {
   try {
     return Object.getOwnPropertyDescriptor(value, key)?.value
@@ -49,7 +49,7 @@ const dateText = (date: Date): string => {
   return Number.isNaN(ms) ? 'Invalid Date' : new Date(ms).toISOString()
 }
 
-/** `errors` says how an error inside the value is shown; without it, like every object. */
+/** `errors` converts the errors inside the value. Without it, they are copied like any other object. */
 export function toPlain(
   value: unknown,
   limits: PlainLimits,
@@ -58,10 +58,10 @@ export function toPlain(
   return new Copy(limits, errors).of(value, 0)
 }
 
-/** What a value of the copy takes beside its text, about. */
+/** The approximate size of one value, excluding its text. */
 const PART_BYTES = 16
 
-/** The same, and about how many bytes the copy has. */
+/** Like `toPlain`, but also returns the approximate size of the copy in bytes. */
 export function measuredPlain(
   value: unknown,
   limits: PlainLimits,
@@ -96,7 +96,7 @@ class Copy {
       allChars === undefined ? chars : Math.max(1, Math.min(chars, allChars - this.chars)),
     )
     this.chars += text.length
-    // Nothing more is looked at.
+    // Stop the traversal.
     if (allChars !== undefined && this.chars >= allChars) this.left = Math.min(this.left, 0)
     return text
   }
@@ -121,7 +121,7 @@ class Copy {
     }
   }
 
-  /** Traps of a proxy are code too; one that throws, or was revoked, is not looked into. */
+  /** A proxy may be revoked or have a trap that throws. It is then replaced by a placeholder. */
   private guarded(value: object, depth: number): unknown {
     try {
       return this.ofObject(value, depth)

@@ -1,12 +1,13 @@
 /**
- * What can be kept of a value that nothing keeps as it is. A handler has done its work when it returns, so what it returned is no reason to
- * fail: what has a `toJSON` is taken as that, other instances as their own data, and the rest is left out by its place. Inline, in threads
- * and in processes alike, once a value was refused; `backends/codec.ts` says what is kept unchanged.
+ * Extracts the serializable part of a handler output that the codec (`backends/codec.ts`) has rejected. A handler that
+ * returned has done its work, so its return value must not fail the job. Objects with `toJSON` are replaced by its
+ * result, other class instances by their own properties, and the rest is omitted and reported by path. Inline handlers,
+ * threads and processes all use this module.
  */
 import { types } from 'node:util'
 import { toFailure } from '../failure.ts'
 
-/** What of an output is not kept. `isAll`: nothing of it is. */
+/** Describes the omitted parts of an output. `isAll` is true if the whole output was omitted. */
 export interface LeftOut {
   readonly why: string
   readonly isAll: boolean
@@ -14,19 +15,19 @@ export interface LeftOut {
 
 export interface Salvaged {
   readonly value: unknown
-  /** null: all of it could be taken for something that is kept. */
+  /** Null if nothing was omitted. */
   readonly leftOut: LeftOut | null
 }
 
-/** More than any store keeps, and looked through in a moment. */
+/** This is more values than any store accepts, and still quick to traverse. */
 const PARTS_MAX = 1_000_000
 const DEPTH_MAX = 64
-/** Places that are named. */
+/** The maximum number of omitted paths that the message lists. */
 const NAMED_MAX = 5
 
-/** Stands where a value was left out. */
+/** Marks a value that was omitted. */
 const NOTHING = Symbol('nothing')
-/** Its copy is being made: whoever meets it has come round in a circle. */
+/** Marks an object that is being copied. Reaching it again means that the value has a cycle. */
 const OPEN = Symbol('open')
 
 const isPlain = (value: object): boolean => {
@@ -70,7 +71,7 @@ class Salvage {
   private ofObject(value: object, at: Place): unknown {
     if (types.isDate(value)) return Number.isNaN(value.getTime()) ? this.leaveOut(at.place, 'an invalid Date') : value
     if (ArrayBuffer.isView(value) || types.isArrayBuffer(value)) {
-      // Throws for memory that was transferred.
+      // This throws if the buffer was transferred.
       new Uint8Array(ArrayBuffer.isView(value) ? value.buffer : value)
       return value
     }
@@ -89,7 +90,7 @@ class Salvage {
     if (this.parts > PARTS_MAX) throw new RangeError(`more than ${PARTS_MAX} values`)
   }
 
-  /** Each item keeps its place. */
+  /** Omitted items become null, so that the other items keep their indexes. */
   private ofItems(items: readonly unknown[], { place, depth }: Place): unknown[] {
     this.spend(items.length)
     return Array.from(items, (item, index) => {
@@ -104,7 +105,7 @@ class Salvage {
     return new Map(keys.map((key, index) => [key, items[index]]))
   }
 
-  /** The methods that an instance carries are none of its data. */
+  /** Copies own properties. The function properties of a class instance are methods and are skipped silently. */
   private ofData(value: object, { place, depth }: Place): object {
     const copy: Record<string, unknown> = {}
     const keys = Object.keys(value)
@@ -137,7 +138,7 @@ interface Place {
   readonly depth: number
 }
 
-/** Never throws. */
+/** Returns the serializable part of a value. Never throws. */
 export function salvage(value: unknown): Salvaged {
   const salvaging = new Salvage()
   const copy = salvaging.of(value, 'output')

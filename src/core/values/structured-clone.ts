@@ -1,7 +1,8 @@
 /**
- * What threads and processes send each other keeps the kinds of all values but two: a Buffer would arrive as a Uint8Array and a URL as `{}`.
- * Each crosses as a stand-in, an array that begins with a String object, which no value may hold; so does a value with one inside, so that
- * all others are neither copied nor looked through on arrival.
+ * Preserves Buffers and URLs in messages between threads and processes. Structured clone would turn a Buffer into a
+ * Uint8Array and a URL into `{}`, so each is sent as a stand-in: an array that starts with a String object, which no
+ * valid payload can contain. A value that contains stand-ins is wrapped in the same way, so that the receiver does not
+ * have to copy or traverse any other value.
  */
 import { types } from 'node:util'
 
@@ -10,14 +11,14 @@ export type StandIn = readonly [tag: object, content: unknown]
 
 const tagged = (tag: Tag, content: unknown): StandIn => [Object(tag) as object, content]
 
-/** null: the object crosses as it is. */
+/** Returns null if the object needs no stand-in. */
 export function standInFor(value: object): StandIn | null {
   if (value instanceof URL) return tagged('url', value.href)
-  // A copy: of a view into a large buffer only its own part is sent.
+  // Copy the bytes, so that a view into a large buffer does not send the whole buffer.
   return Buffer.isBuffer(value) ? tagged('buffer', new Uint8Array(value)) : null
 }
 
-/** Says to `arrived` that there are stand-ins in the value. */
+/** Marks a value as containing stand-ins that the receiver must restore. */
 export const withStandIns = (value: unknown): StandIn => tagged('value', value)
 
 function read(value: object): StandIn | null {
@@ -33,20 +34,20 @@ function original(value: object): unknown {
   return Buffer.from(buffer, byteOffset, byteLength)
 }
 
-/** A value that was sent, as it was before. */
+/** Restores the Buffers and URLs in a received value. */
 export function arrived(value: unknown): unknown {
   const standIn = typeof value === 'object' && value !== null ? read(value) : null
   return standIn === null ? value : new Exchange(original).of(standIn[1])
 }
 
-/** A value of the main thread as it may be sent; itself when it crosses as it is. */
+/** Prepares a value on the main thread for sending. Returns the value itself if it needs no stand-ins. */
 export function departing(value: unknown): unknown {
   const exchange = new Exchange(standInFor)
   const copy = exchange.of(value)
   return exchange.count === 0 ? value : withStandIns(copy)
 }
 
-/** Copies plain data with some objects in it exchanged. Parts that it refers to several times stay one. */
+/** Copies plain data and replaces selected objects in it. Shared references stay shared in the copy. */
 class Exchange {
   count = 0
   private readonly other: (value: object) => unknown
