@@ -1,9 +1,13 @@
-// The test run: build, lint, types, then every suite against what was built, and planted bugs. Ends with `N passed, N failed`.
-// What takes minutes, which is seeds, faults at random and planted bugs, comes in slices that the commit's id chooses; `--all` runs all of it.
-// Each step counts as one test, so that a build that breaks is a failure with a number and not a silence.
-// Of a whole run, a few tests that failed are run again when nothing else runs: with their file, then alone. One that holds three times of
-// three was kept from its time by the others. It counts as passed and is told, so that somebody mends it; a fault fails again.
-// `--quick` runs what needs no server and no disk, for work in between. Other arguments are handed on to vitest; with any, only vitest runs.
+// Runs the build, lint, type check, test suites and planted bugs. The last line contains `N passed, N failed`.
+// Each step outside vitest counts as one test, so a broken build shows up in that count.
+//
+// Slow tests (seeds, random faults, planted bugs) are split into slices, and the commit id selects one slice.
+// A test that fails in the full run and passes when rerun alone is reported as flaky.
+//
+//   --all    runs every slice, and fails on flaky tests
+//   --quick  runs only tests that need no server and no disk
+//
+// Other arguments are passed to vitest. Lint, type check, reruns and planted bugs are then skipped.
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -13,7 +17,7 @@ import { sliceOfCommit } from './slice.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const bin = (name) => join(root, 'node_modules', '.bin', name)
-/** Pure tests and the memory store, without the two that take as long as all the others. */
+/** Unit tests and the memory backend, without the two slowest files. */
 const QUICK = [
   'test/conformance/coverage.test.ts',
   'test/conformance/memory.test.ts',
@@ -37,20 +41,20 @@ if (isQuick) {
 }
 let passed = 0
 let failed = 0
-/** Said once more at the end: a long run hides them. */
+/** Repeated in the summary, because they are hard to find in a long log. */
 const failures = []
-const doubts = []
+const flaky = []
 const WITHOUT_GIT = '0'
-/** More than so many are no accident. */
-const DOUBTED_MAX = 3
+/** More failures than this point to a real fault, so the tests are not rerun. */
+const RERUNS_MAX = 3
 
 function chooseSlice() {
   if (isAll) delete process.env.HOLDFAST_SLICE
   else if (filters.length === 0) process.env.HOLDFAST_SLICE ||= sliceOfCommit() ?? WITHOUT_GIT
   const slice = process.env.HOLDFAST_SLICE
-  if (!slice) return 'everything, without slices'
-  const why = slice === WITHOUT_GIT ? ', which is always the same where git knows of no commit' : ''
-  return `slice ${slice} of seeds, faults and planted bugs${why}; HOLDFAST_SLICE=${slice} npm test runs it again, npm run test:all everything`
+  if (!slice) return 'all slices'
+  const why = slice === WITHOUT_GIT ? ' (the default without a git commit)' : ''
+  return `slice ${slice} of seeds, faults and planted bugs${why}. Repeat it with HOLDFAST_SLICE=${slice} npm test, or run all slices with npm run test:all.`
 }
 
 function step(name, command, args) {
@@ -66,7 +70,7 @@ function step(name, command, args) {
   return isOk
 }
 
-// Servers that cannot be had are a failure with a number, never tests that were silently left out.
+// An unavailable server counts as a failure, so its tests are never skipped silently.
 function findServices() {
   console.log('> services for the tests')
   const { status, stdout } = spawnSync(process.execPath, [join(root, 'scripts', 'find-services.mjs')], {
@@ -100,44 +104,43 @@ function vitest(args) {
     const [report, errors] = [file, unhandled].map((path) => JSON.parse(readFileSync(path, 'utf8')))
     return { ...testsOf(report), errors, status }
   } catch (error) {
-    console.error(`no report of the tests: ${error.message}`)
+    console.error(`Could not read the vitest report: ${error.message}`)
     return null
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }
 }
 
-/** Each test of a report once; `broken` are files that failed though no test of theirs did. */
+/** Groups the tests of a report by result. `broken` lists files that failed without a failed test. */
 function testsOf({ testResults }) {
-  const tests = { passed: 0, fallen: [], missing: [], broken: [] }
+  const tests = { passed: 0, failed: [], missing: [], broken: [] }
   for (const { name, status, assertionResults } of testResults) {
     const file = relative(root, name)
     for (const { fullName: title, status } of assertionResults) {
       if (status === 'passed') tests.passed += 1
-      else if (status === 'failed') tests.fallen.push({ file, title })
+      else if (status === 'failed') tests.failed.push({ file, title })
       else tests.missing.push(`${file}: ${title} (${status})`)
     }
     if (status === 'failed' && assertionResults.every((test) => test.status !== 'failed'))
-      tests.broken.push(`${file}: failed outside its tests, or nothing of it ran`)
+      tests.broken.push(`${file}: failed to load, or failed outside a test`)
   }
   return tests
 }
 
 const escaped = (text) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
 
-function holds(what, args) {
-  console.log(`> again, by itself: ${what}`)
+function passesRerun(name, args) {
+  console.log(`> rerunning alone: ${name}`)
   const report = vitest(args)
   return report !== null && report.status === 0 && report.passed > 0
 }
 
-const filesThatHold = new Map()
+const rerunFiles = new Map()
 
-/** Whether its whole file holds when nothing runs beside it, and then the test alone, twice. */
-function holdsAlone({ file, title }) {
-  if (!filesThatHold.has(file)) filesThatHold.set(file, holds(file, [file]))
-  const alone = [file, '--testNamePattern', `^${escaped(title)}$`]
-  return filesThatHold.get(file) && holds(title, alone) && holds(title, alone)
+/** Reruns the whole file first, so that a test that always fails after its neighbours is not mistaken for flaky. */
+function passesAlone({ file, title }) {
+  if (!rerunFiles.has(file)) rerunFiles.set(file, passesRerun(file, [file]))
+  return rerunFiles.get(file) && passesRerun(title, [file, '--testNamePattern', `^${escaped(title)}$`])
 }
 
 function suites() {
@@ -147,25 +150,20 @@ function suites() {
     return
   }
   passed += report.passed
-  // A test that did not run has not passed: there are no skips here.
-  const others = [
-    ...report.missing,
-    ...report.broken,
-    ...report.errors.map((message) => `outside all tests: ${message}`),
-  ]
+  // Skipped tests count as failures.
+  const others = [...report.missing, ...report.broken, ...report.errors.map((message) => `unhandled error: ${message}`)]
   failures.push(...others)
   failed += others.length
-  const areFew = filters.length === 0 && others.length === 0 && report.fallen.length <= DOUBTED_MAX
-  for (const test of report.fallen) {
-    if (areFew && holdsAlone(test)) {
-      passed += 1
-      doubts.push(`${test.file}: ${test.title} failed beside the others; by itself its file held, and it three times`)
+  const shouldRerun = filters.length === 0 && others.length === 0 && report.failed.length <= RERUNS_MAX
+  for (const test of report.failed) {
+    if (shouldRerun && passesAlone(test)) {
+      flaky.push(`${test.file}: ${test.title}`)
     } else {
       failed += 1
       failures.push(`${test.file}: ${test.title} (failed)`)
     }
   }
-  if (report.status !== 0 && failed === 0 && report.fallen.length === 0) failed += 1
+  if (report.status !== 0 && failed === 0 && report.failed.length === 0) failed += 1
   if (report.passed === 0) failed += 1
 }
 
@@ -183,10 +181,10 @@ if (isBuilt) {
     step('planted bugs are caught', process.execPath, [join(root, 'test', 'mutants', 'run.mjs'), '--after-suites'])
 }
 
-for (const doubt of doubts) console.log(`? ${doubt}`)
+for (const test of flaky) console.log(`? flaky (failed, then passed alone): ${test}`)
 for (const failure of failures) console.log(`! ${failure}`)
 const seconds = Math.round((performance.now() - startedAt) / 1000)
 console.log(chosen)
 console.log(`${Math.floor(seconds / 60)} min ${seconds % 60} s`)
-console.log(`${passed} passed, ${failed} failed`)
-process.exitCode = failed === 0 ? 0 : 1
+console.log(`${passed} passed, ${failed} failed${flaky.length > 0 ? `, ${flaky.length} flaky` : ''}`)
+process.exitCode = failed > 0 || (isAll && flaky.length > 0) ? 1 : 0
