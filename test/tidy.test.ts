@@ -4,7 +4,7 @@ import { dirname, join, relative, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { MUTANTS } from './mutants/catalog.mjs'
-import { problemsOf } from './mutants/texts.mjs'
+import { findProblems } from './mutants/plant.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 
@@ -223,6 +223,6 @@ describe('words', () => {
   })
 })
 
-test('every planted bug finds the text that it replaces', () => {
-  expect(problemsOf(MUTANTS, join(root, '.compiled'))).toEqual([])
+test('each guard marker occurs once and has one mutant that can be planted', () => {
+  expect(findProblems(MUTANTS)).toEqual([])
 })

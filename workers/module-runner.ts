@@ -62,6 +62,7 @@ async function load(href: string): Promise<object> {
 
 /** Nothing begins once its attempt is over, nor after its deadline, of which the main thread may be too busy to tell. */
 function requireTime(scope: TaskScope, startBefore: number | null): void {
+  // @guard thread-skips-aborted-attempt
   if (scope.reason !== null) throw scope.reason
   if (startBefore !== null && sharedMonotonic() >= startBefore) {
     throw new HoldfastError('DEADLINE_EXCEEDED', 'the deadline of the job passed before its handler began')

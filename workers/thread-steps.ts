@@ -110,6 +110,7 @@ export class ThreadSteps {
       latest = work
       void Promise.allSettled([work]).then(([end]) => {
         // A try that has timed out must not answer for the next one.
+        // @guard step-ignores-superseded-try
         if (work !== latest) return
         const isDone = end.status === 'fulfilled'
         if (!isDone) thrown = end.reason

@@ -87,6 +87,7 @@ function move(
       return { ...position, offset, epoch: nextEpoch(epoch, now), holder: null, crashRecord: null }
     }
     case 'ack':
+      // @guard stream-ack-checks-epoch
       if (change.epoch !== null && change.epoch !== epoch) return 'lost'
       if (change.epoch === null && isHeld(position, now)) return 'held'
       if (change.offset < 0 || change.offset > part.end) return 'beyond'

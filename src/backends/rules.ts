@@ -42,6 +42,7 @@ export function decideFailure(failure: Failure, budget: Budget, policy: RetryPol
   if (kind === 'permanent' || kind === 'deadline') return { next: 'dead', code: failure.code.toUpperCase(), crashes: 0 }
   const crashes = kind === 'panic' ? budget.crashes + 1 : 0
   if (crashes > 0 && crashes >= budget.maxCrashes) return { next: 'dead', code: 'PANIC', crashes }
+  // @guard retry-checks-max-attempts
   if (budget.attempt >= budget.maxAttempts) return { next: 'dead', code: 'MAX_ATTEMPTS_EXCEEDED', crashes }
   return { next: 'retry', delayMs: failure.retryAfterMs ?? retryDelayMs(policy, budget.attempt, random), crashes }
 }
@@ -60,6 +61,7 @@ export function decideExpiry(budget: Budget, cancelRequested: boolean, hasDied =
   const crashes = budget.crashes + 1
   if (cancelRequested) return { next: 'cancel', crashes }
   if (!hasDied) return { next: 'release' }
+  // @guard lease-expiry-checks-max-attempts
   if (budget.attempt >= budget.maxAttempts) return { next: 'dead', code: 'MAX_ATTEMPTS_EXCEEDED', crashes }
   if (crashes >= budget.maxCrashes) return { next: 'dead', code: 'CRASH_LOOP', crashes }
   return { next: 'requeue', crashes }

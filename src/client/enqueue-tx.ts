@@ -61,6 +61,7 @@ export function throughTransaction<T>(
   try {
     caller = recogniseTransaction(transaction)
     // Where none is open, nothing can commit before a rejection is heard.
+    // @guard enqueue-requires-open-transaction
     caller.requireOpen()
   } catch (problem) {
     return rejectFirst(backend, problem)

@@ -82,6 +82,7 @@ export class JobOperations {
       jobs = await noteUnderParents([withParents(definition)], this.#context)
     }
     const { results } = await backend.ask('job.enqueue', { jobs, resend })
+    // @guard enqueue-checks-finished-parents
     if (definition.after !== undefined) linkNews.ask(linksOf(jobs))
     return this.#handle(results[0])
   }

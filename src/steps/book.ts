@@ -67,8 +67,10 @@ export class StepBook {
   read(steps: readonly StoredStep[]): void {
     for (const step of steps) {
       // A look for signals may bring what this run has written meanwhile, which has given later numbers since.
+      // @guard step-numbers-never-decrease
       if (step.number <= this.#last) continue
       const head = headOf(step)
+      // @guard step-numbers-continue-after-resume
       this.#last = step.number
       if (isReceipts(head)) {
         for (const [key, id] of decodeValue(step.value) as [string, JobId][]) this.receipts.set(key, id)
@@ -92,6 +94,7 @@ export class StepBook {
 
   /** Uses a name; null: nothing is stored under it. Throws BAD_STEP when it was used before, or for something else. */
   use(name: string, kind: StepKind): Known | null {
+    // @guard step-rejects-duplicate-name
     if (this.#used.has(name)) throw nameTaken(name)
     const known = this.#known.get(name) ?? null
     if (known !== null && known.kind !== kind) throw otherKind(name, known.kind, kind)

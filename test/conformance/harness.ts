@@ -5,6 +5,7 @@
  * Assertion 131: no test relies on completion order, fairness or exact start time of parallel workers; they assert lower
  * bounds and end states, and wait for events or conditions with a deadline.
  */
+import { resolve } from 'node:path'
 import { afterEach, beforeEach, describe } from 'vitest'
 import type { Backend, BackendOptions } from '#dist/src/backends/backend.js'
 import type { Capabilities } from '#dist/src/backends/capabilities.js'
@@ -140,6 +141,10 @@ const SUITES = [
   startsSuite,
   typeLeaseSuite,
 ] as const
+
+/** HOLDFAST_SUITE limits the run to one suite file, given by its path from the repository root. */
+const suiteFile = process.env.HOLDFAST_SUITE
+const selected: unknown[] | null = suiteFile ? Object.values(await import(resolve(suiteFile))) : null
 
 /** Handlers that do their worst: they try the worker, which is the same on every store. Of these a slice has each on some of the stores. */
 const OF_WORKERS: ReadonlySet<(typeof SUITES)[number]> = new Set([
@@ -325,8 +330,8 @@ export function describeBackend({ name, column = name, capabilities, sees = [], 
       return current
     }
     SUITES.forEach((suite, index) => {
-      if (!OF_WORKERS.has(suite) || hasTurn(STORES.indexOf(name) + index, PARTS))
-        suite({ column, capabilities, sees, harness })
+      const isInSlice = !OF_WORKERS.has(suite) || hasTurn(STORES.indexOf(name) + index, PARTS)
+      if (selected?.includes(suite) ?? isInSlice) suite({ column, capabilities, sees, harness })
     })
   })
 }

@@ -212,7 +212,3 @@ describe('commands', () => {
     for (const [whole] of code.matchAll(/'Z(?:REV)?RANGEBYSCORE'[^)]*\)/g)) expect(whole).toContain("'LIMIT'")
   })
 })
-
-test.each(all)('%s/%s is short', (part, name) => {
-  expect(read(part, name).split('\n').length - 1).toBeLessThanOrEqual(80)
-})

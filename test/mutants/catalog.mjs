@@ -1,471 +1,258 @@
 /**
- * Planted protocol bugs: each is one exact replacement in one built file, or a few that belong together, and the quick suites that
- * must notice it. `find` must occur exactly once, so that the catalogue cannot rot: `run.mjs` refuses to start otherwise.
- * Those of leases, of what tells people how things stand, of limits, of hard stops, of the SQL stores, of Redis, of `enqueueTx`, of schedules, of streams, of jobs that wait for others, of the dashboard, of bundles, of stored values and of what callers write
- * have files of their own.
+ * The planted bugs (mutants). Each one disables a guard of a safety invariant: fencing, atomicity, order or no loss.
+ *
+ * - `guard` names a marker comment in the source. plant.mjs explains markers and the values of `change`.
+ * - `test` is the test file that must fail.
+ * - `suite` limits a conformance test file to one suite.
+ *
+ * @type {readonly import('./plant.mjs').Mutant[]}
  */
-
-import { BUNDLE_MUTANTS } from './bundle.mjs'
-import { CONSUME_MUTANTS } from './consume.mjs'
-import { DASHBOARD_MUTANTS } from './dashboard.mjs'
-import { GRAPH_MUTANTS } from './graph.mjs'
-import { INPUT_MUTANTS } from './input.mjs'
-import { LEASE_MUTANTS } from './lease.mjs'
-import { LIVE_MUTANTS } from './live.mjs'
-import { LUA_MUTANTS } from './lua.mjs'
-import { POLICY_MUTANTS } from './policy.mjs'
-import { POSTGRES_MUTANTS } from './postgres.mjs'
-import { REDIS_MUTANTS } from './redis.mjs'
-import { REDIS_STEP_MUTANTS } from './redis-steps.mjs'
-import { REDIS_STREAM_MUTANTS } from './redis-stream.mjs'
-import { RESULT_MUTANTS } from './results.mjs'
-import { SCHEDULE_MUTANTS } from './schedule.mjs'
-import { SCHEDULE_STORE_MUTANTS } from './schedule-store.mjs'
-import { SQL_MUTANTS } from './sql.mjs'
-import { STEP_MUTANTS } from './steps.mjs'
-import { STOP_MUTANTS } from './stops.mjs'
-import { STREAM_MUTANTS } from './stream.mjs'
-import { TOPIC_MUTANTS } from './topic.mjs'
-import { TRANSACTIONAL_MUTANTS } from './transactional.mjs'
-import { VALUE_MUTANTS } from './value.mjs'
-
-const STORE = 'src/backends/memory/store.js'
-const CONTROL = 'src/backends/memory/control.js'
-const SETTLE = 'src/backends/memory/settle.js'
-const LANE = 'src/backends/memory/lane.js'
-const ROW_QUEUE = 'src/backends/memory/row-queue.js'
-const RULES = 'src/backends/rules.js'
-const DISPATCHER = 'src/actors/dispatch/dispatcher.js'
-const IDLE_WAIT = 'src/actors/dispatch/idle-wait.js'
-const SQLITE = 'src/backends/sqlite/statement'
-
-const EXPLORE = 'test/model/explore.test.ts'
-const ORDER = 'test/model/order.test.ts'
-const RULES_TEST = 'test/model/rules.test.ts'
-const SIMULATION = 'test/simulation/simulation.test.ts'
-const REGRESSIONS = 'test/simulation/regressions.test.ts'
-const HINTS = 'test/runtime/hints.test.ts'
-const OUTAGE = 'test/runtime/outage.test.ts'
-const PREFETCH = 'test/runtime/prefetch.test.ts'
-const TURNS = 'test/runtime/turns.test.ts'
-const MERGER = 'test/runtime/merger.test.ts'
-const SQLITE_MODEL = 'test/sqlite/model.test.ts'
-
-/**
- * `only`: a pattern for the names of tests. `second`, `secondOnly`: other suites that notice it as well, in a file of their own.
- * @typedef {{ file: string, find: string, replace: string }} Edit
- * @typedef {{ name: string, suites: readonly string[], only?: string, second?: readonly string[], secondOnly?: string }} Tests
- * @typedef {Tests & (Edit | { edits: readonly Edit[] })} Mutant
- */
-
-/** @type {readonly Mutant[]} */
 export const MUTANTS = [
+  // Memory backend and the rules that all backends share
+  { guard: 'memory-reap-checks-lease', change: 'false', test: 'test/model/explore.test.ts' },
+  { guard: 'memory-reap-clears-token', change: 'drop', test: 'test/model/explore.test.ts' },
+  { guard: 'memory-force-cancel-clears-token', change: 'drop', test: 'test/model/explore.test.ts' },
+  { guard: 'memory-cancel-skips-finished-job', change: 'drop', test: 'test/model/explore.test.ts' },
+  { guard: 'memory-enqueue-deduplicates-key', change: 'false', test: 'test/simulation/simulation.test.ts' },
+  { guard: 'memory-enqueue-deduplicates-id', change: 'false', test: 'test/simulation/simulation.test.ts' },
+  { guard: 'memory-claim-counts-attempt', change: 'drop', test: 'test/model/explore.test.ts' },
+  { guard: 'memory-release-refunds-attempt', change: 'drop', test: 'test/model/explore.test.ts' },
+  { guard: 'retry-checks-max-attempts', change: 'false', test: 'test/model/rules.test.ts' },
+  { guard: 'lease-expiry-checks-max-attempts', change: 'false', test: 'test/model/rules.test.ts' },
+
+  // Dispatcher
+  { guard: 'dispatcher-resends-unanswered-acks', change: 'drop', test: 'test/simulation/simulation.test.ts' },
+  { guard: 'dispatcher-marks-resent-claim', change: 'false', test: 'test/simulation/simulation.test.ts' },
+  { guard: 'store-call-reports-unknown-outcome', change: 'false', test: 'test/simulation/regressions.test.ts' },
+  { guard: 'cancelled-prefetched-job-never-starts', change: 'false', test: 'test/runtime/prefetch.test.ts' },
   {
-    name: 'settle-without-token',
-    file: SETTLE,
-    find: 'if (!row.isHeldBy(settlement.token)) {',
-    replace: "if (row.state !== 'running') {",
-    suites: [EXPLORE, SIMULATION],
+    guard: 'aborted-attempt-never-starts',
+    change: 'true',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/hostile/starts.suite.ts',
+  },
+  { guard: 'thread-skips-aborted-attempt', change: 'drop', test: 'test/pool/start.test.ts' },
+  {
+    guard: 'shutdown-aborts-running-jobs',
+    change: 'drop',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/conformance/stop.suite.ts',
   },
   {
-    name: 'renew-without-token',
-    file: STORE,
-    find: `if (!row.isHeldBy(token))
-                return 'leaseLost';
-            row.run.leaseExpiresAt = now + leaseMs;`,
-    replace: `if (row.state !== 'running')
-                return 'leaseLost';
-            row.run.leaseExpiresAt = now + leaseMs;`,
-    suites: [EXPLORE, SIMULATION],
+    guard: 'stopped-worker-withdraws-claim',
+    change: 'drop',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/hostile/shutdown.suite.ts',
+  },
+  { guard: 'failed-job-update-keeps-logs', change: 'drop', test: 'test/runtime/notes.test.ts' },
+
+  // Leases
+  { guard: 'reaper-runs-periodically', change: 'drop', test: 'test/simulation/simulation.test.ts' },
+  { guard: 'blocked-worker-stops-renewing', change: 'false', test: 'test/runtime/lease-keeper.test.ts' },
+  { guard: 'reaper-waits-after-pause', change: 'drop', test: 'test/runtime/lease-keeper.test.ts' },
+  { guard: 'late-claim-verifies-lease', change: 'drop', test: 'test/runtime/lease-keeper.test.ts' },
+  {
+    guard: 'lost-lease-blocks-writes',
+    change: 'drop',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/conformance/lease-loss.suite.ts',
   },
   {
-    name: 'note-without-token',
-    file: SETTLE,
-    find: `if (!row.isHeldBy(token))
-            return 'leaseLost';
-        takeNote(row, each, now);`,
-    replace: 'takeNote(row, each, now);',
-    suites: [SIMULATION],
+    guard: 'rejected-write-reports-lost-lease',
+    change: 'drop',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/conformance/lease-loss.suite.ts',
+  },
+
+  // SQLite and the shared SQL code
+  { guard: 'sqlite-release-checks-token', change: 'drop', test: 'test/sqlite/model.test.ts' },
+  { guard: 'sqlite-finish-checks-token', change: 'drop', test: 'test/sqlite/model.test.ts' },
+  { guard: 'sqlite-renew-checks-token', change: 'drop', test: 'test/sqlite/model.test.ts' },
+  { guard: 'sql-enqueue-withdraws-duplicate', change: 'drop', test: 'test/postgres/enqueue-again.test.ts' },
+
+  // PostgreSQL
+  { guard: 'postgres-ack-checks-token', change: 'drop', test: 'test/postgres/statement.test.ts' },
+  { guard: 'postgres-retry-checks-token', change: 'drop', test: 'test/postgres/model.test.ts' },
+  { guard: 'postgres-release-checks-token', change: 'drop', test: 'test/postgres/model.test.ts' },
+  { guard: 'postgres-requeue-checks-token', change: 'drop', test: 'test/postgres/model.test.ts' },
+  { guard: 'postgres-renew-checks-token', change: 'drop', test: 'test/postgres/model.test.ts' },
+  { guard: 'postgres-job-update-checks-token', change: 'drop', test: 'test/postgres/model.test.ts' },
+  { guard: 'postgres-finish-checks-token', change: 'drop', test: 'test/postgres/model.test.ts' },
+  {
+    guard: 'postgres-delete-checks-token',
+    change: 'drop',
+    test: 'test/conformance/postgres.test.ts',
+    suite: 'test/conformance/lease.suite.ts',
+  },
+  { guard: 'postgres-reap-checks-expiry', change: 'drop', test: 'test/postgres/model.test.ts' },
+  { guard: 'postgres-token-reset-checks-token', change: 'drop', test: 'test/postgres/statement.test.ts' },
+  { guard: 'postgres-limited-claim-locks-queue', change: 'drop', test: 'test/postgres/policy.test.ts' },
+  { guard: 'postgres-reports-partial-write', change: 'false', test: 'test/postgres/runner.test.ts' },
+  { guard: 'postgres-batch-deduplicates-id', change: 'false', test: 'test/postgres/enqueue.test.ts' },
+  { guard: 'postgres-detects-rolled-back-commit', change: 'false', test: 'test/postgres/link.test.ts' },
+  { guard: 'postgres-finished-transaction-rejects-queries', change: 'false', test: 'test/postgres/link.test.ts' },
+  { guard: 'postgres-lost-reply-is-unknown', change: 'true', test: 'test/postgres/errors.test.ts' },
+  { guard: 'postgres-late-reply-is-unknown', change: 'false', test: 'test/postgres/errors.test.ts' },
+
+  // Redis
+  { guard: 'redis-renew-checks-token', change: 'true', test: 'test/lua/bounds.test.ts' },
+  { guard: 'redis-reap-checks-expiry', change: 'drop', test: 'test/lua/bounds.test.ts' },
+  { guard: 'redis-reap-clears-token', change: 'drop', test: 'test/lua/bounds.test.ts' },
+  { guard: 'redis-force-cancel-clears-token', change: 'drop', test: 'test/lua/bounds.test.ts' },
+  { guard: 'redis-ack-honours-cancellation', change: 'false', test: 'test/lua/script.test.ts' },
+  { guard: 'redis-failure-removes-lease', change: 'drop', test: 'test/lua/bounds.test.ts' },
+  { guard: 'redis-release-refunds-attempt', change: 'drop', test: 'test/lua/bounds.test.ts' },
+  { guard: 'redis-claim-removes-job-from-queue', change: 'drop', test: 'test/lua/bounds.test.ts' },
+  { guard: 'redis-batch-deduplicates-key', change: 'drop', test: 'test/lua/script.test.ts' },
+  { guard: 'redis-enqueue-deduplicates-id', change: 'false', test: 'test/lua/script.test.ts' },
+  { guard: 'redis-checks-permissions-before-writing', change: 'false', test: 'test/lua/refusal.test.ts' },
+  { guard: 'redis-resent-claim-finds-its-jobs', change: 'false', test: 'test/redis/calls.test.ts' },
+  { guard: 'redis-resent-claim-reads-all-leases', change: 'true', test: 'test/redis/calls.test.ts' },
+  { guard: 'redis-rejects-replica', change: 'false', test: 'test/redis/server-states.test.ts' },
+  { guard: 'redis-write-waits-for-replicas', change: 'false', test: 'test/redis/server-states.test.ts' },
+  { guard: 'redis-renews-before-claiming', change: 'false', test: 'test/redis/calls.test.ts' },
+  { guard: 'redis-detects-failover', change: 'true', test: 'test/redis/server-facts.test.ts' },
+  { guard: 'redis-reports-partial-enqueue', change: 'true', test: 'test/redis/calls.test.ts' },
+
+  // Steps
+  {
+    guard: 'step-waits-for-checkpoint',
+    change: 'drop',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/conformance/step-worker.suite.ts',
   },
   {
-    name: 'reap-without-token',
-    file: STORE,
-    find: 'if (!row.isHeldBy(decision.token) || row.run.leaseExpiresAt > now)',
-    replace: "if (row.state !== 'running' || row.run.leaseExpiresAt > now)",
-    suites: [EXPLORE],
+    guard: 'step-rejects-duplicate-name',
+    change: 'false',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/conformance/step-worker.suite.ts',
   },
   {
-    name: 'reap-without-expiry',
-    file: STORE,
-    find: '!row.isHeldBy(decision.token) || row.run.leaseExpiresAt > now',
-    replace: '!row.isHeldBy(decision.token)',
-    suites: [EXPLORE, SIMULATION],
+    guard: 'step-numbers-continue-after-resume',
+    change: 'drop',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/conformance/step-worker.suite.ts',
   },
   {
-    name: 'reap-leaves-the-token',
-    file: STORE,
-    find: `const verdict = this.settle(decision, now);
-            row.run.token = null;`,
-    replace: 'const verdict = this.settle(decision, now);',
-    suites: [EXPLORE, SIMULATION],
+    guard: 'step-wait-keeps-its-start',
+    change: 'false',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/conformance/step-wait.suite.ts',
+  },
+  { guard: 'step-ignores-superseded-try', change: 'false', test: 'test/runtime/steps.test.ts' },
+  { guard: 'step-numbers-never-decrease', change: 'false', test: 'test/runtime/steps.test.ts' },
+  {
+    guard: 'memory-suspend-checks-signals',
+    change: 'true',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/conformance/step.suite.ts',
   },
   {
-    name: 'expiry-one-millisecond-late',
-    file: STORE,
-    find: '.filter(({ run }) => run.leaseExpiresAt <= now)',
-    replace: '.filter(({ run }) => run.leaseExpiresAt < now)',
-    suites: [EXPLORE],
+    guard: 'memory-step-consumes-signal',
+    change: 'false',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/conformance/step.suite.ts',
   },
   {
-    name: 'force-leaves-the-lease',
-    file: CONTROL,
-    find: 'row.run.token = null;',
-    replace: '',
-    suites: [EXPLORE],
+    guard: 'redis-checkpoint-is-stored-once',
+    change: 'true',
+    test: 'test/conformance/redis.test.ts',
+    suite: 'test/conformance/step.suite.ts',
+  },
+  { guard: 'redis-suspend-checks-signals', change: 'false', test: 'test/redis/steps.test.ts' },
+  { guard: 'redis-step-consumes-signal', change: 'false', test: 'test/redis/steps.test.ts' },
+  { guard: 'redis-new-job-drops-stale-checkpoints', change: 'false', test: 'test/redis/steps.test.ts' },
+
+  // Dependencies
+  {
+    guard: 'enqueue-checks-finished-parents',
+    change: 'drop',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/conformance/graph.suite.ts',
   },
   {
-    name: 'cancel-of-what-has-ended',
-    file: CONTROL,
-    find: `if (isTerminal(row.state))
-            return 'already_terminal';`,
-    replace: '',
-    suites: [EXPLORE, SIMULATION],
+    guard: 'memory-child-waits-for-all-parents',
+    change: 'false',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/conformance/link.suite.ts',
   },
   {
-    name: 'requested-cancellation-forgotten',
-    file: SETTLE,
-    find: "kind !== 'dead' && kind !== 'cancel')",
-    replace: "kind !== 'dead' && kind !== 'cancel' && kind !== 'requeue')",
-    suites: [EXPLORE],
+    guard: 'sql-retention-keeps-needed-parent',
+    change: 'false',
+    test: 'test/conformance/sqlite.test.ts',
+    suite: 'test/conformance/link.suite.ts',
+  },
+  { guard: 'redis-child-waits-for-all-parents', change: 'false', test: 'test/redis/graph-model.test.ts' },
+
+  // Topics
+  { guard: 'sql-new-partition-waits-for-old-jobs', change: 'true', test: 'test/postgres/topic.test.ts' },
+  { guard: 'postgres-detects-partition-conflict', change: 'false', test: 'test/postgres/topic.test.ts' },
+  { guard: 'redis-next-in-partition-checks-lease', change: 'false', test: 'test/lua/topic-next.test.ts' },
+  {
+    guard: 'redis-new-partition-waits-for-old-jobs',
+    change: 'drop',
+    test: 'test/conformance/redis.test.ts',
+    suite: 'test/conformance/topic.suite.ts',
+  },
+
+  // Schedules
+  {
+    guard: 'memory-schedule-checks-revision',
+    change: 'false',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/conformance/schedule.suite.ts',
   },
   {
-    name: 'claim-ignores-run-at',
-    file: LANE,
-    find: 'row !== undefined && row.runAt <= now;',
-    replace: 'row !== undefined;',
-    suites: [ORDER, SIMULATION],
+    guard: 'sql-rejected-tick-rolls-back',
+    change: 'drop',
+    test: 'test/conformance/sqlite.test.ts',
+    suite: 'test/conformance/schedule-fire.suite.ts',
+  },
+  { guard: 'redis-tick-enqueues-pending-jobs', change: 'false', test: 'test/redis/schedule.test.ts' },
+  { guard: 'redis-tick-enqueues-once', change: 'true', test: 'test/redis/schedule.test.ts' },
+
+  // Streams
+  { guard: 'lost-partition-aborts-handler', change: 'drop', test: 'test/runtime/consumers.test.ts' },
+  {
+    guard: 'consumer-stops-at-failed-event',
+    change: 'false',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/conformance/consume.suite.ts',
   },
   {
-    name: 'claim-beyond-its-limit',
-    file: 'src/backends/memory/types-aside.js',
-    find: 'rows.length < wanted &&',
-    replace: 'rows.length <= wanted &&',
-    suites: [ORDER],
+    guard: 'consumer-reports-missed-events',
+    change: 'drop',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/conformance/consume.suite.ts',
   },
   {
-    name: 'due-order-by-the-row-as-it-is-now',
-    file: ROW_QUEUE,
-    find: 'const byRunAt = (a, b) => a.runAt - b.runAt',
-    replace: 'const byRunAt = (a, b) => a.row.runAt - b.row.runAt',
-    suites: [ORDER],
+    guard: 'stream-ack-checks-epoch',
+    change: 'false',
+    test: 'test/conformance/sqlite.test.ts',
+    suite: 'test/conformance/stream.suite.ts',
   },
   {
-    name: 'key-not-looked-up',
-    file: STORE,
-    find: 'if (first !== undefined)',
-    replace: 'if (first === null)',
-    suites: [SIMULATION],
+    guard: 'redis-stream-ack-checks-epoch',
+    change: 'false',
+    test: 'test/conformance/redis.test.ts',
+    suite: 'test/conformance/stream.suite.ts',
   },
   {
-    name: 'repeated-enqueue-creates-again',
-    file: STORE,
-    find: 'if (same !== undefined)',
-    replace: 'if (same === null)',
-    suites: [SIMULATION],
+    guard: 'redis-publish-deduplicates-resend',
+    change: 'false',
+    test: 'test/conformance/redis.test.ts',
+    suite: 'test/conformance/stream.suite.ts',
   },
+  { guard: 'redis-feed-relays-once', change: 'true', test: 'test/redis/feed.test.ts' },
+  { guard: 'postgres-publish-locks-partition', change: 'drop', test: 'test/postgres/stream.test.ts' },
+
+  // Transactions
+  { guard: 'enqueue-requires-open-transaction', change: 'drop', test: 'test/transactional/synchronous.test.ts' },
+  { guard: 'sqlite-transaction-checks-database', change: 'drop', test: 'test/transactional/synchronous.test.ts' },
   {
-    name: 'grant-not-charged',
-    file: STORE,
-    find: 'row.run.attempts += 1;',
-    replace: '',
-    suites: [EXPLORE, SIMULATION],
+    guard: 'step-transaction-waits-for-commit',
+    change: 'true',
+    test: 'test/conformance/postgres.test.ts',
+    suite: 'test/conformance/step-transaction.suite.ts',
   },
-  {
-    name: 'release-charged',
-    file: SETTLE,
-    find: 'row.run.attempts -= 1;',
-    replace: '',
-    suites: [EXPLORE, SIMULATION],
-  },
-  {
-    name: 'deadline-not-looked-at',
-    file: STORE,
-    find: 'deadlined.push(...this.buryDeadlined(lane, now, keepDeadIn(claim, lane.name)));',
-    replace: '',
-    suites: [SIMULATION],
-  },
-  {
-    name: 'paused-lane-claimed',
-    file: STORE,
-    find: 'if (lane === undefined || lane.pause !== null)',
-    replace: 'if (lane === undefined)',
-    suites: [SIMULATION],
-  },
-  {
-    name: 'epoch-of-the-clock-alone',
-    file: RULES,
-    find: 'return nextEpochUs(previous, Math.floor(storeNowMs * 1000));',
-    replace: 'return Math.floor(storeNowMs * 1000);',
-    suites: [RULES_TEST, SIMULATION],
-  },
-  {
-    name: 'epoch-of-a-counter-alone',
-    file: RULES,
-    find: 'return nextEpochUs(previous, Math.floor(storeNowMs * 1000));',
-    replace: 'return previous + 1;',
-    suites: [RULES_TEST],
-  },
-  {
-    name: 'retry-forgets-the-budget',
-    file: RULES,
-    find: `if (budget.attempt >= budget.maxAttempts)
-        return { next: 'dead', code: 'MAX_ATTEMPTS_EXCEEDED', crashes };
-    return { next: 'retry'`,
-    replace: "return { next: 'retry'",
-    suites: [RULES_TEST, SIMULATION],
-  },
-  {
-    name: 'expiry-forgets-the-budget',
-    file: RULES,
-    find: `if (budget.attempt >= budget.maxAttempts)
-        return { next: 'dead', code: 'MAX_ATTEMPTS_EXCEEDED', crashes };
-    if (crashes`,
-    replace: 'if (crashes',
-    suites: [RULES_TEST, SIMULATION],
-  },
-  {
-    name: 'notify-only-wake-up',
-    file: IDLE_WAIT,
-    find: 'this.timer = timers.set(wake,',
-    replace: 'this.timer = timers.set(() => {},',
-    suites: [SIMULATION],
-    second: ['test/redis/fault-server.test.ts'],
-    secondOnly: 'F30',
-  },
-  {
-    name: 'wake-ups-for-a-busy-worker',
-    file: IDLE_WAIT,
-    find: 'wakeUps.want(isIdle);',
-    replace: 'wakeUps.want(true);',
-    suites: [HINTS],
-  },
-  {
-    name: 'wake-ups-while-claiming',
-    file: IDLE_WAIT,
-    find: 'this.options.wakeUps.want(false);',
-    replace: ';',
-    suites: [HINTS],
-  },
-  {
-    name: 'poll-rarer-without-wake-ups',
-    file: IDLE_WAIT,
-    find: 'isIdle && wakeUps.isReliable ?',
-    replace: 'true ?',
-    suites: [HINTS],
-  },
-  {
-    name: 'renewal-under-way-counted-as-fresh',
-    file: 'src/actors/lease/lease-keeper.js',
-    find: 'return this.underWay ?? this.renew();',
-    replace: 'return undefined;',
-    suites: [HINTS],
-  },
-  {
-    name: 'stop-waits-for-a-silent-store',
-    file: 'src/actors/dispatch/shutdown.js',
-    find: 'await this.tellTheStore();',
-    replace: 'await isQuiet;',
-    suites: [OUTAGE],
-  },
-  {
-    name: 'stop-gives-up-on-a-slow-store',
-    file: 'src/actors/dispatch/shutdown.js',
-    find: 'for (let before = -1; !dispatcher.isQuiet',
-    replace: 'for (let before = -1; before === -1 && !dispatcher.isQuiet',
-    suites: [OUTAGE],
-  },
-  {
-    name: 'close-leaves-calls-under-way',
-    file: 'src/actors/kernel/backend-actor.js',
-    find: 'this.caller.abandon();',
-    replace: ';',
-    suites: [OUTAGE],
-  },
-  {
-    name: 'every-warning-written',
-    file: 'src/core/telemetry.js',
-    find: 'now - last.at < WARNING_EVERY_MS',
-    replace: 'false',
-    suites: [OUTAGE],
-  },
-  {
-    name: 'unanswered-settlements-forgotten',
-    file: 'src/actors/dispatch/turn-queue.js',
-    find: 'this.endings = [...endings, ...this.endings];',
-    replace: 'this.endings = [...this.endings];',
-    suites: [SIMULATION],
-  },
-  {
-    name: 'lost-answer-claimed-anew',
-    file: 'src/actors/kernel/backend-actor.js',
-    find: 'return mayBeDone ? { ...turn, resend: true } : turn;',
-    replace: 'return turn;',
-    suites: [SIMULATION],
-  },
-  {
-    name: 'merged-grants-to-the-wrong-worker',
-    file: 'src/actors/kernel/backend-actor.js',
-    find: 'grants: reply.grants.slice(grant - claims.length, grant),',
-    replace: 'grants: reply.grants.slice(0, claims.length),',
-    suites: [SIMULATION],
-  },
-  {
-    name: 'merged-settlement-lost',
-    file: 'src/actors/kernel/backend-actor.js',
-    find: 'settlements: requests.flatMap(({ settlements }) => settlements),',
-    replace: 'settlements: requests.flatMap(({ settlements }) => settlements).slice(0, 1),',
-    suites: [REGRESSIONS],
-  },
-  {
-    name: 'unknown-told-as-not-done',
-    file: 'src/actors/kernel/store-call.js',
-    find: 'throw mayBeDone ? asUnknown(error) : error;',
-    replace: 'throw error;',
-    suites: [REGRESSIONS],
-  },
-  {
-    name: 'more-jobs-than-slots',
-    edits: [
-      { file: DISPATCHER, find: 'while (this.running < this.concurrency && (', replace: 'while ((' },
-      {
-        file: DISPATCHER,
-        find: '(this.taken < this.concurrency ? this.prefetch.take()',
-        replace: '(true ? this.prefetch.take()',
-      },
-    ],
-    suites: [REGRESSIONS],
-  },
-  {
-    name: 'held-jobs-kept',
-    file: DISPATCHER,
-    find: 'this.prefetch.takeHeldSince(this.options.env.clock.monotonic() - HELD_MS)',
-    replace: '[]',
-    suites: [PREFETCH],
-  },
-  {
-    name: 'given-back-and-taken-again',
-    file: DISPATCHER,
-    find: 'this.prefetch.turnedSlow();',
-    replace: ';',
-    suites: [PREFETCH],
-  },
-  {
-    name: 'callers-not-gathered',
-    file: 'src/actors/kernel/merger.js',
-    find: 'defer !== undefined && answered > 1',
-    replace: 'false',
-    suites: [MERGER],
-  },
-  {
-    name: 'calls-share-unevenly',
-    file: 'src/actors/kernel/merger.js',
-    find: 'Math.min(sizeMax, share)',
-    replace: 'sizeMax',
-    suites: [MERGER],
-  },
-  {
-    name: 'two-claims-at-once',
-    file: DISPATCHER,
-    find: 'this.isDraining || this.inFlight.isClaiming || this.queue.hasSuspects',
-    replace: 'this.isDraining || this.queue.hasSuspects',
-    suites: [TURNS],
-  },
-  {
-    name: 'settlements-wait-for-a-claim',
-    file: DISPATCHER,
-    find: 'return this.overlaps && this.inFlight.isOnlyClaim && this.running + this.prefetch.size === 0 && this.queue.size > 0;',
-    replace: 'return false;',
-    suites: [TURNS],
-  },
-  {
-    name: 'claims-after-the-jobs',
-    file: DISPATCHER,
-    find: 'if (this.overlaps && this.claims.isMoreWorthHolding && this.prefetch.extra(this.concurrency) > 0)',
-    replace: 'if (false)',
-    suites: [TURNS],
-  },
-  {
-    name: 'held-job-started-though-cancelled',
-    file: 'src/actors/attempt/job-actor.js',
-    find: `this.startedAt = startedAt;
-        if (this.abortReason !== null) {`,
-    replace: `this.startedAt = startedAt;
-        if (this.abortReason === undefined) {`,
-    suites: [PREFETCH],
-  },
-  {
-    name: 'sqlite-release-without-token',
-    file: `${SQLITE}/job_release.sql`,
-    find: "recorded = max(recorded, :started)\nWHERE ns = :ns AND id = :id AND state = 'running' AND token = :token",
-    replace: "recorded = max(recorded, :started)\nWHERE ns = :ns AND id = :id AND state = 'running'",
-    suites: [SQLITE_MODEL],
-  },
-  {
-    name: 'sqlite-end-without-token',
-    file: `${SQLITE}/job_end.sql`,
-    find: 'ELSE own_key END\nFROM holdfast_job\nWHERE ns = :ns AND id = :id AND state = :from AND token IS :token',
-    replace: 'ELSE own_key END\nFROM holdfast_job\nWHERE ns = :ns AND id = :id AND state = :from',
-    suites: [SQLITE_MODEL],
-  },
-  {
-    name: 'sqlite-renew-without-token',
-    file: `${SQLITE}/lease_renew.sql`,
-    find: 'AND token = :token',
-    replace: '',
-    suites: [SQLITE_MODEL],
-  },
-  {
-    name: 'sqlite-reap-leaves-the-token',
-    file: `${SQLITE}/lease_forget.sql`,
-    find: 'SET token = NULL',
-    replace: 'SET token = token',
-    suites: [SQLITE_MODEL],
-  },
-  {
-    name: 'sqlite-promotes-too-late',
-    file: `${SQLITE}/due_promote.sql`,
-    find: '<= :now',
-    replace: '< :now',
-    suites: [SQLITE_MODEL],
-  },
-  {
-    name: 'reaper-never-looks',
-    file: 'src/actors/lease/reaper.js',
-    find: "this.arm('reap');",
-    replace: '',
-    suites: [SIMULATION],
-  },
-  ...LIVE_MUTANTS,
-  ...BUNDLE_MUTANTS,
-  ...CONSUME_MUTANTS,
-  ...DASHBOARD_MUTANTS,
-  ...INPUT_MUTANTS,
-  ...LEASE_MUTANTS,
-  ...LUA_MUTANTS,
-  ...POLICY_MUTANTS,
-  ...POSTGRES_MUTANTS,
-  ...REDIS_MUTANTS,
-  ...REDIS_STEP_MUTANTS,
-  ...REDIS_STREAM_MUTANTS,
-  ...RESULT_MUTANTS,
-  ...SCHEDULE_STORE_MUTANTS,
-  ...SQL_MUTANTS,
-  ...STOP_MUTANTS,
-  ...STEP_MUTANTS,
-  ...STREAM_MUTANTS,
-  ...SCHEDULE_MUTANTS,
-  ...GRAPH_MUTANTS,
-  ...TOPIC_MUTANTS,
-  ...TRANSACTIONAL_MUTANTS,
-  ...VALUE_MUTANTS,
 ]

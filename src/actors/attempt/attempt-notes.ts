@@ -179,6 +179,7 @@ export class AttemptNotes {
 
   /** The lease is gone: nothing is written any more. */
   refused(error: HoldfastError): void {
+    // @guard rejected-write-reports-lost-lease
     this.onLost(error)
     this.lost ??= error
     this.underWay.waiting?.reject(error)
@@ -199,6 +200,7 @@ export class AttemptNotes {
     if (isFinal) for (const step of steps) step.waiting.reject(error)
     if (isFinal || this.hasEnded || this.lost !== null) return
     this.progress ??= progress
+    // @guard failed-job-update-keeps-logs
     this.lines = [...lines, ...this.lines]
     this.trim()
     this.recorded = [...steps, ...this.recorded]

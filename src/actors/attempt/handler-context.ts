@@ -173,6 +173,7 @@ export class HandlerContext implements JobContext<unknown> {
 
   #requireLease(): void {
     const { job, isOver, abortedBy } = this.#owner
+    // @guard lost-lease-blocks-writes
     if (abortedBy?.code === 'LEASE_LOST') throw abortedBy
     if (isOver) throw leaseLost(job, 'this attempt is over')
   }

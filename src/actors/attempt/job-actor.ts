@@ -109,6 +109,7 @@ export class JobActor implements AttemptOwner, Member {
   start(startedAt: number): void {
     this.phase = 'checking'
     this.startedAt = startedAt
+    // @guard cancelled-prefetched-job-never-starts
     if (this.abortReason !== null) {
       this.failed(this.abortReason)
       return
@@ -175,6 +176,7 @@ export class JobActor implements AttemptOwner, Member {
     }
     // A job that is held without having been started ends the moment it is.
     if (this.phase === 'held') return
+    // @guard aborted-attempt-never-starts
     if (this.phase === 'checking') {
       this.failed(reason)
       return

@@ -124,6 +124,7 @@ export class StepMemory {
   async record(head: Omit<StepHead, 'leaseEpoch'>, value: Payload, takes?: number): Promise<unknown> {
     const { notes } = this.owner
     const entry = this.book.write(extended(head, { leaseEpoch: this.#leaseEpoch }), value, takes)
+    // @guard step-waits-for-checkpoint
     await this.#inLine(notes.record(entry, true))
     await this.order.turnOf(entry.number)
     return answerOf(head, value)
@@ -175,6 +176,7 @@ export class StepMemory {
       const stored = await this.#own(number)
       if (stored !== undefined) return stored
       // A commit whose reply was lost may still be under way.
+      // @guard step-transaction-waits-for-commit
       if (await this.#patiently(() => env.steps.isHeld(job))) return await this.#own(number)
       throw leaseLost(job, 'a transaction of its handler came too late')
     } catch (error) {

@@ -213,6 +213,7 @@ export class StepRun implements StepsUnderWay {
   /** When it is over; stored with the first run that gets here. */
   #begin({ name, kind, over, signal }: Wait, known: Known | null): Pick<OpenWait, 'endsAt' | 'until'> {
     const at = (until: number) => ({ endsAt: this.#memory.time.monotonicAt(until), until })
+    // @guard step-wait-keeps-its-start
     if (known !== null && known.begin !== null) return at(endOf(known.begin.step, known.begin.head))
     const now = this.#owner.env.clock.monotonic()
     const named = signal === null || signal === name ? {} : { signal }

@@ -279,6 +279,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
       else this.giveBack([actor])
     }
     if (this.recalled.size > 0) this.recalled.clear()
+    // @guard late-claim-verifies-lease
     if (jobs.length > 0) keeper.doubt(claimedAt)
   }
 

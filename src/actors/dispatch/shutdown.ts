@@ -48,6 +48,7 @@ export class Shutdown {
     for (const timer of this.patience.splice(0)) timers.clear(timer)
     if (dispatcher.isQuiet) return
     for (const actor of keeper.actors) {
+      // @guard shutdown-aborts-running-jobs
       actor.abort(abortReason('SHUTTING_DOWN', 'the worker is stopping', actor.job.id))
     }
     await this.atMost(

@@ -66,6 +66,7 @@ export class TurnQueue {
 
   /** Takes back what was not settled, in front of what came since. */
   putBack(endings: readonly Ending[], isolate: boolean): void {
+    // @guard dispatcher-resends-unanswered-acks
     this.endings = [...endings, ...this.endings]
     if (isolate) this.suspects += endings.length
   }

@@ -160,11 +160,13 @@ export class BackendActor {
    * stopped would be given jobs when the store is back.
    */
   withdraw(claim: Claim): void {
+    // @guard stopped-worker-withdraws-claim
     this.withdrawn.add(claim)
   }
 
   private revised(turn: Turn, mayBeDone: boolean): Turn {
     const isWithdrawn = (claim: Claim): boolean => this.withdrawn.has(claim)
+    // @guard dispatcher-marks-resent-claim
     if (!turn.claims.some(isWithdrawn)) return mayBeDone ? { ...turn, resend: true } : turn
     const claims = turn.claims.map((claim) => (isWithdrawn(claim) ? { ...claim, limit: 0 } : claim))
     return { ...turn, claims, resend: true }

@@ -117,6 +117,7 @@ export class StoreCaller {
         const waitMs = random.next() * Math.min(BACKOFF_CAP_MS, BACKOFF_BASE_MS * 2 ** Math.min(failures, 10))
         const isOver = clock.monotonic() - startedAt + waitMs >= budgetMs
         mayBeDone ||= callOutcome(error) === 'unknown'
+        // @guard store-call-reports-unknown-outcome
         if (!error.retryable || isOver || isToldAtOnce(type, error)) throw mayBeDone ? asUnknown(error) : error
         await this.pause(waitMs)
       }

@@ -63,6 +63,7 @@ export class Reaper extends Actor<ReaperMessage> {
   }
 
   protected override onStart(): void {
+    // @guard reaper-runs-periodically
     this.arm('reap')
     this.arm('maintain')
   }
@@ -102,6 +103,7 @@ export class Reaper extends Actor<ReaperMessage> {
 
   private async work(type: ReaperMessage['type']): Promise<void> {
     if (type === 'reap') {
+      // @guard reaper-waits-after-pause
       await this.options.afterGap()
       await reapExpired(this.options)
     } else await maintainStore(this.options)

@@ -190,6 +190,7 @@ export class PartitionRun {
     this.lease = null
     this.buffer.length = 0
     const message = `partition ${this.partition} of ${this.env.stream} was given to another consumer, or moved`
+    // @guard lost-partition-aborts-handler
     this.batch?.abort(new HoldfastError('LEASE_LOST', message, { details: { partition: this.partition } }))
     this.pause.end()
     this.env.onLost(this.partition)
@@ -226,6 +227,7 @@ export class PartitionRun {
   private passGap({ first, end }: EventsRead): void {
     const gap = first - 1 - this.readTo
     if (gap > 0) {
+      // @guard consumer-reports-missed-events
       this.missed += gap
       this.readTo = first - 1
       this.env.onMissed(this.partition, gap)
@@ -240,6 +242,7 @@ export class PartitionRun {
     const verdict = this.crashLoopAt(first) ?? (await this.handle(lease, events))
     if (lease.isLost || verdict === 'interrupted') return
     if (verdict !== 'done') {
+      // @guard consumer-stops-at-failed-event
       if (!this.env.settings.skipsPoison) return this.standStill(verdict)
       if (events.length > 1) {
         for (const event of events) if (!this.isOver(lease)) await this.deliver(lease, [event])

@@ -129,6 +129,7 @@ export class LeaseStandIn {
 
 function dueOf({ terms, pages, refused }: Watched, now: number): Due {
   const silentMs = now - (pages[0]?.beatAt ?? now)
+  // @guard blocked-worker-stops-renewing
   if (isGivenUp(silentMs, terms)) return []
   return pages.flatMap((page, number) =>
     page.held().flatMap((lease) => {

@@ -31,6 +31,7 @@ export function cancel(
   const outcomes = ids.map((id) => {
     const row = store.jobs.get(id)
     if (row === undefined) return 'not_found' as const
+    // @guard memory-cancel-skips-finished-job
     if (isTerminal(row.state)) return 'already_terminal' as const
     if (row.state === 'running' && !force) {
       row.run.cancelRequested = true
@@ -59,6 +60,7 @@ function endNow(store: Controlled, row: JobRow, { now, keepMs, dead }: Ending): 
     bury(row, dead, { now, keepMs })
     row.run.lastFailure = dead
   }
+  // @guard memory-force-cancel-clears-token
   row.run.token = null
   if (wasRunning) store.running.delete(row)
   else store.lane(row.definition.lane).dropped()

@@ -60,6 +60,7 @@ export class HeldRows {
       return 'cancelled'
     }
     open.delete(news.parent)
+    // @guard memory-child-waits-for-all-parents
     if (open.size > 0) return 'waits'
     this.delete(news.child)
     // Its delay begins now.

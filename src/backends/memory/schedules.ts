@@ -33,6 +33,7 @@ export class Schedules {
   ): ScheduleOutcome {
     const revision = this.records.get(id)?.revision ?? null
     if (revision === (to?.revision ?? null)) return 'applied'
+    // @guard memory-schedule-checks-revision
     if (revision !== from) return 'conflict'
     if (!enqueue(jobs)) return 'refused'
     if (to === null) this.records.delete(id)

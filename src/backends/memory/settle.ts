@@ -62,6 +62,7 @@ type Kind<K extends Settlement['kind']> = Extract<Settlement, { kind: K }>
 function release(row: JobRow, settlement: Kind<'release'>, now: number): void {
   if (settlement.started) record(row, now, { outcome: 'released', durationMs: settlement.durationMs, failure: null })
   row.move('release', now)
+  // @guard memory-release-refunds-attempt
   row.run.attempts -= 1
 }
 
@@ -94,6 +95,7 @@ function putAway(row: JobRow, { delayMs, awaits, seen }: Kind<'wait'>, now: numb
   run.crashes = 0
   row.move('wait', now)
   row.runAt = now + delayMs
+  // @guard memory-suspend-checks-signals
   if (awaits.length === 0 || run.steps.signalled <= seen) return
   // Nobody would wake it for a signal that came since the run looked.
   row.runAt = now

@@ -27,6 +27,7 @@ export class StepShelf {
     for (const { number, head, value, takes } of entries) {
       if (number <= (this.steps.at(-1)?.number ?? 0)) continue
       this.steps.push({ number, at, head, value })
+      // @guard memory-step-consumes-signal
       if (takes !== undefined) this.signals = this.signals.filter((signal) => signal.number !== takes)
     }
   }

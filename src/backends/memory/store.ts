@@ -141,6 +141,7 @@ export class MemoryStore {
     const now = this.clock.now()
     const results = jobs.map((definition) => {
       const same = this.jobs.get(definition.id)
+      // @guard memory-enqueue-deduplicates-id
       if (same !== undefined) return { outcome: 'created' as const, id: definition.id, state: same.state }
       const lane = this.lane(definition.lane)
       const isTopic = lane.topic !== null
@@ -148,6 +149,7 @@ export class MemoryStore {
         return { outcome: 'misplaced' as const, id: definition.id, isTopic }
       const key = definition.idempotencyKey === null ? null : keyOf(definition.lane, definition.idempotencyKey)
       const first = key === null ? undefined : this.keys.get(key)
+      // @guard memory-enqueue-deduplicates-key
       if (first !== undefined) return { outcome: 'deduplicated' as const, id: first.definition.id, state: first.state }
       const retryAfterMs = lane.limiter?.admit(now) ?? 0
       if (retryAfterMs > 0) return { outcome: 'refused' as const, id: definition.id, retryAfterMs }
@@ -268,6 +270,7 @@ export class MemoryStore {
 
   private grant(row: JobRow, claim: Claim, now: number, ordinal: number): void {
     row.move('claim', now)
+    // @guard memory-claim-counts-attempt
     row.run.attempts += 1
     row.run.leaseEpoch = nextEpoch(row.run.leaseEpoch, now)
     row.run.token = leaseToken(row.run.leaseEpoch, claim.workerId, claim.nonce, ordinal)
@@ -304,8 +307,10 @@ export class MemoryStore {
     const verdicts = decisions.map((decision) => {
       const row = this.jobs.get(decision.id)
       if (row === undefined) return 'gone' as const
+      // @guard memory-reap-checks-lease
       if (!row.isHeldBy(decision.token) || row.run.leaseExpiresAt > now) return 'leaseLost' as const
       const verdict = this.settle(decision, now)
+      // @guard memory-reap-clears-token
       row.run.token = null
       return verdict
     })

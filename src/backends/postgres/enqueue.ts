@@ -24,6 +24,7 @@ export async function runEnqueue(runner: Runner, request: Enqueue): Promise<Enqu
   } catch (error) {
     if (isUnreadable(error)) return runAny(runner, request)
     // Nothing of it was written. An id was there, so it has been sent before, whatever the request says.
+    // @guard postgres-batch-deduplicates-id
     if (sqlStateOf(error) === UNIQUE_VIOLATION) return runAny(runner, { ...request, resend: true })
     throw error
   }

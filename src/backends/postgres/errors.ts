@@ -161,6 +161,7 @@ const isOfPooler = ({ code, routine }: ServerError): boolean => code === POOLER_
 function ruleOf(error: ServerError): StateRule {
   // A plan that was kept from before a migration; a new connection makes a new one.
   if (error.code === '0A000' && error.routine === 'RevalidateCachedQuery') return STALE_PLAN
+  // @guard postgres-detects-partition-conflict
   if (error.constraint === STARTED) return HEAD_TAKEN
   if (isOfPooler(error)) return POOLER.find(([words]) => words.test(error.message))?.[1] ?? POOLER_CUT
   return STATES[error.code] ?? STATES[error.code.slice(0, 2)] ?? FAILED
@@ -206,6 +207,7 @@ export function verdictOf(thrown: unknown, server: string, stage: Stage): Verdic
   const error = known(thrown)
   if (stage === 'connect') return { ...plain, error: cannotConnect(server, error) }
   const isUndone = stage === 'transaction' || NOT_SENT.test(error.message)
+  // @guard postgres-lost-reply-is-unknown
   return { ...plain, error: connectionLost(server, error, isUndone ? 'notDone' : 'unknown') }
 }
 
@@ -252,6 +254,7 @@ export function timedOut(server: string, timeoutMs: number, stage: Stage): Holdf
   const isOpen = stage === 'statement' || stage === 'commit'
   const message = `PostgreSQL at ${server} did not answer within ${Math.round(timeoutMs)} ms; the connection was dropped`
   return new HoldfastError(isOpen ? 'STORE_TIMEOUT' : 'STORE_UNAVAILABLE', message, {
+    // @guard postgres-late-reply-is-unknown
     details: { outcome: isOpen ? 'unknown' : 'notDone', server, timeoutMs },
   })
 }

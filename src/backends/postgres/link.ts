@@ -181,6 +181,7 @@ export class PostgresLink implements Link {
     let failure: Failed | undefined
     let isOver = false
     const query: Link['query'] = async (statement, values, mode = 'object') => {
+      // @guard postgres-finished-transaction-rejects-queries
       if (isOver) throw rolledBack(this.source.server)
       try {
         return await this.send(client, { statement, values, mode }, 'transaction')
@@ -210,6 +211,7 @@ export class PostgresLink implements Link {
 
   private async commit(client: PoolClient): Promise<void> {
     const { command } = await this.exchange.command(client, 'COMMIT', 'commit')
+    // @guard postgres-detects-rolled-back-commit
     if (command !== 'COMMIT') throw rolledBack(this.source.server)
   }
 

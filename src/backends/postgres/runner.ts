@@ -69,6 +69,7 @@ export class Runner {
     try {
       return await this.follow(plan, alone, atomic)
     } catch (error) {
+      // @guard postgres-reports-partial-write
       throw hasWritten && isHoldfastError(error) ? asPartly(error) : error
     }
   }

@@ -119,6 +119,7 @@ export class Connection {
     if (hello?.status === 'rejected') throw hello.reason
     if (select?.status === 'rejected') throw noDatabase(database, select.reason)
     if (report.isLoading) throw replyError(new Error('LOADING'), server)
+    // @guard redis-rejects-replica
     if (!report.isPrimary && !acceptsReplica) throw replyError(new Error('READONLY role: replica'), server)
     return report
   }

@@ -178,6 +178,7 @@ export async function listSchedules(
   const args = [kind, after ?? '', limit, ...new Set(ids)]
   const [now, next, left, ...found] = listOf(await context.session.runShared('schedule_list', args))
   const names = new Set(listOf(left).map(textOf))
+  // @guard redis-tick-enqueues-pending-jobs
   if (names.size > 0) await takeUp(context, [...names])
   const nowMs = numberOf(now)
   const nextAt = optionalNumber(next)

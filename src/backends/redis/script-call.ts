@@ -41,6 +41,7 @@ function execute(
   const reply = link.send(name, args, timeoutMs)
   if (waitReplicas === 0 || !script.isWriting) return reply
   return Promise.all([reply, link.confirm(waitReplicas)]).then(([result, count]) => {
+    // @guard redis-write-waits-for-replicas
     if (count < waitReplicas) throw tooFewReplicas(link.server, count, waitReplicas)
     return result
   })

@@ -54,6 +54,7 @@ function readFsync(reply: RedisReply): ServerFacts['appendFsync'] {
 
 /** Another process, or another history of writes, than before: what was not replicated may be gone. */
 export function isSameServer(before: ServerReport, now: ServerReport): boolean {
+  // @guard redis-detects-failover
   return before.runId === now.runId && before.replicationId === now.replicationId
 }
 

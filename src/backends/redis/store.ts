@@ -76,6 +76,7 @@ export class RedisStore {
       (request.jobs.some(inheritsSteps) ? enqueueWithSteps : enqueue)(this.enqueuing, request),
     'job.turn': async (request) => {
       // After a change of server what is held is renewed before anything is claimed.
+      // @guard redis-renews-before-claiming
       if (request.claims.length > 0) await this.session.servers.settled()
       const reply = await new Turn(this.session, request, this.turns).take()
       for (const topic of topicsToHandOver(request, reply)) this.onReady(topic)

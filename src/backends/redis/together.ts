@@ -11,6 +11,7 @@ export async function together<T>(calls: readonly Promise<T>[]): Promise<readonl
   if (failures.length === 0) return Promise.all(calls)
   const isInPart = failures.length < calls.length || !failures.every(isNotDone)
   const [failure] = failures
+  // @guard redis-reports-partial-enqueue
   if (!isInPart || !isNotDone(failure)) throw failure
   throw new HoldfastError(failure.code, failure.message, {
     details: { ...failure.details, outcome: 'unknown' },

@@ -207,6 +207,7 @@ export class Turn {
   }
 
   private async claim(claim: Claim, joined: LaneView | null): Promise<Grant> {
+    // @guard redis-resent-claim-finds-its-jobs
     const held = this.request.resend ? await this.heldBy(claim) : []
     const state = new GrantState(claim, held)
     const [first, ...others] = claim.lanes
@@ -285,6 +286,7 @@ export class Turn {
             }),
           )
         })
+        // @guard redis-resent-claim-reads-all-leases
         if (numberOf(reply[1]) < BATCH.leases) break
       }
     }

@@ -173,6 +173,7 @@ function* withdrawCopies(created: readonly JobDefinition[]): Plan<Results> {
   const rows = [...copies.keys()].flatMap(({ id }) =>
     ['queued', 'scheduled', 'waiting'].map((from) => endRow({ ...withdrawal, id, from }, true)),
   )
+  // @guard sql-enqueue-withdraws-duplicate
   yield* write('job_end', rows)
   // SQLite has one writer, and so no copies.
   yield* change('feed_withdraw', byId([...copies.keys()].map(({ id }) => id)))

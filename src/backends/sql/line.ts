@@ -65,7 +65,10 @@ export function openHeads<H extends Head>(topic: TopicLines, heads: readonly H[]
   return heads.filter(({ line, lease_epoch }) => {
     if (lease_epoch > 0) return true
     const partition = partitionIn(line)
-    if (isOld(topic, line)) return !held.has(partition)
+    if (isOld(topic, line)) {
+      // @guard sql-new-partition-waits-for-old-jobs
+      return !held.has(partition)
+    }
     return partitionsBefore(partition, { before, count }).every((each) => !old.has(each))
   })
 }

@@ -62,6 +62,7 @@ function* endLinked(endings: readonly Ending[], rows: ReadonlyMap<JobId, LinkedR
   const isHeld = (ending: Ending): boolean => isParent(ending) && ending.isRemoval !== true
   const outcome = yield* write(
     'job_end',
+    // @guard sql-retention-keeps-needed-parent
     endings.map((ending) => endRow(isHeld(ending) ? { ...ending, keepMs: null, keepOutputMs: null } : ending, true)),
   )
   const done = endings.filter((_, index) => outcome.written[index] === true)

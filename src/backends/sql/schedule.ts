@@ -40,6 +40,7 @@ function* apply(changes: readonly ScheduleChange[]): Plan<readonly ScheduleOutco
   const written = new Set(yield* writeAll(meant))
   const jobs = [...written].flatMap((one) => one.jobs ?? [])
   if (jobs.length > 0 && !(yield* areTaken(jobs))) {
+    // @guard sql-rejected-tick-rolls-back
     yield* change('savepoint_undo', [{}])
     return null
   }

@@ -80,6 +80,7 @@ export class SqliteTransactional implements TransactionalEnqueue {
       const details = { path, outcome: 'refused' }
       throw new HoldfastError('STORE_READONLY', `the SQLite store ${path} is open for reading`, { details })
     }
+    // @guard sqlite-transaction-checks-database
     this.requireSameFile(firstValue(yield { text: MAIN_FILE, values: [] }))
     // Read in the transaction, since a namespace that is added in one that is rolled back is gone again.
     return { ns: yield* this.namespace(), now: Math.floor(this.options.clock.now()) }

@@ -46,6 +46,7 @@ end
 -- `skipped` of the `removed` entries of fifo go with what is taken. A fifo of nothing but removed entries would look like work.
 local function take_off(taken, skipped, removed)
   if taken[1] > 0 then redis.call('ZREMRANGEBYRANK', ready, 0, taken[1] - 1) end
+  -- @guard redis-claim-removes-job-from-queue
   if taken[2] > 0 then redis.call('LTRIM', fifo, taken[2], -1) end
   if removed == 0 then return end
   if redis.call('LLEN', fifo) == removed - skipped then

@@ -16,6 +16,7 @@ local function kept_for(child, ended, texts, is_kept)
   local kept = ''
   for parent in string.gmatch(child.near, '%S+') do
     local text = texts[parent] or ''
+    -- @guard redis-child-waits-for-all-parents
     if not ended[parent] and not string.find(text, '^C') then return end
     if ended[parent] and not is_kept or string.find(text, '^C%l*t') then kept = kept .. ' ' .. parent end
   end

@@ -12,6 +12,7 @@ local function permit(key, commands, count)
     local command = commands[index]
     -- Redis 8.6 and later check the argument count, so every command passed here must accept three arguments.
     -- The key is the padding because DEL treats each argument as a key. Sending a denied command raises the server's own error.
+    -- @guard redis-checks-permissions-before-writing
     if not redis.acl_check_cmd(command, key, key, key) then redis.call(command, key, '0', '0') end
   end
 end

@@ -7,6 +7,7 @@ local APPLY = {}
 
 function APPLY.release(s, job, head)
   if s.outcome ~= '' then add_attempt(s.id, job, 'released', s.duration, '') end
+  -- @guard redis-release-refunds-attempt
   job.attempts = job.attempts - 1
   job.state = 'Q'
   place_ready(s.id, head, job.run_at)
@@ -50,14 +51,18 @@ local function settle_other(s, is_reaped)
   end
   local def = redis.call('HGET', defs, s.id)
   if not def then return 'g' end
+  -- @guard redis-reap-checks-expiry
   if is_reaped and tonumber(redis.call('ZSCORE', leases, s.id) or 0) > now then return 'l' end
   local job, head, kind, verdict = run_of(text), header_of(def), s.kind, 'a'
   if not job then return 'l' end
+  -- @guard redis-ack-honours-cancellation
   if job.state == 'X' and (kind == 'retry' or kind == 'release' or kind == 'requeue' or kind == 'wait') then kind, verdict = 'cancel', 'c' end
   -- What cannot be read cannot wait anywhere either.
   if not head and kind ~= 'cancel' then kind, s.extra = 'dead', 'STORE_CORRUPT' end
+  -- @guard redis-failure-removes-lease
   redis.call('ZREM', leases, s.id)
   APPLY[kind](s, job, head)
+  -- @guard redis-reap-clears-token
   if is_reaped then job.token = wiped(job.token) end
   if kind == 'dead' then finish(s.id, job, { set = dlq, state = 'D', keep_ms = s.keep_ms, code = s.extra })
   elseif kind == 'cancel' then finish(s.id, job, { set = cancelled, state = 'K', keep_ms = s.keep_ms, code = '' })

@@ -4,6 +4,7 @@ function APPLY.wait(s, job, head)
   shelf.awaits = awaits
   Shelves.save()
   job.attempts, job.crashes = 0, '0'
+  -- @guard redis-suspend-checks-signals
   if awaits ~= '' and shelf.signalled > tonumber(seen) then
     -- Nobody would wake it for a signal that came since the run looked.
     job.state, job.run_at = 'Q', now_text

@@ -3,6 +3,7 @@ local opened, added, taken = {}, {}, {}
 
 function Shelves.open(id)
   local shelf = opened[id] or shelf_of(id, redis.call('HGET', steps, 'h ' .. id))
+  -- @guard redis-new-job-drops-stale-checkpoints
   if shelf.is_gone then
     -- Of an earlier job with this id.
     clear(shelf)
@@ -17,9 +18,11 @@ function Shelves.record(id, list, from, count)
   local shelf = Shelves.open(id)
   for at = from, from + count * 3 - 1, 3 do
     local number, takes = tonumber(list[at]), list[at + 1]
+    -- @guard redis-checkpoint-is-stored-once
     if number > shelf.last then
       shelf.last = number
       add(added, 'r' .. list[at] .. ' ' .. id, now_text .. list[at + 2])
+      -- @guard redis-step-consumes-signal
       if takes ~= '' then
         shelf.untaken = string.gsub(shelf.untaken, ',' .. takes .. ',', ',', 1)
         taken[#taken + 1] = 's' .. takes .. ' ' .. id

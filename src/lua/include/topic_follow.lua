@@ -13,6 +13,7 @@ local function heads_of(ids, tokens, named, tail)
   local members, followers = {}, {}
   for index, id in ipairs(ids) do
     local text, place = texts[index], stood[index]
+    -- @guard redis-next-in-partition-checks-lease
     if not place or not text or not is_held(text, tokens[index]) or tail and not string.find(text, tail, -57) then return end
     local partition = string.sub(place, 1, 3)
     if not string.find(named, string.sub(partition, 2) .. ',', 1, true) then return end

@@ -21,6 +21,7 @@ local function gate_of_partitions()
     if string.sub(partition, 1, 1) == old then return true end
     for number = tonumber(string.sub(partition, 2), 16) % step, before - 1, step do
       if is_taken[number] == nil then is_taken[number] = first_of(old .. string.format('%02x', number)) ~= nil end
+      -- @guard redis-new-partition-waits-for-old-jobs
       if is_taken[number] then return false end
     end
     return true

@@ -11,6 +11,7 @@ local first, last = tonumber(state[1] or 0), state[3] or ''
 local offset = first
 permit(meta, { 'HSET' })
 for at = args_read + 1, #ARGV, 3 do
+  -- @guard redis-feed-relays-once
   if ARGV[at] > last then
     offset = offset + 1
     redis.call('XADD', events, string.format('%d-0', offset), now_text .. ' ' .. ARGV[at + 1], ARGV[at + 2])

@@ -35,6 +35,7 @@ for at = args_read + 1, #ARGV do
     else
       unplace(id, head, text and job)
     end
+    -- @guard redis-force-cancel-clears-token
     job.token = wiped(job.token)
     if code then
       if keep_ms ~= '0' then redis.call('HSET', failures, id, failure) end

@@ -20,6 +20,7 @@ local letters, deduplicated, first_at = {}, {}, nil
 local stored, fresh, prior, later, beside, limits, keys, names, shares = {}, {}, {}, {}, {}, {}, {}, {}, {}
 for index = 1, #ids do
   local id, spec, body, tens, unit = ids[index], specs[index], ARGV[index * 3], digits_of(sequence + index)
+  -- @guard redis-enqueue-deduplicates-id
   if existing[index] or seen[id] then
     letters[index] = 'e'
   elseif spec and owners[spec.name] then
@@ -49,6 +50,7 @@ for index = 1, #ids do
     end
     if deadline ~= '' then add(limits, deadline, id) end
     if name ~= '' then
+      -- @guard redis-batch-deduplicates-key
       owners[name] = id
       add(keys, name, id)
       add(names, id, name)

@@ -12,6 +12,7 @@ for at = args_read + 1, #ARGV, 2 do ids[#ids + 1] = ARGV[at] end
 local texts = read('HMGET', run, ids)
 for index, id in ipairs(ids) do
   local text, token = texts[index], ARGV[args_read + index * 2]
+  -- @guard redis-renew-checks-token
   if text and is_held(text, token) then
     letters[index] = string.byte(text, 1) == 88 and 'c' or 'r'
     add(renewed, expires, id)

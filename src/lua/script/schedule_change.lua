@@ -32,6 +32,7 @@ for at = args_read + 1, #ARGV, 7 do
   local revision = string.match(redis.call('HGET', schedules, id) or '', '^[^ ]*')
   local letter = 'a'
   if revision == to then
+    -- @guard redis-tick-enqueues-once
     if jobs ~= '' and redis.call('HEXISTS', schedule_jobs, name) == 1 then letter = 'e' end
   elseif revision ~= from then
     letter = 'c'

@@ -42,6 +42,7 @@ end
 local function change(kind, known, number, who)
   if kind == 'hold' then return hold(known, number, who) end
   if kind == 'seek' then return seek(number) end
+  -- @guard redis-stream-ack-checks-epoch
   if known ~= '' and tonumber(known) ~= epoch then return 'l' end
   if kind == 'free' then
     holder = ''

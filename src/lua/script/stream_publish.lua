@@ -11,6 +11,7 @@ local hash = minute % 2 == 0 and sent_even or sent_odd
 local state = redis.call('HMGET', meta, 'end', 'minute', 'waited')
 if resend == '1' then
   local before = redis.call('HGET', sent_even, nonce) or redis.call('HGET', sent_odd, nonce)
+  -- @guard redis-publish-deduplicates-resend
   if before then return { before, 0 } end
 end
 local is_first = state[2] ~= tostring(minute)

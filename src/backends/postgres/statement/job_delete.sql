@@ -5,7 +5,9 @@ WITH
 --@include feed
 DELETE FROM holdfast.job AS job
 USING unnest($2::text[], $3::text[], $4::text[]) WITH ORDINALITY AS input (id, "from", token, i)
-WHERE job.state = input."from" AND job.token IS NOT DISTINCT FROM input.token
+WHERE job.state = input."from"
+  -- @guard postgres-delete-checks-token
+  AND job.token IS NOT DISTINCT FROM input.token
   AND NOT job.recorded AND job.idempotency_key IS NULL
   AND job.linked IS NULL AND job.replay_of IS NULL AND NOT EXISTS (SELECT FROM feed)
 --@include by_id

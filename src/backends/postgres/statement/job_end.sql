@@ -13,7 +13,9 @@ ended AS (
     id, "from", token, "to", keep_ms, outcome, attempt_failure, duration_ms, failure, failure_if_none, crashes, dlq_code,
     output, keep_output_ms, keeps_token, if_expired, linked, i
   )
-  WHERE job.state = input."from" AND job.token IS NOT DISTINCT FROM input.token
+  WHERE job.state = input."from"
+    -- @guard postgres-finish-checks-token
+    AND job.token IS NOT DISTINCT FROM input.token
     AND (input.if_expired = 0 OR job.lease_expires_at <= clock.now)
     AND (input.linked = 1 OR job.linked IS NULL AND (job.replay_of IS NULL OR input."to" <> 'completed'))
 --@include by_id

@@ -6,8 +6,12 @@ ended AS (
     state = 'queued', updated_at = clock.now, last_failure = input.failure::json, crashes = input.crashes,
     lease_expires_at = NULL, recorded = true
   FROM clock, unnest($2::text[], $3::text[], $4::text[], $5::integer[], $6::integer[]) WITH ORDINALITY AS input (id, token, failure, crashes, if_expired, i)
-  WHERE job.state || '' = 'running' AND job.token = input.token
-    AND NOT job.cancel_requested AND (input.if_expired = 0 OR job.lease_expires_at <= clock.now)
+  WHERE job.state || '' = 'running'
+    -- @guard postgres-requeue-checks-token
+    AND job.token = input.token
+    AND NOT job.cancel_requested
+    -- @guard postgres-reap-checks-expiry
+    AND (input.if_expired = 0 OR job.lease_expires_at <= clock.now)
 --@include by_id
   RETURNING job.seq, job.lease_epoch, job.started_at, job.attempts, job.worker_id, clock.now, input.i, input.failure
 ),

@@ -14,7 +14,10 @@ ended AS (
   DELETE FROM holdfast.job AS job
   USING clock, unnest($11::text[], $12::text[], $13::bigint[], $14::float8[], $15::text[], $16::bigint[]) WITH ORDINALITY
     AS input (id, token, keep_ms, duration_ms, output, keep_output_ms, i)
-  WHERE job.state || '' = 'running' AND job.token = input.token AND NOT job.recorded
+  WHERE job.state || '' = 'running'
+    -- @guard postgres-ack-checks-token
+    AND job.token = input.token
+    AND NOT job.recorded
     AND job.linked IS NULL AND job.replay_of IS NULL AND NOT EXISTS (SELECT FROM feed)
 --@include by_id
 -- What each reader of these rows asks first stands first: a row is taken apart up to the column that is wanted.

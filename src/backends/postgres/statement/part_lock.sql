@@ -5,6 +5,8 @@ SELECT part.stream_id, part.partition
 FROM holdfast.stream AS stream
 CROSS JOIN (SELECT * FROM unnest($3::integer[]) AS input (partition) ORDER BY partition) AS input
 CROSS JOIN LATERAL (
-  SELECT part.* FROM holdfast.part AS part WHERE part.stream_id = stream.stream_id AND part.partition = input.partition FOR NO KEY UPDATE
+  SELECT part.* FROM holdfast.part AS part WHERE part.stream_id = stream.stream_id AND part.partition = input.partition
+  -- @guard postgres-publish-locks-partition
+  FOR NO KEY UPDATE
 ) AS part
 WHERE stream.ns = $1 AND stream.stream = $2::text

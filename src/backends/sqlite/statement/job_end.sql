@@ -26,7 +26,10 @@ SELECT
   line, place, key_hash,
   CASE WHEN concurrency_key >= char(2) THEN concurrency_key ELSE own_key END
 FROM holdfast_job
-WHERE ns = :ns AND id = :id AND state = :from AND token IS :token AND (:if_expired = 0 OR lease_expires_at <= :now)
+WHERE ns = :ns AND id = :id AND state = :from
+  -- @guard sqlite-finish-checks-token
+  AND token IS :token
+  AND (:if_expired = 0 OR lease_expires_at <= :now)
   AND (:linked = 1 OR (linked IS NULL AND (replay_of IS NULL OR :to <> 'completed')));
 
 --! when: dropped

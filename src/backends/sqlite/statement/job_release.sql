@@ -10,5 +10,8 @@ WHERE ns = :ns AND id = :id AND state = 'running' AND token = :token AND cancel_
 UPDATE holdfast_job SET
   state = 'queued', attempts = attempts - 1, updated_at = :now, lease_expires_at = NULL,
   recorded = max(recorded, :started)
-WHERE ns = :ns AND id = :id AND state = 'running' AND token = :token AND cancel_requested = 0
+WHERE ns = :ns AND id = :id AND state = 'running'
+  -- @guard sqlite-release-checks-token
+  AND token = :token
+  AND cancel_requested = 0
   AND (:if_expired = 0 OR lease_expires_at <= :now)

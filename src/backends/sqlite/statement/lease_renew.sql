@@ -1,3 +1,5 @@
 UPDATE holdfast_job SET lease_expires_at = :now + :lease_ms
-WHERE ns = :ns AND id = :id AND state = 'running' AND token = :token
+WHERE ns = :ns AND id = :id AND state = 'running'
+  -- @guard sqlite-renew-checks-token
+  AND token = :token
 RETURNING id, token, cancel_requested
