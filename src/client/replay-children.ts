@@ -74,6 +74,8 @@ class ReplayPlan {
   readonly #failed = new Map<JobId, JobId | null>()
   readonly #children = new Map<JobId, readonly JobId[]>()
   readonly #planned: JobDefinition[] = []
+  /** The links from the visited descendants to their parents. A parent past its retention no longer lists its children. */
+  readonly #links: Link[] = []
   /** The replays of jobs with several parents, planned or stored. */
   readonly #joins: JobId[] = []
   /** Links that retain the replays through which the parents of a waiting join are resolved. */
@@ -150,6 +152,7 @@ class ReplayPlan {
       const newer = state === null ? randomIds.get(id) : undefined
       this.#next.set(id, newer === undefined ? definition.id : sourceOf(newer))
       this.#children.set(id, children)
+      this.#links.push(...parentIdsOf(definition).map((parent) => ({ parent, child: id })))
       visited.push(id)
       if (state === null && newer === undefined) this.#planned.push(definition)
       if (parentIdsOf(definition).length > 1) this.#joins.push(definition.id)
@@ -259,6 +262,8 @@ class ReplayPlan {
       for (const child of children) set.add(this.#replayIdOf(child) ?? child)
       sets.set(replay, set)
     }
+    for (const { parent, child } of this.#links)
+      sets.get(this.#replayIdOf(parent) ?? parent)?.add(this.#replayIdOf(child) ?? child)
     for (const { id, after } of descendants) for (const parent of after?.parents ?? []) sets.get(parent)?.delete(id)
     return new Map([...sets].map(([id, set]) => [id, [...set]]))
   }

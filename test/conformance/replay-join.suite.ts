@@ -139,6 +139,16 @@ export function replayJoinSuite({ capabilities, harness }: SuiteContext): void {
         expect(await graph.run()).toEqual(JOIN_RUNS)
       })
 
+    it('retains the replay of a cancelled parent whose own retention has run out', async () => {
+      const graph = await failed({ a: [], b: [], x: ['a'], join: ['a', 'x', 'b'] }, ['a', 'b'], { keepCompleted: 0 })
+      // Maintenance drops the links of an expired parent one round before it removes the record.
+      await (await harness().raw()).call('link.due', { told: [], forget: [graph.id('x')], limit: 0 })
+      await graph.replay('a')
+      await graph.run()
+      await graph.replay('b')
+      expect(await graph.run()).toEqual(['a()', 'b()', 'join(a() x(a()) b())', 'x(a())'])
+    })
+
     it('does not run again when a parent is replayed a second time', async () => {
       const graph = await failed(JOIN, ['a'])
       for (const _ of [1, 2]) {
