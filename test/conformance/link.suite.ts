@@ -336,6 +336,25 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       })
     }
 
+    it('retains an expired parent that gets a new child while it is being released', async () => {
+      const raw = await harness().raw()
+      const parent = await put(raw)
+      await putAfter(raw, [parent])
+      await due(raw, { told: (await endNext(raw, complete, { keepMs: 0 })).endedParents ?? [] })
+      await harness().advance(2_500)
+      await maintain(raw)
+      expect((await due(raw)).leaving).toMatchObject([{ parent: parent.id }])
+      await putAfter(raw, [parent])
+
+      await due(raw, { forget: [parent.id], finishedChildren: [1] })
+      await maintain(raw)
+      expect(await stored(raw, parent.id)).toMatchObject({ output: '"done"' })
+
+      await due(raw, { forget: [parent.id], finishedChildren: [2] })
+      await maintain(raw)
+      expect(await stateOf(raw, parent)).toBe(null)
+    })
+
     it('94 C140 a person removes a parent all the same, and its children are told how it ended', async () => {
       const raw = await harness().raw()
       const parent = await put(raw)

@@ -300,7 +300,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     lease_reap: [100, settlements.length, ...settlements.flat()],
     lease_renew: [60_000, 'r1', of('r1'), 'x1', of('x1'), 'f1', ''],
     link_due: [9, 9, 9],
-    link_forget: ['o1', 'none'],
+    link_forget: ['o1', 1000, 'none', 0],
     link_make: ['o1', 'linked/l2', 'o1', 'far/c', 'l1', 'far/c', 'none', 'far/c'],
     link_probe: [],
     link_read: [9, '', 'o1', 'l1', 'none'],

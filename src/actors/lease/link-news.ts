@@ -33,6 +33,12 @@ export interface LinkNewsOptions {
 type Told = Request<'link.due'>['told'][number]
 type Leaving = Reply<'link.due'>['leaving'][number]
 
+/** A parent whose children had all finished when they were read. */
+interface UnusedParent {
+  readonly parent: JobId
+  readonly childCount: number
+}
+
 /** A child for which a parent has been unknown for so long is a dead letter. */
 const LOST_AFTER_MS = 60_000
 /** Whoever notes a child under a parent stores it within this time, or never. */
@@ -48,7 +54,7 @@ export class LinkNews {
   #unnoted: Link[] = []
   #ended: EndedParent[] = []
   #told: Told[] = []
-  #forget: readonly JobId[] = []
+  #forget: readonly UnusedParent[] = []
   #isDue = false
   #round: Promise<void> | null = null
 
@@ -148,7 +154,12 @@ export class LinkNews {
     // What others are about to tell is left to them, unless somebody asks for all of it.
     const isMore = this.#isDue || this.#told.some(({ children }) => children.length >= CHILDREN_MAX)
     const told = this.#told.splice(0).map(({ parent, children }) => ({ parent, children }))
-    const request = { told, forget: this.#forget, limit: isMore ? LIMIT : 0 }
+    const request = {
+      told,
+      forget: this.#forget.map(({ parent }) => parent),
+      finishedChildren: this.#forget.map(({ childCount }) => childCount),
+      limit: isMore ? LIMIT : 0,
+    }
     this.#forget = []
     this.#isDue = false
     const { ended, questions, leaving } = await this.#options.backend.ask('link.due', request)
@@ -206,30 +217,36 @@ export class LinkNews {
   }
 
   /** Those whose children have all ended. */
-  async #withoutChildren(leaving: readonly Leaving[]): Promise<readonly JobId[]> {
+  async #withoutChildren(leaving: readonly Leaving[]): Promise<readonly UnusedParent[]> {
     const states = await readStates(
       leaving.flatMap(({ children }) => children),
       this.#options.backend,
     )
-    const free: JobId[] = []
-    for (const each of leaving) if (await this.#isFree(each, states)) free.push(each.parent)
+    const free: UnusedParent[] = []
+    for (const each of leaving) {
+      const childCount = await this.#countIfFinished(each, states)
+      if (childCount !== null) free.push({ parent: each.parent, childCount })
+    }
     return free
   }
 
-  async #isFree(
+  /** Returns the number of children, or null if one of them has not finished. */
+  async #countIfFinished(
     { parent, endedAgoMs, children }: Leaving,
     first: ReadonlyMap<JobId, JobState | null>,
-  ): Promise<boolean> {
+  ): Promise<number | null> {
     const hasEnded = (state: JobState | null): boolean =>
       state === null ? endedAgoMs >= UNSTORED_MS : isTerminal(state)
     let states = first
+    let count = 0
     for (let page = children; page.length > 0; ) {
-      if (!page.every((id) => hasEnded(states.get(id) ?? null))) return false
-      if (page.length < CHILDREN_MAX) return true
+      if (!page.every((id) => hasEnded(states.get(id) ?? null))) return null
+      count += page.length
+      if (page.length < CHILDREN_MAX) return count
       page = await childrenAfter(parent, page.at(-1) ?? '', this.#options.backend)
       states = await readStates(page, this.#options.backend)
     }
-    return true
+    return count
   }
 }
 

@@ -120,9 +120,16 @@ export class Notes {
     return this.unheard.size > 0 || this.leaving.isDue(now)
   }
 
-  due({ told, forget, limit }: Request<'link.due'>, now: number): Pick<Reply<'link.due'>, 'ended' | 'leaving'> {
+  due(
+    { told, forget, finishedChildren, limit }: Request<'link.due'>,
+    now: number,
+  ): Pick<Reply<'link.due'>, 'ended' | 'leaving'> {
     for (const { parent, children } of told) this.heard(parent, children)
-    for (const parent of forget) this.drop(parent)
+    for (const [index, parent] of forget.entries()) {
+      const noted = this.notes.get(parent)
+      const count = noted === undefined ? 0 : noted.untold.size + noted.told.size
+      if (count <= (finishedChildren?.[index] ?? count)) this.drop(parent)
+    }
     const leaving = this.leaving.take(now, limit).map((parent) => ({
       parent,
       endedAgoMs: now - (this.jobs.get(parent)?.view.finishedAt ?? now),

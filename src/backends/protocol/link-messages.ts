@@ -93,6 +93,11 @@ export interface LinkProtocol {
     request: {
       readonly told: readonly { readonly parent: JobId; readonly children: readonly JobId[] }[]
       readonly forget: readonly JobId[]
+      /**
+       * For each parent in `forget`, the number of children that the caller found finished. The store skips a parent
+       * that has more children now, because a child that was linked in the meantime still needs it.
+       */
+      readonly finishedChildren?: readonly number[]
       readonly limit: number
     }
     reply: {

@@ -33,10 +33,10 @@ export const isAnyLinkDue = async (session: RedisSession, { linkedLanes }: LaneR
 /** Notes what is known, then goes from lane to lane until there is enough of each kind. */
 export async function linksDue(
   { session, registry }: LinkContext,
-  { told, forget, limit }: Request<'link.due'>,
+  { told, forget, finishedChildren, limit }: Request<'link.due'>,
 ): Promise<Reply<'link.due'>> {
   await noteTold(session, told)
-  await forgetNotes(session, forget)
+  await forgetNotes(session, forget, finishedChildren)
   if (limit === 0) return { ended: [], questions: [], leaving: [] }
   await registry.list()
   const ended: Reply<'link.due'>['ended'][number][] = []
@@ -84,11 +84,16 @@ async function noteTold(session: RedisSession, told: Request<'link.due'>['told']
 /** As in `link_forget.lua`. */
 const NOTES_MAX = 1000
 
-async function forgetNotes(session: RedisSession, parents: readonly JobId[]): Promise<void> {
-  for (const { lane, items } of groupByLane(parents, (id) => id)) {
+async function forgetNotes(
+  session: RedisSession,
+  parents: readonly JobId[],
+  counts: readonly number[] = [],
+): Promise<void> {
+  const entries = parents.map((id, index) => ({ id, most: counts[index] ?? Number.MAX_SAFE_INTEGER }))
+  for (const { lane, items } of groupByLane(entries, ({ id }) => id)) {
     for (const chunk of chunksOf(items, BATCH.leases, () => 0)) {
-      const ids = chunk.map(({ local }) => local)
-      while (numberOf(await session.run('link_forget', lane, ids)) >= NOTES_MAX);
+      const args = chunk.flatMap(({ local, item }) => [local, item.most])
+      while (numberOf(await session.run('link_forget', lane, args)) >= NOTES_MAX);
     }
   }
 }

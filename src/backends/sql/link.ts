@@ -71,18 +71,25 @@ const standingOf = (row: StandingRow | undefined): ParentStanding | null =>
         ...(row.made_good_by !== null && { madeGoodBy: row.made_good_by }),
       }
 
-export const due = ({ told, forget, limit }: Request<'link.due'>): Plan<Reply<'link.due'>> =>
+export const due = ({ told, forget, finishedChildren, limit }: Request<'link.due'>): Plan<Reply<'link.due'>> =>
   atomically(function* () {
     yield* change(
       'link_told',
       told.flatMap(({ parent, children }) => children.map((child) => ({ parent, child }))).sort(inOrder),
     )
     yield* settleTold([...new Set(told.map(({ parent }) => parent))].sort())
-    yield* change('parent_forget', byId([...new Set(forget)].sort()))
+    const unused = yield* withoutNewChildren(forget, finishedChildren)
+    yield* change('parent_forget', byId([...new Set(unused)].sort()))
     // Who has only something to say.
     if (limit === 0) return { ended: [], questions: [], leaving: [] }
     return { ended: yield* ended(limit), questions: yield* questions(limit), leaving: yield* leaving(limit) }
   })
+
+function* withoutNewChildren(parents: readonly JobId[], counts: readonly number[] | undefined): Plan<readonly JobId[]> {
+  if (counts === undefined) return parents
+  const rows = yield* read<{ children: number }>('link_count', byId(parents))
+  return parents.filter((_, index) => (rows[index]?.children ?? 0) <= (counts[index] ?? 0))
+}
 
 function* ended(limit: number): Plan<Reply<'link.due'>['ended']> {
   const parents = yield* read<ParentRow>('parent_telling', [{ limit }])
