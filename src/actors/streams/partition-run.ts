@@ -190,6 +190,7 @@ export class PartitionRun {
     this.lease = null
     this.buffer.length = 0
     const message = `partition ${this.partition} of ${this.env.stream} was given to another consumer, or moved`
+    // @guard lost-partition-aborts-handler
     this.batch?.abort(new HoldfastError('LEASE_LOST', message, { details: { partition: this.partition } }))
     this.pause.end()
     this.env.onLost(this.partition)
@@ -226,6 +227,7 @@ export class PartitionRun {
   private passGap({ first, end }: EventsRead): void {
     const gap = first - 1 - this.readTo
     if (gap > 0) {
+      // @guard consumer-reports-missed-events
       this.missed += gap
       this.readTo = first - 1
       this.env.onMissed(this.partition, gap)
@@ -237,15 +239,16 @@ export class PartitionRun {
   /** All of these are done with, one way or the other, or the lease or this run is over. */
   private async deliver(lease: Lease, events: readonly StoredEvent[]): Promise<void> {
     const first = events[0]?.offset ?? 0
-    const ackResult = this.crashLoopAt(first) ?? (await this.handle(lease, events))
-    if (lease.isLost || ackResult === 'interrupted') return
-    if (ackResult !== 'done') {
-      if (!this.env.settings.skipsPoison) return this.standStill(ackResult)
+    const outcome = this.crashLoopAt(first) ?? (await this.handle(lease, events))
+    if (lease.isLost || outcome === 'interrupted') return
+    if (outcome !== 'done') {
+      // @guard consumer-stops-at-failed-event
+      if (!this.env.settings.skipsPoison) return this.standStill(outcome)
       if (events.length > 1) {
         for (const event of events) if (!this.isOver(lease)) await this.deliver(lease, [event])
         return
       }
-      for (const event of events) await this.env.bury(event, ackResult)
+      for (const event of events) await this.env.bury(event, outcome)
     }
     this.buffer.splice(0, events.length)
     this.missed = 0

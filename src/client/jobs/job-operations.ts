@@ -82,6 +82,7 @@ export class JobOperations {
       jobs = await registerWithParents([withParents(definition)], this.#context)
     }
     const { results } = await backend.ask('job.enqueue', { jobs, resend })
+    // @guard enqueue-checks-finished-parents
     if (definition.after !== undefined) dependencyResolver.ask(dependenciesOf(jobs))
     return this.#handle(results[0])
   }

@@ -125,11 +125,15 @@ export class Notes {
   }
 
   due(
-    { told, forget, limit }: Request<'dependency.due'>,
+    { told, forget, finishedChildren, limit }: Request<'dependency.due'>,
     now: number,
   ): Pick<Reply<'dependency.due'>, 'ended' | 'leaving'> {
     for (const { parent, children } of told) this.heard(parent, children)
-    for (const parent of forget) this.drop(parent)
+    for (const [index, parent] of forget.entries()) {
+      const noted = this.notes.get(parent)
+      const count = noted === undefined ? 0 : noted.untold.size + noted.told.size
+      if (count <= (finishedChildren?.[index] ?? count)) this.drop(parent)
+    }
     const leaving = this.leaving.take(now, limit).map((parent) => ({
       parent,
       endedAgoMs: now - (this.jobs.get(parent)?.view.finishedAt ?? now),

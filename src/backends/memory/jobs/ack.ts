@@ -63,6 +63,7 @@ type Kind<K extends Ack['kind']> = Extract<Ack, { kind: K }>
 function release(row: JobRow, ack: Kind<'release'>, now: number): void {
   if (ack.started) record(row, now, { outcome: 'released', durationMs: ack.durationMs, failure: null })
   row.move('release', now)
+  // @guard memory-release-refunds-attempt
   row.run.attempts -= 1
 }
 
@@ -95,6 +96,7 @@ function putAway(row: JobRow, { delayMs, awaits, seen }: Kind<'wait'>, now: numb
   run.crashes = 0
   row.move('wait', now)
   row.runAt = now + delayMs
+  // @guard memory-suspend-checks-signals
   if (awaits.length === 0 || run.steps.signalled <= seen) return
   // Nobody would wake it for a signal that came since the run looked.
   row.runAt = now

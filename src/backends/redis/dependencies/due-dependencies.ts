@@ -33,10 +33,10 @@ export const isAnyLinkDue = async (session: RedisSession, { dependencyQueues }: 
 /** Notes what is known, then goes from queue to queue until there is enough of each kind. */
 export async function dependenciesDue(
   { session, registry }: LinkContext,
-  { told, forget, limit }: Request<'dependency.due'>,
+  { told, forget, finishedChildren, limit }: Request<'dependency.due'>,
 ): Promise<Reply<'dependency.due'>> {
   await noteTold(session, told)
-  await forgetNotes(session, forget)
+  await forgetNotes(session, forget, finishedChildren)
   if (limit === 0) return { ended: [], questions: [], leaving: [] }
   await registry.list()
   const ended: Reply<'dependency.due'>['ended'][number][] = []
@@ -85,11 +85,16 @@ async function noteTold(session: RedisSession, told: Request<'dependency.due'>['
 /** As in `dependency_forget.lua`. */
 const NOTES_MAX = 1000
 
-async function forgetNotes(session: RedisSession, parents: readonly JobId[]): Promise<void> {
-  for (const { queue, items } of groupByQueue(parents, (id) => id)) {
+async function forgetNotes(
+  session: RedisSession,
+  parents: readonly JobId[],
+  counts: readonly number[] = [],
+): Promise<void> {
+  const entries = parents.map((id, index) => ({ id, most: counts[index] ?? Number.MAX_SAFE_INTEGER }))
+  for (const { queue, items } of groupByQueue(entries, ({ id }) => id)) {
     for (const chunk of chunksOf(items, BATCH.leases, () => 0)) {
-      const ids = chunk.map(({ local }) => local)
-      while (numberOf(await session.run('dependency_forget', queue, ids)) >= NOTES_MAX);
+      const args = chunk.flatMap(({ local, item }) => [local, item.most])
+      while (numberOf(await session.run('dependency_forget', queue, args)) >= NOTES_MAX);
     }
   }
 }

@@ -212,6 +212,7 @@ export class Turn {
   }
 
   private async claim(claim: Claim, joined: QueueView | null): Promise<ClaimResult> {
+    // @guard redis-resent-claim-finds-its-jobs
     const held = this.request.resend ? await this.heldBy(claim) : []
     const state = new ClaimState(claim, held)
     const [first, ...others] = claim.queues
@@ -294,6 +295,7 @@ export class Turn {
             }),
           )
         })
+        // @guard redis-resent-claim-reads-all-leases
         if (numberOf(reply[1]) < BATCH.leases) break
       }
     }
