@@ -1,6 +1,7 @@
 /**
- * Counts for those who ask again and again. Where a store takes long to count job by job, it is asked for the first thousand of each queue and state,
- * and what is deeper is told as it was last counted. That is counted anew meanwhile, for a twentieth of the time at most.
+ * Caches job counts for callers that poll, such as the dashboard and metrics. If a full count is slow, each poll counts
+ * only the first 1,000 jobs per queue and state, and takes larger counts from the last full count. The full count is
+ * refreshed in the background, using at most 5 % of the time.
  */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { QueueStats } from '../backends/protocol/index.ts'
@@ -9,12 +10,14 @@ import type { Clock } from '../core/clock.ts'
 import { JOB_STATES } from '../core/job.ts'
 
 const NEAR = 1_000
-/** A count is worth keeping when it took so long for so many jobs: a store that is far away is slow for few as well. */
+/**
+ * A count is cached only if it was slow and covered many jobs. With high network latency, even small counts are slow.
+ */
 const SLOW = { ms: 20, jobs: 20_000 } as const
 const SHARE = 20
-/** An older count is told to nobody. */
+/** Maximum age of a cached count. */
 const KEPT_MS = 45_000
-/** Who asks for more wants them as they are now. */
+/** A caller that sets a higher limit wants current counts, so the cache is bypassed. */
 const POLLED_MAX = 1_000_000
 
 type Queues = readonly QueueStats[]
@@ -34,7 +37,7 @@ export function polledCounts(
   }
 }
 
-/** Of one bound. */
+/** The cached counts for one value of `atMost`. */
 class Poll {
   readonly #count: Count
   readonly #atMost: number
@@ -63,7 +66,7 @@ class Poll {
 
   async #renew(): Promise<void> {
     this.#isRenewing = true
-    // Whoever asks next then counts, and is told what is wrong.
+    // Clearing the cache makes the next caller run the count itself and see the error.
     await this.#countDeep().catch(() => {
       this.#last = null
     })
@@ -78,7 +81,10 @@ class Poll {
   }
 }
 
-/** null: something has become deep since, or all that is deep is soon counted. */
+/**
+ * Replaces capped counts with cached ones. Returns null if a full count is needed or cheap: a count has reached the cap
+ * since it was cached, or the capped counts cover few jobs.
+ */
 function filledIn(near: Queues, deep: Queues): Queues | null {
   const known = new Map(deep.map((stats) => [stats.queue, stats]))
   const queues = near.map((stats) => ({ ...stats, counts: { ...stats.counts } }))

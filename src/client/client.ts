@@ -1,6 +1,6 @@
 /**
- * `connect`: opens a store and puts the client together from its parts. A client that makes no worker runs no handler and
- * holds no lease; closing it stops the workers it made.
+ * `connect()` opens a store and assembles the client from its parts. A client without workers runs no handlers and
+ * holds no leases. Closing a client stops the workers that it started.
  */
 
 import { DependencyResolver } from '../actors/dependencies/dependency-resolver.ts'
@@ -77,7 +77,7 @@ import { workerStarter } from './worker-starter.ts'
 
 type Contract<Input, Output> = JobContract<Input, never, Output, never> | JobContract<Input, unknown, Output, unknown>
 
-/** A client; see each method. All rejections are HoldfastErrors. */
+/** A client that is connected to one store. Every method rejects with a HoldfastError. */
 export interface Holdfast
   extends ScheduleClient,
     TopicClient,
@@ -87,22 +87,26 @@ export interface Holdfast
     DashboardClient {
   readonly namespace: string
   readonly capabilities: Capabilities
-  /** Throws CAPABILITY_MISSING naming everything in `wanted` that this store does not offer. */
+  /** Checks that the store has the `wanted` capabilities. Throws CAPABILITY_MISSING with a list of the missing ones. */
   require(wanted: Partial<Capabilities>): void
-  /** Validates and stores a job. Rejects with VALIDATION_FAILED, INVALID_*, PAYLOAD_TOO_LARGE before anything is written. */
-  // One signature and not two, so that compilers show a wrong input where it is wrong.
+  /**
+   * Validates and stores a job. Invalid input or options are rejected with VALIDATION_FAILED, INVALID_* or
+   * PAYLOAD_TOO_LARGE before anything is written.
+   */
+  // A single signature, not overloads, so that the compiler reports a wrong input at the input argument.
   enqueue<Input, Output>(
     job: Contract<Input, Output> | string,
     input: Input,
     options?: EnqueueOptions,
   ): Promise<JobHandle<Output>>
-  /** Checks all entries first, then writes them in as few steps as the store allows. */
+  /** Enqueues several jobs. Validates all entries first, then writes them in as few batches as the store allows. */
   enqueueMany<const Inputs extends readonly unknown[]>(requests: EnqueueRequests<Inputs>): Promise<JobHandle[]>
   /**
-   * Enqueues inside the caller's own transaction, on its connection: the job is there when it commits, and never was when it
-   * does not. A delay counts from the call. Rejects as `enqueue` does before anything is written, with INVALID_ARGUMENT when
-   * `transaction` is no open transaction of this store, and with UNSUPPORTED unless `capabilities.transactionalEnqueue`. In a
-   * synchronous transaction (better-sqlite3, node:sqlite) the job is written when it returns, and errors are thrown.
+   * Enqueues a job inside your own database transaction, on its connection. The job exists only if the transaction
+   * commits. A `delay` counts from this call. Invalid input is rejected as in `enqueue`, before anything is written.
+   * Rejects with INVALID_ARGUMENT if `transaction` is not an open transaction on this store, and with UNSUPPORTED
+   * unless `capabilities.transactionalEnqueue` is set. In a synchronous transaction (better-sqlite3, node:sqlite), the
+   * job is written before the call returns, and errors are thrown synchronously.
    */
   enqueueTx<Input, Output>(
     transaction: Transaction,
@@ -110,82 +114,105 @@ export interface Holdfast
     input: Input,
     options?: EnqueueOptions,
   ): Promise<JobHandle<Output>>
-  /** The record with input, output and progress. */
+  /** Returns a job with its input, output and progress, or null if the job does not exist. */
   get(id: JobId): Promise<JobDetail | null>
-  /** A page of records, the newest job first. */
+  /** Returns one page of jobs, newest first. */
   list(options?: ListOptions): Promise<JobPage>
-  /** The runs of a job in order, the running one last; empty for an unknown id. */
+  /** Returns the attempts of a job, oldest first, including a running attempt. Empty if the job does not exist. */
   attempts(id: JobId): Promise<readonly AttemptRecord[]>
-  /** What happened to a job, why it does not run, and what comes next. */
+  /** Explains what happened to a job, why it is not running, and what happens next. Null if the job does not exist. */
   explain(id: JobId): Promise<Explanation | null>
-  /** What `result()` of the job's handle gives, in any process. Rejects as that does, and with JOB_NOT_FOUND. */
+  /**
+   * Waits for a job to finish and returns its output, from any process. Rejects like `JobHandle.result()`, and with
+   * JOB_NOT_FOUND.
+   */
   result<Output = unknown>(id: JobId, options?: ResultOptions): Promise<Output>
-  /** What `progress()` of the job's handle gives, in any process. */
+  /** Iterates over the progress updates of a job, from any process. See `JobHandle.progress()`. */
   progress<Value = unknown>(id: JobId): ProgressFeed<Value>
-  /** Lines that its handlers wrote to `ctx.log`, as far as they are kept; empty for an unknown id. */
+  /** Returns the retained lines that the job's handler wrote with `ctx.log`. Empty if the job does not exist. */
   logs(id: JobId, options?: LogOptions): Promise<readonly LogLine[]>
-  /** Ends a job that waits, asks a running one to stop; `force` takes it from its worker. Rejects with JOB_NOT_FOUND. */
+  /**
+   * Cancels a job. A job that is not running is cancelled immediately. For a running job, `ctx.signal` is aborted, and
+   * `force` also revokes the lease without waiting for the handler. Rejects with JOB_NOT_FOUND.
+   */
   cancel(id: JobId, options?: { readonly force?: boolean }): Promise<'cancelled' | 'requested' | 'already_terminal'>
   /**
-   * Deletes a job that does not run, with its input, output, attempts, logs and idempotency key. Rejects with JOB_NOT_FOUND, and with
-   * INVALID_STATE while it runs: cancel it first.
+   * Deletes a job with its input, output, attempts, logs and idempotency key. Rejects with JOB_NOT_FOUND, or with
+   * INVALID_STATE if the job is running. Cancel a running job first.
    */
   remove(id: JobId): Promise<void>
   /**
-   * Deletes jobs of a queue as `remove` does, all in those states or only those that are old enough, in small steps; returns how many. One
-   * that was cut off can be repeated.
+   * Deletes the jobs of a queue that match `options`, as `remove` does, and returns their number. Jobs are deleted in
+   * small batches. An interrupted purge can be repeated safely.
    */
   purge(queue: string, options: PurgeOptions): Promise<number>
-  /** A new job of one that ended, with a fresh budget and without its idempotency key. */
+  /** Creates a new job from a finished job. The replay has a new id, a reset attempt count and no idempotency key. */
   replay(id: JobId, options?: ReplayOptions): Promise<JobHandle>
-  /** Makes a scheduled or retrying job ready now. Rejects with JOB_NOT_FOUND or INVALID_STATE. */
+  /** Makes a scheduled or retrying job ready to run immediately. Rejects with JOB_NOT_FOUND or INVALID_STATE. */
   retryNow(id: JobId): Promise<void>
   /** Pauses a queue until `resume`. Running jobs continue. No further job starts in this process; other processes may start jobs that they had already claimed. */
   pause(queue: string, options?: PauseOptions): Promise<void>
-  /** Ends a pause. */
+  /** Resumes a paused queue. */
   resume(queue: string): Promise<void>
-  /** Sets limits of a queue, stored with it and obeyed by every worker from the moment this resolves; null takes one away. */
+  /**
+   * Sets the concurrency and rate limits of a queue. The limits are stored, and apply to all workers once this
+   * resolves. Pass null to remove a limit.
+   */
   setPolicy(queue: string, policy: QueuePolicyOptions): Promise<void>
-  /** The policy of a queue, how much of it is used, and how often it held something back. */
+  /** Returns the limits of a queue, their current usage, and how often they throttled jobs. */
   policy(queue: string): Promise<QueuePolicyReport>
-  /** Of all queues that are paused or limited. */
+  /** Returns the policies of all queues that are paused or have limits. */
   policies(): Promise<readonly QueuePolicy[]>
-  /** Counts by state, how many could run now, and for how long the oldest of them has waited. */
+  /** Returns job counts by state, the number of ready jobs, and how long the oldest ready job has waited. */
   stats(queue?: string): Promise<Stats>
-  /** The same for each queue that has jobs. */
+  /** Returns the statistics of each queue that has jobs. */
   queues(): Promise<readonly QueueStats[]>
   /** @deprecated Use `queues()`. */
   lanes(): Promise<readonly QueueStats[]>
-  /** The workers of all processes on this store, the latest beat first; one that died is listed for 5 minutes. */
+  /**
+   * Lists the workers of all processes on this store, most recent heartbeat first. A dead worker stays listed for 5
+   * minutes.
+   */
   workers(): Promise<readonly WorkerInfo[]>
-  /** Whether the store answers and the workers of this client can claim. Answers within about 2 s, whatever the store does. */
+  /**
+   * Checks that the store responds and that the workers of this client can claim jobs. Resolves within about 2 s, even
+   * if the store is unavailable.
+   */
   health(options?: HealthOptions): Promise<Health>
-  /** One round of the upkeep that every worker does: expired leases, retention, what became due, the ticks of schedules. */
+  /**
+   * Runs maintenance once: recovers expired leases, applies retention, promotes due jobs and fires due schedules. Every
+   * worker also does this periodically.
+   */
   maintain(): Promise<Maintained>
-  /** Starts a worker; resolves when it is ready to take jobs. */
+  /** Starts a worker. Resolves when the worker is ready to claim jobs. */
   worker<Context = AppContext, Keys extends PropertyKey = never>(
     options: WorkerOptions<Context> & GivesContext<Context, Keys>,
   ): Promise<Worker>
   /**
-   * Runs what can run now until nothing can; returns how many jobs were taken. Delayed and retrying jobs stay. Rejects with INTERNAL
-   * when too many handlers cannot be stopped.
+   * Runs jobs until no job is ready, and returns the number of jobs started. Does not wait for delayed jobs or retries
+   * that are not due. Rejects with INTERNAL if too many handlers cannot be stopped.
    */
   runUntilEmpty<Context = AppContext, Keys extends PropertyKey = never>(
     options: WorkerOptions<Context> & GivesContext<Context, Keys>,
   ): Promise<number>
   /**
-   * Stops the workers of this client as `worker.stop` does and closes the store. A store that does not end within 5 s is left as it
-   * is. Called again it may name an earlier deadline.
+   * Stops the workers of this client, as `worker.stop()` does, and closes the store. Waits at most 5 s for the store to
+   * close. A second call can set an earlier deadline.
    */
   close(options?: StopOptions): Promise<void>
 }
 
 /**
- * Opens the store that `url` names: `memory:`, `sqlite:PATH`, `sqlite::memory:`, `postgres://HOST/DATABASE`, `redis://HOST:PORT/DB`, `rediss:`,
- * `redis+cluster:`, `redis+sentinel:`; the servers that a client of ioredis
- * is for, which itself is neither used nor closed; or a pool of pg, which is used and never ended.
- * Waits for the server up to `callDeadline`. Rejects with INVALID_URL, INVALID_ARGUMENT, INVALID_NAME, STORE_DENIED, UNSUPPORTED,
- * STORE_UNAVAILABLE, STORE_FULL, STORE_READONLY, STORE_CORRUPT, STORE_SCHEMA_TOO_NEW, DEPENDENCY_MISSING or TIMERS_REPLACED.
+ * Connects to a store and returns a client. `url` is one of:
+ *
+ * - a URL: `memory:`, `sqlite:PATH`, `sqlite::memory:`, `postgres://HOST/DATABASE`, `redis://HOST:PORT/DB`, `rediss:`,
+ * `redis+cluster:` or `redis+sentinel:`
+ * - an ioredis client. Holdfast copies its connection settings, and neither uses nor closes the client.
+ * - a pg pool. Holdfast uses the pool and never ends it.
+ *
+ * Waits up to `callDeadline` for the server. Rejects with INVALID_URL, INVALID_ARGUMENT, INVALID_NAME, STORE_DENIED,
+ * UNSUPPORTED, STORE_UNAVAILABLE, STORE_FULL, STORE_READONLY, STORE_CORRUPT, STORE_SCHEMA_TOO_NEW, DEPENDENCY_MISSING
+ * or TIMERS_REPLACED.
  */
 export async function connect(
   url: string | URL | StoreClient | StorePool,
@@ -206,7 +233,7 @@ export async function connect(
   return openClient({ ...platform, backend, warn, options, tracing })
 }
 
-/** A client whose topics are registered, and whose feed is as it was asked for. */
+/** Builds a client, registers its topics and applies its `feed` option. */
 export async function openClient(platform: Platform): Promise<Holdfast> {
   const { client, topics, backend, feed } = build(platform)
   try {
@@ -219,7 +246,7 @@ export async function openClient(platform: Platform): Promise<Holdfast> {
   return client
 }
 
-/** A client on a given store, clock, timers and random source: how whole systems are run in virtual time. */
+/** Builds a client on the given backend, clock, timers and random source. Simulations use it to run in virtual time. */
 export const connectWith = (platform: Platform): Holdfast => build(platform).client
 
 interface Built {

@@ -1,10 +1,10 @@
-/** The end of a client: whoever waits hears of it, what is under way may end, and the store is closed. */
+/** Closes a client: rejects pending waits, lets dependency notifications finish, and closes the store. */
 import { delay } from '../core/clock.ts'
 import { HoldfastError } from '../core/errors.ts'
 import type { Engine } from '../worker/engine.ts'
 import type { Runtime } from '../worker/runtime.ts'
 
-/** What jobs that wait for others are told last; where there is no time for it, other workers tell them. */
+/** How long to wait for pending notifications to child jobs. Other workers deliver any that remain. */
 const LAST_NEWS_MS = 1_000
 
 export async function closeStore(

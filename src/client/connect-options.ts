@@ -1,4 +1,4 @@
-/** The options of `connect`: their types, and the one place where they are checked. */
+/** The options of `connect()` and their validation. */
 import type { Inspect } from '../actors/attempt/lifecycle.ts'
 import type { PoolOptions } from '../backends/postgres/connection/pool-options.ts'
 import type { ClientOptions } from '../backends/redis/connection/client-options.ts'
@@ -12,13 +12,13 @@ import { parseRetention, type Retention, type RetentionOptions } from '../defini
 import { parseTopics, type TopicOptions } from '../definitions/topic.ts'
 import { type MetricsRegistry, parseRegistry } from '../observe/registry.ts'
 
-/** A client of ioredis, `Redis` or `Cluster`: read for where and how it connects, and otherwise left alone. */
+/** An ioredis `Redis` or `Cluster` client. Holdfast only reads its connection settings. */
 export interface StoreClient {
   readonly options: object
   duplicate(...override: readonly never[]): unknown
 }
 
-/** A `Pool` of pg: used as it is, one connection at a time for one statement, and never ended. */
+/** A pg `Pool`. Holdfast borrows one connection per statement and never ends the pool. */
 export interface StorePool {
   readonly totalCount: number
   readonly idleCount: number
@@ -29,45 +29,56 @@ export interface StorePool {
 
 /** Options of `connect`. */
 export interface ConnectOptions {
-  /** Keeps the jobs of several applications apart in one store. Default `default`. */
+  /** Isolates the jobs of several applications that share one store. Default `default`. */
   readonly namespace?: string
-  /** A pino logger. Default: warnings to standard error, or the level in `HOLDFAST_LOG`. */
+  /** A pino logger. By default, Holdfast logs to standard error at the level in `HOLDFAST_LOG`, or else at `warn`. */
   readonly logger?: Logger
-  /** Receives the inspection events of a real XState actor per job in flight: a function, or `inspect` of an inspector of `@statelyai/inspect`. */
+  /**
+   * Receives XState inspection events from one actor per job in flight. Pass a function, or the `inspect` property of a
+   * `@statelyai/inspect` inspector.
+   */
   readonly inspect?: Inspect | { readonly next?: Inspect }
-  /** A `Registry` of prom-client: the metrics of Holdfast join those of the application, and count from the start. */
+  /** A prom-client `Registry`. Holdfast adds its metrics to it and starts collecting them immediately. */
   readonly metrics?: MetricsRegistry
-  /** Largest encoded input or output. Default 1 MiB. */
+  /** Maximum size of an encoded input or output, in bytes. Default 1 MiB. */
   readonly payloadBytesMax?: number
-  /** How long jobs that completed are kept; 0: not at all. Default 7 days. */
+  /** How long completed jobs are retained. 0 deletes them immediately. Default 7 days. */
   readonly keepCompleted?: Duration | 'forever'
-  /** How long cancelled jobs are kept; 0: not at all. Default 7 days. */
+  /** How long cancelled jobs are retained. 0 deletes them immediately. Default 7 days. */
   readonly keepCancelled?: Duration | 'forever'
-  /** How long dead letters are kept. Default `forever`. */
+  /** How long dead letters are retained. Default `forever`. */
   readonly keepDead?: Duration | 'forever'
-  /** The same with counts and by queue, such as `{ completed: { age: '7d', count: 10_000 }, queues: { mail: { completed: '1h' } } }`. */
+  /**
+   * Retention with count limits and per-queue overrides, such as `{ completed: { age: '7d', count: 10_000 }, queues: {
+   * mail: { completed: '1h' } } }`.
+   */
   readonly retention?: RetentionOptions
   /**
-   * How long jobs wait for a worker that has a handler for their type; then they are dead letters with UNKNOWN_JOB_TYPE. Default 1 day. Say the
-   * same in all processes that have workers.
+   * How long a job waits for a worker that handles its type before it is dead-lettered with UNKNOWN_JOB_TYPE. Use the
+   * same value in all processes that run workers. Default 1 day.
    */
   readonly unknownTypeAfter?: Duration | 'never'
   /**
-   * Queues whose jobs run in strict order by key, with their numbers of partitions, such as `{ orders: { partitions: 8 } }`. One process at least
-   * has to name a topic before it is used.
+   * Registers topics and their partition counts, such as `{ orders: { partitions: 8 } }`. A topic is a queue whose jobs
+   * run in strict order by key. At least one process must register a topic before it is used.
    */
   readonly topics?: Readonly<Record<string, TopicOptions>>
   /**
-   * How every job ends is written to the stream `$jobs`, in the step that ends it, by all processes on the namespace and from when this resolves; with `{ changes: 'all' }` every change of its state is. `false` ends that. Default: as it is stored, off at first.
+   * Enables the job event feed. Once `connect` resolves, all processes in the namespace write an event to the stream
+   * `$jobs` atomically with finishing a job. `{ changes: 'all' }` records every state change, and `false` disables the
+   * feed. Default: the stored setting, initially disabled.
    */
   readonly feed?: boolean | FeedOptions
-  /** What the application calls the version that runs here, such as `v214` or a commit: `workers()` tells it. Default: `HOLDFAST_RELEASE`. */
+  /**
+   * The version of your application, such as `v214` or a commit hash. It is shown in `workers()`. Default:
+   * `HOLDFAST_RELEASE`.
+   */
   readonly release?: string
-  /** How long a call may take, repetitions included, before it fails. Default 10 s. */
+  /** Timeout for a store call, including its retries. Default 10 s. */
   readonly callDeadline?: Duration
-  /** With a pool of pg: what a `postgres://` URL says in its parameters. */
+  /** When you connect with a pg pool: the settings that a `postgres://` URL takes as parameters. */
   readonly pool?: PoolOptions
-  /** With a client of ioredis: what a `redis://` URL says in its parameters. */
+  /** When you connect with an ioredis client: the settings that a `redis://` URL takes as parameters. */
   readonly client?: ClientOptions
 }
 
@@ -97,12 +108,11 @@ export interface ParsedOptions {
   readonly metrics: MetricsRegistry | null
   readonly payloadBytesMax: number
   readonly retention: Retention
-  /** null: never. */
+  /** Null means that jobs of an unknown type wait forever. */
   readonly unknownTypeMs: number | null
   readonly topics: ReadonlyMap<string, number>
-  /** null: as it is stored. */
+  /** Null keeps the stored settings. */
   readonly feed: ParsedFeed | null
-  /** null: it has none. */
   readonly release: string | null
   readonly callDeadlineMs: number
 }
@@ -134,7 +144,7 @@ export function parseConnectOptions(options: ConnectOptions): ParsedOptions {
   }
 }
 
-/** A name that is no name must not keep a deployment from starting. */
+/** An invalid `HOLDFAST_RELEASE` is ignored, because it must not prevent a deployment from starting. */
 function releaseHere(): string | null {
   const text = (process.env.HOLDFAST_RELEASE ?? '').trim().slice(0, LIMITS.nameChars)
   return isText(text, LIMITS.nameChars) ? text : null
@@ -145,7 +155,7 @@ function parseUnknownTypeAfter(value: ConnectOptions['unknownTypeAfter']): numbe
   return value === 'never' ? null : parseDuration(value, 'unknownTypeAfter', 'never')
 }
 
-/** XState takes an observer too, and the inspectors of Stately are such. */
+/** Accepts an observer as well as a function, as XState does. Stately's inspectors are observers. */
 function parseInspect(given: NonNullable<ConnectOptions['inspect']>): Inspect {
   if (typeof given === 'function') return given
   if (typeof given?.next !== 'function')
@@ -153,7 +163,7 @@ function parseInspect(given: NonNullable<ConnectOptions['inspect']>): Inspect {
   return (event) => given.next?.(event)
 }
 
-/** Whoever looks on must not be able to stop the work. */
+/** An error in the inspector must not interrupt job processing. */
 function guardInspect(inspect: Inspect, logger: Logger): Inspect {
   return (event) => {
     try {

@@ -1,4 +1,4 @@
-/** A client as dashboard and metrics see it. */
+/** Adapts a client to the interface that the dashboard server uses. */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { Clock } from '../core/clock.ts'
 import type { Logger } from '../core/telemetry.ts'
@@ -18,7 +18,7 @@ interface Engine {
   readonly payloadBytesMax: number
 }
 
-/** A client with what shows it to others. */
+/** Adds `dashboard()` and the stubs for other libraries' methods, and freezes the client. */
 export const withViews = <Calls extends ServedCalls>(engine: Engine, calls: Calls): Calls & DashboardClient =>
   Object.freeze(withForeignCalls({ ...calls, dashboard: dashboards(served(calls, engine), engine.logger) }))
 

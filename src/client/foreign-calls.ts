@@ -1,6 +1,6 @@
 /**
- * Calls of other job libraries, which a client does not have: who writes one is told the call that is meant, and not only that there is no such
- * function. No type knows them, and nobody who looks at a client sees them.
+ * Stubs for method names from other job libraries. Each stub throws an error that names the Holdfast equivalent, which
+ * is more helpful than "not a function". The stubs are not enumerable and are absent from the types.
  */
 import { HoldfastError } from '../core/errors.ts'
 

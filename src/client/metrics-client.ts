@@ -1,4 +1,4 @@
-/** A client as its metrics see it, and the call that gives them. */
+/** Connects a client to its Prometheus metrics, and declares `hf.metrics()`. */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { MeterSwitch } from '../actors/kernel/meter.ts'
 import type { EndCount } from '../actors/maintenance/attempt-counts.ts'
@@ -15,8 +15,8 @@ import type { TopicOperations } from './topics/topic-operations.ts'
 
 export interface MetricsClient {
   /**
-   * What Prometheus reads: all that is in the registry of `connect`; without one, what Holdfast says. Answers within a
-   * second, whatever the store does.
+   * Returns metrics in the Prometheus text format. If `connect` was given a registry, the text has all of its metrics,
+   * and otherwise only Holdfast's. Resolves within a second, even if the store is unavailable.
    */
   metrics(): Promise<string>
 }
@@ -31,7 +31,7 @@ interface Parts {
   readonly runtimes: ReadonlySet<Runtime>
   readonly meter: MeterSwitch
   readonly ends: EndCount
-  /** null: there is none yet. */
+  /** Null if the application did not pass a registry. */
   readonly registry: MetricsRegistry | null
 }
 

@@ -1,4 +1,4 @@
-/** `migrate(url)`: brings a store to the schema of this release apart from using it, or tells the SQL that would. */
+/** `migrate()` upgrades a store's schema to this release as a separate deployment step, or returns the SQL for it. */
 import { migrateStore, planStore } from '../backends/migrate.ts'
 import { systemClock } from '../core/clock.ts'
 import { invalidArgument } from '../core/errors.ts'
@@ -9,23 +9,26 @@ import { type Duration, parseDuration } from '../core/time/duration.ts'
 import { connect } from './client.ts'
 
 export interface MigrateOptions {
-  /** Changes nothing, and tells the SQL that would. */
+  /** Returns the SQL without changing the store. Default false. */
   readonly dryRun?: boolean
-  /** A role of PostgreSQL that gets the rights it needs to run jobs, and no others. */
+  /** A PostgreSQL role that is granted exactly the privileges needed to run jobs. */
   readonly role?: string
   readonly namespace?: string
-  /** How long it may take once the store is reached, the wait for another process that migrates included. Default 10 min. */
+  /** Timeout for the migration after connecting, including any wait for another migrating process. Default 10 min. */
   readonly deadline?: Duration
 }
 
-/** What was done, or would be. */
+/** The result of `migrate()`. */
 export interface Migrated {
   readonly store: string
-  /** As it is now; null for a store without one. */
+  /** The current schema version, or null if the store has none. */
   readonly schemaVersion: number | null
-  /** The migrations that were applied, or would be, in order; none where a store migrates by being opened. */
+  /**
+   * The migrations that were applied, or would be in a dry run, in order. Empty if the store migrates when it is
+   * opened.
+   */
   readonly migrations: readonly string[]
-  /** With `dryRun` what would be run; else null. */
+  /** In a dry run, the SQL that would be executed. Otherwise null. */
   readonly sql: string | null
 }
 
@@ -33,7 +36,9 @@ const OPTIONS = new Set(['dryRun', 'role', 'namespace', 'deadline'])
 const DEADLINE_MS = 600_000
 const ROLE_CHARS_MAX = 63
 
-/** Creates the store where it is not there yet. Rejects as `connect` does. */
+/**
+ * Migrates a store to the schema of this release, and creates the store if it does not exist. Rejects like `connect()`.
+ */
 export async function migrate(url: string, options: MigrateOptions = {}): Promise<Migrated> {
   if (typeof url !== 'string') throw invalidArgument('url', 'expected the URL of a store')
   refuseUnknown(options, OPTIONS, 'migrate')
@@ -58,7 +63,7 @@ function toWarn(): Warn {
   return (fields, message) => logger.warn(fields, message)
 }
 
-/** A store that does by itself what there is to do. */
+/** Handles stores that migrate automatically when they are opened. */
 async function byOpening(url: string, namespace: string): Promise<Migrated> {
   const client = await connect(url, { namespace })
   try {

@@ -1,4 +1,4 @@
-/** What a client stands on: a store, a clock, timers and chance, so that whole systems can be run in virtual time. */
+/** The injected dependencies of a client: backend, clock, timers and random source. Simulations replace them. */
 import type { Backend } from '../backends/backend.ts'
 import type { Clock, Timers } from '../core/clock.ts'
 import type { Random } from '../core/random.ts'
@@ -12,9 +12,9 @@ export interface Platform {
   readonly timers: Timers
   readonly random: Random
   readonly options?: ConnectOptions
-  /** Where the store's warnings go; those of the client are limited together with them. */
+  /** Receives the store's warnings. The client's warnings share its rate limit. */
   readonly warn?: Warn
-  /** null, as absent: nobody traces. */
+  /** Null or absent if tracing is disabled. */
   readonly tracing?: Tracing | null
 }
 

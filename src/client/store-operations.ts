@@ -1,4 +1,4 @@
-/** What a client does with queues and the store as a whole: policies, counts, health, maintenance. */
+/** Client operations on queues and on the whole store: policies, statistics, health and maintenance. */
 
 import type { DependencyResolver } from '../actors/dependencies/dependency-resolver.ts'
 import { recallJobs } from '../actors/dispatch/recall.ts'
@@ -29,10 +29,10 @@ import { listWorkers, type WorkerInfo } from '../worker/worker-list.ts'
 /** The job counts of one queue. */
 export interface QueueStats extends StoredQueueStats, LaneAlias {}
 
-/** Counts over one queue or all of them. */
+/** Job counts for one queue or for all queues. */
 export interface Stats {
   readonly counts: Readonly<Record<JobState, number>>
-  /** Jobs in all states that are kept. */
+  /** Number of stored jobs in all states. */
   readonly total: number
   /** Jobs that could run now: queued jobs, plus delayed jobs and retries that are due. */
   readonly ready: number
@@ -42,27 +42,32 @@ export interface Stats {
   readonly lanes: readonly QueueStats[]
 }
 
-/** Plain data, fit to be the body of a health check: 200 when `ok`, else 503. */
+/**
+ * The result of `health()`. It can be the JSON body of a health endpoint: respond with 200 if `ok`, and 503 otherwise.
+ */
 export interface Health {
-  /** False when the store does not answer, or a worker of this process cannot get at jobs. */
+  /** False if the store does not respond, or a worker of this client cannot claim jobs. */
   readonly ok: boolean
-  /** What is wrong, a sentence each; empty when `ok`. */
+  /** One sentence per problem. Empty if `ok` is true. */
   readonly problems: readonly string[]
   readonly claiming: {
     readonly ok: boolean
-    /** Those of this process that have not given up. */
+    /** Number of this client's workers that have not hit a fatal error. */
     readonly workers: number
-    /** Epoch milliseconds of the last claim that the store answered; null: none yet. */
+    /** Time of the last successful claim call in epoch milliseconds, or null if there was none. */
     readonly lastTurnAt: number | null
     readonly failuresInARow: number
     readonly lastError: string | null
-    /** Handlers of this process that could not be stopped and still run. */
+    /** Number of handlers that could not be stopped and are still running. */
     readonly lostSlots: number
     readonly each: readonly WorkerHealth[]
   }
-  /** Of the workers of this process; what `blocked` events have told, in sum. */
+  /** Lease renewal in this client's workers, with a summary of their `blocked` events. */
   readonly leases: {
-    /** Who renews now while the main loop is blocked: a `thread`, or nobody but the `main` loop. */
+    /**
+     * `thread` if a separate thread renews leases while the event loop is blocked. `main` if only the event loop renews
+     * them.
+     */
     readonly keeper: 'thread' | 'main'
     readonly blocks: number
     readonly longestBlockMs: number
@@ -71,7 +76,10 @@ export interface Health {
     readonly ok: boolean
     readonly name: string
     readonly latencyMs: number | null
-    /** How far the store's clock is ahead of this process's, whole milliseconds; negative: behind. null: the store did not answer. */
+    /**
+     * Clock skew: how many whole milliseconds the store's clock is ahead of this process. Negative if it is behind, and
+     * null if the store did not respond.
+     */
     readonly clockAheadMs: number | null
     readonly error: string | null
     readonly details: Readonly<Record<string, string | number | boolean>>
@@ -79,7 +87,11 @@ export interface Health {
 }
 
 export interface HealthOptions {
-  /** Also asks which rights this user lacks on the store: `store.details.missingRights`, by name; empty: none. On Redis `missingStreamRights` names what streams need beside. */
+  /**
+   * Also checks the permissions of the store user. `store.details.missingRights` names the missing permissions, and is
+   * empty if there are none. On Redis, `missingStreamRights` names the additional ones that streams need. Default
+   * false.
+   */
   readonly rights?: boolean
 }
 
@@ -90,15 +102,15 @@ export interface StoreOperationsContext {
   readonly clock: Clock
   readonly retention: Retention
   readonly unknownTypeMs: number | null
-  /** The workers of this client; one that gave up says why. */
+  /** The workers of this client, including those that stopped with a fatal error. */
   readonly workers: () => readonly LocalWorker[]
   readonly onEnded: (id: JobId) => void
   readonly dependencyResolver: DependencyResolver
-  /** Makes the jobs of schedules that are due; gives their number. */
+  /** Fires due schedules and returns the number of jobs created. */
   readonly fireSchedules: () => Promise<number>
 }
 
-/** What is asked of a worker of this client. */
+/** The part of a local worker that these operations use. */
 interface LocalWorker {
   readonly fatal: HoldfastError | null
   readonly keeper: Keeper
@@ -106,11 +118,11 @@ interface LocalWorker {
   health(): WorkerHealth
 }
 
-/** What one `maintain` did. */
+/** The result of `maintain()`. */
 export interface Maintained extends MaintainResult {
-  /** Jobs taken back because their lease ran out. */
+  /** Number of jobs that were recovered because their lease expired. */
   readonly reaped: number
-  /** Jobs made by schedules whose tick had come. */
+  /** Number of jobs that due schedules created. */
   readonly fired: number
 }
 
@@ -182,17 +194,17 @@ export class StoreOperations {
     return (await this.#context.backend.ask('queue.stats', { queues: null })).queues.map(withLane)
   }
 
-  /** The workers of all processes on this store, the latest beat first; one that died is listed for 5 minutes. At most 1,000. */
+  /** Lists at most 1,000 workers. See `Holdfast.workers`. */
   workers(): Promise<readonly WorkerInfo[]> {
     return listWorkers(this.#context.backend)
   }
 
-  /** Takes back expired leases, applies retention and fires schedules, as workers do by themselves from time to time. */
+  /** Recovers expired leases, applies retention and fires schedules, as workers do periodically. */
   async maintain(): Promise<Maintained> {
     const { backend, clock, retention, unknownTypeMs, onEnded, workers, dependencyResolver, fireSchedules } =
       this.#context
     await Promise.all(workers().map(({ keeper }) => keeper.afterGap()))
-    // A worker of this client tells of those that die here, as of those that it finds itself.
+    // If this client has a worker, it emits the events for jobs that finish here, as it does for its own maintenance.
     const deaths: LocalWorker['deaths'] = workers().find(({ fatal }) => fatal === null)?.deaths ?? {
       reaped: ({ lease, ack: { kind } }) => {
         if (kind === 'dead' || kind === 'cancel') onEnded(lease.id)
@@ -215,7 +227,7 @@ export class StoreOperations {
     return { reaped, ...(await maintainStore(maintenance)), fired: await fireSchedules() }
   }
 
-  /** Answers within about 2 s: what is wrong is in the answer. Rejects only with INVALID_ARGUMENT. */
+  /** Resolves within about 2 s and reports problems in the result. Rejects only with INVALID_ARGUMENT. */
   async health(options: HealthOptions = {}): Promise<Health> {
     refuseUnknown(options, HEALTH_OPTIONS, 'options')
     const store = await this.#storeHealth(parseFlag(options.rights, 'rights'))
@@ -236,7 +248,7 @@ export class StoreOperations {
     const all = this.#context.workers()
     const each = all.map((worker) => worker.health())
     const fatal = all.find((worker) => worker.fatal !== null)?.fatal ?? null
-    // A claim that is being repeated has not failed yet for its worker, and does already for whoever asks.
+    // The worker does not see a failure while its claim is being retried, but a health check must report it.
     const isFailing = all.length > 0 && turns.failuresInARow > 0
     return {
       ok: !isFailing && each.every((worker) => worker.ok),
@@ -256,7 +268,7 @@ export class StoreOperations {
     try {
       const { details, nowMs } = await backend.ask('store.health', rights ? { rights } : {})
       const latencyMs = clock.monotonic() - startedAt
-      // The store looked at its clock somewhere in between. A little behind rounds to -0, which JSON does not have.
+      // The store read its clock during the round trip. `+ 0` turns -0, which JSON cannot represent, into 0.
       const clockAheadMs = Math.round(nowMs - clock.now() + latencyMs / 2) + 0
       return { ok: true, name, latencyMs, clockAheadMs, error: null, details }
     } catch (error) {
@@ -275,7 +287,7 @@ function leasesOf(workers: readonly LocalWorker[], { leaseKeeper }: Capabilities
   }
 }
 
-/** By the names that a client gives them. */
+/** Exposes the operations as client methods. */
 export const storeCalls = (store: StoreOperations) => ({
   pause: (queue: string, options?: PauseOptions) => store.pause(queue, options),
   resume: (queue: string) => store.resume(queue),

@@ -1,4 +1,4 @@
-/** How a client starts its workers: their options checked against each other, and each known until it was stopped. */
+/** Starts the workers of a client, checks that their ids are unique, and tracks each worker until it stops. */
 import { closed } from '../actors/kernel/store-call.ts'
 import { invalidArgument } from '../core/errors.ts'
 import type { Engine } from '../worker/engine.ts'

@@ -1,4 +1,4 @@
-/** How a consumer of a stream is declared: its options, checked once, and what its handler is told. */
+/** The options of a stream consumer, their validation, and the context that its handler receives. */
 import type { GroupStart } from '../backends/protocol/index.ts'
 import { invalidArgument } from '../core/errors.ts'
 import type { RetryPolicy } from '../core/job.ts'
@@ -7,15 +7,18 @@ import { type Duration, parseDuration, parseLease, parseTimeout } from '../core/
 import { DEFAULT_RETRY, type JobLogger, parseRetryPolicy } from './job-definition.ts'
 import type { StreamEvent } from './stream.ts'
 
-/** Options of a consumer. */
+/** Options of `consume()`. */
 export interface ConsumeOptions {
-  /** Most events that the handler is given at once; they are of one partition. Default 1. */
+  /** Maximum number of events per handler call, 1 to 1,000. All events of a batch are from one partition. Default 1. */
   readonly batch?: number
-  /** Where a group begins that is not there yet. Default `start`. */
+  /** Where a new consumer group starts reading. Ignored if the group exists. Default `start`. */
   readonly from?: 'start' | 'end'
-  /** How many partitions are worked on at once. Default 6. */
+  /** Maximum number of partitions that are processed concurrently. Default 6. */
   readonly concurrency?: number
-  /** When a batch that failed is tried again. Default: 7 attempts, 2 s doubling up to 15 min, ± 20 %. */
+  /**
+   * Retry policy for a failed batch. Default: 7 attempts, with exponential backoff from 2 s to 15 min and ± 20 %
+   * jitter.
+   */
   readonly retry?: RetryPolicy
   /**
    * Time limit for one call of the handler. When it passes, `ctx.signal` fires and the attempt fails with TIMEOUT, which
@@ -28,58 +31,65 @@ export interface ConsumeOptions {
    */
   readonly maxCrashes?: number
   /**
-   * What becomes of events that have failed for the last time. `stop`: their partition stands still until `seek` or another start. `skip`: a dead letter is made of each that fails alone,
-   * and the partition goes on. Default `stop`.
+   * What happens to events that fail their last attempt. `stop` stops their partition until you call `seek` or restart
+   * the consumer. `skip` dead-letters each event that also fails on its own, and continues with the partition. Default
+   * `stop`.
    */
   readonly onPoison?: 'stop' | 'skip'
-  /** How long a partition stays with a consumer that says nothing of it. Default 30 s; at least 100 ms. */
+  /**
+   * Lease duration for a partition. If the consumer does not renew the lease in time, another consumer can take the
+   * partition. Default 30 s, minimum 100 ms.
+   */
   readonly lease?: Duration
   /**
    * How long the event loop may be blocked before other consumers can take the partitions. Until then a thread renews
    * the leases, but not beyond `timeout` plus `killGrace`. Default 60 s; 0 disables the thread.
    */
   readonly maxBlocked?: Duration
-  /** Longest wait between looks at the store when no hint comes. Default 1 s; less than 50 ms counts as 50 ms. */
+  /** Maximum polling interval when no notification arrives. Default 1 s. Values below 50 ms are raised to 50 ms. */
   readonly poll?: Duration
   /** How long the consumer waits for a handler after a timeout or a stop has fired its signal. Default 2 s. */
   readonly killGrace?: Duration
-  /** Default: host name, process id and a random part. Two consumers of a group must not share one. */
+  /** Consumer id, which must be unique within the group. Default: the host name, the process id and a random suffix. */
   readonly id?: string
 }
 
-/** Options of a loop over the events of a group, as those of a consumer. */
+/** Options of `each()`. The inherited options have the same meaning as in `consume()`. */
 export interface LoopOptions
   extends Pick<ConsumeOptions, 'from' | 'lease' | 'maxBlocked' | 'maxCrashes' | 'poll' | 'id'> {
   /** Ends the loop without an error. If the loop body is running, its event is acknowledged when the body finishes. */
   readonly signal?: AbortSignal
 }
 
-/** What the handler of a consumer is told beside its events. */
+/** The second argument of a consumer's handler. */
 export interface ConsumeContext {
   readonly stream: string
   readonly group: string
   readonly partition: number
-  /** 1 for the first time that these events are tried. */
+  /** Attempt number for these events, starting at 1. */
   readonly attempt: number
-  /** True when a failure of this one is the last. */
+  /** True if the events will not be retried when this attempt fails. */
   readonly isLastAttempt: boolean
-  /** Grows whenever the partition gets another consumer: a fencing number for outside resources. */
+  /** Increases each time the partition is assigned to a consumer. Use it as a fencing token for external resources. */
   readonly epoch: number
-  /** Events before these that were removed before the group had acknowledged them. */
+  /** Number of events before this batch that were deleted before the group acknowledged them. */
   readonly missed: number
-  /** Fires on a timeout, a lost partition, or the deadline of a stop. `signal.reason` is a HoldfastError that says which. */
+  /**
+   * Aborts on a timeout, when the partition is lost, or at the deadline of `stop()`. `signal.reason` is a HoldfastError
+   * with the cause.
+   */
   readonly signal: AbortSignal
   readonly log: JobLogger
 }
 
-/** The events are acknowledged when it has ended well. */
+/** Processes a batch of events. The batch is acknowledged when the handler succeeds. */
 export type ConsumeHandler<Events = Record<string, unknown>> = (
   events: readonly StreamEvent<Events>[],
   context: ConsumeContext,
 ) => unknown
 
 export interface ConsumeSettings {
-  /** null: one is made. */
+  /** Null means that an id is generated. */
   readonly id: string | null
   readonly batch: number
   readonly from: GroupStart

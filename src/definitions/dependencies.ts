@@ -1,42 +1,45 @@
-/** Jobs that wait for others, as a caller writes them and as a handler reads them. */
+/** Job dependencies: the `after` option of `enqueue`, and the parents that a handler reads. */
 
 import { invalidArgument } from '../core/errors.ts'
 import type { Failure, JobId, JobState, ParentPolicy } from '../core/job.ts'
 import { show } from '../core/options/config.ts'
 
-/** A job by its id, or whatever carries one, such as its handle. */
+/** A job id, or any object with an `id`, such as a job handle. */
 export type JobRef = JobId | { readonly id: JobId }
 
-/** What a job waits for. */
+/** The dependency options of a job. */
 export interface AfterChoice {
   /**
-   * It starts when these have ended well, and not before: a job, an id, or up to 1,000 of them. In `enqueueMany` also the names (`as`) of other entries.
-   * A `delay` counts from then.
+   * The parents of this job: up to 1,000 job handles or ids. The job starts only after all parents have completed, and
+   * a `delay` counts from that time. In `enqueueMany`, a parent can also be the name (`as`) of another entry.
    */
   readonly after?: JobRef | readonly JobRef[]
   /**
-   * What becomes of it when one of them is dead-lettered or cancelled: `cancel` it too, `run` it all the same, or `wait` until a replay of that one
-   * ends well. Default `cancel`.
+   * What happens to this job if a parent is dead-lettered or cancelled. `cancel` cancels it, `run` runs it anyway, and
+   * `wait` keeps it waiting until a replay of that parent completes. Default `cancel`.
    */
   readonly onParentFailure?: ParentPolicy
 }
 
-/** A job that this one waited for. */
+/** A parent of the running job, as returned by `ctx.parents()`. */
 export interface ParentJob {
   readonly id: JobId
-  /** null: it is not there any more. */
+  /** The job type, or null if the parent no longer exists. */
   readonly type: string | null
   readonly state: JobState | null
-  /** undefined: it has none, or none is kept. Of one that failed and was replayed with success: that of the replay. */
+  /**
+   * The parent's output, or undefined if it has none or it was not retained. If the parent failed and a replay of it
+   * completed, this is the output of the replay.
+   */
   readonly output: unknown
-  /** The last one of a job that has not ended well. */
+  /** The parent's last failure. Null if the parent completed. */
   readonly failure: Failure | null
 }
 
 const PARENTS_MAX = 1_000
 const POLICIES: readonly unknown[] = ['cancel', 'run', 'wait'] satisfies readonly ParentPolicy[]
 
-/** What it waits for as it was written: ids, and perhaps names; null: nothing. */
+/** Returns the parent ids and entry names as the caller gave them, or null if the job has no parents. */
 export function parseAfter({ after, onParentFailure }: AfterChoice): {
   readonly parents: readonly string[]
   readonly onFailure: ParentPolicy

@@ -1,22 +1,25 @@
-/** The feed as an application asks for it in `connect`. */
+/** The `feed` option of `connect()`, which configures the job event feed. */
 
 import { invalidArgument } from '../core/errors.ts'
 import { parseInteger, refuseUnknown } from '../core/options/config.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
 
-/** What is written to the stream `$jobs`, and how much of it is kept, whether its groups have read it or not. */
+/** Configures the job event feed, the stream `$jobs`. Retention applies even to events that a group has not read. */
 export interface FeedOptions {
-  /** `'ends'`: how each job ends. `'all'`: every state that it enters. Default: as it is stored, `'ends'` at first. */
+  /**
+   * `'ends'` records an event when a job finishes. `'all'` records every state change. Default: the stored setting,
+   * initially `'ends'`.
+   */
   readonly changes?: 'all' | 'ends'
-  /** Default: as it is stored, 1 day at first. */
+  /** How long events are retained. Default: the stored setting, initially 1 day. */
   readonly keep?: Duration
-  /** The newest so many events, about. Default: as it is stored, 1,000,000 at first. */
+  /** Approximate maximum number of retained events. Default: the stored setting, initially 1,000,000. */
   readonly max?: number
 }
 
 export interface ParsedFeed {
   readonly isOn: boolean
-  /** null: as it is stored. */
+  /** Null keeps the stored setting, here and in the fields below. */
   readonly changes: 'all' | 'ends' | null
   readonly keepMs: number | null
   readonly max: number | null
@@ -25,7 +28,7 @@ export interface ParsedFeed {
 const OPTIONS = new Set(['changes', 'keep', 'max'])
 const EVENTS_MAX = 1_000_000_000
 
-/** null: it stays as it is. */
+/** Returns null if the option is omitted, which keeps the stored settings. */
 export function parseFeed(feed: boolean | FeedOptions | undefined): ParsedFeed | null {
   if (feed === undefined) return null
   if (typeof feed === 'boolean') return { isOn: feed, changes: null, keepMs: null, max: null }

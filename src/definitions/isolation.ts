@@ -1,6 +1,6 @@
 /**
- * Which module a handler is, where it runs and within which limits: what `inThread` is told, checked once. Handlers whose answers
- * are all the same share their threads or processes, which is what `key` is for. Pure.
+ * Validates the arguments of `inThread()`: the handler module, where it runs, and its resource limits. Handlers with
+ * identical settings have the same `key` and share their threads or processes.
  */
 import { isAbsolute } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -8,29 +8,33 @@ import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { parseInteger, refuseUnknown } from '../core/options/config.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
 
-/** Where a handler module runs, and what it may use there. Heaps in MiB of 2^20 bytes. */
+/** Where a handler module runs, and its resource limits. Sizes are in MiB (2^20 bytes). */
 export interface IsolationOptions {
   /**
-   * `thread` (the default): a worker thread, ended by force unless it is inside a native call. `process`: a process of its own, which
-   * always can be killed and whose crash or full memory harms nobody; its start and each message cost more.
+   * `thread` (the default) runs the handler in a worker thread, which can be terminated unless it is inside a native
+   * call. `process` runs it in a child process, which can always be killed, and which can crash or run out of memory
+   * without affecting the worker. A process has a higher cost at startup and per message.
    */
   readonly isolation?: 'thread' | 'process'
-  /** Limit of the JavaScript heap, 8 to 1,048,576. Default: that of Node. Buffers lie outside of it. */
+  /** JavaScript heap limit in MiB, 8 to 1,048,576. Buffers do not count towards it. Default: the Node.js default. */
   readonly maxHeapMb?: number
-  /** The part of the heap for young objects, 1 to 1,024. Default: that of Node. */
+  /** Size of the heap's young generation in MiB, 1 to 1,024. Default: the Node.js default. */
   readonly maxYoungHeapMb?: number
-  /** Size of the stack, 1 to 64, in a process at most 4: more than the system gives would end it. Default: that of Node. */
+  /**
+   * Stack size in MiB: 1 to 64 for a thread, and 1 to 4 for a process, which would crash beyond the system's stack
+   * limit. Default: the Node.js default.
+   */
   readonly stackMb?: number
   /**
-   * How long a thread or process may idle before it is ended. Default 30 s for those beyond the first few (as many as there are
-   * cores), which stay; when it is given, all end. At least 1 ms, at most 24 days.
+   * How long a thread or process can be idle before it is terminated, 1 ms to 24 days. By default, one per CPU core
+   * stays alive and the others are terminated after 30 s. If you set this option, it applies to all of them.
    */
   readonly idleTimeout?: Duration
-  /** A thread or process that ran so many jobs is replaced by a fresh one. Default: never. */
+  /** Replaces a thread or process after it has run this many jobs. Default: no limit. */
   readonly maxJobsPerThread?: number
 }
 
-/** The same, checked, with null for what is left to the platform. */
+/** Validated isolation options. A null limit means the default. */
 export interface Isolation {
   readonly kind: 'thread' | 'process'
   readonly maxHeapMb: number | null
@@ -38,7 +42,7 @@ export interface Isolation {
   readonly stackMb: number | null
   readonly idleTimeoutMs: number | null
   readonly maxJobs: number | null
-  /** Equal for equal answers. */
+  /** Identical settings have the same key. */
   readonly key: string
 }
 
@@ -46,7 +50,7 @@ const OPTIONS = new Set(['isolation', 'maxHeapMb', 'maxYoungHeapMb', 'stackMb', 
 const HEAP_MB = { min: 8, max: 1_048_576 }
 const YOUNG_MB_MAX = 1_024
 const STACK_MB_MAX = { thread: 64, process: 4 }
-/** Where the platform's timers end. */
+/** Node.js timers overflow at about 24.8 days. */
 const IDLE_MS_MAX = 24 * 86_400_000
 const JOBS_MAX = 1_000_000_000
 
@@ -61,7 +65,7 @@ function parseIdle(value: Duration | undefined): number | null {
   throw invalidArgument('idleTimeout', `expected 1 ms to ${IDLE_MS_MAX} ms`, { min: 1, max: IDLE_MS_MAX })
 }
 
-/** Throws INVALID_ARGUMENT or INVALID_DURATION naming the option; `field` names the whole. */
+/** Throws INVALID_ARGUMENT or INVALID_DURATION naming the option. `field` names the options object in errors. */
 export function parseIsolation(options: IsolationOptions, field: string): Isolation {
   refuseUnknown(options, OPTIONS, field)
   const kind: unknown = options.isolation ?? 'thread'
@@ -77,7 +81,7 @@ export function parseIsolation(options: IsolationOptions, field: string): Isolat
   return Object.freeze({ ...limits, key: Object.values(limits).join() })
 }
 
-/** A relative path is refused: read against the working directory it would be another file than the one that the caller means. */
+/** Rejects relative paths, which would resolve against the working directory and not against the caller's file. */
 export function parseModule(module: unknown, field: string): URL {
   if (typeof module === 'string' && isAbsolute(module)) return pathToFileURL(module)
   const isText = typeof module === 'string' && /^file:\//i.test(module) && URL.canParse(module)

@@ -1,6 +1,6 @@
 /**
- * What an application declares: contracts of jobs, handlers for them, and retry policies.
- * A contract drags in no handler, so producers and workers import the same one.
+ * Job definitions, handlers and retry policies. A job definition does not import its handler, so producers and workers
+ * can share it.
  */
 
 import type { StandardSchemaV1 } from '@standard-schema/spec'
@@ -29,7 +29,7 @@ import { parseTopicContract, type TopicChoice, type TopicContract, type TopicKey
 // biome-ignore lint/suspicious/noEmptyInterface: users extend it by declaration merging
 export interface AppContext {}
 
-/** What a policy function sees of the job that failed for the first time. */
+/** The job information that a retry policy function receives when a job fails for the first time. */
 export interface RetryPolicyContext<Context = AppContext> extends LaneAlias {
   readonly jobId: JobId
   readonly type: string
@@ -39,39 +39,55 @@ export interface RetryPolicyContext<Context = AppContext> extends LaneAlias {
   readonly context: Context
 }
 
-/** A policy, or a function that chooses one at the first failure; what it chooses is stored with the job. */
+/**
+ * A retry policy, or a function that chooses one at the job's first failure. The chosen policy is stored with the job.
+ */
 export type RetryOption =
   RetryPolicy | ((error: Failure, context: RetryPolicyContext) => RetryPolicy | Promise<RetryPolicy>)
 
-/** Options of a contract. All but the schemas and `lease` can be overridden per job at `enqueue`. */
+/**
+ * Options of a job definition, passed to `defineJob()`. `enqueue()` can override all of them for a single job, except
+ * the schemas and `lease`.
+ */
 export interface ContractOptions<
   InputSchema extends StandardSchemaV1 = StandardSchemaV1,
   OutputSchema extends StandardSchemaV1 = StandardSchemaV1,
 > extends TopicContract<StandardSchemaV1.InferInput<InputSchema>> {
-  /** Any Standard Schema v1 (https://standardschema.dev); checked at enqueue and again before the handler. */
+  /**
+   * Schema of the input: any Standard Schema v1 (https://standardschema.dev). The input is validated at enqueue, and
+   * again before the handler runs.
+   */
   readonly input?: InputSchema
-  /** Checked on what the handler returns; a mismatch, or what cannot be kept, fails the attempt for good with BAD_OUTPUT. Without it no return value does. */
+  /**
+   * Schema of the handler's return value. If the value does not match or cannot be stored, the job fails with
+   * BAD_OUTPUT and is not retried. Without this schema, the return value never fails a job.
+   */
   readonly output?: OutputSchema
-  /** The queue the jobs wait in. Default `default`. */
+  /** The queue for jobs of this type. Default `default`. */
   readonly queue?: string
-  /** Default: that of the queue or worker, else 7 attempts, 2 s doubling up to 15 min, ± 20 %. */
+  /**
+   * Retry policy, or a function that chooses one. Default: the policy of the queue or the worker, or else 7 attempts
+   * with exponential backoff from 2 s to 15 min and ± 20 % jitter.
+   */
   readonly retry?: RetryOption
-  /** How long one attempt may run; 0: no limit, which is the default. */
+  /** Time limit for one attempt. Default 0, which means no limit. */
   readonly timeout?: Duration
-  /** Crashes in a row that dead-letter a job whatever its budget. Default 3. */
+  /** Number of consecutive crashes after which a job is dead-lettered, even if it has attempts left. Default 3. */
   readonly maxCrashes?: number
-  /** How long outputs are kept. Default: as long as the job; 0 keeps none. */
+  /** How long the output of a job is retained. 0 stores no output. Default: as long as the job. */
   readonly keepResult?: Duration
   /**
-   * How long a job of this type stays with a worker that says nothing of it, whatever its other types have. At least 100 ms. Default: the
-   * worker's `lease`, which also counts from the claim to the first renewal, sent at once, and in workers whose contract says nothing.
+   * Lease duration for this job type, minimum 100 ms. If the worker does not renew the lease in time, another worker
+   * can claim the job. Default: the worker's `lease`. The worker's `lease` also applies between the claim and the first
+   * renewal, which is sent immediately, and in workers whose job definition omits this option.
    */
   readonly lease?: Duration
 }
 
 /**
- * A declared job type. `Input` is what producers give, `Parsed` what the handler gets after validation, `Output` what
- * `result()` gives, `Returned` what the handler returns before the output schema has looked at it.
+ * A job definition, as returned by `defineJob()`. `Input` is the type that producers enqueue, and `Parsed` is the
+ * validated input that the handler receives. `Returned` is the handler's return type, and `Output` is the validated
+ * value that `result()` returns.
  */
 export interface JobContract<Input = unknown, Parsed = Input, Output = unknown, Returned = Output> {
   readonly type: string
@@ -83,10 +99,10 @@ export interface JobContract<Input = unknown, Parsed = Input, Output = unknown, 
   readonly leaseMs: number | null
   readonly input: StandardSchemaV1 | null
   readonly output: StandardSchemaV1 | null
-  /** Absent: jobs of this type are in no order by key. Else `queue` says the same. */
+  /** The topic that orders jobs of this type by key, if any. When it is set, `queue` has the same value. */
   readonly topic?: string
   readonly key?: (input: never) => TopicKey
-  /** Carries the types; never present at run time. */
+  /** Carries the type parameters for the compiler. Never present at run time. */
   readonly types?: {
     readonly input: Input
     readonly parsed: Parsed
@@ -100,12 +116,12 @@ const CONTRACT_OPTIONS = new Set([
   ...['topic', 'key'],
 ])
 
-/** The options where the input is no matter of a schema. */
+/** The options of a job definition whose input type is given as a type parameter and not inferred from a schema. */
 type Untyped<Input, Without extends string = never> = Omit<ContractOptions, 'key' | Without> & TopicContract<Input>
 
 /**
- * Declares a job type. With schemas the types follow from them; without, give type parameters.
- * Throws INVALID_NAME, INVALID_DURATION or INVALID_ARGUMENT naming the option.
+ * Defines a job type. The input and output types are inferred from the schemas. Without schemas, pass them as type
+ * parameters. Throws INVALID_NAME, INVALID_DURATION or INVALID_ARGUMENT naming the option.
  */
 export function defineJob<
   InputSchema extends StandardSchemaV1,
@@ -119,7 +135,10 @@ export function defineJob<
   StandardSchemaV1.InferOutput<OutputSchema>,
   StandardSchemaV1.InferInput<OutputSchema>
 >
-/** With a schema for the input alone, and the output by name: `defineJob<{ to: string }, Receipt>('mail', { input: schema })`. */
+/**
+ * Defines a job type with an input schema and an explicit output type: `defineJob<{ to: string }, Receipt>('mail', {
+ * input: schema })`.
+ */
 export function defineJob<Input, Output, Parsed = Input>(
   type: string,
   options: Untyped<Input> & { readonly input: StandardSchemaV1<Input, Parsed>; readonly output?: never },
@@ -159,8 +178,8 @@ export function defineJob(type: string, options: ContractOptions = {}): JobContr
 }
 
 /**
- * The logger a handler gets: a pino child inline, the same methods in a thread. Lines from `info` on are stored with the job too, see
- * `keepLogs` of the worker and `logs` of the client.
+ * The logger of a handler. Inline it is a pino child logger, and in a thread it has the same methods. Lines at level
+ * `info` and above are also stored with the job. See the worker option `keepLogs` and `hf.logs()`.
  */
 export interface JobLogger {
   trace(fields: object | string, message?: string): void
@@ -171,81 +190,107 @@ export interface JobLogger {
   fatal(fields: object | string, message?: string): void
 }
 
-/** What a handler is told beside its input; the same inline and in a thread. */
+/** The second argument of a handler. It is the same for inline handlers and handlers in threads. */
 export interface JobContext<Context = AppContext> extends LaneAlias, StepContext {
   readonly jobId: JobId
   readonly type: string
   readonly queue: string
-  /** 1 for the first run. */
+  /** Attempt number, starting at 1. */
   readonly attempt: number
-  /** How many there may be, as far as is known before the first failure has chosen a policy. */
+  /** Maximum number of attempts. It can change at the first failure, when the retry policy is chosen. */
   readonly maxAttempts: number
-  /** True when a failure of this one is the last. */
+  /** True if the job will not be retried when this attempt fails. */
   readonly isLastAttempt: boolean
-  /** Grows with every grant of this job: a fencing number for outside resources, while the store's clock is monotone. */
+  /**
+   * Increases each time the job is claimed. You can use it as a fencing token for external resources, as long as the
+   * store's clock does not go backwards.
+   */
   readonly leaseEpoch: number
   readonly workerId: string
-  /** Fires on timeout, deadline, cancellation, lost lease or shutdown; `signal.reason` is a HoldfastError saying which. */
+  /**
+   * Aborts on a timeout, the deadline, cancellation, a lost lease or shutdown. `signal.reason` is a HoldfastError with
+   * the cause.
+   */
   readonly signal: AbortSignal
-  /** The `deadline` of the job. */
+  /** The job's `deadline`, or null if it has none. */
   readonly deadlineAt: Date | null
-  /** The schedule that made the job; null: none did. */
+  /** The id of the schedule that created the job, or null. */
   readonly scheduleId: string | null
-  /** The tick that the job is for, the same in each retry and replay; null: no schedule made it. */
+  /** The schedule tick that created the job, or null. Retries and replays keep the same value. */
   readonly scheduledFor: Date | null
   readonly metadata: Readonly<Record<string, unknown>> | null
   readonly traceId: string | null
-  /** The worker's `context` inline; in a thread what the module's `setup()` returned. */
+  /** For an inline handler, the worker's `context` option. In a thread, the return value of the module's `setup()`. */
   readonly context: Context
-  /** Writes to the worker's log and, from `info` on, to the lines that are stored with the job (`keepLogs`). */
+  /** Writes to the worker's log. Lines at level `info` and above are also stored with the job (see `keepLogs`). */
   readonly log: JobLogger
   /**
-   * Stores how far the job is, any value a payload may be; the latest value counts. Resolves when it is stored, or at once within 250 ms
-   * of the last write: then it is stored within that time, or with the end of the attempt. Rejects with LEASE_LOST once the lease is gone,
-   * and with STORE_UNAVAILABLE or STORE_TIMEOUT when the store stays away for longer than `callDeadline`.
+   * Reports the job's progress as any serializable value, which replaces the previous value. Resolves when the value is
+   * stored. Within 250 ms of the previous write it resolves immediately, and the value is stored at the end of that
+   * interval or of the attempt. Rejects with LEASE_LOST if the lease is lost, and with STORE_UNAVAILABLE or
+   * STORE_TIMEOUT if the store is unavailable for longer than `callDeadline`.
    */
   progress(value: unknown): Promise<void>
-  /** Enqueues another job; it stands whatever becomes of this attempt. In a step it has an `idempotencyKey` unless you give one, so that it is there once. */
+  /**
+   * Enqueues another job. The enqueue is not rolled back if this attempt fails. Inside a step, the job gets a default
+   * `idempotencyKey`, so that repeating the step creates no duplicate.
+   */
   enqueue<Input>(
     job: JobContract<Input, never, unknown, never> | JobContract<Input, unknown, unknown, unknown> | string,
     input: Input,
     options?: EnqueueOptions,
   ): Promise<{ readonly id: JobId; readonly deduplicated: boolean }>
-  /** Publishes an event, as `publish` of the stream does; it stands whatever becomes of this attempt. */
+  /** Publishes an event, like `publish()` of the stream. The event is not rolled back if this attempt fails. */
   publish(stream: string, type: string, value: unknown, options?: PublishOptions): Promise<EventPlace>
-  /** The jobs that this one waited for (`after`), in that order, with their outputs. */
+  /** Returns the parents of this job with their outputs, in the order of `after`. */
   parents(): Promise<readonly ParentJob[]>
 }
 
-/** Options of one job. Precedence: job, then contract, then queue, then worker default. */
+/**
+ * Options of one job. They override the job definition, which overrides the defaults of the queue and then the worker.
+ */
 export interface EnqueueOptions extends TopicChoice, AfterChoice {
-  /** The queue to wait in. */
+  /** The queue for this job. Default: the queue of the job definition. */
   readonly queue?: string
-  /** Higher runs first; any whole number of 32 bits. Default 0. */
+  /** Jobs with a higher priority run first. Any 32-bit signed integer. Default 0. */
   readonly priority?: number
-  /** Not before this span has passed on the store's clock. */
+  /** Delays the job by this duration, measured on the store's clock. */
   readonly delay?: Duration
-  /** Not before this instant; one in the past means now. */
+  /** The earliest time at which the job runs. A time in the past means now. */
   readonly runAt?: Instant | LibraryInstant
-  /** Never started, and stopped if running, after this instant: the job goes to the dead letters with DEADLINE_EXCEEDED. */
+  /**
+   * After this time the job is not started, and a running attempt is aborted. The job is then dead-lettered with
+   * DEADLINE_EXCEEDED.
+   */
   readonly deadline?: Instant | LibraryInstant
-  /** How long one attempt may run; 0: no limit. Default: that of the contract. */
+  /** Time limit for one attempt. 0 means no limit. Default: the value in the job definition. */
   readonly timeout?: Duration
-  /** A policy as data; functions belong to contracts and workers. */
+  /** Retry policy for this job. Policy functions are accepted only by job definitions and workers. */
   readonly retry?: RetryPolicy
-  /** All runs, the first too. */
+  /** Maximum number of attempts, including the first. */
   readonly maxAttempts?: number
-  /** Crashes in a row that dead-letter it whatever its budget. Default: that of the contract, 3. */
+  /**
+   * Number of consecutive crashes after which the job is dead-lettered, even if it has attempts left. Default: the
+   * value in the job definition, or 3.
+   */
   readonly maxCrashes?: number
-  /** While a job with this key is kept in the queue, enqueue answers with it instead of creating another. */
+  /**
+   * Deduplicates jobs. While the queue retains a job with this key, `enqueue` returns that job and creates no new one.
+   */
   readonly idempotencyKey?: string | null
-  /** Such as a tenant: of the jobs of a queue with one key at most `maxPerKey` run at once, see `setPolicy`. At most 256 bytes. */
+  /**
+   * Groups jobs for a concurrency limit, for example by tenant. At most `maxPerKey` jobs of a queue with the same key
+   * run at once (see `setPolicy`). At most 256 bytes.
+   */
   readonly concurrencyKey?: string | null
-  /** A small JSON object for your own use, shown in lists; at most 16 KiB. */
+  /** A JSON object for your own use, included in job lists. At most 16 KiB. */
   readonly metadata?: Readonly<Record<string, unknown>>
-  /** Carried to `ctx`, records and log lines. Default: the `traceId` of `metadata` or of the input, if there is one. */
+  /**
+   * A trace id that appears in `ctx`, job records and log lines. Default: the `traceId` property of `metadata` or of
+   * the input, if present.
+   */
   readonly traceId?: string
-  /** How long the output is kept; 0 keeps none. Default: as long as the job. */
+  /** How long the output is retained. 0 stores no output. Default: as long as the job. */
   readonly keepResult?: Duration
 }
 
@@ -264,7 +309,10 @@ export interface ThreadHandler {
 
 export type Handler<Context = AppContext> = InlineHandler<Context> | ThreadHandler
 
-/** Binds a function to a contract; it runs on the main thread, so it should await rather than compute. */
+/**
+ * Creates an inline handler for a job definition. The function runs on the main thread, so use `inThread()` for
+ * CPU-bound work.
+ */
 export function handle<Input, Parsed, Output, Context = AppContext, Returned = Output>(
   contract: JobContract<Input, Parsed, Output, Returned>,
   handler: (input: Parsed, context: JobContext<Context>) => Returned | Promise<Returned>,
@@ -274,7 +322,7 @@ export function handle<Input, Parsed, Output, Context = AppContext, Returned = O
   return { kind: 'inline', contract: contract as JobContract, run: handler as InlineHandler<Context>['run'] }
 }
 
-/** The name alone says neither the queue nor anything else: a handler of it would wait for ever. */
+/** A job type's name does not identify its queue, so a handler that is registered by name might never receive a job. */
 function requireContract(contract: unknown, by: string): void {
   const isContract =
     typeof contract === 'object' && contract !== null && typeof Reflect.get(contract, 'type') === 'string'
@@ -282,10 +330,14 @@ function requireContract(contract: unknown, by: string): void {
 }
 
 /**
- * Binds a module to a contract; its default export `(input, ctx) => output` runs in a worker thread, so it may compute,
- * crash or loop without harm to others; with `isolation: 'process'` in a process of its own. An optional
- * `export async function setup()` makes `ctx.context` once a thread or process. `module` is a file: URL, or an absolute path as
- * `require.resolve('./handler.js')` gives it. Throws HANDLER_MODULE_INVALID, INVALID_ARGUMENT or INVALID_DURATION.
+ * Creates a handler that runs a module in a worker thread, or in a child process with `isolation: 'process'`. The
+ * handler can be CPU-bound, crash or loop forever without affecting other jobs.
+ *
+ * The module's default export is the handler, `(input, ctx) => output`. An optional `export async function setup()`
+ * runs once per thread or process, and its result becomes `ctx.context`. `module` is a `file:` URL or an absolute path,
+ * such as `require.resolve('./handler.js')`.
+ *
+ * Throws HANDLER_MODULE_INVALID, INVALID_ARGUMENT or INVALID_DURATION.
  */
 export function inThread<Input, Parsed, Output, Returned>(
   contract: JobContract<Input, Parsed, Output, Returned>,
@@ -298,9 +350,15 @@ export function inThread<Input, Parsed, Output, Returned>(
   return { kind: 'thread', contract: contract as JobContract, module: parseModule(module, by), isolation }
 }
 
-/** Retry policies. `attempts` counts all runs, the first too; delays are durations; `jitter` is a share from 0 to 1. */
+/**
+ * Builds retry policies. `attempts` includes the first attempt, delays are durations, and `jitter` is a fraction from 0
+ * to 1.
+ */
 export const retry = {
-  /** Delay of the nth failure: `min(cap, base · 2^(n-1))`, then ± `jitter`, never above `cap`. Default 7, 2 s, 15 min, 0.2. */
+  /**
+   * Exponential backoff. The delay after the nth failure is `min(cap, base · 2^(n-1))` ± `jitter`, and never exceeds
+   * `cap`. Defaults: `attempts` 7, `base` 2 s, `cap` 15 min, `jitter` 0.2.
+   */
   exponential(
     options: {
       readonly attempts?: number
@@ -318,11 +376,11 @@ export const retry = {
       options.jitter ?? DEFAULTS.retryJitter,
     )
   },
-  /** The same delay after every failure. */
+  /** Retries with the same delay after every failure. */
   fixed: (attempts: number, delay: Duration): RetryPolicy => policy('fixed', attempts, delay, delay, 0),
-  /** No delay. */
+  /** Retries without a delay. */
   immediate: (attempts: number): RetryPolicy => policy('immediate', attempts, 0, 0, 0),
-  /** One run, no retry. */
+  /** Runs the job once and never retries it. */
   none: (): RetryPolicy => policy('none', 1, 0, 0, 0),
 } as const
 
@@ -344,7 +402,10 @@ function policy(
 
 const POLICY_KINDS = new Set<unknown>(['exponential', 'fixed', 'immediate', 'none'])
 
-/** Checks a policy that came from outside, whatever made it. Throws INVALID_ARGUMENT naming `field`. */
+/**
+ * Validates a policy from user code, which may not have been built with `retry`. Throws INVALID_ARGUMENT naming
+ * `field`.
+ */
 export function parseRetryPolicy(value: unknown, field: string): RetryPolicy {
   if (typeof value !== 'object' || value === null || !('kind' in value) || !POLICY_KINDS.has(value.kind)) {
     throw invalidArgument(field, 'expected a policy made by retry.exponential, fixed, immediate or none')
@@ -353,5 +414,5 @@ export function parseRetryPolicy(value: unknown, field: string): RetryPolicy {
   return policy(kind, attempts, baseMs, capMs, jitter)
 }
 
-/** What applies when neither job, contract, queue nor worker says otherwise. */
+/** The policy that applies if the job, its definition, the queue and the worker do not set one. */
 export const DEFAULT_RETRY: RetryPolicy = retry.exponential()

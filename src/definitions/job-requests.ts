@@ -1,36 +1,39 @@
-/** What callers ask of jobs, and the page of a list: shapes only. */
+/** The request and response types of `enqueueMany()`, `list()` and `replay()`. */
 
 import type { JobRecord, JobState } from '../core/job.ts'
 import type { Duration } from '../core/time/duration.ts'
 import type { Instant, LibraryInstant } from '../core/time/instant.ts'
 import type { EnqueueOptions, JobContract } from './job-definition.ts'
 
-/** One entry of `enqueueMany`. What its input is, its contract says. */
+/** One entry of `enqueueMany()`. The job definition determines the type of `input`. */
 export interface EnqueueRequest<Input = unknown> {
   readonly job: JobContract<Input, never, unknown, never> | JobContract<Input, unknown, unknown, unknown> | string
   readonly input: NoInfer<Input>
   readonly options?: EnqueueOptions
-  /** What `after` of other entries calls it; only within this call. */
+  /** A name that other entries of the same call can use in `after`. */
   readonly as?: string
 }
 
-/** Entries of `enqueueMany`, each with an input that its own contract allows. */
+/** The entries of `enqueueMany()`. Each input is type-checked against the job definition of its entry. */
 export type EnqueueRequests<Inputs extends readonly unknown[]> = {
   readonly [Index in keyof Inputs]: EnqueueRequest<Inputs[Index]>
 }
 
 export interface ListOptions {
-  /** Default: all. */
+  /** Only jobs in this queue. Default: all queues. */
   readonly queue?: string
   /** @deprecated Use `queue`. */
   readonly lane?: string
-  /** One state or several; `succeeded`, `canceled` and `failed` (the dead letters, `dlq`) are understood. */
+  /**
+   * Only jobs in these states. Also accepts the aliases `succeeded`, `canceled` and `failed` (for `dlq`, the dead
+   * letters).
+   */
   readonly state?: JobState | readonly JobState[] | 'succeeded' | 'canceled' | 'failed'
-  /** Default: all. */
+  /** Only jobs of this type. Default: all types. */
   readonly type?: string
-  /** Only jobs with this `concurrencyKey`, or this `idempotencyKey`. */
+  /** Only jobs whose `concurrencyKey` or `idempotencyKey` has this value. */
   readonly key?: string
-  /** Only jobs that this worker runs, or ran last. */
+  /** Only jobs whose current or last attempt ran on the worker with this id. */
   readonly worker?: string
   /** Only jobs whose metadata has these values, compared as text, such as `{ tenant: 42 }`. */
   readonly metadata?: Readonly<Record<string, string | number | boolean>>
@@ -38,44 +41,49 @@ export interface ListOptions {
   readonly since?: Instant | LibraryInstant
   /** Only jobs that were enqueued before this time. */
   readonly until?: Instant | LibraryInstant
-  /** 1 to 500, default 100. */
+  /** Page size, 1 to 500. Default 100. */
   readonly limit?: number
-  /** From the page before. */
+  /** The `cursor` of the previous page. */
   readonly cursor?: string | null
   /**
-   * The page may end after this time, with fewer jobs than `limit`, or none, and a cursor. Default: it looks on until it has some, or there
-   * are no more.
+   * Time limit for the search. When it passes, the page is returned with a cursor, even if it has fewer than `limit`
+   * jobs or none. Default: the search continues until it finds jobs or reaches the end.
    */
   readonly within?: Duration
 }
 
 export interface JobPage {
-  /** Newest first, without inputs and outputs. */
+  /** The jobs, newest first, without inputs and outputs. */
   readonly jobs: readonly JobRecord[]
-  /** Give it back for the next page; null: this was the last. */
+  /** Pass this to `list()` to get the next page. Null on the last page. */
   readonly cursor: string | null
-  /** Jobs that were held against the options for this page. */
+  /** Number of jobs that were scanned to produce this page. */
   readonly looked?: number
 }
 
 export interface ReplayOptions {
-  /** Default: the queue of the source. */
+  /** The queue for the replay. Default: the queue of the original job. */
   readonly queue?: string
-  /** Default: now. */
+  /** The earliest time at which the replay runs. Default: now. */
   readonly runAt?: Instant | LibraryInstant
   /** Replays a job whose parents or their outputs are no longer stored. Default false: the replay is rejected with RESULT_NOT_KEPT. */
   readonly allowMissingParents?: boolean
-  /** In place of the source's input. */
+  /** Replaces the input of the original job. */
   readonly input?: unknown
-  /** Also replays the jobs that were cancelled because this one failed, all the way down: they wait for its replay. A job with several failed parents is replayed once, and waits until each has been replayed. Default false. */
+  /**
+   * Also replays all descendants that were cancelled because this job failed. They wait for this replay. A job with
+   * several failed parents is replayed once, and waits until each parent has been replayed. Default false.
+   */
   readonly children?: boolean
-  /** Goes on from this step: what was stored before it is taken over, it and all that came later is done again. */
+  /**
+   * Restarts from this step. The replay reuses the checkpoints before it, and runs this step and all later steps again.
+   */
   readonly fromStep?: string
-  /** Takes over all steps that went well, and does only the others. Default false. */
+  /** Reuses the checkpoints of all steps that succeeded, and runs only the other steps. Default false. */
   readonly resume?: boolean
   /**
-   * While a replay that was made so, or by a replay of many dead letters, is kept, gives that one (`deduplicated`) and makes no other. Not with `queue`.
-   * Default false.
+   * Makes the replay idempotent. If a replay that was created with `once`, or by a bulk replay of dead letters, is
+   * still retained, returns it with `deduplicated` set. Cannot be combined with `queue`. Default false.
    */
   readonly once?: boolean
 }

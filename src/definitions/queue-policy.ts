@@ -1,4 +1,6 @@
-/** Policies of queues as users write and read them: every limit is checked here, before a store is asked. */
+/**
+ * Queue policies: concurrency limits, rate limits and pauses. All values are validated here before they reach a store.
+ */
 
 import type {
   PolicyChange,
@@ -12,41 +14,47 @@ import type { LaneAlias } from '../core/lane-aliases.ts'
 import { LIMITS, parseInteger, parseName, parseText, refuseUnknown } from '../core/options/config.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
 
-/** `limit` in every `per`, at least 1 ms and at most 30 days. */
+/** A rate limit of `limit` jobs per period `per`. The period is 1 ms to 30 days. */
 export interface EnqueueRate {
   readonly limit: number
   readonly per: Duration
 }
 
 export interface StartRate extends EnqueueRate {
-  /** How many may start at once after a quiet time. Default `limit`. In any time t at most `burst + limit × t / per` start. */
+  /**
+   * How many jobs can start at once after an idle period. At most `burst + limit × t / per` jobs start in any interval
+   * t. Default `limit`.
+   */
   readonly burst?: number
 }
 
-/** null takes a limit away; what is not named stays as it is. */
+/** The limits to change. Null removes a limit, and an omitted limit is unchanged. */
 export interface QueuePolicyOptions {
-  /** Running jobs of the queue at once, over all workers: 1 to 1,000,000. */
+  /** Global concurrency limit: the maximum number of running jobs in the queue across all workers, 1 to 1,000,000. */
   readonly maxInFlight?: number | null
-  /** Starts of jobs. */
+  /** Rate limit for starting jobs, across all workers. */
   readonly rate?: StartRate | null
-  /** Running jobs of the queue at once that have the same `concurrencyKey`. Jobs without one are not counted. */
+  /** Maximum number of running jobs in the queue with the same `concurrencyKey`. Jobs without a key are not counted. */
   readonly maxPerKey?: number | null
-  /** Accepted jobs; more are refused with ENQUEUE_RATE_EXCEEDED. Those of `enqueueTx` are neither counted nor refused. */
+  /**
+   * Rate limit for enqueueing. Jobs over the limit are rejected with ENQUEUE_RATE_EXCEEDED. Jobs from `enqueueTx` are
+   * neither counted nor rejected.
+   */
   readonly enqueueRate?: EnqueueRate | null
 }
 
-/** What others are told of a pause, who look at the queue or ask why its jobs do not run. */
+/** Information about a pause. It is shown with the queue and in the explanations of its jobs. */
 export interface PauseOptions {
-  /** Such as `provider down`, at most 500 characters. */
+  /** Why the queue is paused, such as `provider down`. At most 500 characters. */
   readonly reason?: string
-  /** Whom to ask. Default: nobody. */
+  /** Who paused the queue. Default: not recorded. */
   readonly by?: string
 }
 
 /** The pause state and limits of a queue. */
 export interface QueuePolicy extends StoredPolicy, LaneAlias {}
 
-/** The policy of a queue and how much of it is used now. */
+/** The policy of a queue and the current usage of its limits. */
 export interface QueuePolicyReport extends QueuePolicy, QueueUsage {}
 
 export type { ThrottleCount }
@@ -71,7 +79,7 @@ const PAUSE_OPTIONS = new Set(['reason', 'by'])
 const REASON_CHARS = 500
 
 export function parsePause(queue: unknown, options: PauseOptions | number): PolicyChange {
-  // `lanes.map(hf.pause)` gives it the place of the queue.
+  // `queues.map(hf.pause)` passes the array index as the second argument.
   const named = typeof options === 'number' ? {} : options
   refuseUnknown(named, PAUSE_OPTIONS, 'options')
   const { reason, by } = named

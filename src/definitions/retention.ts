@@ -1,4 +1,4 @@
-/** How long and how many ended jobs are kept: read from the options of a client, resolved for a queue. Pure. */
+/** Retention of finished jobs: parses the client's options and resolves them for a queue or a job. */
 
 import { invalidArgument } from '../core/errors.ts'
 import { withCurrentNames } from '../core/lane-aliases.ts'
@@ -6,27 +6,33 @@ import { DEFAULTS, LIMITS, parseInteger, parseName, refuseUnknown } from '../cor
 import { originOf } from '../core/origin.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
 
-/** An age, or an age and the most to keep, whichever removes a job first. `{ count }` alone leaves the age as it is by default. */
+/**
+ * A maximum age, or a maximum age and count. A job is deleted when it exceeds either limit. `{ count }` alone keeps the
+ * default age.
+ */
 export type Keep = Duration | 'forever' | { readonly age?: Duration | 'forever'; readonly count?: number }
 
-/** What is not said is as for all queues. */
+/** Retention by final state. In a queue's entry, an omitted state uses the setting for all queues. */
 export interface QueueRetentionOptions {
-  /** Jobs that completed. Default 7 days. */
+  /** Retention of completed jobs. Default 7 days. */
   readonly completed?: Keep
-  /** Jobs that were cancelled. Default 7 days. */
+  /** Retention of cancelled jobs. Default 7 days. */
   readonly cancelled?: Keep
-  /** Dead letters stay until this says otherwise. */
+  /** Retention of dead letters. Default `forever`. */
   readonly dead?: Keep
 }
 
 export interface RetentionOptions extends QueueRetentionOptions {
-  /** By queue. */
+  /** Overrides by queue name. */
   readonly queues?: Readonly<Record<string, QueueRetentionOptions>>
   /** @deprecated Use `queues`. */
   readonly lanes?: Readonly<Record<string, QueueRetentionOptions>>
 }
 
-/** Ages in milliseconds; null: for ever; 0: not at all. Counts: the most of a state that a queue keeps, those that came first removed; null: any number. */
+/**
+ * The resolved retention of a queue. Ages are in milliseconds, and 0 deletes a job as soon as it finishes. Counts are
+ * the maximum number of jobs per state, and the oldest jobs are deleted first. Null means no limit.
+ */
 export interface QueueRetention {
   readonly completedMs: number | null
   readonly cancelledMs: number | null
@@ -42,16 +48,18 @@ export interface Retention extends QueueRetention {
   readonly lanes: ReadonlyMap<string, QueueRetention>
 }
 
-/** What counts for a queue. */
+/** Returns the retention that applies to a queue. */
 export function retentionIn(retention: Retention, queue: string): QueueRetention {
   return retention.queues.size === 0 ? retention : (retention.queues.get(queue) ?? retention)
 }
 
-/** Whoever makes a job of a schedule a second time must find the first, also where nothing is kept. */
+/**
+ * Minimum retention of jobs from schedules. If a tick is fired twice, the first job must still exist to deduplicate it.
+ */
 const OCCURRENCE_MS = 600_000
 const atLeast = (ms: number | null): number | null => (ms === null ? null : Math.max(ms, OCCURRENCE_MS))
 
-/** What counts for a job. */
+/** Returns the retention that applies to a job. */
 export function retentionOf(
   retention: Retention,
   { queue, metadata }: { readonly queue: string; readonly metadata: Readonly<Record<string, unknown>> | null },
@@ -82,7 +90,10 @@ export interface RetentionSettings {
   readonly retention?: RetentionOptions
 }
 
-/** `keepCompleted` is the short form of `retention.completed`, and so on; each may be said once. Throws INVALID_ARGUMENT, INVALID_DURATION or INVALID_NAME. */
+/**
+ * `keepCompleted` is short for `retention.completed`, and likewise for the other states. Only one form per state is
+ * allowed. Throws INVALID_ARGUMENT, INVALID_DURATION or INVALID_NAME.
+ */
 export function parseRetention({
   keepCompleted,
   keepCancelled,

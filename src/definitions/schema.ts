@@ -1,4 +1,4 @@
-/** Schemas as applications give them, of whatever library. */
+/** Checks that a schema from any validation library implements Standard Schema v1. */
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { invalidArgument } from '../core/errors.ts'
 

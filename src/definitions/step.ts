@@ -1,48 +1,64 @@
-/** What a handler is offered to remember what it has done, to sleep without a slot, and to wait for signals; and what is seen of that later. */
+/** The public types of durable steps: checkpointed steps, sleeps and signal waits, and the records that they leave. */
 
 import type { Failure, RetryPolicy } from '../core/job.ts'
 import type { Duration } from '../core/time/duration.ts'
 
-/** What the function of a step is told. */
+/** The argument of a step function. */
 export interface StepInfo {
   readonly name: string
-  /** The same in every run of this step, and of no other: an idempotency key for what it does elsewhere. 43 characters that are safe in a header. */
+  /**
+   * An idempotency key for the step's external side effects. It is unique to this step and the same in every attempt.
+   * It has 43 characters and is safe to use in an HTTP header.
+   */
   readonly key: string
-  /** 1 for the first call in this run; more only with `retry`. */
+  /**
+   * Attempt number of the step within this run of the job, starting at 1. It increases only if the step has `retry`.
+   */
   readonly attempt: number
-  /** Fires when the step has taken longer than its `timeout`, and with `ctx.signal`. */
+  /** Aborts when the step exceeds its `timeout`, or when `ctx.signal` aborts. */
   readonly signal: AbortSignal
 }
 
 export interface StepOptions {
-  /** Repeats the step in place, delays up to 2 minutes. When the budget is used up the failure is stored, and thrown as STEP_FAILED in every run. */
+  /**
+   * Retries the step without restarting the job, with delays of up to 2 minutes. After the last attempt the failure is
+   * stored, and every run of the job throws it as STEP_FAILED.
+   */
   readonly retry?: RetryPolicy
-  /** Fails the step with TIMEOUT. */
+  /** Time limit for the step. When it passes, the step fails with TIMEOUT. */
   readonly timeout?: Duration
 }
 
 export interface WaitForOptions {
-  /** How long it waits at most, or until when; up to 10 years. */
+  /** How long to wait, or the time at which to stop waiting. At most 10 years. */
   readonly timeout: Duration | Date
-  /** Default: the name of the wait. */
+  /** The name of the signal to wait for. Default: the name of the wait. */
   readonly signal?: string
 }
 
-/** Steps inside a job: each is done once, whatever ends the run. Only where `capabilities.steps`; elsewhere they reject with UNSUPPORTED. */
+/**
+ * Durable steps inside a job. A step whose result is stored does not run again after a crash or retry. These methods
+ * reject with UNSUPPORTED unless `capabilities.steps` is set.
+ */
 export interface StepContext {
   /**
-   * Calls `run`, stores what it gives, and resolves with that; a later run gets it without a call. What it throws is thrown and not stored,
-   * unless there is a `retry`. A name is used once in a run: 1 to 200 bytes.
+   * Calls `run`, stores its result as a checkpoint, and returns it. Later runs of the job return the checkpoint without
+   * calling `run`. An error is rethrown and not stored, unless the step has `retry`. `name` has 1 to 200 bytes and must
+   * be unique within a run.
    */
   step<T>(name: string, run: (step: StepInfo) => T | Promise<T>, options?: StepOptions): Promise<T>
   /**
-   * A step inside a transaction of yours on the database of the store: your rows and its result commit together or not at all. The worker's
-   * `transaction` opens it. Only where `capabilities.transactionalEnqueue`; elsewhere UNSUPPORTED.
+   * Runs a step in a transaction on the store's database, so that your writes and the checkpoint commit atomically. The
+   * worker's `transaction` option opens the transaction. Rejects with UNSUPPORTED unless
+   * `capabilities.transactionalEnqueue` is set.
    */
   transaction<T, Tx = unknown>(name: string, run: (transaction: Tx) => T | Promise<T>): Promise<T>
-  /** Waits for so long, or until then; up to 10 years. The job has no slot and no lease meanwhile, and a new run goes on from here. */
+  /**
+   * Sleeps for a duration or until a date, at most 10 years. The job is suspended and holds no worker slot or lease. It
+   * then runs again and continues from this point.
+   */
   sleep(name: string, until: Duration | Date): Promise<void>
-  /** Waits for a signal in the same way and gives its value; `undefined` when the time is over. */
+  /** Suspends the job, like `sleep`, until a signal arrives. Returns the signal's value, or `undefined` on timeout. */
   waitFor<T = unknown>(name: string, options: WaitForOptions): Promise<T | undefined>
   /**
    * Calls all functions and settles like the first one that settles. Waits in the other functions then take no signal and do not wake the job.
@@ -55,23 +71,26 @@ export interface StepContext {
 
 export type StepKind = 'step' | 'transaction' | 'sleep' | 'signal'
 
-/** `open`: a wait that is not over. `lost`: a wait that lost a race and has not been awaited since. */
+/**
+ * The outcome of a step or wait. `open` is a wait in progress. `lost` is a wait that lost a race and has not been
+ * awaited since.
+ */
 export type StepOutcome = 'done' | 'failed' | 'timed_out' | 'open' | 'lost'
 
-/** What is stored of a step or a wait. */
+/** The stored record of a step or wait. */
 export interface StepRecord {
-  /** Rises in the order in which they were stored, from 1 and with gaps. */
+  /** Sequence number in the order of storage. It starts at 1 and can have gaps. */
   readonly number: number
   readonly name: string
   readonly kind: StepKind
   readonly outcome: StepOutcome
-  /** When it was stored, by the clock of the store, in epoch milliseconds. */
+  /** When the record was stored, in epoch milliseconds on the store's clock. */
   readonly at: number
-  /** How long it took; null: it is not over. */
+  /** Duration in milliseconds, or null for a wait in progress. */
   readonly durationMs: number | null
-  /** Of the run that stored it; 0: a replay took it over from its source. */
+  /** The lease epoch of the run that stored the record, or 0 if a replay inherited it from the original job. */
   readonly leaseEpoch: number
-  /** What the step gave, or the value of the signal. */
+  /** The result of the step, or the value of the signal. */
   readonly value: unknown
   readonly failure: Failure | null
 }

@@ -1,4 +1,4 @@
-/** Streams as an application declares them: how many partitions, how long events are kept, and what an event is. */
+/** Stream options and event types, with their validation and encoding. */
 
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { decodeValue, encodeValue } from '../backends/codec.ts'
@@ -11,31 +11,40 @@ import { PARTITIONS_MAX } from '../partitions/partition.ts'
 import { parseSchema } from './schema.ts'
 import { parseTopicKey, type TopicKey } from './topic.ts'
 
-/** What a stream is made with. */
+/** Options of `hf.stream()`. */
 export interface StreamOptions {
-  /** 1 to 256. Events of one key are in one partition, and each partition has one order. Stored at the first use. Default: as it is stored, 1 for a new one. */
+  /**
+   * Number of partitions, 1 to 256. Events with the same key go to the same partition, and each partition is ordered.
+   * The number is stored on first use. Default: the stored number, or 1 for a new stream.
+   */
   readonly partitions?: number
-  /** Any Standard Schema v1 for each type of event, checked by `publish`; then there are no other types. */
+  /** A Standard Schema v1 for each event type. `publish` validates events against it and rejects other types. */
   readonly events?: EventSchemas
-  /** How long events are kept, such as `30d` or `{ age: '30d', events: 1_000_000 }`, the number being that of each partition. None goes before all groups have acknowledged it. Default: as it is stored, for ever for a new one. */
+  /**
+   * Event retention, such as `30d` or `{ age: '30d', events: 1_000_000 }`. The count is per partition. An event is not
+   * deleted until all groups have acknowledged it. Default: the stored setting, or `forever` for a new stream.
+   */
   readonly keep?: Duration | 'forever' | { readonly age?: Duration | 'forever'; readonly events?: number }
 }
 
-/** What the value of each event has to satisfy, by the type of the event. */
+/** Maps each event type to the schema of its value. */
 export type EventSchemas = Readonly<Record<string, StandardSchemaV1>>
 
-/** The types that follow from schemas. What is stored is what was published, whatever a schema makes of it. */
+/**
+ * Infers event types from schemas. It uses their input types, because a value is stored as published and is not
+ * transformed.
+ */
 export type EventsOf<Schemas extends EventSchemas> = {
   readonly [Type in keyof Schemas]: StandardSchemaV1.InferInput<Schemas[Type]>
 }
 
-/** How an event is published. */
+/** Options of `publish()`. */
 export interface PublishOptions {
-  /** Events with one key stay in order, since they are in one partition. */
+  /** Ordering key. Events with the same key go to the same partition and keep their order. */
   readonly key?: TopicKey | null
 }
 
-/** The names of the events in `Events`, which has the type of each one's value. */
+/** The event type names in `Events`, which maps each name to the type of its value. */
 export type EventName<Events> = keyof Events & string
 
 /** An entry of `publishMany`. */
@@ -43,25 +52,25 @@ export type NewStreamEvent<Events = Record<string, unknown>> = {
   readonly [Type in EventName<Events>]: PublishOptions & { readonly type: Type; readonly value: Events[Type] }
 }[EventName<Events>]
 
-/** Where an event is, and how far a group has come. */
+/** The position of an event in a stream. It also expresses how far a group has read. */
 export interface EventPlace {
   readonly partition: number
-  /** 1, 2, 3 … in each partition, without a gap. */
+  /** Position within the partition. Offsets start at 1 and have no gaps. */
   readonly offset: number
 }
 
-/** An event as it is read. */
+/** An event that was read from a stream. */
 export type StreamEvent<Events = Record<string, unknown>> = {
   readonly [Type in EventName<Events>]: EventPlace & {
     readonly type: Type
     readonly value: Events[Type]
     readonly key: string | null
-    /** When it was published, in epoch milliseconds of the store. */
+    /** When the event was published, in epoch milliseconds on the store's clock. */
     readonly at: number
   }
 }[EventName<Events>]
 
-/** What `ctx.publish` does. */
+/** The implementation of `ctx.publish`. */
 export type PublishEvent = (
   stream: string,
   event: { readonly type: string; readonly value: unknown },
@@ -69,7 +78,7 @@ export type PublishEvent = (
 ) => Promise<EventPlace>
 
 export interface ParsedStream {
-  /** null: as it is stored. */
+  /** Null keeps the stored setting, here and in `keep`. */
   readonly partitions: number | null
   readonly keep: StreamKeep | null
 }

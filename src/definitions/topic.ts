@@ -1,35 +1,44 @@
-/** Topics as an application declares them: which one a type of jobs belongs to, the key that orders them, and how many partitions there are. */
+/**
+ * Topic options and their validation. A topic is a queue with ordered partitions, and a job's key selects its
+ * partition.
+ */
 
 import { type HoldfastError, invalidArgument } from '../core/errors.ts'
 import { parseInteger, parseName, refuseUnknown, show } from '../core/options/config.ts'
 import { PARTITIONS_MAX } from '../partitions/partition.ts'
 
-/** What keeps jobs in order: those with one key run one after the other. */
+/** The ordering key of a job in a topic. Jobs with the same key run one at a time, in order. */
 export type TopicKey = string | number | bigint
 
-/** How a type of jobs belongs to a topic. Both are given, or none. */
+/** The topic options of a job definition. Set both or neither. */
 export interface TopicContract<Input> {
-  /** Jobs of this type run in strict order by key; the topic is their queue. Needs `key`, and `topics` of `connect` in one process at least. */
+  /**
+   * The topic for jobs of this type, used instead of a queue. Jobs with the same key run in strict order. Requires
+   * `key`, and at least one process must register the topic with the `topics` option of `connect`.
+   */
   readonly topic?: string
-  /** The key of a job, such as the id of a customer. */
+  /** Returns the ordering key of a job, such as a customer id. */
   readonly key?: (input: Input) => TopicKey
 }
 
-/** The same for a single job. */
+/** The topic options of a single job. */
 export interface TopicChoice {
-  /** In strict order by `key` with the other jobs of this topic; in place of `queue`. */
+  /** The topic for this job, used instead of `queue`. Jobs with the same `key` run in strict order. */
   readonly topic?: string
-  /** Jobs of a topic with one key run one after the other. Default: what the contract says. */
+  /**
+   * Ordering key. Jobs of a topic with the same key run one at a time. Default: the result of the job definition's
+   * `key`.
+   */
   readonly key?: TopicKey
 }
 
-/** What `connect` says of a topic. */
+/** The settings of one topic in the `topics` option of `connect()`. */
 export interface TopicOptions {
-  /** 1 to 256; so many jobs of the topic can run at once. Stored at the first use. */
+  /** Number of partitions, 1 to 256, which is the maximum number of concurrent jobs. It is stored on first use. */
   readonly partitions: number
 }
 
-/** Nothing for a type that belongs to none. */
+/** Returns an empty object if the job type has no topic. */
 export function parseTopicContract(
   { topic, key, queue }: { readonly topic?: unknown; readonly key?: unknown; readonly queue?: unknown },
   type: string,
@@ -47,7 +56,7 @@ export function parseTopicContract(
   return { topic: parseName(topic, 'topic'), key: key as (input: unknown) => TopicKey }
 }
 
-/** A topic is a queue already, and has an order already. */
+/** A topic is itself a queue and has its own order, so `queue` and `priority` conflict with it. */
 export const besideTopic = (field: 'queue' | 'priority'): HoldfastError =>
   invalidArgument(
     field,
@@ -56,7 +65,7 @@ export const besideTopic = (field: 'queue' | 'priority'): HoldfastError =>
       : 'jobs of a topic run in order of arrival and have no priority',
   )
 
-/** The text of a key. A number and its text are the same key. */
+/** Converts a key to a string. A number and its decimal string are the same key. */
 export function parseTopicKey(value: unknown): string {
   if (typeof value === 'bigint' || (typeof value === 'number' && Number.isSafeInteger(value))) return String(value)
   if (typeof value === 'string' && value !== '') return value
@@ -65,7 +74,7 @@ export function parseTopicKey(value: unknown): string {
 
 const OPTIONS = new Set(['partitions'])
 
-/** Topics by name, with their numbers of partitions. */
+/** Returns the partition count of each topic by name. */
 export function parseTopics(topics: Readonly<Record<string, TopicOptions>> | undefined): ReadonlyMap<string, number> {
   if (topics === undefined) return new Map()
   if (typeof topics !== 'object' || topics === null || Array.isArray(topics))

@@ -1,4 +1,4 @@
-/** How an attempt ended, in the words of events and the log. */
+/** Builds the fields that worker events and log lines report for a finished attempt. */
 import type { JobActor } from '../actors/attempt/job-actor.ts'
 import type { Ack } from '../backends/protocol/index.ts'
 import type { JobState } from '../core/job.ts'

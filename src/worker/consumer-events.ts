@@ -1,23 +1,29 @@
-/** The events of a consumer. */
+/** The events that a stream consumer emits. */
 import type { BatchFailure } from '../actors/streams/batch-run.ts'
 import type { HoldfastError } from '../core/errors.ts'
 import type { Failure } from '../core/job.ts'
 import type { EventPlace } from '../definitions/stream.ts'
 import { Listeners } from './listeners.ts'
 
-/** What an event of a consumer tells. */
+/** Maps each consumer event to the arguments of its listeners. */
 export interface ConsumerEvents {
-  /** Every attempt that failed. */
+  /** An attempt to process a batch failed. */
   failed: [BatchFailure]
-  /** A partition stands still, since these events have failed for the last time. `seek` makes it go on. */
+  /** A partition stopped because a batch failed its last attempt. Call `seek` to continue. */
   stopped: [BatchFailure]
-  /** An event has failed for the last time and is a dead letter now, with the id of its job. */
+  /** An event failed its last attempt and was dead-lettered. `jobId` is the id of the dead letter. */
   skipped: [EventPlace & { readonly jobId: string; readonly failure: Failure }]
-  /** So many events of a partition were removed before they were consumed. */
+  /** Events of a partition were deleted before they were consumed. `events` is their number. */
   missed: [{ readonly partition: number; readonly events: number }]
-  /** Another consumer was given the partition, or the group was moved there: what its handler did last was not acknowledged. */
+  /**
+   * The partition was assigned to another consumer, or `seek` moved the group. The handler's last batch was not
+   * acknowledged.
+   */
   lost: [{ readonly partition: number }]
-  /** The store did not answer, and the consumer goes on by itself; or somebody has dropped its group, and it has stopped. */
+  /**
+   * A store call failed, and the consumer will retry it. Also emitted when the group was dropped, which stops the
+   * consumer.
+   */
   error: [HoldfastError]
 }
 

@@ -1,6 +1,6 @@
 /**
- * A consumer of a stream at work: it is known among the workers, takes the partitions that it wins among the consumers of its group, renews what it holds, and stops in order. Partitions work by
- * themselves, see `PartitionRun`.
+ * Runs a stream consumer. The consumer sends heartbeats like a worker, takes the partitions that are assigned to it
+ * within its group, renews their leases, and shuts down gracefully. A `PartitionRun` processes each partition.
  */
 import { Supervisor } from '../actors/kernel/supervisor.ts'
 import type { HeartbeatSender } from '../actors/maintenance/heartbeat.ts'
@@ -21,9 +21,9 @@ import { ConsumerListeners } from './consumer-events.ts'
 import { type Engine, engineHere, type WorkerEngine } from './engine.ts'
 import { announceAs } from './registration.ts'
 
-/** What it holds is renewed so many times in the life of a lease. */
+/** Number of renewals per lease duration. */
 const RENEWALS = 6
-/** What the store gets to take back what a consumer had that stops. */
+/** How long a stopping consumer waits for the store to release its partitions. */
 const GIVE_BACK_MS = 2_000
 
 export interface Consuming {
@@ -35,11 +35,11 @@ export interface Consuming {
   readonly handler: ConsumeHandler
   /** Shared by all consumers of the client. */
   readonly quarantine: Quarantine
-  /** Makes a dead letter of an event; gives its id. */
+  /** Dead-letters an event and returns the id of the dead letter. */
   readonly bury: (event: StoredEvent, failure: BatchFailure) => Promise<string>
-  /** Events were read, so that old ones may go. */
+  /** Called after events are consumed, so that retention can delete old events. */
   readonly onProgress: () => void
-  /** The group has one consumer more or fewer, as the store knows. */
+  /** Called when the store has recorded that this consumer joined or left the group. */
   readonly onMembers: () => void
 }
 
@@ -60,7 +60,7 @@ export class ConsumerRuntime {
   private givingUp: TimerHandle = null
   private hasEnded = false
   private tellEnd: () => void = () => {}
-  /** Resolves when it has stopped. */
+  /** Resolves when the consumer has stopped. */
   readonly ended = new Promise<void>((resolve) => {
     this.tellEnd = resolve
   })
@@ -81,7 +81,8 @@ export class ConsumerRuntime {
     )
     this.link = new GroupCalls(backend, { stream, group })
     this.slots = new Slots(settings.concurrency)
-    // A process may have one id for its consumers of several groups, and for its worker; `@` is in none.
+    // A process can use one id for its worker and for consumers of several groups. Ids cannot contain `@`, so this is
+    // unique.
     const member = { id: `${id}@${this.group}`, concurrency: settings.concurrency }
     this.shares = new GroupShares({ backend, group: this.group, partitions, look: () => member })
     this.supervisor = new Supervisor({ clock, logger, onEscalate: () => void this.stop(0) })
@@ -99,7 +100,7 @@ export class ConsumerRuntime {
     }
   }
 
-  /** What its partitions have to say. */
+  /** The callbacks through which partitions report to the consumer. */
   private tellings() {
     const { logger, warn } = this.engine
     const { stream, group, bury, onProgress } = this.consuming
@@ -157,12 +158,12 @@ export class ConsumerRuntime {
     return this.consuming.id
   }
 
-  /** The partitions that it works on. */
+  /** The partitions that this consumer has leased. */
   get partitions(): readonly number[] {
     return [...this.runs.values()].flatMap(({ lease, partition }) => (lease === null ? [] : [partition])).sort(compare)
   }
 
-  /** Resolves when the group is there. Its work begins when the caller has had a moment to listen to its events. */
+  /** Resolves when the group exists. Processing starts in a later tick, so that the caller can add listeners first. */
   async start(): Promise<void> {
     const { backend, inContext } = this.engine
     const { stream, group, settings } = this.consuming
@@ -188,7 +189,7 @@ export class ConsumerRuntime {
     void this.refresh()
   }
 
-  /** Looks which partitions are its own now. Never rejects. */
+  /** Recomputes which partitions are assigned to this consumer. Never rejects. */
   async refresh(): Promise<void> {
     if (!this.isReady) return
     try {
@@ -211,7 +212,7 @@ export class ConsumerRuntime {
     this.runs.set(partition, run)
     void run.over.then(() => {
       this.runs.delete(partition)
-      // It may have been won again while its last handler ran.
+      // The partition may have been assigned to this consumer again while its last handler was running.
       if (this.stopping === null && this.won.has(partition)) this.begin(partition)
     })
   }
@@ -223,7 +224,7 @@ export class ConsumerRuntime {
     this.renewing = timers.set(() => void this.renew().then(() => this.armRenewal()), waitMs, true)
   }
 
-  /** All that it holds in one message. */
+  /** Renews all leases in one store call. */
   private async renew(): Promise<void> {
     const { clock } = this.engine
     const leases = [...this.runs.values()].flatMap(({ lease }) => (lease === null ? [] : [lease]))
@@ -238,7 +239,10 @@ export class ConsumerRuntime {
     }
   }
 
-  /** Takes no new events, lets handlers end until the deadline, aborts the rest, gives the partitions back. A later call may name an earlier deadline. */
+  /**
+   * Stops reading events, waits for handlers until the deadline, aborts the remaining handlers and releases the
+   * partitions. A later call can set an earlier deadline.
+   */
   stop(deadlineMs: number): Promise<void> {
     return this.engine.inContext(() => {
       const limit = this.engine.timers.set(() => this.abortAll(), deadlineMs)

@@ -1,4 +1,4 @@
-/** A consumer as its user sees it. The work is done by `ConsumerRuntime`. */
+/** The public `Consumer` class, a facade over `ConsumerRuntime`. */
 import type { ConsumerEvents } from './consumer-events.ts'
 import type { ConsumerRuntime } from './consumer-runtime.ts'
 import { parseStopDeadline, type StopOptions } from './worker.ts'
@@ -17,31 +17,32 @@ export class Consumer {
     this.#stop = stop
   }
 
-  /** The partitions that it has now. */
+  /** The partitions that this consumer currently holds. */
   get partitions(): readonly number[] {
     return this.#runtime.partitions
   }
 
-  /** Events are of this process and of the moment. */
+  /** Adds an event listener. Events are local to this consumer and are not stored. */
   on<E extends keyof ConsumerEvents>(event: E, listener: Listener<E>): this {
     this.#runtime.events.on(event, listener as never)
     return this
   }
 
-  /** The same, for the next one only. */
+  /** Adds a listener that is called only for the next event. */
   once<E extends keyof ConsumerEvents>(event: E, listener: Listener<E>): this {
     this.#runtime.events.once(event, listener as never)
     return this
   }
 
-  /** Takes a listener away. */
+  /** Removes a listener. */
   off<E extends keyof ConsumerEvents>(event: E, listener: Listener<E>): this {
     this.#runtime.events.off(event, listener as never)
     return this
   }
 
   /**
-   * Takes no more events, lets handlers end until `deadline` (default 30 s), aborts the rest, and gives its partitions back: what was not acknowledged goes to another consumer.
+   * Stops the consumer gracefully. Waits for running handlers until `deadline` (default 30 s), aborts the remaining
+   * ones and releases the partitions. Unacknowledged events are delivered to another consumer.
    */
   async stop(options: StopOptions = {}): Promise<void> {
     await this.#stop(parseStopDeadline(options))

@@ -1,4 +1,4 @@
-/** What a worker is made from: its own settings, and what it shares with the client that made it. Plain data and functions. */
+/** The inputs of a worker: its own settings, and the services that it shares with its client. */
 
 import type { ParentsReader } from '../actors/attempt/attempt.ts'
 import type { Inspect } from '../actors/attempt/lifecycle.ts'
@@ -22,13 +22,16 @@ import type { OpenTransaction } from '../transactions/caller-transaction.ts'
 export interface WorkerSettings {
   readonly id: string
   readonly queues: readonly string[]
-  /** Those of the queues that the application calls topics. */
+  /** The queues that the application declares as topics. */
   readonly topics: readonly string[]
-  /** It is there until nothing is left, whoever else works. */
+  /**
+   * True for `runUntilEmpty`: the worker stops when no job is ready, and claims from all partitions regardless of other
+   * workers.
+   */
   readonly isPassing: boolean
   readonly concurrency: number
   readonly leaseMs: number
-  /** Of the types whose contract says another one than the worker's. */
+  /** Lease durations in milliseconds of the job types that override the worker's lease. */
   readonly typeLeases: ReadonlyMap<string, number>
   readonly maxBlockedMs: number
   readonly prefetch: number
@@ -45,30 +48,30 @@ export interface WorkerSettings {
 
 /** Which lines of `ctx.log` are stored with the job. */
 export interface KeepLogs {
-  /** The newest of a job; 0: none. */
+  /** How many of a job's most recent lines are stored. 0 stores none. */
   readonly lines: number
   readonly level: LogLevel
 }
 
-/** What a worker shares with the client that made it. */
+/** The services and settings that a worker shares with its client. */
 export interface Engine {
   readonly backend: BackendActor
   readonly clock: Clock
   readonly timers: Timers
   readonly random: Random
   readonly logger: Logger
-  /** For what the store fails in: a store that is away does not fill the log. */
+  /** Rate-limited logging for store failures, so that an outage does not flood the log. */
   readonly warn: Warn
   readonly retention: Retention
-  /** How long jobs wait for a worker that knows their type; null: for ever. */
+  /** How long a job waits for a worker that handles its type. Null means forever. */
   readonly unknownTypeMs: number | null
   readonly payloadBytesMax: number
-  /** Those of the workers that it made. */
+  /** The schedulers of this client's workers. */
   readonly schedulers: Set<Pick<Scheduler, 'next'>>
   readonly inspect: Inspect | null
   readonly meter: MeterSwitch
   readonly ends: EndCount
-  /** Of the application; null: it does not say. */
+  /** The application's release name, or null if it is not set. */
   readonly release: string | null
   readonly spans: SpanSwitch
   readonly enqueue: (
@@ -79,11 +82,11 @@ export interface Engine {
   readonly publish: PublishEvent
   readonly dependencyResolver: DependencyResolver
   readonly parents: (reader: ParentsReader) => Promise<readonly ParentJob[]>
-  /** Told when a job has ended, after the store has said so. */
+  /** Called after the store has confirmed that a job finished. */
   readonly onEnded: (id: JobId) => void
 }
 
-/** The same for one worker, whose code of the application runs in the context in which this is called. */
+/** The engine of one worker. Application code runs in the async context in which the worker was created. */
 export interface WorkerEngine extends Engine {
   readonly inContext: InContext
 }

@@ -1,6 +1,6 @@
 /**
- * Who listens to a worker or a consumer. A listener is the caller's code and runs in the middle of ours: what it throws, or rejects with,
- * is told to `onThrow` and goes no further, and the listeners after it are called all the same.
+ * The event listeners of a worker or consumer. Listeners are user code that runs inside Holdfast's own control flow. If
+ * a listener throws or rejects, the error goes to `onThrow` and the remaining listeners are still called.
  */
 import { EventEmitter } from 'node:events'
 import { keepContext } from '../core/async-context.ts'
@@ -52,7 +52,7 @@ export class Listeners<Events extends Record<keyof Events, unknown[]>> {
     }
   }
 
-  /** One for an event that there is not would wait in silence for ever. */
+  /** Rejects unknown event names, because such a listener would silently never be called. */
   private requireListener(event: string, listener: unknown): void {
     if (!this.known.has(event))
       throw invalidArgument('event', `expected one of ${[...this.known].join(', ')}; got ${show(event)}`)

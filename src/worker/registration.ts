@@ -1,6 +1,6 @@
 /**
- * How a worker is announced to its store: by its settings, and by the machine and the versions it runs on; and what is said when no job
- * that its contracts enqueue would reach it.
+ * Registers a worker with the store, including its settings, host and versions. Also warns if the worker claims from
+ * none of the queues that its job definitions use.
  */
 import { hostname } from 'node:os'
 import { HeartbeatSender, type MembershipOptions, type WorkerIdentity } from '../actors/maintenance/heartbeat.ts'
@@ -20,7 +20,7 @@ export function announce(engine: WorkerEngine, settings: WorkerSettings, tell: T
   return announceAs(engine, { id, queues, types: [...handlers.keys()], leaseMs: shortestMs }, tell)
 }
 
-/** Consumers of streams too are among the workers. */
+/** Registers a worker or a stream consumer. The store lists consumers as workers. */
 export function announceAs(
   { backend, clock, timers, random, warn, ends, release }: WorkerEngine,
   own: Pick<WorkerIdentity, 'id' | 'queues' | 'types' | 'leaseMs'>,
@@ -32,7 +32,8 @@ export function announceAs(
 }
 
 /**
- * Else the worker would wait for ever without a word. A contract that names no queue says nothing: its jobs are given their queues at `enqueue`.
+ * Without this warning, a worker on the wrong queues would stay idle silently. A job definition with the default queue
+ * suppresses the warning, because its jobs may get their queue at `enqueue`.
  */
 function warnOfOtherQueues({ id, queues, handlers }: WorkerSettings, warn: Warn): void {
   const declared = [...new Set([...handlers.values()].map(({ contract }) => contract.queue))]

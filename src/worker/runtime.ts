@@ -1,6 +1,6 @@
 /**
- * One worker: the tree of actors that claims, runs and settles jobs, made from options and torn down in order.
- * `start` resolves only when every part is ready to take jobs.
+ * The runtime of one worker. It builds the tree of actors that claim, run and acknowledge jobs, and stops them in
+ * order. `start` resolves only when every actor is ready.
  */
 import { cancellationOf } from '../actors/attempt/abort-reason.ts'
 import type { AttemptEnvironment } from '../actors/attempt/attempt.ts'
@@ -40,7 +40,10 @@ import { WorkerListeners } from './worker-events.ts'
 import { judgeWorker, type WorkerHealth } from './worker-health.ts'
 import { newPool } from './worker-pool.ts'
 
-/** A worker with a free slot that has not claimed for so many polls, and for the time that a call and a trial may take, is stuck. */
+/**
+ * A worker with a free slot is stuck if it has not claimed for this many polls, plus the call deadline and any
+ * quarantine.
+ */
 const QUIET_POLLS = 5
 
 export class Runtime {
@@ -116,14 +119,14 @@ export class Runtime {
     })
     this.keeper = keeper
     this.shutdown = new Shutdown({ timers, dispatcher: this.dispatcher, keeper, killGraceMs: settings.killGraceMs })
-    // Partitions of one that claims nothing would stand still.
+    // A worker that is not claiming must not offer to own partitions, because they would stall.
     const look = () => ({ ...this.present, ...this.shares.offered(this.isClaiming), ...env.steps.watch.told() })
     const onHeartbeat: MembershipOptions['onHeartbeat'] = (answer) => {
       void this.shares.refresh()
       if (answer?.scheduleInMs !== undefined) this.scheduler.next(answer.scheduleInMs)
     }
     this.membership = announce(engine, settings, { look, onHeartbeat })
-    // Stopped in reverse: a worker is known until it has drained.
+    // Actors stop in reverse order, so the worker keeps sending heartbeats until it has drained.
     this.parts = [this.scheduler, this.membership, ...keepers, reaper, cancels, notifier, this.dispatcher]
   }
 
@@ -153,7 +156,7 @@ export class Runtime {
         await this.supervisor.start(part)
       }
       this.requireRunning()
-      // Else it is asked once behind the first beat, over the same connection.
+      // Other workers refresh after their first heartbeat, which reuses the same connection.
       if (this.shares.isMember) void this.shares.refresh()
     } catch (error) {
       this.unlisten()
@@ -164,7 +167,7 @@ export class Runtime {
     }
   }
 
-  /** The client may be closed while its worker starts. */
+  /** The client can be closed while the worker is starting. */
   private requireRunning(): void {
     if (this.stopping !== null) throw new HoldfastError('CLOSED', 'the worker was stopped before it had started')
   }
@@ -177,13 +180,13 @@ export class Runtime {
     return this.stopping === null && this.mayClaim && !this.dispatcher.trial.isOn
   }
 
-  /** What it is and does now. */
+  /** The worker's current status. */
   get present() {
     const { concurrency, active: running } = this.dispatcher
     return { id: this.settings.id, concurrency, running, isStopping: this.stopping !== null }
   }
 
-  /** Whether this worker can get at jobs. */
+  /** Reports whether this worker can claim jobs. */
   health(): WorkerHealth {
     const { id: workerId, maxBlockedMs, pollMs, typeLeases } = this.settings
     const leaseMs = Math.min(this.settings.leaseMs, ...typeLeases.values())
@@ -205,7 +208,10 @@ export class Runtime {
     return this.dispatcher.counts.started
   }
 
-  /** Resolves when nothing that could run now is left in the queues, or the worker stops or gives up; true in the first case. It claims no more. */
+  /**
+   * Resolves with true when no job in the queues is ready, or with false if the worker stops or fails first. The worker
+   * claims no more jobs afterwards.
+   */
   async whenIdle(): Promise<boolean> {
     const isOver = (): boolean => this.stopping !== null || this.fatal !== null
     await this.shares.refresh()
@@ -215,20 +221,25 @@ export class Runtime {
     return !isOver()
   }
 
-  /** Fires the signal of a job that this worker runs or holds; one that does not run here is left alone. */
+  /** Aborts the signal of a job that this worker is running or has prefetched. Does nothing for other jobs. */
   cancel(id: JobId): void {
     const actor = this.keeper.actors.find(({ job, isOver }) => job.id === id && !isOver)
     this.engine.inContext(() => actor?.abort(cancellationOf(id)))
   }
 
-  /** Changes the number of slots; resolves when no more than that many handlers run, or than a later change allows. */
+  /**
+   * Changes the number of slots. Resolves when the running handlers fit in that number, or in a larger number set
+   * since.
+   */
   async resize(slots: number): Promise<void> {
     this.pool?.resize(slots)
     this.engine.inContext(() => this.dispatcher.resize(slots))
     await this.dispatcher.until(({ active, concurrency }) => active <= Math.max(slots, concurrency))
   }
 
-  /** Claims nothing more, lets handlers end until the deadline, aborts the rest and gives it back, then closes. See `Shutdown`. */
+  /**
+   * Stops claiming, waits for handlers until the deadline, then aborts and releases the remaining jobs. See `Shutdown`.
+   */
   stop(deadlineMs: number = DEFAULTS.stopDeadlineMs): Promise<void> {
     return this.engine.inContext(() => {
       const drained = this.shutdown.drain(deadlineMs)
@@ -239,7 +250,10 @@ export class Runtime {
     })
   }
 
-  /** Others look who runs its partitions now, and again when the last head that it ran has ended. */
+  /**
+   * Prompts other workers to reassign this worker's partitions. Called when it stops, and again after its last job
+   * finishes.
+   */
   private leaveTopics(): void {
     if (this.shares.isMember) this.membership.heartbeatNow()
   }
@@ -256,7 +270,7 @@ export class Runtime {
   }
 
   private settled({ actor, ack }: Ending, ackResult: AckResult): void {
-    // What lost its lease on trial is released, and is told as lost all the same.
+    // A job that lost its lease in quarantine is released, but must still be reported as lost.
     const wasLost = ack.kind === 'release' && ack.started && actor.abortedBy?.code === 'LEASE_LOST'
     if (ackResult === 'leaseLost' || ackResult === 'gone' || (wasLost && ackResult === 'applied')) {
       this.lost(actor)
@@ -276,7 +290,7 @@ export class Runtime {
     if (schedule?.isAwaited === true) this.scheduler.ended(schedule.id)
   }
 
-  /** Nearly every attempt succeeds and nobody listens: then nothing is made for it. */
+  /** Most attempts succeed and have no listener. In that case the event fields are not built. */
   private isHeard(kind: Ack['kind'], state: JobState): boolean {
     if (kind !== 'complete' || state !== 'completed') return true
     return this.events.has('completed') || this.engine.logger.isLevelEnabled('debug')
@@ -309,12 +323,12 @@ export class Runtime {
     this.events.emit('error', error)
   }
 
-  /** Slots whose handlers were given up and have not ended yet. */
+  /** Number of abandoned handlers that are still running. */
   get lostSlots(): number {
     return this.slotsLost.count
   }
 
-  /** As many threads and processes are replaced as there are slots, two at least; beyond that memory is in danger. */
+  /** At most one abandoned thread or process per slot is replaced, and at least two. More could exhaust memory. */
   private get isExhausted(): boolean {
     return this.slotsLost.heavyCount >= Math.max(2, this.dispatcher.concurrency)
   }
@@ -330,7 +344,7 @@ export class Runtime {
     this.events.emit(change === 'lost' ? 'slotLost' : 'slotRecovered', event)
   }
 
-  /** Why the worker claims nothing any more; null while it does. */
+  /** The error that made the worker stop claiming, or null. */
   get fatal(): HoldfastError | null {
     if (this.fatalError !== null || !this.isExhausted) return this.fatalError
     return new HoldfastError(

@@ -1,6 +1,7 @@
 /**
- * Tells of jobs that ended with nobody at their side: their worker had died, their deadline passed while they waited, or no live worker
- * knows their type. Only whoever has ended such a job in the store hears of it, so one worker of all tells it, once.
+ * Reports jobs that finished outside an attempt: their worker died, their deadline passed before they started, or no
+ * live worker handles their type. The store returns such a job only to the caller that finished it, so exactly one
+ * worker emits its event.
  */
 
 import type { Reaped } from '../actors/maintenance/reaper.ts'
@@ -10,11 +11,11 @@ import { withLane } from '../core/lane-aliases.ts'
 import type { WorkerEngine } from './engine.ts'
 import type { WorkerListeners } from './worker-events.ts'
 
-/** Their inputs come along. */
+/** The batch is small because job records include their inputs. */
 const READ_AT_ONCE = 20
 
 interface Death {
-  /** null: it was cancelled. */
+  /** Null if the job was cancelled. */
   readonly dlqCode: string | null
   readonly failure: Failure
 }
@@ -28,7 +29,7 @@ export const UNKNOWN_TYPE: Failure = {
   message: 'no live worker has known the type of a job for unknownTypeAfter',
 }
 
-/** What the end of a lease that ran out counts as; the job that is requeued runs again. */
+/** How each outcome of an expired lease is counted. A requeued job counts as a failed attempt. */
 const AFTER = { requeue: 'failed', retry: 'failed', dead: 'dlq', cancel: 'cancelled' } as const
 
 export class Deaths {
@@ -53,7 +54,7 @@ export class Deaths {
     if (kind === 'dead') void this.tell([lease.id], { dlqCode: ack.code, failure: expiryFailure(lease.workerId) })
   }
 
-  /** Jobs that are dead letters without a run that ended them. */
+  /** Reports jobs that were dead-lettered outside an attempt. */
   buried(ids: readonly JobId[], failure: Failure): void {
     this.engine.ends.others('dlq', ids.length)
     for (const id of ids) {
@@ -63,7 +64,7 @@ export class Deaths {
     void this.tell(ids, { dlqCode: failure.code, failure })
   }
 
-  /** A job that was cancelled because of one that it waited for. */
+  /** Reports a job that was cancelled because a parent failed. */
   cancelled(id: JobId, failure: Failure): void {
     this.engine.ends.others('cancelled')
     this.engine.logger.warn({ job_id: id, error: failure }, 'a job was cancelled with one that it waited for')
@@ -71,7 +72,10 @@ export class Deaths {
     void this.tell([id], { dlqCode: null, failure })
   }
 
-  /** What the event says beside the death is read from the store; where that fails, or nothing is kept, the id has to do. */
+  /**
+   * Reads the other event fields from the store. If the read fails or the job was not retained, they get empty
+   * defaults.
+   */
   private async tell(ids: readonly JobId[], death: Death): Promise<void> {
     const event = death.dlqCode === null ? 'cancelled' : 'dead'
     if (!this.events.has(event)) return

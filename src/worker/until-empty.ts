@@ -1,11 +1,11 @@
-/** When a worker that runs until nothing can run is done. */
+/** Decides when `runUntilEmpty()` is done. */
 import type { Dispatcher } from '../actors/dispatch/dispatcher.ts'
 
 export interface UntilEmptyOptions {
   readonly dispatcher: Dispatcher
-  /** Releases what waited for the jobs that have ended, and fires what is due; true if that made jobs ready. */
+  /** Releases the children of finished jobs and fires due schedules. Returns true if that made any job ready. */
   readonly release: () => Promise<boolean>
-  /** True once the worker stops or has given up. */
+  /** True once the worker is stopping or has failed. */
   readonly isOver: () => boolean
 }
 
@@ -17,7 +17,8 @@ export async function untilEmpty({ dispatcher, release, isOver }: UntilEmptyOpti
     const isMore = await release()
     const answered = dispatcher.counts.answered + (isMore ? 1 : 0)
     if (isMore) dispatcher.wake()
-    // A hint may have sent a claim meanwhile. What that holds must run here: another who runs until empty has seen it taken, and left.
+    // A notification may have triggered a claim in the meantime. The claimed jobs must run here, because another
+    // `runUntilEmpty` may have seen an empty queue and returned.
     await dispatcher.until(({ isIdle, counts }) => (isIdle && counts.answered >= answered) || isOver())
     if (!isMore && dispatcher.isIdle && dispatcher.counts.started === started) break
   }

@@ -1,36 +1,39 @@
-/** The events of a worker, and which of them the end of an attempt is. */
+/** The events that a worker emits, and the mapping from an attempt's outcome to its events. */
 import type { Ack } from '../backends/protocol/index.ts'
 import type { HoldfastError } from '../core/errors.ts'
 import type { JobEventFields } from '../core/telemetry.ts'
 import { Listeners } from './listeners.ts'
 
-/** What an event of a worker tells. `error` carries a HoldfastError instead. */
+/** Maps each worker event to the arguments of its listeners. */
 export interface WorkerEvents {
-  /** An attempt succeeded, and the store has its output. */
+  /** A job completed, and the store has its output. */
   completed: [JobEventFields]
-  /** Every attempt that failed; `retrying` or `dead` follows. */
+  /** An attempt failed. A `retrying` or `dead` event follows. */
   failed: [JobEventFields]
-  /** The job waits for its next attempt. */
+  /** A job is waiting for its next attempt. */
   retrying: [JobEventFields]
-  /** The job is in the dead letters. */
+  /** A job was dead-lettered. */
   dead: [JobEventFields]
-  /** The job was cancelled while it ran, or because of one that it waited for. */
+  /** A job was cancelled while it was running, or because a parent failed. */
   cancelled: [JobEventFields]
-  /** A handler has reported how far it is; the store has it within 250 ms. */
+  /** A handler reported progress. The value is stored within 250 ms. */
   progress: [ProgressEventFields]
-  /** The lease was lost: the outcome of the handler, if any, was not stored. */
+  /** The worker lost a job's lease. The outcome of the handler, if any, was not stored. */
   lost: [{ readonly jobId: string; readonly type: string; readonly attempt: number; readonly workerId: string }]
-  /** The main loop stood still for about this long; noticed at the next renewal of the leases. */
+  /** The event loop was blocked for about `blockedMs` milliseconds. This is detected at the next lease renewal. */
   blocked: [{ readonly blockedMs: number; readonly workerId: string }]
-  /** A handler could not be stopped: its slot counts in `lostSlots` until it ends by itself. */
+  /** A handler could not be stopped and was abandoned. It counts in `lostSlots` until it finishes. */
   slotLost: [SlotEventFields]
-  /** Such a handler has ended after all. */
+  /** An abandoned handler has finished. */
   slotRecovered: [SlotEventFields]
-  /** The store did not answer, or the worker has given up; it goes on by itself unless `hf.health()` says otherwise. */
+  /**
+   * A store call failed, or the worker hit a fatal error. The worker recovers by itself unless `hf.health()` reports a
+   * fatal error.
+   */
   error: [HoldfastError]
 }
 
-/** What a handler said with `ctx.progress`. */
+/** A progress update from `ctx.progress`. */
 export interface ProgressEventFields {
   readonly jobId: string
   readonly type: string
@@ -39,12 +42,15 @@ export interface ProgressEventFields {
   readonly progress: unknown
 }
 
-/** A slot that was given up with its handler still in it, and how many there are now. */
+/** Describes an abandoned handler, and the current number of lost slots. */
 export interface SlotEventFields {
   readonly jobId: string
   readonly type: string
   readonly attempt: number
-  /** What cannot be stopped: a function on the main thread, a thread inside a native call, a process the system does not end. */
+  /**
+   * Where the handler is stuck: on the main thread, in a thread inside a native call, or in a process that cannot be
+   * killed.
+   */
   readonly where: 'inline' | 'thread' | 'process'
   readonly workerId: string
   readonly lostSlots: number
@@ -69,7 +75,7 @@ export class WorkerListeners extends Listeners<WorkerEvents> {
     super(EVENTS, onThrow)
   }
 
-  /** An attempt was settled so. */
+  /** Emits the events for an acknowledged attempt. */
   ended(kind: Ack['kind'], fields: JobEventFields): void {
     if (kind === 'retry' || kind === 'dead') this.emit('failed', fields)
     switch (fields.state) {
@@ -86,7 +92,7 @@ export class WorkerListeners extends Listeners<WorkerEvents> {
         this.emit('cancelled', fields)
         return
       default:
-        // A released job goes back to the queue without a word.
+        // A released job returns to its queue without an event.
         return
     }
   }

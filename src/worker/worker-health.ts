@@ -1,21 +1,24 @@
-/** Whether one worker of this process can get at jobs, judged from what it knows of itself. Pure. */
+/** Derives the health of one local worker from its own state, without calling the store. */
 import type { PulseReading } from '../actors/dispatch/claim-health.ts'
 
-/** One worker of this process, as `health()` tells of it. */
+/** The health of one worker in this process, as reported by `health()`. */
 export interface WorkerHealth {
   readonly workerId: string
   readonly ok: boolean
-  /** What is wrong, a sentence each. */
+  /** One sentence per problem. */
   readonly problems: readonly string[]
-  /** Milliseconds since the store answered a claim; null: it has not yet. A worker whose slots are all taken does not claim. */
+  /**
+   * Milliseconds since the last successful claim call, or null if there was none. A worker with no free slot does not
+   * claim.
+   */
   readonly lastClaimMs: number | null
   readonly failuresInARow: number
   readonly lastError: string | null
   readonly slots: number
   readonly running: number
-  /** Handlers that could not be stopped, were given up, and still run. */
+  /** Number of handlers that could not be stopped and are still running. */
   readonly lostSlots: number
-  /** The longest standstill of the main loop within the last minute; 0: none of a second or more. */
+  /** The longest event loop block in the last minute, in milliseconds. 0 if no block lasted a second or more. */
   readonly blockedMs: number
   readonly isStopping: boolean
 }
@@ -25,16 +28,16 @@ export interface WorkerFacts extends PulseReading {
   readonly slots: number
   readonly running: number
   readonly lostSlots: number
-  /** Why jobs of some types cannot start, a sentence each. */
+  /** One sentence for each reason why some job types cannot start. */
   readonly unloaded: readonly string[]
-  /** Of a job whose input takes longer to come than its lease allows; null: none. */
+  /** Describes a job whose input takes longer to transfer than its lease lasts. Null if there is none. */
   readonly tooHeavy: string | null
   readonly isStopping: boolean
-  /** Why it has given up; null: it has not. */
+  /** The error that stopped the worker, or null. */
   readonly fatal: Error | null
-  /** How long leases are kept while the main loop stands still. */
+  /** How long leases survive while the event loop is blocked. */
   readonly keptMs: number
-  /** A worker with a free slot that has not moved for so long never will. */
+  /** A worker with a free slot that has been inactive for this long is stuck. */
   readonly quietMaxMs: number
 }
 
@@ -63,7 +66,7 @@ function problemsOf(facts: WorkerFacts): readonly string[] {
   if (facts.tooHeavy !== null) problems.push(facts.tooHeavy)
   if (facts.failuresInARow > 0) problems.push(failing(facts))
   else if (facts.lastClaimMs === null && !isStopping) problems.push('no claim of it has been answered yet')
-  // Whoever has nothing to claim for says nothing.
+  // A worker without a free slot does not claim, so its inactivity is normal.
   if (!isStopping && running < slots && quietMs !== null && quietMs > quietMaxMs)
     problems.push(`it has a free slot and has not claimed for ${seconds(quietMs)}`)
   if (blockedMs >= keptMs)

@@ -1,15 +1,15 @@
-/** The workers that a store knows, as users and `explain` see them. Who counts as alive is decided here, by the store's clock. */
+/** Lists the workers of a store for `hf.workers()` and `explain`. Liveness is decided here, using the store's clock. */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { Reply, SeenWorker } from '../backends/protocol/index.ts'
 import { DEFAULTS } from '../core/options/config.ts'
 
-/** A worker that the store has heard of within the last minutes. */
+/** A worker that sent a heartbeat within the last 5 minutes. */
 export interface WorkerInfo {
   readonly id: string
   readonly queues: readonly string[]
-  /** The job types that it has handlers for. */
+  /** The job types that the worker has handlers for. */
   readonly types: readonly string[]
-  /** Types and queues that it has beside and does not list: a worker lists 200 of each. */
+  /** Number of job types beyond those listed in `types`. A worker lists at most 200 types and 200 queues. */
   readonly moreTypes: number
   readonly moreQueues: number
   /** @deprecated Use `queues`. */
@@ -17,28 +17,31 @@ export interface WorkerInfo {
   /** @deprecated Use `moreQueues`. */
   readonly moreLanes: number
   readonly concurrency: number
-  /** Handlers that ran when it was heard of last. */
+  /** Number of running handlers at the last heartbeat. */
   readonly running: number
-  /** It claims nothing more and lets end what runs. */
+  /** True if the worker has stopped claiming and is waiting for its running jobs. */
   readonly isStopping: boolean
-  /** Heard of within 15 s. One that is not has died, hangs, or cannot reach the store; its jobs are taken back when their leases end. */
+  /**
+   * True if the last heartbeat is at most 15 s old. Otherwise the worker has died, hangs or cannot reach the store, and
+   * its jobs are recovered when their leases expire.
+   */
   readonly isAlive: boolean
-  /** Milliseconds since it was heard of last, by the store's clock. A live one is heard of every 5 s. */
+  /** Milliseconds since the last heartbeat, on the store's clock. A live worker sends one every 5 s. */
   readonly lastBeatMs: number
-  /** Epoch milliseconds on the store's clock. */
+  /** When the worker started, in epoch milliseconds on the store's clock. */
   readonly startedAt: number
   readonly host: string
   readonly pid: number
   readonly nodeVersion: string
-  /** Of this package. */
+  /** The Holdfast version. */
   readonly version: string
-  /** Of a consumer: its stream and group, as `orders/billing`. Absent: it is none. */
+  /** The stream and group of a consumer, such as `orders/billing`. Absent for job workers. */
   readonly groups?: readonly string[]
-  /** Of the application, as `connect` or `HOLDFAST_RELEASE` says it. Absent: it does not say. */
+  /** The application's release, from `connect` or `HOLDFAST_RELEASE`. Absent if it is not set. */
   readonly release?: string
 }
 
-/** Those heard of within the last 5 minutes, the latest beat first. */
+/** Reads the workers with a heartbeat in the last 5 minutes, most recent first. */
 export const seenWorkers = (backend: BackendActor): Promise<Reply<'worker.list'>> =>
   backend.ask('worker.list', { forgetAfterMs: DEFAULTS.workerForgetMs, limit: DEFAULTS.workerListMax })
 

@@ -1,9 +1,9 @@
-/** The threads and processes of a worker, which it has only for handlers that are modules. */
+/** Creates the pool of threads and processes for a worker's `inThread` handlers. */
 import { PoolActor, type PoolOptions } from '../actors/pool/pool-actor.ts'
 import type { ThreadHandler } from '../definitions/job-definition.ts'
 import type { Engine, WorkerSettings } from './engine.ts'
 
-/** null: all of its handlers run inline. */
+/** Returns null if all handlers run inline. */
 export function newPool(
   { timers, logger }: Pick<Engine, 'timers' | 'logger'>,
   { handlers, concurrency: threads }: WorkerSettings,

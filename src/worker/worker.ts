@@ -1,4 +1,4 @@
-/** The worker as users see it: options checked once, events, slots, an orderly stop. The work is done by `Runtime`. */
+/** The public `Worker` class and the validation of its options. `Runtime` does the work. */
 
 import { hostname } from 'node:os'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
@@ -17,7 +17,7 @@ import type { WorkerEvents } from './worker-events.ts'
 
 /** Options of a worker. */
 export interface WorkerOptions<Context = AppContext> {
-  /** One per job type. */
+  /** The handlers, one per job type. Create them with `handle()` or `inThread()`. */
   readonly handlers: readonly Handler<Context>[]
   /**
    * The queues to claim jobs from, such as `['mail', { name: 'sms', retry }]`. Default: the queues of the handlers' job
@@ -26,62 +26,76 @@ export interface WorkerOptions<Context = AppContext> {
   readonly queues?: QueueChoice
   /** @deprecated Use `queues`. */
   readonly lanes?: readonly string[]
-  /** How many handlers run at once. Default 6. */
+  /** Maximum number of handlers that run concurrently. Default 6. */
   readonly concurrency?: number
-  /** Becomes `ctx.context` of inline handlers; a worker whose handlers are annotated with one must be given it. */
+  /** The value of `ctx.context` in inline handlers. Required if a handler declares a context type. */
   readonly context?: Context
   /**
-   * How long a job stays this worker's without a renewal; renewed at a third. Default 30 s, 10 s where one of its queues is a topic; at least
-   * 100 ms. A type may say another one.
+   * Lease duration. The worker renews a lease after a third of this time. If the lease expires, another worker can
+   * claim the job. Default 30 s, or 10 s if one of the queues is a topic. Minimum 100 ms. A job definition can override
+   * it.
    */
   readonly lease?: Duration
   /**
-   * How long the main loop may be blocked before its jobs are given up and run elsewhere; until then a thread renews their leases
-   * (where `capabilities.leaseKeeper` is `thread`). A job is never held beyond its own timeout. Default 60 s; 0: no thread renews.
+   * How long the event loop can be blocked before the worker's jobs are handed to other workers. Until then a thread
+   * renews their leases (if `capabilities.leaseKeeper` is `thread`), but never beyond a job's timeout. Default 60 s. 0
+   * disables the thread.
    */
   readonly maxBlocked?: Duration
-  /** Default: host name, process id and a random part. Two workers must not share one: leave it out where a process has replicas. */
+  /**
+   * Worker id, which must be unique. Omit it if the process has replicas. Default: the host name, the process id and a
+   * random suffix.
+   */
   readonly id?: string
-  /** The policy for jobs that have no other: neither their own nor their contract's nor their queue's. */
+  /** Default retry policy, used if the job, its definition and its queue do not set one. */
   readonly retry?: RetryOption
-  /** Only `fifo`: by priority, then time, then order of arrival. */
+  /**
+   * The order in which jobs are claimed. Only `fifo` is supported: by priority, then due time, then order of arrival.
+   */
   readonly ordering?: 'fifo'
-  /** Longest wait between looks at the store when no hint comes; twice that while the store's wake-ups surely arrive. Default 1 s; less than 50 ms counts as 50 ms. */
+  /**
+   * Maximum polling interval when no notification arrives. It is doubled while the store's notifications are known to
+   * work. Default 1 s. Values below 50 ms are raised to 50 ms.
+   */
   readonly poll?: Duration
   /**
-   * Pause between looks for leases that ran out. Default 5 s, 2.5 s where one of its queues is a topic, or half of the
-   * shortest `lease` that a type of the handlers says; less than 50 ms counts as 50 ms.
+   * Interval between checks for expired leases. Default 5 s, or 2.5 s if one of the queues is a topic, but at most half
+   * of the shortest `lease` in the handlers' job definitions. Values below 50 ms are raised to 50 ms.
    */
   readonly reap?: Duration
   /**
-   * Most jobs to hold beyond the free slots while handlers take a few milliseconds at most; what is held longer than 50 ms goes
-   * back. Default 200; 0 turns it off.
+   * Maximum number of jobs to claim in addition to the free slots. Prefetching applies only while handlers take a few
+   * milliseconds at most, and a job that does not start within 50 ms is released. Default 200. 0 disables prefetching.
    */
   readonly prefetch?: number
   /**
-   * How many lines of `ctx.log` are stored with a job, the newest; from `level` on, whatever the level of the logger. Default 100 from
-   * `info`; at most 1,000; 0 stores none.
+   * How many of the most recent `ctx.log` lines are stored with each job, and their minimum `level`, which is
+   * independent of the logger's level. Default 100 lines at `info` and above. Maximum 1,000. 0 stores none.
    */
   readonly keepLogs?: number | { readonly lines?: number; readonly level?: LogLevel }
-  /** How your library opens a transaction, for `ctx.transaction`: `(work) => db.transaction().execute(work)`. The module of a thread exports its own. */
+  /**
+   * Opens a transaction with your database library for `ctx.transaction`, such as `(work) =>
+   * db.transaction().execute(work)`. A handler module that runs in a thread exports its own `transaction`.
+   */
   readonly transaction?: OpenTransaction
-  /** What a handler gets between its signal and being given up or terminated. Default 2 s. */
+  /** Grace period between aborting a handler's signal and abandoning or terminating the handler. Default 2 s. */
   readonly killGrace?: Duration
 }
 
-/** What a handler asks for in `ctx.context` must be given to its worker; handlers that ask for nothing leave `context` out. */
+/** Requires the worker option `context` if the handlers declare a context type. */
 export type NeedsContext<Context> = object extends Context ? unknown : { readonly context: Context }
 
 /**
- * `Keys` are those of the options: the second part of a condition that always holds is where a compiler finds them. Where `context` is none
- * of them, the handlers must need none. A variable of type `WorkerOptions<Context>` has a place for it and passes.
+ * Applies `NeedsContext` unless the options already have a `context` key. The compiler infers `Keys`, the keys of the
+ * options, from the false branch of a condition that is always true. A variable of type `WorkerOptions<Context>` has
+ * the key, so it is accepted.
  */
 export type GivesContext<Context, Keys extends PropertyKey> = ([Keys] extends [PropertyKey]
   ? unknown
   : { readonly [Key in Keys]?: unknown }) &
   ('context' extends Keys ? unknown : NeedsContext<Context>)
 
-/** The options whatever their handlers ask for. */
+/** Worker options with any context type. */
 export type AnyWorkerOptions = Omit<WorkerOptions<never>, 'context'> & { readonly context?: unknown }
 
 const OPTIONS = new Set([
@@ -104,9 +118,9 @@ const OPTIONS = new Set([
 
 const STOP_OPTIONS = new Set(['deadline'])
 
-/** How a worker is stopped, or a client closed. */
+/** Options of `worker.stop()`, `consumer.stop()` and `hf.close()`. */
 export interface StopOptions {
-  /** How long handlers may go on until they are aborted. Default 30 s. */
+  /** How long running handlers can continue before they are aborted. Default 30 s. */
   readonly deadline?: Duration
 }
 
@@ -117,7 +131,7 @@ export function parseStopDeadline(options: StopOptions): number {
   return deadline === undefined ? DEFAULTS.stopDeadlineMs : parseDuration(deadline, 'deadline')
 }
 
-/** Checks the options of a worker; every error names its field. */
+/** Validates the options of a worker. Every error names its field. */
 export function toSettings(
   options: AnyWorkerOptions,
   random: Random,
@@ -153,7 +167,7 @@ export function toSettings(
       options.maxBlocked === undefined ? DEFAULTS.maxBlockedMs : parseDuration(options.maxBlocked, 'maxBlocked'),
     pollMs:
       options.poll === undefined ? DEFAULTS.pollMs : Math.max(LIMITS.pauseMs, parseDuration(options.poll, 'poll')),
-    // Whoever asks for a short lease wants it to be noticed soon that it ran out.
+    // A short lease is only useful if its expiry is detected quickly.
     reapMs:
       options.reap === undefined
         ? Math.min(ownReapMs, ...[...typeLeases.values()].map((own) => own / 2))
@@ -172,7 +186,9 @@ export function toSettings(
   }
 }
 
-/** Contracts may come from another release, or from no `defineJob` at all. */
+/**
+ * `leaseMs` can be undefined, because a job definition may come from another release or be written without `defineJob`.
+ */
 function toTypeLeases(handlers: ReadonlyMap<string, Handler<unknown>>, leaseMs: number): ReadonlyMap<string, number> {
   const leases = [...handlers].map(([type, { contract }]) => [type, contract.leaseMs ?? leaseMs] as const)
   return new Map(leases.filter(([, own]) => own !== leaseMs))
@@ -232,25 +248,29 @@ export class Worker {
     this.lanes = settings.queues
   }
 
-  /** How many handlers may run at once. */
+  /** Maximum number of handlers that run concurrently. */
   get concurrency(): number {
     return this.#runtime.present.concurrency
   }
 
-  /** How many handlers run now. */
+  /** Number of handlers that are running now. */
   get activeJobs(): number {
     return this.#runtime.present.running
   }
 
   /**
-   * Handlers that could not be stopped and still run. Each thread or process among them is replaced, up to as many as there are slots
-   * (two at least); then the worker claims nothing and `hf.health()` is not ok until one of them ends.
+   * Number of handlers that could not be stopped and are still running. The worker replaces their threads or processes,
+   * up to one per slot and at least two. At that limit it stops claiming, and `hf.health()` fails, until one of these
+   * handlers finishes.
    */
   get lostSlots(): number {
     return this.#runtime.lostSlots
   }
 
-  /** Adds a slot; it takes a job at once. Returns the new number of slots. Throws CLOSED once the worker was stopped. */
+  /**
+   * Increases the concurrency by one and returns the new value. The new slot can take a job immediately. Throws CLOSED
+   * if the worker was stopped.
+   */
   addSlot(): number {
     this.#requireRunning()
     const slots = Math.min(LIMITS.concurrency, this.concurrency + 1)
@@ -259,8 +279,8 @@ export class Worker {
   }
 
   /**
-   * Takes a slot away, never the last one, and waits until its job has ended. Resolves with the number of slots. Rejects with CLOSED
-   * once the worker was stopped.
+   * Decreases the concurrency by one, to a minimum of 1. Waits until the running jobs fit, then returns the new value.
+   * Rejects with CLOSED if the worker was stopped.
    */
   async removeSlot(): Promise<number> {
     this.#requireRunning()
@@ -274,30 +294,31 @@ export class Worker {
   }
 
   /**
-   * Events are of this process and of the moment: what other processes end, or what ends before the listener is there, is not told.
-   * To count what has ended, ask the store: `hf.stats()`, or the pages of `hf.list()`.
+   * Adds an event listener. Events are local and are not stored, so a listener misses jobs that finish in other
+   * processes or before it is added. To count finished jobs, use `hf.stats()` or `hf.list()`.
    */
   on<E extends keyof WorkerEvents>(event: E, listener: Listener<E>): this {
     this.#runtime.events.on(event, listener as never)
     return this
   }
 
-  /** The same, for the next one only. */
+  /** Adds a listener that is called only for the next event. */
   once<E extends keyof WorkerEvents>(event: E, listener: Listener<E>): this {
     this.#runtime.events.once(event, listener as never)
     return this
   }
 
-  /** Takes a listener away. */
+  /** Removes a listener. */
   off<E extends keyof WorkerEvents>(event: E, listener: Listener<E>): this {
     this.#runtime.events.off(event, listener as never)
     return this
   }
 
   /**
-   * Stops claiming, lets handlers end until `deadline` (default 30 s), aborts the rest, gives it back uncharged, closes. Once the
-   * handlers have ended, or `killGrace` after their signal, a store that is silent for 400 ms ends the wait as well: what it
-   * was not told is recovered when the leases run out.
+   * Stops the worker gracefully. It stops claiming and waits for running handlers until `deadline` (default 30 s). It
+   * then aborts the remaining handlers and releases their jobs without using an attempt. After the handlers have
+   * finished, or `killGrace` after they were aborted, it stops waiting for a store that does not respond for 400 ms.
+   * Jobs that were not acknowledged are recovered when their leases expire.
    */
   async stop(options: StopOptions = {}): Promise<void> {
     await this.#runtime.stop(parseStopDeadline(options))

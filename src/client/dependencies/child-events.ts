@@ -1,4 +1,4 @@
-/** What a client makes known of jobs that have ended because of one that they waited for. A worker of it tells of them, if there is one. */
+/** Reports jobs that finished because a parent failed. If the client has a worker, that worker emits their events. */
 import type { DependencyResolverOptions } from '../../actors/dependencies/dependency-resolver.ts'
 import type { JobId } from '../../core/job.ts'
 import type { Runtime } from '../../worker/runtime.ts'

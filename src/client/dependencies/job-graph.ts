@@ -1,6 +1,6 @@
 /**
- * The entries of one `enqueueMany` that wait for each other: names become ids, circles are found, and parents come before their children.
- * Pure: nothing was written when this throws.
+ * Resolves the dependencies between the entries of one `enqueueMany`. It replaces names with ids, detects cycles and
+ * sorts parents before their children. It does not touch the store, so nothing has been written when it throws.
  */
 
 import { type HoldfastError, invalidArgument } from '../../core/errors.ts'
@@ -11,13 +11,13 @@ import { isJobId } from '../jobs/job-id.ts'
 
 export interface GraphEntry {
   readonly job: JobDefinition
-  /** What other entries call it; null: nothing. */
+  /** The name by which other entries refer to this one, or null. */
   readonly name: string | null
 }
 
 /**
- * Jobs that can be stored one after the other, parents first. Those of a later stage wait for one that has an idempotency key: under which id
- * that is kept is known once the stage before is stored.
+ * Groups of jobs that are stored in order, parents first. A job goes into a later stage if a parent has an idempotency
+ * key, because that parent's final id is known only after its stage is stored.
  */
 export type Stages = readonly (readonly JobDefinition[])[]
 
@@ -77,7 +77,7 @@ function withIds(job: JobDefinition, index: number, names: ReadonlyMap<string, J
   return { ...job, after: { ...job.after, parents: [...new Set(parents)] } }
 }
 
-/** The entries in their order, but for those that wait for later ones. */
+/** Sorts the entries topologically. An entry moves only if an earlier entry depends on it. */
 function parentsFirst(
   jobs: readonly JobDefinition[],
   places: ReadonlyMap<JobId, number>,
@@ -88,13 +88,13 @@ function parentsFirst(
   const next = jobs.map(() => 0)
   for (const [start, { after }] of jobs.entries()) {
     if (isDone[start] === true) continue
-    // Nearly always in the order in which they are named.
+    // Fast path: parents are almost always listed before their children.
     if (after === undefined || after.parents.every((parent) => isDone[places.get(parent) ?? -1] !== false)) {
       isDone[start] = true
       order.push(start)
       continue
     }
-    // From a job to one that it waits for, and so on; not by recursion, since a chain may be long.
+    // Depth-first search with an explicit stack, because a long chain would overflow the call stack.
     const path = [start]
     const onPath = new Set(path)
     for (let at = path.at(-1); at !== undefined; at = path.at(-1)) {

@@ -1,4 +1,4 @@
-/** `ctx.parents()`: reads the parents of a job and decodes their outputs, within a share of the heap. */
+/** Implements `ctx.parents()`: reads a job's parents and decodes their outputs, using at most a quarter of the heap. */
 import type { ParentsReader } from '../../actors/attempt/attempt.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { decodeValue } from '../../backends/codec.ts'

@@ -1,4 +1,7 @@
-/** Jobs that wait for others, on their way to the store: they are noted under those first, so that no end of one is missed. */
+/**
+ * Prepares jobs with parents for enqueueing. Dependencies are stored before the job, so that it cannot miss a parent
+ * finishing.
+ */
 
 import type { DependencyResolver } from '../../actors/dependencies/dependency-resolver.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
@@ -16,27 +19,27 @@ export interface ParentsContext {
   readonly dependencyResolver: DependencyResolver
 }
 
-/** Notes in one call. */
+/** Maximum number of dependencies per store call. */
 const LINKS_AT_ONCE = 1_000
 
-/** Throws UNSUPPORTED where no job can wait for another. */
+/** Throws UNSUPPORTED if the store does not support dependencies. */
 export const requireContinuations = ({ backend }: BackendActor): void =>
   refuseWithout('continuations', backend, 'jobs that wait for others')
 
-/** Throws for a name where only ids can be. */
+/** Throws if `after` contains an entry name. Names are valid only in `enqueueMany`. */
 export function requireIds({ after }: JobDefinition): void {
   const name = after?.parents.find((parent) => !isJobId(parent))
   if (name !== undefined)
     throw invalidArgument('after', `'${name}' is no id of a job; names are for the entries of one enqueueMany`)
 }
 
-/** The job with the ids of all that it waits for, for `ctx.parents()`. */
+/** Records the ids of all parents in the job's metadata, for `ctx.parents()`. */
 export const withParents = (job: JobDefinition): JobDefinition =>
   job.after === undefined ? job : { ...job, metadata: withOrigin(job.metadata, { parents: job.after.parents }) }
 
 /**
- * Notes jobs under those of their parents that `isWanted`; gives them back waiting only for what is still to end. Rejects with
- * JOB_NOT_FOUND when one of these is not there; then none of the jobs was stored.
+ * Registers the jobs with the parents that `isWanted` selects. Returns the jobs with only the parents that they must
+ * still wait for. Rejects with JOB_NOT_FOUND if a parent does not exist, before any job is stored.
  */
 export async function registerWithParents(
   jobs: readonly JobDefinition[],
@@ -52,7 +55,7 @@ export async function registerWithParents(
   return jobs.map((job) => withOpenParents(job, standingOf))
 }
 
-/** Links each child to its parent and returns the status of the parents. A parent that does not exist is null. */
+/** Stores the dependencies and returns the status of each parent, or null for a parent that does not exist. */
 export async function makeLinks(
   links: readonly Link[],
   backend: BackendActor,
@@ -70,7 +73,7 @@ function withOpenParents(job: JobDefinition, standingOf: ReadonlyMap<JobId, Pare
   return parents.length === 0 ? others : { ...others, after: { ...after, parents } }
 }
 
-/** Whether the job need not wait for it any more. */
+/** True if the job no longer has to wait for this parent. */
 const isOver = (standing: ParentStatus | null | undefined, onFailure: ParentPolicy): boolean =>
   standing !== null &&
   standing !== undefined &&

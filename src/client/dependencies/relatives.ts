@@ -1,4 +1,4 @@
-/** The jobs that one waited for, and those that wait for it, as they are read. */
+/** Reads the parents and children of a job. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import type { JobDetail, JobId, JobRelative } from '../../core/job.ts'
@@ -28,7 +28,7 @@ export async function readJobs(ids: readonly JobId[], backend: BackendActor): Pr
   return found
 }
 
-/** What `get` says of them; nothing of a job that has none. */
+/** Returns the `parents` and `children` fields of `hf.get()`. A field is omitted if the job has no such relatives. */
 export async function relativesOf(
   job: StoredJob,
   backend: BackendActor,

@@ -77,7 +77,7 @@ class ReplayPlan {
   readonly #planned: JobDefinition[] = []
   /** The replays of jobs with several parents, planned or stored. */
   readonly #joins: JobId[] = []
-  /** Links that retain the replays through which the parents of a waiting join are resolved. */
+  /** Dependencies that retain the replays through which the parents of a waiting join are resolved. */
   readonly #pins: Link[] = []
 
   constructor(source: StoredJob, replay: JobDefinition, context: Context) {
@@ -250,7 +250,7 @@ class ReplayPlan {
 
   /**
    * Each replay inherits the children of its source, so that its output is retained for them. Children that name the
-   * replay in `after` are left out, because `storeJobs` links them.
+   * replay in `after` are left out, because `storeJobs` creates their dependencies.
    */
   #childrenByReplay(descendants: readonly JobDefinition[]): ReadonlyMap<JobId, readonly JobId[]> {
     const sets = new Map<JobId, Set<JobId>>()

@@ -8,8 +8,8 @@ import { makeLinks } from './parents.ts'
 import { eachJob } from './relatives.ts'
 
 /**
- * Links replays to their parents, so that retention keeps those until the replays have finished. Rejects with
- * RESULT_NOT_KEPT if a parent or its output is gone. With `allowMissing` the replays run without them instead.
+ * Registers replays with their parents, so that the parents are retained until the replays finish. Rejects with
+ * RESULT_NOT_KEPT if a parent or its output is gone. With `allowMissing`, the replays run without those parents.
  */
 export async function retainParents(
   replays: readonly JobDefinition[],
@@ -28,7 +28,7 @@ export async function retainParents(
     if (missing[0] !== undefined)
       throw parentsGone(missing[0].source, [...new Set(missing.map(({ parent }) => parent))])
   }
-  // Checked before linking too, so that the usual rejection leaves no link to a job that is never stored.
+  // Check before registering too, so that the usual rejection leaves no dependency for a job that is never stored.
   const states = await readStates(
     needs.map(({ parent }) => parent),
     backend,

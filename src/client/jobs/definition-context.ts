@@ -1,4 +1,4 @@
-/** What an enqueue needs to know of its client: how ids are made, how large a value may be, and what the store can do. */
+/** Builds the context that an enqueue needs: the id generator, the payload size limit and the capability checks. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { Clock } from '../../core/clock.ts'
 import { createUlidFactory, type Random } from '../../core/random.ts'

@@ -1,4 +1,7 @@
-/** What a caller is told when a queue refuses jobs: because of its `enqueueRate`, or since a topic takes other jobs than a queue. */
+/**
+ * The errors for jobs that a queue rejects, because of its `enqueueRate` or a mix-up between a topic and an ordinary
+ * queue.
+ */
 
 import type { EnqueueResult } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
@@ -6,7 +9,7 @@ import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 
 export type AcceptedResult = Exclude<EnqueueResult, { readonly outcome: 'refused' | 'misplaced' }>
 
-/** `isTopic`: an ordinary job was to go to a topic; else one with a key to a queue that is none. */
+/** `isTopic` is true if an ordinary job targeted a topic, and false if a topic job targeted an ordinary queue. */
 export const misplaced = (queue: string, isTopic: boolean): HoldfastError =>
   isTopic
     ? invalidArgument('queue', `${queue} is a topic: give the job topic and key, or a contract that has them`, {
@@ -18,15 +21,16 @@ export const misplaced = (queue: string, isTopic: boolean): HoldfastError =>
         { queue },
       )
 
-/** The answer, unless it is a refusal: then that is thrown. */
+/** Returns the result, or throws if the job was rejected. */
 export function accepted(result: EnqueueResult): AcceptedResult {
   if (result.outcome !== 'created') requireAccepted([result])
   return result as AcceptedResult
 }
 
 /**
- * Throws ENQUEUE_RATE_EXCEEDED when one was refused, and INVALID_ARGUMENT when one was misplaced. Entries of a batch count one by one in their order, so those before are stored:
- * `details.stored` has their ids, with null for each that was refused.
+ * Throws ENQUEUE_RATE_EXCEEDED if a job was rate-limited, and INVALID_ARGUMENT if a job was misplaced. The rate limit
+ * counts the entries of a batch in order, so earlier entries are stored. `details.stored` lists their ids, with null
+ * for each rejected entry.
  */
 export function requireAccepted(results: readonly EnqueueResult[]): void {
   for (const result of results) if (result.outcome === 'misplaced') throw misplaced(queueOf(result.id), result.isTopic)

@@ -1,4 +1,4 @@
-/** Enqueues many jobs at once, which may wait for each other. All are checked before the first is written. */
+/** Enqueues a batch of jobs, which can depend on each other. All jobs are validated before the first is written. */
 import { weightOf } from '../../actors/kernel/backend-actor.ts'
 import { type SpanSwitch, traced } from '../../actors/kernel/spans.ts'
 import type { EnqueueResult } from '../../backends/protocol/index.ts'
@@ -16,14 +16,14 @@ import { requireAccepted } from './enqueue-errors.ts'
 
 export interface EnqueueManyContext extends ParentsContext {
   readonly definition: DefinitionContext
-  /** Looks at a batch before it is written; rejects when a job of it is for a topic and should not be, or the other way round. */
+  /** Rejects a batch if a topic job targets an ordinary queue, or an ordinary job targets a topic. */
   readonly checkTopics: (definitions: readonly JobDefinition[]) => Promise<void>
   readonly spans: SpanSwitch
 }
 
 const REQUEST_KEYS = new Set(['job', 'input', 'options', 'as'])
 
-/** One result for each request, in their order. Batches larger than the store's limit are written in several steps. */
+/** Returns one result per request, in order. A batch above the store's limit is split into several calls. */
 export async function enqueueMany(
   context: EnqueueManyContext,
   requests: readonly EnqueueRequest[],
@@ -50,7 +50,7 @@ function storeAll(
   )
 }
 
-/** Stores jobs that may wait for each other by their ids. A job whose id is already stored is skipped. */
+/** Stores jobs that can depend on each other by id. A job whose id is already stored is skipped. */
 export const storeJobs = (
   definitions: readonly JobDefinition[],
   context: EnqueueManyContext,
@@ -103,7 +103,7 @@ async function storeGraph(
 ): Promise<readonly EnqueueResult[]> {
   const isOwn = new Set(definitions.map(({ id }) => id))
   const results = new Map<JobId, EnqueueResult>()
-  // Those from elsewhere first: whether they are there has to be known before anything is written.
+  // Register with parents outside the batch first, because a missing parent must be detected before any job is written.
   const noted = await registerWithParents(stages.flat().map(withParents), context, (parent) => !isOwn.has(parent))
   let from = 0
   for (const { length } of stages) {
@@ -111,7 +111,7 @@ async function storeGraph(
     from += length
     const jobs = await behindKept(stage, results, context)
     for (const result of await storeStage(jobs, results, context)) results.set(result[0], result[1])
-    // A parent that waits itself has not ended; one that did not may have, before its children were stored.
+    // A parent that was not stored as `waiting` may have finished before its children were stored, so check it again.
     const mayHaveEnded = (parent: JobId): boolean => stateOf(results.get(parent)) !== 'waiting'
     const apart = jobs.filter(({ id }) => !isWithParents(results.get(id)))
     context.dependencyResolver.ask(dependenciesOf(apart).filter(({ parent }) => mayHaveEnded(parent)))
@@ -124,7 +124,7 @@ const stateOf = (result: EnqueueResult | undefined): string | null =>
 
 const isWithParents = (result: EnqueueResult | undefined): boolean => result !== undefined && 'isWithParents' in result
 
-/** Where a key was taken, its job is the one that is waited for. */
+/** If a parent was deduplicated by its idempotency key, its children depend on the existing job instead. */
 async function behindKept(
   jobs: readonly JobDefinition[],
   results: ReadonlyMap<JobId, EnqueueResult>,
@@ -144,7 +144,9 @@ async function behindKept(
   return kept.size === 0 ? jobs : registerWithParents(behind, context, (parent) => kept.has(parent))
 }
 
-/** A queue that refuses a part would leave children without their parents: then what was stored of the graph is taken back. */
+/**
+ * If a queue rejects part of a graph, the stored part is removed again, so that no child is left without its parents.
+ */
 async function storeStage(
   jobs: readonly JobDefinition[],
   before: ReadonlyMap<JobId, EnqueueResult>,
@@ -161,7 +163,9 @@ async function storeStage(
   return all.map((result, index) => [jobs[index]?.id ?? '', result])
 }
 
-/** Throws ENQUEUE_RATE_EXCEEDED; `details.stored` names what had started already. */
+/**
+ * Removes the stored jobs and throws ENQUEUE_RATE_EXCEEDED. `details.stored` lists the jobs that had already started.
+ */
 async function takeBack(results: readonly EnqueueResult[], { backend }: EnqueueManyContext): Promise<never> {
   const ids = results.flatMap(({ outcome, id }) => (outcome === 'created' ? [id] : []))
   const { outcomes } = await backend.ask('job.remove', { ids })
@@ -184,7 +188,7 @@ function inEntry<T>(index: number, work: () => T): T {
   }
 }
 
-/** One after another: a schema may ask a server. */
+/** Validates sequentially, because an asynchronous schema may call a server. */
 async function checkAll(
   targets: ReadonlyMap<number, EnqueueTarget>,
   definitions: readonly JobDefinition[],

@@ -1,7 +1,8 @@
 /**
- * Enqueueing inside the caller's own transaction. All is checked before anything is written, and nothing is awaited that need
- * not be: the first statement is on its way when `enqueueTx` returns. In a synchronous transaction the job is then written
- * already, and what went wrong is thrown rather than rejected, since the transaction would commit before a rejection is heard.
+ * Enqueues a job inside the caller's transaction. The job is validated before anything is written. The code avoids
+ * unnecessary awaits, so that the first statement has been sent when `enqueueTx` returns. In a synchronous transaction
+ * the job is already written by then, and errors are thrown, because the transaction would commit before the caller saw
+ * a rejection.
  */
 
 import type { DependencyResolver } from '../../actors/dependencies/dependency-resolver.ts'
@@ -36,7 +37,7 @@ export interface EnqueueTxRequest {
   readonly options: EnqueueOptions
 }
 
-/** Rejects; inside an open synchronous transaction it throws. */
+/** Errors are thrown inside an open synchronous transaction, and are rejections otherwise. */
 export const enqueueTx = (
   context: EnqueueTxContext,
   transaction: unknown,
@@ -52,7 +53,7 @@ interface Writes<T> {
   readonly later: (caller: AsynchronousTransaction) => Promise<T>
 }
 
-/** Rejects; inside an open synchronous transaction it throws. */
+/** Calls `now` for a synchronous transaction, where errors are thrown, and `later` for an asynchronous one. */
 export function throughTransaction<T>(
   backend: BackendActor,
   transaction: unknown,
@@ -61,7 +62,7 @@ export function throughTransaction<T>(
   let caller: CallerTransaction
   try {
     caller = recogniseTransaction(transaction)
-    // Where none is open, nothing can commit before a rejection is heard.
+    // Without an open transaction nothing can commit, so a rejection is safe.
     caller.requireOpen()
   } catch (problem) {
     return rejectFirst(backend, problem)
@@ -69,7 +70,7 @@ export function throughTransaction<T>(
   return caller.isSynchronous ? Promise.resolve(now(caller)) : later(caller)
 }
 
-/** That a store has no transactions matters more than that this is none. */
+/** If the store does not support transactions, that error takes precedence over an invalid transaction argument. */
 async function rejectFirst(backend: BackendActor, problem: unknown): Promise<never> {
   const store = backend.transactional()
   throw toHoldfastError(store, problem)
@@ -85,7 +86,7 @@ function enqueueNow(
   const taken = takeHeld(target, request, definition)
   const checking = checkTaken(target, taken)
   if (checking !== undefined) {
-    checking.catch(() => {}) // What it comes to no longer matters.
+    checking.catch(() => {}) // The validation result is no longer needed.
     throw refuse(`it is synchronous, and the schema of '${target.type}' is not: validate before the transaction`)
   }
   try {
@@ -95,7 +96,10 @@ function enqueueNow(
   }
 }
 
-/** Nothing is noted under what it waits for, which others may be about to end: the job asks for it once the transaction has ended. */
+/**
+ * The job is not registered with its parents here, because they may be finishing concurrently. It checks them after the
+ * transaction ends.
+ */
 function takeHeld(
   target: EnqueueTarget,
   { input, options }: EnqueueTxRequest,

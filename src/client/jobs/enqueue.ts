@@ -1,6 +1,6 @@
 /**
- * From what a caller writes to a `JobDefinition`: validates input against the contract's schema, checks every option, encodes
- * values. Everything wrong is one typed error before anything is sent to a store.
+ * Converts the arguments of an enqueue to the job that is sent to the store. It validates the input and the options,
+ * and encodes the values. Any invalid argument throws a typed error before the store is called.
  */
 import { types } from 'node:util'
 import type { StandardSchemaV1 } from '@standard-schema/spec'
@@ -31,9 +31,9 @@ export interface DefinitionContext {
   /** Epoch milliseconds. */
   readonly now: () => number
   readonly payloadBytesMax: number
-  /** Throws where the store has no topics. */
+  /** Throws if the store does not support topics. */
   readonly requireTopics: () => void
-  /** Throws where no job can wait for another. */
+  /** Throws if the store does not support dependencies. */
   readonly requireContinuations: () => void
 }
 
@@ -58,7 +58,7 @@ export const ENQUEUE_OPTIONS = new Set([
   'onParentFailure',
 ])
 
-/** The part of a contract that an enqueue needs; a bare type name stands for one without options. */
+/** The part of a job definition that an enqueue needs. A job type given by name gets the defaults. */
 export type EnqueueTarget = Pick<
   JobContract,
   'type' | 'queue' | 'retry' | 'timeoutMs' | 'maxCrashes' | 'keepResultMs' | 'input' | 'topic' | 'key'
@@ -80,7 +80,7 @@ export function toTarget(job: JobContract | string): EnqueueTarget {
   }
 }
 
-/** Takes everything at this moment: a schema may answer when the caller has gone on with the same objects. */
+/** Copies all arguments synchronously, because the caller may mutate them while an asynchronous schema is running. */
 export function takeJob(
   target: EnqueueTarget,
   input: unknown,
@@ -90,15 +90,15 @@ export function takeJob(
   try {
     return toDefinition(target, input, options, context)
   } catch (problem) {
-    // A schema that answers at once says better what is wrong with the input.
+    // A synchronous schema describes an invalid input better, so its error takes precedence.
     checkInput(target, input)?.catch(() => undefined)
     throw problem
   }
 }
 
 /**
- * Shows the schema what is stored; what it makes of it is not kept, since the handler's side parses it again. Throws VALIDATION_FAILED at
- * once when the schema answers at once; a promise is given only by a schema that gave one.
+ * Validates the encoded input. The schema's output is discarded, because the worker parses the input again. Throws
+ * VALIDATION_FAILED synchronously for a synchronous schema, and returns a promise only if the schema did.
  */
 export function checkTaken(target: EnqueueTarget, { payload }: JobDefinition): Check {
   return target.input === null ? undefined : checkInput(target, decodeValue(payload))
@@ -142,7 +142,7 @@ function judge(type: string, result: unknown): void {
   )
 }
 
-/** What the schema found wrong; null: nothing. One that gives an answer that is none has not found the input valid. */
+/** Returns the schema's issues, or null if the input is valid. A malformed result counts as a validation failure. */
 function issuesOf(type: string, result: unknown): readonly Issue[] | null {
   try {
     if (typeof result !== 'object' || result === null) throw new TypeError('it gave no result')
@@ -247,12 +247,15 @@ function parseMetadata(value: unknown): Readonly<Record<string, unknown>> | null
   if (typeof value !== 'object' || Array.isArray(value)) throw invalidArgument('metadata', 'expected a plain object')
   refuseOrigin(value as Readonly<Record<string, unknown>>)
   const encoded = encodeValue(value, 'metadata', LIMITS.metadataBytes)
-  // Dates and undefined are in it, or what JSON lacks.
+  // The value has Dates, undefined or other non-JSON values. Convert it to JSON, or reject it.
   if (typeof encoded !== 'string') return parseMetadata(JSON.parse(JSON.stringify(decodeValue(encoded), asJson)))
   return Object.freeze(JSON.parse(encoded) as Record<string, unknown>)
 }
 
-/** A replacer of `JSON.stringify` that refuses what would be lost without a word; it is called with the object that holds the value. */
+/**
+ * A `JSON.stringify` replacer that rejects values that JSON would silently lose. `this` is the object that holds the
+ * value.
+ */
 function asJson(this: object, key: string, value: unknown): unknown {
   const given: unknown = Reflect.get(this, key)
   const isLost = typeof given === 'number' ? !Number.isFinite(given) : typeof given === 'bigint' || isBox(given)
@@ -275,7 +278,7 @@ function traceIdIn(place: unknown): string | null {
   return isText(other, LIMITS.nameChars) ? other : null
 }
 
-/** The trace a job belongs to when none is given: looked up in its metadata, its input and its input's metadata. */
+/** Finds the default trace id in the job's metadata, its input or the input's `metadata` property. */
 function findTraceId(metadata: Readonly<Record<string, unknown>> | null, input: unknown): string | null {
   return traceIdIn(metadata) ?? traceIdIn(input) ?? (isRecord(input) ? traceIdIn(input.metadata) : null)
 }

@@ -1,4 +1,4 @@
-/** The handle of a job: its id, and the wait for its result. */
+/** The handle that `enqueue()` returns. It has the job's id, and gives access to its result and progress. */
 
 import type { JobId, JobState } from '../../core/job.ts'
 import { refuseUnknown } from '../../core/options/config.ts'
@@ -9,33 +9,38 @@ import type { ResultWaiters } from '../results/result-waiters.ts'
 const RESULT_TIMEOUT_MS = 60_000
 const RESULT_OPTIONS = new Set(['timeout'])
 
-/** How long to wait for a result. */
+/** Options of `result()`. */
 export interface ResultOptions {
-  /** Default 60 s; 0: only looks whether it has ended. */
+  /** How long to wait for the job to finish. 0 checks once without waiting. Default 60 s. */
   readonly timeout?: Duration
 }
 
 export interface JobHandle<Output = unknown> {
   readonly id: JobId
-  /** True when a job with the same idempotency key was there already; `id` is its id. */
+  /** True if a job with the same idempotency key already existed. `id` is then the id of that job. */
   readonly deduplicated: boolean
-  /** Of the job when the store took or found it; `get` tells what it is now. */
+  /** The job's state at the time of the enqueue. Use `hf.get()` for its current state. */
   readonly state: JobState
   /**
-   * Waits for the job to end and gives its output. `timeout` defaults to 60 s. Rejects with JOB_DEAD or JOB_CANCELLED when it
-   * ended so, with its failure in `details.failure`; RESULT_TIMEOUT with its state in `details.state`; RESULT_NOT_KEPT when there is
-   * none to give; JOB_NOT_FOUND. Any number may wait in any process: those of one client share their reads. After `enqueueTx` it
-   * waits for the commit as well, so it is of no use inside the transaction; one that was rolled back is a RESULT_TIMEOUT.
+   * Waits for the job to finish and returns its output. `timeout` defaults to 60 s. Rejects with JOB_DEAD or
+   * JOB_CANCELLED (see `details.failure`), RESULT_TIMEOUT (see `details.state`), RESULT_NOT_KEPT if the output was not
+   * retained, or JOB_NOT_FOUND. Any number of callers can wait, in any process, and the callers of one client share
+   * their reads. After `enqueueTx`, it also waits for the commit, so do not await it inside the transaction. If the
+   * transaction is rolled back, it rejects with RESULT_TIMEOUT.
    */
   result(options?: ResultOptions): Promise<Output>
   /**
-   * What the job reports with `ctx.progress`, from the latest on, until it has ended: `for await (const done of job.progress())`. In any process;
-   * `result()` tells how it ended. Rejects with JOB_NOT_FOUND.
+   * Iterates over the values that the job reports with `ctx.progress`, starting with the latest, until the job
+   * finishes: `for await (const done of job.progress())`. The job can run in any process. Use `result()` to get the
+   * outcome. Rejects with JOB_NOT_FOUND.
    */
   progress<Value = unknown>(): ProgressFeed<Value>
 }
 
-/** What a handle is of. `isCommitted` is false when the job can be read only once its transaction has ended. */
+/**
+ * The enqueued job that a handle refers to. `isCommitted` is false if the job becomes visible only when its transaction
+ * commits.
+ */
 export interface Enqueued {
   readonly id: JobId
   readonly deduplicated: boolean
@@ -43,7 +48,7 @@ export interface Enqueued {
   readonly isCommitted: boolean
 }
 
-/** Who waits for jobs of the client. */
+/** The client's services for awaiting results and progress. */
 export interface Audience {
   readonly results: ResultWaiters
   readonly feeds: ProgressFeeds

@@ -1,4 +1,4 @@
-/** What is an id of a job, and what cannot be one. */
+/** Checks the format of job ids. */
 
 import { invalidArgument } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
@@ -6,7 +6,7 @@ import { show } from '../../core/options/config.ts'
 
 const JOB_ID = /^[A-Za-z0-9_.-]{1,128}\/[0-9A-Z]{26}$/
 
-/** False for a text that names no job of any store. Throws INVALID_ARGUMENT for what is no text. */
+/** Returns false for a string that cannot be a job id. Throws INVALID_ARGUMENT for other types. */
 export const isJobId = (id: unknown): id is JobId => JOB_ID.test(parseId(id))
 
 function parseId(id: unknown): string {

@@ -1,6 +1,7 @@
 /**
- * Pages of jobs, the newest first. What a store does not choose by is chosen here, from as many of its pages as it takes. A page always ends where
- * one of the store does, so that its cursor goes on exactly there.
+ * Implements `hf.list()`. Filters that the store does not support are applied here, across as many store pages as
+ * needed. A returned page always ends at the end of a store page, so that the store's cursor continues at the right
+ * job.
  */
 
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
@@ -29,7 +30,7 @@ const OPTIONS = new Set([
   ...['queue', 'state', 'type', 'limit', 'cursor'],
   ...['key', 'worker', 'metadata', 'since', 'until', 'within'],
 ])
-/** Fewest jobs of one look where some are left out: times of enqueueing may be out of order among neighbours. */
+/** Minimum store page size when filtering. Enqueue times of neighbouring jobs can be slightly out of order. */
 const LOOK_MIN = 100
 
 type Chosen = (job: StoredJob) => boolean
@@ -38,9 +39,9 @@ interface Wish {
   readonly query: Omit<ListQuery, 'limit' | 'cursor' | 'budgetMs'>
   readonly limit: number
   readonly cursor: string | null
-  /** What the store does not look at; null: nothing. */
+  /** The filter that is applied in the client, or null if the store handles all options. */
   readonly isChosen: Chosen | null
-  /** Older ones end the list. */
+  /** The search ends at a page whose jobs are all older than this time. */
   readonly since: number
   readonly withinMs: number
 }
@@ -65,7 +66,7 @@ export async function listJobs(options: ListOptions, { backend, clock }: ListCon
     let page = await lookAt(cursor, size)
     let chosen = page.jobs.filter(isChosen ?? (() => true))
     while (chosen.length > limit - jobs.length) {
-      // The same again, up to the last one that has room.
+      // Too many jobs match. Read the page again, up to the last match that fits.
       page = await lookAt(cursor, page.jobs.indexOf(chosen[limit - jobs.length - 1] as StoredJob) + 1)
       chosen = page.jobs.filter(isChosen ?? (() => true))
     }
@@ -78,7 +79,7 @@ export async function listJobs(options: ListOptions, { backend, clock }: ListCon
   return { jobs: jobs.map(toRecord), cursor, looked }
 }
 
-/** Throws before a store is asked. */
+/** Validates the options before the store is called. */
 function parseList(options: ListOptions): Wish {
   refuseUnknown(options, OPTIONS, 'options')
   const { queue, state, type, limit, cursor = null, since, until, within } = options
@@ -126,7 +127,7 @@ function choiceOf(
   return rules.length === 0 ? null : (job) => rules.every((isRight) => isRight(job))
 }
 
-/** null: it is no single value. */
+/** Returns null unless the value is a string, number or boolean. */
 const textOf = (value: unknown): string | null =>
   typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value) : null
 
@@ -152,7 +153,7 @@ export function parseStates(value: unknown): readonly JobState[] {
   })
 }
 
-/** Opaque; the store that made it knows more. */
+/** The cursor is opaque here. The store validates its content. */
 function parseCursor(value: unknown): string {
   if (typeof value === 'string' && /^[A-Za-z0-9_-]{1,65536}$/.test(value)) return value
   throw invalidArgument('cursor', 'expected the cursor of the page before')

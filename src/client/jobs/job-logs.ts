@@ -1,27 +1,27 @@
-/** The stored lines of `ctx.log` as users read them. */
+/** The types, options and decoding of `hf.logs()`. */
 import type { LinePlace, LogQuery, StoredLine } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
 import { DEFAULTS, LIMITS, parseInteger, refuseUnknown } from '../../core/options/config.ts'
 
-/** One line. */
+/** A stored line from `ctx.log`. */
 export interface LogLine {
-  /** Its place: give it as `after` for what comes behind it. */
+  /** The position of this line. Pass it as `after` to read the following lines. */
   readonly cursor: string
-  /** When it was written, by the clock of the worker, in epoch milliseconds. */
+  /** When the line was written, in epoch milliseconds on the worker's clock. */
   readonly at: number
   readonly level: 'trace' | 'debug' | 'info' | 'warn' | 'error' | 'fatal'
   readonly msg: string
   readonly fields: Readonly<Record<string, unknown>>
   readonly attempt: number
-  /** More was said than a line may hold; 2 kB in all. */
+  /** True if the line was shortened to the limit of 2 kB. */
   readonly truncated: boolean
 }
 
 export interface LogOptions {
-  /** The `cursor` of the last line that is known. */
+  /** Returns only the lines after the line with this `cursor`. */
   readonly after?: string | null
-  /** 1 to 500, default 100. */
+  /** Maximum number of lines, 1 to 500. Default 100. */
   readonly limit?: number
 }
 

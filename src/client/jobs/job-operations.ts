@@ -1,4 +1,7 @@
-/** What a client does with single jobs: enqueue, read, explain, cancel, replay. Every input is checked before a store is asked. */
+/**
+ * Client operations on jobs: enqueue, read, explain, cancel and replay. Arguments are validated before the store is
+ * called.
+ */
 
 import type { EnqueueResult, StoredJob } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
@@ -35,7 +38,7 @@ export interface JobOperationsContext extends EnqueueManyContext {
   readonly feeds: ProgressFeeds
   readonly clock: Clock
   readonly retention: Retention
-  /** Fires the signal of a job that runs in this process. */
+  /** Aborts the signal of a job if it is running in this process. */
   readonly cancelRunning: (id: JobId) => void
 }
 
@@ -73,7 +76,10 @@ export class JobOperations {
     return on.enqueue([definition], ([job = definition]) => this.#storeOne(job, resend))
   }
 
-  /** One that waits for others is noted under them first, and asks once more how they stand when it is stored. */
+  /**
+   * A job with parents is registered with them first. After it is stored, they are checked again in case one just
+   * finished.
+   */
   async #storeOne(definition: JobDefinition, resend: boolean): Promise<JobHandle> {
     const { backend, dependencyResolver } = this.#context
     let jobs: readonly JobDefinition[] = [definition]
@@ -86,7 +92,7 @@ export class JobOperations {
     return this.#handle(results[0])
   }
 
-  /** Rejects; inside a synchronous transaction it throws. */
+  /** Errors are thrown inside a synchronous transaction, and are rejections otherwise. */
   enqueueTx(transaction: unknown, request: EnqueueTxRequest): Promise<JobHandle> {
     return enqueueTx(this.#context, transaction, request).then((result) => {
       const { id, outcome, state } = accepted(result)
@@ -134,7 +140,7 @@ export class JobOperations {
     return listJobs(options, this.#context)
   }
 
-  /** In order, the oldest that is kept first. Empty for an unknown id. */
+  /** Returns the retained lines, oldest first. Empty for an unknown id. */
   async logs(id: JobId, options: LogOptions = {}): Promise<readonly LogLine[]> {
     const query = queryOf(id, options)
     if (!isJobId(id)) return []
@@ -142,7 +148,7 @@ export class JobOperations {
     return (logs[0] ?? []).map(toLogLine)
   }
 
-  /** In order; the running one last. Empty for an unknown id. */
+  /** Returns the attempts, oldest first, including a running attempt. Empty for an unknown id. */
   async attempts(id: JobId): Promise<readonly AttemptRecord[]> {
     if ((await this.#stored(id)) === null) return []
     return (await this.#context.backend.ask('job.history', { ids: [id] })).attempts[0] ?? []
@@ -156,10 +162,7 @@ export class JobOperations {
     return explainJob(toRecord(job), attempts, await contextOf(job, attempts, backend))
   }
 
-  /**
-   * Cancels a job that waits; asks the owner of a running one to stop, or with `force` takes it from its owner at once. What the
-   * handler has done already is not undone. Rejects with JOB_NOT_FOUND.
-   */
+  /** See `Holdfast.cancel`. The side effects that a running handler has already had are not undone. */
   async cancel(
     id: JobId,
     options: { readonly force?: boolean } = {},
@@ -180,7 +183,9 @@ export class JobOperations {
     return outcome
   }
 
-  /** Makes a new job from an ended one, with `replayOf` set, no idempotency key and a fresh budget; the source is left as it is. */
+  /**
+   * Creates a new job from a finished job, with `replayOf` set and no idempotency key. The source job is not changed.
+   */
   async replay(id: JobId, options: ReplayOptions = {}): Promise<JobHandle> {
     refuseUnknown(options, REPLAY_OPTIONS, 'options')
     const withChildren = parseFlag(options.children, 'children')
@@ -206,7 +211,7 @@ export class JobOperations {
     return this.#store(job, resend)
   }
 
-  /** Of two who find nothing at the same moment the store takes one, by the id. */
+  /** If two callers find no replay at the same time, they send the same id and the store accepts only one job. */
   async #storeOnce(job: JobDefinition, allowMissing: boolean): Promise<JobHandle> {
     const [state = null] = (await this.#context.backend.ask('job.states', { ids: [job.id] })).states
     return state === null
@@ -214,7 +219,6 @@ export class JobOperations {
       : this.#handle({ outcome: 'deduplicated', id: job.id, state })
   }
 
-  /** Makes a scheduled or retrying job ready now. Rejects with JOB_NOT_FOUND or INVALID_STATE. */
   async retryNow(id: JobId): Promise<void> {
     const job = await this.#existing(id)
     const { outcomes } = await this.#context.backend.ask('job.promote', { ids: [id] })

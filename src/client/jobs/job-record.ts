@@ -1,4 +1,4 @@
-/** Jobs as callers read them, from what a store keeps: values decoded, and nothing that only the product needs. */
+/** Converts a stored job to its public form: decodes the values and drops the internal fields. */
 import { decodeValue } from '../../backends/codec.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import type { JobDetail, JobRecord } from '../../core/job.ts'

@@ -1,4 +1,4 @@
-/** Which queue a job goes to, and what orders it there when that is a topic. Pure; whether the topic is there the store knows. */
+/** Determines a job's queue and, for a topic, the hash of its ordering key. The store checks that the topic exists. */
 
 import { invalidArgument } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'

@@ -1,4 +1,4 @@
-/** Deletes jobs before their time is over, with all that is kept of them: one by its id, or those of a queue by state and age. */
+/** Deletes jobs and all their data before retention would: one job by id, or the jobs of a queue by state and age. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { Reply } from '../../backends/protocol/index.ts'
 import { HoldfastError } from '../../core/errors.ts'
@@ -10,16 +10,19 @@ import type { ResultWaiters } from '../results/result-waiters.ts'
 import { isJobId } from './job-id.ts'
 import { parseStates } from './job-list.ts'
 
-/** Which jobs of a queue are removed. */
+/** Selects the jobs that `purge()` deletes. */
 export interface PurgeOptions {
-  /** One state or several, all but `running`. */
+  /** The states of the jobs to delete. Any state except `running`. */
   readonly state: JobState | readonly JobState[] | 'succeeded' | 'canceled' | 'failed'
-  /** Only those that ended so long ago or, if they have not, were enqueued so long ago. Default: of any age. */
+  /**
+   * Only jobs that finished at least this long ago. For unfinished jobs, the age counts from the enqueue. Default: any
+   * age.
+   */
   readonly olderThan?: Duration
 }
 
 const PURGE_OPTIONS = new Set(['state', 'olderThan'])
-/** Jobs of one call of the store: it holds up others for some milliseconds. */
+/** Jobs per store call. Each call blocks other clients for a few milliseconds. */
 const STEP = 200
 
 export interface RemovalContext {
@@ -38,7 +41,8 @@ export class Removal {
   async remove(id: JobId): Promise<void> {
     const { namespace, backend, results } = this.#context
     if (!isJobId(id)) throw notFound(id, namespace)
-    // Where the answer of the first sending was lost, the next one finds nothing.
+    // Check first that the job exists, because a resend after a lost reply reports `not_found` for a job that it
+    // removed.
     const { states } = await backend.ask('job.states', { ids: [id] })
     const { outcomes } = await backend.ask('job.remove', { ids: [id] })
     if (outcomes[0] === 'running') throw stillRunning(id)

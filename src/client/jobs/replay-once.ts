@@ -1,6 +1,7 @@
 /**
- * Replays under ids that are made of a mark and their source: whoever sends the same again, after an answer that was lost or from another process,
- * finds the first and adds nothing. Of dead letters that many are replayed at once the mark is the same for everybody.
+ * Idempotent bulk replays. The id of each replay is derived from its source and a mark. A repeated request, after a
+ * lost reply or from another process, therefore finds the first replay and adds nothing. Bulk replays of dead letters
+ * use the same mark for all callers.
  */
 import { type BackendActor, weightOf } from '../../actors/kernel/backend-actor.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
@@ -22,7 +23,7 @@ interface Context {
   readonly payloadBytesMax: number
 }
 
-/** Inputs and outputs are read with the jobs. */
+/** The batch is small because job records include their inputs and outputs. */
 const SOURCES_AT_ONCE = 50
 
 export async function replayOnce(
@@ -46,7 +47,10 @@ export async function replayOnce(
 
 type Wanted = JobDefinition | Exclude<ReplayedOnce, object>
 
-/** Whoever presses the button again, since the dead letters are still there, must not do everything twice. */
+/**
+ * Skips jobs that an earlier request replayed. Dead letters stay listed after a replay, so a user may press the button
+ * again.
+ */
 async function withoutOlder(
   wanted: readonly Wanted[],
   askedAt: number | undefined,

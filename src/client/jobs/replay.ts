@@ -32,7 +32,7 @@ export function replayed(
   { definition, clock }: ReplayContext,
 ): JobDefinition {
   const queue = options.queue === undefined ? source.queue : parseName(options.queue, 'queue')
-  // Elsewhere it is an ordinary job, which a topic does not take.
+  // In another queue the replay is an ordinary job, so a different topic rejects it.
   const { keyHash } = queue === source.queue ? source : {}
   const isPast = source.deadlineAt !== null && source.deadlineAt <= clock.now()
   return {
@@ -43,7 +43,7 @@ export function replayed(
     priority: source.priority,
     runAt: options.runAt === undefined ? null : parseRunAt(options.runAt, 'runAt', clock.now()),
     delayMs: 0,
-    // A deadline that has passed would end the new job before it could start.
+    // An expired deadline would dead-letter the replay before it could start.
     deadlineAt: isPast ? null : source.deadlineAt,
     timeoutMs: source.timeoutMs,
     maxAttempts: source.maxAttempts,

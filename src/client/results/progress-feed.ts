@@ -1,7 +1,7 @@
 /**
- * The progress of jobs as it comes: everybody in this client who follows one, and the reads that they share. Handlers' words are stored about
- * every 250 ms, so the store is looked at as often while something moves, and more and more rarely while nothing does. That a job has ended is
- * heard by hints, as by those who wait for results. While nobody follows anything this costs nothing.
+ * Delivers job progress to all iterators of a client through shared polls. Progress is stored about every 250 ms, so
+ * the store is polled at a similar rate while values change, and with backoff while they do not. Store notifications
+ * signal that a job has finished, as they do for results. There is no cost while no iterator is waiting.
  */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { closed } from '../../actors/kernel/store-call.ts'
@@ -18,21 +18,24 @@ const PAUSE_MAX_MS = 1_000
 const PAUSE_GROWTH = 1.5
 const GAP_MS = 20
 const JOBS_MAX = 100
-/** How long a job of a transaction may take to appear. */
+/** How long a job that was enqueued in a transaction may take to become visible. */
 const APPEARS_MS = 60_000
 
-/** What a job reports, from its latest progress on: a value that was overtaken before it was asked for is left out. It ends with the job. */
+/**
+ * Iterates over a job's progress, starting with the latest value, until the job finishes. A value that is replaced
+ * before it is read is skipped.
+ */
 export interface ProgressFeed<Value = unknown> extends AsyncIterableIterator<Value, void, undefined> {
-  /** Ends it, also while `next` waits. */
+  /** Ends the iteration, even while `next()` is pending. */
   return(): Promise<IteratorReturnResult<void>>
   [Symbol.asyncIterator](): ProgressFeed<Value>
 }
 
 export interface Followed {
   readonly id: JobId
-  /** The job may be in a transaction that has not ended. */
+  /** True if the job may be in a transaction that has not committed yet. */
   readonly mayAppear: boolean
-  /** It was there, so that one which is not there now has ended. */
+  /** True if the job is known to have existed. If it is missing later, it has finished. */
   readonly wasSeen: boolean
 }
 
@@ -42,12 +45,12 @@ const DONE: IteratorReturnResult<void> = { done: true, value: undefined }
 
 class Feed implements ProgressFeed {
   readonly id: JobId
-  /** Until when the job may not be there yet. */
+  /** Until this monotonic time, a missing job is not an error. */
   readonly appearsBy: number
   wasSeen: boolean
   pauseMs = PAUSE_FIRST_MS
   dueAt: number
-  /** Who asked for the next value. */
+  /** The pending call of `next()`. */
   private waiting: { resolve(next: Next): void; reject(error: HoldfastError): void } | null = null
   private last: Promise<unknown> = Promise.resolve()
   private seen: Payload | null = null
@@ -62,7 +65,7 @@ class Feed implements ProgressFeed {
     this.appearsBy = mayAppear ? now + APPEARS_MS : now
   }
 
-  /** One after the other, however many are asked for at once. */
+  /** Concurrent calls are answered in order. */
   next(): Promise<Next> {
     const next = (): Promise<Next> =>
       this.hasEnded
@@ -85,7 +88,7 @@ class Feed implements ProgressFeed {
     return this
   }
 
-  /** What the store has now. */
+  /** Applies the state and progress that a poll returned. */
   found(state: JobState, progress: Payload | null): void {
     this.wasSeen = true
     const isNew = progress !== null && !isSame(progress, this.seen)
@@ -131,7 +134,7 @@ export interface ProgressFeedsOptions {
 
 export class ProgressFeeds {
   private readonly options: ProgressFeedsOptions
-  /** Those that are asked for their next value. */
+  /** The feeds with a pending `next()`. */
   private readonly waiting = new Set<Feed>()
   private readonly hints: ResultHints
   private timer: TimerHandle = null
@@ -153,13 +156,13 @@ export class ProgressFeeds {
     return new Feed(this, followed, this.options.clock.monotonic())
   }
 
-  /** Throws JOB_NOT_FOUND for what is no id. */
+  /** Throws JOB_NOT_FOUND for a malformed id. */
   find(id: JobId): ProgressFeed {
     if (!isJobId(id)) throw notFound(id, this.options.namespace)
     return this.open({ id, mayAppear: false, wasSeen: false })
   }
 
-  /** The job has ended. */
+  /** Called when a job has finished, to poll it immediately. */
   notify(ended: JobId): void {
     if (this.waiting.size > 0) this.hurry((id) => id === ended, this.options.clock.monotonic())
   }
@@ -223,7 +226,7 @@ export class ProgressFeeds {
         over()
       },
       (error: HoldfastError) => {
-        // An outage is waited through.
+        // After a retryable error, such as an outage, polling continues.
         if (!error.retryable) for (const feed of feeds) feed.fail(error)
         over()
       },

@@ -1,6 +1,7 @@
 /**
- * Hints that jobs have ended, of the queues in which somebody of this client waits for results. A busy queue gives many that are about
- * the jobs of others: looks that find nothing become rarer, so that one who waits costs a busy store little.
+ * Subscribes to "job finished" notifications for the queues in which this client awaits results. On a busy queue most
+ * notifications concern other jobs, so the polls that they trigger back off while they find nothing. This keeps the
+ * load of a waiter on a busy store low.
  */
 import type { Backend } from '../../backends/backend.ts'
 import type { Clock } from '../../core/clock.ts'
@@ -12,7 +13,7 @@ const GAP_MAX_MS = 250
 interface QueueHints {
   waiters: number
   gapMs: number
-  /** When the last look by a hint is or was due. */
+  /** When the latest poll that a notification triggered is or was due. */
   dueAt: number
   readonly stop: () => void
 }
@@ -20,7 +21,7 @@ interface QueueHints {
 export interface ResultHintsOptions {
   readonly backend: Pick<Backend, 'awaitEnds'>
   readonly clock: Clock
-  /** A look at those who wait for jobs of this queue is worth it at this monotonic time. */
+  /** Requests a poll of the awaited jobs in this queue at the monotonic time `at`. */
   readonly onHint: (queue: string, at: number) => void
 }
 
@@ -55,7 +56,7 @@ export class ResultHints {
     this.queues.delete(queue)
   }
 
-  /** Somebody waited for this one: hints are worth following at once again. */
+  /** An awaited job has finished, so the backoff is reset. */
   ended(id: JobId): void {
     const hints = this.queues.get(queueOf(id))
     if (hints !== undefined) hints.gapMs = GAP_MIN_MS

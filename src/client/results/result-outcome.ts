@@ -1,11 +1,11 @@
-/** What `result()` makes of a job that has ended, or did not in time. */
+/** Converts a finished job, or a timeout, into the value or error of `result()`. */
 import { decodeValue } from '../../backends/codec.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type { Failure, JobId, JobState } from '../../core/job.ts'
 import { show } from '../../core/options/config.ts'
 
-/** The output. Throws JOB_CANCELLED, JOB_DEAD with the failure, or RESULT_NOT_KEPT. */
+/** Returns the job's output. Throws JOB_CANCELLED, JOB_DEAD with the failure, or RESULT_NOT_KEPT. */
 export function outcomeOf(job: StoredJob): unknown {
   const { id: jobId, state, lastFailure: failure } = job
   switch (state) {
@@ -24,11 +24,11 @@ export function outcomeOf(job: StoredJob): unknown {
   }
 }
 
-/** A job that never ran was cancelled for what another one did. */
+/** Explains a cancellation that a failed parent caused. */
 const reasonOf = (failure: Failure | null): string =>
   failure?.code === 'PARENT_FAILED' ? `, since ${failure.message}` : ''
 
-/** Often it is in another namespace. */
+/** The message names the namespace, because a wrong namespace is a common cause. */
 export const notFound = (id: string, namespace: string): HoldfastError =>
   new HoldfastError('JOB_NOT_FOUND', `no job has the id ${show(id)} in the namespace ${namespace}`, {
     details: { jobId: id, namespace },
@@ -58,7 +58,10 @@ export const resultLost = (jobId: JobId): HoldfastError =>
     },
   )
 
-/** `state`: when it was last looked at; null: it was not there, or nobody knows. `failure`: the last one, as far as it was read. */
+/**
+ * `state` is the last state that was read, or null if the job was missing or could not be read. `failure` is the job's
+ * last failure, if it was read.
+ */
 export function resultTimedOut(
   { id: jobId, timeoutMs, mayAppear }: { readonly id: JobId; readonly timeoutMs: number; readonly mayAppear: boolean },
   state: JobState | null,

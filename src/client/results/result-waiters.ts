@@ -1,7 +1,7 @@
 /**
- * Everybody in this client who waits for results, and the reads that they share: whatever their number, one read of states is on its
- * way at a time, and at most one begins in `GAP_MS`. A job that ends in this process, or a hint of the store that one has ended,
- * makes it due at once; behind both stands a poll with growing pauses.
+ * Serves all pending `result()` calls of a client through shared polls. However many calls are waiting, at most one
+ * poll is in flight, and polls start at least `GAP_MS` apart. A job is read immediately when it finishes in this
+ * process or the store sends a notification. Polling with backoff is the fallback.
  */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { closed } from '../../actors/kernel/store-call.ts'
@@ -15,23 +15,26 @@ import { notFound, outcomeOf, resultLost, resultTimedOut } from './result-outcom
 const PAUSE_FIRST_MS = 20
 const PAUSE_MAX_MS = 1_000
 const PAUSE_GROWTH = 1.5
-/** Those whose pause is nearly over are read with those whose pause is over. */
+/** A waiter joins a poll early if at most this fraction of its interval remains. */
 const EARLY = 0.3
 const GAP_MS = 20
 const STATES_MAX = 1_000
-/** Jobs in one read with their outputs, which may be large. */
+/** Maximum number of jobs per read that includes outputs, which can be large. */
 const JOBS_MAX = 50
-/** Whose waiters are told the last failure when their time is up. Those in a queue, which may be many, are not read for it. */
+/**
+ * States in which a timeout error includes the job's last failure. Queued jobs can be numerous, so they are not read
+ * for it.
+ */
 const MAY_HAVE_FAILED: ReadonlySet<JobState> = new Set(['running', 'retry_wait'])
-/** After the time of a waiter is up: how long the last look may take. */
+/** Time limit for the final poll after a waiter's timeout has passed. */
 const LAST_LOOK_MS = 1_000
 
 export interface Wait {
   readonly id: JobId
   readonly timeoutMs: number
-  /** The job may be in a transaction that has not ended. */
+  /** True if the job may be in a transaction that has not committed yet. */
   readonly mayAppear: boolean
-  /** It was there, so that one which is not there now has ended. */
+  /** True if the job is known to have existed. If it is missing later, it has finished. */
   readonly wasSeen: boolean
 }
 
@@ -76,7 +79,7 @@ export class ResultWaiters {
     })
   }
 
-  /** Gives the output of the job. Rejects as `JobHandle.result` says. */
+  /** Resolves with the job's output. Rejects as documented for `JobHandle.result`. */
   wait(wait: Wait): Promise<unknown> {
     return new Promise((resolve, reject) => {
       if (this.isClosed) {
@@ -91,13 +94,13 @@ export class ResultWaiters {
     })
   }
 
-  /** The job has ended. */
+  /** Called when a job has finished, to read its result immediately. */
   notify(id: JobId): void {
-    // Also an empty map would have the id joined and hashed first.
+    // A lookup flattens and hashes the id string even if the map is empty.
     if (this.waiters.size === 0) return
     const waiters = this.waiters.get(id)
     if (waiters === undefined) return
-    // Whatever ends was there, even if it is not kept.
+    // A job that finished did exist, even if it was not retained.
     for (const waiter of waiters) waiter.wasSeen = true
     this.fetch(id)
   }
@@ -139,7 +142,7 @@ export class ResultWaiters {
     for (const waiters of this.waiters.values()) yield* waiters
   }
 
-  /** For the next look, or the next whose time is up. */
+  /** Sets the timer for the next poll or the next timeout, whichever is first. */
   private arm(): void {
     const { timers } = this.options
     let at = Number.POSITIVE_INFINITY
@@ -152,7 +155,7 @@ export class ResultWaiters {
     if (at < Number.POSITIVE_INFINITY) this.armFor(at)
   }
 
-  /** What is armed for an earlier time stays. */
+  /** Sets the timer, unless it is already set for an earlier time. */
   private armFor(time: number): void {
     const { clock, timers } = this.options
     const at = Math.max(time, this.lookedAt + GAP_MS)
@@ -215,7 +218,7 @@ export class ResultWaiters {
     else for (const waiter of waiters) this.goOn(waiter, state)
   }
 
-  /** The job has not ended, or is not there. */
+  /** Handles a job that is unfinished or missing. */
   private goOn(waiter: Waiter, state: JobState | null, lastFailure: Failure | null = null): void {
     const { id, mayAppear } = waiter.wait
     if (state === null && waiter.wasSeen) this.end(waiter, resultLost(id))
@@ -242,7 +245,7 @@ export class ResultWaiters {
     waiter.reject(error)
   }
 
-  /** An outage is waited through, as long as there is time. */
+  /** After a retryable error, such as an outage, waiters keep polling until their timeout. */
   private failed(ids: readonly JobId[], error: HoldfastError): void {
     for (const waiter of ids.flatMap((id) => [...(this.waiters.get(id) ?? [])])) {
       if (!error.retryable) this.end(waiter, error)
@@ -251,7 +254,7 @@ export class ResultWaiters {
     }
   }
 
-  /** Reads jobs that have ended; all that end now together. */
+  /** Reads a finished job. Jobs that finish in the same tick share one read. */
   private fetch(id: JobId): void {
     for (const waiter of this.waiters.get(id) ?? []) waiter.dueAt = Number.POSITIVE_INFINITY
     this.ended.add(id)

@@ -1,4 +1,4 @@
-/** The calls of a client about schedules. */
+/** The schedule methods of a client. */
 import type { JobContract } from '../../definitions/job-definition.ts'
 import type { ScheduleOptions } from '../../schedules/options.ts'
 import type { JobHandle } from '../jobs/job-handle.ts'
@@ -7,11 +7,12 @@ import type { Scheduled, ScheduleListOptions, ScheduleOperations } from './sched
 
 type Contract<Input, Output> = JobContract<Input, never, Output, never> | JobContract<Input, unknown, Output, unknown>
 
-/** Each rejects with UNSUPPORTED unless `capabilities.schedules`. */
+/** The schedule methods of a client. They reject with UNSUPPORTED unless `capabilities.schedules` is set. */
 export interface ScheduleClient {
   /**
-   * Enqueues a job at each tick from now on, once for all processes, as long as a worker of any kind is there. Safe at every start of every process: the same
-   * again changes nothing. Another input or option counts from the next tick on, another `cron` or `every` from now. Rejects as `enqueue` does.
+   * Creates or updates a schedule. It enqueues one job per tick across all processes, as long as any worker is running.
+   * The call is idempotent, so every process can make it at startup. A changed input or option applies from the next
+   * tick. A changed `cron` or `every` applies immediately. Rejects like `enqueue`.
    */
   schedule<Input, Output>(
     id: string,
@@ -19,15 +20,18 @@ export interface ScheduleClient {
     input: Input,
     options: ScheduleOptions,
   ): Promise<Scheduled>
-  /** All schedules, by id. */
+  /** Lists all schedules, ordered by id. */
   schedules(options?: ScheduleListOptions): Promise<readonly ScheduleInfo[]>
-  /** Removes a schedule; jobs that it has made stay. False when there is none of this id. */
+  /** Removes a schedule, but not the jobs that it created. Returns false if the schedule does not exist. */
   unschedule(id: string): Promise<boolean>
-  /** No tick becomes a job until `resumeSchedule`. Rejects with SCHEDULE_NOT_FOUND. */
+  /** Pauses a schedule. It creates no jobs until `resumeSchedule`. Rejects with SCHEDULE_NOT_FOUND. */
   pauseSchedule(id: string): Promise<void>
-  /** Ends a pause; what ticked meanwhile is not made up for. Rejects with SCHEDULE_NOT_FOUND. */
+  /** Resumes a paused schedule. Ticks that passed during the pause are skipped. Rejects with SCHEDULE_NOT_FOUND. */
   resumeSchedule(id: string): Promise<void>
-  /** Makes a job of the schedule now, also of one that is paused; its ticks stay as they are. Rejects with SCHEDULE_NOT_FOUND. */
+  /**
+   * Enqueues the schedule's job now, even if the schedule is paused. Future ticks are unchanged. Rejects with
+   * SCHEDULE_NOT_FOUND.
+   */
   runSchedule(id: string): Promise<JobHandle>
 }
 

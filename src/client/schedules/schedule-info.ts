@@ -1,4 +1,4 @@
-/** A schedule as `hf.schedules()` shows it. */
+/** Converts a stored schedule to an entry of `hf.schedules()`. */
 
 import { decodeValue } from '../../backends/codec.ts'
 import type { JobId } from '../../core/job.ts'
@@ -6,14 +6,14 @@ import type { LaneAlias } from '../../core/lane-aliases.ts'
 import type { CatchUp, Overlap, Schedule } from '../../schedules/schedule.ts'
 import { tickAfter } from '../../schedules/tick.ts'
 
-/** Times in epoch milliseconds. */
+/** A schedule and its status. Times are in epoch milliseconds. */
 export interface ScheduleInfo extends LaneAlias {
   readonly id: string
   readonly type: string
-  /** Of its jobs. */
+  /** The queue of the schedule's jobs. */
   readonly queue: string
   readonly input: unknown
-  /** null: it ticks by `everyMs`. */
+  /** The cron expression, or null if the schedule uses `everyMs`. */
   readonly cron: string | null
   readonly timeZone: string | null
   readonly everyMs: number | null
@@ -23,17 +23,20 @@ export interface ScheduleInfo extends LaneAlias {
   readonly catchUp: CatchUp
   readonly jitterMs: number
   readonly isPaused: boolean
-  /** The next tick; null: none follows, or it is paused. One that has come waits for a run to end, or for a worker. */
+  /**
+   * The next tick, or null if the schedule is paused or has ended. A time in the past means that the tick is waiting
+   * for a previous job to finish, or for a worker.
+   */
   readonly nextAt: number | null
-  /** The next ticks, as many as were asked for. */
+  /** The upcoming ticks. The `next` option of `schedules()` sets their number. */
   readonly next: readonly number[]
   readonly lastAt: number | null
   readonly lastJobId: JobId | null
-  /** Ticks passed over because a job of the schedule had not ended. */
+  /** Number of ticks that were skipped because a previous job had not finished. */
   readonly skipped: number
   /** The last tick that was skipped, or null. */
   readonly lastSkippedAt: number | null
-  /** Ticks that nobody fired in time, and no job was made for. */
+  /** Number of ticks that created no job because no worker fired them in time. */
   readonly missed: number
 }
 

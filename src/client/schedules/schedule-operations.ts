@@ -1,4 +1,4 @@
-/** What a client does with schedules: makes, changes, shows, pauses, runs and removes them. Workers fire them. */
+/** Creates, updates, lists, pauses, runs and removes schedules. Workers fire their ticks. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { fireDue } from '../../actors/schedules/firing.ts'
 import { type Found, readSchedule } from '../../actors/schedules/read-schedule.ts'
@@ -32,17 +32,17 @@ import { requireAccepted } from '../jobs/enqueue-errors.ts'
 import { type Audience, createHandle, type JobHandle } from '../jobs/job-handle.ts'
 import { infoOf, type ScheduleInfo } from './schedule-info.ts'
 
-/** What `hf.schedule` did. */
+/** The result of `hf.schedule()`. */
 export interface Scheduled {
   readonly id: string
-  /** `unchanged`: it was there, and says the same. */
+  /** `unchanged` means that an identical schedule already existed. */
   readonly outcome: 'created' | 'changed' | 'unchanged'
-  /** The next tick, in epoch milliseconds; null: none follows, or it is paused. */
+  /** The next tick in epoch milliseconds, or null if the schedule is paused or has ended. */
   readonly nextAt: number | null
 }
 
 export interface ScheduleListOptions {
-  /** How many ticks to reckon for `next` of each; up to 100. Default 1. */
+  /** How many upcoming ticks to compute for each schedule's `next`, up to 100. Default 1. */
   readonly next?: number
 }
 
@@ -53,13 +53,13 @@ export interface ScheduleOperationsContext {
   readonly warn: Warn
   readonly definition: DefinitionContext
   readonly audience: Audience
-  /** Rejects when a job is for a topic and should not be, or the other way round. */
+  /** Rejects if a topic job targets an ordinary queue, or an ordinary job targets a topic. */
   readonly checkTopics: (definitions: readonly JobDefinition[]) => Promise<void>
-  /** Told in how many milliseconds there is a tick that workers may not know. */
+  /** Called with the milliseconds until a tick that the workers may not know about yet. */
   readonly onChanged: (inMs: number) => void
 }
 
-/** What becomes of a schedule: `to` null removes it, absent leaves it as it is. */
+/** A change to a schedule. `to: null` removes the schedule, and an absent `to` leaves it unchanged. */
 interface AckResult<T> {
   readonly to?: Schedule | null
   readonly jobs?: readonly JobDefinition[]
@@ -69,9 +69,9 @@ interface AckResult<T> {
 const LIST_OPTIONS = new Set(['next'])
 const PAGE = 500
 const NEXT_MAX = 100
-/** Others may change a schedule at the same time, and each tick does. */
+/** Limits the retries after conflicts with other processes. Every tick also updates the schedule. */
 const TRIES_MAX = 20
-/** As long as a call to the store may take. */
+/** The default deadline of a store call. */
 const JUST_NOW_MS = 10_000
 /** An application may read the clock when it starts and register its schedules this much later. */
 const STARTUP_MS = 300_000
@@ -142,7 +142,7 @@ export class ScheduleOperations {
     return template
   }
 
-  /** Ordered by id. */
+  /** Lists all schedules, ordered by id. */
   async list(options: ScheduleListOptions = {}): Promise<readonly ScheduleInfo[]> {
     this.#requireSchedules()
     refuseUnknown(options, LIST_OPTIONS, 'options')
@@ -183,7 +183,7 @@ export class ScheduleOperations {
     })
   }
 
-  /** Its ticks stay as they are. */
+  /** Enqueues the schedule's job now, without changing its ticks. */
   async run(id: string): Promise<JobHandle> {
     const { backend, random, audience } = this.#context
     const mark = nonce(random)
@@ -194,13 +194,13 @@ export class ScheduleOperations {
       const after = fired(plan, progress, { at: now, ids: [job.id] })
       return { to: { plan, progress: after }, jobs: [job], answer: job }
     })
-    // Its queue says why.
+    // A direct enqueue gives the reason why the queue rejected the job.
     const results = isRefused ? (await backend.ask('job.enqueue', { jobs: [answer] })).results : []
     requireAccepted(results)
     return createHandle({ id: answer.id, deduplicated: false, state: 'queued', isCommitted: true }, audience)
   }
 
-  /** What is due by now, and nothing that comes due meanwhile. */
+  /** Fires the ticks that are due at the start of the call. Ticks that become due during the call are not fired. */
   async fireDue(): Promise<number> {
     if (!this.#context.backend.backend.capabilities.schedules) return 0
     let { jobs, due, nowMs: until } = await fireDue(this.#context)
@@ -216,7 +216,7 @@ export class ScheduleOperations {
     refuseWithout('schedules', this.#context.backend.backend, 'schedules')
   }
 
-  /** Decides anew whenever somebody else was faster. */
+  /** Updates a schedule with compare-and-set. After a conflict, it reads the schedule and calls `decide` again. */
   async #change<T>(
     id: string,
     decide: (found: Found | null, now: number) => AckResult<T> | Promise<AckResult<T>>,
@@ -270,7 +270,7 @@ function timingFrom(found: Found | null, timing: Timing, clocks: readonly number
 
 const withoutStart = (rule: Timing['rule']): unknown => ('cron' in rule ? rule : rule.everyMs)
 
-/** A `startAt` of this moment has passed when the store is asked, and is meant all the same. */
+/** A `startAt` of "now" is already in the past when the store is called, but it still counts as the first tick. */
 function firstTick(plan: Plan, now: number): number | null {
   const { startAt } = plan
   const isOfNow = startAt !== null && startAt <= now && now - startAt < JUST_NOW_MS

@@ -1,4 +1,4 @@
-/** Selects the checkpoints and signals that a replay takes over from its source. */
+/** Selects the checkpoints and signals that a replay inherits from its source. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { readSteps } from '../../actors/kernel/read-checkpoints.ts'
 import { refuseWithout } from '../../backends/capabilities.ts'
@@ -43,7 +43,7 @@ async function unconsumedSignals(
   return named.map(({ number, name, value }) => ({ name, key: `:inherited ${number}`, value }))
 }
 
-/** Without failures; a wait that is not over begins anew. */
+/** Drops failed steps and unfinished waits, so that the replay runs them again. */
 function goneWell(stored: readonly StoredCheckpoint[]): readonly StoredCheckpoint[] {
   const heads = stored.map(headOf)
   const ended = new Set(heads.flatMap(({ name, outcome }) => (outcome === 'open' ? [] : [name])))

@@ -1,4 +1,4 @@
-/** What a client does about the steps of jobs: send signals that they wait for, and see what they have done. */
+/** Client operations on durable steps: sending signals to jobs and reading their checkpoints. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { readSteps } from '../../actors/kernel/read-checkpoints.ts'
 import { refuseWithout } from '../../backends/capabilities.ts'
@@ -16,16 +16,17 @@ import { isJobId } from '../jobs/job-id.ts'
 import { notFound } from '../results/result-outcome.ts'
 
 export interface SignalOptions {
-  /** Of signals with one key a job takes one, however often they are sent. */
+  /** Idempotency key. A job receives only one signal with this key, however often it is sent. */
   readonly key?: string
 }
 
-/** The part of a client that is about steps. */
+/** The step methods of a client. */
 export interface StepClient {
   /**
-   * Sends a value to a job that waits for it with `ctx.waitFor`, or will. `delivered`: the job slept until this came. `stored`: it is kept until the job
-   * takes it. A signal to a finished job is forwarded to the replays that continue it (`resume` or `fromStep`).
-   * Rejects with JOB_NOT_FOUND, SIGNALS_FULL, and UNSUPPORTED unless `capabilities.steps`.
+   * Sends a signal to a job, which receives it with `ctx.waitFor`. Returns `delivered` if the signal woke the job, or
+   * `stored` if it is buffered until the job waits for it. A signal to a finished job is forwarded to the replays that
+   * continue it (`resume` or `fromStep`). Rejects with JOB_NOT_FOUND or SIGNALS_FULL, and with UNSUPPORTED unless
+   * `capabilities.steps` is set.
    */
   signal(
     id: JobId,
@@ -33,7 +34,9 @@ export interface StepClient {
     value?: unknown,
     options?: SignalOptions,
   ): Promise<'delivered' | 'stored' | 'already_terminal'>
-  /** What the job has stored of its steps and waits, by number; also of one that has ended. Empty for an unknown id. */
+  /**
+   * Returns the stored steps and waits of a job in order, even after it has finished. Empty if the job does not exist.
+   */
   steps(id: JobId): Promise<readonly StepRecord[]>
 }
 
@@ -57,7 +60,7 @@ export function stepCalls(context: StepOperationsContext): StepClient {
       refuseUnknown(options, SIGNAL_OPTIONS, 'options')
       const signal = {
         ...{ id, name: parseStepName(name) },
-        // One of its own, so that it is known when it is sent again after a lost reply.
+        // A generated key deduplicates the signal if it is resent after a lost reply.
         key: options.key === undefined ? `:${ulid()}` : `=${parseText(options.key, 'key', LIMITS.idempotencyKeyChars)}`,
         value: encodeValue(value ?? null, 'value', context.payloadBytesMax),
       }

@@ -1,5 +1,6 @@
 /**
- * Events that a consumer could not get past, as dead letters: jobs of a queue and a type of their own. A replay of one gives its event to the consumer once more, without moving the group.
+ * Dead letters for events that a consumer skipped. Each one is a job with a queue and type specific to the group.
+ * Replaying the job delivers the event to the consumer again, without moving the group's offset.
  */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { BatchFailure } from '../../actors/streams/batch-run.ts'
@@ -15,9 +16,11 @@ import type { WorkerOptions } from '../../worker/worker.ts'
 import { type DefinitionContext, takeJob, toTarget } from '../jobs/enqueue.ts'
 import { accepted } from '../jobs/enqueue-errors.ts'
 
-/** The job is stored first and ended then. Should the process die in between, it runs after this time. */
+/**
+ * The job is enqueued first and dead-lettered second. If the process dies in between, the job runs after this delay.
+ */
 const BETWEEN_MS = 60_000
-/** What the rest of an event takes beside its value. */
+/** Allowance for the fields of an event other than its value. */
 const ENVELOPE_BYTES = 8_192
 
 export interface DeadEventsContext {
@@ -26,9 +29,11 @@ export interface DeadEventsContext {
   readonly definition: DefinitionContext
 }
 
-/** What those of a group are. Throws INVALID_ARGUMENT where the names are too long for one. */
+/**
+ * Returns the job definition for a group's dead letters. Throws INVALID_ARGUMENT if the combined names are too long.
+ */
 export function deadEventContract(stream: string, group: string, settings: ConsumeSettings): JobContract {
-  // Each would be an event itself, which the same consumer is given.
+  // Each dead letter would produce a new feed event for the same consumer, which could loop forever.
   if (stream === FEED)
     throw invalidArgument('onPoison', `'skip' makes jobs of events, and the end of each job is one of ${FEED}`)
   const queue = `${stream}.${group}`
@@ -39,7 +44,7 @@ export function deadEventContract(stream: string, group: string, settings: Consu
   throw invalidArgument('onPoison', problem)
 }
 
-/** Gives the id of the dead letter, which is the same one however often the event comes to this. */
+/** Dead-letters an event and returns the job id. Repeating the call for the same event returns the same id. */
 export async function deadLetterEvent(
   contract: JobContract,
   { event, failure }: { readonly event: StoredEvent; readonly failure: BatchFailure },
@@ -61,7 +66,7 @@ export async function deadLetterEvent(
   return id
 }
 
-/** The worker that runs replays of them. */
+/** Returns the options of the worker that runs the replays of a group's dead letters. */
 export function replayWorker(
   contract: JobContract,
   { id, stream, group, settings, handler }: Replaying,

@@ -1,10 +1,10 @@
-/** Holds events against the schemas that their stream was opened with. */
+/** Validates events against the schemas that their stream was opened with. */
 import { decodeValue } from '../../backends/codec.ts'
 import { invalidArgument } from '../../core/errors.ts'
 import type { EventSchemas, UnplacedEvent } from '../../definitions/stream.ts'
 import { checkInput } from '../jobs/enqueue.ts'
 
-/** Shows a schema what is stored. Throws VALIDATION_FAILED; a promise is given only by a schema that gave one. */
+/** Validates the encoded value. Throws VALIDATION_FAILED. Returns a promise only if the schema is asynchronous. */
 export function checkEvent(schemas: EventSchemas | undefined, { type, payload }: UnplacedEvent): void | Promise<void> {
   if (schemas === undefined) return
   const schema = Object.hasOwn(schemas, type) ? schemas[type] : undefined

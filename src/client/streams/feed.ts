@@ -1,15 +1,15 @@
-/** The feed of what becomes of jobs: whether the store writes it is stored with the namespace, so that all processes do. */
+/** Enables or disables the job event feed. The setting is stored with the namespace, so it applies to all processes. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { refuseWithout } from '../../backends/capabilities.ts'
 import { FEED } from '../../backends/protocol/index.ts'
 import type { ParsedFeed } from '../../definitions/feed.ts'
 
-/** So many consumers of a group can share it. */
+/** Up to this many consumers of a group can share the feed. */
 const PARTITIONS = 8
 const DAY_MS = 86_400_000
 const EVENTS = 1_000_000
 
-/** Resolves when what was asked for is written of every job from now on. */
+/** After this resolves, the new settings apply to every job. */
 export async function switchFeed(backend: BackendActor, { isOn, changes, keepMs, max }: ParsedFeed): Promise<void> {
   if (isOn) refuseWithout('streams', backend.backend, 'streams')
   else if (!backend.backend.capabilities.streams) return

@@ -1,4 +1,4 @@
-/** Publishing events inside the caller's own transaction, in the way in which `enqueueTx` enqueues a job. */
+/** Publishes events inside the caller's transaction, in the same way as `enqueueTx` enqueues a job. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import {
   awaitSteps,
@@ -20,7 +20,10 @@ interface Taken {
 
 type Placed = readonly TransactionalPublished[]
 
-/** Rejects; inside an open synchronous transaction it throws. `take` checks what the caller has given, before anything is written. */
+/**
+ * `take` validates the caller's arguments before anything is written. Errors are thrown inside an open synchronous
+ * transaction, and are rejections otherwise.
+ */
 export const publishTx = (backend: BackendActor, transaction: unknown, take: () => Taken): Promise<Placed> =>
   throughTransaction(backend, transaction, {
     now: (caller) => traced(take(), (taken) => publishNow(backend, caller, taken)),
@@ -30,7 +33,7 @@ export const publishTx = (backend: BackendActor, transaction: unknown, take: () 
 const traced = <T>({ log, events }: Taken, store: (taken: Taken) => T): T =>
   log.traced(events, (withTrace) => store({ log, events: withTrace }))
 
-/** Those without a key stay together, and so in their order. */
+/** Events without a key all go to one partition, which preserves their order. */
 function eventsOf({ log, events }: Taken): readonly TransactionalEvent[] {
   const turn = log.nextTurn()
   return events.map((event) => ({
@@ -64,7 +67,8 @@ async function publishLater(backend: BackendActor, caller: AsynchronousTransacti
     if (probing !== null) await probing
     let placed = await awaitSteps(store.publish(events), caller.execute)
     if (placed === null && store.dialect === 'postgres') {
-      // Nobody waits there for the caller's transaction, which sees what is committed meanwhile unless it was told not to.
+      // On PostgreSQL, creating the stream does not wait for the caller's transaction. That transaction sees the new
+      // stream unless it uses a stricter isolation level.
       await taken.log.open()
       placed = await awaitSteps(store.publish(events), caller.execute)
     }
@@ -76,7 +80,7 @@ async function publishLater(backend: BackendActor, caller: AsynchronousTransacti
   }
 }
 
-/** To make it would wait for the transaction, or would not be seen in it. */
+/** Creating the stream would block on the caller's transaction, or would not be visible in it. */
 const noStream = (stream: string): HoldfastError =>
   new HoldfastError(
     'INVALID_STATE',

@@ -1,4 +1,4 @@
-/** What a client offers about streams, and a stream as its user sees it. */
+/** The public interfaces of event streams. */
 import type { EndedJob, FEED } from '../../backends/protocol/index.ts'
 import type { TerminalState } from '../../core/job.ts'
 import type { Duration } from '../../core/time/duration.ts'
@@ -19,90 +19,107 @@ import type { EventBatch, GroupInfo } from './stream-groups.ts'
 import type { PruneResult } from './stream-log.ts'
 import type { EventLoop } from './stream-loop.ts'
 
-/** Which events to read. */
+/** Options of `read()`. */
 export interface ReadOptions {
-  /** May be left out where the stream has a single one. */
+  /** The partition to read. Optional if the stream has only one. */
   readonly partition?: number
-  /** Only events behind this offset. Default 0: from the oldest that is kept. */
+  /** Returns only events after this offset. Default 0, which starts at the oldest retained event. */
   readonly after?: number
-  /** 1 to 1,000, and fewer where events are large. Default 100. */
+  /** Maximum number of events, 1 to 1,000. Fewer are returned if the events are large. Default 100. */
   readonly limit?: number
 }
 
-/** Which events to remove; without `through` and `olderThan` those that the stream does not keep. */
+/** Selects the events that `prune()` deletes. Without `through` and `olderThan`, the stream's retention applies. */
 export interface PruneOptions {
-  /** All up to this offset, in each partition; or up to this event in its own, or to each of several. */
+  /**
+   * Deletes events up to and including this position. A number is an offset in every partition. An event or position,
+   * or an array of them, applies to its own partition.
+   */
   readonly through?: number | EventPlace | readonly EventPlace[]
-  /** All that are at least so old. */
+  /** Deletes events that are at least this old. */
   readonly olderThan?: Duration
-  /** Also those that groups have not acknowledged. */
+  /** Also deletes events that a group has not acknowledged. Default false. */
   readonly force?: boolean
 }
 
-/** A stream. Its first use makes it where it is not there, and rejects with INVALID_ARGUMENT where it has another number of partitions than was asked for. */
+/**
+ * An event stream. The first operation creates the stream if it does not exist, and rejects with INVALID_ARGUMENT if
+ * the stored partition count differs from the `partitions` option.
+ */
 export interface EventStream<Events = Record<string, unknown>> {
   readonly name: string
   /**
-   * Stores an event behind all others of its partition. Resolves when it is stored; events that one process publishes one after the other stay in that order. Rejects as `enqueue` does
-   * before anything is written.
+   * Appends an event to its partition and resolves when it is stored. Within a partition, the events from one process
+   * keep the order of the calls. Invalid input is rejected as in `enqueue`, before anything is written.
    */
   publish<Type extends EventName<Events>>(
     type: Type,
     value: Events[Type],
     options?: PublishOptions,
   ): Promise<EventPlace>
-  /** The same for many, in their order; those without a key stay together. More than 10,000 are stored in several steps. */
+  /**
+   * Publishes several events in order. Events without a key all go to one partition. More than 10,000 events are stored
+   * in several batches.
+   */
   publishMany(events: readonly NewStreamEvent<Events>[]): Promise<readonly EventPlace[]>
-  /** Events of a partition in order. Moves no group. */
+  /** Reads the events of a partition in order, without moving any group. */
   read(options?: ReadOptions): Promise<readonly StreamEvent<Events>[]>
   /**
-   * What the group has not acknowledged, the oldest of each partition first; the same again until it is. `limit` is 1 to 1,000, by default 100. The first call makes the group, at the
-   * beginning of the stream.
+   * Returns the events that the group has not acknowledged, oldest first in each partition. The same events are
+   * returned until you call `ack`. `limit` is 1 to 1,000, default 100. The first call creates the group at the start of
+   * the stream.
    */
   readNext(group: string, limit?: number): Promise<EventBatch<Events>>
   /**
-   * This event is done with, and all before it in its partition; of several the last of each partition counts. Never moves a group back. Rejects with INVALID_ARGUMENT for what is not
-   * there, and with INVALID_STATE where a consumer has the partition.
+   * Acknowledges an event and all earlier events in its partition. Given several events, it uses the highest offset of
+   * each partition. It never moves a group backwards. Rejects with INVALID_ARGUMENT if the group, partition or event
+   * does not exist, and with INVALID_STATE if a consumer holds the partition.
    */
   ack(group: string, events: EventPlace | readonly EventPlace[]): Promise<void>
   /**
-   * Gives the events of a group to a handler, in order, and acknowledges them when it has ended well. The consumers of a group, in whatever processes, share the partitions. Resolves when it is ready;
-   * it goes on until `stop`, or `close` of the client.
+   * Starts a consumer that passes the group's events to a handler in order, and acknowledges them when the handler
+   * succeeds. The consumers of a group share its partitions across all processes. Resolves when the consumer is ready.
+   * It runs until `consumer.stop()` or `hf.close()`.
    */
   consume(group: string, handler: ConsumeHandler<Events>, options?: ConsumeOptions): Promise<Consumer>
   /**
-   * The same as a loop: `for await (const event of orders.each('billing'))`. An event is acknowledged when the loop asks for the next one; what `break` or an error leaves comes again.
+   * Consumes events in a loop: `for await (const event of orders.each('billing'))`. An event is acknowledged when the
+   * loop requests the next one. After `break` or an error, the current event is delivered again.
    */
   each(group: string, options?: LoopOptions): EventLoop<Events>
-  /** How many events the group has not acknowledged. */
+  /** Returns the number of events that the group has not acknowledged. */
   lag(group: string): Promise<number>
-  /** All groups, with where they are in each partition and which consumer has it. */
+  /** Lists all groups with their offset and consumer in each partition. */
   groups(): Promise<readonly GroupInfo[]>
   /**
-   * Moves a group to the beginning, to the end, or behind an event, forward or back; makes one that is not there. A consumer that works there begins anew from there.
+   * Moves a group forwards or backwards: to the start, to the end, or to just after an event. Creates the group if it
+   * does not exist. Running consumers continue from the new position.
    */
   seek(group: string, to: 'start' | 'end' | EventPlace): Promise<void>
-  /** Forgets a group, so that no event is kept for it any more. False when there is none. */
+  /** Deletes a group, so that events are no longer retained for it. Returns false if the group does not exist. */
   dropGroup(group: string): Promise<boolean>
-  /** Removes the oldest events, up to the slowest group and no further unless `force` says so. */
+  /** Deletes the oldest events. Events that a group has not acknowledged are deleted only with `force`. */
   prune(options?: PruneOptions): Promise<PruneResult>
 }
 
 /** A stream in `streams()`. */
 export interface StreamInfo {
   readonly stream: string
-  /** In milliseconds, and events of each partition; null: any. */
+  /** Retention: the maximum age in milliseconds and the maximum number of events per partition. Null means no limit. */
   readonly keep: { readonly ageMs: number | null; readonly events: number | null }
-  /** The offsets of the first event that is kept and of the last; an empty partition has `first` = `end` + 1. */
+  /**
+   * The offsets of the first and last retained event in each partition. In an empty partition, `first` is `end` + 1.
+   */
   readonly partitions: readonly { readonly partition: number; readonly first: number; readonly end: number }[]
   readonly groups: readonly GroupInfo[]
 }
 
-/** The calls of a client about streams. */
+/** The stream methods of a client. */
 export interface StreamClient {
   /**
-   * A stream of events that are kept and can be read again. `stream<{ created: { id: string } }>('orders')` says which events there are. Throws UNSUPPORTED unless `capabilities.streams`,
-   * and INVALID_NAME, INVALID_ARGUMENT or INVALID_DURATION; the store is asked at the first use.
+   * Returns an event stream, a durable log that can be read repeatedly. The type parameter declares its events:
+   * `stream<{ created: { id: string } }>('orders')`. The store is not called until the first operation. Throws
+   * INVALID_NAME, INVALID_ARGUMENT or INVALID_DURATION, and UNSUPPORTED unless `capabilities.streams` is set.
    */
   stream(name: typeof FEED, options?: StreamOptions): EventStream<Readonly<Record<TerminalState, EndedJob>>>
   stream<const Schemas extends EventSchemas>(
@@ -111,8 +128,9 @@ export interface StreamClient {
   ): EventStream<EventsOf<Schemas>>
   stream<Events = Record<string, unknown>>(name: string, options?: StreamOptions): EventStream<Events>
   /**
-   * Publishes inside the caller's own transaction, on its connection: the event is there when it commits, and never was when it does not. On PostgreSQL `offset` is null, since the event gets it after the
-   * commit. Rejects as `enqueueTx` does; in a synchronous transaction errors are thrown.
+   * Publishes an event inside your own database transaction, on its connection. The event exists only if the
+   * transaction commits. On PostgreSQL `offset` is null, because offsets are assigned after the commit. Rejects like
+   * `enqueueTx`. In a synchronous transaction, errors are thrown.
    */
   publishTx(
     transaction: Transaction,
@@ -121,12 +139,15 @@ export interface StreamClient {
     value: unknown,
     options?: PublishOptions,
   ): Promise<{ readonly partition: number; readonly offset: number | null }>
-  /** As `publishTx` for many events, in their order; all are checked before one is written. On PostgreSQL up to 1,000 share a statement. */
+  /**
+   * Like `publishTx`, for several events in order. All events are validated before any is written. On PostgreSQL, each
+   * statement writes up to 1,000 events.
+   */
   publishManyTx(
     transaction: Transaction,
     stream: string,
     events: readonly NewStreamEvent[],
   ): Promise<readonly { readonly partition: number; readonly offset: number | null }[]>
-  /** All streams, with their groups. Rejects with UNSUPPORTED unless `capabilities.streams`. */
+  /** Lists all streams with their groups. Rejects with UNSUPPORTED unless `capabilities.streams` is set. */
   streams(): Promise<readonly StreamInfo[]>
 }

@@ -1,4 +1,4 @@
-/** The consumers that a client has made: started here, told of each other, and stopped with it. */
+/** Starts and tracks the stream consumers of a client, and stops them when the client closes. */
 import { closed } from '../../actors/kernel/store-call.ts'
 import { Quarantine } from '../../actors/streams/quarantine.ts'
 import { invalidArgument } from '../../core/errors.ts'
@@ -84,7 +84,7 @@ export class StreamConsumers {
     return { runtime, consumer: new Consumer(id, runtime, stop) }
   }
 
-  /** A loop over the events of a group. It ends with its consumer, whoever stops that. */
+  /** Returns an iterator over a group's events. The iterator ends when its consumer stops for any reason. */
   loop(log: StreamLog, group: string, options: LoopOptions): StreamLoop {
     refuseUnknown(options, LOOP_OPTIONS, 'options')
     const { signal, ...consumeOptions } = options
@@ -98,7 +98,7 @@ export class StreamConsumers {
     })
   }
 
-  /** Others of this client need not wait for their next beat. */
+  /** Rebalances the group's other consumers in this client immediately, instead of at their next heartbeat. */
   #membersChanged(changed: ConsumerRuntime): void {
     for (const each of this.#runtimes) if (each !== changed && each.group === changed.group) void each.refresh()
   }

@@ -1,4 +1,4 @@
-/** Groups of readers of a stream, by hand: where each is, what it reads next, what it has acknowledged. */
+/** Manual operations on consumer groups: reading, acknowledging, seeking and inspecting offsets. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { readHolder } from '../../actors/streams/holder.ts'
 import type {
@@ -14,40 +14,45 @@ import { parseInteger, parseName, show } from '../../core/options/config.ts'
 import { type EventPlace, type StreamEvent, toStreamEvent } from '../../definitions/stream.ts'
 import type { StreamLog } from './stream-log.ts'
 
-/** Where a group is in a partition. */
+/** The position of a group in one partition. */
 export interface GroupPartition {
   readonly partition: number
-  /** The last event that it has acknowledged; 0: none. */
+  /** Offset of the last acknowledged event, or 0 if there is none. */
   readonly offset: number
-  /** Events that are kept and that it has not acknowledged. */
+  /** Number of retained events that the group has not acknowledged. */
   readonly lag: number
-  /** Events that were removed before it had acknowledged them. */
+  /** Number of events that were deleted before the group acknowledged them. */
   readonly missed: number
-  /** The consumer that has the partition now; null: none, and it can be read by hand. */
+  /** The consumer that holds the partition. If null, the partition can be read and acknowledged manually. */
   readonly consumer: string | null
-  /** That consumer has stopped there, since it could not get past the next event; its log says why. `seek` makes it go on. */
+  /**
+   * True if the consumer stopped this partition because the next event keeps failing. The consumer's log has the error.
+   * Call `seek` to continue.
+   */
   readonly isStopped: boolean
 }
 
 export interface GroupInfo {
   readonly group: string
-  /** Of all partitions together. */
+  /** Total lag across all partitions. */
   readonly lag: number
   readonly partitions: readonly GroupPartition[]
 }
 
-/** Events that a group reads next. */
+/** The events that `readNext()` returns. */
 export interface EventBatch<Events = Record<string, unknown>> extends ReadonlyArray<StreamEvent<Events>> {
-  /** Events before these that were removed before the group had acknowledged them, as `prune` with `force` does. */
+  /**
+   * Number of earlier events that were deleted before the group acknowledged them, for example by `prune` with `force`.
+   */
   readonly missed: number
 }
 
 export const READ_DEFAULT = 100
 const READ_MAX = 1_000
-/** Of the values that one read gives, about. */
+/** Approximate limit for the total size of the values in one read. */
 const READ_BYTES_MAX = 16 * 1024 * 1024
 
-/** Any whole number; what is beyond 1 to 1,000 counts as the nearest of them. */
+/** Accepts any integer and clamps it to the range 1 to 1,000. */
 export const parseLimit = (limit: unknown): number =>
   Math.min(READ_MAX, Math.max(1, parseInteger(limit, 'limit', Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)))
 
@@ -70,7 +75,7 @@ interface Part {
 export class StreamGroups {
   readonly #log: StreamLog
   readonly #backend: BackendActor
-  /** Those that are there for sure. */
+  /** Caches the groups that are known to exist. */
   readonly #joined = new Set<string>()
 
   constructor(log: StreamLog, backend: BackendActor) {
@@ -93,7 +98,7 @@ export class StreamGroups {
     return this.#backend.ask('stream.group', { stream: this.#log.name, group, changes })
   }
 
-  /** The group is there from now on. */
+  /** Returns the group's positions, and creates the group if it does not exist. */
   async #positions(group: string): Promise<readonly GroupPosition[]> {
     if (this.#joined.has(group)) {
       const { positions } = await this.#change(group, [])
@@ -104,7 +109,7 @@ export class StreamGroups {
     return positions
   }
 
-  /** The partitions share the limit evenly; what some do not need the others get. */
+  /** Divides the limit evenly among the partitions. Any unused share goes to partitions that have more events. */
   async next(name: string, limit: number): Promise<EventBatch> {
     const positions = await this.#positions(parseName(name, 'group'))
     const share = Math.ceil(limit / positions.length)
@@ -128,7 +133,7 @@ export class StreamGroups {
     return Object.defineProperty(batch, 'missed', { value: missed }) as unknown as EventBatch
   }
 
-  /** Of several events the last of each partition counts. */
+  /** Acknowledges the highest given offset of each partition. */
   async ack(name: string, events: EventPlace | readonly EventPlace[]): Promise<void> {
     const group = parseName(name, 'group')
     const last = new Map<number, number>()
@@ -195,7 +200,7 @@ interface Asked {
   readonly positions: readonly GroupPosition[]
 }
 
-/** One place or several. Events are places. */
+/** Parses one position or an array of positions. An event is also a valid position. */
 export function toPlaces(given: unknown, field: string): readonly EventPlace[] {
   const places: readonly unknown[] = Array.isArray(given) ? given : [given]
   return places.map((place) => {

@@ -1,6 +1,6 @@
 /**
- * One stream as this client uses it: registered at the first use, written in the order in which events are published, and relieved of what is older than it keeps, once a
- * minute at most by whoever publishes or consumes.
+ * The client's access to one stream. It registers the stream on first use and writes events in publish order.
+ * Publishers and consumers also trigger retention, at most once a minute.
  */
 import { type BackendActor, weightOf } from '../../actors/kernel/backend-actor.ts'
 import type { SpanSwitch } from '../../actors/kernel/spans.ts'
@@ -23,14 +23,16 @@ export interface StreamContext {
 }
 
 export interface PruneResult {
-  /** Events that went. */
+  /** Number of deleted events. */
   readonly removed: number
-  /** Groups that had not acknowledged some of them, with their numbers; only after `force`. */
+  /**
+   * The groups that had not acknowledged some deleted events, with the number of those events. Empty without `force`.
+   */
   readonly missed: readonly { readonly group: string; readonly events: number }[]
 }
 
 const KEEP_EVERY_MS = 60_000
-/** Events that one call removes. */
+/** Maximum number of events that one store call deletes. */
 const PRUNE_STEP = 10_000
 
 export class StreamLog {
@@ -39,7 +41,7 @@ export class StreamLog {
   readonly #context: StreamContext
   #opening: Promise<number> | null = null
   #prunedAt = Number.NEGATIVE_INFINITY
-  /** Counts calls, so that events without a key go to all partitions in turn. */
+  /** Counts publish calls, to distribute events without a key round-robin across the partitions. */
   #turn: number
 
   constructor(name: string, options: ParsedStream, context: StreamContext) {
@@ -49,7 +51,10 @@ export class StreamLog {
     this.#turn = Math.floor(context.random.next() * 256)
   }
 
-  /** Its number of partitions. Makes the stream where it is not there; rejects with INVALID_ARGUMENT where it has another number than was asked for. */
+  /**
+   * Creates the stream if it does not exist, and returns its partition count. Rejects with INVALID_ARGUMENT if the
+   * stored count differs from the requested one.
+   */
   open(): Promise<number> {
     this.#opening ??= this.#register().catch((error: unknown) => {
       this.#opening = null
@@ -76,7 +81,7 @@ export class StreamLog {
     throw new HoldfastError('INVALID_STATE', problem, { details: { stream: FEED } })
   }
 
-  /** What the store knows of it now. */
+  /** Reads the current state of the stream from the store. */
   async look(): Promise<Stream> {
     await this.open()
     return this.#look([])
@@ -88,7 +93,7 @@ export class StreamLog {
     throw new HoldfastError('INTERNAL', `the store does not know the stream ${this.name}, which was made`)
   }
 
-  /** Where those without a key go. */
+  /** Returns the hash for the next batch of events without a key. */
   nextTurn(): number {
     this.#turn += 1
     return this.#turn
@@ -105,7 +110,7 @@ export class StreamLog {
     return this.traced(events, (traced) => this.#publish(traced))
   }
 
-  /** More than the store takes in one call are written in several steps. */
+  /** A batch above the store's limit is split into several calls. */
   async #publish(events: readonly UnplacedEvent[]): Promise<readonly EventPlace[]> {
     const turn = this.nextTurn()
     const count = await this.open()
@@ -125,7 +130,7 @@ export class StreamLog {
     const request = { stream: this.name, nonce: nonce(random), resend: false, events }
     const { offsets } = await backend.ask('stream.publish', request)
     if (offsets !== null) return events.map(({ partition }, index) => ({ partition, offset: offsets[index] ?? 0 }))
-    // Somebody has emptied the store: the next call makes the stream anew.
+    // The store was wiped. The next call creates the stream again.
     this.#opening = null
     const problem = `the stream ${this.name} is not there any more; nothing was published`
     throw new HoldfastError('INVALID_STATE', problem, { details: { stream: this.name } })
@@ -144,7 +149,7 @@ export class StreamLog {
     }
   }
 
-  /** Removes what the stream does not keep, if that was not done just now. Nobody waits for it. */
+  /** Applies the stream's retention in the background, unless that was done within the last minute. */
   keepUp(): void {
     const { clock, warn } = this.#context
     const now = clock.monotonic()
@@ -155,7 +160,7 @@ export class StreamLog {
     })
   }
 
-  /** What `keep` says of it now, which another process may have changed. */
+  /** Applies the stored retention settings, which another process may have changed. */
   async pruneOld(force = false): Promise<PruneResult> {
     const found = await this.look()
     if (isForEver(found)) return { removed: 0, missed: [] }

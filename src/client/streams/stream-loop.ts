@@ -1,11 +1,15 @@
 /**
- * The events of a group as a loop: a consumer whose handler hands over one event, and has ended when the loop asks for the next. What a loop leaves behind with `break`, or by throwing, is not acknowledged.
+ * Implements `each()` on top of a consumer. The consumer's handler passes one event to the loop, and resolves when the
+ * loop requests the next event. If the loop exits with `break` or an error, the current event is not acknowledged.
  */
 import type { ConsumeContext, ConsumeHandler } from '../../definitions/consumer.ts'
 import type { StreamEvent } from '../../definitions/stream.ts'
 import type { Consumer } from '../../worker/consumer.ts'
 
-/** The events of a group, one after the other. It waits for more until `break`, until its `signal` option aborts, or until the client is closed. */
+/**
+ * Iterates over a group's events. It waits for new events until `break`, until its `signal` option aborts, or until the
+ * client is closed.
+ */
 export interface EventLoop<Events = Record<string, unknown>>
   extends AsyncIterableIterator<StreamEvent<Events>, void, undefined> {
   /**
@@ -13,7 +17,7 @@ export interface EventLoop<Events = Record<string, unknown>>
    * of `close` passes, or when the `signal` option aborts.
    */
   readonly signal: AbortSignal
-  /** Ends it, also while `next` waits. */
+  /** Ends the iteration, even while `next()` is pending. */
   return(): Promise<IteratorReturnResult<void>>
   [Symbol.asyncIterator](): EventLoop<Events>
 }
@@ -28,14 +32,14 @@ interface Offer {
   readonly signal: AbortSignal
 }
 
-/** Starts the consumer; `onStopped` is called when it was stopped. */
+/** Starts the consumer. `onStopped` is called when the consumer has stopped. */
 export type StartLoop = (handler: ConsumeHandler, onStopped: () => void) => Promise<Consumer>
 
 export class StreamLoop implements EventLoop {
   readonly #start: StartLoop
   #consumer: Promise<Consumer> | null = null
   #offer: Offer | null = null
-  /** The event that the loop works on. */
+  /** The event that the loop body is processing. */
   #current: Offer | null = null
   #waiting: ((next: Next) => void) | null = null
   #last: Promise<unknown> = Promise.resolve()
@@ -66,7 +70,7 @@ export class StreamLoop implements EventLoop {
     this.#consumer?.then((consumer) => consumer.stop(options)).catch(() => {})
   }
 
-  /** One after the other, however many are asked for at once. */
+  /** Concurrent calls are answered in order. */
   next(): Promise<Next> {
     const next = (): Promise<Next> => this.#next()
     const answer = this.#last.then(next, next)
@@ -104,7 +108,7 @@ export class StreamLoop implements EventLoop {
     }
   }
 
-  /** Resolves when the loop has done with the event. */
+  /** Resolves when the loop has finished processing the event. */
   #take(event: StreamEvent, { signal }: ConsumeContext): Promise<void> {
     return new Promise((resolve, reject) => {
       const offer = { event, taken: resolve, signal }

@@ -1,4 +1,4 @@
-/** What a client does with streams: opens one by name, lists them, publishes for handlers. */
+/** Client operations on streams: opening, listing and publishing. */
 import { refuseWithout } from '../../backends/capabilities.ts'
 import { FEED } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
@@ -37,13 +37,13 @@ interface Opened {
 
 interface Checked {
   readonly log: StreamLog
-  /** Absent: any value is taken. */
+  /** If absent, any value is accepted. */
   readonly schemas?: EventSchemas | undefined
 }
 
 export class StreamOperations {
   readonly #context: StreamContext
-  /** By name and options, so that a stream may be named wherever it is used. */
+  /** Caches streams by name and options, so that calling `hf.stream()` repeatedly is cheap. */
   readonly #opened = new Map<string, Opened>()
 
   constructor(context: StreamContext) {
@@ -90,12 +90,12 @@ export class StreamOperations {
     })
   }
 
-  /** For `ctx.publish`. */
+  /** Implements `ctx.publish`. */
   async publish(stream: string, event: NewStreamEvent, options?: PublishOptions): Promise<EventPlace> {
     return this.#publish({ log: this.#open(stream, {}).log }, event, options)
   }
 
-  /** Rejects; inside a synchronous transaction it throws. */
+  /** Errors are thrown inside a synchronous transaction, and are rejections otherwise. */
   publishTx(transaction: unknown, stream: string, event: NewStreamEvent, options: PublishOptions = {}) {
     const { backend, payloadBytesMax } = this.#context
     const take = () => {
@@ -204,7 +204,7 @@ async function prune(log: StreamLog, options: PruneOptions = {}): Promise<PruneR
   return log.prune({ through: upTo, olderThanMs, events: null, force })
 }
 
-/** By partition. */
+/** Returns the last offset to delete in each partition. */
 function throughOf(through: NonNullable<PruneOptions['through']>, count: number): readonly number[] {
   if (typeof through !== 'object')
     return Array<number>(count).fill(parseInteger(through, 'through', 0, Number.MAX_SAFE_INTEGER))

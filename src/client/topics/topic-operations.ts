@@ -1,4 +1,4 @@
-/** What a client does with topics: registers them, checks jobs against them, shows them, and frees one that a job holds up. */
+/** Client operations on topics: registering, validating jobs, listing, repartitioning and unblocking a partition. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { countOf, membersOf } from '../../actors/topics/partition-assignment.ts'
 import { refuseWithout } from '../../backends/capabilities.ts'
@@ -13,58 +13,61 @@ import { PARTITIONS_MAX } from '../../partitions/partition.ts'
 import { loadRendezvous } from '../../partitions/rendezvous.ts'
 import { misplaced } from '../jobs/enqueue-errors.ts'
 
-/** A partition of a topic: jobs in it run one after the other. */
+/** A partition of a topic. Its jobs run one at a time, in order. */
 export interface PartitionInfo {
   readonly partition: number
-  /** Unfinished jobs, the head too. */
+  /** Number of unfinished jobs, including the head. */
   readonly depth: number
-  /** The job that runs, or is the next to run; null: there is none. */
+  /** The job that is running or runs next, or null if the partition is empty. */
   readonly head: { readonly id: JobId; readonly state: JobState; readonly ageMs: number } | null
   /** The worker that claimed the head, or else the worker that gets the first chance to. Null if the topic has no live worker. */
   readonly owner: string | null
-  /** Of the lease of the head; null: nobody was granted it yet. */
+  /** The lease epoch of the head, or null if it has not been claimed yet. */
   readonly epoch: number | null
 }
 
 export interface TopicInfo {
   readonly topic: string
   readonly partitions: readonly PartitionInfo[]
-  /** After `repartition`: what is left in partitions of the number before. New ones begin when those that have their keys are empty. */
+  /**
+   * The old partitions that still have jobs after `repartition`. A new partition starts when the old partitions that
+   * share its keys are empty.
+   */
   readonly draining: readonly PartitionInfo[]
 }
 
 export interface FailHeadOptions {
-  /** Kept with the job as its last error. */
+  /** Stored as the job's last error message. */
   readonly reason?: string
-  /** Only if this job is the head. */
+  /** Fails the head only if it has this id. */
   readonly id?: JobId
 }
 
 export interface TopicOperationsContext {
   readonly backend: BackendActor
   readonly retention: Retention
-  /** By name, with their numbers of partitions, as `connect` was told. */
+  /** The partition count of each topic, from the options of `connect`. */
   readonly topics: ReadonlyMap<string, number>
-  /** Fires the signal of a job that runs in this process. */
+  /** Aborts the signal of a job if it is running in this process. */
   readonly cancelRunning: (id: JobId) => void
   readonly onEnded: (id: JobId) => void
 }
 
 const FAIL_HEAD_OPTIONS = new Set(['reason', 'id'])
 const REASON_CHARS = 2_000
-/** Heads may end by themselves while one is about to be failed. */
+/** The head can finish between reading it and failing it. `failHead` then tries the next head. */
 const TRIES = 10
 
 export class TopicOperations {
   readonly #context: TopicOperationsContext
-  /** Names that are topics, for sure. */
+  /** Caches the names that the store has confirmed as topics. */
   readonly #known = new Set<string>()
 
   constructor(context: TopicOperationsContext) {
     this.#context = context
   }
 
-  /** Those that `connect` was told of. */
+  /** The topics from the options of `connect`. */
   get named(): ReadonlyMap<string, number> {
     return this.#context.topics
   }
@@ -77,7 +80,7 @@ export class TopicOperations {
     return topics
   }
 
-  /** Registers the topics that `connect` names, and holds their numbers against what is stored. */
+  /** Registers the topics from the options of `connect`, and checks their partition counts against the stored ones. */
   async register(): Promise<void> {
     const wanted = [...this.#context.topics]
     if (wanted.length === 0) return
@@ -96,7 +99,7 @@ export class TopicOperations {
     }
   }
 
-  /** Before a batch is written: what the store would refuse of it is refused whole, as far as that is known here. */
+  /** Rejects a whole batch before it is written if any job is known to confuse a topic with an ordinary queue. */
   async check(definitions: readonly JobDefinition[]): Promise<void> {
     if (definitions.some(({ queue, keyHash }) => keyHash !== undefined && !this.#known.has(queue)))
       await this.#look([], [])
@@ -164,13 +167,14 @@ export class TopicOperations {
     throw new HoldfastError('INVALID_STATE', `the heads of partition ${partition} of ${topic} end by themselves`)
   }
 
-  /** False when it has ended by itself. */
+  /** Returns false if the job finished by itself first. */
   async #fail(id: JobId, message: string): Promise<boolean> {
     const { backend, retention, cancelRunning, onEnded } = this.#context
     const keepMs = retentionIn(retention, queueOf(id)).deadMs
     const dead = { code: 'HEAD_FAILED', message }
     const { outcomes } = await backend.ask('job.cancel', { ids: [id], force: true, keepMs, dead })
-    // The same call may have been sent before, and its answer lost: the next head must not go for it. Nor for one that is kept no more.
+    // The call may be a resend after a lost reply. If the job has our code or is no longer stored, the call counts as
+    // successful, so that the next head is not failed as well.
     if (outcomes[0] !== 'cancelled') {
       const [ended = null] = (await backend.ask('job.get', { ids: [id] })).jobs
       if (ended !== null && ended.dlqCode !== dead.code) return false
@@ -194,21 +198,24 @@ function noHead({ topic, partition, heads: [head], id }: NoHead): HoldfastError 
   return new HoldfastError('INVALID_STATE', `partition ${partition} of ${topic} ${what}`, { details })
 }
 
-/** Throws UNSUPPORTED where the store has no topics. */
+/** Throws UNSUPPORTED if the store does not support topics. */
 export const requirePartitions = ({ backend }: BackendActor): void => refuseWithout('partitions', backend, 'topics')
 
-/** The calls of a client about topics. */
+/** The topic methods of a client. */
 export interface TopicClient {
-  /** All topics, with the depth, head and owner of each partition. Rejects with UNSUPPORTED unless `capabilities.partitions`. */
+  /**
+   * Lists all topics with the depth, head and owner of each partition. Rejects with UNSUPPORTED unless
+   * `capabilities.partitions` is set.
+   */
   topics(): Promise<readonly TopicInfo[]>
   /**
-   * Ends the head of a partition in the dead letters at once, whoever holds it, so that the next one starts; resolves with its id. Rejects with
-   * INVALID_STATE when the partition is empty or has another head than `id`.
+   * Dead-letters the head of a partition immediately, even if it is running, so that the next job can start. Returns
+   * the id of the head. Rejects with INVALID_STATE if the partition is empty or its head is not `id`.
    */
   failHead(topic: string, partition: number, options?: FailHeadOptions): Promise<JobId>
   /**
-   * Changes the number of partitions of a topic, and breaks the order of no key. Rejects with INVALID_STATE while jobs are left from before the
-   * last change. Then tell `connect` the new number.
+   * Changes the partition count of a topic and preserves the order of every key. Update the count in `connect`
+   * afterwards. Rejects with INVALID_STATE while jobs from before the previous change are unfinished.
    */
   repartition(topic: string, partitions: number): Promise<void>
 }
