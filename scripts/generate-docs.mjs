@@ -15,18 +15,18 @@ import { aclRules, CONDITIONAL, redisCommands } from './redis-commands.mjs'
 const docs = fileURLToPath(new URL('../docs/', import.meta.url))
 
 const MEANING = {
-  hold: 'accepted, but waits for a parent',
-  schedule: 'not due yet',
-  queue: 'can run now',
-  due: 'its time has come',
-  claim: 'a worker was given the lease',
+  hold: 'the job depends on a parent that has not finished',
+  schedule: 'the job is not due yet',
+  queue: 'the job is ready to run',
+  due: 'the scheduled time was reached',
+  claim: 'a worker claimed the job',
   complete: 'the handler succeeded',
-  retry: 'the attempt failed and budget is left',
-  release: 'given back uncharged',
-  wait: 'it sleeps or waits for a signal, with its whole budget again',
-  expire: 'the lease ran out and budget is left',
-  cancel: 'cancelled',
-  die: 'dead-lettered: budget used up, a permanent failure, or a passed deadline',
+  retry: 'the attempt failed and attempts remain',
+  release: 'the worker released the job without using an attempt',
+  wait: 'the job is suspended to sleep or wait for a signal; its attempt count resets',
+  expire: 'the lease expired and attempts remain',
+  cancel: 'the job was cancelled',
+  die: 'the job was dead-lettered: no attempts remain, the failure was permanent, or the deadline passed',
 }
 
 function lifecycle() {
@@ -39,7 +39,8 @@ function lifecycle() {
   )
   return `# The lifecycle of a job
 
-Drawn from the machine in \`src/core/job-machine.ts\` by \`node scripts/generate-docs.mjs\`; a test fails when this page is out of date.
+Generated from the state machine in \`src/core/job-machine.ts\` by \`node scripts/generate-docs.mjs\`.
+Do not edit this page directly.
 
 \`\`\`mermaid
 stateDiagram-v2
@@ -51,7 +52,7 @@ ${final.map((state) => `  ${state} --> [*]`).join('\n')}
 |---|---|---|---|
 ${moves.map(({ from, event, to }) => `| ${from === 'new' ? '(new)' : from} | ${event} | ${to} | ${MEANING[event]} |`).join('\n')}
 
-\`${final.join('`, `')}\` are terminal: no move leaves them. A move that is not in the table is refused by every store.
+\`${final.join('`, `')}\` are terminal states. Every store rejects a transition that is not in this table.
 `
 }
 
@@ -63,21 +64,25 @@ function errors() {
   const failures = Object.entries(FAILURE_CLASSES).map(([code, kind]) => `| \`${code}\` | ${kind} |`)
   return `# Errors
 
-Made from the tables in \`src/core/errors.ts\` and \`src/core/job.ts\` by \`node scripts/generate-docs.mjs\`; a test fails when this page is out of date.
+Generated from \`src/core/errors.ts\` and \`src/core/job.ts\` by \`node scripts/generate-docs.mjs\`.
+Do not edit this page directly.
 
 ## Errors of the API
 
-Every rejection is a \`HoldfastError\` with \`code\`, \`category\`, \`retryable\`, \`details\` (the field, limit or id concerned) and \`cause\`.
-\`isHoldfastError(error)\` also knows errors of another copy of the package.
+Every rejection is a \`HoldfastError\` with \`code\`, \`category\`, \`retryable\`, \`details\` (the field, limit or id
+involved) and \`cause\`.
+\`isHoldfastError(error)\` also recognizes errors from another copy of the package.
 
-| category | who can do something about it |
+An "abort reason" is the value of \`ctx.signal.reason\` in a handler that was aborted.
+
+| category | what to do |
 |---|---|
-| caller | the code that made the call |
-| conflict | nobody: the job is in another state than the call needs |
-| lost | nobody: another worker has the lease |
-| unavailable | time, or the operator of the store |
-| handler | the author of the handler |
-| internal | the authors of Holdfast |
+| caller | Fix the calling code or its configuration. |
+| conflict | Check the state of the job. It does not allow this operation. |
+| lost | Stop working on the job. Another worker may have claimed it. |
+| unavailable | Retry later, or check the store. |
+| handler | Check the handler. |
+| internal | Report the error to the Holdfast maintainers. |
 
 | code | category | retryable | meaning |
 |---|---|---|---|
@@ -85,24 +90,30 @@ ${rows.join('\n')}
 
 ## Codes of failed attempts
 
-The code of a failure is, in this order: the \`code\` property of what the handler threw, \`PERMANENT_ERROR\` for a \`PermanentError\`, a
-prefix \`CODE: message\` (codes of this table in any letter case, others in capitals), else \`HANDLER_ERROR\`. A code that is not in the table is retryable,
-unless the error is permanent: a \`PermanentError\`, or a wrong call of \`ctx.step\`, \`ctx.transaction\`, \`ctx.sleep\` or \`ctx.waitFor\`. So \`ctx.sleep('2s')\`, which lacks
-its name, makes a dead letter at once, with \`INVALID_DURATION\`.
+A failed attempt gets the first of these codes that applies:
+
+1. The \`code\` property of the thrown error.
+2. \`PERMANENT_ERROR\` for a \`PermanentError\`.
+3. The prefix of a message in the form \`CODE: message\`. Codes that are not in the table below must be upper case.
+4. \`HANDLER_ERROR\`.
+
+A code that is not in the table is retryable unless the error is permanent. A \`PermanentError\` is permanent, and so is an
+invalid call of \`ctx.step\`, \`ctx.transaction\`, \`ctx.sleep\` or \`ctx.waitFor\`. For example, \`ctx.sleep('2s')\` lacks the
+name argument, so it dead-letters the job immediately with \`INVALID_DURATION\`.
 
 | code | class |
 |---|---|
 ${failures.join('\n')}
 
-| class | what follows |
+| class | what happens to the job |
 |---|---|
-| retryable, timeout, system | a retry while budget is left, then the dead letters with \`MAX_ATTEMPTS_EXCEEDED\` |
-| panic | the same, and the dead letters after \`maxCrashes\` crashes in a row, whatever the budget |
-| permanent, deadline | the dead letters at once |
-| cancelled | cancelled |
+| retryable, timeout, system | Retried while attempts remain, then dead-lettered with \`MAX_ATTEMPTS_EXCEEDED\` |
+| panic | Retried likewise, but dead-lettered after \`maxCrashes\` consecutive crashes even if attempts remain |
+| permanent, deadline | Dead-lettered immediately |
+| cancelled | Cancelled |
 
-\`PARENT_FAILED\` and \`PARENT_LOST\` end jobs that [wait for others](graphs.md) and never ran: the first names the parent that failed, the second one that is not there
-any more.
+\`PARENT_FAILED\` and \`PARENT_LOST\` apply to jobs with [dependencies](graphs.md) that never ran. \`PARENT_FAILED\` names
+the parent that failed, and \`PARENT_LOST\` names a parent that no longer exists.
 `
 }
 
@@ -120,7 +131,7 @@ function keysOfScripts() {
       .filter((script) => script.keys.includes(role) && script.isWriting === isWriting)
       .map(({ name }) => `\`${name}\``)
       .join(' ')
-  return `| role | given to scripts that write | given to scripts that only read |
+  return `| role | passed to scripts that write | passed to read-only scripts |
 |---|---|---|
 ${roles.map((role) => `| \`${role}\` | ${given(role, true)} | ${given(role, false)} |`).join('\n')}
 `
@@ -129,16 +140,16 @@ ${roles.map((role) => `| \`${role}\` | ${given(role, true)} | ${given(role, fals
 function permissions() {
   const always = redisCommands().filter((name) => !Object.hasOwn(CONDITIONAL, name))
   const others = redisCommands().filter((name) => Object.hasOwn(CONDITIONAL, name))
-  return `A user of its own for each namespace, here \`default\`, with all that is needed and nothing more:
+  return `Create one Redis user per namespace. This command grants the minimum permissions for the namespace \`default\`:
 
 \`\`\`
 ACL SETUSER holdfast on >PASSWORD ${aclRules('default', always)}
 \`\`\`
 
-${others.map((name) => `- \`+${name}\` beside, for ${CONDITIONAL[name]}.`).join('\n')}
+${others.map((name) => `- Add \`+${name}\` for ${CONDITIONAL[name]}.`).join('\n')}
 
-\`INFO\` is the one command of the list that Redis counts among the dangerous; the store reads there who the server is. \`CONFIG GET appendfsync\`
-is asked for as well and may be denied: \`durability\` is then taken as \`everysec\`.
+\`INFO\` is the only listed command in Redis's \`@dangerous\` category. Holdfast uses it to identify the server. Holdfast also
+runs \`CONFIG GET appendfsync\`. If that command is denied, it assumes that \`durability\` is \`everysec\`.
 `
 }
 
@@ -147,11 +158,11 @@ function series() {
     ([name, { type, labels, of, help }]) =>
       `| \`${name}\` | ${type} | ${of} | ${labels.map((label) => `\`${label}\``).join(' ')} | ${help} |`,
   )
-  return `| name | type | of the | labels, besides the namespace | meaning |
+  return `| name | type | scope | labels (besides the namespace) | meaning |
 |---|---|---|---|---|
 ${rows.join('\n')}
 
-Histograms have the classes ${BUCKETS_S.join(', ')} and +Inf, in seconds.
+The histogram buckets are ${BUCKETS_S.join(', ')} and +Inf, in seconds.
 `
 }
 

@@ -16,7 +16,7 @@ const BEGIN: Readonly<Record<WorkerRole, () => Promise<object>>> = {
 // Remove the role from `argv`, so that handler code does not see an extra argument.
 const [role = ''] = process.argv.splice(2, 1)
 const begin = new Map<string, () => Promise<object>>(Object.entries(BEGIN)).get(role)
-if (begin === undefined) throw new Error('this file is started by Holdfast, as a thread or a process')
+if (begin === undefined) throw new Error('do not run this file directly: Holdfast starts it as a thread or process')
 
 /** The task function of a handler thread. piscina awaits this promise. It resolves to undefined for the other roles. */
 export const onTask: Promise<unknown> = begin().then((module) => Reflect.get(module, 'onTask'))

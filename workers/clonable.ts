@@ -108,7 +108,7 @@ class Copier {
     } catch (error) {
       // Else there is no memory for it.
       if (!(error instanceof TypeError)) throw error
-      throw new Flaw(`a ${className(value)} whose buffer was transferred cannot be kept`)
+      throw new Flaw(`a ${className(value)} whose buffer was transferred cannot be serialized`)
     }
   }
 
@@ -131,7 +131,7 @@ class Copier {
       for (; index < length; index += 1) {
         const item = value[index]
         // Nothing keeps holes, and the first one ends the walk: there may be four thousand million of them.
-        if (item === undefined && !(index in value)) throw new Flaw('a hole in an array cannot be kept')
+        if (item === undefined && !(index in value)) throw new Flaw('a hole in an array cannot be serialized')
         copy.push(this.copy(item, depth + 1))
       }
     } catch (error) {
@@ -150,14 +150,14 @@ class Copier {
     try {
       for (const key of keys) {
         last = key
-        if (key === '__proto__') throw new Flaw('the key __proto__ cannot be kept')
+        if (key === '__proto__') throw new Flaw('the key __proto__ cannot be serialized')
         const item: unknown = Reflect.get(value, key)
         copy[key] = typeof item === 'string' || typeof item === 'number' ? item : this.copy(item, depth + 1)
       }
     } catch (error) {
       throw Flaw.in(`.${last}`, error)
     }
-    if (Object.getOwnPropertySymbols(value).length > 0) throw new Flaw('symbol keys cannot be kept')
+    if (Object.getOwnPropertySymbols(value).length > 0) throw new Flaw('symbol keys cannot be serialized')
     return copy
   }
 

@@ -157,9 +157,7 @@ function awaited(failure: Failure, delay: unknown, durationOf: ReadDelay): Failu
   const retryAfterMs = durationOf(delay)
   if (retryAfterMs !== undefined) return { ...short, retryAfterMs }
   const isNone = delay === ''
-  return isNone
-    ? short
-    : { ...short, message: `${short.message} (no delay that is understood: the retry policy chooses)` }
+  return isNone ? short : { ...short, message: `${short.message} (invalid delay; using the retry policy instead)` }
 }
 
 /** Drops stack traces. A job may throw `RetryAfter` repeatedly for days, and those stacks have no diagnostic value. */

@@ -28,7 +28,7 @@ export async function importModule(href: string): Promise<object> {
     if (!isUnread(error, from)) throw isTakenForCommonJs(error) ? withEsModules(error) : error
     const load = await findTsx(from)
     if (load !== null) return load(from, from)
-    const advice = `Node ${process.versions.node} alone does not read it: install tsx in the project, or build the module`
+    const advice = `Node ${process.versions.node} cannot load this module without a loader: install tsx in the project, or build the module`
     throw new Error(`${(error as Error).message}; ${advice}`, { cause: error })
   }
 }
@@ -48,8 +48,7 @@ const isTakenForCommonJs = (error: unknown): error is SyntaxError =>
   /^(?:Unexpected token 'export'|Cannot use import statement outside|await is only valid)/.test(error.message)
 
 function withEsModules(cause: SyntaxError): SyntaxError {
-  const advice =
-    'Node takes the file for CommonJS: run `npm pkg set type=module` in its package, or let its name end with .mjs'
+  const advice = 'Node treats the file as CommonJS: run `npm pkg set type=module` in its package, or rename it to .mjs'
   return new SyntaxError(`${cause.message}; ${advice}`, { cause })
 }
 

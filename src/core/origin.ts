@@ -53,5 +53,5 @@ export function ownMetadata(metadata: Metadata | null): Metadata | null {
 
 export function refuseOrigin(metadata: Metadata): void {
   if (Object.hasOwn(metadata, KEY))
-    throw invalidArgument('metadata', `the key ${KEY} is for holdfast itself: take another`)
+    throw invalidArgument('metadata', `the key ${KEY} is reserved by Holdfast; use another key`)
 }

@@ -35,7 +35,7 @@ export function createLogger(wanted: string = process.env.HOLDFAST_LOG || 'warn'
 export function guardLogger(logger: Logger): Logger {
   for (const name of [...LOG_LEVELS, 'child', 'isLevelEnabled'] as const) {
     if (typeof logger?.[name] !== 'function')
-      throw invalidArgument('logger', `expected a pino logger; ${name} is no function`)
+      throw invalidArgument('logger', `expected a pino logger; ${name} is not a function`)
   }
   return guard(logger)
 }

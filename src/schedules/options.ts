@@ -50,10 +50,7 @@ export interface ScheduleOptions extends Omit<EnqueueOptions, 'runAt' | 'deadlin
 }
 
 /** Options that `enqueue` does not have, or that mean something else there. */
-const TIMING_OPTIONS: readonly string[] = [
-  ...['cron', 'timeZone', 'every', 'startAt', 'endAt'],
-  ...['overlap', 'catchUp', 'jitter', 'deadline'],
-]
+const TIMING_OPTIONS = ['cron', 'timeZone', 'every', 'startAt', 'endAt', 'overlap', 'catchUp', 'jitter', 'deadline']
 
 const OVERLAPS: readonly Overlap[] = ['allow', 'skip', 'queue']
 const CATCH_UPS: readonly CatchUp[] = ['last', 'none', 'all']
@@ -76,8 +73,7 @@ export function checkNames(options: unknown, ofJobs: Iterable<string>): void {
       "expected cron or every after the input: hf.schedule(id, job, input, { cron: '0 3 * * *' })",
     )
   for (const name of NOT_OF_SCHEDULES)
-    if (name in options)
-      throw invalidArgument(name, 'the ticks of a schedule say when its jobs run; give startAt for the first')
+    if (name in options) throw invalidArgument(name, 'not allowed on a schedule; use startAt to delay the first job')
   const known = [...TIMING_OPTIONS, ...ofJobs].filter((name) => !NOT_OF_SCHEDULES.includes(name))
   refuseUnknown(options, new Set(known), 'options')
 }
@@ -90,19 +86,19 @@ export function jobOptionsOf(options: ScheduleOptions): EnqueueOptions {
 /** `every` counts from `now` unless `startAt` is given. `parsedCron` replaces the `cron` option if the caller has already parsed it. */
 export function parseTiming(options: ScheduleOptions, now: number, parsedCron?: string): Timing {
   const { cron, timeZone, every, startAt, endAt } = options
-  if ((cron === undefined) === (every === undefined)) throw invalidArgument('cron', 'give either cron or every')
+  if ((cron === undefined) === (every === undefined)) throw invalidArgument('cron', 'set exactly one of cron and every')
   const first = startAt === undefined ? null : parseInstant(startAt, 'startAt')
   const last = endAt === undefined ? null : parseInstant(endAt, 'endAt')
-  if (first !== null && last !== null && last < first) throw invalidArgument('endAt', 'lies before startAt')
+  if (first !== null && last !== null && last < first) throw invalidArgument('endAt', 'must not be before startAt')
   const bounds = { startAt: first, endAt: last }
   if (cron !== undefined) {
     const zone = timeZone === undefined ? 'UTC' : parseTimeZone(timeZone)
     return { rule: { cron: parsedCron ?? parseCron(cron), timeZone: zone }, ...bounds }
   }
-  if (timeZone !== undefined) throw invalidArgument('timeZone', 'belongs to cron; every counts the time that passes')
+  if (timeZone !== undefined) throw invalidArgument('timeZone', 'applies only to cron; every is a fixed interval')
   const everyMs = parseDuration(every, 'every')
   if (everyMs < EVERY_MS_MIN) {
-    const hint = typeof every === 'number' ? " ms; seconds are text, such as '10s'" : ''
+    const hint = typeof every === 'number' ? " ms; write seconds as text, such as '10s'" : ''
     throw invalidArgument('every', `expected at least 1 s; got ${show(every)}${hint}`)
   }
   return { rule: { everyMs, from: first ?? now }, ...bounds }
@@ -132,9 +128,9 @@ function parseDeadline(value: NonNullable<ScheduleOptions['deadline']>, timing: 
   if (first === null)
     throw invalidArgument(
       'deadline',
-      "an instant counts from the first tick, so give startAt with it, or a duration such as '1h'",
+      "an absolute deadline requires startAt; set startAt, or use a duration such as '1h'",
     )
-  if (at < first) throw invalidArgument('deadline', 'lies before the first tick')
+  if (at < first) throw invalidArgument('deadline', 'must not be before the first tick')
   return at - first
 }
 

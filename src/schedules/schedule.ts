@@ -87,7 +87,7 @@ const encode = (value: unknown): ScheduleRecord['body'] => encodeValue(value, 's
 export function readRecord({ id, body }: Pick<StoredSchedule, 'id' | 'body'>): Schedule {
   const { form, plan, progress } = decodeValue(body) as StoredBody
   if (form === FORM) return { plan: { ...plan, job: fromStored(plan.job) }, progress }
-  throw new HoldfastError('UNSUPPORTED', `schedule ${id} was made by a later release, which has to run it`)
+  throw new HoldfastError('UNSUPPORTED', `schedule ${id} was created by a later release; upgrade Holdfast to run it`)
 }
 
 /** Compares two values as they would be stored, by encoding and decoding both. */

@@ -25,7 +25,7 @@ const QUEUE = 'rehearsal'
 const RUNS_MAX = 2 * RECORDS_MAX
 
 export const differs = (problem: string, step?: string): HoldfastError =>
-  new HoldfastError('BAD_STEP', `killed behind each record, ${problem}`, {
+  new HoldfastError('BAD_STEP', `with a crash after each checkpoint, ${problem}`, {
     details: { reason: 'rehearsal', ...(step !== undefined && { step }) },
   })
 
@@ -69,7 +69,8 @@ export class Pass implements RunWatcher {
         const run = new WatchedRun(context, this)
         this.#run = run
         this.#runs += 1
-        if (this.#runs > RUNS_MAX) this.#fail(invalidArgument('handler', `its job has not ended in ${RUNS_MAX} runs`))
+        if (this.#runs > RUNS_MAX)
+          this.#fail(invalidArgument('handler', `the job did not finish within ${RUNS_MAX} runs`))
         return run.isKilled ? undefined : run.outcomeOf(() => handler.run(input, run.context))
       },
     }
@@ -152,7 +153,7 @@ export class Pass implements RunWatcher {
     if (this.#first?.names.has(name) === false)
       this.#fail(
         differs(
-          `the handler asks for '${name}', which it did not before: names and branches must follow from the input and results of steps`,
+          `the handler calls '${name}', which it did not call without crashes: step names and branches must depend only on the input and on step results`,
           name,
         ),
       )
@@ -165,7 +166,7 @@ export class Pass implements RunWatcher {
     if (before === undefined && (this.#thrownIn.get(name) ?? number) < number)
       this.#fail(
         differs(
-          `the step '${name}' runs twice: its failure is caught and not stored; give it a \`retry\`, such as retry.none()`,
+          `the step '${name}' runs twice: its failure is caught but not stored; give it a \`retry\`, such as retry.none()`,
           name,
         ),
       )
@@ -202,6 +203,6 @@ export class Pass implements RunWatcher {
     const count = (this.#made.get(what) ?? 0) + 1
     this.#made.set(what, count)
     if (this.#first !== null && count > (this.#first.#made.get(what) ?? 0))
-      this.#fail(differs(`${what} more often than before: do that inside of a step`))
+      this.#fail(differs(`${what} more often than without crashes: move that call into a step`))
   }
 }

@@ -26,7 +26,7 @@ export async function rehearse<Context = AppContext>(
   if (handler?.kind !== 'inline')
     throw invalidArgument(
       'handler',
-      'expected handle(contract, run); of a module for threads give its default export as `run`',
+      'expected handle(job, run); for a thread handler, pass the default export of its module as `run`',
     )
   check(options)
   const first = new Pass(handler as InlineHandler<unknown>, options, null)
@@ -35,14 +35,14 @@ export async function rehearse<Context = AppContext>(
   if (unused !== undefined)
     throw invalidArgument(
       'results',
-      `the handler has asked for no step '${unused}', but for ${inspect([...first.names])}`,
+      `the handler never called the step '${unused}'; it called ${inspect([...first.names])}`,
     )
   const { signals = {} } = options
   for (const [name] of Array.isArray(signals) ? signals : Object.entries(signals))
     if (!first.signals.has(name))
       throw invalidArgument(
         'signals',
-        `the handler has waited for no signal '${name}', but for ${inspect([...first.signals])}`,
+        `the handler never waited for the signal '${name}'; it waited for ${inspect([...first.signals])}`,
       )
   if (options.crash === undefined) return calm
   const second = new Pass(handler as InlineHandler<unknown>, options, first)
@@ -50,16 +50,16 @@ export async function rehearse<Context = AppContext>(
     throw isHoldfastError(error) && error.code === 'JOB_DEAD' ? differs(`the job fails: ${error.message}`) : error
   })
   const skipped = calm.steps.find(({ name }) => !second.names.has(name))?.name
-  const remedy = 'keep no state in variables outside of steps: return it from the step'
-  if (skipped !== undefined) throw differs(`the handler leaves out '${skipped}'; ${remedy}`, skipped)
+  const remedy = 'return state from a step instead of keeping it in an outer variable'
+  if (skipped !== undefined) throw differs(`the handler skips '${skipped}'; ${remedy}`, skipped)
   if (!isDeepStrictEqual(killed.output, calm.output))
-    throw differs(`the output is ${inspect(killed.output)} and not ${inspect(calm.output)}; ${remedy}`)
+    throw differs(`the output is ${inspect(killed.output)} instead of ${inspect(calm.output)}; ${remedy}`)
   const { crash: _crash, ...unharmed } = options
   const again = (isKilled: boolean) => new Pass(handler as InlineHandler<unknown>, isKilled ? options : unharmed, first)
   const changed = await changedByKills([...second.otherResults.keys()], again, input)
   if (changed === undefined) return killed
   const [is, was] = [second.otherResults.get(changed), calm.steps.find(({ name }) => name === changed)?.value]
-  throw differs(`the step '${changed}' gives ${inspect(is)} and not ${inspect(was)}; ${remedy}`, changed)
+  throw differs(`the step '${changed}' returns ${inspect(is)} instead of ${inspect(was)}; ${remedy}`, changed)
 }
 
 /**

@@ -21,7 +21,7 @@ export function adaptBetterSqlite3(value: unknown): CallerTransaction | null {
     isSynchronous: true,
     requireOpen: () => {
       if (memberOf(value, 'inTransaction') !== true)
-        throw refuse('no transaction is open on this Database; give it inside db.transaction(…), or after BEGIN')
+        throw refuse('no transaction is open on this Database; pass it inside db.transaction(…), or after BEGIN')
     },
     execute: (text, values) => {
       const statements = prepared.get(value) ?? new Map<string, All>()
@@ -35,6 +35,6 @@ export function adaptBetterSqlite3(value: unknown): CallerTransaction | null {
 
 function allOf(statement: unknown): All {
   const all = methodOf(statement, 'all')
-  if (all === null) throw refuse('its Database gives no statements')
+  if (all === null) throw refuse('prepare() of this Database did not return a statement')
   return all
 }

@@ -121,8 +121,9 @@ export function parseOpenTransaction(value: unknown): OpenTransaction | null {
 
 const NAMES = { postgres: 'PostgreSQL', sqlite: 'SQLite' } as const
 
-export function requireDialect({ dialect }: CallerTransaction, ofStore: Dialect): void {
-  if (dialect !== ofStore) throw refuse(`it is one of ${NAMES[dialect]}, and the jobs are in ${NAMES[ofStore]}`)
+export function requireDialect({ dialect }: CallerTransaction, storeDialect: Dialect): void {
+  if (dialect !== storeDialect)
+    throw refuse(`the transaction is on ${NAMES[dialect]}, but the store is ${NAMES[storeDialect]}`)
 }
 
 type Method = (...values: readonly unknown[]) => unknown

@@ -12,6 +12,6 @@ export function adaptDrizzle(
   if (memberOf(value, 'dialect') === undefined || memberOf(value, '_') === undefined || session === undefined)
     return null
   const adapted = adaptClient(memberOf(session, 'client'))
-  if (adapted === null) throw refuse('this Drizzle stands on none of pg, postgres and better-sqlite3')
+  if (adapted === null) throw refuse('unsupported Drizzle driver; use pg, postgres or better-sqlite3')
   return adapted
 }

@@ -10,17 +10,17 @@ export function adaptKnex(value: unknown): CallerTransaction | null {
   if (raw === null || !hasMethods(value, 'transaction', 'queryBuilder')) return null
   const isCompleted = methodOf(value, 'isCompleted')
   if (memberOf(value, 'isTransaction') !== true || isCompleted === null) {
-    throw refuse('this is a Knex and no transaction; give what knex.transaction hands to its function')
+    throw refuse('got a Knex instance, not a transaction; pass the argument of the knex.transaction callback')
   }
   const name = String(memberOf(memberOf(value, 'client'), 'dialect'))
   const dialect = Object.hasOwn(DIALECTS, name) ? DIALECTS[name] : undefined
-  if (dialect === undefined) throw refuse(`this Knex speaks ${name}, neither PostgreSQL nor SQLite`)
+  if (dialect === undefined) throw refuse(`unsupported Knex dialect ${name}; use PostgreSQL or SQLite`)
   const ended = memberOf(value, 'executionPromise')
   return {
     dialect,
     isSynchronous: false,
     requireOpen: () => {
-      if (isCompleted() === true) throw refuse('it has ended')
+      if (isCompleted() === true) throw refuse('the transaction has already ended')
     },
     probe: () => null,
     execute: async (text, values) => {

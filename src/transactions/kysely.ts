@@ -16,7 +16,7 @@ export function adaptKysely(value: unknown): CallerTransaction | null {
   const executeQuery = methodOf(value, 'executeQuery')
   if (executeQuery === null || !hasMethods(value, 'selectNoFrom', 'withPlugin')) return null
   if (memberOf(value, 'isTransaction') !== true) {
-    throw refuse('this is a Kysely and no transaction; give what db.transaction().execute hands to its function')
+    throw refuse('got a Kysely instance, not a transaction; pass the argument of the db.transaction().execute callback')
   }
   return {
     dialect: compiledDialect(value),
@@ -27,7 +27,7 @@ export function adaptKysely(value: unknown): CallerTransaction | null {
       try {
         return rowsOf(await executeQuery(compiled(text, values)))
       } catch (cause) {
-        if (cause instanceof Error && ENDED.test(cause.message)) throw refuse('it has ended')
+        if (cause instanceof Error && ENDED.test(cause.message)) throw refuse('the transaction has already ended')
         throw cause
       }
     },
@@ -44,7 +44,7 @@ function compiledDialect(kysely: unknown): Dialect {
     'selectNoFrom',
   )?.((builder: unknown) => methodOf(methodOf(builder, 'val')?.(1), 'as')?.('x'))
   const dialect = dialectOf(memberOf(methodOf(select, 'compile')?.(), 'sql'))
-  if (dialect === null) throw refuse('this Kysely speaks neither to PostgreSQL nor to SQLite')
+  if (dialect === null) throw refuse('unsupported Kysely dialect; use PostgreSQL or SQLite')
   return dialect
 }
 

@@ -5,7 +5,7 @@ import { HAS_FAILED, probe } from './savepoint.ts'
 
 export function adaptPg(value: unknown): CallerTransaction | null {
   if (hasMethods(value, 'query', 'connect') && typeof memberOf(value, 'totalCount') === 'number') {
-    throw refuse('a pool is no transaction; take a client with pool.connect(), run BEGIN on it, and give that client')
+    throw refuse('got a pool, not a transaction; get a client with pool.connect(), run BEGIN, and pass that client')
   }
   const query = methodOf(value, 'query')
   if (query === null || !hasMethods(value, 'escapeIdentifier', 'escapeLiteral')) return null

@@ -8,7 +8,7 @@ export function adaptPostgresJs(value: unknown): CallerTransaction | null {
   const unsafe = typeof value === 'function' ? methodOf(value, 'unsafe') : null
   if (unsafe === null) return null
   if (methodOf(value, 'savepoint') === null && methodOf(value, 'release') === null) {
-    throw refuse('this is a pool of postgres, no transaction; give what sql.begin hands to its function')
+    throw refuse('got a postgres pool, not a transaction; pass the argument of the sql.begin callback')
   }
   return {
     dialect: 'postgres',

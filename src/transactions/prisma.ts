@@ -14,11 +14,11 @@ export function adaptPrisma(value: unknown): CallerTransaction | null {
   const queryRaw = methodOf(value, '$queryRawUnsafe')
   if (queryRaw === null) return null
   if (methodOf(value, '$connect') !== null) {
-    throw refuse('this is a PrismaClient and no transaction; give what prisma.$transaction hands to its function')
+    throw refuse('got a PrismaClient, not a transaction; pass the argument of the prisma.$transaction callback')
   }
   const provider = String(memberOf(value, '_activeProvider'))
   const dialect = Object.hasOwn(DIALECTS, provider) ? DIALECTS[provider] : undefined
-  if (dialect === undefined) throw refuse(`this PrismaClient speaks ${provider}, neither postgresql nor sqlite`)
+  if (dialect === undefined) throw refuse(`unsupported Prisma provider ${provider}; use postgresql or sqlite`)
   return {
     dialect,
     isSynchronous: false,
@@ -28,7 +28,7 @@ export function adaptPrisma(value: unknown): CallerTransaction | null {
       try {
         return rowsOf(await queryRaw(text, ...values))
       } catch (cause) {
-        if (memberOf(cause, 'code') === ENDED) throw refuse(`it has ended: ${lastLine(cause)}`)
+        if (memberOf(cause, 'code') === ENDED) throw refuse(`the transaction has already ended: ${lastLine(cause)}`)
         throw cause
       }
     },

@@ -51,5 +51,5 @@ function adaptHandle(value: unknown): CallerTransaction | null {
 
 function atOnce(rows: ReturnType<TransactionHandle['execute']>): TransactionRows {
   if (!('then' in rows)) return rows
-  throw refuse('it says isSynchronous, and execute gave a promise')
+  throw refuse('isSynchronous is true, but execute returned a promise')
 }

@@ -9,8 +9,8 @@ const PROBE = 'SAVEPOINT holdfast_probe; RELEASE SAVEPOINT holdfast_probe'
 const NO_TRANSACTION = '25P01'
 const FAILED_TRANSACTION = '25P02'
 
-export const NONE_IS_OPEN = 'no transaction is open on it; run BEGIN first'
-export const HAS_FAILED = 'it has failed and can only be rolled back'
+export const NONE_IS_OPEN = 'no transaction is open on this connection; run BEGIN first'
+export const HAS_FAILED = 'the transaction has failed and can only be rolled back'
 
 /** Sends both statements in one message. Neither allocates a transaction id. */
 export async function probe(run: (text: string) => PromiseLike<unknown>): Promise<void> {

@@ -62,15 +62,15 @@ export interface CommitParts {
 const CONFLICTS = new Set(['40001', '40P01', 'SQLITE_BUSY_SNAPSHOT'])
 const TRIES_MAX = 5
 const LATE_WRITES =
-  'What it wrote before its first await is rolled back; what it writes after an await is outside of the transaction and stays: look for such rows before a replay'
+  'Writes before its first await were rolled back. Writes after an await are outside the transaction and persist: check for such rows before replaying the job'
 
 /** Runs the step's transaction. Whether this resolves or rejects, only the store knows if the transaction committed. */
 export async function commitStep(parts: CommitParts): Promise<void> {
   const { open, order } = parts
   if (open === null) {
     const remedy =
-      'give the worker `transaction: (work) => db.transaction(work)`, or export such a `transaction` from the module of a thread'
-    throw misuse('transaction', order.name, refuse(`it is not known how your library opens one: ${remedy}`))
+      'pass `transaction: (work) => db.transaction(work)` to the worker, or export a `transaction` function from the handler module of a thread'
+    throw misuse('transaction', order.name, refuse(`no function to open a transaction is configured: ${remedy}`))
   }
   for (let tries = 1; ; tries += 1) {
     const commit = new StepCommit(parts)
@@ -114,10 +114,10 @@ class StepCommit {
 
   #now(caller: SynchronousTransaction, call: () => unknown): void {
     const { order, run } = this.#parts
-    const notAtOnce = `it is synchronous, and the function of '${order.name}' is not: await in a step before it`
+    const notAtOnce = `the transaction is synchronous, but the function of '${order.name}' is async: move the await to an earlier step`
     const refused = (problem: string): HoldfastError => misuse('transaction', order.name, refuse(problem))
-    if (order.number === null) throw refused('on PostgreSQL a step needs one that is not synchronous')
-    if (types.isAsyncFunction(run)) throw refused(`${notAtOnce}. It was not called`)
+    if (order.number === null) throw refused('a step on PostgreSQL requires an asynchronous transaction')
+    if (types.isAsyncFunction(run)) throw refused(`${notAtOnce}. The function was not called`)
     const result = call()
     if (types.isPromise(result)) result.catch(() => undefined)
     if (hasMethods(result, 'then')) throw refused(`${notAtOnce}. ${LATE_WRITES}`)
@@ -137,7 +137,7 @@ class StepCommit {
   }
 
   #requireOpen(caller: SynchronousTransaction | AsynchronousTransaction): void {
-    if (this.hasEnded) throw refuse('it has ended before its work')
+    if (this.hasEnded) throw refuse('the transaction ended before the step finished; await the work inside it')
     caller.requireOpen()
   }
 
@@ -159,7 +159,8 @@ class StepCommit {
     const values: Readonly<Record<string, TransactionValue | undefined>> = { ...write.values, ...own, head }
     for (const { text, names } of write.statements) {
       const rows = yield { text, values: names.map((each) => values[each] ?? null) }
-      if (rows.length === 0) throw new HoldfastError('LEASE_LOST', `'${name}' is rolled back: the job is not held`)
+      if (rows.length === 0)
+        throw new HoldfastError('LEASE_LOST', `'${name}' was rolled back: the lease of the job was lost`)
     }
   }
 }

@@ -199,9 +199,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       expect(await codeOf(hf.enqueue(publish, 'b', { onParentFailure: 'run' }))).toBe('INVALID_ARGUMENT')
       // As it is written without `await`.
       const after = Promise.resolve(page) as unknown as JobHandle
-      expect((await errorOf(hf.enqueue(publish, 'b', { after }))).message).toContain(
-        'a promise, which has to be awaited',
-      )
+      expect((await errorOf(hf.enqueue(publish, 'b', { after }))).message).toContain('a promise (missing await?)')
       expect((await hf.stats()).total).toBe(0)
     })
 

@@ -176,7 +176,7 @@ export function jobEnqueueSuite({ harness }: SuiteContext): void {
         const wrong = { job: 'task', input: 1, [key]: entry }
         const error = await rejection(hf.enqueueMany([{ job: 'task', input: 1 }, wrong]))
         expect(error).toMatchObject({ code: 'INVALID_ARGUMENT', details: { index: 1, field: `request.${key}` } })
-        expect(error.message).toMatch(/known are as, input, job, options/)
+        expect(error.message).toMatch(/valid options: as, input, job, options/)
       }
       expect((await hf.stats()).total).toBe(0)
       expect((await hf.enqueue('task', 'x'.repeat(98))).deduplicated).toBe(false)

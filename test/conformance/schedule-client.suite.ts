@@ -65,7 +65,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
         [{ cron: '0 0 30 2 *' }, 'INVALID_ARGUMENT', 'no date ever matches'],
         [{ cron: '0 3 * * *', timeZone: 'Mars/Phobos' }, 'INVALID_ARGUMENT', 'Mars/Phobos'],
         [{ every: '0.5s' }, 'INVALID_ARGUMENT', 'every'],
-        [{ every: 10 }, 'INVALID_ARGUMENT', "got 10 ms; seconds are text, such as '10s'"],
+        [{ every: 10 }, 'INVALID_ARGUMENT', "got 10 ms; write seconds as text, such as '10s'"],
         [{ every: 'often' }, 'INVALID_DURATION', 'every'],
         [{ ...hourly, overlap: 'never' }, 'INVALID_ARGUMENT', 'overlap'],
         [{ ...hourly, catchUp: 'some' }, 'INVALID_ARGUMENT', 'catchUp'],
@@ -90,7 +90,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       const withoutInput = hf.schedule as (id: string, job: typeof report, options: ScheduleOptions) => Promise<unknown>
       await expect(withoutInput('a', report, hourly)).rejects.toThrow('expected cron or every after the input')
       await expect(hf.schedule('a', report, input, { tz: 'UTC' } as ScheduleOptions)).rejects.toThrow(
-        /known are (?!.*(runAt|after|onParentFailure)).*timeZone/,
+        /valid options: (?!.*(runAt|after|onParentFailure)).*timeZone/,
       )
       expect(await codeOf(hf.schedule('', report, input, hourly))).toBe('INVALID_ARGUMENT')
       expect(await hf.schedules()).toEqual([])

@@ -176,7 +176,7 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
           .store.transact?.(async (tx) => Promise.reject(await work(tx)))
           .catch(() => undefined)
       const refused = (text: RegExp) => ({ output: expect.stringMatching(text), steps: [] })
-      expect(await run(book, {})).toEqual(refused(/^INVALID_ARGUMENT .*give the worker `transaction/))
+      expect(await run(book, {})).toEqual(refused(/^INVALID_ARGUMENT .*pass `transaction.* to the worker/))
       expect(await run(book, { transaction: rollsBack })).toEqual(refused(/^INVALID_ARGUMENT .*was not committed/))
       expect(await run(({ transaction }) => refusalOf(transaction('book', () => 'x'.repeat(2 ** 21))))).toEqual(
         refused(/^BAD_OUTPUT/),

@@ -259,7 +259,7 @@ describe('numbers and options', () => {
 
   test('a misspelt option is an error that lists the known ones', () => {
     expect(() => refuseUnknown({ concurency: 1 }, new Set(['concurrency', 'queues']), 'worker')).toThrow(
-      /worker\.concurency: unknown option; did you mean concurrency\? known are concurrency, lanes/,
+      /worker\.concurency: unknown option; did you mean concurrency\? valid options: concurrency, lanes/,
     )
     expect(() => refuseUnknown({ queues: [] }, new Set(['queues']), 'worker')).not.toThrow()
   })
@@ -267,12 +267,14 @@ describe('numbers and options', () => {
   test('an option by its name in another library is answered with the one that is meant, or the place where it belongs', () => {
     const [job, contract] = [new Set(['maxAttempts', 'retry', 'idempotencyKey']), new Set(['retry', 'queue'])]
     const refusal = (name: string, known: ReadonlySet<string>) => () => refuseUnknown({ [name]: 1 }, known, 'options')
-    expect(refusal('attempts', job)).toThrow('options.attempts: unknown option; did you mean maxAttempts? known are')
+    expect(refusal('attempts', job)).toThrow(
+      'options.attempts: unknown option; did you mean maxAttempts? valid options:',
+    )
     expect(refusal('attempts', contract)).toThrow('did you mean retry?')
     expect(refusal('jobId', job)).toThrow('did you mean idempotencyKey?')
     expect(refusal('removeOnComplete', job)).toThrow('connect(url, { keepCompleted })')
     expect(refusal('repeat', job)).toThrow('hf.schedule(')
-    expect(refusal('xyz', job)).toThrow('unknown option; known are')
+    expect(refusal('xyz', job)).toThrow('unknown option; valid options:')
   })
 
   test.each([

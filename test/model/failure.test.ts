@@ -133,8 +133,8 @@ describe('S15 a failure', () => {
       'retry later',
       'retry later',
       'retry later',
-      'retry after soon (no delay that is understood: the retry policy chooses)',
-      'retry after -1 (no delay that is understood: the retry policy chooses)',
+      'retry after soon (invalid delay; using the retry policy instead)',
+      'retry after -1 (invalid delay; using the retry policy instead)',
     ])
   })
 

@@ -58,8 +58,8 @@ it('names the place of what nobody could keep', () => {
   self.self = self
   const hostile = { get trap(): never { throw revoked() } } // biome-ignore format: one line says it
   expect(problemOf(self)).toMatch(/^output(\.self){64}: nested deeper than 64 levels, or refers to itself$/)
-  expect(problemOf({ a: [1, new Array(2 ** 32 - 1)] })).toBe('output.a[1][0]: a hole in an array cannot be kept')
-  expect(problemOf([{ [Symbol('s')]: 1 }])).toBe('output[0]: symbol keys cannot be kept')
+  expect(problemOf({ a: [1, new Array(2 ** 32 - 1)] })).toBe('output.a[1][0]: a hole in an array cannot be serialized')
+  expect(problemOf([{ [Symbol('s')]: 1 }])).toBe('output[0]: symbol keys cannot be serialized')
   expect(problemOf({ a: JSON.parse('{"__proto__":1}') })).toContain('output.a.__proto__: the key __proto__')
   expect(problemOf({ a: new Headers() })).toContain('output.a: an instance of Headers')
   expect(problemOf({ a: revoked() })).toBe('output.a: cannot leave the thread: a Proxy')

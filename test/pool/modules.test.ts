@@ -39,7 +39,7 @@ const MISTAKEN = [
     'commonjs',
     'es.js',
     ES,
-    "SyntaxError: Unexpected token 'export'; Node takes the file for CommonJS: run `npm pkg set",
+    "SyntaxError: Unexpected token 'export'; Node treats the file as CommonJS: run `npm pkg set",
   ],
 ] as const
 const TYPESCRIPT = ['module', 'commonjs', ''].flatMap(

@@ -80,7 +80,7 @@ describe.each(['thread', 'process'] as const)('a %s', (isolation) => {
       const before = output(await pool.act('thread'))
       for (const [act, why] of [
         ['returnsFunction', 'output.list[1].callback: a function'],
-        ['returnsPort', 'output: an instance of MessagePort shows no data'],
+        ['returnsPort', 'output: an instance of MessagePort has no enumerable properties'],
         ['returnsDetached', 'output.list[0].bytes: '],
         ['returnsThrowing', 'output.trap: sprung'],
         ['returnsSparse', 'output.list: more than'],

@@ -18,7 +18,7 @@ const KEPT: readonly [name: string, output: unknown, missing: string | null][] =
   ['detached', { rest: 1 }, 'output.bytes: '],
   ['functions', { list: [1, null, 3], rest: 1 }, 'output.f: a function; output.list[1]: a symbol'],
   ['circle', { circle: {}, rest: 1 }, 'output.circle.self: it refers to itself'],
-  ['headers', { headers: {}, rest: 1 }, 'output.headers: an instance of Headers shows no data'],
+  ['headers', { headers: {}, rest: 1 }, 'output.headers: an instance of Headers has no enumerable properties'],
   ['throws', { rest: 1 }, 'output.trap: sprung'],
 ]
 const LEFT_OUT: readonly [name: string, why: string][] = [

@@ -101,12 +101,12 @@ const withState =
   }
 
 test.each<[string, Run]>([
-  ["asks for 'page:0.", ({ step }) => step(`page:${Math.random()}`, () => 1)],
+  ["calls 'page:0.", ({ step }) => step(`page:${Math.random()}`, () => 1)],
   ["a job 'mail' was enqueued more often", (ctx) => ctx.enqueue('mail', 1).then(() => ctx.step('a', () => 1))],
   ["the step 'pay' runs twice", ({ step }) => step('pay', fails).catch(() => step('refund', () => 1))],
-  ['the output is 0 and not 1', withState((count) => count)],
-  ["leaves out 'mail'", withState((count, ctx) => count > 0 && ctx.step('mail', () => false))],
-  ["'b' gives 'pay 0' and not 'pay 1'", withState((count, ctx) => ctx.step('b', () => `pay ${count}`))],
+  ['the output is 0 instead of 1', withState((count) => count)],
+  ["skips 'mail'", withState((count, ctx) => count > 0 && ctx.step('mail', () => false))],
+  ["'b' returns 'pay 0' instead of 'pay 1'", withState((count, ctx) => ctx.step('b', () => `pay ${count}`))],
   ['the job fails', withState((count) => count > 0 || fails())],
 ])('a crash shows: %s', async (said, run) => {
   await rehearse(handlerOf(run), 1)

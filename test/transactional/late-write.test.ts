@@ -1,4 +1,4 @@
-/** A synchronous transaction cannot hold what a function writes after an await. */
+/** Writes that a step function makes after an await fall outside a synchronous transaction. */
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import { connect, defineJob, handle, inThread, retry } from 'holdfast'
@@ -10,7 +10,7 @@ const MODULE = new URL('../support/handlers/late-write.mjs', import.meta.url)
 const task = defineJob<string>('task', { retry: retry.immediate(3) })
 
 test.each(['inline', 'thread', 'process'] as const)(
-  'a late write is told of, and not repeated: %s',
+  'reports a write after an await and does not repeat it: %s',
   async (isolation) => {
     const path = join(temporaryFolder(), 'jobs.db')
     const hf = await connect(`sqlite:${path}`, { logger: silent })
@@ -24,7 +24,7 @@ test.each(['inline', 'thread', 'process'] as const)(
       concurrency: 1,
     })
     await expect(job.result()).rejects.toThrow(
-      /INVALID_ARGUMENT.*after an await is outside of the transaction and stays/,
+      /INVALID_ARGUMENT.*after an await are outside the transaction and persist/,
     )
     expect(db.prepare('SELECT moment FROM written').pluck().all()).toEqual(['after'])
   },

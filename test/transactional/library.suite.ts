@@ -1,6 +1,7 @@
 /**
- * What holds for `enqueueTx` whatever library the transaction is of: the order and its job are there together or not at all,
- * and the job is what `enqueue` would have made of it. The libraries have one connection, and the store uses none of theirs.
+ * The `enqueueTx` tests that every database library must pass. The order row and its job commit together or not at all,
+ * and the job equals the one that `enqueue` would create. Each library has a single connection, which the store never
+ * uses.
  */
 import {
   defineJob,
@@ -17,14 +18,14 @@ import { z } from 'zod'
 import { eventually, gate, rejection } from '../support/event.ts'
 import type { Library, Session, Work } from './library.ts'
 
-/** A database that holds both the table `orders` and the store. */
+/** A database that contains both the `orders` table and the store. */
 export interface Place {
-  /** A client of the store, apart from others in the same process. */
+  /** Opens a store client that shares nothing with other clients in the process. */
   connect(): Promise<Holdfast>
-  /** For the libraries. */
+  /** The connection string or file path for the libraries. */
   readonly location: string
   orders(): Promise<readonly number[]>
-  /** What the error is when the database refuses a job of the type `refused`. */
+  /** The expected error when the database rejects a job of the type `refused`. */
   readonly refusal: object
   remove(): Promise<void>
 }
@@ -49,7 +50,7 @@ export function libraryTests(library: Library, openPlace: () => Promise<Place>):
     await place.remove()
   })
 
-  it('a step commits with the order or not at all, and does not run again', async () => {
+  it('commits a step atomically with the order and does not run it again', async () => {
     const task = defineJob('task', { retry: retry.immediate(3) })
     const job = await hf.enqueue(task, 1)
     let order = 0
@@ -69,7 +70,7 @@ export function libraryTests(library: Library, openPlace: () => Promise<Place>):
     const { booked, awaits } = (await job.result()) as { booked: unknown; awaits: string }
     expect(booked).toEqual({ order: 2, at: new Date(5) })
     const isRefused = !library.canWait || /^(better-sqlite3|node:sqlite)/.test(library.name)
-    expect(awaits).toContain(isRefused ? 'it is synchronous' : "it's $1?")
+    expect(awaits).toContain(isRefused ? 'the transaction is synchronous' : "it's $1?")
     expect(await place.orders()).toEqual(isRefused ? [2] : [2, 3])
   })
 
@@ -90,7 +91,7 @@ export function libraryTests(library: Library, openPlace: () => Promise<Place>):
     return enqueued
   }
 
-  it('73 C061 a commit keeps both, and the job runs', async () => {
+  it('stores both the order and the job on commit, and runs the job', async () => {
     const job = await transaction((tx) => hf.enqueueTx(tx, mail, { to: 'ada' }))
     expect(await place.orders()).toEqual([1])
     const worker = await hf.worker({ handlers: [handle(mail, ({ to }) => ({ sent: to }))] })
@@ -98,7 +99,7 @@ export function libraryTests(library: Library, openPlace: () => Promise<Place>):
     await worker.stop()
   })
 
-  it('74 a rollback leaves neither, and 76 its idempotency key is free', async () => {
+  it('stores neither on rollback, and frees the idempotency key', async () => {
     const options = { idempotencyKey: 'order-1' }
     const lost = await transaction((tx) => hf.enqueueTx(tx, mail, { to: 'ada' }, options), { fails: true })
     expect(await place.orders()).toEqual([])
@@ -109,7 +110,7 @@ export function libraryTests(library: Library, openPlace: () => Promise<Place>):
     expect(await hf.get(again.id)).toMatchObject({ state: 'queued', idempotencyKey: 'order-1' })
   })
 
-  it('a key that is known gives the job that has it, in another transaction and in the same', async () => {
+  it('returns the existing job for a duplicate key, within and across transactions', async () => {
     const options = { idempotencyKey: 'same' }
     const first = await hf.enqueue(mail, { to: 'ada' }, options)
     const second = await transaction((tx) => hf.enqueueTx(tx, mail, { to: 'bob' }, options))
@@ -126,7 +127,7 @@ export function libraryTests(library: Library, openPlace: () => Promise<Place>):
     expect(two?.id).toBe(one?.id)
   })
 
-  it('the job is what enqueue makes of the same words', async () => {
+  it('creates the same job as enqueue does for the same arguments', async () => {
     const deadline = Date.now() + 2 * HOUR_MS
     const inputs: readonly (readonly [unknown, EnqueueOptions])[] = [
       [{ to: "'; DROP TABLE orders; -- $1 ? ?? \\? :x ü 😀", at: 'a\u0000b' }, {}],
@@ -144,7 +145,7 @@ export function libraryTests(library: Library, openPlace: () => Promise<Place>):
     }
   })
 
-  it('C058 a delay counts from the call', async () => {
+  it('counts a delay from the time of the call', async () => {
     const before = Date.now()
     const job = await transaction((tx) => hf.enqueueTx(tx, 'task', 1, { delay: '1h' }))
     const found = await hf.get(job.id)
@@ -154,7 +155,7 @@ export function libraryTests(library: Library, openPlace: () => Promise<Place>):
   })
 
   if (library.canWait) {
-    it('75 what is not committed is neither seen nor run, and the commit wakes a worker', async () => {
+    it('hides an uncommitted job, and wakes a worker on commit', async () => {
       const ran: unknown[] = []
       const worker = await hf.worker({ handlers: [handle(mail, ({ to }) => ({ sent: String(ran.push(to)) }))] })
       const other = await place.connect()
@@ -177,7 +178,7 @@ export function libraryTests(library: Library, openPlace: () => Promise<Place>):
       await other.close()
     })
 
-    it('result() waits for the commit, and not for ever', async () => {
+    it('result() waits for the commit, and times out after a rollback', async () => {
       const waiting = gate<Promise<unknown>>()
       const worker = await hf.worker({ handlers: [handle(mail, () => ({ sent: 'yes' }))] })
       await transaction((tx) => hf.enqueueTx(tx, mail, { to: 'ada' }).then(awaited))
@@ -194,7 +195,7 @@ export function libraryTests(library: Library, openPlace: () => Promise<Place>):
       await worker.stop()
     })
 
-    it('what enqueue refuses is refused before anything is written, and the transaction goes on', async () => {
+    it('rejects invalid arguments before writing, and leaves the transaction usable', async () => {
       const codes: unknown[] = []
       const wrong: Enqueue = async (tx) => {
         for (const attempt of [
@@ -220,7 +221,7 @@ export function libraryTests(library: Library, openPlace: () => Promise<Place>):
     })
   }
 
-  it('what the database refuses is an error of ours whatever the library makes of it, and leaves neither', async () => {
+  it('wraps a database error in a HoldfastError and stores neither the order nor the job', async () => {
     const error = await rejection(() => transaction((tx) => hf.enqueueTx(tx, 'refused', 1)))
     expect(isHoldfastError(error)).toBe(true)
     expect(error).toMatchObject(place.refusal)
@@ -228,14 +229,14 @@ export function libraryTests(library: Library, openPlace: () => Promise<Place>):
     expect((await hf.stats()).total).toBe(0)
   })
 
-  it('a transaction that has ended is refused', async () => {
+  it('rejects a transaction that has ended', async () => {
     const kept: Parameters<Work['enqueue']>[0][] = []
     await transaction((tx) => {
       kept.push(tx)
       return hf.enqueueTx(tx, 'task', 1)
     })
     const [tx] = kept
-    if (tx === undefined || library.name === 'a handle made by hand') return
+    if (tx === undefined || library.name === 'a custom handle') return
     const error = await rejection(() => hf.enqueueTx(tx, 'task', 2))
     expect(error).toMatchObject({ code: 'INVALID_ARGUMENT', details: { field: 'transaction' } })
     await eventually(async () => (await hf.stats()).total === 1, 'only the first job is there')

@@ -1,17 +1,17 @@
-/** What the suite asks of a library: one transaction of an application, which inserts an order and enqueues beside it. */
+/** The interface that each library implements for the suite: a transaction that inserts an order and enqueues a job. */
 import type { Transaction } from 'holdfast'
 
 export interface Work {
   readonly order: number
-  /** Called inside the transaction, after the order; a synchronous library does not wait for it. */
+  /** Called inside the transaction, after the order is inserted. A synchronous library does not await it. */
   enqueue(transaction: Transaction): Promise<unknown>
-  /** Awaited before the end, where the library can wait. */
+  /** Awaited before the commit, if the library supports asynchronous transactions. */
   readonly inside?: () => Promise<void>
-  /** The application fails after it has enqueued, so the transaction is rolled back. */
+  /** Makes the application throw after the enqueue, so that the transaction is rolled back. */
   readonly fails?: boolean
 }
 
-/** A library at work on one database, with one connection and no more. */
+/** A library connected to one database with a single connection. */
 export interface Session {
   transaction(work: Work): Promise<void>
   close(): Promise<void>
@@ -19,21 +19,21 @@ export interface Session {
 
 export interface Library {
   readonly name: string
-  /** False: its transactions are over before anything that is awaited goes on. */
+  /** False if the library's transactions are synchronous and end before any awaited code resumes. */
   readonly canWait: boolean
   open(place: string): Session | Promise<Session>
 }
 
 export class Failure extends Error {}
 
-/** What every asynchronous library does once it has inserted the order. */
+/** The rest of an asynchronous transaction after the order is inserted. */
 export async function enqueueAndEnd(transaction: Transaction, { enqueue, inside, fails }: Work): Promise<void> {
   await enqueue(transaction)
   await inside?.()
   if (fails === true) throw new Failure('the application failed')
 }
 
-/** The same without waiting. What was enqueued is looked at afterwards by the test. */
+/** The synchronous variant. The test checks the enqueued job afterwards. */
 export function enqueueAtOnce(transaction: Transaction, { enqueue, fails }: Work): void {
   void enqueue(transaction)
   if (fails === true) throw new Failure('the application failed')

@@ -1,4 +1,7 @@
-/** The example of the shop, as a user runs it: killed between the order and its job it leaves neither, and so does an order that fails. */
+/**
+ * Runs the transactional outbox example as a user would. Neither the order nor its job is stored if the order fails, or
+ * if the process is killed between the two writes.
+ */
 import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -14,7 +17,7 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const project = temporaryFolder()
 const LINE = /open at (\S+)\n/
 
-/** Ends the process without a word where it is about to write a job, which is after the order. */
+/** A preload script that kills the process after it inserts the order and just before it inserts the job. */
 const KILLING = `
   import { isMainThread } from 'node:worker_threads'
   import Database from 'better-sqlite3'
@@ -76,7 +79,7 @@ async function close({ process }: Shop): Promise<void> {
 const ADA = { customer: 'ada', item: 'book', count: 2 }
 const mails = ({ said }: Shop): readonly string[] => said().match(/^mail to .*/gm) ?? []
 
-/** What holds on either database, once a shop was killed between the order and its job. */
+/** Checks a database after the shop was killed between the order and its job. A new order must then store both. */
 async function expectNeitherThenBoth(databaseUrl: string, jobs: () => Promise<unknown> | unknown): Promise<void> {
   const shop = await openShop(databaseUrl)
   expect(await shop.orders()).toEqual([])
@@ -93,8 +96,8 @@ async function expectNeitherThenBoth(databaseUrl: string, jobs: () => Promise<un
   expect(mails(shop)).toEqual([expect.stringMatching(/^mail to ada: thank you for order \d+, 2 × book$/)])
 }
 
-describe('the shop on SQLite', () => {
-  it('keeps both or neither', async () => {
+describe('the outbox example on SQLite', () => {
+  it('stores the order and its job atomically', async () => {
     const path = join(temporaryFolder(), 'shop.db')
     const doomed = await openShop(`sqlite:${path}`, ['killing.mjs'])
     await expect(doomed.order(ADA)).rejects.toThrow()
@@ -109,7 +112,7 @@ describe('the shop on SQLite', () => {
   })
 })
 
-describe('the shop on PostgreSQL', () => {
+describe('the outbox example on PostgreSQL', () => {
   let server: PostgresServer
   let database: Awaited<ReturnType<typeof openDatabase>>
 
@@ -123,14 +126,14 @@ describe('the shop on PostgreSQL', () => {
     await server.stop()
   })
 
-  it('relays each order to a stream and bills it once, wherever the shop is killed', async () => {
+  it('relays each order to a stream and bills it once, regardless of when the shop is killed', async () => {
     const env = { DATABASE_URL: server.url, HOLDFAST_LOG: 'silent' }
     const { code, stdout, stderr } = await startNode(['examples/outbox-to-stream.mjs'], { cwd: project, env }).ended
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
     expect(stdout).toContain('180 orders, 180 events, 180 invoices\norders without an invoice: 0')
   }, 120_000)
 
-  it('keeps both or neither', async () => {
+  it('stores the order and its job atomically', async () => {
     const { client, location } = await database.place()
     await client.query('DROP TABLE orders')
     const count = async (sql: string): Promise<number> => (await client.query<{ n: number }>(sql)).rows[0]?.n ?? -1
@@ -150,7 +153,7 @@ describe('the shop on PostgreSQL', () => {
     doomed.process.child.kill('SIGKILL')
     expect(await asked).toBe('cut off')
     await lock.query('COMMIT')
-    await eventually(async () => (await count(waiting)) === 0, 'the server has heard of it')
+    await eventually(async () => (await count(waiting)) === 0, 'the server has noticed the disconnect')
     await lock.end()
     await expectNeitherThenBoth(location, () => count('SELECT count(*)::integer AS n FROM holdfast.jobs'))
   })

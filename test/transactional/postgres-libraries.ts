@@ -1,4 +1,4 @@
-/** The libraries through which an application may hold a PostgreSQL transaction, each as an application would use it. */
+/** The supported PostgreSQL libraries, each used as an application would use it. */
 import { sql } from 'drizzle-orm'
 import { drizzle as drizzleOnPg } from 'drizzle-orm/node-postgres'
 import { drizzle as drizzleOnPostgresJs } from 'drizzle-orm/postgres-js'
@@ -38,7 +38,7 @@ const pgClient: Library = {
 }
 
 const pgPool: Library = {
-  name: 'pg, a client of a pool of one, transactions serializable',
+  name: 'pg, a pooled client with serializable transactions',
   canWait: true,
   open: (connectionString) => {
     const pool = new Pool({
@@ -61,7 +61,7 @@ const pgPool: Library = {
 }
 
 const postgresJs: Library = {
-  name: 'postgres, with names of columns transformed',
+  name: 'postgres, with transformed column names',
   canWait: true,
   open: (url) => {
     const db = postgres(url, { max: 1, transform: postgres.toPascal })
@@ -124,7 +124,7 @@ const drizzlePg: Library = {
 }
 
 const drizzlePostgresJs: Library = {
-  name: 'drizzle on postgres, a transaction within a transaction',
+  name: 'drizzle on postgres, a nested transaction',
   canWait: true,
   open: (url) => {
     const client = postgres(url, { max: 1 })
@@ -224,7 +224,7 @@ const prisma: Library = {
 }
 
 const handMade: Library = {
-  name: 'a handle made by hand',
+  name: 'a custom handle',
   canWait: true,
   open: async (connectionString) => {
     const client = new Client({ connectionString })

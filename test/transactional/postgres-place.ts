@@ -1,4 +1,4 @@
-/** A database with the tables of the store and a table `orders`, on a server that a file of tests shares. */
+/** Creates a database with the store's tables and an `orders` table, on a server that one test file shares. */
 import { randomBytes } from 'node:crypto'
 import { Client } from 'pg'
 import { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
@@ -11,7 +11,7 @@ import { silent } from '../support/silent.ts'
 import type { Place } from './library.suite.ts'
 
 export interface PostgresPlace extends Place {
-  /** Runs SQL outside of every transaction under test. */
+  /** Runs SQL outside the transactions under test. */
   readonly client: Client
 }
 
@@ -21,7 +21,7 @@ const REFUSING = `
   CREATE TRIGGER refusing BEFORE INSERT ON holdfast.job FOR EACH ROW WHEN (NEW.type = 'refused')
     EXECUTE FUNCTION refuse()`
 
-/** Makes the database; the places in it are told apart by their namespaces. */
+/** Creates the database. Each test gets its own namespace in it. */
 export async function openDatabase(
   server: PostgresServer,
 ): Promise<{ place(): Promise<PostgresPlace>; close(): Promise<void> }> {

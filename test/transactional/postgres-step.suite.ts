@@ -1,4 +1,4 @@
-/** Steps against the locks and snapshots of PostgreSQL, through Kysely as the manual has it. */
+/** Tests transactional steps against PostgreSQL locks and snapshots, using Kysely as the docs do. */
 import { defineJob, handle, type JobContext } from 'holdfast'
 import { Kysely, PostgresDialect, sql } from 'kysely'
 import { Pool } from 'pg'
@@ -41,33 +41,39 @@ export function describeSteps(open: () => Promise<PostgresPlace>): void {
       return (await hf.steps(id)).map(({ name }) => name)
     }
 
-    it.each(['step', 'transaction'])('a %s behind an open takeover waits for it and stores nothing', async (kind) => {
-      let code: unknown
-      const steps = await stepsAfter('read committed', async (ctx) => {
-        await ctx.step('before', () => 1)
-        await place.client.query('BEGIN')
-        await place.client.query("UPDATE holdfast.job SET token = '9:other:1' WHERE id = $1", [ctx.jobId])
-        const stale = kind === 'step' ? ctx.step('stale', () => 1) : ctx.transaction('stale', order)
-        const ended = stale
-          .then(
-            () => 'stored',
-            (error) => error.code,
+    it.each(['step', 'transaction'])(
+      'a %s waits for an uncommitted lease takeover and then stores nothing',
+      async (kind) => {
+        let code: unknown
+        const steps = await stepsAfter('read committed', async (ctx) => {
+          await ctx.step('before', () => 1)
+          await place.client.query('BEGIN')
+          await place.client.query("UPDATE holdfast.job SET token = '9:other:1' WHERE id = $1", [ctx.jobId])
+          const stale = kind === 'step' ? ctx.step('stale', () => 1) : ctx.transaction('stale', order)
+          const ended = stale
+            .then(
+              () => 'stored',
+              (error) => error.code,
+            )
+            .then((said) => {
+              code = said
+            })
+          await eventually(
+            async () => code !== undefined || (await count('pg_locks WHERE NOT granted')) > 0,
+            'the write',
           )
-          .then((said) => {
-            code = said
-          })
-        await eventually(async () => code !== undefined || (await count('pg_locks WHERE NOT granted')) > 0, 'the write')
-        await place.client.query('COMMIT')
-        await ended
-      })
-      expect([code, steps, await place.orders()]).toEqual(['LEASE_LOST', ['before'], []])
-    })
+          await place.client.query('COMMIT')
+          await ended
+        })
+        expect([code, steps, await place.orders()]).toEqual(['LEASE_LOST', ['before'], []])
+      },
+    )
 
-    it('a job that goes to sleep behind an open signal is woken by it', async () => {
+    it('wakes a job that suspends while its signal is still uncommitted', async () => {
       let committed: Promise<unknown> | undefined
       const steps = await stepsAfter('read committed', async (ctx) => {
         const answer = ctx.waitFor('go', { timeout: '1d' })
-        // With it the begin of the wait is stored, so that nothing but the sleep itself waits for the row.
+        // This step also stores the start of the wait, so that only the suspension blocks on the row lock.
         await ctx.step('before', () => 1)
         if (committed === undefined) {
           await place.client.query('BEGIN')
@@ -82,7 +88,7 @@ export function describeSteps(open: () => Promise<PostgresPlace>): void {
       expect(steps).toEqual(['before', 'go', 'woken'])
     })
 
-    it('a job that ends while its transaction commits takes the record along', async () => {
+    it('keeps the checkpoint of a job that finishes while its transaction commits', async () => {
       const hf = await place.connect()
       const { id } = await hf.enqueue(task, 1)
       let cancelled: Promise<unknown> | undefined
@@ -102,14 +108,14 @@ export function describeSteps(open: () => Promise<PostgresPlace>): void {
       expect([(await hf.steps(id)).map(({ name }) => name), await count(STRAYS)]).toEqual([['book'], 0])
     })
 
-    it('the rights that the manual names are enough', async () => {
+    it('needs only the documented privileges', async () => {
       await place.client.query(`CREATE ROLE shop; GRANT USAGE ON SCHEMA holdfast TO shop; GRANT SELECT ON holdfast.namespace TO shop;
         GRANT SELECT, UPDATE ON holdfast.job TO shop; GRANT INSERT ON holdfast.job_step TO shop`)
       const asShop = async (shop: Shop) => void (await sql`SET LOCAL ROLE shop`.execute(shop))
       expect(await stepsAfter('read committed', (ctx) => ctx.transaction('book', asShop))).toEqual(['book'])
     })
 
-    it('in REPEATABLE READ a change of the job makes the transaction run again', async () => {
+    it('retries a REPEATABLE READ transaction when the job changes concurrently', async () => {
       let calls = 0
       const steps = await stepsAfter('repeatable read', (ctx) =>
         ctx.transaction('book', async (shop: Shop) => {

@@ -1,4 +1,4 @@
-/** What a transaction of PostgreSQL may do between its beginning and its end, and what becomes of its job then. */
+/** Tests how commits, rollbacks, locks and failures of a PostgreSQL transaction affect the job enqueued in it. */
 import { defineJob, type Holdfast, handle, type JobHandle } from 'holdfast'
 import { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
@@ -9,7 +9,7 @@ import { connectPostgres, openDatabase, type PostgresPlace } from './postgres-pl
 
 const task = defineJob<number>('task')
 
-describe('enqueueTx in a transaction of PostgreSQL', () => {
+describe('enqueueTx in a PostgreSQL transaction', () => {
   let server: PostgresServer
   let database: Awaited<ReturnType<typeof openDatabase>>
   let place: PostgresPlace
@@ -47,7 +47,7 @@ describe('enqueueTx in a transaction of PostgreSQL', () => {
   const total = async (): Promise<number> => (await hf.stats()).total
   const order = (id = 1): Promise<unknown> => client.query('INSERT INTO orders (id) VALUES ($1)', [id])
 
-  it('74 a constraint that fails at the commit leaves neither', async () => {
+  it('stores no job when a deferred constraint fails at commit', async () => {
     await client.query(`CREATE TABLE IF NOT EXISTS item (
       order_id integer REFERENCES orders (id) DEFERRABLE INITIALLY DEFERRED)`)
     await client.query('BEGIN')
@@ -58,7 +58,7 @@ describe('enqueueTx in a transaction of PostgreSQL', () => {
     await client.query('DROP TABLE item')
   })
 
-  it('74 a connection that is cut leaves neither, and what is enqueued on it afterwards is told so', async () => {
+  it('stores nothing when the connection is lost, and rejects later enqueues on it', async () => {
     await client.query('BEGIN')
     await order()
     await hf.enqueueTx(client, task, 1)
@@ -71,7 +71,7 @@ describe('enqueueTx in a transaction of PostgreSQL', () => {
     expect([await total(), await place.orders()]).toEqual([0, []])
   })
 
-  it('workers hear of it after the commit, and nothing stays on the client', async () => {
+  it('notifies workers after the commit and removes its listener from the client', async () => {
     const ran: number[] = []
     const worker = await hf.worker({ handlers: [handle(task, (n) => void ran.push(n))], poll: 3_600_000 })
     await client.query('BEGIN')
@@ -83,7 +83,7 @@ describe('enqueueTx in a transaction of PostgreSQL', () => {
     await worker.stop()
   })
 
-  it('a transaction with a job can be prepared, since nobody is notified in it', async () => {
+  it('supports PREPARE TRANSACTION, because it sends no NOTIFY inside the transaction', async () => {
     await client.query('BEGIN')
     const job = await hf.enqueueTx(client, task, 1)
     await client.query("PREPARE TRANSACTION 'holdfast'")
@@ -92,7 +92,7 @@ describe('enqueueTx in a transaction of PostgreSQL', () => {
     expect(await hf.get(job.id)).toMatchObject({ state: 'queued' })
   })
 
-  it('C058 time counts from the call and not from the beginning of the transaction', async () => {
+  it('counts a delay from the call, not from the start of the transaction', async () => {
     await client.query('BEGIN')
     const { rows } = await client.query<{ began: string }>(
       `SELECT (extract(epoch FROM now()) * 1000)::text AS began, pg_sleep(0.5)`,
@@ -105,7 +105,7 @@ describe('enqueueTx in a transaction of PostgreSQL', () => {
     expect((found?.runAt ?? 0) - (found?.createdAt ?? 0)).toBe(60_000)
   })
 
-  it('C059 a worker that looks all the time runs each job that was committed, once, and no other', async () => {
+  it('a fast-polling worker runs each committed job once and no rolled-back job', async () => {
     const ran: number[] = []
     const worker = await hf.worker({ handlers: [handle(task, (n) => void ran.push(n))], poll: 20 })
     const committed: number[] = []
@@ -130,7 +130,7 @@ describe('enqueueTx in a transaction of PostgreSQL', () => {
     await worker.stop()
   })
 
-  it.each(['COMMIT', 'ROLLBACK'])('75 one whose %s is under way has ended, and is refused', async (end) => {
+  it.each(['COMMIT', 'ROLLBACK'])('rejects a transaction whose %s is in flight', async (end) => {
     await client.query('BEGIN')
     await order()
     const ended = client.query(end)
@@ -148,7 +148,7 @@ describe('enqueueTx in a transaction of PostgreSQL', () => {
     await client.query('DELETE FROM orders')
   })
 
-  it('76 what has no key does not wait beside what waits for one', async () => {
+  it('does not block enqueues without a key while others wait for a locked key', async () => {
     await client.query('BEGIN')
     const first = await hf.enqueueTx(client, task, 1, { idempotencyKey: 'k' })
     let waits = 0
@@ -170,7 +170,7 @@ describe('enqueueTx in a transaction of PostgreSQL', () => {
     expect(await total()).toBe(51)
   })
 
-  it('76 a key that an open transaction holds is waited for, and is free when that is rolled back', async () => {
+  it('waits for a key that an open transaction holds, and takes it after a rollback', async () => {
     const options = { idempotencyKey: 'k' }
     const other = await another()
     for (const end of ['ROLLBACK', 'COMMIT'] as const) {
@@ -199,7 +199,7 @@ describe('enqueueTx in a transaction of PostgreSQL', () => {
     return (rowCount ?? 0) > 0
   }
 
-  it('a conflict of serializable transactions is STORE_BUSY and worth a repetition', async () => {
+  it('reports a serialization conflict as a retryable STORE_BUSY', async () => {
     const options = { idempotencyKey: 'k' }
     await client.query('BEGIN ISOLATION LEVEL SERIALIZABLE')
     await client.query('SELECT 1')
@@ -209,7 +209,7 @@ describe('enqueueTx in a transaction of PostgreSQL', () => {
     await client.query('ROLLBACK')
   })
 
-  it('what is rolled back to a savepoint is gone alone', async () => {
+  it('discards only the jobs after a savepoint when rolling back to it', async () => {
     await client.query('BEGIN')
     const kept = await hf.enqueueTx(client, task, 1)
     await client.query('SAVEPOINT s')
@@ -220,7 +220,7 @@ describe('enqueueTx in a transaction of PostgreSQL', () => {
     expect(await hf.get(lost.id)).toBeNull()
   })
 
-  it('a client is refused without a transaction, in one that has failed and in one that only reads', async () => {
+  it('rejects a client with no transaction, a failed transaction or a read-only transaction', async () => {
     const refusal = { code: 'INVALID_ARGUMENT', details: { field: 'transaction', outcome: 'refused' } }
     expect(await rejection(hf.enqueueTx(client, task, 1))).toMatchObject(refusal)
     await client.query('BEGIN')
@@ -237,7 +237,7 @@ describe('enqueueTx in a transaction of PostgreSQL', () => {
     expect(await total()).toBe(0)
   })
 
-  it('a client that cannot say whether a transaction is open is asked through the server', async () => {
+  it('probes the server when the client does not report its transaction status', async () => {
     Object.defineProperty(client, 'getTransactionStatus', { value: undefined })
     const none = await rejection(hf.enqueueTx(client, task, 1))
     expect(none).toMatchObject({ code: 'INVALID_ARGUMENT', details: { field: 'transaction' } })
@@ -249,7 +249,7 @@ describe('enqueueTx in a transaction of PostgreSQL', () => {
     expect(await total()).toBe(0)
   })
 
-  it('a BEGIN that is still under way is waited for', async () => {
+  it('waits for a BEGIN that is still in flight', async () => {
     const began = client.query('BEGIN')
     const job = await hf.enqueueTx(client, task, 1)
     await began
@@ -258,7 +258,7 @@ describe('enqueueTx in a transaction of PostgreSQL', () => {
     expect(await hf.get(job.id)).not.toBeNull()
   })
 
-  it('a transaction of another database is refused, with and without a store in it', async () => {
+  it('rejects a transaction on another database, whether or not that database has a store', async () => {
     const empty = await server.createDatabase()
     const other = await openDatabase(server)
     const { location } = await other.place()
@@ -276,7 +276,7 @@ describe('enqueueTx in a transaction of PostgreSQL', () => {
     await other.close()
   })
 
-  it('a store in a schema of another name gets the job', async () => {
+  it('enqueues into a store in a custom schema', async () => {
     const other = await connectPostgres(`${place.location}?schema=my-Jobs`, 'default')
     await client.query('BEGIN')
     const options = { idempotencyKey: 'k' }
@@ -288,7 +288,7 @@ describe('enqueueTx in a transaction of PostgreSQL', () => {
     await other.close()
   })
 
-  it('C048 a pooler that gives each transaction another connection makes no difference', async () => {
+  it('works through a transaction-mode connection pooler', async () => {
     const pooler = await TransactionPooler.start({ upstream: server.port, connections: 2 })
     const url = place.location.replace(`:${server.port}/`, `:${pooler.port}/`)
     const clients = [await another(url), await another(url)]
@@ -306,7 +306,7 @@ describe('enqueueTx in a transaction of PostgreSQL', () => {
     await pooler.close()
   })
 
-  it('a role that may not write jobs is told so, and needs no more than the rights that docs/transactions.md names', async () => {
+  it('reports STORE_DENIED without privileges, and needs only those in docs/transactions.md', async () => {
     const { client: admin } = place
     await admin.query("DROP ROLE IF EXISTS guest; CREATE ROLE guest LOGIN PASSWORD 'guest'")
     await admin.query('GRANT USAGE ON SCHEMA holdfast TO guest')

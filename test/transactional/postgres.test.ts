@@ -1,4 +1,4 @@
-/** Every library that holds a transaction of PostgreSQL enqueues in it. */
+/** Runs the `enqueueTx` suite with every supported PostgreSQL library. */
 import { afterAll, beforeAll } from 'vitest'
 import { PostgresServer } from '../support/postgres-server.ts'
 import { describeLibraries } from './library.suite.ts'

@@ -1,12 +1,12 @@
 /**
- * The client that Prisma 7 generates for a schema without models: its generator writes these lines, and needs the internet for
- * that. The runtime is Prisma's own.
+ * The client that Prisma 7 generates for a schema without models. It is checked in because the generator needs internet
+ * access. It uses the real Prisma runtime.
  */
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3'
 import { PrismaPg } from '@prisma/adapter-pg'
 import * as runtime from '@prisma/client/runtime/client'
 
-/** As generated, but for the model accessors that there would be. */
+/** The generated interface, without model accessors. */
 export interface PrismaClient {
   [K: symbol]: { types: unknown }
   $connect(): runtime.Types.Utils.JsPromise<void>
@@ -33,7 +33,7 @@ const config = (provider: Provider): runtime.GetPrismaClientConfig => ({
     getRuntime: async () => await import(`@prisma/client/runtime/query_compiler_fast_bg.${provider}.mjs`),
     getQueryCompilerWasmModule: async () => {
       const { wasm } = await import(`@prisma/client/runtime/query_compiler_fast_bg.${provider}.wasm-base64.mjs`)
-      // Not among the types of the language, nor among those of Node 20.
+      // Neither the ES library types nor the Node 20 types declare `WebAssembly`.
       return Reflect.construct(Reflect.get(Reflect.get(globalThis, 'WebAssembly'), 'Module'), [
         Buffer.from(wasm, 'base64'),
       ])

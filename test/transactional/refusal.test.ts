@@ -1,4 +1,4 @@
-/** What is no transaction is refused by name before anything is written, and no connection is made for it. */
+/** `enqueueTx` rejects a value that is not a transaction with a specific message, without connecting or writing. */
 import Database from 'better-sqlite3'
 import { drizzle } from 'drizzle-orm/better-sqlite3'
 import { drizzle as drizzleOnPg } from 'drizzle-orm/node-postgres'
@@ -17,7 +17,7 @@ const NOWHERE = 'postgres://nobody@127.0.0.1:1/none'
 const pool = new Pool({ connectionString: NOWHERE })
 const database = new Database(':memory:')
 
-/** As a transaction of Knex looks, for a dialect whose driver is not installed here. */
+/** A fake Knex transaction, for a dialect whose driver is not installed. */
 const knexOf = (dialect: string): object =>
   Object.assign(() => {}, {
     ...{ raw: () => {}, transaction: () => {}, queryBuilder: () => {}, isCompleted: () => false },
@@ -36,15 +36,15 @@ const NONE: readonly (readonly [string, unknown, RegExp])[] = [
   ['a Kysely', new Kysely<object>({ dialect: new PostgresDialect({ pool }) }), /db\.transaction\(\)\.execute/],
   ['a Kysely on SQLite', new Kysely<object>({ dialect: new SqliteDialect({ database }) }), /db\.transaction\(\)/],
   ['a Knex', createKnex({ client: 'pg', connection: NOWHERE }), /knex\.transaction/],
-  ['a Knex of another dialect', knexOf('mysql2'), /speaks mysql2, neither/],
+  ['a Knex of another dialect', knexOf('mysql2'), /unsupported Knex dialect mysql2; use/],
   ['a PrismaClient', prismaOnPostgres(NOWHERE), /prisma\.\$transaction/],
   ['a PrismaClient on SQLite', prismaOnSqlite(':memory:'), /prisma\.\$transaction/],
   ['a Drizzle on a pool', drizzleOnPg(pool), /pool\.connect\(\)/],
   ['a Drizzle on a Database without a transaction', drizzle(database), /no transaction is open on this Database/],
-  ['a Drizzle on something else', { dialect: {}, _: {}, session: { client: {} } }, /stands on none of/],
+  ['a Drizzle on something else', { dialect: {}, _: {}, session: { client: {} } }, /unsupported Drizzle driver/],
 ]
 
-describe('what is no transaction', () => {
+describe('enqueueTx with an invalid transaction', () => {
   let hf: Holdfast
 
   beforeAll(async () => {
@@ -57,23 +57,23 @@ describe('what is no transaction', () => {
     database.close()
   })
 
-  it.each(NONE)('%s is refused', async (_, value, says) => {
+  it.each(NONE)('rejects %s', async (_, value, says) => {
     const error = await rejection(hf.enqueueTx(value as never, 'task', 1))
     expect(error).toMatchObject({ code: 'INVALID_ARGUMENT', details: { field: 'transaction', outcome: 'refused' } })
     expect(error.message).toMatch(says)
     expect((await hf.stats()).total).toBe(0)
   })
 
-  it('one of another kind of database is refused', async () => {
+  it('rejects a transaction of another SQL dialect', async () => {
     const asked: string[] = []
     const execute = (text: string): object[] => [{ n: asked.push(text) }]
     const error = await rejection(hf.enqueueTx({ dialect: 'postgres', execute }, 'task', 1))
     expect(error).toMatchObject({ code: 'INVALID_ARGUMENT', details: { field: 'transaction' } })
-    expect(error.message).toContain('it is one of PostgreSQL, and the jobs are in SQLite')
+    expect(error.message).toContain('the transaction is on PostgreSQL, but the store is SQLite')
     expect(asked).toEqual([])
   })
 
-  it('78 the memory store, and SQLite without a file, name what they do not offer', async () => {
+  it('reports the missing capability on the memory store and on in-memory SQLite', async () => {
     for (const url of ['memory:', 'sqlite::memory:']) {
       const without = await connect(url, { logger: silent })
       expect(without.capabilities.transactionalEnqueue).toBe(false)
@@ -85,7 +85,7 @@ describe('what is no transaction', () => {
     }
   })
 
-  it('a client that was closed enqueues nothing', async () => {
+  it('rejects a call on a closed client', async () => {
     const path = freshPath()
     const closed = await connect(`sqlite:${path}`, { logger: silent })
     await closed.close()
@@ -95,7 +95,7 @@ describe('what is no transaction', () => {
     db.close()
   })
 
-  it('a handle that says it is synchronous, and gives a promise, is refused', async () => {
+  it('rejects a handle that declares isSynchronous but returns a promise', async () => {
     const handle = { dialect: 'sqlite', isSynchronous: true, execute: async () => [] } as const
     const error = await rejection(() => hf.enqueueTx(handle, 'task', 1))
     expect(error).toMatchObject({ code: 'INVALID_ARGUMENT', details: { field: 'transaction' } })

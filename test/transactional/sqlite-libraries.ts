@@ -1,4 +1,4 @@
-/** The libraries through which an application may hold a SQLite transaction, each as an application would use it. */
+/** The supported SQLite libraries, each used as an application would use it. */
 import { createRequire } from 'node:module'
 import Database from 'better-sqlite3'
 import { sql } from 'drizzle-orm'
@@ -127,7 +127,7 @@ const prisma: Library = {
 }
 
 const handMade: Library = {
-  name: 'a handle made by hand',
+  name: 'a custom handle',
   canWait: true,
   open: (path) => {
     const db = new Database(path)
@@ -151,7 +151,7 @@ interface NodeDatabase {
   close(): void
 }
 
-/** Node 22.13 and later have it without a flag. */
+/** `node:sqlite` is available without a flag from Node 22.13. */
 function loadNodeSqlite(): NodeSqlite | null {
   try {
     return createRequire(import.meta.url)('node:sqlite') as NodeSqlite

@@ -1,4 +1,4 @@
-/** Every library that holds a transaction of SQLite enqueues in it. */
+/** Runs the `enqueueTx` suite with every supported SQLite library. */
 import { copyFile, mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -11,7 +11,7 @@ import { SQLITE_LIBRARIES } from './sqlite-libraries.ts'
 
 const makeFolder = (): Promise<string> => mkdtemp(join(tmpdir(), 'holdfast-transactional-'))
 
-/** Made once; each test has a copy of its file. */
+/** The folder of a template database, which is created once and copied for each test. */
 let empty: string
 beforeAll(async () => {
   empty = await makeFolder()
@@ -19,11 +19,11 @@ beforeAll(async () => {
   const database = new Database(path)
   database.pragma('journal_mode = WAL')
   database.exec('CREATE TABLE orders (id INTEGER PRIMARY KEY)')
-  // The table of jobs is made by the first client.
+  // The first connection creates the job table.
   await (await connect(`sqlite:${path}`, { logger: silent })).close()
   database.exec(`CREATE TRIGGER refusing BEFORE INSERT ON holdfast_job WHEN NEW.type = 'refused'
     BEGIN SELECT RAISE(ABORT, 'refused'); END`)
-  // The last to close it leaves nothing in a log beside it.
+  // Closing the last connection checkpoints the WAL, so the main file is complete and can be copied.
   database.close()
 })
 afterAll(() => rm(empty, { recursive: true, force: true }))

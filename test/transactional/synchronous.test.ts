@@ -1,4 +1,4 @@
-/** In a synchronous transaction the job is written, or the error thrown, before `enqueueTx` returns: nothing can be awaited there. */
+/** A synchronous transaction cannot await, so `enqueueTx` must write the job or throw before it returns. */
 import Database from 'better-sqlite3'
 import { connect, defineJob, type Holdfast, handle, type JobHandle } from 'holdfast'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
@@ -10,7 +10,7 @@ import { silent } from '../support/silent.ts'
 const mail = defineJob('mail', { input: z.object({ to: z.string() }) })
 const slow = defineJob('slow', { input: z.string().refine(async () => true) })
 
-describe('enqueueTx on a Database of better-sqlite3', () => {
+describe('enqueueTx on a better-sqlite3 Database', () => {
   let db: Database.Database
   let hf: Holdfast
   let path: string
@@ -30,7 +30,7 @@ describe('enqueueTx on a Database of better-sqlite3', () => {
   const count = (table: string): unknown => db.prepare(`SELECT count(*) FROM ${table}`).pluck().get()
   const order = (): unknown => db.prepare('INSERT INTO orders (id) VALUES (1)').run()
 
-  it('writes before it returns, with its id at hand', async () => {
+  it('writes the job before it returns, and resolves with its id', async () => {
     let job: Promise<JobHandle> | undefined
     db.transaction(() => {
       order()
@@ -54,7 +54,7 @@ describe('enqueueTx on a Database of better-sqlite3', () => {
     expect([count('orders'), count('holdfast_job')]).toEqual([0, 0])
   })
 
-  it('throws when the store has no transactions, or is another one', async () => {
+  it('throws when the store does not support transactions or uses another database', async () => {
     const memory = await connect('memory:', { logger: silent })
     const elsewhere = await connect(`sqlite:${freshPath()}`, { logger: silent })
     for (const [store, expected] of [
@@ -71,13 +71,13 @@ describe('enqueueTx on a Database of better-sqlite3', () => {
     }
   })
 
-  it('rejects, and does not throw, where no transaction is open', async () => {
+  it('rejects instead of throwing when no transaction is open', async () => {
     const enqueued = hf.enqueueTx(db, mail, { to: 'ada' })
     expect(await rejection(enqueued)).toMatchObject({ code: 'INVALID_ARGUMENT', details: { field: 'transaction' } })
     expect(count('holdfast_job')).toBe(0)
   })
 
-  it('gives a handle that knows of a job which ended and was not kept', async () => {
+  it('returns a handle that reports RESULT_NOT_KEPT for a finished job that was not retained', async () => {
     const keeping = await connect(`sqlite:${path}`, { logger: silent, keepCompleted: 0 })
     const worker = await keeping.worker({ handlers: [handle(mail, () => 'sent')] })
     db.exec('BEGIN IMMEDIATE')
@@ -89,8 +89,8 @@ describe('enqueueTx on a Database of better-sqlite3', () => {
     await keeping.close()
   })
 
-  it('asks a DatabaseSync that cannot say whether a transaction is open by a BEGIN', async () => {
-    // The shape of node:sqlite before Node 22.16, on the same SQLite.
+  it('probes with BEGIN when a DatabaseSync has no isTransaction', async () => {
+    // Imitates node:sqlite before Node 22.16 on top of better-sqlite3.
     const early = {
       prepare: (text: string) => ({ all: (...values: unknown[]) => db.prepare<unknown[]>(text).all(values) }),
       exec: (text: string) => void db.exec(text),
@@ -106,7 +106,7 @@ describe('enqueueTx on a Database of better-sqlite3', () => {
     expect(count('holdfast_job')).toBe(1)
   })
 
-  it('goes with the inner transaction that it was called in', async () => {
+  it('rolls the job back with the nested transaction that enqueued it', async () => {
     const jobs: Promise<JobHandle>[] = []
     db.transaction(() => {
       order()
@@ -122,7 +122,7 @@ describe('enqueueTx on a Database of better-sqlite3', () => {
     expect(await hf.get(inner?.id ?? '')).toBeNull()
   })
 
-  it('is STORE_BUSY where a transaction that has read may not write any more', async () => {
+  it('throws STORE_BUSY when a read transaction cannot be upgraded to a write', async () => {
     db.exec('BEGIN')
     count('orders')
     await hf.enqueue(mail, { to: 'in between' })
@@ -130,7 +130,7 @@ describe('enqueueTx on a Database of better-sqlite3', () => {
     db.exec('ROLLBACK')
   })
 
-  it('is STORE_READONLY on a connection, or to a store, that only reads', async () => {
+  it('throws STORE_READONLY for a read-only connection or store', async () => {
     const reader = new Database(path, { readonly: true })
     reader.exec('BEGIN')
     expect(await codeOf(() => hf.enqueueTx(reader, mail, { to: 'ada' }))).toBe('STORE_READONLY')
@@ -142,7 +142,7 @@ describe('enqueueTx on a Database of better-sqlite3', () => {
     await readonly.close()
   })
 
-  it('is refused on a database in memory', async () => {
+  it('rejects an in-memory database', async () => {
     const memory = new Database(':memory:')
     memory.exec('BEGIN')
     const error = await rejection(() => hf.enqueueTx(memory, mail, { to: 'ada' }))
@@ -150,7 +150,7 @@ describe('enqueueTx on a Database of better-sqlite3', () => {
     memory.close()
   })
 
-  it('knows its file by another name, and a namespace that nobody has used', async () => {
+  it('recognizes the database through a symlink, and registers a new namespace', async () => {
     const { symlinkSync } = await import('node:fs')
     symlinkSync(path, `${path}-link`)
     const other = await connect(`sqlite:${path}`, { logger: silent, namespace: 'other' })

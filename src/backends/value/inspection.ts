@@ -69,7 +69,7 @@ export class Inspection {
         if (value !== null) this.lookInto(value, path, depth)
         return
       default:
-        refuse(path, `a ${typeof value} cannot be kept`)
+        refuse(path, `a ${typeof value} cannot be serialized`)
     }
   }
 
@@ -100,7 +100,7 @@ export class Inspection {
     else if (isPlain(value)) this.lookIntoPlain(value, path, depth)
     // Use `util.types` rather than `instanceof`: objects from another realm, such as a test VM, have other classes.
     else if (types.isDate(value)) {
-      if (Number.isNaN(value.getTime())) refuse(path, 'an invalid Date cannot be kept')
+      if (Number.isNaN(value.getTime())) refuse(path, 'an invalid Date cannot be serialized')
       this.isJson = false
     } else if (types.isUint8Array(value)) this.lookAtBytes(value, path)
     else this.lookIntoOther(value, path, depth)
@@ -111,7 +111,8 @@ export class Inspection {
     let characters = 0
     for (let index = 0; index < value.length; index += 1) {
       const item = value[index]
-      if (item === undefined && !(index in value)) refuse(`${path}[${index}]`, 'a hole in an array cannot be kept')
+      if (item === undefined && !(index in value))
+        refuse(`${path}[${index}]`, 'a hole in an array cannot be serialized')
       // Large arrays mostly hold numbers and strings. Checking them inline avoids building a path for each item.
       if (typeof item === 'string') characters += item.length
       else if (typeof item !== 'number' || item === 0 || !Number.isFinite(item))
@@ -127,20 +128,20 @@ export class Inspection {
     let characters = 0
     for (const key of keys) {
       const item: unknown = Reflect.get(value, key)
-      if (key === '__proto__') refuse(path, 'the key __proto__ cannot be kept')
+      if (key === '__proto__') refuse(path, 'the key __proto__ cannot be serialized')
       characters += key.length
       if (typeof item === 'string') characters += item.length
       else if (typeof item !== 'boolean' && (typeof item !== 'number' || item === 0 || !Number.isFinite(item)))
         this.look(item, join(path, key), depth + 1)
     }
     this.spendText(characters)
-    if (Object.getOwnPropertySymbols(value).length > 0) refuse(path, 'symbol keys cannot be kept')
+    if (Object.getOwnPropertySymbols(value).length > 0) refuse(path, 'symbol keys cannot be serialized')
   }
 
   /** Views that share a buffer are each encoded, and counted, separately. */
   private lookAtBytes(value: ArrayBuffer | ArrayBufferView, path: string): void {
     if (value.byteLength === 0 && isGone(value)) {
-      refuse(path, `${article(nameOf(value))} whose buffer was transferred cannot be kept`)
+      refuse(path, `${article(nameOf(value))} whose buffer was transferred cannot be serialized`)
     }
     this.spend(value.byteLength)
     this.isJson = false
@@ -161,7 +162,7 @@ export class Inspection {
     else if (value instanceof URL) this.spendText(value.href.length)
     else if (markedLeaf(value) === null) {
       const kinds = 'plain objects, arrays, Map, Set, Date, bigint, URL, typed arrays or errors'
-      refuse(path, `an instance of ${nameOf(value)} cannot be kept; give ${kinds}`)
+      refuse(path, `an instance of ${nameOf(value)} cannot be serialized; use ${kinds}`)
     }
   }
 

@@ -66,7 +66,7 @@ export function readView(kind: number, bytes: Uint8Array): ArrayBufferView | nul
   if (name === undefined) return null
   const made: unknown = Reflect.get(globalThis, name)
   if (typeof made !== 'function') {
-    throw new HoldfastError('STORE_CORRUPT', `a stored value has a ${name}, which Node 24 reads and this one does not`)
+    throw new HoldfastError('STORE_CORRUPT', `a stored value contains a ${name}, which requires Node 24 or later`)
   }
   return new (made as ViewClass)(new Uint8Array(bytes).buffer)
 }

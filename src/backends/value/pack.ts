@@ -38,7 +38,7 @@ class Skeleton {
       case 'boolean':
         return value
       default:
-        throw new TypeError(`it became a ${typeof value} while it was read`)
+        throw new TypeError(`a value changed to a ${typeof value} during encoding`)
     }
   }
 
@@ -64,7 +64,7 @@ class Skeleton {
     const copy: Record<string, unknown> = {}
     for (const [key, item] of Object.entries(value)) {
       if (!key.isWellFormed()) {
-        const problem = 'a key with a lone surrogate cannot be kept beside values that JSON lacks'
+        const problem = 'a key with a lone surrogate cannot be serialized together with non-JSON values'
         throw new HoldfastError('INVALID_PAYLOAD', problem)
       }
       copy[key] = this.of(item)

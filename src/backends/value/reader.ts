@@ -45,7 +45,7 @@ export class Reader {
   /** Decodes the value. Throws if any bytes follow it. */
   whole(): unknown {
     const value = this.read(0)
-    if (this.at !== this.bytes.length) damaged('more bytes than the value has')
+    if (this.at !== this.bytes.length) damaged('unexpected bytes after the value')
     return value
   }
 
@@ -114,7 +114,7 @@ export class Reader {
         this.at += 8
         return Number(view.getBigInt64(at))
       default:
-        return damaged(`no value begins with the byte ${token}`)
+        return damaged(`unknown type byte ${token}`)
     }
   }
 
@@ -129,7 +129,7 @@ export class Reader {
   private take(count: number): number {
     const from = this.at
     this.at += count
-    if (this.at > this.bytes.length) damaged('a value that is cut off')
+    if (this.at > this.bytes.length) damaged('the value is truncated')
     return from
   }
 
@@ -146,8 +146,8 @@ export class Reader {
   }
 
   private enter(depth: number, parts: number): void {
-    if (depth >= this.depthMax) damaged('nested deeper than any value that is kept')
-    if (parts > this.bytes.length - this.at) damaged('a value that is cut off')
+    if (depth >= this.depthMax) damaged('the value exceeds the nesting limit')
+    if (parts > this.bytes.length - this.at) damaged('the value is truncated')
   }
 
   private readArray(length: number, depth: number): unknown[] {
@@ -162,7 +162,7 @@ export class Reader {
     const value: Record<string, unknown> = {}
     for (let index = 0; index < length; index += 1) {
       const key = this.read(this.depthMax)
-      if (typeof key !== 'string' || key === '__proto__') damaged('a key that no value has')
+      if (typeof key !== 'string' || key === '__proto__') damaged('invalid object key')
       value[key] = this.read(depth + 1)
     }
     return value
@@ -173,7 +173,7 @@ export class Reader {
     const from = this.take(length)
     const part = this.bytes.subarray(from, this.at)
     if (kind <= LAST_OLD_KIND) return readOld(kind, part)
-    if (!this.isMarked) damaged(`an extension of the kind ${kind}`)
+    if (!this.isMarked) damaged(`unknown extension type ${kind}`)
     switch (kind) {
       case MARKED_KIND.map:
         return new Map(pairs(this.readInside(from, depth)))
@@ -184,7 +184,7 @@ export class Reader {
       case MARKED_KIND.arrayBuffer:
         return new Uint8Array(part).buffer
       default:
-        return readView(kind, part) ?? damaged(`an extension of the kind ${kind}`)
+        return readView(kind, part) ?? damaged(`unknown extension type ${kind}`)
     }
   }
 
@@ -193,13 +193,13 @@ export class Reader {
     const end = this.at
     this.at = from
     const items = this.read(depth)
-    if (!Array.isArray(items) || this.at !== end) damaged('an extension that holds no array')
+    if (!Array.isArray(items) || this.at !== end) damaged('a Map or Set extension does not contain an array')
     return items
   }
 }
 
 function* pairs(items: readonly unknown[]): Generator<readonly [unknown, unknown]> {
-  if (items.length % 2 !== 0) damaged('a map with a key without a value')
+  if (items.length % 2 !== 0) damaged('a Map key has no value')
   for (let index = 0; index < items.length; index += 2) yield [items[index], items[index + 1]]
 }
 
@@ -209,7 +209,7 @@ function readOld(kind: number, part: Buffer): unknown {
       return undefined
     case KIND.date: {
       const date = new Date(Number(part.toString('latin1')))
-      return Number.isNaN(date.getTime()) ? damaged('a date that is none') : date
+      return Number.isNaN(date.getTime()) ? damaged('invalid date') : date
     }
     case KIND.bigint:
       return BigInt(part.toString('latin1'))
@@ -218,10 +218,10 @@ function readOld(kind: number, part: Buffer): unknown {
     case KIND.buffer:
       return Buffer.from(part)
     case KIND.number:
-      return NUMBERS[part.toString('latin1')] ?? damaged('a number that is none')
+      return NUMBERS[part.toString('latin1')] ?? damaged('invalid number')
     case KIND.utf16:
       return part.toString('utf16le')
     default:
-      return damaged(`an extension of the kind ${kind}`)
+      return damaged(`unknown extension type ${kind}`)
   }
 }

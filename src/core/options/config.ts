@@ -148,10 +148,10 @@ const namesOf = (known: ReadonlySet<string>): string => [...known].sort().join('
 /** Throws unless `options` is an object with only known keys, so that a misspelled option is never silently ignored. */
 export function refuseUnknown(options: unknown, known: ReadonlySet<string>, field: string): void {
   if (typeof options !== 'object' || options === null)
-    throw invalidArgument(field, `expected an object; known are ${namesOf(known)}`)
+    throw invalidArgument(field, `expected an object; valid options: ${namesOf(known)}`)
   for (const key of Object.keys(options)) {
     if (known.has(key)) continue
-    throw invalidArgument(`${field}.${key}`, `unknown option; ${insteadOf(key, known)}known are ${namesOf(known)}`)
+    throw invalidArgument(`${field}.${key}`, `unknown option; ${insteadOf(key, known)}valid options: ${namesOf(known)}`)
   }
 }
 
@@ -169,6 +169,6 @@ export function show(value: unknown): string {
   if (typeof value === 'bigint') return `${value}n`
   if (types.isDate(value)) return Number.isNaN(value.getTime()) ? 'an invalid Date' : value.toISOString()
   if (Array.isArray(value)) return 'an array'
-  if (types.isPromise(value)) return 'a promise, which has to be awaited'
+  if (types.isPromise(value)) return 'a promise (missing await?)'
   return typeof value === 'function' ? 'a function' : `a value of type ${typeof value}`
 }

@@ -117,8 +117,8 @@ class Salvage {
       if (kept !== NOTHING) copy[key] = kept
     }
     if (isPlain(value)) {
-      if (Object.getOwnPropertySymbols(value).length > 0) this.leaveOut(place, 'what has a symbol for its key')
-    } else if (keys.length === 0) this.leaveOut(place, `an instance of ${nameOf(value)} shows no data of its own`)
+      if (Object.getOwnPropertySymbols(value).length > 0) this.leaveOut(place, 'properties with symbol keys')
+    } else if (keys.length === 0) this.leaveOut(place, `an instance of ${nameOf(value)} has no enumerable properties`)
     return copy
   }
 
