@@ -1,72 +1,76 @@
-// docs/options.md: what the calls of the API take and give, read from the interfaces in src/ and their comments, so that it says what they say.
+// Generates docs/options.md from the public interfaces in src/ and their JSDoc, so that the page always matches the code.
 import { readFileSync } from 'node:fs'
 
 const source = (file) => readFileSync(new URL(`../src/${file}`, import.meta.url), 'utf8')
 
-/** In the order of the page: heading, what it is for, and where its members are. */
+/** The sections in page order: heading, source file and interface name. */
 const SECTIONS = [
   ['`connect(url, options)`', 'client/connect-options.ts', 'ConnectOptions'],
   ['`defineJob(type, options)`', 'definitions/job-definition.ts', 'ContractOptions'],
-  ['`defineJob`, for jobs of a topic', 'definitions/topic.ts', 'TopicContract'],
-  ['`inThread(contract, module, options)`', 'definitions/isolation.ts', 'IsolationOptions'],
+  ['`defineJob`: topic options', 'definitions/topic.ts', 'TopicContract'],
+  ['`inThread(job, module, options)`', 'definitions/isolation.ts', 'IsolationOptions'],
   ['`enqueue(job, input, options)`', 'definitions/job-definition.ts', 'EnqueueOptions'],
-  ['`enqueue`, for a job of a topic', 'definitions/topic.ts', 'TopicChoice'],
-  ['`enqueue`, for a job that waits for others', 'definitions/dependencies.ts', 'AfterChoice'],
+  ['`enqueue`: topic options', 'definitions/topic.ts', 'TopicChoice'],
+  ['`enqueue`: dependency options', 'definitions/dependencies.ts', 'AfterChoice'],
   ['`worker(options)`, `runUntilEmpty(options)`', 'worker/worker.ts', 'WorkerOptions'],
   ['`worker.stop(options)`, `close(options)`', 'worker/worker.ts', 'StopOptions'],
-  ['A worker', 'worker/worker.ts', 'Worker'],
+  ['Worker', 'worker/worker.ts', 'Worker'],
   ['`worker.on(event, listener)`', 'worker/worker-events.ts', 'WorkerEvents'],
-  ['What most events tell', 'core/telemetry.ts', 'JobEventFields'],
-  ['What `progress` tells', 'worker/worker-events.ts', 'ProgressEventFields'],
-  ['What `slotLost` and `slotRecovered` tell', 'worker/worker-events.ts', 'SlotEventFields'],
-  ['`ctx`, the second argument of a handler', 'definitions/job-definition.ts', 'JobContext'],
+  ['Fields of job events', 'core/telemetry.ts', 'JobEventFields'],
+  ['Fields of the `progress` event', 'worker/worker-events.ts', 'ProgressEventFields'],
+  ['Fields of the `slotLost` and `slotRecovered` events', 'worker/worker-events.ts', 'SlotEventFields'],
+  ['Handler context (`ctx`)', 'definitions/job-definition.ts', 'JobContext'],
   ['`ctx`: steps', 'definitions/step.ts', 'StepContext'],
   ['`ctx.step(name, run, options)`', 'definitions/step.ts', 'StepOptions'],
-  ['What the function of a step is told', 'definitions/step.ts', 'StepInfo'],
+  ['Argument of a step function', 'definitions/step.ts', 'StepInfo'],
   ['`ctx.waitFor(name, options)`', 'definitions/step.ts', 'WaitForOptions'],
-  ['A job in `ctx.parents()`', 'definitions/dependencies.ts', 'ParentJob'],
-  ['A job that was enqueued', 'client/jobs/job-handle.ts', 'JobHandle'],
-  ['A client', 'client/client.ts', 'Holdfast'],
-  ['A client: topics', 'client/topics/topic-operations.ts', 'TopicClient'],
-  ['A client: steps', 'client/steps/step-operations.ts', 'StepClient'],
+  ['Entries of `ctx.parents()`', 'definitions/dependencies.ts', 'ParentJob'],
+  ['Job handle', 'client/jobs/job-handle.ts', 'JobHandle'],
+  ['Client', 'client/client.ts', 'Holdfast'],
+  ['Client: topics', 'client/topics/topic-operations.ts', 'TopicClient'],
+  ['Client: steps', 'client/steps/step-operations.ts', 'StepClient'],
   ['`signal(id, name, value, options)`', 'client/steps/step-operations.ts', 'SignalOptions'],
-  ['A step in `steps()`', 'definitions/step.ts', 'StepRecord'],
-  ['A client: streams', 'client/streams/stream-client.ts', 'StreamClient'],
+  ['Entries of `steps()`', 'definitions/step.ts', 'StepRecord'],
+  ['Client: streams', 'client/streams/stream-client.ts', 'StreamClient'],
   ['`stream(name, options)`', 'definitions/stream.ts', 'StreamOptions'],
-  ['A stream', 'client/streams/stream-client.ts', 'EventStream'],
+  ['Stream', 'client/streams/stream-client.ts', 'EventStream'],
   ['`publish(type, value, options)`', 'definitions/stream.ts', 'PublishOptions'],
   ['`read(options)`', 'client/streams/stream-client.ts', 'ReadOptions'],
   ['`consume(group, handler, options)`', 'definitions/consumer.ts', 'ConsumeOptions'],
-  ['`ctx`, the second argument of the handler of a consumer', 'definitions/consumer.ts', 'ConsumeContext'],
-  ['A consumer', 'worker/consumer.ts', 'Consumer'],
+  ['Consumer handler context (`ctx`)', 'definitions/consumer.ts', 'ConsumeContext'],
+  ['Consumer', 'worker/consumer.ts', 'Consumer'],
   ['`consumer.on(event, listener)`', 'worker/consumer-events.ts', 'ConsumerEvents'],
-  ['What `failed` and `stopped` of a consumer tell', 'actors/streams/batch-run.ts', 'BatchFailure'],
+  ['Fields of the consumer events `failed` and `stopped`', 'actors/streams/batch-run.ts', 'BatchFailure'],
   ['`prune(options)`', 'client/streams/stream-client.ts', 'PruneOptions'],
-  ['A partition in `groups()`', 'client/streams/stream-groups.ts', 'GroupPartition'],
-  ['A client: metrics', 'client/metrics-client.ts', 'MetricsClient'],
-  ['A client: the dashboard', 'dashboard/server/dashboard.ts', 'DashboardClient'],
+  ['Partitions in `groups()`', 'client/streams/stream-groups.ts', 'GroupPartition'],
+  ['Client: metrics', 'client/metrics-client.ts', 'MetricsClient'],
+  ['Client: dashboard', 'dashboard/server/dashboard.ts', 'DashboardClient'],
   ['`dashboard(options)`', 'dashboard/server/options.ts', 'DashboardOptions'],
-  ['Somebody, as `authorize` of `dashboard` may say', 'dashboard/server/options.ts', 'DashboardPerson'],
-  ['A client: schedules', 'client/schedules/schedule-client.ts', 'ScheduleClient'],
-  ['`schedule(id, job, input, options)`, beside the options of `enqueue`', 'schedules/options.ts', 'ScheduleOptions'],
-  ['A schedule in `schedules()`', 'client/schedules/schedule-info.ts', 'ScheduleInfo'],
+  ['Dashboard user, as returned by `authorize`', 'dashboard/server/options.ts', 'DashboardPerson'],
+  ['Client: schedules', 'client/schedules/schedule-client.ts', 'ScheduleClient'],
+  [
+    '`schedule(id, job, input, options)`, in addition to the `enqueue` options',
+    'schedules/options.ts',
+    'ScheduleOptions',
+  ],
+  ['Entries of `schedules()`', 'client/schedules/schedule-info.ts', 'ScheduleInfo'],
   ['`result(options)`', 'client/jobs/job-handle.ts', 'ResultOptions'],
   ['`list(options)`', 'definitions/job-requests.ts', 'ListOptions'],
   ['`logs(id, options)`', 'client/jobs/job-logs.ts', 'LogOptions'],
   ['`replay(id, options)`', 'definitions/job-requests.ts', 'ReplayOptions'],
   ['`purge(queue, options)`', 'client/jobs/removal.ts', 'PurgeOptions'],
   ['`failHead(topic, partition, options)`', 'client/topics/topic-operations.ts', 'FailHeadOptions'],
-  ['A partition in `topics()`', 'client/topics/topic-operations.ts', 'PartitionInfo'],
+  ['Partitions in `topics()`', 'client/topics/topic-operations.ts', 'PartitionInfo'],
   ['`pause(queue, options)`', 'definitions/queue-policy.ts', 'PauseOptions'],
   ['`setPolicy(queue, policy)`', 'definitions/queue-policy.ts', 'QueuePolicyOptions'],
   ['`connect`: `feed`', 'definitions/feed.ts', 'FeedOptions'],
-  ['`connect`: `retention`, and each of its `queues`', 'definitions/retention.ts', 'QueueRetentionOptions'],
+  ['`connect`: `retention` and `retention.queues`', 'definitions/retention.ts', 'QueueRetentionOptions'],
   ['`health(options)`', 'client/store-operations.ts', 'HealthOptions'],
 ]
 
 const MEMBER = /^ {2}(?:readonly )?(?:async )?(?:get )?(\w+)(\??)(?:<.*?>)?([(:].*)$/
 
-/** The members of an interface or class: a name once, its first signature, and what the comment above it says. */
+/** Returns the members of an interface or class, each with its first signature and its JSDoc. */
 function membersOf(file, name) {
   const text = source(file)
   const start = text.search(new RegExp(`^export (?:interface|class) ${name}\\b`, 'm'))
@@ -97,7 +101,8 @@ function typeOf(rest) {
 }
 
 function table(file, name) {
-  const rows = [...membersOf(file, name)].map(
+  const current = [...membersOf(file, name)].filter(([, { comment }]) => !comment.includes('@deprecated'))
+  const rows = current.map(
     ([key, { optional, rest, comment }]) =>
       `| \`${key}${optional ? '?' : ''}\` | ${cell(typeOf(rest))} | ${cell(comment)} |`,
   )
@@ -106,18 +111,26 @@ function table(file, name) {
 
 export const optionsPage = () => `# Options
 
-Made from the interfaces in \`src/\` and their comments by \`node scripts/generate-docs.mjs\`; a test fails when this page is out of date.
-The same comments are in the types of the package, where an editor shows them.
+This page lists the options, methods and result fields of the public API. Your editor shows the same text as JSDoc.
+Holdfast rejects an unknown option with an error that names it. Deprecated aliases are not listed.
 
-A \`Duration\` is a number of milliseconds, or text as people write it (\`250ms\`, \`30s\`, \`5 minutes\`, \`1h30m\`, \`2 days\`, \`1w\`) or as ISO 8601 has it
-(\`PT5M\`); months and years have no fixed length and are refused. \`parseDuration(text)\` gives the milliseconds for settings of your own.
-An \`Instant\` is a \`Date\`, an ISO string with a zone, epoch milliseconds, or epoch seconds of 2001 and later (as a token's \`exp\`). A
-\`LibraryInstant\` is one of Temporal, Luxon, Day.js or Moment, taken as it is; their durations are taken as their ISO text. An option that there is not is refused by name.
+\`node scripts/generate-docs.mjs\` generates the page from the interfaces in \`src/\`, and a test fails if it is out of date.
 
-Retry policies: \`retry.exponential({ attempts, base, cap, jitter })\` (the default: 7 attempts, 2 s doubling up to 15 min, ± 20 %),
-\`retry.fixed(attempts, delay)\`, \`retry.immediate(attempts)\`, \`retry.none()\`, or a function \`(failure, context) => policy\` in a contract or worker.
-\`attempts\` counts all runs, the first too. A handler that throws \`new PermanentError(message)\` is not tried again, one that throws
-\`new RetryAfter(delay)\` is tried again after that delay, whatever its policy says of delays: a duration, a Date, or a \`Retry-After\` header as it came.
+A \`Duration\` is a number of milliseconds, a string such as \`250ms\`, \`30s\`, \`5 minutes\`, \`1h30m\`, \`2 days\` or \`1w\`, or an
+ISO 8601 duration such as \`PT5M\`. Months and years are rejected because they have no fixed length. Use
+\`parseDuration(text)\` to convert your own settings to milliseconds.
+
+An \`Instant\` is a \`Date\`, an ISO 8601 string with a time zone, epoch milliseconds, or epoch seconds from 2001 onwards
+(such as the \`exp\` of a token). A \`LibraryInstant\` is a Temporal, Luxon, Day.js or Moment object. Durations from these
+libraries are read through their ISO 8601 form.
+
+A retry policy is \`retry.exponential({ attempts, base, cap, jitter })\`, \`retry.fixed(attempts, delay)\`,
+\`retry.immediate(attempts)\` or \`retry.none()\`. Job definitions and workers also accept a function
+\`(failure, context) => policy\`. \`attempts\` includes the first attempt. The default is 7 attempts, with exponential
+backoff from 2 s to 15 min and ± 20 % jitter.
+
+A handler can override the policy. Throw \`new PermanentError(message)\` to fail without a retry. Throw
+\`new RetryAfter(delay)\` to set the delay of the next retry to a duration, a \`Date\` or the value of a \`Retry-After\` header.
 
 ${SECTIONS.map(([title, file, name]) => `## ${title}\n\n${table(file, name)}`).join('\n\n')}
 `

@@ -222,7 +222,7 @@ export async function connect(
   if (!areTimersReal())
     throw new HoldfastError(
       'TIMERS_REPLACED',
-      'the timers of this process were replaced before holdfast was loaded: import it first, or replace only Date',
+      'the global timers were replaced before holdfast was loaded. Import holdfast before installing fake timers, or fake only Date',
     )
   const platform = { clock: systemClock, timers: systemTimers, random: systemRandom }
   const warn = toWarn(parsed.logger, platform.clock)

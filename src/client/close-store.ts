@@ -20,6 +20,6 @@ export async function closeStore(
     await backend.close()
   } catch (error) {
     if (!(error instanceof HoldfastError) || error.code !== 'STORE_TIMEOUT') throw error
-    warn({ code: error.code, err: error.message }, 'the store was left without an orderly end')
+    warn({ code: error.code, err: error.message }, 'timed out while closing the store')
   }
 }

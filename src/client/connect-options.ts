@@ -159,7 +159,7 @@ function parseUnknownTypeAfter(value: ConnectOptions['unknownTypeAfter']): numbe
 function parseInspect(given: NonNullable<ConnectOptions['inspect']>): Inspect {
   if (typeof given === 'function') return given
   if (typeof given?.next !== 'function')
-    throw invalidArgument('inspect', 'expected a function, or an inspector with a function next')
+    throw invalidArgument('inspect', 'expected a function, or an inspector with a next() method')
   return (event) => given.next?.(event)
 }
 

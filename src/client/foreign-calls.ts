@@ -21,7 +21,7 @@ const MEANT = {
 } as const
 
 const refusing = (name: string, meant: string) => () => {
-  throw new HoldfastError('INVALID_ARGUMENT', `hf.${name}: there is no such call; here it is ${meant}`)
+  throw new HoldfastError('INVALID_ARGUMENT', `hf.${name} does not exist in Holdfast. Use ${meant}`)
 }
 
 export function withForeignCalls<Client extends object>(client: Client): Client {

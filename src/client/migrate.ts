@@ -68,7 +68,7 @@ async function byOpening(url: string, namespace: string): Promise<Migrated> {
   const client = await connect(url, { namespace })
   try {
     const { store } = await client.health()
-    if (!store.ok) throw new Error(store.error ?? 'the store does not answer')
+    if (!store.ok) throw new Error(store.error ?? 'the store is unavailable')
     const { schemaVersion } = store.details
     const known = typeof schemaVersion === 'number' ? schemaVersion : null
     return { store: store.name, schemaVersion: known, migrations: [], sql: null }

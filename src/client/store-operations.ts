@@ -155,7 +155,7 @@ export class StoreOperations {
     const { backend } = this.#context.backend
     if (backend.capabilities.rateLimits) return
     const details = { capability: 'rateLimits' }
-    throw new HoldfastError('UNSUPPORTED', `the store ${backend.name} has no limits of queues`, { details })
+    throw new HoldfastError('UNSUPPORTED', `the store ${backend.name} does not support queue limits`, { details })
   }
 
   async policy(name: string): Promise<QueuePolicyReport> {
@@ -164,7 +164,7 @@ export class StoreOperations {
     const { policies, usage } = await this.#context.backend.ask('queue.policy', { changes: [], usage: [queue] })
     const policy = policies.find((each) => each.queue === queue) ?? { queue, paused: false, ...NO_LIMITS }
     const [used] = usage
-    if (used === undefined) throw new HoldfastError('INTERNAL', 'the store left a queue unanswered')
+    if (used === undefined) throw new HoldfastError('INTERNAL', 'the store returned no usage for the queue')
     return withLane({ ...policy, ...used })
   }
 
@@ -236,8 +236,8 @@ export class StoreOperations {
       worker.problems.map((problem) => `worker ${worker.workerId}: ${problem}`),
     )
     if (problems.length === 0 && !claiming.ok)
-      problems.push(`claims fail: ${claiming.lastError ?? 'none was answered yet'}`)
-    if (store.error !== null) problems.unshift(`the store does not answer: ${store.error}`)
+      problems.push(`claims are failing: ${claiming.lastError ?? 'no claim has succeeded yet'}`)
+    if (store.error !== null) problems.unshift(`the store is unavailable: ${store.error}`)
     const { workers, backend } = this.#context
     const leases = leasesOf(workers(), backend.backend.capabilities)
     return { ok: store.ok && claiming.ok, problems, claiming, leases, store }

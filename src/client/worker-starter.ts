@@ -27,7 +27,7 @@ export const workerStarter =
     const settings = toSettings(options, engine.random, { topics: topics.named, isPassing })
     if (settings.topics.length > 0) requirePartitions(engine.backend)
     if ([...runtimes].some(({ present }) => present.id === settings.id))
-      throw invalidArgument('id', `another worker of this client is called ${settings.id}; two must not share an id`)
+      throw invalidArgument('id', `another worker of this client has the id ${settings.id}; ids must be unique`)
     const runtime = new Runtime(engine, settings)
     runtimes.add(runtime)
     try {

@@ -48,10 +48,10 @@ export function parseAfter({ after, onParentFailure }: AfterChoice): {
     throw invalidArgument('onParentFailure', `expected cancel, run or wait; got ${show(onParentFailure)}`)
   if (after === undefined) {
     if (onParentFailure === undefined) return null
-    throw invalidArgument('onParentFailure', 'only a job that waits for others has one: give after too')
+    throw invalidArgument('onParentFailure', 'requires the option after')
   }
   const refs: readonly unknown[] = Array.isArray(after) ? after : [after]
-  if (refs.length > PARENTS_MAX) throw invalidArgument('after', `a job waits for at most ${PARENTS_MAX} others`)
+  if (refs.length > PARENTS_MAX) throw invalidArgument('after', `a job can have at most ${PARENTS_MAX} parents`)
   const parents = [...new Set(refs.map(textOf))]
   return parents.length === 0 ? null : { parents, onFailure: onParentFailure ?? 'cancel' }
 }
@@ -59,5 +59,5 @@ export function parseAfter({ after, onParentFailure }: AfterChoice): {
 function textOf(ref: unknown): string {
   const text: unknown = typeof ref === 'object' && ref !== null ? Reflect.get(ref, 'id') : ref
   if (typeof text === 'string' && text !== '') return text
-  throw invalidArgument('after', `expected a job, or the id of one; got ${show(ref)}`)
+  throw invalidArgument('after', `expected a job handle or a job id; got ${show(ref)}`)
 }

@@ -326,7 +326,8 @@ export function handle<Input, Parsed, Output, Context = AppContext, Returned = O
 function requireContract(contract: unknown, by: string): void {
   const isContract =
     typeof contract === 'object' && contract !== null && typeof Reflect.get(contract, 'type') === 'string'
-  if (!isContract) throw invalidArgument(`${by}(contract)`, 'expected what defineJob gives, not the name of a job')
+  if (!isContract)
+    throw invalidArgument(`${by}(contract)`, 'expected a job definition from defineJob(), not a job type name')
 }
 
 /**

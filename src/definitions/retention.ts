@@ -110,7 +110,7 @@ export function parseRetention({
     ['dead', 'keepDead'],
   ] as const) {
     if (short[state] !== undefined && long[state] !== undefined)
-      throw invalidArgument(name, `give either ${name} or retention.${state}`)
+      throw invalidArgument(name, `set either ${name} or retention.${state}`)
   }
   const named = parseQueue(BASE, { completed: keepCompleted, cancelled: keepCancelled, dead: keepDead }, NAME_OF_SHORT)
   const all = parseQueue(named, long, (state) => `retention.${state}`)

@@ -5,5 +5,5 @@ import { invalidArgument } from '../core/errors.ts'
 /** Throws INVALID_ARGUMENT naming `field`. */
 export function parseSchema(schema: StandardSchemaV1, field: string): StandardSchemaV1 {
   if (typeof schema?.['~standard']?.validate === 'function') return schema
-  throw invalidArgument(field, 'expected a Standard Schema v1 (zod, valibot, arktype and others are)')
+  throw invalidArgument(field, 'expected a Standard Schema v1, such as a zod, valibot or arktype schema')
 }

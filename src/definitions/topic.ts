@@ -44,13 +44,12 @@ export function parseTopicContract(
   type: string,
 ): { readonly topic?: string; readonly key?: (input: unknown) => TopicKey } {
   if (topic === undefined && key === undefined) return {}
-  if (topic === undefined)
-    throw invalidArgument('key', `defineJob('${type}'): only a job of a topic has one; give topic`)
+  if (topic === undefined) throw invalidArgument('key', `defineJob('${type}'): requires the option topic`)
   if (queue !== undefined) throw besideTopic('queue')
   if (typeof key !== 'function') {
     throw invalidArgument(
       'key',
-      `defineJob('${type}'): a job of a topic needs a function (input) => key; got ${show(key)}`,
+      `defineJob('${type}'): a topic requires a key function, (input) => key; got ${show(key)}`,
     )
   }
   return { topic: parseName(topic, 'topic'), key: key as (input: unknown) => TopicKey }
@@ -61,7 +60,7 @@ export const besideTopic = (field: 'queue' | 'priority'): HoldfastError =>
   invalidArgument(
     field,
     field === 'queue'
-      ? 'a topic is a queue of its own; give either queue or topic'
+      ? 'cannot be combined with topic, because a topic is itself a queue'
       : 'jobs of a topic run in order of arrival and have no priority',
   )
 
@@ -69,7 +68,7 @@ export const besideTopic = (field: 'queue' | 'priority'): HoldfastError =>
 export function parseTopicKey(value: unknown): string {
   if (typeof value === 'bigint' || (typeof value === 'number' && Number.isSafeInteger(value))) return String(value)
   if (typeof value === 'string' && value !== '') return value
-  throw invalidArgument('key', `expected text or a whole number; got ${show(value)}`)
+  throw invalidArgument('key', `expected a non-empty string or an integer; got ${show(value)}`)
 }
 
 const OPTIONS = new Set(['partitions'])

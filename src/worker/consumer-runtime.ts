@@ -77,7 +77,7 @@ export class ConsumerRuntime {
     this.consuming = consuming
     this.group = `${stream}/${group}`
     this.events = new ConsumerListeners((event, error) =>
-      logger.error({ event, err: toFailure(error) }, 'a listener of the consumer failed'),
+      logger.error({ event, err: toFailure(error) }, 'a consumer event listener threw an error'),
     )
     this.link = new GroupCalls(backend, { stream, group })
     this.slots = new Slots(settings.concurrency)
@@ -110,18 +110,21 @@ export class ConsumerRuntime {
       bury: async (event: StoredEvent, failure: BatchFailure): Promise<void> => {
         const jobId = await bury(event, failure)
         const { partition, offset } = event
-        logger.error({ ...names, partition, offset, job_id: jobId }, 'an event was skipped; it is a dead letter now')
+        logger.error({ ...names, partition, offset, job_id: jobId }, 'an event was skipped and dead-lettered')
         this.events.emit('skipped', { partition, offset, jobId, failure: failure.failure })
       },
       onFailed: (failed: BatchFailure): void => {
         const { partition, first, attempt, failure: error, retryInMs } = failed
         const fields = { ...names, partition, offset: first, attempt, error, retry_in_ms: retryInMs }
-        logger.warn(fields, 'events were not consumed')
+        logger.warn(fields, 'a consumer failed to process a batch of events')
         this.events.emit('failed', failed)
       },
       onStopped: (failure: BatchFailure): void => {
         const { partition, first, failure: error } = failure
-        logger.error({ ...names, partition, offset: first, error }, 'a partition stands still, since its events fail')
+        logger.error(
+          { ...names, partition, offset: first, error },
+          'a partition stopped because its events keep failing',
+        )
         this.events.emit('stopped', failure)
       },
       onMissed: (partition: number, events: number): void => {
@@ -254,7 +257,7 @@ export class ConsumerRuntime {
   private abortAll(): void {
     const { timers } = this.engine
     const runs = [...this.runs.values()]
-    for (const run of runs) run.abort(new HoldfastError('SHUTTING_DOWN', 'the consumer stops'))
+    for (const run of runs) run.abort(new HoldfastError('SHUTTING_DOWN', 'the consumer is shutting down'))
     this.givingUp = timers.set(() => {
       for (const run of runs) run.giveUp()
     }, this.consuming.settings.killGraceMs)
@@ -266,7 +269,7 @@ export class ConsumerRuntime {
     const runs = [...this.runs.values()]
     for (const run of runs) run.end()
     await Promise.all(runs.map(({ idle }) => idle))
-    const late = (): HoldfastError => new HoldfastError('STORE_TIMEOUT', 'partitions were not given back in time')
+    const late = (): HoldfastError => new HoldfastError('STORE_TIMEOUT', 'timed out while releasing partitions')
     await withDeadline(Promise.all(runs.map(({ over }) => over)), GIVE_BACK_MS, timers, late).catch(() => {})
     this.hasEnded = true
     this.stopHints()

@@ -39,6 +39,6 @@ function warnOfOtherQueues({ id, queues, handlers }: WorkerSettings, warn: Warn)
   const declared = [...new Set([...handlers.values()].map(({ contract }) => contract.queue))]
   if (declared.some((queue) => queue === DEFAULTS.queue || queues.includes(queue))) return
   const [taken, meant] = [queues, declared].map((names) => names.slice(0, NAMES_MAX).join(', '))
-  const message = `the worker takes jobs of the queues ${taken}, but the contracts of its handlers enqueue into ${meant}`
+  const message = `the worker claims from the queues ${taken}, but its job definitions use ${meant}. Check the worker's queues option`
   warn({ code: 'OTHER_LANES', worker_id: id }, message)
 }

@@ -48,7 +48,7 @@ const QUIET_POLLS = 5
 
 export class Runtime {
   readonly events = new WorkerListeners((event, error) => {
-    this.engine.logger.error({ event, err: toFailure(error) }, 'a listener of the worker failed')
+    this.engine.logger.error({ event, err: toFailure(error) }, 'a worker event listener threw an error')
   })
   private readonly engine: WorkerEngine
   readonly settings: WorkerSettings
@@ -313,13 +313,13 @@ export class Runtime {
     this.engine.meter.on?.blocked(blockedMs)
     this.engine.logger.warn(
       { blocked_ms: Math.round(blockedMs), worker_id: this.settings.id },
-      'the main loop stood still',
+      'the event loop was blocked',
     )
     this.events.emit('blocked', { blockedMs, workerId: this.settings.id })
   }
 
   private failed(error: HoldfastError): void {
-    this.engine.warn({ code: error.code, err: error.message }, 'the store did not answer a turn')
+    this.engine.warn({ code: error.code, err: error.message }, 'the store call to acknowledge and claim jobs failed')
     this.events.emit('error', error)
   }
 
@@ -337,7 +337,7 @@ export class Runtime {
     const { jobId, type, attempt, where } = slot
     const fields = { job_id: jobId, type, attempt, where, lost_slots: this.slotsLost.count }
     if (change === 'lost') {
-      this.engine.logger.warn(fields, 'a handler could not be stopped; its slot is lost until it ends by itself')
+      this.engine.logger.warn(fields, 'a handler could not be stopped; its slot is lost until the handler finishes')
     }
     this.dispatcher.wake()
     const event = { ...slot, workerId: this.settings.id, lostSlots: this.slotsLost.count }
@@ -349,13 +349,20 @@ export class Runtime {
     if (this.fatalError !== null || !this.isExhausted) return this.fatalError
     return new HoldfastError(
       'INTERNAL',
-      `${this.slotsLost.heavyCount} handler threads or processes cannot be ended; the process should be restarted`,
+      `${this.slotsLost.heavyCount} handler threads or processes cannot be terminated; restart this process`,
     )
   }
 
   private escalated(cause: unknown): void {
-    this.fatalError = new HoldfastError('INTERNAL', 'an actor failed too often; the worker has stopped', { cause })
-    this.engine.logger.warn({ code: this.fatalError.code, err: this.fatalError.message }, 'the worker has given up')
+    this.fatalError = new HoldfastError(
+      'INTERNAL',
+      'the worker stopped because an internal component failed repeatedly',
+      { cause },
+    )
+    this.engine.logger.warn(
+      { code: this.fatalError.code, err: this.fatalError.message },
+      'the worker stopped after a fatal error',
+    )
     this.events.emit('error', this.fatalError)
     void this.stop(0)
   }

@@ -26,7 +26,7 @@ export const DEADLINE_PASSED: Failure = {
 }
 export const UNKNOWN_TYPE: Failure = {
   code: 'UNKNOWN_JOB_TYPE',
-  message: 'no live worker has known the type of a job for unknownTypeAfter',
+  message: 'no live worker had a handler for the job type within unknownTypeAfter',
 }
 
 /** How each outcome of an expired lease is counted. A requeued job counts as a failed attempt. */
@@ -47,7 +47,7 @@ export class Deaths {
     const { kind } = ack
     this.engine.logger.warn(
       { job_id: lease.id, owner: lease.workerId, attempt: lease.attempt, outcome: kind },
-      'a lease ran out',
+      'a lease expired',
     )
     if (kind !== 'release') this.engine.ends.others(AFTER[kind])
     if (kind === 'dead' || kind === 'cancel') this.engine.onEnded(lease.id)
@@ -67,7 +67,7 @@ export class Deaths {
   /** Reports a job that was cancelled because a parent failed. */
   cancelled(id: JobId, failure: Failure): void {
     this.engine.ends.others('cancelled')
-    this.engine.logger.warn({ job_id: id, error: failure }, 'a job was cancelled with one that it waited for')
+    this.engine.logger.warn({ job_id: id, error: failure }, 'a job was cancelled because its parent failed')
     this.engine.onEnded(id)
     void this.tell([id], { dlqCode: null, failure })
   }

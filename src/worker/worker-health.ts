@@ -61,24 +61,24 @@ export function judgeWorker(facts: WorkerFacts): WorkerHealth {
 
 function problemsOf(facts: WorkerFacts): readonly string[] {
   const { slots, running, isStopping, fatal, keptMs, blockedMs, quietMs, quietMaxMs } = facts
-  if (fatal !== null) return [`it has given up: ${fatal.message}`]
+  if (fatal !== null) return [`stopped after a fatal error: ${fatal.message}`]
   const problems: string[] = [...facts.unloaded]
   if (facts.tooHeavy !== null) problems.push(facts.tooHeavy)
   if (facts.failuresInARow > 0) problems.push(failing(facts))
-  else if (facts.lastClaimMs === null && !isStopping) problems.push('no claim of it has been answered yet')
+  else if (facts.lastClaimMs === null && !isStopping) problems.push('no claim has succeeded yet')
   // A worker without a free slot does not claim, so its inactivity is normal.
   if (!isStopping && running < slots && quietMs !== null && quietMs > quietMaxMs)
-    problems.push(`it has a free slot and has not claimed for ${seconds(quietMs)}`)
+    problems.push(`has a free slot but has not claimed for ${seconds(quietMs)}`)
   if (blockedMs >= keptMs)
-    problems.push(`the main loop stood still for ${seconds(blockedMs)}, longer than its leases are kept`)
+    problems.push(`the event loop was blocked for ${seconds(blockedMs)}, long enough for leases to expire`)
   return problems
 }
 
 function failing({ failuresInARow, lastError, lastClaimMs }: WorkerFacts): string {
   const times = failuresInARow === 1 ? 'its last claim' : `its last ${failuresInARow} claims`
   const since =
-    lastClaimMs === null ? 'none was answered before' : `the last that worked was ${seconds(lastClaimMs)} ago`
-  return `${times} failed: ${lastError?.message ?? 'for no known reason'} (${since})`
+    lastClaimMs === null ? 'no claim has succeeded yet' : `the last successful claim was ${seconds(lastClaimMs)} ago`
+  return `${times} failed: ${lastError?.message ?? 'unknown error'} (${since})`
 }
 
 const seconds = (ms: number): string => `${Math.round(ms / 100) / 10} s`

@@ -11,7 +11,6 @@ export function newPool(
 ): PoolActor | null {
   const modules = [...handlers.values()].filter((handler): handler is ThreadHandler => handler.kind === 'thread')
   if (modules.length === 0) return null
-  const onIdleCrash = (error: unknown): void =>
-    logger.warn({ err: error }, 'a handler thread died with no attempt in it')
+  const onIdleCrash = (error: unknown): void => logger.warn({ err: error }, 'an idle handler thread crashed')
   return new PoolActor({ threads, timers, modules, onIdleCrash, ...told })
 }

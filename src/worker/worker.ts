@@ -142,7 +142,7 @@ export function toSettings(
   refuseUnknown(options, OPTIONS, 'options')
   const ordering: unknown = options.ordering
   if (ordering !== undefined && ordering !== 'fifo') {
-    throw new HoldfastError('UNSUPPORTED', `ordering: this store offers only 'fifo'`, {
+    throw new HoldfastError('UNSUPPORTED', `ordering: only 'fifo' is supported`, {
       details: { field: 'ordering', capability: 'ordering' },
     })
   }

@@ -403,9 +403,9 @@ describe('commands', () => {
       ],
       [['topic', 'fail-head', 'orders'], /something is missing/],
       [['topic', 'repartition', 'orders', '4', '--reason', 'x'], /--reason belongs to/],
-      [['enqueue', 'order', '1', '--topic', 'orders'], /key: a job of a topic needs one/],
-      [['enqueue', 'order', '1', '--key', 'c-17', '--idempotency-key', 'x'], /key: only a job of a topic has one/],
-      [['enqueue', 'order', '1', '--topic', 'others', '--key', 'c-17'], /nobody has registered the topic others/],
+      [['enqueue', 'order', '1', '--topic', 'orders'], /key: is required for a job in a topic/],
+      [['enqueue', 'order', '1', '--key', 'c-17', '--idempotency-key', 'x'], /key: requires the option topic/],
+      [['enqueue', 'order', '1', '--topic', 'others', '--key', 'c-17'], /the topic others is not registered/],
     ] as const)
       expect(await holdfast(...args, '--url', url)).toMatchObject({ code: 2, stderr: expect.stringMatching(problem) })
     await hf.close()

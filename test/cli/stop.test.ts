@@ -210,7 +210,7 @@ it.each(STORES)(
     await Promise.all(jobs.map(({ pid }) => pid()))
     const { code, stderr } = await within(run.ended, 'the process ends')
     expect(code).not.toBe(0)
-    expect(stderr).toMatch(/the worker stops: .*2 handler threads or processes cannot be ended/)
+    expect(stderr).toMatch(/the worker stops: .*2 handler threads or processes cannot be terminated/)
     expect(stderr).toMatch(/[23] of its handlers cannot be ended/)
     for (const { id } of jobs)
       expect(await hf.get(id)).toMatchObject({ state: 'dlq', lastFailure: { code: 'TIMEOUT' } })
@@ -225,7 +225,7 @@ it('F7 work --until-empty whose slots are all lost says so and ends, too', async
   await Promise.all(jobs.map(({ pid }) => pid()))
   const { code, stdout, stderr } = await within(run.ended, 'the process ends')
   expect({ isFailure: code !== 0, stdout }).toEqual({ isFailure: true, stdout: '' })
-  expect(stderr).toMatch(/cannot be ended/)
+  expect(stderr).toMatch(/cannot be terminated/)
 })
 
 it('a handler process dies with its parent, also in an endless loop', async () => {

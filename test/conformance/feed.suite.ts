@@ -171,7 +171,7 @@ export function feedSuite({ capabilities, harness }: SuiteContext): void {
     expect(await hf.streams()).toEqual([])
     expect(await codeOf(jobs.publish('completed', {} as never))).toBe('INVALID_ARGUMENT')
     expect(await codeOf(jobs.publishMany([]))).toBe('INVALID_ARGUMENT')
-    expect((await rejection(() => void hf.stream(FEED, { partitions: 1 }))).message).toContain('feed of connect')
+    expect((await rejection(() => void hf.stream(FEED, { partitions: 1 }))).message).toContain('feed option of connect')
     const skip = jobs.consume('audit', () => {}, { onPoison: 'skip' })
     expect(await codeOf(skip)).toBe('INVALID_ARGUMENT')
     for (const feed of [1, { keep: 'soon' }, { max: 0 }, { changes: 'none' }] as never[])

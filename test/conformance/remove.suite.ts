@@ -52,7 +52,7 @@ export function removeSuite({ harness }: SuiteContext): void {
       for (const options of [{}, undefined])
         await expect(hf.purge('default', options as never)).rejects.toMatchObject({
           code: 'INVALID_STATE',
-          message: expect.stringContaining('state is missing: say which jobs go'),
+          message: expect.stringContaining('state is missing: pass the states to delete'),
         })
       expect(await hf.purge('default', { state: ['queued', 'scheduled', 'retry_wait', 'completed'] })).toBe(0)
       expect(await settle(raw, complete(lease))).toBe('applied')

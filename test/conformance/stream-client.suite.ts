@@ -105,7 +105,7 @@ export function streamClientSuite(context: SuiteContext): void {
     await ordersOf(hf, 3).groups()
     const error = await rejection(ordersOf(hf, 4).publish('created', { id: 1 }))
     expect(error).toMatchObject({ code: 'INVALID_ARGUMENT', details: { stored: 3 } })
-    expect(error.message).toContain('orders has 3, not 4')
+    expect(error.message).toContain('orders has 3 partitions, not 4')
     expect((await hf.streams()).map(({ stream, partitions }) => [stream, partitions.length])).toEqual([['orders', 3]])
     await hf.stream('orders', { keep: { age: '1h', events: 10 } }).publish('created', 1)
     expect((await hf.streams())[0]?.keep).toEqual({ ageMs: HOUR, events: 10 })

@@ -252,7 +252,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
         harness().connect({ topics: { orders: { partitions: 257 } } }),
       ]
       expect(await Promise.all(refused.map(codeOf))).toEqual(refused.map(() => 'INVALID_ARGUMENT'))
-      await expect(refused.at(-2)).rejects.toThrow('the store has 4, not 5')
+      await expect(refused.at(-2)).rejects.toThrow('the topic has 4 partitions, not 5')
       expect((await hf.stats()).total).toBe(0)
       await hf.enqueue('plain', 1, { queue: 'bills' })
       await expect(harness().connect({ topics: { bills: { partitions: 1 } } })).rejects.toThrow('has ordinary jobs')

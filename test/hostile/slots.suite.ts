@@ -87,7 +87,7 @@ export function slotsSuite({ harness }: SuiteContext): void {
       await hf.enqueueMany(inputs.map((input) => ({ job: isolated, input, options })))
       try {
         const running = hf.runUntilEmpty({ handlers: [inThread(isolated, MODULE)], concurrency: 2, killGrace: 50 })
-        const refusal = { code: 'INTERNAL', message: expect.stringMatching(/cannot be ended/) }
+        const refusal = { code: 'INTERNAL', message: expect.stringMatching(/cannot be terminated/) }
         await expect(within(running, 'it gives up')).rejects.toMatchObject(refusal)
         // The slot of the first that was lost may have been used once more before the second was.
         expect((await hf.stats()).counts.queued).toBeGreaterThan(0)

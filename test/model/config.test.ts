@@ -296,9 +296,7 @@ describe('numbers and options', () => {
 
   test('a call of another library names the one that is meant, and shows in no list of what a client has', () => {
     const client = withForeignCalls({ enqueue: () => {} })
-    expect(() => Reflect.get(client, 'add')('greet', {})).toThrow(
-      'hf.add: there is no such call; here it is hf.enqueue(',
-    )
+    expect(() => Reflect.get(client, 'add')('greet', {})).toThrow('hf.add does not exist in Holdfast. Use hf.enqueue(')
     expect(Object.keys({ ...client })).toEqual(['enqueue'])
   })
 

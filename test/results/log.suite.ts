@@ -1,4 +1,4 @@
-/** What handlers say of their jobs, stored in bounds: progress and log lines, inline and in threads, fenced by the lease. */
+/** Job logs and progress: size limits, batching and fencing by the lease, for inline handlers and threads. */
 import {
   type AppContext,
   defineJob,
@@ -24,7 +24,7 @@ const THREADS = new URL('../support/handlers/conformance.mjs', import.meta.url)
 
 type Run = (input: string, ctx: JobContext<AppContext>) => unknown
 
-/** Counts what is asked of a store: messages of each type, and turns that carry a note. */
+/** Counts store calls by type, and the ack-and-claim calls that carry a job update. */
 function counting(counts: Map<string, number>): (backend: Backend) => Backend {
   const count = (name: string): void => void counts.set(name, (counts.get(name) ?? 0) + 1)
   return (backend) =>
@@ -40,7 +40,7 @@ function counting(counts: Map<string, number>): (backend: Backend) => Backend {
 export function logSuite({ harness }: SuiteContext): void {
   const client = harness
 
-  /** One job of that handler, to its end. */
+  /** Runs one job with this handler until it finishes. */
   async function ran(run: Run | Handler<AppContext>, options: Partial<WorkerOptions> = {}, input = 'x') {
     const hf = await client().connect()
     const handler = typeof run === 'function' ? handle(task, run) : run
@@ -54,8 +54,8 @@ export function logSuite({ harness }: SuiteContext): void {
     return { hf, id: job.id, outcome }
   }
 
-  describe('logs of jobs', () => {
-    it('WS-52 are stored in order with level, fields and attempt, and read by any client', async () => {
+  describe('job logs', () => {
+    it('are stored in order with level, fields and attempt, and any client can read them', async () => {
       const { id } = await ran((_, ctx) => {
         ctx.log.debug('not stored')
         ctx.log.info({ n: 1, deep: { list: [1, 'a'] } }, 'first')
@@ -76,7 +76,7 @@ export function logSuite({ harness }: SuiteContext): void {
       for (const { at } of lines) expect(Math.abs(at - client().now())).toBeLessThan(60_000)
     })
 
-    it('WS-52 come page by page, and what is behind a cursor', async () => {
+    it('are paginated with a cursor', async () => {
       const { hf, id } = await ran((_, ctx) => {
         for (let line = 0; line < 7; line += 1) ctx.log.info(`line ${line}`)
       })
@@ -89,7 +89,7 @@ export function logSuite({ harness }: SuiteContext): void {
       expect(await codeOf(hf.logs(id, { limit: 501 }))).toBe('INVALID_ARGUMENT')
     })
 
-    it('WS-52 keep the newest lines over all attempts, or none', async () => {
+    it('retain the newest lines across attempts, or none with keepLogs: 0', async () => {
       const { hf, id } = await ran(
         (_, ctx) => {
           for (let line = 0; line < 4; line += 1) ctx.log.info(`${ctx.attempt}.${line}`)
@@ -104,7 +104,7 @@ export function logSuite({ harness }: SuiteContext): void {
       expect(await none.hf.logs(none.id)).toEqual([])
     })
 
-    it('WS-52 bound every line, and run no code of what is logged', async () => {
+    it('truncate long lines and never call getters or toJSON of logged values', async () => {
       let calls = 0
       const hostile = {
         get secret() {
@@ -141,7 +141,7 @@ export function logSuite({ harness }: SuiteContext): void {
       ['in a thread', inThread(task, THREADS)],
       ['in a process', inThread(task, THREADS, { isolation: 'process' })],
     ] as const) {
-      it(`O8 fail no attempt ${where}, whatever is logged, and run no code of it for a logger either`, async () => {
+      it(`never fail an attempt ${where} or run code of a logged value, even with a logger`, async () => {
         const written: string[] = []
         const logger = pino({ level: 'error' }, { write: (line: string) => written.push(line) })
         const hf = await client().connect({ logger })
@@ -156,7 +156,7 @@ export function logSuite({ harness }: SuiteContext): void {
       })
     }
 
-    it('WS-52 go with their job, and no list shows them', async () => {
+    it('are deleted with their job and do not appear in lists', async () => {
       const hf = await client().connect({ keepCompleted: 1_000 })
       const worker = await client().worker(hf, {
         handlers: [handle(task, (_, ctx) => ctx.log.info({ token: 'hush' }, 'canary'))],
@@ -171,7 +171,7 @@ export function logSuite({ harness }: SuiteContext): void {
       expect(await hf.logs(job.id)).toEqual([])
     })
 
-    it('C134 lines of a hundred jobs in threads stay in order, each with its job', async () => {
+    it('stay in order and with their own job when many jobs share threads', async () => {
       const hf = await client().connect()
       const handlers = [inThread(defineJob('thread'), THREADS)]
       const worker = await client().worker(hf, { handlers, concurrency: 2, keepLogs: 20 })
@@ -188,8 +188,8 @@ export function logSuite({ harness }: SuiteContext): void {
     })
   })
 
-  describe('last words', () => {
-    it('WS-52 of a thread that dies are stored with its attempt', async () => {
+  describe('the final log lines', () => {
+    it('of a crashing thread are stored with its attempt', async () => {
       const hf = await client().connect()
       const handlers = [inThread(defineJob('thread'), THREADS)]
       const worker = await client().worker(hf, { handlers })
@@ -211,7 +211,7 @@ export function logSuite({ harness }: SuiteContext): void {
       ],
       ['in a thread', inThread(task, new URL('../support/handlers/floods.mjs', import.meta.url))],
     ] as const) {
-      it(`WS-52 a hundred thousand values of a handler ${where} cost a few writes, and the last one is stored`, async () => {
+      it(`coalesces 100,000 updates from a handler ${where} into a few writes, and stores the last value`, async () => {
         const counts = new Map<string, number>()
         const hf = await client().connect({ wrap: counting(counts) })
         const worker = await client().worker(hf, { handlers: [handler] })
@@ -225,7 +225,7 @@ export function logSuite({ harness }: SuiteContext): void {
       })
     }
 
-    it('WS-52 is read while the job runs, latest value first', async () => {
+    it('can be read while the job runs, and has the latest value', async () => {
       const hf = await client().connect()
       const seen = gate()
       const job = await hf.enqueue(task, 'x')
@@ -247,7 +247,7 @@ export function logSuite({ harness }: SuiteContext): void {
       await job.result()
     })
 
-    it('C003 is refused once the lease is lost, with all that is logged after', async () => {
+    it('is rejected after the lease is lost, and later log lines are dropped', async () => {
       const hf = await client().connect()
       const other = await client().connect()
       const [started, stolen, told] = [gate(), gate(), gate<readonly (string | undefined)[]>()]
@@ -258,7 +258,7 @@ export function logSuite({ harness }: SuiteContext): void {
         started.open()
         await stolen.passed
         ctx.log.info('after')
-        // Within the interval of the last write a value may be taken on trust, but not for ever.
+        // An update within the write interval can resolve without reaching the store, but a later one must be rejected.
         const refused = await eventually(() => codeOf(ctx.progress('late')).catch(() => null), 'a refusal')
         told.open([refused, await codeOf(ctx.progress('later'))])
       })
@@ -272,7 +272,7 @@ export function logSuite({ harness }: SuiteContext): void {
       expect((await hf.logs(job.id)).map(({ msg }) => msg)).toEqual(['before'])
     })
 
-    it('WS-52 of a job that says nothing costs nothing, and the last words of one that does go with its end', async () => {
+    it('causes no write for a silent job, and final log lines are sent with the ack', async () => {
       const counts = new Map<string, number>()
       const hf = await client().connect({ wrap: counting(counts) })
       const worker = await client().worker(hf, {

@@ -1,4 +1,7 @@
-/** What is stored is what a value was when it was given: whatever becomes of the caller's objects, or of those that a handler got. */
+/**
+ * Values are copied when they are passed in. Later mutations by the caller, a handler or a reader do not affect the
+ * store.
+ */
 import { defineJob, handle, inThread, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
@@ -9,7 +12,7 @@ import sameObject from '../support/handlers/same-object.mjs'
 const SAME_OBJECT_MODULE = new URL('../support/handlers/same-object.mjs', import.meta.url)
 
 const numbered = z.object({ n: z.number() })
-/** Looks at the value only after the caller has gone on. */
+/** An asynchronous schema, which finishes after the caller has continued. */
 const later = numbered.refine(async ({ n }) => n > 0)
 const slow = {
   '~standard': {
@@ -31,8 +34,8 @@ const SCHEMAS = [
 const FIRST = [{ list: [1] }, { at: { n: 1 } }]
 
 export function momentSuite({ harness }: SuiteContext): void {
-  describe('the moment at which a value counts', () => {
-    it.each(SCHEMAS)('is the call of enqueue and enqueueMany, for inputs, metadata and options: %s', async (_, job) => {
+  describe('value snapshots', () => {
+    it.each(SCHEMAS)('enqueue and enqueueMany copy inputs, metadata and options at the call: %s', async (_, job) => {
       const hf = await harness().connect()
       const input = { n: 0 }
       const options = { priority: 0, metadata: { at: { n: 0 } } }
@@ -52,7 +55,7 @@ export function momentSuite({ harness }: SuiteContext): void {
       )
     })
 
-    it('is the same for a schema: it is shown what is stored', async () => {
+    it('an asynchronous schema validates the copied input', async () => {
       const hf = await harness().connect()
       const [, job] = SCHEMAS[3]
       const input: { n: unknown } = { n: 'none' }
@@ -62,7 +65,7 @@ export function momentSuite({ harness }: SuiteContext): void {
       expect((await hf.stats()).total).toBe(0)
     })
 
-    it.each(['inline', 'thread'] as const)('is the call of ctx.enqueue: %s', async (where) => {
+    it.each(['inline', 'thread'] as const)('ctx.enqueue copies its arguments at the call: %s', async (where) => {
       const hf = await harness().connect()
       const job = defineJob<null, string[]>('task')
       const handler = where === 'inline' ? handle(job, sameObject) : inThread(job, SAME_OBJECT_MODULE)
@@ -73,7 +76,7 @@ export function momentSuite({ harness }: SuiteContext): void {
       for (const next of stored) expect(next?.runAt).toBe(Date.UTC(2100, 0, 31, 8))
     })
 
-    it('is before the handler: what it does to its input and metadata is not stored, nor given to the next attempt', async () => {
+    it('changes that a handler makes to its input and metadata are not stored or passed to the next attempt', async () => {
       const hf = await harness().connect()
       const job = defineJob<{ list: number[] }>('task', { retry: retry.immediate(2) })
       const seen: unknown[] = []
@@ -93,7 +96,7 @@ export function momentSuite({ harness }: SuiteContext): void {
       expect([stored?.input, stored?.metadata]).toEqual(FIRST)
     })
 
-    it('is the answer: what a reader does to a record changes no other', async () => {
+    it('mutating a returned record does not affect later reads', async () => {
       const hf = await harness().connect()
       const job = defineJob<number>('task', { retry: retry.none() })
       const handler = handle(job, () => {

@@ -1,4 +1,4 @@
-/** What handlers return: when they do the work is done, whatever it is that they return. */
+/** Handler outputs. Without an output schema, a handler that returns has succeeded, whatever it returns. */
 import { defineJob, handle, inThread, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
@@ -9,7 +9,7 @@ import { silent } from '../support/silent.ts'
 
 const ODD_MODULE = new URL('../support/handlers/odd-output.mjs', import.meta.url)
 
-/** What comes of each, and what is said to be missing. */
+/** The stored output of each case, and the expected warning about dropped parts. */
 const KEPT: readonly [name: string, output: unknown, missing: string | null][] = [
   ['decimal', { price: '12.50' }, null],
   ['document', { _id: { hex: 'a1' }, png: Buffer.from('abc') }, null],
@@ -40,7 +40,7 @@ export function outputSuite({ harness }: SuiteContext): void {
 
   describe('outputs', () => {
     it.each(['inline', 'thread', 'process'] as const)(
-      'never fail a handler that promised none: what can be taken for data is kept, the rest is noted: %s',
+      'without a schema never fail the job: serializable parts are stored and dropped parts are logged: %s',
       async (where) => {
         const { hf, odd, warnings } = await scene(where)
         for (const [name, output, missing] of KEPT) {
@@ -59,20 +59,23 @@ export function outputSuite({ harness }: SuiteContext): void {
             { level: 'warn', fields: { why: expect.stringContaining(why) } },
           ])
         }
-        // One a second at the most.
+        // Warnings are limited to one per second.
         expect(warnings[0]?.why).toContain('output.bytes: ')
         expect(warnings.length).toBeLessThan(KEPT.length)
       },
     )
 
-    it.each(['inline', 'thread'] as const)('that were promised are there whole, or BAD_OUTPUT: %s', async (where) => {
-      const { hf, odd } = await scene(where, { output: z.any() })
-      expect(await within((await hf.enqueue(odd, 'decimal')).result(), 'the job ends')).toEqual({ price: '12.50' })
-      for (const [name, why] of [['functions', 'output.f: a function'], ...LEFT_OUT] as const) {
-        const error = await within(rejection((await hf.enqueue(odd, name)).result()), 'the job ends')
-        const failure = { code: 'BAD_OUTPUT', message: expect.stringContaining(why) }
-        expect(error).toMatchObject({ code: 'JOB_DEAD', details: { failure } })
-      }
-    })
+    it.each(['inline', 'thread'] as const)(
+      'with a schema are stored whole or fail with BAD_OUTPUT: %s',
+      async (where) => {
+        const { hf, odd } = await scene(where, { output: z.any() })
+        expect(await within((await hf.enqueue(odd, 'decimal')).result(), 'the job ends')).toEqual({ price: '12.50' })
+        for (const [name, why] of [['functions', 'output.f: a function'], ...LEFT_OUT] as const) {
+          const error = await within(rejection((await hf.enqueue(odd, name)).result()), 'the job ends')
+          const failure = { code: 'BAD_OUTPUT', message: expect.stringContaining(why) }
+          expect(error).toMatchObject({ code: 'JOB_DEAD', details: { failure } })
+        }
+      },
+    )
   })
 }

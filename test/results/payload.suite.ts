@@ -1,4 +1,4 @@
-/** Values that producers and handlers pass: dates, big integers, sizes, every script. Cases C112, C113, C117, C118, C120. */
+/** Serialization of inputs and outputs: dates, bigints, size limits and Unicode. */
 import { defineJob, handle, inThread, type JobContext, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { SuiteContext } from '../conformance/harness.ts'
@@ -10,7 +10,7 @@ const KINDS_MODULE = new URL('../support/handlers/kinds.mjs', import.meta.url)
 const SCRIPTS = ['😀𝒳', 'שלום عربى', 'e\u0301\u0327', 'a\u2028b\u2029c', '\ufeffbom', 'NUL \u0000 in it', '漢字']
 
 export function payloadSuite({ harness }: SuiteContext): void {
-  /** What came of one job: what its handler was given, and what was given back. */
+  /** Runs one job and returns the input that its handler received and the job's outcome. */
   async function through(input: unknown, run: (input: unknown, ctx: JobContext) => unknown = (value) => value) {
     const hf = await harness().connect()
     const given: unknown[] = []
@@ -29,14 +29,14 @@ export function payloadSuite({ harness }: SuiteContext): void {
   }
 
   describe('payloads and results', () => {
-    it('C112 a Date is a Date for the handler and in the result', async () => {
+    it('preserves a Date in the input and the result', async () => {
       const { given, outcome } = await through({ d: new Date(0), list: [new Date(86_400_000)] })
       expect(given).toEqual({ d: new Date(0), list: [new Date(86_400_000)] })
       expect(outcome).toEqual(given)
       expect((outcome as { d: unknown }).d).toBeInstanceOf(Date)
     })
 
-    it('C113 a bigint is carried, and what cannot be is refused at the call with its path', async () => {
+    it('preserves a bigint, and rejects an unserializable value at enqueue with its path', async () => {
       const { given, outcome } = await through({ n: 10n ** 30n })
       expect([given, outcome]).toEqual([{ n: 10n ** 30n }, { n: 10n ** 30n }])
       const hf = await harness().connect()
@@ -44,7 +44,7 @@ export function payloadSuite({ harness }: SuiteContext): void {
       expect(refused).toMatchObject({ code: 'INVALID_PAYLOAD', details: { path: 'input.n.deep[0]' } })
     })
 
-    it('C117 one limit in bytes of UTF-8, at the door and to the byte; lists carry no payload', async () => {
+    it('enforces the exact size limit in UTF-8 bytes at enqueue, and omits payloads from lists', async () => {
       const limit = 1_048_576
       const hf = await harness().connect()
       // Quotes around a text take two bytes, and a euro sign takes three.
@@ -61,7 +61,7 @@ export function payloadSuite({ harness }: SuiteContext): void {
       expect(JSON.stringify(jobs).length).toBeLessThan(5_000)
     })
 
-    it('C118 every script comes back as it was: payload, result, progress, log, metadata and error', async () => {
+    it('preserves Unicode text in the payload, result, progress, log, metadata and error', async () => {
       const all = SCRIPTS.join(' | ')
       const { hf, id, given, outcome } = await through(SCRIPTS, async (value, ctx) => {
         await ctx.progress(all)
@@ -77,7 +77,7 @@ export function payloadSuite({ harness }: SuiteContext): void {
       expect(failed.outcome).toMatchObject({ details: { failure: { message: all, name: SCRIPTS[0] } } })
     })
 
-    it('C118 a million euro signs in an error are cut to 2 kB of UTF-8, between characters', async () => {
+    it('truncates a long error message to 2 kB of UTF-8 at a character boundary', async () => {
       const { hf, id } = await through('x', () => {
         const error = new Error('€'.repeat(1_000_000), { cause: new Error('€'.repeat(1_000_000)) })
         error.stack = '€'.repeat(1_000_000)
@@ -96,7 +96,7 @@ export function payloadSuite({ harness }: SuiteContext): void {
     })
 
     it.each(['inline', 'thread', 'process'] as const)(
-      'every kind of value is the same for the handler, in its progress, in what it enqueues and in its result: %s',
+      'preserves every supported type in the input, progress, ctx.enqueue and result: %s',
       async (where) => {
         const hf = await harness().connect()
         const kinds = defineJob<unknown, unknown>('kinds', { retry: retry.none() })
@@ -131,7 +131,7 @@ export function payloadSuite({ harness }: SuiteContext): void {
       },
     )
 
-    it('C120 whatever is thrown is a failure with a reason, and none of its code runs', async () => {
+    it('converts any thrown value to a failure with a message, without running its code', async () => {
       let calls = 0
       const run = (): never => {
         calls += 1

@@ -1,4 +1,4 @@
-/** The progress of a job as it comes: followed from any process, and as an event of its worker. */
+/** Live progress: the iterator, which works from any process, and the worker's `progress` event. */
 import { defineJob, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { SuiteContext } from '../conformance/harness.ts'
@@ -17,14 +17,14 @@ async function all(feed: AsyncIterable<unknown>, seen: (value: unknown) => void 
 
 export function progressSuite({ harness }: SuiteContext): void {
   describe('progress', () => {
-    it('is followed from any process until the job has ended, and is an event of its worker', async () => {
+    it('can be followed from any client until the job finishes, and is emitted by the worker', async () => {
       const [hf, other] = [await harness().connect(), await harness().connect()]
       const values = [{ done: 1n }, 0.5, null, 'last']
       const seen = values.map(() => gate())
       const handler = handle(task, async (_, ctx) => {
         for (const [index, value] of values.entries()) {
           await ctx.progress(value)
-          // The last one goes with the end of the job.
+          // The last value is sent with the ack.
           if (index < values.length - 1) await seen[index]?.passed
         }
         return 'out'
@@ -43,7 +43,7 @@ export function progressSuite({ harness }: SuiteContext): void {
       expect(await all(other.progress(job.id))).toEqual(['last'])
     })
 
-    it('ends with a job that is cancelled, removed or not there, and when nobody wants it any more', async () => {
+    it('ends when the job is cancelled, removed or missing, on return(), and when the client closes', async () => {
       const hf = await harness().connect()
       const [cancelled, removed, left, last] = await hf.enqueueMany(
         [1, 2, 3, 4].map((input) => ({ job: task, input, options: { delay: '1h' } })),
@@ -60,7 +60,7 @@ export function progressSuite({ harness }: SuiteContext): void {
       await feed.return()
       expect([await next, await feed.next()]).toEqual([{ done: true }, { done: true }])
       const open = codeOf(all(last.progress()))
-      // It is asked for by now.
+      // After this round trip, the iterator's `next()` is pending.
       await hf.get(last.id)
       await hf.close()
       expect(await open).toBe('CLOSED')

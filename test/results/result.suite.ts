@@ -1,4 +1,4 @@
-/** `result()` in any process: what it gives, how it rejects, and what many who wait cost the store. */
+/** `result()` from any process: its values, its errors, and the load that many waiters put on the store. */
 import { defineJob, handle, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
@@ -11,7 +11,7 @@ const UNKNOWN = 'default/01JDY5ABCDEFGHJKMNPQRSTVWX'
 
 export function resultSuite({ harness }: SuiteContext): void {
   describe('results', () => {
-    it('WS-52 are given to a client that has the id alone, and to any number of those who wait', async () => {
+    it('are delivered to any number of waiters, including a client that has only the id', async () => {
       const hf = await harness().connect()
       const other = await harness().connect()
       const job = await hf.enqueue(task, 20)
@@ -21,7 +21,7 @@ export function resultSuite({ harness }: SuiteContext): void {
       expect(await other.result(job.id)).toEqual({ twice: 40 })
     })
 
-    it('WS-52 reject with the failure of a dead job, a cancellation, the state at the time-out, or that nothing is there', async () => {
+    it('reject for a dead job, a cancelled job, a timeout and an unknown id, with details', async () => {
       const hf = await harness().connect()
       const other = await harness().connect()
       const dead = await hf.enqueue(task, 'x')
@@ -60,7 +60,7 @@ export function resultSuite({ harness }: SuiteContext): void {
       expect(await codeOf(other.result(late.id, { timeout: 'soon' } as never))).toBe('INVALID_DURATION')
     })
 
-    it('WS-52 are kept as long as asked: for a time, not at all, or as long as the job', async () => {
+    it('are retained according to keepResult: for a duration, not at all, or as long as the job', async () => {
       const hf = await harness().connect({ keepCompleted: '1d' })
       const worker = await harness().worker(hf, { handlers: [handle(task, (input) => input)] })
       const [none, short, long, nothing] = await hf.enqueueMany([
@@ -84,7 +84,7 @@ export function resultSuite({ harness }: SuiteContext): void {
       expect(await long.result()).toBe('c')
     })
 
-    it('WS-52 a thousand who wait cost a bounded number of calls', async () => {
+    it('need a bounded number of store calls for 1,000 waiters', async () => {
       const counts = { states: 0, jobs: 0, ids: 0 }
       const counted = (backend: Backend): Backend =>
         over(backend, {
@@ -110,12 +110,12 @@ export function resultSuite({ harness }: SuiteContext): void {
       mayRun.open()
       expect(await within(results, 'all results')).toEqual(jobs.map((_, n) => n))
       const elapsedMs = performance.now() - startedAt
-      // Each job is read once, and no more than one look begins in 20 ms however many wait.
+      // Each job is read once, and at most one poll starts every 20 ms, however many callers wait.
       expect(counts.ids).toBe(1_000)
       expect(counts.states).toBeLessThanOrEqual(1 + elapsedMs / 20)
     })
 
-    it('WS-52 are hinted at by the store when a job ends in another client, and only then looked at', async () => {
+    it('receive a store notification when a job finishes in another client', async () => {
       const hints = { count: 0, queues: [] as string[] }
       const heard = (backend: Backend): Backend =>
         over(backend, {
@@ -131,7 +131,7 @@ export function resultSuite({ harness }: SuiteContext): void {
       const other = await harness().connect({ wrap: heard })
       await harness().worker(hf, { handlers: [handle(task, (n) => n)] })
       const never = rejection(other.result((await hf.enqueue(task, 'x', { delay: '1h' })).id, { timeout: '30s' }))
-      // The first ones may end before the word that somebody waits has come round.
+      // The first jobs can finish before the subscription is active.
       await eventually(async () => {
         await (await hf.enqueue(task, 1)).result()
         return hints.count > 0

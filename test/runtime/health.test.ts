@@ -40,23 +40,25 @@ describe('a worker', () => {
   it('is not when a claim failed, with the reason', () => {
     const lastError = new HoldfastError('STORE_DENIED', 'not yours')
     expect(problemsOf({ failuresInARow: 1, lastError, lastClaimMs: 2_000 })).toEqual([
-      'its last claim failed: not yours (the last that worked was 2 s ago)',
+      'its last claim failed: not yours (the last successful claim was 2 s ago)',
     ])
     expect(problemsOf({ failuresInARow: 3, lastError, lastClaimMs: null })).toEqual([
-      'its last 3 claims failed: not yours (none was answered before)',
+      'its last 3 claims failed: not yours (no claim has succeeded yet)',
     ])
-    expect(problemsOf({ lastClaimMs: null })).toEqual(['no claim of it has been answered yet'])
+    expect(problemsOf({ lastClaimMs: null })).toEqual(['no claim has succeeded yet'])
   })
 
   it('is not when it stands still with a free slot', () => {
     expect(problemsOf({ running: 1, quietMs: 15_000 })).toEqual([])
-    expect(problemsOf({ running: 1, quietMs: 15_100 })).toEqual(['it has a free slot and has not claimed for 15.1 s'])
+    expect(problemsOf({ running: 1, quietMs: 15_100 })).toEqual(['has a free slot but has not claimed for 15.1 s'])
   })
 
   it('is not when it has given up, or was blocked for longer than its leases are kept', () => {
-    expect(problemsOf({ fatal: new Error('enough'), failuresInARow: 9 })).toEqual(['it has given up: enough'])
+    expect(problemsOf({ fatal: new Error('enough'), failuresInARow: 9 })).toEqual([
+      'stopped after a fatal error: enough',
+    ])
     expect(problemsOf({ blockedMs: 30_000 })).toEqual([
-      'the main loop stood still for 30 s, longer than its leases are kept',
+      'the event loop was blocked for 30 s, long enough for leases to expire',
     ])
   })
 })
@@ -106,7 +108,9 @@ describe('health()', () => {
     await virtual.world.run(11_000)
     const ill = await healthOf(virtual)
     expect(ill).toMatchObject({ ok: false, store: { ok: true }, claiming: { ok: false } })
-    expect(ill.problems[0]).toMatch(/^worker \S+: its last \d+ claims failed: no claims \(the last that worked was \d/)
+    expect(ill.problems[0]).toMatch(
+      /^worker \S+: its last \d+ claims failed: no claims \(the last successful claim was \d/,
+    )
     isRefusing = false
     await virtual.world.run(15_000)
     expect(await healthOf(virtual)).toMatchObject({ ok: true, problems: [] })

@@ -20,7 +20,8 @@ it('a worker whose queues hold none of those of its contracts says so, once', as
   await hf.worker({ handlers: mailers, queues: ['mail', 'default'] })
   expect(said).toEqual([])
   for (const id of ['one', 'two']) await hf.worker({ handlers: mailers, queues: ['mial', 'post'], id })
-  const text = 'the worker takes jobs of the queues mial, post, but the contracts of its handlers enqueue into mail'
+  const text =
+    "the worker claims from the queues mial, post, but its job definitions use mail. Check the worker's queues option"
   expect(said).toEqual([[{ code: 'OTHER_LANES', worker_id: 'one' }, text]])
   await hf.close()
 })

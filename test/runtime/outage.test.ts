@@ -101,7 +101,7 @@ describe.each<Absence>(['silent', 'refusing'])('stop while the store is %s', (ab
     // The worker's own 30 s, the silence after them, and the 5 s of the store.
     expect(await timeOf(virtual, closing)).toBeLessThan(36_000)
     expect(['STORE_TIMEOUT', 'STORE_UNAVAILABLE']).toContain(await enqueued)
-    expect(virtual.warnings.at(-1)?.msg).toBe('the store was left without an orderly end')
+    expect(virtual.warnings.at(-1)?.msg).toBe('timed out while closing the store')
     const { eventsFired } = virtual.world
     await virtual.world.run(virtual.world.time + 3_600_000)
     expect(virtual.world.eventsFired).toBe(eventsFired)

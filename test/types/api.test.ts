@@ -1,4 +1,4 @@
-/** The types that users meet: what is inferred, and what must not compile. */
+/** The public types: what the compiler infers, and what it must reject. */
 import {
   connect,
   defineJob,
@@ -25,7 +25,7 @@ const email = defineJob('email', {
 const outputOnly = defineJob('output-only', { output: z.object({ ok: z.boolean() }) })
 const plain = defineJob<{ readonly name: string }, number>('plain')
 
-test('a handler gets the parsed input and returns what the output schema takes; result() gives what it makes', async () => {
+test('infers the handler input, the handler return type and the result type from the schemas', async () => {
   const hf = await connect('memory:')
   handle(email, (input) => {
     expectTypeOf(input.at).toEqualTypeOf<Date>()
@@ -38,7 +38,7 @@ test('a handler gets the parsed input and returns what the output schema takes; 
   await hf.close()
 })
 
-test('a stream knows its events, by name or from schemas', async () => {
+test('infers the event types of a stream from a type parameter or from schemas', async () => {
   const hf = await connect('memory:')
   const named = hf.stream<{ created: { id: number }; paid: Date }>('named')
   const checked = hf.stream('checked', { events: { created: z.object({ id: z.number() }) } })
@@ -57,7 +57,7 @@ test('a stream knows its events, by name or from schemas', async () => {
   await hf.close()
 })
 
-test('what does not fit does not compile', async () => {
+test('rejects a wrong input, option or return type at compile time', async () => {
   const hf = await connect('memory:')
   const never = async (): Promise<void> => {
     // @ts-expect-error the input is a name
@@ -79,7 +79,7 @@ test('what does not fit does not compile', async () => {
   await hf.close()
 })
 
-test('each entry of enqueueMany has the input of its own contract', async () => {
+test('checks each entry of enqueueMany against its own job definition', async () => {
   const hf = await connect('memory:')
   await hf.enqueueMany([
     { job: plain, input: { name: 'x' } },
@@ -108,7 +108,7 @@ test('each entry of enqueueMany has the input of its own contract', async () => 
   await hf.close()
 })
 
-test('the context of a handler is what its annotation says, and its worker must give it', async () => {
+test('requires a worker to provide the context that its handlers declare', async () => {
   interface Mailing {
     readonly mailer: { send(to: string): number }
   }
@@ -145,7 +145,7 @@ test('the context of a handler is what its annotation says, and its worker must 
   await hf.close()
 })
 
-test('options of a worker may be put together in a variable, also where their context is not known yet', async () => {
+test('accepts worker options from a variable, including a generic context type', async () => {
   interface Mailing {
     readonly mailer: string
   }
@@ -164,7 +164,7 @@ test('options of a worker may be put together in a variable, also where their co
   await hf.close()
 })
 
-test('XState and its inspectors take the machine and its events', () => {
+test('the job machine and its events are compatible with XState and its inspectors', () => {
   const actor = createActor(jobMachine)
   expectTypeOf(actor.getSnapshot().value).toEqualTypeOf<JobState | 'new'>()
   expectTypeOf(actor.send).parameter(0).toEqualTypeOf<JobEvent>()
@@ -172,7 +172,7 @@ test('XState and its inspectors take the machine and its events', () => {
   expectTypeOf<(event: InspectionEvent) => void>().toExtend<Inspect>()
 })
 
-test('logs are lines of plain data, and a result by id is of the type that is asked for', async () => {
+test('types log lines as plain data, and a result by id as the requested type', async () => {
   const hf = await connect('memory:')
   const lines = await hf.logs('default/01JDY5ABCDEFGHJKMNPQRSTVWX')
   expectTypeOf(lines).toEqualTypeOf<readonly LogLine[]>()
@@ -182,7 +182,7 @@ test('logs are lines of plain data, and a result by id is of the type that is as
   await hf.close()
 })
 
-test('a contract with a schema for its input alone may say what its output is', async () => {
+test('a job definition with only an input schema can declare its output type', async () => {
   const hf = await connect('memory:')
   const mail = defineJob<{ to: string }, number>('mail', { input: z.object({ to: z.string() }) })
   const dated = defineJob<{ at: string }, number, { at: Date }>('dated', {

@@ -1,4 +1,4 @@
-/** `enqueueTx` takes the transactions of the libraries as they are typed, without a cast, and not the pools beside them. */
+/** `enqueueTx` accepts the transaction types of the supported libraries without a cast, and rejects their pools. */
 import type Database from 'better-sqlite3'
 import type { BetterSQLite3Database } from 'drizzle-orm/better-sqlite3'
 import type { NodePgDatabase } from 'drizzle-orm/node-postgres'
@@ -16,10 +16,10 @@ interface Tables {
   readonly orders: { readonly id: number; readonly customer: string | null }
 }
 
-/** What a function that is given a transaction is called with. */
+/** The type of the first parameter of a transaction callback. */
 type First<Run> = Run extends (transaction: infer T, ...rest: never) => unknown ? T : never
 
-test('every transaction is taken', () => {
+test('accepts the transaction type of every supported library', () => {
   expectTypeOf<Client>().toExtend<Transaction>()
   expectTypeOf<PoolClient>().toExtend<Transaction>()
   expectTypeOf<TransactionSql>().toExtend<Transaction>()
@@ -37,7 +37,7 @@ test('every transaction is taken', () => {
   expectTypeOf<TransactionHandle>().toExtend<Transaction>()
 })
 
-test('every library opens one for a step as the manual says', () => {
+test('accepts the documented transaction option for every supported library', () => {
   const opens = <Library>(how: (library: Library) => OpenTransaction) => how
   opens<Kysely<Tables>>((db) => (work) => db.transaction().execute(work))
   opens<NodePgDatabase>((db) => (work) => db.transaction(work))
@@ -49,7 +49,7 @@ test('every library opens one for a step as the manual says', () => {
   expectTypeOf<Pool>().not.toExtend<First<First<OpenTransaction>>>()
 })
 
-test('what is no transaction is not', () => {
+test('rejects pools, database objects and other values that are not transactions', () => {
   expectTypeOf<Pool>().not.toExtend<Transaction>()
   expectTypeOf<Sql>().not.toExtend<Transaction>()
   expectTypeOf<Kysely<Tables>>().not.toExtend<Transaction>()
@@ -62,7 +62,7 @@ test('what is no transaction is not', () => {
   expectTypeOf<undefined>().not.toExtend<Transaction>()
 })
 
-test('input and output are those of the contract', () => {
+test('infers the input and output of enqueueTx from the job definition', () => {
   const job = defineJob('job', { input: z.object({ to: z.string() }), output: z.string().transform(Number) })
   const never = async (hf: Holdfast, client: Client): Promise<void> => {
     const handle = await hf.enqueueTx(client, job, { to: 'ada' }, { delay: '1m' })

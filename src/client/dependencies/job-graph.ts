@@ -61,7 +61,8 @@ function namesOf(entries: readonly GraphEntry[]): ReadonlyMap<string, JobId> {
   entries.forEach(({ name, job }, index) => {
     if (name === null) return
     parseName(name, `requests[${index}].as`)
-    if (names.has(name)) throw invalidArgument('as', `requests[${index}]: another entry is called '${name}'`, { index })
+    if (names.has(name))
+      throw invalidArgument('as', `requests[${index}]: another entry is already named '${name}'`, { index })
     names.set(name, job.id)
   })
   return names
@@ -72,7 +73,7 @@ function withIds(job: JobDefinition, index: number, names: ReadonlyMap<string, J
   const parents = job.after.parents.map((parent) => {
     const id = names.get(parent) ?? parent
     if (isJobId(id)) return id
-    throw inEntry(index, `no entry is called '${parent}' (as), and it is no id of a job`)
+    throw inEntry(index, `'${parent}' is neither a job id nor the name (as) of an entry`)
   })
   return { ...job, after: { ...job.after, parents: [...new Set(parents)] } }
 }
@@ -119,5 +120,5 @@ function parentsFirst(
 
 function circle(path: readonly number[], entries: readonly GraphEntry[]): HoldfastError {
   const names = path.map((index) => entries[index]?.name ?? `requests[${index}]`)
-  return inEntry(path[0] as number, `it would wait for itself: ${names.slice(0, 10).join(' → ')}`)
+  return inEntry(path[0] as number, `dependency cycle: ${names.slice(0, 10).join(' → ')}`)
 }

@@ -24,13 +24,16 @@ const LINKS_AT_ONCE = 1_000
 
 /** Throws UNSUPPORTED if the store does not support dependencies. */
 export const requireContinuations = ({ backend }: BackendActor): void =>
-  refuseWithout('continuations', backend, 'jobs that wait for others')
+  refuseWithout('continuations', backend, 'job dependencies')
 
 /** Throws if `after` contains an entry name. Names are valid only in `enqueueMany`. */
 export function requireIds({ after }: JobDefinition): void {
   const name = after?.parents.find((parent) => !isJobId(parent))
   if (name !== undefined)
-    throw invalidArgument('after', `'${name}' is no id of a job; names are for the entries of one enqueueMany`)
+    throw invalidArgument(
+      'after',
+      `'${name}' is not a job id. Names can only refer to entries of the same enqueueMany call`,
+    )
 }
 
 /** Records the ids of all parents in the job's metadata, for `ctx.parents()`. */
@@ -88,7 +91,7 @@ export function dependenciesOf(jobs: readonly JobDefinition[]): readonly Link[] 
 
 function parentNotFound(missing: readonly JobId[], namespace: string): HoldfastError {
   const [first] = missing
-  const more = missing.length > 1 ? ` (nor ${missing.length - 1} more)` : ''
-  const problem = `after: no job has the id ${first} in the namespace ${namespace}${more}; it may have ended without being kept (keepCompleted: 0): then enqueue both with one enqueueMany`
+  const more = missing.length > 1 ? ` (and ${missing.length - 1} more are missing)` : ''
+  const problem = `after: no job has the id ${first} in the namespace ${namespace}${more}. If the parent finished and was not retained (keepCompleted: 0), enqueue both jobs in one enqueueMany call`
   return new HoldfastError('JOB_NOT_FOUND', problem, { details: { field: 'after', jobId: first, missing, namespace } })
 }

@@ -12,12 +12,12 @@ export type AcceptedResult = Exclude<EnqueueResult, { readonly outcome: 'refused
 /** `isTopic` is true if an ordinary job targeted a topic, and false if a topic job targeted an ordinary queue. */
 export const misplaced = (queue: string, isTopic: boolean): HoldfastError =>
   isTopic
-    ? invalidArgument('queue', `${queue} is a topic: give the job topic and key, or a contract that has them`, {
+    ? invalidArgument('queue', `${queue} is a topic. Set topic and key in the enqueue options or the job definition`, {
         queue,
       })
     : invalidArgument(
         'topic',
-        `nobody has registered the topic ${queue}: name it in connect(url, { topics: { '${queue}': { partitions: 8 } } })`,
+        `the topic ${queue} is not registered. Register it with connect(url, { topics: { '${queue}': { partitions: 8 } } })`,
         { queue },
       )
 
@@ -39,7 +39,7 @@ export function requireAccepted(results: readonly EnqueueResult[]): void {
   if (first === undefined) return
   const queue = queueOf(first.id)
   const retryAfterMs = Math.max(...waits.map((wait) => wait.retryAfterMs))
-  const problem = `queue ${queue} accepts no more jobs for ${retryAfterMs} ms: ${waits.length} of ${results.length} were refused`
+  const problem = `queue ${queue} exceeded its enqueueRate: ${waits.length} of ${results.length} jobs were rejected. Retry in ${retryAfterMs} ms`
   throw new HoldfastError('ENQUEUE_RATE_EXCEEDED', problem, {
     details: {
       queue,

@@ -173,7 +173,7 @@ async function takeBack(results: readonly EnqueueResult[], { backend }: EnqueueM
   requireAccepted(
     results.map((result) => (removed.has(result.id) ? { outcome: 'refused', id: result.id, retryAfterMs: 0 } : result)),
   )
-  throw new HoldfastError('INTERNAL', 'a refused graph was accepted')
+  throw new HoldfastError('INTERNAL', 'a rate-limited job graph produced no error')
 }
 
 function inEntry<T>(index: number, work: () => T): T {

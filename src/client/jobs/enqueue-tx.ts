@@ -87,7 +87,9 @@ function enqueueNow(
   const checking = checkTaken(target, taken)
   if (checking !== undefined) {
     checking.catch(() => {}) // The validation result is no longer needed.
-    throw refuse(`it is synchronous, and the schema of '${target.type}' is not: validate before the transaction`)
+    throw refuse(
+      `the schema of '${target.type}' is asynchronous, but the transaction is synchronous. Validate the input before the transaction`,
+    )
   }
   try {
     return traced(spans, [taken], ([job = taken]) => runSteps(store.enqueue(job), caller.execute))

@@ -67,7 +67,7 @@ export type EnqueueTarget = Pick<
 export function toTarget(job: JobContract | string): EnqueueTarget {
   if (typeof job !== 'string') {
     if (typeof job?.type === 'string' && typeof job.queue === 'string' && 'input' in job) return job
-    throw invalidArgument('job', 'expected a contract made by defineJob, or the name of a job type')
+    throw invalidArgument('job', 'expected a job definition from defineJob(), or the name of a job type')
   }
   return {
     type: parseJobType(job),
@@ -137,7 +137,7 @@ function judge(type: string, result: unknown): void {
   const [first] = issues
   throw new HoldfastError(
     'VALIDATION_FAILED',
-    `input of '${type}' is not valid: ${first === undefined ? 'the schema refused it' : `${first.path}: ${first.message}`}`,
+    `input of '${type}' is not valid: ${first === undefined ? 'the schema rejected it' : `${first.path}: ${first.message}`}`,
     { details: { field: 'input', issues } },
   )
 }
@@ -145,7 +145,7 @@ function judge(type: string, result: unknown): void {
 /** Returns the schema's issues, or null if the input is valid. A malformed result counts as a validation failure. */
 function issuesOf(type: string, result: unknown): readonly Issue[] | null {
   try {
-    if (typeof result !== 'object' || result === null) throw new TypeError('it gave no result')
+    if (typeof result !== 'object' || result === null) throw new TypeError('validate() returned no result')
     const issues: unknown = Reflect.get(result, 'issues')
     if (issues === undefined) return null
     return Array.isArray(issues) ? issues.slice(0, 10).map(readIssue) : []
@@ -174,7 +174,7 @@ function toDefinition(
 ): JobDefinition {
   refuseUnknown(options, ENQUEUE_OPTIONS, 'options')
   if (options.delay !== undefined && options.runAt !== undefined) {
-    throw invalidArgument('delay', 'give either delay or runAt, not both')
+    throw invalidArgument('delay', 'set either delay or runAt, not both')
   }
   const {
     priority,
@@ -237,7 +237,7 @@ function withAfter(job: JobDefinition, options: EnqueueOptions, context: Definit
 
 function parseJobRetry(value: unknown): RetryPolicy {
   if (typeof value === 'function') {
-    throw invalidArgument('retry', 'a function cannot be stored with a job; give it to the contract or the worker')
+    throw invalidArgument('retry', 'a function cannot be stored with a job; set it on the job definition or the worker')
   }
   return parseRetryPolicy(value, 'retry')
 }
@@ -260,9 +260,13 @@ function asJson(this: object, key: string, value: unknown): unknown {
   const given: unknown = Reflect.get(this, key)
   const isLost = typeof given === 'number' ? !Number.isFinite(given) : typeof given === 'bigint' || isBox(given)
   if (!isLost) return value
-  throw new HoldfastError('INVALID_PAYLOAD', `metadata: only JSON values can be kept, which '${key}' is not`, {
-    details: { path: 'metadata' },
-  })
+  throw new HoldfastError(
+    'INVALID_PAYLOAD',
+    `metadata: '${key}' is not a JSON value, and metadata can only contain JSON`,
+    {
+      details: { path: 'metadata' },
+    },
+  )
 }
 
 const isBox = (value: unknown): boolean =>

@@ -137,7 +137,7 @@ function parseMetadata(metadata: unknown): readonly (readonly [name: string, tex
   return Object.entries(metadata).map(([name, value]) => {
     const text = textOf(value)
     if (text === null)
-      throw invalidArgument(`metadata.${name}`, `expected a text, a number or true or false; got ${show(value)}`)
+      throw invalidArgument(`metadata.${name}`, `expected a string, a number or a boolean; got ${show(value)}`)
     return [name, text]
   })
 }
@@ -156,5 +156,5 @@ export function parseStates(value: unknown): readonly JobState[] {
 /** The cursor is opaque here. The store validates its content. */
 function parseCursor(value: unknown): string {
   if (typeof value === 'string' && /^[A-Za-z0-9_-]{1,65536}$/.test(value)) return value
-  throw invalidArgument('cursor', 'expected the cursor of the page before')
+  throw invalidArgument('cursor', 'expected the cursor of the previous page')
 }

@@ -40,7 +40,7 @@ export function queryOf(id: JobId, options: LogOptions): LogQuery {
 
 function parseCursor(value: unknown): LinePlace {
   const match = typeof value === 'string' ? CURSOR.exec(value) : null
-  if (match === null) throw invalidArgument('after', 'expected the cursor of a line')
+  if (match === null) throw invalidArgument('after', 'expected the cursor of a log line')
   return { leaseEpoch: Number(match[1]), number: Number(match[2]) }
 }
 
@@ -49,6 +49,6 @@ export function toLogLine({ leaseEpoch, number, text }: StoredLine): LogLine {
     const { at, level, msg, fields, attempt, truncated = false } = JSON.parse(text) as LogLine
     return { cursor: `${leaseEpoch}.${number}`, at, level, msg, fields, attempt, truncated }
   } catch (cause) {
-    throw new HoldfastError('STORE_CORRUPT', 'a stored line of a log cannot be read', { cause })
+    throw new HoldfastError('STORE_CORRUPT', 'a stored log line cannot be parsed', { cause })
   }
 }

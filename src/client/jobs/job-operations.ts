@@ -109,7 +109,7 @@ export class JobOperations {
   }
 
   #handle(result: EnqueueResult | undefined): JobHandle {
-    if (result === undefined) throw new HoldfastError('INTERNAL', 'the store left an enqueue unanswered')
+    if (result === undefined) throw new HoldfastError('INTERNAL', 'the store returned no result for an enqueue')
     const { id, outcome, state } = accepted(result)
     return createHandle({ id, deduplicated: outcome === 'deduplicated', state, isCommitted: true }, this.#context)
   }
@@ -195,7 +195,7 @@ export class JobOperations {
       throw invalidArgument('once', 'cannot be combined with queue; omit one of them')
     const source = await this.#existing(id)
     if (!isTerminal(source.state)) {
-      throw new HoldfastError('INVALID_STATE', `the job is ${source.state}; only an ended job can be replayed`, {
+      throw new HoldfastError('INVALID_STATE', `the job is ${source.state}; only a finished job can be replayed`, {
         details: { jobId: id, state: source.state },
       })
     }
@@ -224,7 +224,7 @@ export class JobOperations {
     const { outcomes } = await this.#context.backend.ask('job.promote', { ids: [id] })
     if (outcomes[0] === 'promoted') return
     if (outcomes[0] === 'not_found') throw this.#notFound(id)
-    const hint = isTerminal(job.state) ? '; replay makes a new job from an ended one' : ''
+    const hint = isTerminal(job.state) ? '. Use replay to run a finished job again' : ''
     const problem = `the job is ${job.state}; only a scheduled or retrying job can be made ready${hint}`
     throw new HoldfastError('INVALID_STATE', problem, { details: { jobId: id, state: job.state } })
   }

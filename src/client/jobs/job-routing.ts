@@ -17,7 +17,7 @@ export function placeOf(target: Target, input: unknown, options: EnqueueOptions)
   const topic = options.topic ?? target.topic
   if (topic === undefined) {
     if (key !== undefined)
-      throw invalidArgument('key', 'only a job of a topic has one: give topic too, or concurrencyKey for limits')
+      throw invalidArgument('key', 'requires the option topic. For a concurrency limit, use concurrencyKey')
     return { queue: queue === undefined ? target.queue : parseName(queue, 'queue') }
   }
   if (queue !== undefined) throw besideTopic('queue')
@@ -26,10 +26,14 @@ export function placeOf(target: Target, input: unknown, options: EnqueueOptions)
 }
 
 function keyFrom({ type, key }: Target, input: unknown): unknown {
-  if (key === undefined) throw invalidArgument('key', `a job of a topic needs one, and '${type}' says none`)
+  if (key === undefined)
+    throw invalidArgument(
+      'key',
+      `is required for a job in a topic. Set it in the enqueue options or in the definition of '${type}'`,
+    )
   try {
     return (key as (input: unknown) => unknown)(input)
   } catch (cause) {
-    throw invalidArgument('key', `the function of '${type}' failed: ${toFailure(cause).message}`)
+    throw invalidArgument('key', `the key function of '${type}' failed: ${toFailure(cause).message}`)
   }
 }

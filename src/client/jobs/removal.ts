@@ -71,16 +71,20 @@ export class Removal {
 
 function stillRunning(jobId: JobId): HoldfastError {
   const state: JobState = 'running'
-  const problem = 'the job is running; cancel it first, by force if its worker does not let go, then remove it'
+  const problem = 'the job is running; cancel it first, with force if its handler does not stop, then remove it'
   return new HoldfastError('INVALID_STATE', problem, { details: { jobId, state } })
 }
 
 const notWhileRunning = (): HoldfastError =>
-  new HoldfastError('INVALID_STATE', 'state: running jobs are not removed; cancel them first', {
+  new HoldfastError('INVALID_STATE', 'state: running jobs cannot be removed; cancel them first', {
     details: { field: 'state' },
   })
 
 const withoutState = (): HoldfastError =>
-  new HoldfastError('INVALID_STATE', "state is missing: say which jobs go, such as { state: ['completed', 'dlq'] }", {
-    details: { field: 'state' },
-  })
+  new HoldfastError(
+    'INVALID_STATE',
+    "state is missing: pass the states to delete, such as { state: ['completed', 'dlq'] }",
+    {
+      details: { field: 'state' },
+    },
+  )

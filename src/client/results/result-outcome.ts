@@ -18,7 +18,7 @@ export function outcomeOf(job: StoredJob): unknown {
       })
     default: {
       const { dlqCode } = job
-      const message = `the job is in the dead letters with ${dlqCode ?? 'no code'}: ${failure?.message ?? ''}`
+      const message = `the job was dead-lettered with ${dlqCode ?? 'no code'}: ${failure?.message ?? ''}`
       throw new HoldfastError('JOB_DEAD', message, { details: { jobId, dlqCode, failure } })
     }
   }
@@ -26,7 +26,7 @@ export function outcomeOf(job: StoredJob): unknown {
 
 /** Explains a cancellation that a failed parent caused. */
 const reasonOf = (failure: Failure | null): string =>
-  failure?.code === 'PARENT_FAILED' ? `, since ${failure.message}` : ''
+  failure?.code === 'PARENT_FAILED' ? ` because ${failure.message}` : ''
 
 /** The message names the namespace, because a wrong namespace is a common cause. */
 export const notFound = (id: string, namespace: string): HoldfastError =>
@@ -69,9 +69,9 @@ export function resultTimedOut(
 ): HoldfastError {
   const problem =
     state !== null
-      ? `the job is ${state}; it did not end within ${timeoutMs} ms${failure === null ? '' : `; its last failure was ${failure.code}: ${failure.message}`}`
+      ? `the job is ${state}; it did not finish within ${timeoutMs} ms${failure === null ? '' : `; its last failure was ${failure.code}: ${failure.message}`}`
       : mayAppear
         ? `the transaction of the job was not committed within ${timeoutMs} ms`
-        : `the store did not say within ${timeoutMs} ms what became of the job`
+        : `could not read the job's state from the store within ${timeoutMs} ms`
   return new HoldfastError('RESULT_TIMEOUT', problem, { details: { jobId, state, failure } })
 }

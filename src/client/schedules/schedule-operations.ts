@@ -135,7 +135,7 @@ export class ScheduleOperations {
     const target = toTarget(job)
     const definition = takeJob(target, input, jobOptionsOf(options), context)
     if (definition.after !== undefined)
-      throw invalidArgument('after', 'a schedule starts its jobs by the clock: let their handler enqueue what follows')
+      throw invalidArgument('after', 'is not supported in a schedule. Enqueue dependent jobs from the handler instead')
     await checkTaken(target, definition)
     await checkTopics([definition])
     const { id: _id, runAt: _runAt, deadlineAt: _deadlineAt, replayOf: _replayOf, ...template } = definition
@@ -235,7 +235,9 @@ export class ScheduleOperations {
       if (record !== null && record.lookAt !== null) onChanged(record.lookAt - nowMs)
       return { ...ackResult, isRefused: outcomes[0] === 'refused' }
     }
-    throw new HoldfastError('STORE_BUSY', `schedule ${id} is changed all the time by others`, { details: { id } })
+    throw new HoldfastError('STORE_BUSY', `could not update schedule ${id}: too many concurrent changes. Try again`, {
+      details: { id },
+    })
   }
 }
 

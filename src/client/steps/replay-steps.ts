@@ -20,7 +20,7 @@ export async function takenOver(
 ): Promise<Pick<JobDefinition, 'steps' | 'signals'>> {
   const isResumed = parseFlag(resume, 'resume')
   if (fromStep === undefined && !isResumed) return {}
-  if (fromStep !== undefined && isResumed) throw invalidArgument('resume', 'give either this or fromStep')
+  if (fromStep !== undefined && isResumed) throw invalidArgument('resume', 'cannot be combined with fromStep')
   refuseWithout('steps', backend.backend, 'steps')
   // Receipts are keyed by the id of the source, so they are of no use to the replay.
   const stored = (await readSteps(source, backend)).filter((step) => !isReceipts(headOf(step)))

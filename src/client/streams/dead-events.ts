@@ -35,12 +35,15 @@ export interface DeadEventsContext {
 export function deadEventContract(stream: string, group: string, settings: ConsumeSettings): JobContract {
   // Each dead letter would produce a new feed event for the same consumer, which could loop forever.
   if (stream === FEED)
-    throw invalidArgument('onPoison', `'skip' makes jobs of events, and the end of each job is one of ${FEED}`)
+    throw invalidArgument(
+      'onPoison',
+      `'skip' is not supported on ${FEED}, because each dead letter would add another event to the feed`,
+    )
   const queue = `${stream}.${group}`
   const { retry, timeoutMs, maxCrashes } = settings
   if (queue.length <= LIMITS.nameChars)
     return defineJob(`${stream}/${group}`, { queue, retry, timeout: timeoutMs ?? 0, maxCrashes })
-  const problem = `with 'skip' the names of stream and group have at most ${LIMITS.nameChars - 1} characters together`
+  const problem = `with 'skip' the stream and group names can have at most ${LIMITS.nameChars - 1} characters together`
   throw invalidArgument('onPoison', problem)
 }
 

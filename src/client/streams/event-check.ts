@@ -9,5 +9,8 @@ export function checkEvent(schemas: EventSchemas | undefined, { type, payload }:
   if (schemas === undefined) return
   const schema = Object.hasOwn(schemas, type) ? schemas[type] : undefined
   if (schema !== undefined) return checkInput({ type, input: schema }, decodeValue(payload))
-  throw invalidArgument('type', `the stream has no events '${type}'; known are ${Object.keys(schemas).join(', ')}`)
+  throw invalidArgument(
+    'type',
+    `the stream has no event type '${type}'; expected one of ${Object.keys(schemas).join(', ')}`,
+  )
 }

@@ -84,6 +84,6 @@ async function publishLater(backend: BackendActor, caller: AsynchronousTransacti
 const noStream = (stream: string): HoldfastError =>
   new HoldfastError(
     'INVALID_STATE',
-    `there is no stream ${stream} yet, and it cannot be made inside a transaction: use it once before, such as await hf.stream('${stream}').groups()`,
+    `the stream ${stream} does not exist and cannot be created inside a transaction. Create it first, for example with await hf.stream('${stream}').groups()`,
     { details: { stream } },
   )

@@ -56,7 +56,7 @@ export class StreamConsumers {
     const partitions = await log.open()
     if (this.#isClosed) throw closed()
     if ([...this.#runtimes].some((each) => each.id === id && each.group === `${log.name}/${group}`))
-      throw invalidArgument('id', `another consumer of the group ${group} is called ${id}; two must not share an id`)
+      throw invalidArgument('id', `another consumer of the group ${group} has the id ${id}; ids must be unique`)
     const runtime = new ConsumerRuntime(engine, {
       ...{ id, stream: log.name, group, partitions, settings, handler },
       quarantine: this.#quarantine,

@@ -175,7 +175,7 @@ export class StreamGroups {
   }
 
   #noGroup(group: string): HoldfastError {
-    const problem = `the stream ${this.#log.name} has no group ${group}; its first readNext, consume or seek makes one`
+    const problem = `the stream ${this.#log.name} has no group ${group}. A group is created by its first readNext, consume or seek`
     return invalidArgument('group', problem)
   }
 
@@ -188,7 +188,7 @@ export class StreamGroups {
     if (outcome === 'unknown') throw invalidArgument('partition', `there is no ${place}`, details)
     if (outcome === 'beyond') throw invalidArgument('offset', `${place} has no event ${offset}`, details)
     const { consumer } = readHolder(positions[partition]?.holder ?? null)
-    const problem = `${place} is the consumer's ${consumer ?? ''} of the group ${group}: nobody else acknowledges there`
+    const problem = `${place} is held by consumer ${consumer ?? ''} of the group ${group}. Stop the consumer before acknowledging manually`
     throw new HoldfastError('INVALID_STATE', problem, { details: { ...details, consumer } })
   }
 }

@@ -69,7 +69,9 @@ export class StreamLog {
     const found = await this.#look([{ stream: this.name, partitions, keep }])
     const stored = found.partitions.length
     if (partitions !== null && stored !== partitions)
-      throw invalidArgument('partitions', `the stream ${this.name} has ${stored}, not ${partitions}`, { stored })
+      throw invalidArgument('partitions', `the stream ${this.name} has ${stored} partitions, not ${partitions}`, {
+        stored,
+      })
     if (isForEver(found)) this.#prunedAt = this.#context.clock.monotonic()
     return stored
   }
@@ -77,7 +79,7 @@ export class StreamLog {
   async #requireFeed(): Promise<void> {
     const { streams } = await this.#context.backend.ask('stream.describe', { changes: [], names: [FEED] })
     if (streams.length > 0) return
-    const problem = 'nothing writes how jobs end: say feed: true in the connect of one process'
+    const problem = 'the job event feed is disabled. Pass { feed: true } to connect()'
     throw new HoldfastError('INVALID_STATE', problem, { details: { stream: FEED } })
   }
 
@@ -90,7 +92,7 @@ export class StreamLog {
   async #look(changes: Request<'stream.describe'>['changes']): Promise<Stream> {
     const { streams } = await this.#context.backend.ask('stream.describe', { changes, names: [this.name] })
     if (streams[0] !== undefined) return streams[0]
-    throw new HoldfastError('INTERNAL', `the store does not know the stream ${this.name}, which was made`)
+    throw new HoldfastError('INTERNAL', `the stream ${this.name} was created but is missing from the store`)
   }
 
   /** Returns the hash for the next batch of events without a key. */
@@ -132,7 +134,7 @@ export class StreamLog {
     if (offsets !== null) return events.map(({ partition }, index) => ({ partition, offset: offsets[index] ?? 0 }))
     // The store was wiped. The next call creates the stream again.
     this.#opening = null
-    const problem = `the stream ${this.name} is not there any more; nothing was published`
+    const problem = `the stream ${this.name} no longer exists; nothing was published`
     throw new HoldfastError('INVALID_STATE', problem, { details: { stream: this.name } })
   }
 

@@ -59,7 +59,10 @@ export class StreamOperations {
     const stream = name === FEED ? name : parseName(name, 'stream')
     const parsed = parseStream(options)
     if (stream === FEED && (parsed.partitions !== null || parsed.keep !== null))
-      throw invalidArgument('options', `how much of ${FEED} is kept is said in the option feed of connect`)
+      throw invalidArgument(
+        'options',
+        `partitions and keep cannot be set for ${FEED}. Set its retention with the feed option of connect()`,
+      )
     const key = JSON.stringify([stream, parsed])
     const known = this.#opened.get(key)
     if (known !== undefined) return known
@@ -153,7 +156,7 @@ export class StreamOperations {
 function takeEvents(events: readonly NewStreamEvent[], payloadBytesMax: number) {
   if (!Array.isArray(events)) throw invalidArgument('events', 'expected an array')
   if (events.length > LIMITS.enqueueBatch * 100)
-    throw invalidArgument('events', `at most ${LIMITS.enqueueBatch * 100} at once`)
+    throw invalidArgument('events', `at most ${LIMITS.enqueueBatch * 100} events per call`)
   const room = new BatchRoom(payloadBytesMax)
   return events.map((event, index) => {
     try {
@@ -168,12 +171,12 @@ function takeEvents(events: readonly NewStreamEvent[], payloadBytesMax: number) 
 }
 
 function onlyOf<Place>([place]: readonly Place[]): Place {
-  if (place === undefined) throw new HoldfastError('INTERNAL', 'the store left an event unanswered')
+  if (place === undefined) throw new HoldfastError('INTERNAL', 'the store returned no offset for an event')
   return place
 }
 
 function refuseFeed({ name }: StreamLog): void {
-  if (name === FEED) throw invalidArgument('stream', `only the store writes to ${FEED}`)
+  if (name === FEED) throw invalidArgument('stream', `cannot publish to ${FEED}: the job event feed is read-only`)
 }
 
 function inEntry(index: number, error: unknown): unknown {
@@ -188,7 +191,10 @@ async function read(log: StreamLog, groups: StreamGroups, options: ReadOptions =
   const wanted = { after: parseInteger(after, 'after', 0, Number.MAX_SAFE_INTEGER), limit: parseLimit(limit) }
   const count = await log.open()
   if (partition === undefined && count > 1)
-    throw invalidArgument('partition', `the stream ${log.name} has ${count}: say which, or read as a group`)
+    throw invalidArgument(
+      'partition',
+      `the stream ${log.name} has ${count} partitions. Pass a partition, or use readNext with a group`,
+    )
   const chosen = partition === undefined ? 0 : parseInteger(partition, 'partition', 0, count - 1)
   const [part] = await groups.read([{ partition: chosen, ...wanted }])
   return (part?.read.events ?? []).map((event) => toStreamEvent(event, log.name))

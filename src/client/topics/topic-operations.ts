@@ -92,9 +92,9 @@ export class TopicOperations {
       if (stored === undefined)
         throw invalidArgument(
           `topics.${name}`,
-          `queue ${name} has ordinary jobs; a name is a topic or a queue, not both`,
+          `queue ${name} has ordinary jobs, so it cannot be a topic. Choose another name`,
         )
-      const problem = `the store has ${stored}, not ${partitions}: say ${stored}, or change it with hf.repartition('${name}', ${partitions})`
+      const problem = `the topic has ${stored} partitions, not ${partitions}. Set it to ${stored}, or change the count with hf.repartition('${name}', ${partitions})`
       throw invalidArgument(`topics.${name}.partitions`, problem, { stored })
     }
   }
@@ -147,7 +147,7 @@ export class TopicOperations {
     if (now === undefined) throw misplaced(topic, false)
     if (now.partitions === wanted) return
     const left = (now.lines ?? []).filter(({ isOld }) => isOld).reduce((sum, { depth }) => sum + depth, 0)
-    const problem = `topic ${topic} still has ${left} jobs of its ${now.partitionsBefore} partitions before the last change; wait until they have ended`
+    const problem = `topic ${topic} still has ${left} jobs in its previous ${now.partitionsBefore} partitions. Wait for them to finish before repartitioning again`
     throw new HoldfastError('INVALID_STATE', problem, { details: { topic, left } })
   }
 
@@ -155,7 +155,7 @@ export class TopicOperations {
     refuseUnknown(options, FAIL_HEAD_OPTIONS, 'options')
     const topic = parseName(name, 'topic')
     const { id, reason } = options
-    const message = reason === undefined ? 'failed by hand' : parseText(reason, 'reason', REASON_CHARS)
+    const message = reason === undefined ? 'failed manually' : parseText(reason, 'reason', REASON_CHARS)
     for (let tries = 0; tries < TRIES; tries += 1) {
       const found = await this.#lines(topic)
       parseInteger(partition, 'partition', 0, countOf(found) - 1)
@@ -164,7 +164,10 @@ export class TopicOperations {
       if (head === undefined) throw noHead({ topic, partition, heads, id })
       if (await this.#fail(head, message)) return head
     }
-    throw new HoldfastError('INVALID_STATE', `the heads of partition ${partition} of ${topic} end by themselves`)
+    throw new HoldfastError(
+      'INVALID_STATE',
+      `partition ${partition} of ${topic} is not blocked: its head kept finishing before it could be failed`,
+    )
   }
 
   /** Returns false if the job finished by itself first. */
