@@ -5,7 +5,7 @@
  */
 import type { WorkerRole } from './worker-file.ts'
 
-const BEGIN: Readonly<Record<WorkerRole, () => Promise<object>>> = {
+const ENTRY_POINTS: Readonly<Record<WorkerRole, () => Promise<object>>> = {
   'handler-worker': () => import('../workers/handler-worker.ts'),
   'handler-process': () => import('../workers/handler-process.ts'),
   'lease-keeper': () => import('../workers/lease-keeper.ts'),
@@ -15,8 +15,8 @@ const BEGIN: Readonly<Record<WorkerRole, () => Promise<object>>> = {
 
 // Remove the role from `argv`, so that handler code does not see an extra argument.
 const [role = ''] = process.argv.splice(2, 1)
-const begin = new Map<string, () => Promise<object>>(Object.entries(BEGIN)).get(role)
-if (begin === undefined) throw new Error('do not run this file directly: Holdfast starts it as a thread or process')
+const start = new Map<string, () => Promise<object>>(Object.entries(ENTRY_POINTS)).get(role)
+if (start === undefined) throw new Error('do not run this file directly: Holdfast starts it as a thread or process')
 
 /** The task function of a handler thread. piscina awaits this promise. It resolves to undefined for the other roles. */
-export const onTask: Promise<unknown> = begin().then((module) => Reflect.get(module, 'onTask'))
+export const onTask: Promise<unknown> = start().then((module) => Reflect.get(module, 'onTask'))

@@ -20,8 +20,8 @@ let found: string | null = null
  */
 export function workerFile(): string {
   if (found !== null) return found
-  const ending = /\.[cm]?js$/.exec(new URL(HERE).pathname)?.[0] ?? '.js'
-  const path = fileURLToPath(new URL(`./holdfast-worker${ending}`, HERE))
+  const extension = /\.[cm]?js$/.exec(new URL(HERE).pathname)?.[0] ?? '.js'
+  const path = fileURLToPath(new URL(`./holdfast-worker${extension}`, HERE))
   if (existsSync(path)) {
     found = path
     return path

@@ -173,7 +173,7 @@ class Copier {
   }
 }
 
-/** The copy of `value`, named `root` in errors, that may be sent; `arrived` of `src/core/values/structured-clone.ts` reads it. Throws INVALID_PAYLOAD with `details.path`. */
+/** The copy of `value`, named `root` in errors, that may be sent; `fromCloneable` of `src/core/values/structured-clone.ts` reads it. Throws INVALID_PAYLOAD with `details.path`. */
 export function sendable(value: unknown, root: string): unknown {
   // Most handlers give nothing back, or one word.
   if (value === undefined || typeof value === 'string' || typeof value === 'number') return value

@@ -10,7 +10,7 @@ import { parseJobType, parseName } from '../src/core/options/config.ts'
 import { race } from '../src/core/steps/awaited.ts'
 import { writtenForm } from '../src/core/time/instant.ts'
 import { loggedLine } from '../src/core/values/log-fields.ts'
-import { arrived } from '../src/core/values/structured-clone.ts'
+import { fromCloneable } from '../src/core/values/structured-clone.ts'
 import type { EnqueueOptions, JobContext, JobContract, JobLogger } from '../src/definitions/job-definition.ts'
 import type { EventPlace } from '../src/definitions/stream.ts'
 import type { TopicKey } from '../src/definitions/topic.ts'
@@ -93,7 +93,7 @@ async function enqueue(scope: TaskScope, link: MainChannel, call: EnqueueCall): 
     ...(step !== undefined && { step }),
   }
   const input = sendable(call.input, 'input')
-  const result = contract?.input?.['~standard'].validate(arrived(input))
+  const result = contract?.input?.['~standard'].validate(fromCloneable(input))
   // Awaited only when it must be: a handler may enqueue with its last statement and return, which ends the context.
   if (contract !== null && result !== undefined) {
     requireValid(contract, result instanceof Promise ? await result : result)
@@ -124,7 +124,7 @@ function parentsOf(scope: TaskScope, link: MainChannel): ReturnType<JobContext['
   const { task } = scope
   const promise = link
     .call(scope, (call) => ({ type: 'parents', task, call }))
-    .then((parents) => arrived(parents) as Awaited<ReturnType<JobContext['parents']>>)
+    .then((parents) => fromCloneable(parents) as Awaited<ReturnType<JobContext['parents']>>)
   promise.catch(() => undefined)
   return promise
 }

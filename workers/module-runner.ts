@@ -10,7 +10,7 @@ import { toFailure } from '../src/core/failure.ts'
 import { importModule } from '../src/core/import-module.ts'
 import { retryDelay } from '../src/core/time/retry-delay.ts'
 import { type LeftOut, salvage } from '../src/core/values/serializable-output.ts'
-import { arrived } from '../src/core/values/structured-clone.ts'
+import { fromCloneable } from '../src/core/values/structured-clone.ts'
 import type { JobContext } from '../src/definitions/job-definition.ts'
 import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
@@ -104,7 +104,7 @@ class NotDecoded extends HoldfastError {}
 
 /** Not by the codec, which every thread would have to load. */
 function inputOf(message: RunMessage): unknown {
-  if (!message[19]) return arrived(message[2])
+  if (!message[19]) return fromCloneable(message[2])
   try {
     return JSON.parse(message[2] as string)
   } catch (cause) {

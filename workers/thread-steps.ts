@@ -6,12 +6,12 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { systemClock } from '../src/core/clock.ts'
 import { HoldfastError } from '../src/core/errors.ts'
-import { ofStep, toFailure } from '../src/core/failure.ts'
+import { tagWithStep, toFailure } from '../src/core/failure.ts'
 import { Awaited } from '../src/core/steps/awaited.ts'
 import { checked, requireFunction, unkeptResult } from '../src/core/steps/misuse.ts'
 import { Unawaited } from '../src/core/steps/unawaited.ts'
 import { retryDelay } from '../src/core/time/retry-delay.ts'
-import { arrived } from '../src/core/values/structured-clone.ts'
+import { fromCloneable } from '../src/core/values/structured-clone.ts'
 import type { StepContext, StepInfo, StepOptions, WaitForOptions } from '../src/definitions/step.ts'
 import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
@@ -67,7 +67,7 @@ export class ThreadSteps {
       late = new AbortController()
       return resultOf(run, new CalledStep(name, order, [this.#scope.signal, late.signal]))
     })
-    return this.#unawaited.step(name, ofStep(name, answer))
+    return this.#unawaited.step(name, tagWithStep(name, answer))
   }) as StepContext['step']
 
   transaction(name: string, run: (transaction: never) => unknown, open: OpenTransaction | null): Promise<unknown> {
@@ -85,7 +85,7 @@ export class ThreadSteps {
     const answer = this.#ask({ type: 'transaction', name, run }, (order) =>
       order.type === 'commit' ? commit(order) : null,
     )
-    return this.#unawaited.step(name, ofStep(name, answer))
+    return this.#unawaited.step(name, tagWithStep(name, answer))
   }
 
   readonly sleep = ((name: string, until: unknown): Promise<unknown> =>
@@ -125,7 +125,7 @@ export class ThreadSteps {
     }
     const answer = await this.#link.call(this.#scope, (call) => ({ type, task, call, ...named }), told)
     if ('hasThrown' in (answer as StepAnswer)) throw thrown
-    return arrived((answer as { readonly value: unknown }).value)
+    return fromCloneable((answer as { readonly value: unknown }).value)
   }
 
   /** Begins at once, and is answered when somebody waits for it. */
@@ -141,7 +141,9 @@ export class ThreadSteps {
     const ask = (): void => {
       if (isAsked) return
       isAsked = true
-      answer(this.#link.call(this.#scope, (call) => ({ type: 'awaited', task, call, wait }), NO_ORDERS).then(arrived))
+      answer(
+        this.#link.call(this.#scope, (call) => ({ type: 'awaited', task, call, wait }), NO_ORDERS).then(fromCloneable),
+      )
     }
     try {
       const named = checked(isSleep ? 'sleep' : 'waitFor', name, () => namedAs(name, options))
@@ -150,7 +152,7 @@ export class ThreadSteps {
       isAsked = true
       answer(Promise.reject(error))
     }
-    return Awaited.of(ofStep(name, answered), (interest, isNew) => {
+    return Awaited.of(tagWithStep(name, answered), (interest, isNew) => {
       ask()
       this.#link.tell(this.#scope, { type: 'interest', task, wait, interest, isNew })
     })

@@ -27,7 +27,7 @@ function withErrorsAsData(this: object, key: string, value: unknown): unknown {
 function encode(value: unknown, root: string, limitBytes: number): Payload {
   try {
     const inspection = new Inspection(root, limitBytes)
-    inspection.look(value, root, 0)
+    inspection.visit(value, root, 0)
     if (!inspection.isJson) return packValue(value, inspection.isMarked)
     return inspection.hasErrors ? JSON.stringify(value, withErrorsAsData) : JSON.stringify(value)
   } catch (cause) {

@@ -15,7 +15,7 @@ export type InContext = <Args extends unknown[], Result>(run: (...args: Args) =>
  * context through its prototype, which costs 20 ns per call against 65 ns for a new `AsyncResource` (Node 20, December
  * 2026).
  */
-export function keepContext(): InContext {
+export function captureContext(): InContext {
   function Call(): void {}
   Call.prototype = new AsyncResource('holdfast.worker')
   const Resource = Call as unknown as new () => AsyncResource

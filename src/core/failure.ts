@@ -17,7 +17,7 @@ const ERRORS_MAX = 10
 const THROWN_ERRORS_MAX = 5
 const INNER_STACK_BYTES_MAX = 1_000
 /** The generic messages of `fetch`. Only the error's cause describes the real problem. */
-const EMPTY_WORDS = new Set<unknown>(['fetch failed', 'terminated'])
+const GENERIC_MESSAGES = new Set<unknown>(['fetch failed', 'terminated'])
 const CODE = /^[A-Za-z][A-Za-z0-9_]{1,63}$/
 /** Matches `CODE: message`. Known codes are accepted in any letter case, other codes only in upper case. */
 const PREFIX = /^([A-Za-z][A-Za-z0-9_]{1,63}):\s/
@@ -54,12 +54,12 @@ const text = (value: unknown, limit: number): string | undefined =>
 /**
  * Limits for describing a thrown object that is not an Error. The message is truncated well before they are reached.
  */
-const DESCRIBED = { depth: 8, parts: 1_000, chars: MESSAGE_BYTES_MAX }
+const DESCRIBE_LIMITS = { depth: 8, parts: 1_000, chars: MESSAGE_BYTES_MAX }
 
 function describe(value: unknown): string {
   if (typeof value === 'function') return 'a function'
   if (typeof value !== 'object' || value === null) return String(value)
-  return JSON.stringify(toPlain(value, DESCRIBED))
+  return JSON.stringify(toPlain(value, DESCRIBE_LIMITS))
 }
 
 function codeOf(thrown: object | null, message: string): string {
@@ -94,17 +94,25 @@ const flat = ({ code, message, name, stack }: Failure): Failure => ({
 })
 
 /** Returns the error's message, followed by the messages of nested errors that it does not already contain. */
-function wordsOf(thrown: unknown, own: unknown, { cause, errors = [] }: Pick<Failure, 'cause' | 'errors'>): string {
-  const said = typeof own === 'string' ? own : ''
-  const inner = cause !== undefined && EMPTY_WORDS.has(said) ? [cause] : errors
-  const reasons = new Set(inner.map(({ message }) => message).filter((reason) => !said.includes(reason)))
-  return [said, [...reasons].join('; ')].filter((part) => part !== '').join(': ') || describe(thrown)
+function fullMessageOf(
+  thrown: unknown,
+  own: unknown,
+  { cause, errors = [] }: Pick<Failure, 'cause' | 'errors'>,
+): string {
+  const ownMessage = typeof own === 'string' ? own : ''
+  const inner = cause !== undefined && GENERIC_MESSAGES.has(ownMessage) ? [cause] : errors
+  const reasons = new Set(inner.map(({ message }) => message).filter((reason) => !ownMessage.includes(reason)))
+  return [ownMessage, [...reasons].join('; ')].filter((part) => part !== '').join(': ') || describe(thrown)
 }
 
 type ReadDelay = (value: unknown) => number | undefined
 
 /** Converts the cause and the nested errors of a thrown error, up to the depth limit. */
-function insideOf(thrown: object | null, depth: number, durationOf?: ReadDelay): Pick<Failure, 'cause' | 'errors'> {
+function nestedFailuresOf(
+  thrown: object | null,
+  depth: number,
+  durationOf?: ReadDelay,
+): Pick<Failure, 'cause' | 'errors'> {
   if (thrown === null || depth >= CAUSE_DEPTH_MAX - 1) return {}
   const cause = read(thrown, 'cause') ?? undefined
   const errors = errorsIn(thrown).map((each) => toFailure(each, undefined, depth + 1))
@@ -118,7 +126,7 @@ function insideOf(thrown: object | null, depth: number, durationOf?: ReadDelay):
 const steps = new WeakMap<object, Pick<Failure, 'step'>>()
 
 /** Records the step name for the error that `answer` rejects with. This also marks the rejection as handled. */
-export function ofStep<T>(name: unknown, answer: Promise<T>): Promise<T> {
+export function tagWithStep<T>(name: unknown, answer: Promise<T>): Promise<T> {
   answer.catch((thrown: unknown) => {
     if (typeof name === 'string' && typeof thrown === 'object' && thrown !== null)
       steps.set(thrown, { step: boundedBytes(name, MESSAGE_BYTES_MAX) })
@@ -132,9 +140,12 @@ const stepOf = (thrown: object | null): Pick<Failure, 'step'> | undefined =>
 /** `durationOf` parses the delay of a `RetryAfter`. It is injected so that this file does not depend on the parser. */
 export function toFailure(thrown: unknown, durationOf?: ReadDelay, depth = 0): Failure {
   const object = (typeof thrown === 'object' || typeof thrown === 'function') && thrown !== null ? thrown : null
-  const inside = insideOf(object, depth, durationOf)
-  const said = text(wordsOf(thrown, object === null ? undefined : read(object, 'message'), inside), MESSAGE_BYTES_MAX)
-  const message = said === undefined || said === '' ? 'the handler threw without a message' : said
+  const inside = nestedFailuresOf(object, depth, durationOf)
+  const ownMessage = text(
+    fullMessageOf(thrown, object === null ? undefined : read(object, 'message'), inside),
+    MESSAGE_BYTES_MAX,
+  )
+  const message = ownMessage === undefined || ownMessage === '' ? 'the handler threw without a message' : ownMessage
   const name = object === null ? undefined : text(read(object, 'name'), NAME_BYTES_MAX)
   const stack = object === null ? undefined : text(read(object, 'stack'), STACK_BYTES_MAX)
   const isPermanent = object !== null && read(object, 'permanent') === true
@@ -148,16 +159,16 @@ export function toFailure(thrown: unknown, durationOf?: ReadDelay, depth = 0): F
     ...(isPermanent ? { permanent: true as const } : {}),
   }
   if (object === null || name !== 'RetryAfter') return failure
-  return durationOf === undefined ? withoutStacks(failure) : awaited(failure, read(object, 'delay'), durationOf)
+  return durationOf === undefined ? withoutStacks(failure) : withRetryDelay(failure, read(object, 'delay'), durationOf)
 }
 
 /** Adds the delay of a `RetryAfter` to its failure. Without a valid delay, the retry policy chooses one. */
-function awaited(failure: Failure, delay: unknown, durationOf: ReadDelay): Failure {
+function withRetryDelay(failure: Failure, delay: unknown, durationOf: ReadDelay): Failure {
   const short = withoutStacks(failure)
   const retryAfterMs = durationOf(delay)
   if (retryAfterMs !== undefined) return { ...short, retryAfterMs }
-  const isNone = delay === ''
-  return isNone ? short : { ...short, message: `${short.message} (invalid delay; using the retry policy instead)` }
+  const isUnset = delay === ''
+  return isUnset ? short : { ...short, message: `${short.message} (invalid delay; using the retry policy instead)` }
 }
 
 /** Drops stack traces. A job may throw `RetryAfter` repeatedly for days, and those stacks have no diagnostic value. */
@@ -182,7 +193,7 @@ export function errorData(value: unknown, depth = 0): Readonly<Record<string, un
     if (isScalar(item) && key !== '__proto__') data[key] = item
   }
   if (depth >= CAUSE_DEPTH_MAX - 1) return data
-  const inner = (item: unknown): unknown => errorData(item, depth + 1) ?? toPlain(item, DESCRIBED)
+  const inner = (item: unknown): unknown => errorData(item, depth + 1) ?? toPlain(item, DESCRIBE_LIMITS)
   const [cause, errors] = [read(value, 'cause'), read(value, 'errors')]
   if (cause !== undefined) data.cause = inner(cause)
   if (Array.isArray(errors)) data.errors = errors.slice(0, ERRORS_MAX).map(inner)

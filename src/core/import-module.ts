@@ -25,7 +25,7 @@ export async function importModule(href: string): Promise<object> {
   try {
     return (await import(from)) as object
   } catch (error) {
-    if (!isUnread(error, from)) throw isTakenForCommonJs(error) ? withEsModules(error) : error
+    if (!needsLoader(error, from)) throw isTreatedAsCommonJs(error) ? withEsModuleHint(error) : error
     const load = await findTsx(from)
     if (load !== null) return load(from, from)
     const advice = `Node ${process.versions.node} cannot load this module without a loader: install tsx in the project, or build the module`
@@ -34,7 +34,7 @@ export async function importModule(href: string): Promise<object> {
 }
 
 /** True for errors that tsx may fix. Node raises them before any code of the module has run. */
-function isUnread(error: unknown, href: string): boolean {
+function needsLoader(error: unknown, href: string): boolean {
   const { code, url } = Object(error) as { readonly code?: unknown; readonly url?: unknown }
   if (code === 'ERR_UNKNOWN_FILE_EXTENSION') return true
   if (!/\.[cm]?ts$/.test(href)) return false
@@ -43,11 +43,11 @@ function isUnread(error: unknown, href: string): boolean {
 }
 
 /** With `"type": "commonjs"` in `package.json`, which `npm init` writes, Node does not detect ES module syntax. */
-const isTakenForCommonJs = (error: unknown): error is SyntaxError =>
+const isTreatedAsCommonJs = (error: unknown): error is SyntaxError =>
   error instanceof SyntaxError &&
   /^(?:Unexpected token 'export'|Cannot use import statement outside|await is only valid)/.test(error.message)
 
-function withEsModules(cause: SyntaxError): SyntaxError {
+function withEsModuleHint(cause: SyntaxError): SyntaxError {
   const advice = 'Node treats the file as CommonJS: run `npm pkg set type=module` in its package, or rename it to .mjs'
   return new SyntaxError(`${cause.message}; ${advice}`, { cause })
 }

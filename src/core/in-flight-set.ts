@@ -10,7 +10,7 @@ export interface Member {
   place: number
 }
 
-export class Roster<T extends Member> {
+export class InFlightSet<T extends Member> {
   private readonly members: T[] = []
 
   get size(): number {

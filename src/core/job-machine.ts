@@ -39,11 +39,11 @@ export type TransitionTable = Readonly<Record<MachineState, Readonly<Partial<Rec
 
 function deriveTable(): TransitionTable {
   const rows = Object.entries(jobMachine.states).map(([state, node]) => {
-    const moves = [...node.transitions].flatMap(([event, [first]]) => {
+    const transitions = [...node.transitions].flatMap(([event, [first]]) => {
       const target = first?.target?.[0]
       return target === undefined ? [] : [[event, target.key]]
     })
-    return [state, Object.freeze(Object.fromEntries(moves))]
+    return [state, Object.freeze(Object.fromEntries(transitions))]
   })
   return Object.freeze(Object.fromEntries(rows))
 }
@@ -52,9 +52,11 @@ function deriveTable(): TransitionTable {
 export const TRANSITIONS: TransitionTable = deriveTable()
 
 /** The same table as Maps. A job makes four transitions, and dynamic key lookups on nine object shapes are slow. */
-const MOVES = new Map(Object.entries(TRANSITIONS).map(([state, moves]) => [state, new Map(Object.entries(moves))]))
+const TRANSITION_MAPS = new Map(
+  Object.entries(TRANSITIONS).map(([state, transitions]) => [state, new Map(Object.entries(transitions))]),
+)
 
 /** Returns the state after `event`, or null if the transition is not legal. */
 export function nextState(state: MachineState, event: JobEventType): JobState | null {
-  return MOVES.get(state)?.get(event) ?? null
+  return TRANSITION_MAPS.get(state)?.get(event) ?? null
 }

@@ -9,7 +9,7 @@ import { ulidOf } from './random.ts'
 type Source = Pick<JobRecord, 'id' | 'queue' | 'createdAt' | 'finishedAt'>
 
 /** The salt that all callers share. Stored ids are derived from it, so it must not change. */
-export const FOR_ALL = 'dlq'
+export const SHARED_SALT = 'dlq'
 
 export function replayUlid({ id, createdAt, finishedAt }: Source, mark: string): string {
   return ulidOf(
@@ -20,4 +20,4 @@ export function replayUlid({ id, createdAt, finishedAt }: Source, mark: string):
   )
 }
 
-export const onceIdOf = (source: Source): JobId => `${source.queue}/${replayUlid(source, FOR_ALL)}`
+export const onceIdOf = (source: Source): JobId => `${source.queue}/${replayUlid(source, SHARED_SALT)}`

@@ -9,17 +9,17 @@ export const SERIES_OUTCOMES = ['completed', 'failed', 'dlq', 'cancelled'] as co
 export type SeriesOutcome = (typeof SERIES_OUTCOMES)[number]
 
 /** The upper bounds of the buckets, in milliseconds. One extra bucket counts longer durations. */
-export const SPAN_CLASSES_MS: readonly number[] = [
+export const BUCKET_BOUNDS_MS: readonly number[] = [
   1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 30_000, 60_000, 300_000, 1_800_000, 7_200_000,
 ]
-const CLASSES = SPAN_CLASSES_MS.length + 1
-const AT = { run: SERIES_OUTCOMES.length, wait: SERIES_OUTCOMES.length + CLASSES } as const
+const BUCKET_COUNT = BUCKET_BOUNDS_MS.length + 1
+const OFFSETS = { run: SERIES_OUTCOMES.length, wait: SERIES_OUTCOMES.length + BUCKET_COUNT } as const
 
 /** The maximum number of counters in a point. Trailing zeros may be omitted. */
-export const SERIES_NUMBERS = SERIES_OUTCOMES.length + 2 * CLASSES
+export const SERIES_NUMBERS = SERIES_OUTCOMES.length + 2 * BUCKET_COUNT
 
 /** `run` is the handler's run time. `wait` is the queue latency, from when the job was ready until it started. */
-export type SeriesSpan = keyof typeof AT
+export type SeriesSpan = keyof typeof OFFSETS
 
 export type SeriesNumbers = readonly number[]
 
@@ -32,13 +32,13 @@ export function addNumbers(sum: number[], more: SeriesNumbers): void {
 }
 
 /** Counts one finished attempt. A null duration is unknown and is not counted. */
-export function countEnd(
+export function countAttempt(
   sum: number[],
   { outcome, runMs, waitMs }: { outcome: SeriesOutcome; runMs: number | null; waitMs: number | null },
 ): void {
   addOne(sum, SERIES_OUTCOMES.indexOf(outcome))
-  if (runMs !== null) addOne(sum, AT.run + classOf(runMs))
-  if (waitMs !== null) addOne(sum, AT.wait + classOf(waitMs))
+  if (runMs !== null) addOne(sum, OFFSETS.run + bucketOf(runMs))
+  if (waitMs !== null) addOne(sum, OFFSETS.wait + bucketOf(waitMs))
 }
 
 function addOne(sum: number[], index: number): void {
@@ -47,9 +47,9 @@ function addOne(sum: number[], index: number): void {
 }
 
 /** Uses a plain loop because it runs for every finished job. */
-function classOf(ms: number): number {
+function bucketOf(ms: number): number {
   let index = 0
-  for (const end of SPAN_CLASSES_MS) {
+  for (const end of BUCKET_BOUNDS_MS) {
     if (ms <= end) return index
     index += 1
   }
@@ -60,25 +60,25 @@ export const outcomeIn = (numbers: SeriesNumbers, outcome: SeriesOutcome): numbe
   numbers[SERIES_OUTCOMES.indexOf(outcome)] ?? 0
 
 /** Returns the count and the midpoint of each bucket. */
-export const classesIn = (
+export const bucketsIn = (
   numbers: SeriesNumbers,
   span: SeriesSpan,
 ): readonly { readonly ms: number; readonly count: number }[] =>
-  Array.from({ length: CLASSES }, (_, index) => {
-    const low = SPAN_CLASSES_MS[index - 1] ?? 0
-    return { ms: (low + (SPAN_CLASSES_MS[index] ?? low * 2)) / 2, count: numbers[AT[span] + index] ?? 0 }
+  Array.from({ length: BUCKET_COUNT }, (_, index) => {
+    const low = BUCKET_BOUNDS_MS[index - 1] ?? 0
+    return { ms: (low + (BUCKET_BOUNDS_MS[index] ?? low * 2)) / 2, count: numbers[OFFSETS[span] + index] ?? 0 }
   })
 
 /** Estimates the quantile `share` (0 to 1) by interpolating within its bucket. Returns null if there are no samples. */
 export function quantileIn(numbers: SeriesNumbers, span: SeriesSpan, share: number): number | null {
-  const counts = Array.from({ length: CLASSES }, (_, index) => numbers[AT[span] + index] ?? 0)
+  const counts = Array.from({ length: BUCKET_COUNT }, (_, index) => numbers[OFFSETS[span] + index] ?? 0)
   const total = counts.reduce((sum, count) => sum + count, 0)
   if (total === 0) return null
   let before = 0
   for (const [index, count] of counts.entries()) {
     if (count > 0 && before + count >= share * total) {
-      const low = SPAN_CLASSES_MS[index - 1] ?? 0
-      const high = SPAN_CLASSES_MS[index] ?? low * 2
+      const low = BUCKET_BOUNDS_MS[index - 1] ?? 0
+      const high = BUCKET_BOUNDS_MS[index] ?? low * 2
       return low + (high - low) * Math.min(1, Math.max(0, (share * total - before) / count))
     }
     before += count

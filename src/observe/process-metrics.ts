@@ -4,7 +4,7 @@ import type { Ack, ClaimedJob, MessageType, Reply, Request, SeriesPoint } from '
 import { queueOf } from '../backends/shared/retention.ts'
 import { type ErrorCode, isHoldfastError } from '../core/errors.ts'
 import { FAILURE_CLASSES, type JobState } from '../core/job.ts'
-import { classesIn, outcomeIn, SERIES_OUTCOMES } from '../core/series.ts'
+import { bucketsIn, outcomeIn, SERIES_OUTCOMES } from '../core/series.ts'
 import { METRICS, type MetricName, type Samples } from './metric-list.ts'
 import { Counts, Histogram, OTHER } from './series.ts'
 
@@ -138,7 +138,7 @@ export class Tally implements Meter {
     const kept = this.#kept
     for (const { queue: queueName, type: typeName, numbers } of points) {
       const [queue, type] = [queueName || OTHER, typeName || OTHER]
-      const ran = classesIn(numbers, 'run').filter(({ count }) => count > 0)
+      const ran = bucketsIn(numbers, 'run').filter(({ count }) => count > 0)
       // Others have ended jobs without an attempt.
       if (ran.length === 0) continue
       for (const outcome of SERIES_OUTCOMES) {
@@ -146,7 +146,7 @@ export class Tally implements Meter {
         if (count > 0) kept.holdfast_attempts_total.at(queue, type, outcome).value += count
       }
       for (const { ms, count } of ran) kept.holdfast_attempt_duration_seconds.at(queue, type).add(ms, count)
-      for (const { ms, count } of classesIn(numbers, 'wait'))
+      for (const { ms, count } of bucketsIn(numbers, 'wait'))
         if (count > 0) kept.holdfast_job_wait_duration_seconds.at(queue).add(ms, count)
     }
   }

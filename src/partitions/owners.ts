@@ -10,17 +10,17 @@ export interface Member {
 }
 
 /** The number of slots that count as one share in the ranking. It equals the default concurrency. */
-const SLOTS_OF_SHARE = 6
+const SLOTS_PER_SHARE = 6
 const SHARES_MAX = 4
 
 /** Rendezvous hashing has no weights, so a member is entered once per share. Ids never contain `#`. */
 function sharesOf({ id, concurrency }: Member): readonly string[] {
-  const shares = Math.min(SHARES_MAX, Math.max(1, Math.round(concurrency / SLOTS_OF_SHARE)))
+  const shares = Math.min(SHARES_MAX, Math.max(1, Math.round(concurrency / SLOTS_PER_SHARE)))
   return Array.from({ length: shares }, (_, share) => `${id}#${share}`)
 }
 
 /** The owners of the partitions of one topic. They are cached, so that a membership change needs little hashing. */
-export class Winners {
+export class PartitionOwners {
   private readonly topic: string
   private readonly choose: Choose
   private shares: ReadonlySet<string> = new Set()
@@ -38,9 +38,9 @@ export class Winners {
     for (let partition = 0; partition < count; partition += 1) {
       const before = this.best[partition]
       // The previous owner already outranked the existing shares, so it only competes with the new ones.
-      const isThere = before !== undefined && before !== null && shares.has(before)
-      if (isThere && added.length === 0) continue
-      this.best[partition] = this.choose(`${this.topic}/${partition}`, isThere ? [before, ...added] : [...shares])
+      const isStillMember = before !== undefined && before !== null && shares.has(before)
+      if (isStillMember && added.length === 0) continue
+      this.best[partition] = this.choose(`${this.topic}/${partition}`, isStillMember ? [before, ...added] : [...shares])
     }
     // Drop the cached owners beyond `count`: they were not compared with the current members.
     this.best.length = count

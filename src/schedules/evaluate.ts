@@ -3,7 +3,7 @@ import type { JobId } from '../core/job.ts'
 import type { CatchUp, Plan, Progress, Schedule } from './schedule.ts'
 import { countTicks, tickAfter, tickUntil } from './tick.ts'
 
-export interface Situation {
+export interface EvaluationInput {
   /** The current time on the store's clock. */
   readonly now: number
   /** True if an earlier job of the schedule must finish first. */
@@ -12,7 +12,7 @@ export interface Situation {
   readonly ticksMax: number
 }
 
-export interface Step {
+export interface Evaluation {
   /** The ticks to enqueue a job for, in order. */
   readonly ticks: readonly number[]
   readonly progress: Progress
@@ -29,17 +29,17 @@ export const isDue = ({ progress: { isPaused, nextAt } }: Schedule, now: number)
   !isPaused && nextAt !== null && nextAt <= now
 
 /** Returns null if no tick is due. */
-export function look(schedule: Schedule, { now, isBusy, ticksMax }: Situation): Step | null {
+export function evaluate(schedule: Schedule, { now, isBusy, ticksMax }: EvaluationInput): Evaluation | null {
   const { plan, progress } = schedule
   const { nextAt } = progress
   if (nextAt === null || !isDue(schedule, now)) return null
   if (ticksMax === 0 || (isBusy && plan.overlap === 'queue'))
     return { ticks: [], progress: { ...progress, isHeld: true } }
   const due = { plan, progress: { ...progress, isHeld: false }, first: nextAt, now }
-  if (isBusy && plan.overlap === 'skip') return passOver(due, 'skipped')
+  if (isBusy && plan.overlap === 'skip') return dropTicks(due, 'skipped')
   switch (catchUpOf(due, progress.isHeld)) {
     case 'none':
-      return passOver(due, 'missed')
+      return dropTicks(due, 'missed')
     case 'last':
       return fireLast(due)
     default:
@@ -68,7 +68,7 @@ function isMissedAt(plan: Plan, first: number, now: number): boolean {
   return lateMs > LATE_MS.most || lateMs > (tickAfter(plan, first) ?? now) - first
 }
 
-function passOver({ plan, progress, first, now }: Due, counter: 'skipped' | 'missed'): Step {
+function dropTicks({ plan, progress, first, now }: Due, counter: 'skipped' | 'missed'): Evaluation {
   const last = tickUntil(plan, now, first)
   const count = countTicks(plan, [first, last], COUNT_MAX)
   const nextAt = tickAfter(plan, now)
@@ -76,17 +76,17 @@ function passOver({ plan, progress, first, now }: Due, counter: 'skipped' | 'mis
   return { ticks: [], progress: { ...progress, nextAt, caughtUp: 0, ...counted } }
 }
 
-function fireLast(due: Due): Step {
+function fireLast(due: Due): Evaluation {
   const { plan, first, now } = due
   const last = tickUntil(plan, now, first)
-  const { progress } = passOver(due, 'missed')
+  const { progress } = dropTicks(due, 'missed')
   return { ticks: [last], progress: { ...progress, missed: progress.missed - 1 } }
 }
 
-function fireEach(due: Due, most: number): Step {
+function fireEach(due: Due, most: number): Evaluation {
   const { plan, progress, first, now } = due
   const left = CATCH_UP_MAX - progress.caughtUp
-  if (left <= 0) return passOver(due, 'missed')
+  if (left <= 0) return dropTicks(due, 'missed')
   const ticks: number[] = []
   let nextAt: number | null = first
   for (; nextAt !== null && nextAt <= now && ticks.length < Math.min(left, most); nextAt = tickAfter(plan, nextAt))

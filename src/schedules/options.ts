@@ -60,21 +60,21 @@ const EVERY_MS_MIN = 1_000
 const INSTANT_MIN = 1e9
 
 /** Options of `enqueue` that a schedule rejects. */
-const NOT_OF_SCHEDULES = ['runAt', 'after', 'onParentFailure']
+const UNSUPPORTED_OPTIONS = ['runAt', 'after', 'onParentFailure']
 
 /**
- * Rejects unknown options. `ofJobs` lists the options of `enqueue`. The first check catches JavaScript callers who omit
+ * Rejects unknown options. `enqueueOptions` lists the options of `enqueue`. The first check catches JavaScript callers who omit
  * the input argument.
  */
-export function checkNames(options: unknown, ofJobs: Iterable<string>): void {
+export function checkNames(options: unknown, enqueueOptions: Iterable<string>): void {
   if (typeof options !== 'object' || options === null)
     throw invalidArgument(
       'options',
       "expected cron or every after the input: hf.schedule(id, job, input, { cron: '0 3 * * *' })",
     )
-  for (const name of NOT_OF_SCHEDULES)
+  for (const name of UNSUPPORTED_OPTIONS)
     if (name in options) throw invalidArgument(name, 'not allowed on a schedule; use startAt to delay the first job')
-  const known = [...TIMING_OPTIONS, ...ofJobs].filter((name) => !NOT_OF_SCHEDULES.includes(name))
+  const known = [...TIMING_OPTIONS, ...enqueueOptions].filter((name) => !UNSUPPORTED_OPTIONS.includes(name))
   refuseUnknown(options, new Set(known), 'options')
 }
 
@@ -104,7 +104,7 @@ export function parseTiming(options: ScheduleOptions, now: number, parsedCron?: 
   return { rule: { everyMs, from: first ?? now }, ...bounds }
 }
 
-export function parseHabits(options: ScheduleOptions, timing: Timing): Omit<Plan, 'job' | keyof Timing> {
+export function parseBehaviour(options: ScheduleOptions, timing: Timing): Omit<Plan, 'job' | keyof Timing> {
   const { overlap = 'allow', catchUp = 'last', jitter } = options
   return {
     overlap: oneOf(OVERLAPS, overlap, 'overlap'),

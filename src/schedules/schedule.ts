@@ -56,7 +56,7 @@ interface StoredBody {
   readonly progress: Progress
 }
 
-export const BEGINNING: Progress = {
+export const INITIAL_PROGRESS: Progress = {
   nextAt: null,
   isPaused: false,
   isHeld: false,
@@ -71,12 +71,12 @@ export const BEGINNING: Progress = {
 /** The format version. Increment it when an older release would misread the stored schedule. */
 const FORM = 1
 /** The recheck interval for a blocked tick. The process that finishes the blocking job also rechecks immediately. */
-const HELD_MS = 5_000
+const BLOCKED_RECHECK_MS = 5_000
 
 /** `now` is the time on the store's clock. */
 export function toRecord({ plan, progress }: Schedule, revision: string, now: number): ScheduleRecord {
   const { nextAt, isPaused, isHeld } = progress
-  const lookAt = isPaused || nextAt === null ? null : isHeld ? now + HELD_MS : nextAt
+  const lookAt = isPaused || nextAt === null ? null : isHeld ? now + BLOCKED_RECHECK_MS : nextAt
   return { revision, lookAt, body: encode({ form: FORM, plan: { ...plan, job: toStored(plan.job) }, progress }) }
 }
 

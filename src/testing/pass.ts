@@ -24,7 +24,7 @@ import { type RunWatcher, WatchedRun } from './watched-run.ts'
 const QUEUE = 'rehearsal'
 const RUNS_MAX = 2 * RECORDS_MAX
 
-export const differs = (problem: string, step?: string): HoldfastError =>
+export const mismatchError = (problem: string, step?: string): HoldfastError =>
   new HoldfastError('BAD_STEP', `with a crash after each checkpoint, ${problem}`, {
     details: { reason: 'rehearsal', ...(step !== undefined && { step }) },
   })
@@ -35,12 +35,12 @@ export class Pass implements RunWatcher {
   readonly names = new Set<string>()
   readonly signals = new Set<string>()
   /** The step results that differ from those of the first pass, keyed by step name. */
-  readonly otherResults = new Map<string, unknown>()
+  readonly changedResults = new Map<string, unknown>()
   readonly #handler: InlineHandler<unknown>
   readonly #options: RehearseOptions<unknown>
   readonly #first: Pass | null
   readonly #store: Backend
-  readonly #made = new Map<string, number>()
+  readonly #effectCounts = new Map<string, number>()
   /** The number of the run in which each step last threw. */
   readonly #thrownIn = new Map<string, number>()
   readonly #transactions = new Set<string>()
@@ -78,7 +78,7 @@ export class Pass implements RunWatcher {
 
   async play(input: unknown): Promise<Rehearsal> {
     const { time } = this
-    const call: Backend['call'] = (type, request) => this.#store.call(type, this.#sent(type, request) as never)
+    const call: Backend['call'] = (type, request) => this.#store.call(type, this.#intercept(type, request) as never)
     const backend: Backend = Object.assign(Object.create(this.#store), { call })
     const hf = connectWith({
       backend,
@@ -122,7 +122,7 @@ export class Pass implements RunWatcher {
   }
 
   /** Intercepts store requests. The ack of a killed run is replaced by a release, which does not use an attempt. */
-  #sent(type: string, request: unknown): unknown {
+  #intercept(type: string, request: unknown): unknown {
     if (type === 'job.enqueue') this.#enqueued ??= request as Request<'job.enqueue'>
     if (type === 'job.update' && this.#first !== null && this.#options.crash !== undefined) {
       const steps = (request as Request<'job.update'>).notes.flatMap((note) => note.steps ?? [])
@@ -130,7 +130,7 @@ export class Pass implements RunWatcher {
     }
     if (type === 'job.ackAndClaim' && (request as Request<'job.ackAndClaim'>).acks.length > 0) this.#run?.end()
     if (type !== 'job.ackAndClaim' || this.#run?.isKilled !== true || this.#problem !== null) return request
-    const turn = request as Request<'job.ackAndClaim'>
+    const ackAndClaim = request as Request<'job.ackAndClaim'>
     const released = ({ id, token, durationMs }: Ack): Ack => ({
       kind: 'release',
       id,
@@ -139,7 +139,7 @@ export class Pass implements RunWatcher {
       keepMs: null,
       started: true,
     })
-    return { ...turn, acks: turn.acks.map(released) }
+    return { ...ackAndClaim, acks: ackAndClaim.acks.map(released) }
   }
 
   #fail(problem: HoldfastError): void {
@@ -147,12 +147,12 @@ export class Pass implements RunWatcher {
     this.#run?.kill()
   }
 
-  named(name: string, isTransaction: boolean): void {
+  recordName(name: string, isTransaction: boolean): void {
     this.names.add(name)
     if (isTransaction) this.#transactions.add(name)
     if (this.#first?.names.has(name) === false)
       this.#fail(
-        differs(
+        mismatchError(
           `the handler calls '${name}', which it did not call without crashes: step names and branches must depend only on the input and on step results`,
           name,
         ),
@@ -165,7 +165,7 @@ export class Pass implements RunWatcher {
     const [number, watched] = [this.#runs, this.#run]
     if (before === undefined && (this.#thrownIn.get(name) ?? number) < number)
       this.#fail(
-        differs(
+        mismatchError(
           `the step '${name}' runs twice: its failure is caught but not stored; give it a \`retry\`, such as retry.none()`,
           name,
         ),
@@ -175,7 +175,7 @@ export class Pass implements RunWatcher {
       if (isGiven && types.isNativeError(results[name])) throw results[name]
       const value = isGiven ? results[name] : await run()
       if (before?.outcome !== 'done') return value
-      if (!isDeepStrictEqual(value, before.value)) this.otherResults.set(name, value)
+      if (!isDeepStrictEqual(value, before.value)) this.changedResults.set(name, value)
       // Return the first pass's result. The difference may be random, and it must not send this pass down another
       // branch.
       return before.value
@@ -199,10 +199,10 @@ export class Pass implements RunWatcher {
     return result
   }
 
-  made(what: string): void {
-    const count = (this.#made.get(what) ?? 0) + 1
-    this.#made.set(what, count)
-    if (this.#first !== null && count > (this.#first.#made.get(what) ?? 0))
-      this.#fail(differs(`${what} more often than without crashes: move that call into a step`))
+  recordEffect(what: string): void {
+    const count = (this.#effectCounts.get(what) ?? 0) + 1
+    this.#effectCounts.set(what, count)
+    if (this.#first !== null && count > (this.#first.#effectCounts.get(what) ?? 0))
+      this.#fail(mismatchError(`${what} more often than without crashes: move that call into a step`))
   }
 }

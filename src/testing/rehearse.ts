@@ -7,7 +7,7 @@ import { invalidArgument, isHoldfastError } from '../core/errors.ts'
 import { refuseUnknown, show } from '../core/options/config.ts'
 import type { AppContext, InlineHandler } from '../definitions/job-definition.ts'
 import { parseOpenTransaction } from '../transactions/caller-transaction.ts'
-import { differs, Pass } from './pass.ts'
+import { mismatchError, Pass } from './pass.ts'
 import type { Rehearsal, RehearseOptions } from './rehearsal.ts'
 
 export type { Rehearsal, RehearseOptions }
@@ -30,7 +30,7 @@ export async function rehearse<Context = AppContext>(
     )
   check(options)
   const first = new Pass(handler as InlineHandler<unknown>, options, null)
-  const calm = await first.play(input)
+  const baseline = await first.play(input)
   const unused = Object.keys(options.results ?? {}).find((name) => !first.names.has(name))
   if (unused !== undefined)
     throw invalidArgument(
@@ -44,22 +44,29 @@ export async function rehearse<Context = AppContext>(
         'signals',
         `the handler never waited for the signal '${name}'; it waited for ${inspect([...first.signals])}`,
       )
-  if (options.crash === undefined) return calm
+  if (options.crash === undefined) return baseline
   const second = new Pass(handler as InlineHandler<unknown>, options, first)
   const killed = await second.play(input).catch((error: unknown) => {
-    throw isHoldfastError(error) && error.code === 'JOB_DEAD' ? differs(`the job fails: ${error.message}`) : error
+    throw isHoldfastError(error) && error.code === 'JOB_DEAD' ? mismatchError(`the job fails: ${error.message}`) : error
   })
-  const skipped = calm.steps.find(({ name }) => !second.names.has(name))?.name
-  const remedy = 'return state from a step instead of keeping it in an outer variable'
-  if (skipped !== undefined) throw differs(`the handler skips '${skipped}'; ${remedy}`, skipped)
-  if (!isDeepStrictEqual(killed.output, calm.output))
-    throw differs(`the output is ${inspect(killed.output)} instead of ${inspect(calm.output)}; ${remedy}`)
-  const { crash: _crash, ...unharmed } = options
-  const again = (isKilled: boolean) => new Pass(handler as InlineHandler<unknown>, isKilled ? options : unharmed, first)
-  const changed = await changedByKills([...second.otherResults.keys()], again, input)
+  const skipped = baseline.steps.find(({ name }) => !second.names.has(name))?.name
+  const advice = 'return state from a step instead of keeping it in an outer variable'
+  if (skipped !== undefined) throw mismatchError(`the handler skips '${skipped}'; ${advice}`, skipped)
+  if (!isDeepStrictEqual(killed.output, baseline.output))
+    throw mismatchError(`the output is ${inspect(killed.output)} instead of ${inspect(baseline.output)}; ${advice}`)
+  const { crash: _crash, ...withoutCrash } = options
+  const createPass = (isKilled: boolean) =>
+    new Pass(handler as InlineHandler<unknown>, isKilled ? options : withoutCrash, first)
+  const changed = await findLostState([...second.changedResults.keys()], createPass, input)
   if (changed === undefined) return killed
-  const [is, was] = [second.otherResults.get(changed), calm.steps.find(({ name }) => name === changed)?.value]
-  throw differs(`the step '${changed}' returns ${inspect(is)} instead of ${inspect(was)}; ${remedy}`, changed)
+  const [actual, expected] = [
+    second.changedResults.get(changed),
+    baseline.steps.find(({ name }) => name === changed)?.value,
+  ]
+  throw mismatchError(
+    `the step '${changed}' returns ${inspect(actual)} instead of ${inspect(expected)}; ${advice}`,
+    changed,
+  )
 }
 
 /**
@@ -72,20 +79,20 @@ const CONTROLS = 'cckckkcckkkcckckkck'
  * Distinguishes lost state from randomness. Returns the first step whose result differs in every pass with crashes and
  * in no other pass.
  */
-async function changedByKills(
+async function findLostState(
   steps: readonly string[],
-  again: (isKilled: boolean) => Pass,
+  createPass: (isKilled: boolean) => Pass,
   input: unknown,
 ): Promise<string | undefined> {
   let suspects = steps
   for (const control of CONTROLS) {
     if (suspects.length === 0) break
     const isKilled = control === 'k'
-    const pass = again(isKilled)
+    const pass = createPass(isKilled)
     const [{ status }] = await Promise.allSettled([pass.play(input)])
     // The result is inconclusive if the steps cannot be repeated this often.
     if (status === 'rejected') return undefined
-    suspects = suspects.filter((name) => pass.otherResults.has(name) === isKilled)
+    suspects = suspects.filter((name) => pass.changedResults.has(name) === isKilled)
   }
   return suspects[0]
 }

@@ -14,12 +14,12 @@ export interface RunWatcher {
   readonly queue: string
   /** The names of the signals that the handler has waited for. */
   readonly signals: Set<string>
-  named(name: string, isTransaction: boolean): void
+  recordName(name: string, isTransaction: boolean): void
   /** Called instead of a step's function. */
   call(name: string, run: () => unknown): Promise<unknown>
   transact(name: string, run: (transaction: never) => unknown): Promise<unknown>
   /** Records that a job was enqueued or an event was published. */
-  made(what: string): void
+  recordEffect(what: string): void
 }
 
 const forever = (): Promise<never> => new Promise(() => undefined)
@@ -32,7 +32,7 @@ export class WatchedRun {
   /** The calls that the handler is awaiting. `#working` holds the steps whose functions are running. */
   readonly #awaited = new Set<object>()
   readonly #working = new Set<StepInfo>()
-  #isOver = false
+  #hasEnded = false
   #isSkipping = false
   #die: () => void = () => undefined
 
@@ -56,7 +56,7 @@ export class WatchedRun {
 
   /** Stops skipping time. After a failure the pass calls this, because the handler's other steps finish first. */
   end(): void {
-    this.#isOver = true
+    this.#hasEnded = true
   }
 
   /** Simulates a process crash: none of the handler's `catch` or `finally` blocks run. */
@@ -72,29 +72,30 @@ export class WatchedRun {
       lane: watcher.queue,
       step: (name, run, options) => this.#step(name, run, options),
       transaction: (name, run) => {
-        if (!this.isKilled) watcher.named(name, true)
+        if (!this.isKilled) watcher.recordName(name, true)
         return this.#step(name, () => watcher.transact(name, run))
       },
-      sleep: (name, until) => this.#ask(name, () => real.sleep(name, until)),
+      sleep: (name, until) => this.#track(name, () => real.sleep(name, until)),
       waitFor: (name, options) => {
         watcher.signals.add(options?.signal ?? name)
-        return this.#ask(name, () => real.waitFor(name, options))
+        return this.#track(name, () => real.waitFor(name, options))
       },
       enqueue: async (job, input, options) => {
-        const made = await this.#alive(() => real.enqueue(job, input, options))
-        if (!made.deduplicated) watcher.made(`a job '${typeof job === 'string' ? job : job.type}' was enqueued`)
-        return made
+        const enqueued = await this.#unlessKilled(() => real.enqueue(job, input, options))
+        if (!enqueued.deduplicated)
+          watcher.recordEffect(`a job '${typeof job === 'string' ? job : job.type}' was enqueued`)
+        return enqueued
       },
       publish: (stream, type, value, options) => {
         // Publishes inside a step are not counted. An interrupted step may publish twice, and no handler can prevent
         // that.
-        if (this.#working.size === 0 && !this.isKilled) watcher.made(`an event '${type}' was published`)
-        return this.#alive(() => real.publish(stream, type, value, options))
+        if (this.#working.size === 0 && !this.isKilled) watcher.recordEffect(`an event '${type}' was published`)
+        return this.#unlessKilled(() => real.publish(stream, type, value, options))
       },
     }
   }
 
-  #alive<T>(call: () => Promise<T>): Promise<T> {
+  #unlessKilled<T>(call: () => Promise<T>): Promise<T> {
     return this.isKilled ? forever() : call()
   }
 
@@ -106,26 +107,26 @@ export class WatchedRun {
       }
       this.#working.add(info)
       if (options?.timeout !== undefined) info.signal.addEventListener('abort', ended)
-      return this.#alive(() => this.#watcher.call(name, () => run(info))).finally(ended)
+      return this.#unlessKilled(() => this.#watcher.call(name, () => run(info))).finally(ended)
     }
-    return this.#ask(name, () => this.#real.step(name, typeof run === 'function' ? watched : run, options))
+    return this.#track(name, () => this.#real.step(name, typeof run === 'function' ? watched : run, options))
   }
 
   /** Wraps a durable call. A wait only starts when it is awaited, so the wrapper relays that to the real call. */
-  #ask(name: string, call: () => Promise<unknown>): Promise<never> {
-    if (!this.isKilled) this.#watcher.named(name, false)
-    const asked = this.#alive(call)
-    let isAnswered = false
-    const answer = outcomeOf(asked).finally(() => {
-      isAnswered = true
-      this.#awaited.delete(asked)
+  #track(name: string, call: () => Promise<unknown>): Promise<never> {
+    if (!this.isKilled) this.#watcher.recordName(name, false)
+    const pending = this.#unlessKilled(call)
+    let isSettled = false
+    const answer = outcomeOf(pending).finally(() => {
+      isSettled = true
+      this.#awaited.delete(pending)
       return this.isKilled ? forever() : undefined
     })
     return Awaited.of(answer as Promise<never>, (interest, isNew) => {
-      if (isAnswered) return
-      Awaited.relay(asked, interest, isNew)
-      if (interest === 'awaited' || interest === 'racing') this.#awaited.add(asked)
-      else this.#awaited.delete(asked)
+      if (isSettled) return
+      Awaited.relay(pending, interest, isNew)
+      if (interest === 'awaited' || interest === 'racing') this.#awaited.add(pending)
+      else this.#awaited.delete(pending)
       this.#skip()
     })
   }
@@ -135,7 +136,7 @@ export class WatchedRun {
     this.#isSkipping = true
     systemTimers.defer(() => {
       this.#isSkipping = false
-      if (this.#isOver || this.#real.signal.aborted || this.#awaited.size === 0 || this.#working.size > 0) return
+      if (this.#hasEnded || this.#real.signal.aborted || this.#awaited.size === 0 || this.#working.size > 0) return
       this.#watcher.time.skipToNext()
       this.#skip()
     })

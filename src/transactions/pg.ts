@@ -17,7 +17,7 @@ export function adaptPg(value: unknown): CallerTransaction | null {
       if (statusOf(value) === 'E') throw refuse(HAS_FAILED)
     },
     // Probe unless the status is reliable: a pending query may begin or end a transaction, and older pg has no status.
-    probe: () => (isQuiet(value) && statusOf(value) === 'T' ? null : probe((text) => run({ text }))),
+    probe: () => (isIdle(value) && statusOf(value) === 'T' ? null : probe((text) => run({ text }))),
     execute: async (text: string, values: TransactionValue[]): Promise<TransactionRows> =>
       rowsOf(await run({ text, values, rowMode: 'array' })),
     onEnd: (listener) => onEnd(value as object, listener),
@@ -43,17 +43,17 @@ function onEnd(client: object, listener: () => void): void {
   const listeners = new Set([listener])
   waiting.set(client, listeners)
   // pg emits `drain` when all queries have been answered, before the code that awaits the COMMIT resumes.
-  const look = (): void => {
+  const onDrain = (): void => {
     if (statusOf(client) !== 'I') return
-    methodOf(client, 'removeListener')?.('drain', look)
+    methodOf(client, 'removeListener')?.('drain', onDrain)
     waiting.delete(client)
     for (const each of listeners) each()
   }
-  methodOf(client, 'on')?.('drain', look)
+  methodOf(client, 'on')?.('drain', onDrain)
 }
 
 /** True if no query is running or queued, so that the last reported status is current. */
-const isQuiet = (client: unknown): boolean => memberOf(client, 'readyForQuery') === true
+const isIdle = (client: unknown): boolean => memberOf(client, 'readyForQuery') === true
 
 /** The last status that the server reported: `I` is idle, `T` is in a transaction, and `E` is in a failed one. */
 function statusOf(client: unknown): unknown {

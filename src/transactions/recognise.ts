@@ -46,10 +46,15 @@ function adaptHandle(value: unknown): CallerTransaction | null {
     const execute: TransactionHandle['execute'] = (text, values) => handle.execute(text, values)
     return { dialect, isSynchronous: false, requireOpen, probe: () => null, execute }
   }
-  return { dialect, isSynchronous: true, requireOpen, execute: (text, values) => atOnce(handle.execute(text, values)) }
+  return {
+    dialect,
+    isSynchronous: true,
+    requireOpen,
+    execute: (text, values) => requireSynchronous(handle.execute(text, values)),
+  }
 }
 
-function atOnce(rows: ReturnType<TransactionHandle['execute']>): TransactionRows {
+function requireSynchronous(rows: ReturnType<TransactionHandle['execute']>): TransactionRows {
   if (!('then' in rows)) return rows
   throw refuse('isSynchronous is true, but execute returned a promise')
 }

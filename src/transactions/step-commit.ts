@@ -68,9 +68,9 @@ const LATE_WRITES =
 export async function commitStep(parts: CommitParts): Promise<void> {
   const { open, order } = parts
   if (open === null) {
-    const remedy =
+    const advice =
       'pass `transaction: (work) => db.transaction(work)` to the worker, or export a `transaction` function from the handler module of a thread'
-    throw misuse('transaction', order.name, refuse(`no function to open a transaction is configured: ${remedy}`))
+    throw misuse('transaction', order.name, refuse(`no function to open a transaction is configured: ${advice}`))
   }
   for (let tries = 1; ; tries += 1) {
     const commit = new StepCommit(parts)
@@ -103,30 +103,30 @@ class StepCommit {
     this.#requireOpen(caller)
     const call = (): unknown => inside(() => run(transaction as never))
     if (caller.isSynchronous) {
-      this.#now(caller, call)
+      this.#runSync(caller, call)
       return undefined
     }
-    const done = this.#later(caller, call)
+    const done = this.#runAsync(caller, call)
     // If the opener does not await this promise, the missing checkpoint reveals the failure.
     done.catch(() => undefined)
     return done
   }
 
-  #now(caller: SynchronousTransaction, call: () => unknown): void {
+  #runSync(caller: SynchronousTransaction, call: () => unknown): void {
     const { order, run } = this.#parts
-    const notAtOnce = `the transaction is synchronous, but the function of '${order.name}' is async: move the await to an earlier step`
+    const asyncProblem = `the transaction is synchronous, but the function of '${order.name}' is async: move the await to an earlier step`
     const refused = (problem: string): HoldfastError => misuse('transaction', order.name, refuse(problem))
     if (order.number === null) throw refused('a step on PostgreSQL requires an asynchronous transaction')
-    if (types.isAsyncFunction(run)) throw refused(`${notAtOnce}. The function was not called`)
+    if (types.isAsyncFunction(run)) throw refused(`${asyncProblem}. The function was not called`)
     const result = call()
     if (types.isPromise(result)) result.catch(() => undefined)
-    if (hasMethods(result, 'then')) throw refused(`${notAtOnce}. ${LATE_WRITES}`)
+    if (hasMethods(result, 'then')) throw refused(`${asyncProblem}. ${LATE_WRITES}`)
     // The function may have committed the transaction itself. A retry would then write its rows again.
     checked('transaction', order.name, () => this.#requireOpen(caller))
     runSteps(this.#write(order.number, this.#encode(result)), caller.execute)
   }
 
-  async #later(caller: AsynchronousTransaction, call: () => unknown): Promise<void> {
+  async #runAsync(caller: AsynchronousTransaction, call: () => unknown): Promise<void> {
     const { order, askNumber } = this.#parts
     await caller.probe()
     const value = this.#encode(await call())

@@ -8,7 +8,7 @@ import type { MeterSwitch } from '../actors/kernel/meter.ts'
 import type { SpanSwitch } from '../actors/kernel/spans.ts'
 import type { EndCount } from '../actors/maintenance/attempt-counts.ts'
 import type { Scheduler } from '../actors/schedules/scheduler.ts'
-import { type InContext, keepContext, timersIn } from '../core/async-context.ts'
+import { captureContext, type InContext, timersIn } from '../core/async-context.ts'
 import type { Clock, Timers } from '../core/clock.ts'
 import type { JobId } from '../core/job.ts'
 import type { Random } from '../core/random.ts'
@@ -92,6 +92,6 @@ export interface WorkerEngine extends Engine {
 }
 
 export function engineHere(engine: Engine): WorkerEngine {
-  const inContext = keepContext()
+  const inContext = captureContext()
   return { ...engine, inContext, timers: timersIn(inContext, engine.timers) }
 }

@@ -3,7 +3,7 @@
  * a listener throws or rejects, the error goes to `onThrow` and the remaining listeners are still called.
  */
 import { EventEmitter } from 'node:events'
-import { keepContext } from '../core/async-context.ts'
+import { captureContext } from '../core/async-context.ts'
 import { invalidArgument } from '../core/errors.ts'
 import { show } from '../core/options/config.ts'
 
@@ -11,7 +11,7 @@ type Listener = (...args: never[]) => void
 
 export class Listeners<Events extends Record<keyof Events, unknown[]>> {
   private readonly emitter = new EventEmitter()
-  private readonly inContext = keepContext()
+  private readonly inContext = captureContext()
   private readonly known: ReadonlySet<string>
   private readonly onThrow: (event: string, error: unknown) => void
 

@@ -1,13 +1,13 @@
 /** The charts of the dashboard, from what workers have counted. */
 import { expect, test } from 'vitest'
 import type { SeriesBucket } from '#dist/src/backends/protocol/index.js'
-import { countEnd, type SeriesOutcome } from '#dist/src/core/series.js'
+import { countAttempt, type SeriesOutcome } from '#dist/src/core/series.js'
 import { byQueue, chartsOf, endedAt, stepsUntil } from '#dist/src/dashboard/server/overview/series-sum.js'
 
 const MINUTE = 60_000
 const point = (queue: string, outcomes: readonly SeriesOutcome[], waitMs = 10) => {
   const numbers: number[] = []
-  for (const outcome of outcomes) countEnd(numbers, { outcome, runMs: 5, waitMs })
+  for (const outcome of outcomes) countAttempt(numbers, { outcome, runMs: 5, waitMs })
   return { queue, type: 'send', numbers }
 }
 const many = (outcome: SeriesOutcome, count: number): SeriesOutcome[] => Array.from({ length: count }, () => outcome)

@@ -2,7 +2,7 @@
 import type { WorkerInfo } from 'holdfast'
 import { expect, test } from 'vitest'
 import type { SeriesBucket } from '#dist/src/backends/protocol/index.js'
-import { countEnd, type SeriesOutcome } from '#dist/src/core/series.js'
+import { countAttempt, type SeriesOutcome } from '#dist/src/core/series.js'
 import type { Verdict } from '#dist/src/dashboard/api.js'
 import { type Facts, verdictsOf } from '#dist/src/dashboard/server/overview/findings.js'
 import { queueRows, type Situation } from '#dist/src/dashboard/server/queues/queue-rows.js'
@@ -21,7 +21,7 @@ const worker = (given: Partial<WorkerInfo> = {}): WorkerInfo => ({
 const ended = (type: string, outcomes: Partial<Record<SeriesOutcome, number>>): SeriesBucket => {
   const numbers: number[] = []
   for (const [outcome, count] of Object.entries(outcomes) as [SeriesOutcome, number][])
-    for (let index = 0; index < count; index += 1) countEnd(numbers, { outcome, runMs: 5, waitMs: 5 })
+    for (let index = 0; index < count; index += 1) countAttempt(numbers, { outcome, runMs: 5, waitMs: 5 })
   return { at: NOW - MINUTE, points: [{ queue: 'mail', type, numbers }] }
 }
 

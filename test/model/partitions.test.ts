@@ -1,7 +1,7 @@
 /** Which partition a key has, who runs it, and what a change of their number has to wait for. Assertions 103 and 104. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { Winners } from '#dist/src/partitions/owners.js'
+import { PartitionOwners } from '#dist/src/partitions/owners.js'
 import { hashOfKey, PARTITIONS_MAX, partitionOf, partitionsBefore } from '#dist/src/partitions/partition.js'
 import { chooseBySha256, loadRendezvous } from '#dist/src/partitions/rendezvous.js'
 
@@ -36,7 +36,7 @@ test('104 a worker that joins or leaves moves only the partitions that it wins',
     [300, 16],
   ] as const) {
     // biome-ignore format: a table
-    const winners = new Winners('orders', choose)
+    const winners = new PartitionOwners('orders', choose)
     const before = winners.among(workers(members), partitions)
     const after = winners.among(workers(members + 1), partitions)
     const newest = `host-${members}-4711`
@@ -44,7 +44,7 @@ test('104 a worker that joins or leaves moves only the partitions that it wins',
       if (winner !== newest) expect(winner).toBe(before[partition])
     })
     expect(winners.among(workers(members), partitions)).toEqual(before)
-    expect(new Winners('orders', choose).among(workers(members + 1).reverse(), partitions)).toEqual(after)
+    expect(new PartitionOwners('orders', choose).among(workers(members + 1).reverse(), partitions)).toEqual(after)
     const most = Math.max(...workers(members).map(({ id }) => before.filter((winner) => winner === id).length))
     expect(most).toBeLessThan((3 * partitions) / members + 8)
   }
@@ -52,7 +52,7 @@ test('104 a worker that joins or leaves moves only the partitions that it wins',
 
 test('104 who has more slots wins more, and nobody wins where nobody is', async () => {
   for (const choose of [await loadRendezvous(), chooseBySha256]) {
-    const winners = new Winners('orders', choose)
+    const winners = new PartitionOwners('orders', choose)
     const [small, large] = [{ id: 'small', concurrency: 1 }, { id: 'large', concurrency: 100 }] // biome-ignore format: beside each other
     const won = winners.among([small, large], 256).filter((winner) => winner === 'large').length
     expect(won).toBeGreaterThan(256 * 0.7)

@@ -1,9 +1,9 @@
 /** What a look at a schedule decides: whatever is looked at when, each tick is dealt with once. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { CATCH_UP_MAX, fired, look } from '#dist/src/schedules/evaluate.js'
+import { CATCH_UP_MAX, evaluate, fired } from '#dist/src/schedules/evaluate.js'
 import { occurrenceOf } from '#dist/src/schedules/occurrence.js'
-import { BEGINNING, type Plan, type Progress } from '#dist/src/schedules/schedule.js'
+import { INITIAL_PROGRESS, type Plan, type Progress } from '#dist/src/schedules/schedule.js'
 import { countTicks, tickAfter } from '#dist/src/schedules/tick.js'
 import { definition } from '../support/protocol.ts'
 
@@ -16,13 +16,13 @@ const planOf = (overrides: Partial<Plan> = {}): Plan => ({
   ...{ overlap: 'allow', catchUp: 'last', jitterMs: 0, deadlineMs: null, job: definition() },
   ...overrides,
 })
-const begun = (plan: Plan): Progress => ({ ...BEGINNING, nextAt: tickAfter(plan, START) })
+const begun = (plan: Plan): Progress => ({ ...INITIAL_PROGRESS, nextAt: tickAfter(plan, START) })
 
 /** Looks until nothing is due; gives the ticks, in hours. */
 function looks(plan: Plan, progress: Progress, now: number, { isBusy = false, ticksMax = 100 } = {}) {
   const ticks: number[] = []
   for (;;) {
-    const step = look({ plan, progress }, { now, isBusy, ticksMax })
+    const step = evaluate({ plan, progress }, { now, isBusy, ticksMax })
     if (step === null || step.progress.isHeld) return { ticks, progress: step?.progress ?? progress }
     ticks.push(...step.ticks.map((at) => (at - START) / HOUR))
     progress = step.progress
@@ -57,7 +57,7 @@ describe('a look at a schedule', () => {
         const ticks: number[] = []
         for (const { inMs, isBusy, ticksMax } of situations) {
           now += inMs
-          const step = look({ plan: full, progress }, { now, isBusy, ticksMax })
+          const step = evaluate({ plan: full, progress }, { now, isBusy, ticksMax })
           if (step === null) continue
           expect(step.ticks.length).toBeLessThanOrEqual(full.overlap === 'allow' ? ticksMax : Math.min(1, ticksMax))
           if (isBusy && full.overlap !== 'allow') expect(step.ticks).toEqual([])
@@ -142,10 +142,10 @@ describe('a look at a schedule', () => {
   })
 
   it('remembers what has to end first, unless runs may overlap', () => {
-    const progress = { ...BEGINNING, running: ['a/1'] }
+    const progress = { ...INITIAL_PROGRESS, running: ['a/1'] }
     expect(fired(planOf({ overlap: 'queue' }), progress, { at: 7, ids: ['a/2'] })).toMatchObject({
       ...{ lastAt: 7, lastJobId: 'a/2', running: ['a/1', 'a/2'] },
     })
-    expect(fired(planOf(), BEGINNING, { at: 7, ids: ['a/2'] }).running).toEqual([])
+    expect(fired(planOf(), INITIAL_PROGRESS, { at: 7, ids: ['a/2'] }).running).toEqual([])
   })
 })

@@ -1,6 +1,6 @@
 /** The copy that leaves a thread, as the thread makes it before it sends. */
 import { expect, it } from 'vitest'
-import { arrived } from '#dist/src/core/values/structured-clone.js'
+import { fromCloneable } from '#dist/src/core/values/structured-clone.js'
 import { sendable } from '#dist/workers/clonable.js'
 
 /** Two references a level: 2^50 leaves when written out. */
@@ -26,7 +26,7 @@ it('a value that refers to its parts many times over is looked through in bounde
   expect(many[0]).toEqual(million)
   expect(many[1]).toBe(many[9_999])
   // Two stand-ins a level, and the way back.
-  expect(arrived(sendable(manyfold(Buffer.from('a')), 'output'))).toBeInstanceOf(Array)
+  expect(fromCloneable(sendable(manyfold(Buffer.from('a')), 'output'))).toBeInstanceOf(Array)
 })
 
 it('what cannot leave is found behind many objects', () => {
@@ -43,7 +43,7 @@ it('is equal to the value, shares nothing with it that can be changed, and runs 
   bytes[0] = 9
   expect(copy.bytes[0]).toBe(1)
   // A part of a large buffer is sent as that part.
-  const part = arrived(sendable(Buffer.from('abc'), 'output')) as Buffer
+  const part = fromCloneable(sendable(Buffer.from('abc'), 'output')) as Buffer
   expect([Buffer.isBuffer(part), part.toString(), part.buffer.byteLength]).toEqual([true, 'abc', 3])
 })
 

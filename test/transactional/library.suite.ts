@@ -19,7 +19,7 @@ import { eventually, gate, rejection } from '../support/event.ts'
 import type { Library, Session, Work } from './library.ts'
 
 /** A database that contains both the `orders` table and the store. */
-export interface Place {
+export interface Fixture {
   /** Opens a store client that shares nothing with other clients in the process. */
   connect(): Promise<Holdfast>
   /** The connection string or file path for the libraries. */
@@ -33,21 +33,21 @@ export interface Place {
 const mail = defineJob('mail', { input: z.object({ to: z.string() }), output: z.object({ sent: z.string() }) })
 const HOUR_MS = 3_600_000
 
-export function libraryTests(library: Library, openPlace: () => Promise<Place>): void {
-  let place: Place
+export function libraryTests(library: Library, openFixture: () => Promise<Fixture>): void {
+  let fixture: Fixture
   let hf: Holdfast
   let session: Session
 
   beforeEach(async () => {
-    place = await openPlace()
-    hf = await place.connect()
-    session = await library.open(place.location)
+    fixture = await openFixture()
+    hf = await fixture.connect()
+    session = await library.open(fixture.location)
   })
 
   afterEach(async () => {
     await session.close()
     await hf.close()
-    await place.remove()
+    await fixture.remove()
   })
 
   it('commits a step atomically with the order and does not run it again', async () => {
@@ -69,9 +69,9 @@ export function libraryTests(library: Library, openPlace: () => Promise<Place>):
     })
     const { booked, awaits } = (await job.result()) as { booked: unknown; awaits: string }
     expect(booked).toEqual({ order: 2, at: new Date(5) })
-    const isRefused = !library.canWait || /^(better-sqlite3|node:sqlite)/.test(library.name)
+    const isRefused = !library.isAsync || /^(better-sqlite3|node:sqlite)/.test(library.name)
     expect(awaits).toContain(isRefused ? 'the transaction is synchronous' : "it's $1?")
-    expect(await place.orders()).toEqual(isRefused ? [2] : [2, 3])
+    expect(await fixture.orders()).toEqual(isRefused ? [2] : [2, 3])
   })
 
   type Enqueue = (...[transaction]: Parameters<Work['enqueue']>) => Promise<JobHandle>
@@ -93,7 +93,7 @@ export function libraryTests(library: Library, openPlace: () => Promise<Place>):
 
   it('stores both the order and the job on commit, and runs the job', async () => {
     const job = await transaction((tx) => hf.enqueueTx(tx, mail, { to: 'ada' }))
-    expect(await place.orders()).toEqual([1])
+    expect(await fixture.orders()).toEqual([1])
     const worker = await hf.worker({ handlers: [handle(mail, ({ to }) => ({ sent: to }))] })
     expect(await job.result({ timeout: '10s' })).toEqual({ sent: 'ada' })
     await worker.stop()
@@ -102,7 +102,7 @@ export function libraryTests(library: Library, openPlace: () => Promise<Place>):
   it('stores neither on rollback, and frees the idempotency key', async () => {
     const options = { idempotencyKey: 'order-1' }
     const lost = await transaction((tx) => hf.enqueueTx(tx, mail, { to: 'ada' }, options), { fails: true })
-    expect(await place.orders()).toEqual([])
+    expect(await fixture.orders()).toEqual([])
     expect(await hf.get(lost.id)).toBeNull()
     expect((await hf.stats()).total).toBe(0)
     const again = await transaction((tx) => hf.enqueueTx(tx, mail, { to: 'ada' }, options))
@@ -154,11 +154,11 @@ export function libraryTests(library: Library, openPlace: () => Promise<Place>):
     expect(found?.runAt).toBeLessThanOrEqual(Date.now() + HOUR_MS)
   })
 
-  if (library.canWait) {
+  if (library.isAsync) {
     it('hides an uncommitted job, and wakes a worker on commit', async () => {
       const ran: unknown[] = []
       const worker = await hf.worker({ handlers: [handle(mail, ({ to }) => ({ sent: String(ran.push(to)) }))] })
-      const other = await place.connect()
+      const other = await fixture.connect()
       let id = ''
       await session.transaction({
         order: 1,
@@ -168,7 +168,7 @@ export function libraryTests(library: Library, openPlace: () => Promise<Place>):
         inside: async () => {
           expect(await hf.get(id)).toBeNull()
           expect((await other.stats()).total).toBe(0)
-          expect(await place.orders()).toEqual([])
+          expect(await fixture.orders()).toEqual([])
           expect(ran).toEqual([])
         },
       })
@@ -224,8 +224,8 @@ export function libraryTests(library: Library, openPlace: () => Promise<Place>):
   it('wraps a database error in a HoldfastError and stores neither the order nor the job', async () => {
     const error = await rejection(() => transaction((tx) => hf.enqueueTx(tx, 'refused', 1)))
     expect(isHoldfastError(error)).toBe(true)
-    expect(error).toMatchObject(place.refusal)
-    expect(await place.orders()).toEqual([])
+    expect(error).toMatchObject(fixture.refusal)
+    expect(await fixture.orders()).toEqual([])
     expect((await hf.stats()).total).toBe(0)
   })
 
@@ -248,7 +248,7 @@ function withoutIdentity(job: JobRecord | null): object {
   return { ...rest, queue: id.split('/')[0], isLater: runAt > updatedAt, isUpdated: createdAt !== updatedAt }
 }
 
-export function describeLibraries(name: string, libraries: readonly Library[], open: () => Promise<Place>): void {
+export function describeLibraries(name: string, libraries: readonly Library[], open: () => Promise<Fixture>): void {
   describe(name, () => {
     for (const library of libraries) describe(library.name, () => libraryTests(library, open))
   })

@@ -20,8 +20,8 @@ export interface Session {
 export interface Library {
   readonly name: string
   /** False if the library's transactions are synchronous and end before any awaited code resumes. */
-  readonly canWait: boolean
-  open(place: string): Session | Promise<Session>
+  readonly isAsync: boolean
+  open(fixture: string): Session | Promise<Session>
 }
 
 export class Failure extends Error {}
@@ -34,7 +34,7 @@ export async function enqueueAndEnd(transaction: Transaction, { enqueue, inside,
 }
 
 /** The synchronous variant. The test checks the enqueued job afterwards. */
-export function enqueueAtOnce(transaction: Transaction, { enqueue, fails }: Work): void {
+export function enqueueSync(transaction: Transaction, { enqueue, fails }: Work): void {
   void enqueue(transaction)
   if (fails === true) throw new Failure('the application failed')
 }

@@ -11,14 +11,14 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type CliProcess, MAIN, startNode, temporaryFolder } from '../support/cli.ts'
 import { eventually } from '../support/event.ts'
 import { PostgresServer } from '../support/postgres-server.ts'
-import { openDatabase } from './postgres-place.ts'
+import { openDatabase } from './postgres-fixture.ts'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const project = temporaryFolder()
 const LINE = /open at (\S+)\n/
 
 /** A preload script that kills the process after it inserts the order and just before it inserts the job. */
-const KILLING = `
+const KILL_SCRIPT = `
   import { isMainThread } from 'node:worker_threads'
   import Database from 'better-sqlite3'
   const { prepare } = Database.prototype
@@ -35,12 +35,12 @@ beforeAll(() => {
   cpSync(join(ROOT, 'package.json'), join(modules, 'holdfast/package.json'))
   symlinkSync(dirname(dirname(dirname(MAIN))), join(modules, 'holdfast/dist'))
   for (const name of ['better-sqlite3', 'pg']) symlinkSync(join(ROOT, 'node_modules', name), join(modules, name))
-  writeFileSync(join(project, 'killing.mjs'), KILLING)
+  writeFileSync(join(project, 'killing.mjs'), KILL_SCRIPT)
 })
 
 interface Shop {
   readonly process: CliProcess
-  readonly said: () => string
+  readonly output: () => string
   order(wanted: object): Promise<{ readonly status: number; readonly body: { readonly job?: string } }>
   orders(): Promise<readonly { readonly customer: string }[]>
 }
@@ -54,15 +54,15 @@ async function openShop(databaseUrl: string, preload: readonly string[] = []): P
     cwd: project,
     env: { DATABASE_URL: databaseUrl, PORT: '0', HOLDFAST_LOG: 'silent' },
   })
-  let said = ''
+  let output = ''
   process.child.stdout?.on('data', (text: string) => {
-    said += text
+    output += text
   })
-  const ready = eventually(() => LINE.exec(said)?.[1], 'the shop is open')
+  const ready = eventually(() => LINE.exec(output)?.[1], 'the shop is open')
   const url = await Promise.race([ready, process.ended.then((run) => Promise.reject(new Error(JSON.stringify(run))))])
   return {
     process,
-    said: () => said,
+    output: () => output,
     order: async (wanted) => {
       const response = await fetch(url, { method: 'POST', body: JSON.stringify(wanted) })
       return { status: response.status, body: (await response.json()) as { job?: string } }
@@ -77,7 +77,7 @@ async function close({ process }: Shop): Promise<void> {
 }
 
 const ADA = { customer: 'ada', item: 'book', count: 2 }
-const mails = ({ said }: Shop): readonly string[] => said().match(/^mail to .*/gm) ?? []
+const mails = ({ output }: Shop): readonly string[] => output().match(/^mail to .*/gm) ?? []
 
 /** Checks a database after the shop was killed between the order and its job. A new order must then store both. */
 async function expectNeitherThenBoth(databaseUrl: string, jobs: () => Promise<unknown> | unknown): Promise<void> {
@@ -134,7 +134,7 @@ describe('the outbox example on PostgreSQL', () => {
   }, 120_000)
 
   it('stores the order and its job atomically', async () => {
-    const { client, location } = await database.place()
+    const { client, location } = await database.fixture()
     await client.query('DROP TABLE orders')
     const count = async (sql: string): Promise<number> => (await client.query<{ n: number }>(sql)).rows[0]?.n ?? -1
     const lock = new Client({ connectionString: location })

@@ -12,7 +12,7 @@ import { prismaOnPostgres } from './prisma-client.ts'
 
 const INSERT = 'INSERT INTO orders (id) VALUES ($1)'
 
-function byHand(client: ClientBase): Session['transaction'] {
+function manualTransaction(client: ClientBase): Session['transaction'] {
   return (work) =>
     ended(async () => {
       await client.query('BEGIN')
@@ -29,17 +29,17 @@ function byHand(client: ClientBase): Session['transaction'] {
 
 const pgClient: Library = {
   name: 'pg, a client',
-  canWait: true,
+  isAsync: true,
   open: async (connectionString) => {
     const client = new Client({ connectionString })
     await client.connect()
-    return { transaction: byHand(client), close: () => client.end() }
+    return { transaction: manualTransaction(client), close: () => client.end() }
   },
 }
 
 const pgPool: Library = {
   name: 'pg, a pooled client with serializable transactions',
-  canWait: true,
+  isAsync: true,
   open: (connectionString) => {
     const pool = new Pool({
       connectionString,
@@ -50,7 +50,7 @@ const pgPool: Library = {
       transaction: async (work) => {
         const client = await pool.connect()
         try {
-          await byHand(client)(work)
+          await manualTransaction(client)(work)
         } finally {
           client.release()
         }
@@ -62,7 +62,7 @@ const pgPool: Library = {
 
 const postgresJs: Library = {
   name: 'postgres, with transformed column names',
-  canWait: true,
+  isAsync: true,
   open: (url) => {
     const db = postgres(url, { max: 1, transform: postgres.toPascal })
     return {
@@ -80,7 +80,7 @@ const postgresJs: Library = {
 
 const postgresJsReserved: Library = {
   name: 'postgres, a reserved connection',
-  canWait: true,
+  isAsync: true,
   open: (url) => {
     const db = postgres(url, { max: 1, prepare: false })
     return {
@@ -106,7 +106,7 @@ const postgresJsReserved: Library = {
 
 const drizzlePg: Library = {
   name: 'drizzle on pg',
-  canWait: true,
+  isAsync: true,
   open: (connectionString) => {
     const pool = new Pool({ connectionString, max: 1 })
     const db = drizzleOnPg(pool)
@@ -125,7 +125,7 @@ const drizzlePg: Library = {
 
 const drizzlePostgresJs: Library = {
   name: 'drizzle on postgres, a nested transaction',
-  canWait: true,
+  isAsync: true,
   open: (url) => {
     const client = postgres(url, { max: 1 })
     const db = drizzleOnPostgresJs(client)
@@ -146,7 +146,7 @@ const drizzlePostgresJs: Library = {
 
 const kysely: Library = {
   name: 'kysely with its PostgresDialect and a plug-in',
-  canWait: true,
+  isAsync: true,
   open: (connectionString) => {
     const dialect = new PostgresDialect({ pool: new Pool({ connectionString, max: 1 }) })
     const db = new Kysely<{ orders: { id: number } }>({ dialect, plugins: [new CamelCasePlugin({ upperCase: true })] })
@@ -165,7 +165,7 @@ const kysely: Library = {
 
 const kyselyControlled: Library = {
   name: 'kysely, a controlled transaction',
-  canWait: true,
+  isAsync: true,
   open: (connectionString) => {
     const dialect = new PostgresDialect({ pool: new Pool({ connectionString, max: 1 }) })
     const db = new Kysely<{ orders: { id: number } }>({ dialect })
@@ -189,7 +189,7 @@ const kyselyControlled: Library = {
 
 const knex: Library = {
   name: 'knex on pg',
-  canWait: true,
+  isAsync: true,
   open: (connection) => {
     const db = createKnex({ client: 'pg', connection, pool: { min: 0, max: 1 } })
     return {
@@ -207,7 +207,7 @@ const knex: Library = {
 
 const prisma: Library = {
   name: 'prisma on pg',
-  canWait: true,
+  isAsync: true,
   open: (url) => {
     const db = prismaOnPostgres(url)
     return {
@@ -223,9 +223,9 @@ const prisma: Library = {
   },
 }
 
-const handMade: Library = {
+const customHandle: Library = {
   name: 'a custom handle',
-  canWait: true,
+  isAsync: true,
   open: async (connectionString) => {
     const client = new Client({ connectionString })
     await client.connect()
@@ -233,7 +233,7 @@ const handMade: Library = {
       dialect: 'postgres',
       execute: async (text, values) => (await client.query<Record<string, unknown>>(text, values)).rows,
     }
-    const transaction = byHand(client)
+    const transaction = manualTransaction(client)
     return {
       transaction: (work) => transaction({ ...work, enqueue: () => work.enqueue(handle) }),
       close: () => client.end(),
@@ -252,5 +252,5 @@ export const POSTGRES_LIBRARIES: readonly Library[] = [
   kyselyControlled,
   knex,
   prisma,
-  handMade,
+  customHandle,
 ]

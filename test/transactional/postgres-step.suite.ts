@@ -5,7 +5,7 @@ import { Pool } from 'pg'
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { stepRemovalTests } from '../sql/step-removal.ts'
 import { eventually } from '../support/event.ts'
-import type { PostgresPlace } from './postgres-place.ts'
+import type { PostgresFixture } from './postgres-fixture.ts'
 
 type Shop = Kysely<{ orders: { id: number } }>
 const task = defineJob('task')
@@ -15,23 +15,23 @@ const STRAYS = 'holdfast.job_step WHERE job_seq NOT IN (SELECT seq FROM holdfast
 const order = async (shop: Shop, id = 1): Promise<void> =>
   void (await shop.insertInto('orders').values({ id }).execute())
 
-export function describeSteps(open: () => Promise<PostgresPlace>): void {
+export function describeSteps(open: () => Promise<PostgresFixture>): void {
   describe('steps on PostgreSQL', () => {
-    let place: PostgresPlace
+    let fixture: PostgresFixture
     beforeEach(async () => {
-      place = await open()
+      fixture = await open()
     })
     const count = async (from: string): Promise<number> =>
-      (await place.client.query(`SELECT 1 FROM ${from}`)).rows.length
+      (await fixture.client.query(`SELECT 1 FROM ${from}`)).rows.length
 
     async function stepsAfter(
       level: 'read committed' | 'repeatable read',
       run: (ctx: JobContext) => unknown,
     ): Promise<string[]> {
       const db: Shop = new Kysely({
-        dialect: new PostgresDialect({ pool: new Pool({ connectionString: place.location }) }),
+        dialect: new PostgresDialect({ pool: new Pool({ connectionString: fixture.location }) }),
       })
-      const hf = await place.connect()
+      const hf = await fixture.connect()
       onTestFinished(() => hf.close().then(() => db.destroy()))
       const { id } = await hf.enqueue(task, 1, { maxAttempts: 1 })
       await hf.runUntilEmpty({
@@ -47,25 +47,25 @@ export function describeSteps(open: () => Promise<PostgresPlace>): void {
         let code: unknown
         const steps = await stepsAfter('read committed', async (ctx) => {
           await ctx.step('before', () => 1)
-          await place.client.query('BEGIN')
-          await place.client.query("UPDATE holdfast.job SET token = '9:other:1' WHERE id = $1", [ctx.jobId])
+          await fixture.client.query('BEGIN')
+          await fixture.client.query("UPDATE holdfast.job SET token = '9:other:1' WHERE id = $1", [ctx.jobId])
           const stale = kind === 'step' ? ctx.step('stale', () => 1) : ctx.transaction('stale', order)
           const ended = stale
             .then(
               () => 'stored',
               (error) => error.code,
             )
-            .then((said) => {
-              code = said
+            .then((output) => {
+              code = output
             })
           await eventually(
             async () => code !== undefined || (await count('pg_locks WHERE NOT granted')) > 0,
             'the write',
           )
-          await place.client.query('COMMIT')
+          await fixture.client.query('COMMIT')
           await ended
         })
-        expect([code, steps, await place.orders()]).toEqual(['LEASE_LOST', ['before'], []])
+        expect([code, steps, await fixture.orders()]).toEqual(['LEASE_LOST', ['before'], []])
       },
     )
 
@@ -76,10 +76,10 @@ export function describeSteps(open: () => Promise<PostgresPlace>): void {
         // This step also stores the start of the wait, so that only the suspension blocks on the row lock.
         await ctx.step('before', () => 1)
         if (committed === undefined) {
-          await place.client.query('BEGIN')
-          await place.client.query(SIGNAL, [ctx.jobId])
+          await fixture.client.query('BEGIN')
+          await fixture.client.query(SIGNAL, [ctx.jobId])
           const blocked = eventually(async () => (await count('pg_locks WHERE NOT granted')) > 0, 'the sleep')
-          committed = blocked.then(() => place.client.query('COMMIT'))
+          committed = blocked.then(() => fixture.client.query('COMMIT'))
         }
         await answer
         await ctx.step('woken', () => 1)
@@ -89,17 +89,17 @@ export function describeSteps(open: () => Promise<PostgresPlace>): void {
     })
 
     it('keeps the checkpoint of a job that finishes while its transaction commits', async () => {
-      const hf = await place.connect()
+      const hf = await fixture.connect()
       const { id } = await hf.enqueue(task, 1)
       let cancelled: Promise<unknown> | undefined
       await hf.runUntilEmpty({
         handlers: [handle(task, (_, ctx) => ctx.transaction('book', () => 1))],
         transaction: async (work) => {
-          await place.client.query('BEGIN')
-          const result = await work(place.client)
+          await fixture.client.query('BEGIN')
+          const result = await work(fixture.client)
           cancelled = hf.cancel(id, { force: true })
           await eventually(async () => (await count('pg_locks WHERE NOT granted')) > 0, 'the end of the job')
-          await place.client.query('COMMIT')
+          await fixture.client.query('COMMIT')
           await cancelled
           return result
         },
@@ -109,7 +109,7 @@ export function describeSteps(open: () => Promise<PostgresPlace>): void {
     })
 
     it('needs only the documented privileges', async () => {
-      await place.client.query(`CREATE ROLE shop; GRANT USAGE ON SCHEMA holdfast TO shop; GRANT SELECT ON holdfast.namespace TO shop;
+      await fixture.client.query(`CREATE ROLE shop; GRANT USAGE ON SCHEMA holdfast TO shop; GRANT SELECT ON holdfast.namespace TO shop;
         GRANT SELECT, UPDATE ON holdfast.job TO shop; GRANT INSERT ON holdfast.job_step TO shop`)
       const asShop = async (shop: Shop) => void (await sql`SET LOCAL ROLE shop`.execute(shop))
       expect(await stepsAfter('read committed', (ctx) => ctx.transaction('book', asShop))).toEqual(['book'])
@@ -125,11 +125,11 @@ export function describeSteps(open: () => Promise<PostgresPlace>): void {
         }),
       )
       expect(calls).toBeGreaterThan(1)
-      expect([steps, await place.orders()]).toEqual([['book'], [calls]])
+      expect([steps, await fixture.orders()]).toEqual([['book'], [calls]])
     })
 
     stepRemovalTests(
-      () => place.location,
+      () => fixture.location,
       () => count('holdfast.job_step UNION ALL SELECT 1 FROM holdfast.job_signal'),
     )
   })

@@ -5,14 +5,14 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import { eventually, rejection } from '../support/event.ts'
 import { TransactionPooler } from '../support/pooler.ts'
 import { PostgresServer } from '../support/postgres-server.ts'
-import { connectPostgres, openDatabase, type PostgresPlace } from './postgres-place.ts'
+import { connectPostgres, openDatabase, type PostgresFixture } from './postgres-fixture.ts'
 
 const task = defineJob<number>('task')
 
 describe('enqueueTx in a PostgreSQL transaction', () => {
   let server: PostgresServer
   let database: Awaited<ReturnType<typeof openDatabase>>
-  let place: PostgresPlace
+  let fixture: PostgresFixture
   let hf: Holdfast
   let client: Client
 
@@ -27,8 +27,8 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
   })
 
   beforeEach(async () => {
-    place = await database.place()
-    hf = await place.connect()
+    fixture = await database.fixture()
+    hf = await fixture.connect()
     client = await another()
   })
 
@@ -37,7 +37,7 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
     await hf.close()
   })
 
-  async function another(connectionString = place.location): Promise<Client> {
+  async function another(connectionString = fixture.location): Promise<Client> {
     const made = new Client({ connectionString })
     made.on('error', () => {})
     await made.connect()
@@ -64,11 +64,11 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
     await hf.enqueueTx(client, task, 1)
     const { rows } = await client.query<{ pid: number }>('SELECT pg_backend_pid() AS pid')
     const ended = new Promise((resolve) => client.once('end', resolve))
-    await place.client.query('SELECT pg_terminate_backend($1)', [rows[0]?.pid])
+    await fixture.client.query('SELECT pg_terminate_backend($1)', [rows[0]?.pid])
     await ended
     const error = await rejection(hf.enqueueTx(client, task, 2))
     expect(error).toMatchObject({ code: 'STORE_UNAVAILABLE', details: { outcome: 'notDone' } })
-    expect([await total(), await place.orders()]).toEqual([0, []])
+    expect([await total(), await fixture.orders()]).toEqual([0, []])
   })
 
   it('notifies workers after the commit and removes its listener from the client', async () => {
@@ -126,7 +126,7 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
       'all that was committed has run',
     )
     expect([...ran].sort((a, b) => a - b)).toEqual(committed)
-    expect(await place.orders()).toEqual(committed)
+    expect(await fixture.orders()).toEqual(committed)
     await worker.stop()
   })
 
@@ -193,7 +193,7 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
   })
 
   async function isWaiting(): Promise<boolean> {
-    const { rowCount } = await place.client.query(
+    const { rowCount } = await fixture.client.query(
       `SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`,
     )
     return (rowCount ?? 0) > 0
@@ -261,7 +261,7 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
   it('rejects a transaction on another database, whether or not that database has a store', async () => {
     const empty = await server.createDatabase()
     const other = await openDatabase(server)
-    const { location } = await other.place()
+    const { location } = await other.fixture()
     const theirs = await connectPostgres(location, 'n1')
     for (const url of [server.urlOf({ database: empty }), location]) {
       const elsewhere = await another(url)
@@ -277,7 +277,7 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
   })
 
   it('enqueues into a store in a custom schema', async () => {
-    const other = await connectPostgres(`${place.location}?schema=my-Jobs`, 'default')
+    const other = await connectPostgres(`${fixture.location}?schema=my-Jobs`, 'default')
     await client.query('BEGIN')
     const options = { idempotencyKey: 'k' }
     const job = await other.enqueueTx(client, task, 1, options)
@@ -290,7 +290,7 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
 
   it('works through a transaction-mode connection pooler', async () => {
     const pooler = await TransactionPooler.start({ upstream: server.port, connections: 2 })
-    const url = place.location.replace(`:${server.port}/`, `:${pooler.port}/`)
+    const url = fixture.location.replace(`:${server.port}/`, `:${pooler.port}/`)
     const clients = [await another(url), await another(url)]
     for (let round = 1; round <= 3; round += 1) {
       for (const pooled of clients) {
@@ -307,10 +307,10 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
   })
 
   it('reports STORE_DENIED without privileges, and needs only those in docs/transactions.md', async () => {
-    const { client: admin } = place
+    const { client: admin } = fixture
     await admin.query("DROP ROLE IF EXISTS guest; CREATE ROLE guest LOGIN PASSWORD 'guest'")
     await admin.query('GRANT USAGE ON SCHEMA holdfast TO guest')
-    const guest = await another(place.location.replace(/\/\/[^@]+@/, '//guest:guest@'))
+    const guest = await another(fixture.location.replace(/\/\/[^@]+@/, '//guest:guest@'))
     await guest.query('BEGIN')
     expect(await rejection(hf.enqueueTx(guest, task, 1))).toMatchObject({
       code: 'STORE_DENIED',

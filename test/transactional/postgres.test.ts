@@ -2,8 +2,8 @@
 import { afterAll, beforeAll } from 'vitest'
 import { PostgresServer } from '../support/postgres-server.ts'
 import { describeLibraries } from './library.suite.ts'
+import { openDatabase } from './postgres-fixture.ts'
 import { POSTGRES_LIBRARIES } from './postgres-libraries.ts'
-import { openDatabase } from './postgres-place.ts'
 import { describeSteps } from './postgres-step.suite.ts'
 
 let server: PostgresServer
@@ -19,5 +19,5 @@ afterAll(async () => {
   await server.stop()
 })
 
-describeLibraries('enqueueTx on PostgreSQL', POSTGRES_LIBRARIES, () => database.place())
-describeSteps(() => database.place())
+describeLibraries('enqueueTx on PostgreSQL', POSTGRES_LIBRARIES, () => database.fixture())
+describeSteps(() => database.fixture())

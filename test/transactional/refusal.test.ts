@@ -20,11 +20,15 @@ const database = new Database(':memory:')
 /** A fake Knex transaction, for a dialect whose driver is not installed. */
 const knexOf = (dialect: string): object =>
   Object.assign(() => {}, {
-    ...{ raw: () => {}, transaction: () => {}, queryBuilder: () => {}, isCompleted: () => false },
-    ...{ isTransaction: true, client: { dialect } },
+    raw: () => {},
+    transaction: () => {},
+    queryBuilder: () => {},
+    isCompleted: () => false,
+    isTransaction: true,
+    client: { dialect },
   })
 
-const NONE: readonly (readonly [string, unknown, RegExp])[] = [
+const INVALID: readonly (readonly [string, unknown, RegExp])[] = [
   ['undefined', undefined, /expected an open transaction of pg, postgres, Kysely/],
   ['null', null, /expected an open transaction/],
   ['an object', { query: 'x' }, /expected an open transaction/],
@@ -57,10 +61,10 @@ describe('enqueueTx with an invalid transaction', () => {
     database.close()
   })
 
-  it.each(NONE)('rejects %s', async (_, value, says) => {
+  it.each(INVALID)('rejects %s', async (_, value, pattern) => {
     const error = await rejection(hf.enqueueTx(value as never, 'task', 1))
     expect(error).toMatchObject({ code: 'INVALID_ARGUMENT', details: { field: 'transaction', outcome: 'refused' } })
-    expect(error.message).toMatch(says)
+    expect(error.message).toMatch(pattern)
     expect((await hf.stats()).total).toBe(0)
   })
 

@@ -6,14 +6,14 @@ import { drizzle } from 'drizzle-orm/better-sqlite3'
 import type { TransactionHandle } from 'holdfast'
 import createKnex from 'knex'
 import { CamelCasePlugin, CompiledQuery, Kysely, SqliteDialect } from 'kysely'
-import { ended, enqueueAndEnd, enqueueAtOnce, type Library, type Session } from './library.ts'
+import { ended, enqueueAndEnd, enqueueSync, type Library, type Session } from './library.ts'
 import { prismaOnSqlite } from './prisma-client.ts'
 
 const INSERT = 'INSERT INTO orders (id) VALUES (?)'
 
 const betterSqlite3: Library = {
   name: 'better-sqlite3, db.transaction',
-  canWait: false,
+  isAsync: false,
   open: (path) => {
     const db = new Database(path)
     return {
@@ -21,7 +21,7 @@ const betterSqlite3: Library = {
         ended(
           db.transaction(() => {
             db.prepare(INSERT).run(work.order)
-            enqueueAtOnce(db, work)
+            enqueueSync(db, work)
           }),
         ),
       close: async () => void db.close(),
@@ -29,7 +29,7 @@ const betterSqlite3: Library = {
   },
 }
 
-function byHand(db: Database.Database): Session {
+function manualTransaction(db: Database.Database): Session {
   return {
     transaction: (work) =>
       ended(async () => {
@@ -46,15 +46,15 @@ function byHand(db: Database.Database): Session {
   }
 }
 
-const betterSqlite3ByHand: Library = {
+const betterSqlite3Manual: Library = {
   name: 'better-sqlite3, BEGIN and COMMIT, integers as bigint',
-  canWait: true,
-  open: (path) => byHand(new Database(path).defaultSafeIntegers(true)),
+  isAsync: true,
+  open: (path) => manualTransaction(new Database(path).defaultSafeIntegers(true)),
 }
 
 const drizzleOnBetterSqlite3: Library = {
   name: 'drizzle on better-sqlite3',
-  canWait: false,
+  isAsync: false,
   open: (path) => {
     const client = new Database(path)
     const db = drizzle(client)
@@ -63,7 +63,7 @@ const drizzleOnBetterSqlite3: Library = {
         ended(() =>
           db.transaction((tx) => {
             tx.run(sql`INSERT INTO orders (id) VALUES (${work.order})`)
-            enqueueAtOnce(tx, work)
+            enqueueSync(tx, work)
           }),
         ),
       close: async () => void client.close(),
@@ -73,7 +73,7 @@ const drizzleOnBetterSqlite3: Library = {
 
 const kysely: Library = {
   name: 'kysely with its SqliteDialect and a plug-in',
-  canWait: true,
+  isAsync: true,
   open: (path) => {
     const dialect = new SqliteDialect({ database: new Database(path) })
     const db = new Kysely<{ orders: { id: number } }>({ dialect, plugins: [new CamelCasePlugin()] })
@@ -92,7 +92,7 @@ const kysely: Library = {
 
 const knex: Library = {
   name: 'knex on better-sqlite3',
-  canWait: true,
+  isAsync: true,
   open: (path) => {
     const db = createKnex({ client: 'better-sqlite3', connection: { filename: path }, useNullAsDefault: true })
     return {
@@ -110,7 +110,7 @@ const knex: Library = {
 
 const prisma: Library = {
   name: 'prisma on better-sqlite3',
-  canWait: true,
+  isAsync: true,
   open: (path) => {
     const db = prismaOnSqlite(path)
     return {
@@ -126,16 +126,16 @@ const prisma: Library = {
   },
 }
 
-const handMade: Library = {
+const customHandle: Library = {
   name: 'a custom handle',
-  canWait: true,
+  isAsync: true,
   open: (path) => {
     const db = new Database(path)
     const handle: TransactionHandle = {
       dialect: 'sqlite',
       execute: async (text, values) => db.prepare<unknown[], object>(text).all(values),
     }
-    const { transaction, close } = byHand(db)
+    const { transaction, close } = manualTransaction(db)
     return { transaction: (work) => transaction({ ...work, enqueue: () => work.enqueue(handle) }), close }
   },
 }
@@ -163,7 +163,7 @@ function loadNodeSqlite(): NodeSqlite | null {
 function onNodeSqlite({ DatabaseSync }: NodeSqlite): Library {
   return {
     name: 'node:sqlite',
-    canWait: true,
+    isAsync: true,
     open: (path) => {
       const db = new DatabaseSync(path)
       return {
@@ -189,11 +189,11 @@ const nodeSqlite = loadNodeSqlite()
 
 export const SQLITE_LIBRARIES: readonly Library[] = [
   betterSqlite3,
-  betterSqlite3ByHand,
+  betterSqlite3Manual,
   drizzleOnBetterSqlite3,
   kysely,
   knex,
   prisma,
-  handMade,
+  customHandle,
   ...(nodeSqlite === null ? [] : [onNodeSqlite(nodeSqlite)]),
 ]

@@ -1,7 +1,7 @@
 /** What a handler's `ctx` asks for from inside a thread, answered by the same context that an inline handler gets. */
 import type { ThreadEnqueue } from '../../../workers/handler-protocol.ts'
 import { LOG_LEVELS } from '../../core/telemetry.ts'
-import { arrived, departing } from '../../core/values/structured-clone.ts'
+import { fromCloneable, toCloneable } from '../../core/values/structured-clone.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { PublishOptions } from '../../definitions/stream.ts'
 import type { ThreadServices } from '../pool/thread-run.ts'
@@ -35,7 +35,7 @@ export class AttemptServices implements ThreadServices {
 
   enqueue(type: string, input: unknown, request: unknown): Promise<{ id: string; deduplicated: boolean }> {
     const { contract, options: sent, step } = request as ThreadEnqueue
-    const options = arrived(sent) as EnqueueOptions | null
+    const options = fromCloneable(sent) as EnqueueOptions | null
     // The input has passed the contract's schema in the thread; schemas themselves do not cross, and the lease is the matter of a worker.
     const bare = { type, input: null, output: null, leaseMs: null }
     const target: JobContract | string = contract === null ? type : { ...bare, ...contract }
@@ -50,12 +50,12 @@ export class AttemptServices implements ThreadServices {
 
   publish(stream: string, type: string, value: unknown, options: unknown): Promise<unknown> {
     return this.#inSpan(() =>
-      this.#ctx.publish(stream, type, value, (arrived(options) as PublishOptions | null) ?? undefined),
+      this.#ctx.publish(stream, type, value, (fromCloneable(options) as PublishOptions | null) ?? undefined),
     )
   }
 
   async parents(): Promise<unknown> {
-    return departing(await this.#ctx.parents())
+    return toCloneable(await this.#ctx.parents())
   }
 
   log(level: string, fields: object, message: string | undefined): void {

@@ -3,7 +3,7 @@ import type { ThreadJob } from '../../../workers/handler-protocol.ts'
 import type { ClaimedJob } from '../../backends/protocol/index.ts'
 import { sharedMonotonic } from '../../core/clock.ts'
 import { originOf, ownMetadata } from '../../core/origin.ts'
-import { departing } from '../../core/values/structured-clone.ts'
+import { toCloneable } from '../../core/values/structured-clone.ts'
 import type { Handler, ThreadHandler } from '../../definitions/job-definition.ts'
 import type { ThreadTask } from '../pool/thread-run.ts'
 import { type AttemptEnvironment, expectedAttempts, storedFrom } from './attempt.ts'
@@ -32,7 +32,7 @@ export function threadTask(
   return {
     module: handler.module,
     isolation: handler.isolation,
-    input: isEncoded ? input : departing(input),
+    input: isEncoded ? input : toCloneable(input),
     isEncoded,
     logFrom: lowestWanted(env.logger, storedFrom(env)),
     startBefore:

@@ -6,7 +6,7 @@ import type { Backend, FailedCallOutcome } from '../../backends/backend.ts'
 import type { EndedParent, MessageType, Reply, Request, WithEndedParents } from '../../backends/protocol/index.ts'
 import type { Clock, Timers } from '../../core/clock.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
-import { type Member, Roster } from '../../core/in-flight-set.ts'
+import { InFlightSet, type Member } from '../../core/in-flight-set.ts'
 import type { Random } from '../../core/random.ts'
 import { Deadlines } from '../../core/time/deadlines.ts'
 import { OutageTracker } from './outage-tracker.ts'
@@ -58,7 +58,7 @@ export class StoreCaller {
   private readonly options: StoreCallOptions
   private readonly contacts = new Map<MessageType, StoreContact>()
   private readonly locked = new Map<MessageType, Locked>()
-  private readonly pending = new Roster<UnderWay>()
+  private readonly pending = new InFlightSet<UnderWay>()
   private readonly deadlines: Deadlines
   private isClosed = false
 

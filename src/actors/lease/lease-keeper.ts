@@ -18,7 +18,7 @@ import { LeaseTable } from '../../backends/lease/lease-table.ts'
 import type { RenewOutcome } from '../../backends/protocol/index.ts'
 import { type Clock, delay, type TimerHandle, type Timers } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
-import { Roster } from '../../core/in-flight-set.ts'
+import { InFlightSet } from '../../core/in-flight-set.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { abortReason, cancellationOf } from '../attempt/abort-reason.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
@@ -53,7 +53,7 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
   blocks = 0
   longestBlockMs = 0
   private readonly options: LeaseKeeperOptions
-  private readonly held = new Roster<JobActor>()
+  private readonly held = new InFlightSet<JobActor>()
   /** Those of `adopt` that no renewal has reached yet: they have what their claim asked for. */
   private readonly granted = new Set<JobActor>()
   private keeping: LeaseKeeping | null = null

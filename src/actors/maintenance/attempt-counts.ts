@@ -4,7 +4,7 @@
  */
 import { SERIES_POINTS_MAX, type SeriesPoint } from '../../backends/protocol/index.ts'
 import type { JobState } from '../../core/job.ts'
-import { addNumbers, countEnd, SERIES_NUMBERS, SERIES_OUTCOMES, type SeriesOutcome } from '../../core/series.ts'
+import { addNumbers, countAttempt, SERIES_NUMBERS, SERIES_OUTCOMES, type SeriesOutcome } from '../../core/series.ts'
 
 interface Ended {
   readonly type: string
@@ -33,7 +33,7 @@ export class EndCount {
     const outcome = outcomeOf(state)
     if (outcome === null) return
     this.isEmpty = false
-    countEnd(this.numbersOf(job), { outcome, runMs, waitMs: job.waitedMs ?? null })
+    countAttempt(this.numbersOf(job), { outcome, runMs, waitMs: job.waitedMs ?? null })
   }
 
   /** The same of others, of which only that is known. */

@@ -6,7 +6,7 @@ import type { ErrorMessage, MainMessage, ThreadMessage } from '../../../workers/
 import { isHoldfastError, PermanentError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import { INTERESTS } from '../../core/steps/awaited.ts'
-import { arrived } from '../../core/values/structured-clone.ts'
+import { fromCloneable } from '../../core/values/structured-clone.ts'
 import type { PoolRun } from './thread-run.ts'
 
 const LEVELS = new Set<unknown>(['trace', 'debug', 'info', 'warn', 'error', 'fatal'])
@@ -87,13 +87,13 @@ async function serve(run: PoolRun, message: Extract<ThreadMessage, { call: numbe
   if (message.type === 'number') return run.parts.services.steps.number(message.step)
   if (message.type === 'lastWords') return run.parts.services.steps.lastWords(message.lost)
   if (message.type === 'awaited') return run.parts.services.steps.awaited(message.wait)
-  if (message.type === 'progress') return run.parts.services.progress(arrived(message.value))
+  if (message.type === 'progress') return run.parts.services.progress(fromCloneable(message.value))
   if (message.type === 'parents') return run.parts.services.parents()
   if (message.type === 'publish')
-    return run.parts.services.publish(message.stream, message.event, arrived(message.value), message.options)
+    return run.parts.services.publish(message.stream, message.event, fromCloneable(message.value), message.options)
   const { id, deduplicated } = await run.parts.services.enqueue(
     message.jobType,
-    arrived(message.input),
+    fromCloneable(message.input),
     message.options,
   )
   return { id, deduplicated }

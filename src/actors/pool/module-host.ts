@@ -11,7 +11,7 @@ import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { Failure } from '../../core/job.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
-import { arrived } from '../../core/values/structured-clone.ts'
+import { fromCloneable } from '../../core/values/structured-clone.ts'
 import type { Isolation } from '../../definitions/isolation.ts'
 import type { LostSlots } from './lost-slots.ts'
 import type { ModuleTrouble } from './module-failures.ts'
@@ -143,7 +143,9 @@ export abstract class ModuleHost implements RunOwner {
     }
     this.options.trouble.loaded(run.parts.task.job.type)
     const outcome: ThreadOutcome =
-      failure === undefined ? { kind: 'succeeded', output: arrived(output), leftOut } : { kind: 'failed', failure }
+      failure === undefined
+        ? { kind: 'succeeded', output: fromCloneable(output), leftOut }
+        : { kind: 'failed', failure }
     this.over(run, outcome, sent)
   }
 

@@ -8,7 +8,7 @@ import type { JobId } from '../../core/job.ts'
 import { nonce, type Random } from '../../core/random.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
-import { fired, isDue, look } from '../../schedules/evaluate.ts'
+import { evaluate, fired, isDue } from '../../schedules/evaluate.ts'
 import { occurrenceOf } from '../../schedules/occurrence.ts'
 import { readRecord, type Schedule, toRecord } from '../../schedules/schedule.ts'
 import { type BackendActor, weightOf } from '../kernel/backend-actor.ts'
@@ -129,7 +129,7 @@ function changeOf({ random, warn }: FiringContext, due: Due, moment: Moment): re
       { code: 'SCHEDULE_HELD', schedule_id: id, queue: plan.job.queue, lane: plan.job.queue },
       'a queue takes no job of a schedule, which waits',
     )
-  const step = look(due, { now, isBusy, ticksMax })
+  const step = evaluate(due, { now, isBusy, ticksMax })
   if (step === null) return []
   const jobs = step.ticks.map((at) => occurrenceOf(plan, { scheduleId: id, at, now: nowMs }))
   const last = step.ticks.at(-1)

@@ -4,7 +4,7 @@
  */
 
 import type { TimerHandle, Timers } from '../../core/clock.ts'
-import { ofStep } from '../../core/failure.ts'
+import { tagWithStep } from '../../core/failure.ts'
 import { Awaited } from '../../core/steps/awaited.ts'
 import { checked, requireFunction } from '../../core/steps/misuse.ts'
 import { Unawaited } from '../../core/steps/unawaited.ts'
@@ -83,7 +83,7 @@ export class StepRun implements StepsUnderWay {
       if (known !== null && known.end !== null) return this.#memory.recall(known.end)
       return this.#call(new StepCall({ owner: this.#owner, name, run, terms }), name)
     })
-    return ofStep(name, answer)
+    return tagWithStep(name, answer)
   }
 
   transaction(name: string, commit: Commit): Promise<unknown> {
@@ -106,7 +106,7 @@ export class StepRun implements StepsUnderWay {
         this.#ended(name)
       }
     })
-    return ofStep(name, answer)
+    return tagWithStep(name, answer)
   }
 
   sleep(name: string, until: unknown): Promise<unknown> {
@@ -202,7 +202,7 @@ export class StepRun implements StepsUnderWay {
       return this.#sitOut(wait, open)
     })
     const forget = this.unawaited.add(name)
-    return Awaited.of(ofStep(name, answer), (interest, isNew) => {
+    return Awaited.of(tagWithStep(name, answer), (interest, isNew) => {
       forget()
       use.isReused ||= use.interest === 'lost' && interest !== 'lost'
       use.interest = interest

@@ -9,7 +9,7 @@ import type {
 import type { HoldfastError } from '../../core/errors.ts'
 import type { Failure } from '../../core/job.ts'
 import { Awaited, type Interest, outcomeOf } from '../../core/steps/awaited.ts'
-import { arrived, departing } from '../../core/values/structured-clone.ts'
+import { fromCloneable, toCloneable } from '../../core/values/structured-clone.ts'
 import type { StepInfo, StepOptions, WaitForOptions } from '../../definitions/step.ts'
 import { type AttemptOwner, leaseLost } from '../attempt/attempt-owner.ts'
 import { inScope, insideOf, type StepScope } from './step-call.ts'
@@ -72,7 +72,7 @@ export class ThreadSteps {
         info.signal.addEventListener('abort', () => post({ type: 'late', call, reason: reasonOf(info.signal) }))
         post({ type: 'step', call, key: info.key, attempt: info.attempt })
       })
-    const given = (arrived(step.options) as StepOptions | null) ?? undefined
+    const given = (fromCloneable(step.options) as StepOptions | null) ?? undefined
     const begun = this.#begin(step, post, (name) => this.#run.step(name, run, given))
     return this.#answer(call, begun)
   }
@@ -117,7 +117,7 @@ export class ThreadSteps {
 
   async #answer(call: number, begun: Promise<unknown>): Promise<StepAnswer> {
     try {
-      return { value: departing(await begun) }
+      return { value: toCloneable(await begun) }
     } catch (error) {
       if (error instanceof ThrownThere) return { hasThrown: true }
       throw error
@@ -128,13 +128,13 @@ export class ThreadSteps {
 
   stepped(step: number, value: unknown, failure: Failure | undefined): void {
     const running = this.#running.get(step)
-    if (failure === undefined) running?.resolve(arrived(value))
+    if (failure === undefined) running?.resolve(fromCloneable(value))
     else running?.reject(new ThrownThere(failure))
   }
 
   /** The thread asks for the result with `awaited`, and reports with `interest` whether the handler is waiting for it. */
   wait(wait: number, step: ThreadStep, isSleep: boolean, post: Post): void {
-    const given = arrived(step.options)
+    const given = fromCloneable(step.options)
     const begun = this.#begin(step, post, (name) =>
       isSleep ? this.#run.sleep(name, given) : this.#run.waitFor(name, given as WaitForOptions),
     )
@@ -143,7 +143,7 @@ export class ThreadSteps {
 
   async awaited(wait: number): Promise<unknown> {
     const begun = this.#waits.get(wait)
-    return begun === undefined ? undefined : departing(await outcomeOf(begun))
+    return begun === undefined ? undefined : toCloneable(await outcomeOf(begun))
   }
 
   interest(wait: number, interest: Interest, isNew: boolean): void {

@@ -2,7 +2,7 @@
 import type { SeenWorker } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
-import { type Member, Winners } from '../../partitions/owners.ts'
+import { type Member, PartitionOwners } from '../../partitions/owners.ts'
 import { loadRendezvous } from '../../partitions/rendezvous.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 
@@ -17,7 +17,7 @@ export interface GroupSharesOptions {
 
 export class GroupShares {
   private readonly options: GroupSharesOptions
-  private winners: Winners | null = null
+  private winners: PartitionOwners | null = null
 
   constructor(options: GroupSharesOptions) {
     this.options = options
@@ -26,7 +26,7 @@ export class GroupShares {
   /** Rejects when nothing can be said: then what was won before stays. */
   async won(): Promise<readonly number[]> {
     const { group, partitions, look } = this.options
-    this.winners ??= new Winners(group, await loadRendezvous())
+    this.winners ??= new PartitionOwners(group, await loadRendezvous())
     const others = (await this.workers()).filter((worker) => worker.groups?.includes(group) === true)
     const self = look()
     const members = [self, ...others.filter(({ id }) => id !== self.id)]

@@ -8,7 +8,7 @@ import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import type { Warn } from '../../core/telemetry.ts'
-import { type Member, Winners } from '../../partitions/owners.ts'
+import { type Member, PartitionOwners } from '../../partitions/owners.ts'
 import { type Choose, loadRendezvous } from '../../partitions/rendezvous.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 
@@ -44,7 +44,7 @@ const LOOK_MS_A_WORKER = 50
 
 export class PartitionAssignment {
   private readonly options: TopicSharesOptions
-  private readonly winners = new Map<string, Winners>()
+  private readonly winners = new Map<string, PartitionOwners>()
   private choose: Choose | null = null
   private topics: readonly string[]
   private partitions: TopicPartitions | undefined
@@ -138,7 +138,7 @@ export class PartitionAssignment {
     const self = this.options.look()
     return Object.fromEntries(
       topics.map((topic) => {
-        const winners = this.winners.get(topic.topic) ?? new Winners(topic.topic, choose)
+        const winners = this.winners.get(topic.topic) ?? new PartitionOwners(topic.topic, choose)
         this.winners.set(topic.topic, winners)
         const members = [self, ...membersOf(topic.topic, workers).filter(({ id }) => id !== self.id)]
         const ids = winners.among(members, countOf(topic))

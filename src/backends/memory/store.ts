@@ -4,7 +4,7 @@
  */
 
 import type { Clock } from '../../core/clock.ts'
-import { Roster } from '../../core/in-flight-set.ts'
+import { InFlightSet } from '../../core/in-flight-set.ts'
 import { isTerminal, type JobDefinition, type JobId } from '../../core/job.ts'
 import type {
   Ack,
@@ -40,7 +40,7 @@ import { lookAtTopics } from './topics/topics.ts'
 export class MemoryStore {
   private readonly clock: Clock
   private readonly jobs = new Map<JobId, JobRow>()
-  private readonly running = new Roster<JobRow>()
+  private readonly running = new InFlightSet<JobRow>()
   /** Terminal rows and outputs with an end of their time. */
   private readonly expiring = new Set<JobRow>()
   private readonly queues = new Map<string, Queue>()

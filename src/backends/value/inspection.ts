@@ -50,7 +50,7 @@ export class Inspection {
     this.textLeft = limitBytes * 2
   }
 
-  look(value: unknown, path: string, depth: number): void {
+  visit(value: unknown, path: string, depth: number): void {
     this.spend(1)
     switch (typeof value) {
       case 'string':
@@ -66,7 +66,7 @@ export class Inspection {
         this.isJson = false
         return
       case 'object':
-        if (value !== null) this.lookInto(value, path, depth)
+        if (value !== null) this.visitObject(value, path, depth)
         return
       default:
         refuse(path, `a ${typeof value} cannot be serialized`)
@@ -94,19 +94,19 @@ export class Inspection {
     )
   }
 
-  private lookInto(value: object, path: string, depth: number): void {
+  private visitObject(value: object, path: string, depth: number): void {
     if (depth >= VALUE_DEPTH_MAX) refuse(path, `nested deeper than ${VALUE_DEPTH_MAX} levels, or refers to itself`)
-    if (Array.isArray(value)) this.lookIntoArray(value, path, depth)
-    else if (isPlain(value)) this.lookIntoPlain(value, path, depth)
+    if (Array.isArray(value)) this.visitArray(value, path, depth)
+    else if (isPlain(value)) this.visitPlain(value, path, depth)
     // Use `util.types` rather than `instanceof`: objects from another realm, such as a test VM, have other classes.
     else if (types.isDate(value)) {
       if (Number.isNaN(value.getTime())) refuse(path, 'an invalid Date cannot be serialized')
       this.isJson = false
-    } else if (types.isUint8Array(value)) this.lookAtBytes(value, path)
-    else this.lookIntoOther(value, path, depth)
+    } else if (types.isUint8Array(value)) this.visitBytes(value, path)
+    else this.visitOther(value, path, depth)
   }
 
-  private lookIntoArray(value: readonly unknown[], path: string, depth: number): void {
+  private visitArray(value: readonly unknown[], path: string, depth: number): void {
     this.spend(value.length)
     let characters = 0
     for (let index = 0; index < value.length; index += 1) {
@@ -116,12 +116,12 @@ export class Inspection {
       // Large arrays mostly hold numbers and strings. Checking them inline avoids building a path for each item.
       if (typeof item === 'string') characters += item.length
       else if (typeof item !== 'number' || item === 0 || !Number.isFinite(item))
-        this.look(item, `${path}[${index}]`, depth + 1)
+        this.visit(item, `${path}[${index}]`, depth + 1)
     }
     this.spendText(characters)
   }
 
-  private lookIntoPlain(value: object, path: string, depth: number): void {
+  private visitPlain(value: object, path: string, depth: number): void {
     const keys = Object.keys(value)
     if (keys.length > OBJECT_KEYS_MAX) refuse(path, `more than ${OBJECT_KEYS_MAX} keys`)
     this.spend(keys.length)
@@ -132,33 +132,33 @@ export class Inspection {
       characters += key.length
       if (typeof item === 'string') characters += item.length
       else if (typeof item !== 'boolean' && (typeof item !== 'number' || item === 0 || !Number.isFinite(item)))
-        this.look(item, join(path, key), depth + 1)
+        this.visit(item, join(path, key), depth + 1)
     }
     this.spendText(characters)
     if (Object.getOwnPropertySymbols(value).length > 0) refuse(path, 'symbol keys cannot be serialized')
   }
 
   /** Views that share a buffer are each encoded, and counted, separately. */
-  private lookAtBytes(value: ArrayBuffer | ArrayBufferView, path: string): void {
-    if (value.byteLength === 0 && isGone(value)) {
+  private visitBytes(value: ArrayBuffer | ArrayBufferView, path: string): void {
+    if (value.byteLength === 0 && isDetached(value)) {
       refuse(path, `${article(nameOf(value))} whose buffer was transferred cannot be serialized`)
     }
     this.spend(value.byteLength)
     this.isJson = false
   }
 
-  private lookIntoOther(value: object, path: string, depth: number): void {
+  private visitOther(value: object, path: string, depth: number): void {
     const data = errorData(value)
     if (data !== null) {
       this.hasErrors = true
-      this.lookIntoPlain(data, path, depth)
+      this.visitPlain(data, path, depth)
       return
     }
     this.isJson = false
     this.isMarked = true
-    if (types.isMap(value)) this.lookIntoMap(value, path, depth)
-    else if (types.isSet(value)) this.lookIntoArray([...value], `[...${path}]`, depth)
-    else if (ArrayBuffer.isView(value) || types.isArrayBuffer(value)) this.lookAtBytes(value, path)
+    if (types.isMap(value)) this.visitMap(value, path, depth)
+    else if (types.isSet(value)) this.visitArray([...value], `[...${path}]`, depth)
+    else if (ArrayBuffer.isView(value) || types.isArrayBuffer(value)) this.visitBytes(value, path)
     else if (value instanceof URL) this.spendText(value.href.length)
     else if (markedLeaf(value) === null) {
       const kinds = 'plain objects, arrays, Map, Set, Date, bigint, URL, typed arrays or errors'
@@ -166,20 +166,20 @@ export class Inspection {
     }
   }
 
-  private lookIntoMap(value: ReadonlyMap<unknown, unknown>, path: string, depth: number): void {
+  private visitMap(value: ReadonlyMap<unknown, unknown>, path: string, depth: number): void {
     this.spend(value.size)
     let index = 0
     for (const [key, item] of value) {
       const isNamed = typeof key === 'string' || typeof key === 'number'
-      this.look(key, `[...${path}.keys()][${index}]`, depth + 1)
-      this.look(item, isNamed ? `${path}.get(${JSON.stringify(key)})` : `[...${path}.values()][${index}]`, depth + 1)
+      this.visit(key, `[...${path}.keys()][${index}]`, depth + 1)
+      this.visit(item, isNamed ? `${path}.get(${JSON.stringify(key)})` : `[...${path}.values()][${index}]`, depth + 1)
       index += 1
     }
   }
 }
 
 /** Detects a transferred buffer, for which creating a view throws. */
-function isGone(value: ArrayBuffer | ArrayBufferView): boolean {
+function isDetached(value: ArrayBuffer | ArrayBufferView): boolean {
   try {
     new Uint8Array(ArrayBuffer.isView(value) ? value.buffer : value)
     return false
@@ -191,8 +191,8 @@ function isGone(value: ArrayBuffer | ArrayBufferView): boolean {
 const article = (name: string): string => (/^[AEIO]/.test(name) ? `an ${name}` : `a ${name}`)
 
 function nameOf(value: object): string {
-  const made: unknown = Reflect.get(value, 'constructor')
-  return typeof made === 'function' && made.name !== '' ? made.name : 'an unnamed class'
+  const ctor: unknown = Reflect.get(value, 'constructor')
+  return typeof ctor === 'function' && ctor.name !== '' ? ctor.name : 'an unnamed class'
 }
 
 /** Names the option that raises the size limit of a value. The limit of metadata is fixed. */

@@ -64,9 +64,9 @@ type ViewClass = new (buffer: ArrayBuffer) => ArrayBufferView
 export function readView(kind: number, bytes: Uint8Array): ArrayBufferView | null {
   const name = VIEW_NAMES.get(kind)
   if (name === undefined) return null
-  const made: unknown = Reflect.get(globalThis, name)
-  if (typeof made !== 'function') {
+  const ctor: unknown = Reflect.get(globalThis, name)
+  if (typeof ctor !== 'function') {
     throw new HoldfastError('STORE_CORRUPT', `a stored value contains a ${name}, which requires Node 24 or later`)
   }
-  return new (made as ViewClass)(new Uint8Array(bytes).buffer)
+  return new (ctor as ViewClass)(new Uint8Array(bytes).buffer)
 }

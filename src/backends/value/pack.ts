@@ -15,8 +15,8 @@ const packr = new Packr({ useRecords: false, variableMapSize: true, useToJSON: f
  * The placeholder for an extension. No other value packs to these bytes. No MessagePack token or UTF-8 text contains
  * 0xC1, so eight in a row must be one 8-byte number, and JavaScript numbers have a different type byte than a bigint.
  */
-const PLACE = 0xc1c1c1c1c1c1c1c1n
-const PLACE_BYTES = Buffer.from('cfc1c1c1c1c1c1c1c1', 'hex')
+const PLACEHOLDER = 0xc1c1c1c1c1c1c1c1n
+const PLACEHOLDER_BYTES = Buffer.from('cfc1c1c1c1c1c1c1c1', 'hex')
 
 /** Builds a copy of a value with placeholders for msgpackr, and collects the extensions in order. */
 class Skeleton {
@@ -75,21 +75,21 @@ class Skeleton {
 
   private put(leaf: Leaf): bigint {
     this.leaves.push(leaf)
-    return PLACE
+    return PLACEHOLDER
   }
 }
 
 /** The MessagePack `fixext` tokens, keyed by data length. */
-const FIXED: Readonly<Record<number, number>> = { 1: 0xd4, 2: 0xd5, 4: 0xd6, 8: 0xd7, 16: 0xd8 }
+const FIXEXT_TOKENS: Readonly<Record<number, number>> = { 1: 0xd4, 2: 0xd5, 4: 0xd6, 8: 0xd7, 16: 0xd8 }
 
 /** Returns the size of an extension's header in bytes. */
 function headSize(length: number): number {
-  if (FIXED[length] !== undefined) return 2
+  if (FIXEXT_TOKENS[length] !== undefined) return 2
   return length < 0x1_00 ? 3 : length < 0x1_00_00 ? 4 : 6
 }
 
 /** Below this many bytes, a JavaScript loop copies and searches faster than a native call. */
-const FEW = 48
+const SHORT_RUN_BYTES = 48
 
 /** Builds the final bytes by replacing each placeholder in the packed skeleton with its extension. */
 class Assembly {
@@ -99,32 +99,32 @@ class Assembly {
   private to: number
 
   constructor(packed: Buffer, leaves: readonly Leaf[], room: number) {
-    let size = room + packed.length - leaves.length * PLACE_BYTES.length
+    let size = room + packed.length - leaves.length * PLACEHOLDER_BYTES.length
     for (const { data } of leaves) size += headSize(data.length) + data.length
     this.whole = new Uint8Array(size)
     this.packed = packed
     this.to = room
     for (const leaf of leaves) {
-      const place = this.nextPlace()
-      this.put(packed, this.from, place)
+      const offset = this.nextPlaceholder()
+      this.put(packed, this.from, offset)
       this.putHead(leaf)
       if (typeof leaf.data === 'string') this.putText(leaf.data)
       else this.put(leaf.data, 0, leaf.data.length)
-      this.from = place + PLACE_BYTES.length
+      this.from = offset + PLACEHOLDER_BYTES.length
     }
     this.put(packed, this.from, packed.length)
   }
 
-  private nextPlace(): number {
+  private nextPlaceholder(): number {
     const { packed, from } = this
-    for (let at = from; at < from + FEW; at += 1) {
-      if (packed[at] === PLACE_BYTES[0] && packed.readBigUint64BE(at + 1) === PLACE) return at
+    for (let at = from; at < from + SHORT_RUN_BYTES; at += 1) {
+      if (packed[at] === PLACEHOLDER_BYTES[0] && packed.readBigUint64BE(at + 1) === PLACEHOLDER) return at
     }
-    return packed.indexOf(PLACE_BYTES, from + FEW)
+    return packed.indexOf(PLACEHOLDER_BYTES, from + SHORT_RUN_BYTES)
   }
 
   private put(source: Uint8Array, from: number, end: number): void {
-    if (end - from < FEW) {
+    if (end - from < SHORT_RUN_BYTES) {
       for (let at = from; at < end; at += 1) this.putByte(source[at] ?? 0)
       return
     }
@@ -133,7 +133,7 @@ class Assembly {
   }
 
   private putHead({ kind, data: { length } }: Leaf): void {
-    const fixed = FIXED[length]
+    const fixed = FIXEXT_TOKENS[length]
     if (fixed !== undefined) this.putByte(fixed)
     else {
       const width = headSize(length) - 2

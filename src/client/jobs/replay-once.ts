@@ -7,7 +7,7 @@ import { type BackendActor, weightOf } from '../../actors/kernel/backend-actor.t
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import { isTerminal, type JobDefinition, type JobId } from '../../core/job.ts'
-import { FOR_ALL, replayUlid } from '../../core/replay-id.ts'
+import { replayUlid, SHARED_SALT } from '../../core/replay-id.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
 import type { ReplayedOnce, ReplayOnceOptions } from '../../dashboard/server/client.ts'
 import { readJobs } from '../dependencies/relatives.ts'
@@ -79,7 +79,7 @@ async function wantedFor(
     {
       backend,
       clock,
-      definition: { payloadBytesMax, ulid: () => replayUlid(source, isForAll ? FOR_ALL : mark) },
+      definition: { payloadBytesMax, ulid: () => replayUlid(source, isForAll ? SHARED_SALT : mark) },
     },
   )
   return { ...job, ...(await takenOver(source.id, options, backend)) }

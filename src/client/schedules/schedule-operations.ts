@@ -16,9 +16,9 @@ import { parseCron } from '../../schedules/cron.ts'
 import { cronText, cronWarning } from '../../schedules/cron-dialect.ts'
 import { fired } from '../../schedules/evaluate.ts'
 import { occurrenceOf } from '../../schedules/occurrence.ts'
-import { checkNames, jobOptionsOf, parseHabits, parseTiming, type ScheduleOptions } from '../../schedules/options.ts'
+import { checkNames, jobOptionsOf, parseBehaviour, parseTiming, type ScheduleOptions } from '../../schedules/options.ts'
 import {
-  BEGINNING,
+  INITIAL_PROGRESS,
   isSamePart,
   type JobTemplate,
   type Plan,
@@ -88,7 +88,7 @@ export class ScheduleOperations {
     this.#requireSchedules()
     checkNames(options, ENQUEUE_OPTIONS)
     const cron = options.cron === undefined ? undefined : await this.#parseCron(name, options.cron)
-    const habits = parseHabits(options, parseTiming(options, 0, cron))
+    const habits = parseBehaviour(options, parseTiming(options, 0, cron))
     const template = await this.#template(job, input, options)
     const { answer } = await this.#change<Scheduled>(name, async (found, now) => {
       const timing = timingFrom(found, parseTiming(options, now, cron), [now, this.#context.definition.now()])
@@ -285,7 +285,7 @@ function registered(
   now: number,
 ): { readonly outcome: Scheduled['outcome']; readonly schedule: Schedule } {
   if (found === null)
-    return { outcome: 'created', schedule: { plan, progress: { ...BEGINNING, nextAt: firstTick(plan, now) } } }
+    return { outcome: 'created', schedule: { plan, progress: { ...INITIAL_PROGRESS, nextAt: firstTick(plan, now) } } }
   const { plan: before, progress } = found.schedule
   if (isSamePart(plan, before)) return { outcome: 'unchanged', schedule: found.schedule }
   const goesOn =

@@ -8,7 +8,7 @@ import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobDefinition, JobId, JobState } from '../../core/job.ts'
 import { DEFAULTS, parseInteger, parseName, parseText, refuseUnknown } from '../../core/options/config.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
-import { Winners } from '../../partitions/owners.ts'
+import { PartitionOwners } from '../../partitions/owners.ts'
 import { PARTITIONS_MAX } from '../../partitions/partition.ts'
 import { loadRendezvous } from '../../partitions/rendezvous.ts'
 import { misplaced } from '../jobs/enqueue-errors.ts'
@@ -115,7 +115,7 @@ export class TopicOperations {
     const choose = await loadRendezvous()
     return topics.map((topic) => {
       const { topic: name, partitions, lines = [] } = topic
-      const winners = new Winners(name, choose).among(membersOf(name, workers), countOf(topic))
+      const winners = new PartitionOwners(name, choose).among(membersOf(name, workers), countOf(topic))
       const infoOf = (partition: number, line: PartitionLine | undefined): PartitionInfo => {
         const { id, state, ageMs, workerId = null, leaseEpoch = null } = line?.head ?? {}
         const head = id === undefined || state === undefined || ageMs === undefined ? null : { id, state, ageMs }

@@ -2,13 +2,15 @@
 
 /** Returns the name most similar to `typed`, or null if none is close enough. */
 export function nearest(typed: string, names: readonly string[]): string | null {
-  const ranked = names.map((name) => ({ name, steps: editSteps(typed, name) })).sort((a, b) => a.steps - b.steps)
+  const ranked = names
+    .map((name) => ({ name, distance: editDistance(typed, name) }))
+    .sort((a, b) => a.distance - b.distance)
   const [best] = ranked
-  return best !== undefined && best.steps <= Math.max(1, Math.floor(best.name.length / 3)) ? best.name : null
+  return best !== undefined && best.distance <= Math.max(1, Math.floor(best.name.length / 3)) ? best.name : null
 }
 
 /** The edit distance: insertions, deletions, substitutions and adjacent swaps (optimal string alignment). */
-function editSteps(from: string, to: string): number {
+function editDistance(from: string, to: string): number {
   const rows: number[][] = [Array.from({ length: to.length + 1 }, (_, column) => column)]
   const at = (row: number, column: number): number => rows[row]?.[column] ?? Number.POSITIVE_INFINITY
   for (let row = 1; row <= from.length; row += 1) {
@@ -16,13 +18,13 @@ function editSteps(from: string, to: string): number {
     for (let column = 1; column <= to.length; column += 1) {
       const isSame = from[row - 1] === to[column - 1]
       const isSwapped = from[row - 1] === to[column - 2] && from[row - 2] === to[column - 1]
-      const steps = Math.min(
+      const distance = Math.min(
         at(row - 1, column - 1) + (isSame ? 0 : 1),
         at(row - 1, column) + 1,
         at(row, column - 1) + 1,
         isSwapped ? at(row - 2, column - 2) + 1 : Number.POSITIVE_INFINITY,
       )
-      rows[row]?.push(steps)
+      rows[row]?.push(distance)
     }
   }
   return at(from.length, to.length)

@@ -3,7 +3,7 @@
  * setting and clearing a timer per call cost more CPU than the rest of a store call (measured 2026-11-30).
  */
 import type { Clock, TimerHandle, Timers } from '../clock.ts'
-import { type Member, Roster } from '../in-flight-set.ts'
+import { InFlightSet, type Member } from '../in-flight-set.ts'
 
 export interface Deadline extends Member {
   readonly at: number
@@ -13,7 +13,7 @@ export interface Deadline extends Member {
 export class Deadlines {
   private readonly clock: Pick<Clock, 'monotonic'>
   private readonly timers: Timers
-  private readonly pending = new Roster<Deadline>()
+  private readonly pending = new InFlightSet<Deadline>()
   private timer: TimerHandle = null
   private firesAt = Number.POSITIVE_INFINITY
 

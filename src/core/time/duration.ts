@@ -31,17 +31,17 @@ const UNITS = [
 
 const COUNT = String.raw`(\d+(?:\.\d+)?|\.\d+)`
 const PARTS = UNITS.map(({ names }) => String.raw`(?:${COUNT}\s*(?:${names})\s*)?`)
-const SPOKEN = new RegExp(String.raw`^\s*${PARTS.join('')}$`, 'i')
+const HUMAN_READABLE = new RegExp(String.raw`^\s*${PARTS.join('')}$`, 'i')
 const ISO = new RegExp(`^P(?:${COUNT}W)?(?:${COUNT}D)?(?:T(?:${COUNT}H)?(?:${COUNT}M)?(?:${COUNT}S)?)?$`, 'i')
 /** A capital M is rejected because some libraries use it for months. */
 const CAPITAL_M = /^[\d.\s]+M\s*$/
 /** Matches a comma or "and" only between a unit and the next number, so that `1,5h` stays invalid. */
-const JOINT = /(?<=[a-z])(?:,\s*(?:and\s+)?|\s+and\s+)(?=\.?\d)/gi
+const SEPARATOR = /(?<=[a-z])(?:,\s*(?:and\s+)?|\s+and\s+)(?=\.?\d)/gi
 const WITHOUT_UNIT = /^\d{1,16}(?:\.\d{1,16})?$/
 
 /** Returns NaN if the text is not a duration. */
 function readText(text: string): number {
-  const match = CAPITAL_M.test(text) ? null : (ISO.exec(text) ?? SPOKEN.exec(text.replace(JOINT, ' ')))
+  const match = CAPITAL_M.test(text) ? null : (ISO.exec(text) ?? HUMAN_READABLE.exec(text.replace(SEPARATOR, ' ')))
   const counts = match?.slice(1) ?? []
   if (counts.every((count) => count === undefined)) return Number.NaN
   return counts.reduce((sum, count, index) => sum + Number(count ?? 0) * (UNITS[index]?.ms ?? 0), 0)

@@ -52,7 +52,7 @@ const VIEWS = new Map(
 
 const INSTANT = /^\d{4}-\d{2}-\d{2}T[\d:.]+(?:Z|[+-]\d{2}:?\d{2})$/
 const BASE64 = /^[A-Za-z0-9+/]*={0,2}$/
-const ODD_NUMBERS: Readonly<Record<string, number>> = {
+const NON_FINITE_NUMBERS: Readonly<Record<string, number>> = {
   NaN: Number.NaN,
   Infinity: Number.POSITIVE_INFINITY,
   '-Infinity': Number.NEGATIVE_INFINITY,
@@ -60,15 +60,15 @@ const ODD_NUMBERS: Readonly<Record<string, number>> = {
 const BYTES = new Set(['$bytes', '$arraybuffer', '$dataview'])
 
 /** Restores a value from the tag and content that `jsonable` wrote. Returns undefined if they are not a valid pair. */
-export function reviveKind(name: string, held: unknown): unknown {
-  if (typeof held === 'string') return reviveText(name, held)
-  if (!Array.isArray(held)) return undefined
-  if (name === '$set') return new Set(held)
+export function reviveKind(name: string, content: unknown): unknown {
+  if (typeof content === 'string') return reviveText(name, content)
+  if (!Array.isArray(content)) return undefined
+  if (name === '$set') return new Set(content)
   if (name === '$map')
-    return held.every((entry) => Array.isArray(entry) && entry.length === 2) ? new Map(held) : undefined
+    return content.every((entry) => Array.isArray(entry) && entry.length === 2) ? new Map(content) : undefined
   const view = VIEWS.get(name)
   try {
-    return view?.from(held)
+    return view?.from(content)
   } catch {
     return undefined
   }
@@ -76,7 +76,7 @@ export function reviveKind(name: string, held: unknown): unknown {
 
 function reviveText(name: string, text: string): unknown {
   if (name === '$bigint' && /^-?\d+$/.test(text)) return BigInt(text)
-  if (name === '$number') return ODD_NUMBERS[text]
+  if (name === '$number') return NON_FINITE_NUMBERS[text]
   if (name === '$url' && URL.canParse(text)) return new URL(text)
   if (!BYTES.has(name) || !BASE64.test(text)) return undefined
   const bytes = Buffer.from(text, 'base64')
@@ -106,8 +106,8 @@ export function reviveEdited(edited: unknown, shown: unknown, source: unknown): 
   }
   if (!isPlain(edited)) return edited
   const entries = Object.entries(edited)
-  const [[name, held] = ['', null]] = entries
-  const kind = entries.length === 1 ? reviveKind(name, held) : undefined
+  const [[name, content] = ['', null]] = entries
+  const kind = entries.length === 1 ? reviveKind(name, content) : undefined
   if (kind !== undefined) return kind
   const [shownParts, parts]: readonly [Shown, Shown] = isPlain(shown) && isPlain(source) ? [shown, source] : [{}, {}]
   return Object.fromEntries(entries.map(([key, item]) => [key, reviveEdited(item, shownParts[key], parts[key])]))

@@ -7,7 +7,7 @@ import { toFailure } from '../failure.ts'
 import { measuredPlain, type PlainLimits } from './plain-data.ts'
 
 /** These limits are generous for one line, but low enough that a few hundred lines do not stall the worker. */
-const LOGGED: PlainLimits = { depth: 8, parts: 1_000, chars: 16_384, allChars: 32_768 }
+const LOG_LIMITS: PlainLimits = { depth: 8, parts: 1_000, chars: 16_384, allChars: 32_768 }
 
 export interface LoggedLine {
   readonly fields: Readonly<Record<string, unknown>>
@@ -29,10 +29,10 @@ export function isError(value: unknown): value is Error {
 export function loggedLine(first: unknown, second: unknown): LoggedLine {
   const isText = typeof first !== 'object'
   const own = isError(first) ? { err: first } : isText ? undefined : first
-  const { plain, size } = measuredPlain(own, LOGGED, shownError)
+  const { plain, size } = measuredPlain(own, LOG_LIMITS, formatError)
   const fields = asRecord(plain)
-  const said = second ?? (isText ? first : isError(first) ? messageOf(fields.err) : undefined)
-  const message = said === undefined ? undefined : loggedText(said)
+  const rawMessage = second ?? (isText ? first : isError(first) ? messageOf(fields.err) : undefined)
+  const message = rawMessage === undefined ? undefined : loggedText(rawMessage)
   return { fields, message, size: size + (message?.length ?? 0) }
 }
 
@@ -43,7 +43,7 @@ export function loggedText(value: unknown): string {
 }
 
 export function loggedValue(value: unknown): unknown {
-  return measuredPlain(value, LOGGED, shownError).plain
+  return measuredPlain(value, LOG_LIMITS, formatError).plain
 }
 
 export function loggedFields(value: unknown): Readonly<Record<string, unknown>> {
@@ -63,7 +63,7 @@ const messageOf = (shown: unknown): unknown =>
  * Formats an error as loggers do: the standard fields first, then its other properties. The result has no prototype,
  * because pino would derive the error type from it.
  */
-function shownError(error: Error): object {
+function formatError(error: Error): object {
   const { name, message, code, stack, cause, errors } = toFailure(error)
   const shown: Record<string, unknown> = Object.assign(Object.create(null), { name, message, stack, cause, errors })
   for (const [key, property] of Object.entries(Object.getOwnPropertyDescriptors(error))) {

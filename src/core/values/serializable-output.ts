@@ -23,12 +23,12 @@ export interface Salvaged {
 const PARTS_MAX = 1_000_000
 const DEPTH_MAX = 64
 /** The maximum number of omitted paths that the message lists. */
-const NAMED_MAX = 5
+const REPORTED_PATHS_MAX = 5
 
 /** Marks a value that was omitted. */
-const NOTHING = Symbol('nothing')
+const OMITTED = Symbol('nothing')
 /** Marks an object that is being copied. Reaching it again means that the value has a cycle. */
-const OPEN = Symbol('open')
+const IN_PROGRESS = Symbol('open')
 
 const isPlain = (value: object): boolean => {
   const prototype: unknown = Object.getPrototypeOf(value)
@@ -36,8 +36,8 @@ const isPlain = (value: object): boolean => {
 }
 
 function nameOf(value: object): string {
-  const made: unknown = Reflect.get(value, 'constructor')
-  return typeof made === 'function' && made.name !== '' ? made.name : 'an unnamed class'
+  const ctor: unknown = Reflect.get(value, 'constructor')
+  return typeof ctor === 'function' && ctor.name !== '' ? ctor.name : 'an unnamed class'
 }
 
 class Salvage {
@@ -45,31 +45,31 @@ class Salvage {
   private parts = 0
   private readonly copies = new Map<object, unknown>()
 
-  of(value: unknown, place: string, key = '', depth = 0): unknown {
-    if (typeof value === 'function' || typeof value === 'symbol') return this.leaveOut(place, `a ${typeof value}`)
+  of(value: unknown, path: string, key = '', depth = 0): unknown {
+    if (typeof value === 'function' || typeof value === 'symbol') return this.omit(path, `a ${typeof value}`)
     if (typeof value !== 'object' || value === null) return value
     const known = this.copies.get(value)
-    if (known === OPEN) return this.leaveOut(place, 'it refers to itself')
+    if (known === IN_PROGRESS) return this.omit(path, 'it refers to itself')
     if (known !== undefined) return known
-    if (depth >= DEPTH_MAX) return this.leaveOut(place, `nested deeper than ${DEPTH_MAX} levels`)
-    this.copies.set(value, OPEN)
+    if (depth >= DEPTH_MAX) return this.omit(path, `nested deeper than ${DEPTH_MAX} levels`)
+    this.copies.set(value, IN_PROGRESS)
     let copy: unknown
     try {
-      copy = this.ofObject(value, { place, key, depth: depth + 1 })
+      copy = this.ofObject(value, { path, key, depth: depth + 1 })
     } catch (error) {
-      copy = this.leaveOut(place, toFailure(error).message)
+      copy = this.omit(path, toFailure(error).message)
     }
     this.copies.set(value, copy)
     return copy
   }
 
-  private leaveOut(place: string, why: string): typeof NOTHING {
-    this.problems.push(`${place}: ${why}`)
-    return NOTHING
+  private omit(path: string, why: string): typeof OMITTED {
+    this.problems.push(`${path}: ${why}`)
+    return OMITTED
   }
 
-  private ofObject(value: object, at: Place): unknown {
-    if (types.isDate(value)) return Number.isNaN(value.getTime()) ? this.leaveOut(at.place, 'an invalid Date') : value
+  private ofObject(value: object, at: Location): unknown {
+    if (types.isDate(value)) return Number.isNaN(value.getTime()) ? this.omit(at.path, 'an invalid Date') : value
     if (ArrayBuffer.isView(value) || types.isArrayBuffer(value)) {
       // This throws if the buffer was transferred.
       new Uint8Array(ArrayBuffer.isView(value) ? value.buffer : value)
@@ -77,12 +77,12 @@ class Salvage {
     }
     if (value instanceof URL || types.isNativeError(value)) return value
     if (Array.isArray(value)) return this.ofItems(value, at)
-    if (types.isSet(value)) return new Set(this.ofItems([...value], { ...at, place: `[...${at.place}]` }))
+    if (types.isSet(value)) return new Set(this.ofItems([...value], { ...at, path: `[...${at.path}]` }))
     if (types.isMap(value)) return this.ofMap(value, at)
     if (types.isBoxedPrimitive(value)) return value.valueOf()
     const toJSON: unknown = Reflect.get(value, 'toJSON')
     const shown: unknown = typeof toJSON === 'function' ? Reflect.apply(toJSON, value, [at.key]) : value
-    return shown === value ? this.ofData(value, at) : this.of(shown, at.place, at.key, at.depth)
+    return shown === value ? this.ofData(value, at) : this.of(shown, at.path, at.key, at.depth)
   }
 
   private spend(count: number): void {
@@ -91,49 +91,49 @@ class Salvage {
   }
 
   /** Omitted items become null, so that the other items keep their indexes. */
-  private ofItems(items: readonly unknown[], { place, depth }: Place): unknown[] {
+  private ofItems(items: readonly unknown[], { path, depth }: Location): unknown[] {
     this.spend(items.length)
     return Array.from(items, (item, index) => {
-      const copy = this.of(item, `${place}[${index}]`, String(index), depth)
-      return copy === NOTHING ? null : copy
+      const copy = this.of(item, `${path}[${index}]`, String(index), depth)
+      return copy === OMITTED ? null : copy
     })
   }
 
-  private ofMap(value: ReadonlyMap<unknown, unknown>, at: Place): Map<unknown, unknown> {
-    const items = this.ofItems([...value.values()], { ...at, place: `[...${at.place}.values()]` })
-    const keys = this.ofItems([...value.keys()], { ...at, place: `[...${at.place}.keys()]` })
+  private ofMap(value: ReadonlyMap<unknown, unknown>, at: Location): Map<unknown, unknown> {
+    const items = this.ofItems([...value.values()], { ...at, path: `[...${at.path}.values()]` })
+    const keys = this.ofItems([...value.keys()], { ...at, path: `[...${at.path}.keys()]` })
     return new Map(keys.map((key, index) => [key, items[index]]))
   }
 
   /** Copies own properties. The function properties of a class instance are methods and are skipped silently. */
-  private ofData(value: object, { place, depth }: Place): object {
+  private ofData(value: object, { path, depth }: Location): object {
     const copy: Record<string, unknown> = {}
     const keys = Object.keys(value)
     this.spend(keys.length)
     for (const key of keys) {
-      const item = this.read(value, key, place)
-      if (item === NOTHING || (typeof item === 'function' && !isPlain(value))) continue
-      const kept = this.of(item, `${place}.${key}`, key, depth)
-      if (kept !== NOTHING) copy[key] = kept
+      const item = this.read(value, key, path)
+      if (item === OMITTED || (typeof item === 'function' && !isPlain(value))) continue
+      const itemCopy = this.of(item, `${path}.${key}`, key, depth)
+      if (itemCopy !== OMITTED) copy[key] = itemCopy
     }
     if (isPlain(value)) {
-      if (Object.getOwnPropertySymbols(value).length > 0) this.leaveOut(place, 'properties with symbol keys')
-    } else if (keys.length === 0) this.leaveOut(place, `an instance of ${nameOf(value)} has no enumerable properties`)
+      if (Object.getOwnPropertySymbols(value).length > 0) this.omit(path, 'properties with symbol keys')
+    } else if (keys.length === 0) this.omit(path, `an instance of ${nameOf(value)} has no enumerable properties`)
     return copy
   }
 
-  private read(value: object, key: string, place: string): unknown {
-    if (key === '__proto__') return this.leaveOut(place, 'the key __proto__')
+  private read(value: object, key: string, path: string): unknown {
+    if (key === '__proto__') return this.omit(path, 'the key __proto__')
     try {
       return Reflect.get(value, key)
     } catch (error) {
-      return this.leaveOut(`${place}.${key}`, toFailure(error).message)
+      return this.omit(`${path}.${key}`, toFailure(error).message)
     }
   }
 }
 
-interface Place {
-  readonly place: string
+interface Location {
+  readonly path: string
   readonly key: string
   readonly depth: number
 }
@@ -144,9 +144,9 @@ export function salvage(value: unknown): Salvaged {
   const copy = salvaging.of(value, 'output')
   const { problems } = salvaging
   if (problems.length === 0) return { value: copy, leftOut: null }
-  const more = problems.length - NAMED_MAX
-  const why = problems.slice(0, NAMED_MAX).join('; ') + (more > 0 ? `; and ${more} more` : '')
-  return copy === NOTHING
+  const more = problems.length - REPORTED_PATHS_MAX
+  const why = problems.slice(0, REPORTED_PATHS_MAX).join('; ') + (more > 0 ? `; and ${more} more` : '')
+  return copy === OMITTED
     ? { value: undefined, leftOut: { why, isAll: true } }
     : { value: copy, leftOut: { why, isAll: false } }
 }

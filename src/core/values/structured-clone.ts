@@ -35,20 +35,20 @@ function original(value: object): unknown {
 }
 
 /** Restores the Buffers and URLs in a received value. */
-export function arrived(value: unknown): unknown {
+export function fromCloneable(value: unknown): unknown {
   const standIn = typeof value === 'object' && value !== null ? read(value) : null
-  return standIn === null ? value : new Exchange(original).of(standIn[1])
+  return standIn === null ? value : new Replacer(original).of(standIn[1])
 }
 
 /** Prepares a value on the main thread for sending. Returns the value itself if it needs no stand-ins. */
-export function departing(value: unknown): unknown {
-  const exchange = new Exchange(standInFor)
-  const copy = exchange.of(value)
-  return exchange.count === 0 ? value : withStandIns(copy)
+export function toCloneable(value: unknown): unknown {
+  const replacer = new Replacer(standInFor)
+  const copy = replacer.of(value)
+  return replacer.count === 0 ? value : withStandIns(copy)
 }
 
 /** Copies plain data and replaces selected objects in it. Shared references stay shared in the copy. */
-class Exchange {
+class Replacer {
   count = 0
   private readonly other: (value: object) => unknown
   private readonly copies = new Map<object, unknown>()

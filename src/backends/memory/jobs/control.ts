@@ -1,6 +1,6 @@
 /** What callers do to single jobs of the memory store: cancel, remove, make ready, send a signal. Whoever holds one that is taken learns of it from its next write. */
 
-import type { Roster } from '../../../core/in-flight-set.ts'
+import type { InFlightSet } from '../../../core/in-flight-set.ts'
 import { type Failure, isTerminal, type JobId } from '../../../core/job.ts'
 import type { NewSignal, RemoveOutcome, Reply, Request, SignalOutcome } from '../../protocol/index.ts'
 import { CheckpointStore } from '../steps/checkpoint-store.ts'
@@ -11,7 +11,7 @@ import { type JobRow, record } from './row.ts'
 /** What this needs of the store. */
 export interface Controlled {
   readonly jobs: ReadonlyMap<JobId, JobRow>
-  readonly running: Roster<JobRow>
+  readonly running: InFlightSet<JobRow>
   queue(name: string): Queue
   forget(row: JobRow): void
   ended(row: JobRow): void

@@ -8,9 +8,9 @@ import { systemClock, systemTimers } from '#dist/src/core/clock.js'
 import { systemRandom } from '#dist/src/core/random.js'
 import type { PostgresServer } from '../support/postgres-server.ts'
 import { silent } from '../support/silent.ts'
-import type { Place } from './library.suite.ts'
+import type { Fixture } from './library.suite.ts'
 
-export interface PostgresPlace extends Place {
+export interface PostgresFixture extends Fixture {
   /** Runs SQL outside the transactions under test. */
   readonly client: Client
 }
@@ -24,7 +24,7 @@ const REFUSING = `
 /** Creates the database. Each test gets its own namespace in it. */
 export async function openDatabase(
   server: PostgresServer,
-): Promise<{ place(): Promise<PostgresPlace>; close(): Promise<void> }> {
+): Promise<{ fixture(): Promise<PostgresFixture>; close(): Promise<void> }> {
   const database = `t_${randomBytes(6).toString('hex')}`
   await server.query(`CREATE DATABASE ${database}`)
   const location = server.urlOf({ database })
@@ -32,11 +32,11 @@ export async function openDatabase(
   await client.connect()
   await (await connectPostgres(location, 'first')).close()
   await client.query(`CREATE TABLE orders (id integer PRIMARY KEY); ${REFUSING}`)
-  let places = 0
+  let fixtures = 0
   return {
-    place: async () => {
-      places += 1
-      const namespace = `n${places}`
+    fixture: async () => {
+      fixtures += 1
+      const namespace = `n${fixtures}`
       await client.query('TRUNCATE orders')
       return {
         client,
