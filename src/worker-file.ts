@@ -20,15 +20,15 @@ let found: string | null = null
  */
 export function workerFile(): string {
   if (found !== null) return found
-  const ending = /\.[cm]?js$/.exec(new URL(HERE).pathname)?.[0] ?? '.js'
-  const path = fileURLToPath(new URL(`./holdfast-worker${ending}`, HERE))
+  const extension = /\.[cm]?js$/.exec(new URL(HERE).pathname)?.[0] ?? '.js'
+  const path = fileURLToPath(new URL(`./holdfast-worker${extension}`, HERE))
   if (existsSync(path)) {
     found = path
     return path
   }
   throw new HoldfastError(
     'DEPENDENCY_MISSING',
-    `${path} does not exist: threads and processes of Holdfast begin there. A bundle needs 'holdfast/worker' as a further entry point named 'holdfast-worker'; see docs/bundling.md`,
+    `${path} does not exist. Holdfast needs it to start threads and processes. If you use a bundler, add 'holdfast/worker' as an entry point named 'holdfast-worker'; see docs/bundling.md`,
     { details: { dependency: 'holdfast/worker', path, outcome: 'refused' } },
   )
 }

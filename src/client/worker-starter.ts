@@ -1,4 +1,4 @@
-/** How a client starts its workers: their options checked against each other, and each known until it was stopped. */
+/** Starts the workers of a client, checks that their ids are unique, and tracks each worker until it stops. */
 import { closed } from '../actors/kernel/store-call.ts'
 import { invalidArgument } from '../core/errors.ts'
 import type { Engine } from '../worker/engine.ts'
@@ -27,7 +27,7 @@ export const workerStarter =
     const settings = toSettings(options, engine.random, { topics: topics.named, isPassing })
     if (settings.topics.length > 0) requirePartitions(engine.backend)
     if ([...runtimes].some(({ present }) => present.id === settings.id))
-      throw invalidArgument('id', `another worker of this client is called ${settings.id}; two must not share an id`)
+      throw invalidArgument('id', `another worker of this client has the id ${settings.id}; ids must be unique`)
     const runtime = new Runtime(engine, settings)
     runtimes.add(runtime)
     try {

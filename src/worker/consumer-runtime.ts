@@ -1,6 +1,6 @@
 /**
- * A consumer of a stream at work: it is known among the workers, takes the partitions that it wins among the consumers of its group, renews what it holds, and stops in order. Partitions work by
- * themselves, see `PartitionRun`.
+ * Runs a stream consumer. The consumer sends heartbeats like a worker, takes the partitions that are assigned to it
+ * within its group, renews their leases, and shuts down gracefully. A `PartitionRun` processes each partition.
  */
 import { Supervisor } from '../actors/kernel/supervisor.ts'
 import type { HeartbeatSender } from '../actors/maintenance/heartbeat.ts'
@@ -21,9 +21,9 @@ import { ConsumerListeners } from './consumer-events.ts'
 import { type Engine, engineHere, type WorkerEngine } from './engine.ts'
 import { announceAs } from './registration.ts'
 
-/** What it holds is renewed so many times in the life of a lease. */
+/** Number of renewals per lease duration. */
 const RENEWALS = 6
-/** What the store gets to take back what a consumer had that stops. */
+/** How long a stopping consumer waits for the store to release its partitions. */
 const GIVE_BACK_MS = 2_000
 
 export interface Consuming {
@@ -35,11 +35,11 @@ export interface Consuming {
   readonly handler: ConsumeHandler
   /** Shared by all consumers of the client. */
   readonly quarantine: Quarantine
-  /** Makes a dead letter of an event; gives its id. */
+  /** Dead-letters an event and returns the id of the dead letter. */
   readonly bury: (event: StoredEvent, failure: BatchFailure) => Promise<string>
-  /** Events were read, so that old ones may go. */
+  /** Called after events are consumed, so that retention can delete old events. */
   readonly onProgress: () => void
-  /** The group has one consumer more or fewer, as the store knows. */
+  /** Called when the store has recorded that this consumer joined or left the group. */
   readonly onMembers: () => void
 }
 
@@ -60,7 +60,7 @@ export class ConsumerRuntime {
   private givingUp: TimerHandle = null
   private hasEnded = false
   private tellEnd: () => void = () => {}
-  /** Resolves when it has stopped. */
+  /** Resolves when the consumer has stopped. */
   readonly ended = new Promise<void>((resolve) => {
     this.tellEnd = resolve
   })
@@ -77,11 +77,12 @@ export class ConsumerRuntime {
     this.consuming = consuming
     this.group = `${stream}/${group}`
     this.events = new ConsumerListeners((event, error) =>
-      logger.error({ event, err: toFailure(error) }, 'a listener of the consumer failed'),
+      logger.error({ event, err: toFailure(error) }, 'a consumer event listener threw an error'),
     )
     this.link = new GroupCalls(backend, { stream, group })
     this.slots = new Slots(settings.concurrency)
-    // A process may have one id for its consumers of several groups, and for its worker; `@` is in none.
+    // A process can use one id for its worker and for consumers of several groups. Ids cannot contain `@`, so this is
+    // unique.
     const member = { id: `${id}@${this.group}`, concurrency: settings.concurrency }
     this.shares = new GroupShares({ backend, group: this.group, partitions, look: () => member })
     this.supervisor = new Supervisor({ clock, logger, onEscalate: () => void this.stop(0) })
@@ -99,7 +100,7 @@ export class ConsumerRuntime {
     }
   }
 
-  /** What its partitions have to say. */
+  /** The callbacks through which partitions report to the consumer. */
   private tellings() {
     const { logger, warn } = this.engine
     const { stream, group, bury, onProgress } = this.consuming
@@ -109,18 +110,21 @@ export class ConsumerRuntime {
       bury: async (event: StoredEvent, failure: BatchFailure): Promise<void> => {
         const jobId = await bury(event, failure)
         const { partition, offset } = event
-        logger.error({ ...names, partition, offset, job_id: jobId }, 'an event was skipped; it is a dead letter now')
+        logger.error({ ...names, partition, offset, job_id: jobId }, 'an event was skipped and dead-lettered')
         this.events.emit('skipped', { partition, offset, jobId, failure: failure.failure })
       },
       onFailed: (failed: BatchFailure): void => {
         const { partition, first, attempt, failure: error, retryInMs } = failed
         const fields = { ...names, partition, offset: first, attempt, error, retry_in_ms: retryInMs }
-        logger.warn(fields, 'events were not consumed')
+        logger.warn(fields, 'a consumer failed to process a batch of events')
         this.events.emit('failed', failed)
       },
       onStopped: (failure: BatchFailure): void => {
         const { partition, first, failure: error } = failure
-        logger.error({ ...names, partition, offset: first, error }, 'a partition stands still, since its events fail')
+        logger.error(
+          { ...names, partition, offset: first, error },
+          'a partition stopped because its events keep failing',
+        )
         this.events.emit('stopped', failure)
       },
       onMissed: (partition: number, events: number): void => {
@@ -157,12 +161,12 @@ export class ConsumerRuntime {
     return this.consuming.id
   }
 
-  /** The partitions that it works on. */
+  /** The partitions that this consumer has leased. */
   get partitions(): readonly number[] {
     return [...this.runs.values()].flatMap(({ lease, partition }) => (lease === null ? [] : [partition])).sort(compare)
   }
 
-  /** Resolves when the group is there. Its work begins when the caller has had a moment to listen to its events. */
+  /** Resolves when the group exists. Processing starts in a later tick, so that the caller can add listeners first. */
   async start(): Promise<void> {
     const { backend, inContext } = this.engine
     const { stream, group, settings } = this.consuming
@@ -188,7 +192,7 @@ export class ConsumerRuntime {
     void this.refresh()
   }
 
-  /** Looks which partitions are its own now. Never rejects. */
+  /** Recomputes which partitions are assigned to this consumer. Never rejects. */
   async refresh(): Promise<void> {
     if (!this.isReady) return
     try {
@@ -211,7 +215,7 @@ export class ConsumerRuntime {
     this.runs.set(partition, run)
     void run.over.then(() => {
       this.runs.delete(partition)
-      // It may have been won again while its last handler ran.
+      // The partition may have been assigned to this consumer again while its last handler was running.
       if (this.stopping === null && this.won.has(partition)) this.begin(partition)
     })
   }
@@ -223,7 +227,7 @@ export class ConsumerRuntime {
     this.renewing = timers.set(() => void this.renew().then(() => this.armRenewal()), waitMs, true)
   }
 
-  /** All that it holds in one message. */
+  /** Renews all leases in one store call. */
   private async renew(): Promise<void> {
     const { clock } = this.engine
     const leases = [...this.runs.values()].flatMap(({ lease }) => (lease === null ? [] : [lease]))
@@ -238,7 +242,10 @@ export class ConsumerRuntime {
     }
   }
 
-  /** Takes no new events, lets handlers end until the deadline, aborts the rest, gives the partitions back. A later call may name an earlier deadline. */
+  /**
+   * Stops reading events, waits for handlers until the deadline, aborts the remaining handlers and releases the
+   * partitions. A later call can set an earlier deadline.
+   */
   stop(deadlineMs: number): Promise<void> {
     return this.engine.inContext(() => {
       const limit = this.engine.timers.set(() => this.abortAll(), deadlineMs)
@@ -250,7 +257,7 @@ export class ConsumerRuntime {
   private abortAll(): void {
     const { timers } = this.engine
     const runs = [...this.runs.values()]
-    for (const run of runs) run.abort(new HoldfastError('SHUTTING_DOWN', 'the consumer stops'))
+    for (const run of runs) run.abort(new HoldfastError('SHUTTING_DOWN', 'the consumer is shutting down'))
     this.givingUp = timers.set(() => {
       for (const run of runs) run.giveUp()
     }, this.consuming.settings.killGraceMs)
@@ -262,7 +269,7 @@ export class ConsumerRuntime {
     const runs = [...this.runs.values()]
     for (const run of runs) run.end()
     await Promise.all(runs.map(({ idle }) => idle))
-    const late = (): HoldfastError => new HoldfastError('STORE_TIMEOUT', 'partitions were not given back in time')
+    const late = (): HoldfastError => new HoldfastError('STORE_TIMEOUT', 'timed out while releasing partitions')
     await withDeadline(Promise.all(runs.map(({ over }) => over)), GIVE_BACK_MS, timers, late).catch(() => {})
     this.hasEnded = true
     this.stopHints()

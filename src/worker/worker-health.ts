@@ -1,21 +1,24 @@
-/** Whether one worker of this process can get at jobs, judged from what it knows of itself. Pure. */
+/** Derives the health of one local worker from its own state, without calling the store. */
 import type { PulseReading } from '../actors/dispatch/claim-health.ts'
 
-/** One worker of this process, as `health()` tells of it. */
+/** The health of one worker in this process, as reported by `health()`. */
 export interface WorkerHealth {
   readonly workerId: string
   readonly ok: boolean
-  /** What is wrong, a sentence each. */
+  /** One sentence per problem. */
   readonly problems: readonly string[]
-  /** Milliseconds since the store answered a claim; null: it has not yet. A worker whose slots are all taken does not claim. */
+  /**
+   * Milliseconds since the last successful claim call, or null if there was none. A worker with no free slot does not
+   * claim.
+   */
   readonly lastClaimMs: number | null
   readonly failuresInARow: number
   readonly lastError: string | null
   readonly slots: number
   readonly running: number
-  /** Handlers that could not be stopped, were given up, and still run. */
+  /** Number of handlers that could not be stopped and are still running. */
   readonly lostSlots: number
-  /** The longest standstill of the main loop within the last minute; 0: none of a second or more. */
+  /** The longest event loop block in the last minute, in milliseconds. 0 if no block lasted a second or more. */
   readonly blockedMs: number
   readonly isStopping: boolean
 }
@@ -25,16 +28,16 @@ export interface WorkerFacts extends PulseReading {
   readonly slots: number
   readonly running: number
   readonly lostSlots: number
-  /** Why jobs of some types cannot start, a sentence each. */
+  /** One sentence for each reason why some job types cannot start. */
   readonly unloaded: readonly string[]
-  /** Of a job whose input takes longer to come than its lease allows; null: none. */
+  /** Describes a job whose input takes longer to transfer than its lease lasts. Null if there is none. */
   readonly tooHeavy: string | null
   readonly isStopping: boolean
-  /** Why it has given up; null: it has not. */
+  /** The error that stopped the worker, or null. */
   readonly fatal: Error | null
-  /** How long leases are kept while the main loop stands still. */
+  /** How long leases survive while the event loop is blocked. */
   readonly keptMs: number
-  /** A worker with a free slot that has not moved for so long never will. */
+  /** A worker with a free slot that has been inactive for this long is stuck. */
   readonly quietMaxMs: number
 }
 
@@ -58,24 +61,24 @@ export function judgeWorker(facts: WorkerFacts): WorkerHealth {
 
 function problemsOf(facts: WorkerFacts): readonly string[] {
   const { slots, running, isStopping, fatal, keptMs, blockedMs, quietMs, quietMaxMs } = facts
-  if (fatal !== null) return [`it has given up: ${fatal.message}`]
+  if (fatal !== null) return [`stopped after a fatal error: ${fatal.message}`]
   const problems: string[] = [...facts.unloaded]
   if (facts.tooHeavy !== null) problems.push(facts.tooHeavy)
   if (facts.failuresInARow > 0) problems.push(failing(facts))
-  else if (facts.lastClaimMs === null && !isStopping) problems.push('no claim of it has been answered yet')
-  // Whoever has nothing to claim for says nothing.
+  else if (facts.lastClaimMs === null && !isStopping) problems.push('no claim has succeeded yet')
+  // A worker without a free slot does not claim, so its inactivity is normal.
   if (!isStopping && running < slots && quietMs !== null && quietMs > quietMaxMs)
-    problems.push(`it has a free slot and has not claimed for ${seconds(quietMs)}`)
+    problems.push(`has a free slot but has not claimed for ${seconds(quietMs)}`)
   if (blockedMs >= keptMs)
-    problems.push(`the main loop stood still for ${seconds(blockedMs)}, longer than its leases are kept`)
+    problems.push(`the event loop was blocked for ${seconds(blockedMs)}, long enough for leases to expire`)
   return problems
 }
 
 function failing({ failuresInARow, lastError, lastClaimMs }: WorkerFacts): string {
   const times = failuresInARow === 1 ? 'its last claim' : `its last ${failuresInARow} claims`
   const since =
-    lastClaimMs === null ? 'none was answered before' : `the last that worked was ${seconds(lastClaimMs)} ago`
-  return `${times} failed: ${lastError?.message ?? 'for no known reason'} (${since})`
+    lastClaimMs === null ? 'no claim has succeeded yet' : `the last successful claim was ${seconds(lastClaimMs)} ago`
+  return `${times} failed: ${lastError?.message ?? 'unknown error'} (${since})`
 }
 
 const seconds = (ms: number): string => `${Math.round(ms / 100) / 10} s`

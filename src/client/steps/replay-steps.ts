@@ -1,4 +1,4 @@
-/** Selects the checkpoints and signals that a replay takes over from its source. */
+/** Selects the checkpoints and signals that a replay inherits from its source. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { readSteps } from '../../actors/kernel/read-checkpoints.ts'
 import { refuseWithout } from '../../backends/capabilities.ts'
@@ -20,7 +20,7 @@ export async function takenOver(
 ): Promise<Pick<JobDefinition, 'steps' | 'signals'>> {
   const isResumed = parseFlag(resume, 'resume')
   if (fromStep === undefined && !isResumed) return {}
-  if (fromStep !== undefined && isResumed) throw invalidArgument('resume', 'give either this or fromStep')
+  if (fromStep !== undefined && isResumed) throw invalidArgument('resume', 'cannot be combined with fromStep')
   refuseWithout('steps', backend.backend, 'steps')
   // Receipts are keyed by the id of the source, so they are of no use to the replay.
   const stored = (await readSteps(source, backend)).filter((step) => !isReceipts(headOf(step)))
@@ -43,7 +43,7 @@ async function unconsumedSignals(
   return named.map(({ number, name, value }) => ({ name, key: `:inherited ${number}`, value }))
 }
 
-/** Without failures; a wait that is not over begins anew. */
+/** Drops failed steps and unfinished waits, so that the replay runs them again. */
 function goneWell(stored: readonly StoredCheckpoint[]): readonly StoredCheckpoint[] {
   const heads = stored.map(headOf)
   const ended = new Set(heads.flatMap(({ name, outcome }) => (outcome === 'open' ? [] : [name])))

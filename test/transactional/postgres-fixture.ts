@@ -1,4 +1,4 @@
-/** A database with the tables of the store and a table `orders`, on a server that a file of tests shares. */
+/** Creates a database with the store's tables and an `orders` table, on a server that one test file shares. */
 import { randomBytes } from 'node:crypto'
 import { Client } from 'pg'
 import { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
@@ -8,10 +8,10 @@ import { systemClock, systemTimers } from '#dist/src/core/clock.js'
 import { systemRandom } from '#dist/src/core/random.js'
 import type { PostgresServer } from '../support/postgres-server.ts'
 import { silent } from '../support/silent.ts'
-import type { Place } from './library.suite.ts'
+import type { Fixture } from './library.suite.ts'
 
-export interface PostgresPlace extends Place {
-  /** Runs SQL outside of every transaction under test. */
+export interface PostgresFixture extends Fixture {
+  /** Runs SQL outside the transactions under test. */
   readonly client: Client
 }
 
@@ -21,10 +21,10 @@ const REFUSING = `
   CREATE TRIGGER refusing BEFORE INSERT ON holdfast.job FOR EACH ROW WHEN (NEW.type = 'refused')
     EXECUTE FUNCTION refuse()`
 
-/** Makes the database; the places in it are told apart by their namespaces. */
+/** Creates the database. Each test gets its own namespace in it. */
 export async function openDatabase(
   server: PostgresServer,
-): Promise<{ place(): Promise<PostgresPlace>; close(): Promise<void> }> {
+): Promise<{ fixture(): Promise<PostgresFixture>; close(): Promise<void> }> {
   const database = `t_${randomBytes(6).toString('hex')}`
   await server.query(`CREATE DATABASE ${database}`)
   const location = server.urlOf({ database })
@@ -32,11 +32,11 @@ export async function openDatabase(
   await client.connect()
   await (await connectPostgres(location, 'first')).close()
   await client.query(`CREATE TABLE orders (id integer PRIMARY KEY); ${REFUSING}`)
-  let places = 0
+  let fixtures = 0
   return {
-    place: async () => {
-      places += 1
-      const namespace = `n${places}`
+    fixture: async () => {
+      fixtures += 1
+      const namespace = `n${fixtures}`
       await client.query('TRUNCATE orders')
       return {
         client,
