@@ -1,4 +1,5 @@
-# Alert rules for Prometheus. What each means and what to do first: docs/operations.md. The numbers are a beginning: set them to what your users may wait.
+# Prometheus alert rules. docs/operations.md explains each alert and what to do first.
+# The thresholds are starting points: adjust them to the latency your users can accept.
 #
 # `hf_namespace` is the Holdfast namespace. On Kubernetes, `namespace` is the namespace of the pod, and grouping by
 # it keeps environments apart. Elsewhere both labels have the same value.
@@ -10,61 +11,61 @@ groups:
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: "Prometheus hears of no process with Holdfast"
+          summary: "Prometheus is not scraping any Holdfast process"
 
-      - alert: HoldfastStoreAway
+      - alert: HoldfastStoreUnavailable
         expr: min by (namespace, hf_namespace, store) (holdfast_store_up) == 0
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: "The {{ $labels.store }} store of {{ $labels.hf_namespace }} does not answer some process"
+          summary: "At least one process cannot reach the {{ $labels.store }} store of {{ $labels.hf_namespace }}"
 
       - alert: HoldfastNoWorker
         expr: |
           max by (namespace, hf_namespace) (holdfast_workers{state="live"}) == 0
-          and on (namespace, hf_namespace) sum by (namespace, hf_namespace) (holdfast_lane_jobs{state="queued"}) > 0
+          and on (namespace, hf_namespace) sum by (namespace, hf_namespace) (holdfast_queue_jobs{state="queued"}) > 0
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: "Jobs of {{ $labels.hf_namespace }} wait, and no worker is there"
+          summary: "Jobs in {{ $labels.hf_namespace }} are waiting, but there is no live worker"
 
       - alert: HoldfastJobsWait
         expr: |
-          max by (namespace, hf_namespace, lane) (holdfast_lane_oldest_ready_seconds) > 300
-          unless on (namespace, hf_namespace, lane) max by (namespace, hf_namespace, lane) (holdfast_lane_paused) == 1
+          max by (namespace, hf_namespace, queue) (holdfast_queue_oldest_ready_seconds) > 300
+          unless on (namespace, hf_namespace, queue) max by (namespace, hf_namespace, queue) (holdfast_queue_paused) == 1
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "A job in {{ $labels.lane }} could run and has waited for {{ $value | humanizeDuration }}"
+          summary: "The oldest ready job in {{ $labels.queue }} has waited {{ $value | humanizeDuration }}"
 
       - alert: HoldfastJobsStartLate
         expr: |
-          histogram_quantile(0.95, sum by (namespace, hf_namespace, lane, le) (rate(holdfast_job_wait_duration_seconds_bucket[10m]))) > 60
+          histogram_quantile(0.95, sum by (namespace, hf_namespace, queue, le) (rate(holdfast_job_wait_duration_seconds_bucket[10m]))) > 60
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "One job of twenty in {{ $labels.lane }} starts {{ $value | humanizeDuration }} late"
+          summary: "The p95 queue latency of {{ $labels.queue }} is {{ $value | humanizeDuration }}"
 
       - alert: HoldfastBacklogGrows
         expr: |
-          max by (namespace, hf_namespace, lane) (holdfast_lane_jobs{state="queued"}) > 1000
-          and max by (namespace, hf_namespace, lane) (holdfast_lane_jobs{state="queued"})
-            > 1.2 * max by (namespace, hf_namespace, lane) (holdfast_lane_jobs{state="queued"} offset 30m)
+          max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="queued"}) > 1000
+          and max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="queued"})
+            > 1.2 * max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="queued"} offset 30m)
         for: 30m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $value }} jobs wait in {{ $labels.lane }}, and more come than are done"
+          summary: "The backlog of {{ $labels.queue }} is growing: {{ $value }} jobs are ready"
 
       - alert: HoldfastDeadLetters
         expr: |
-          max by (namespace, hf_namespace, lane) (holdfast_lane_jobs{state="dlq"})
+          max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="dlq"})
           > (
-            max by (namespace, hf_namespace, lane) (holdfast_lane_jobs{state="dlq"} offset 15m)
-            or 0 * max by (namespace, hf_namespace, lane) (holdfast_lane_jobs{state="dlq"})
+            max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="dlq"} offset 15m)
+            or 0 * max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="dlq"})
           )
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.lane }} has new dead letters; there are {{ $value }} now"
+          summary: "{{ $labels.queue }} has new dead letters ({{ $value }} in total)"
 
       - alert: HoldfastAttemptsFail
         expr: |
@@ -73,13 +74,13 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $value | humanizePercentage }} of the attempts of {{ $labels.type }} fail"
+          summary: "{{ $value | humanizePercentage }} of {{ $labels.type }} attempts are failing"
 
       - alert: HoldfastLeasesExpire
-        expr: sum by (namespace, hf_namespace, lane) (increase(holdfast_leases_expired_total[15m])) > 3
+        expr: sum by (namespace, hf_namespace, queue) (increase(holdfast_leases_expired_total[15m])) > 3
         labels: { severity: warning }
         annotations:
-          summary: "Workers of {{ $labels.lane }} die or hang again and again"
+          summary: "Leases in {{ $labels.queue }} keep expiring because workers crash or hang"
 
       - alert: HoldfastSlotsLost
         expr: sum by (namespace, hf_namespace, instance) (holdfast_slots{state="lost"}) > 0
@@ -93,23 +94,23 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "Something keeps the main loop of {{ $labels.instance }} for {{ $value | humanizePercentage }} of the time"
+          summary: "The event loop of {{ $labels.instance }} is blocked {{ $value | humanizePercentage }} of the time"
 
-      - alert: HoldfastLanePaused
+      - alert: HoldfastQueuePaused
         expr: |
-          max by (namespace, hf_namespace, lane) (holdfast_lane_paused) == 1
-          and on (namespace, hf_namespace, lane) max by (namespace, hf_namespace, lane) (holdfast_lane_jobs{state="queued"}) > 0
+          max by (namespace, hf_namespace, queue) (holdfast_queue_paused) == 1
+          and on (namespace, hf_namespace, queue) max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="queued"}) > 0
         for: 1h
         labels: { severity: info }
         annotations:
-          summary: "{{ $labels.lane }} has been paused for an hour, and jobs wait in it"
+          summary: "{{ $labels.queue }} has been paused for an hour and has ready jobs"
 
-      - alert: HoldfastPartitionStands
+      - alert: HoldfastPartitionBlocked
         expr: max by (namespace, hf_namespace, topic) (holdfast_topic_oldest_head_seconds) > 3600
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "A partition of {{ $labels.topic }} has stood behind one job for {{ $value | humanizeDuration }}"
+          summary: "A partition of {{ $labels.topic }} has been blocked by one job for {{ $value | humanizeDuration }}"
 
       - alert: HoldfastGroupFallsBehind
         expr: |
@@ -119,4 +120,4 @@ groups:
         for: 30m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.group }} has {{ $value }} events of {{ $labels.stream }} before it, and more come than it reads"
+          summary: "The lag of {{ $labels.group }} on {{ $labels.stream }} is {{ $value }} events and growing"

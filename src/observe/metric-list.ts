@@ -1,6 +1,7 @@
 /**
- * Every series that Holdfast gives to Prometheus: its name, type, labels and meaning. docs/metrics.md is made from this table.
- * No label is an id, a text of an error or a worker: each has values from a set that applications keep small, and 200 of them at most.
+ * Defines every Prometheus metric: its name, type, labels and help text. docs/metrics.md is generated from this table.
+ * To bound cardinality, no label contains a job ID, an error message or a worker ID, and each label has at most 200
+ * values.
  */
 
 export interface MetricKind {
@@ -8,94 +9,91 @@ export interface MetricKind {
   /** In addition to `hf_namespace` and `namespace`, which every series has. */
   readonly labels: readonly string[]
   readonly help: string
-  /** `process`: what this process did or has. `store`: what all processes on the store have. */
+  /** `process`: measured in this process. `store`: read from the store, and so the same in all processes. */
   readonly of: 'process' | 'store'
-  /** What becomes of the same series of several processes, or of several clients of one. */
+  /** How values of the same series are aggregated across processes, or across clients in one process. */
   readonly joined: 'sum' | 'max' | 'min'
 }
 
 type Of<Type extends MetricKind['type']> = MetricKind & { readonly type: Type }
 
-const kept =
+const metric =
   <Type extends MetricKind['type']>(type: Type, of: MetricKind['of'], joined: MetricKind['joined']) =>
   (labels: readonly string[], help: string): Of<Type> => ({ type, labels, help, of, joined })
-const counter = kept('counter', 'process', 'sum')
-const spans = kept('histogram', 'process', 'sum')
-const own = kept('gauge', 'process', 'sum')
-const shared = kept('gauge', 'store', 'max')
+const counter = metric('counter', 'process', 'sum')
+const histogram = metric('histogram', 'process', 'sum')
+const processGauge = metric('gauge', 'process', 'sum')
+const storeGauge = metric('gauge', 'store', 'max')
 
 export const METRICS = {
   holdfast_jobs_enqueued_total: counter(
     ['queue', 'type', 'outcome'],
-    'Jobs that were enqueued: created, deduplicated by their idempotency key, or refused by the rate of the queue',
+    'Enqueued jobs by outcome: created, deduplicated (idempotency key) or refused (enqueue rate limit)',
   ),
   holdfast_attempts_total: counter(
     ['queue', 'type', 'outcome'],
-    'Attempts that ended: completed, failed (a retry follows), dlq, cancelled, released (given back, or put away to wait), or lost (the lease was gone)',
+    'Finished attempts by outcome: completed, failed (will be retried), dlq, cancelled, released (returned to the queue or suspended) or lost (lease lost)',
   ),
-  holdfast_attempt_duration_seconds: spans(['queue', 'type'], 'How long handlers ran, whatever came of it'),
-  holdfast_job_wait_duration_seconds: spans(
+  holdfast_attempt_duration_seconds: histogram(['queue', 'type'], 'Handler run time, for all outcomes'),
+  holdfast_job_wait_duration_seconds: histogram(
     ['queue'],
-    'How long jobs waited since they could run until a worker took them',
+    'Queue latency: time from when a job became ready until a worker claimed it',
   ),
   holdfast_steps_total: counter(
     ['queue', 'type', 'outcome'],
-    'Calls of steps, by the type of their job: done, or failed. Results of earlier runs, sleeps and waits do not count',
+    'Step calls by job type and outcome: done or failed. Excludes stored results, sleeps and waits',
   ),
-  holdfast_step_duration_seconds: spans(['queue', 'type'], 'How long calls of steps took, whatever came of them'),
-  holdfast_dead_letters_total: counter(['queue', 'code'], 'Jobs that became dead letters, by the code that says why'),
-  holdfast_claims_total: counter(['outcome'], 'Claims that the store answered: granted, or empty'),
-  holdfast_leases_expired_total: counter(
-    ['queue'],
-    'Leases that ran out, of workers that died or hang, and were taken back',
-  ),
-  holdfast_schedules_fired_total: counter(['queue', 'type'], 'Jobs that schedules made'),
+  holdfast_step_duration_seconds: histogram(['queue', 'type'], 'Step run time, for all outcomes'),
+  holdfast_dead_letters_total: counter(['queue', 'code'], 'Dead-lettered jobs by error code'),
+  holdfast_claims_total: counter(['outcome'], 'Claim requests by outcome: granted or empty'),
+  holdfast_leases_expired_total: counter(['queue'], 'Expired leases that were recovered from crashed or hung workers'),
+  holdfast_schedules_fired_total: counter(['queue', 'type'], 'Jobs created by schedules'),
   holdfast_schedules_skipped_total: counter(
     ['queue', 'type'],
     'Ticks that schedules skipped because the previous run had not finished',
   ),
-  holdfast_main_loop_blocked_seconds_total: counter([], 'How long the main loop of workers stood still'),
-  holdfast_store_errors_total: counter(['call', 'code'], 'Calls to the store that failed, after all repetitions'),
-  holdfast_slots: own(['state'], 'Slots of the workers: busy, free, or lost to a handler that cannot be stopped'),
-  holdfast_store_up: kept(
+  holdfast_main_loop_blocked_seconds_total: counter([], 'Time during which the event loop of workers was blocked'),
+  holdfast_store_errors_total: counter(['call', 'code'], 'Store calls that failed after all retries'),
+  holdfast_slots: processGauge(
+    ['state'],
+    'Worker slots by state: busy, free or lost (to a handler that cannot be stopped)',
+  ),
+  holdfast_store_up: metric(
     'gauge',
     'store',
     'min',
-  )(['store'], 'Whether the store answers: 1, or 0, and then the other series of the store are missing'),
-  holdfast_queue_jobs: shared(
-    ['queue', 'state'],
-    'Jobs that are kept, by state; above 100,000 a store may count no further',
-  ),
-  holdfast_queue_oldest_ready_seconds: shared(
+  )(['store'], '1 if the store responds, otherwise 0. While it is 0, the other store metrics are absent'),
+  holdfast_queue_jobs: storeGauge(['queue', 'state'], 'Stored jobs by state. A store may stop counting at 100,000'),
+  holdfast_queue_oldest_ready_seconds: storeGauge(
     ['queue'],
-    'How long the oldest job that could run has waited; 0: there is none',
+    'Wait time of the oldest ready job, or 0 if there is none',
   ),
-  holdfast_queue_paused: shared(['queue'], 'Whether the queue is paused'),
-  holdfast_lane_jobs: shared(['queue', 'state'], 'Deprecated alias of holdfast_queue_jobs'),
-  holdfast_lane_oldest_ready_seconds: shared(['queue'], 'Deprecated alias of holdfast_queue_oldest_ready_seconds'),
-  holdfast_lane_paused: shared(['queue'], 'Deprecated alias of holdfast_queue_paused'),
-  holdfast_workers: shared(
+  holdfast_queue_paused: storeGauge(['queue'], '1 if the queue is paused, otherwise 0'),
+  holdfast_lane_jobs: storeGauge(['queue', 'state'], 'Deprecated alias of holdfast_queue_jobs'),
+  holdfast_lane_oldest_ready_seconds: storeGauge(['queue'], 'Deprecated alias of holdfast_queue_oldest_ready_seconds'),
+  holdfast_lane_paused: storeGauge(['queue'], 'Deprecated alias of holdfast_queue_paused'),
+  holdfast_workers: storeGauge(
     ['state'],
-    'Workers of all processes: live, stopping, or silent for 15 s and not yet forgotten',
+    'Workers in all processes by state: live, stopping or silent (no heartbeat for 15 s)',
   ),
-  holdfast_topic_jobs: shared(['topic'], 'Unfinished jobs of the topic'),
-  holdfast_topic_partitions_active: shared(['topic'], 'Partitions of the topic that have unfinished jobs'),
-  holdfast_topic_oldest_head_seconds: shared(
+  holdfast_topic_jobs: storeGauge(['topic'], 'Unfinished jobs in the topic'),
+  holdfast_topic_partitions_active: storeGauge(['topic'], 'Partitions of the topic that have unfinished jobs'),
+  holdfast_topic_oldest_head_seconds: storeGauge(
     ['topic'],
-    'Age of the oldest job that is the first of its partition; 0: there is none',
+    'Age of the oldest job at the head of a partition, or 0 if there is none',
   ),
-  holdfast_stream_events: shared(['stream'], 'Events that the stream keeps'),
-  holdfast_stream_lag: shared(['stream', 'group'], 'Events that are kept and that the group has not acknowledged'),
+  holdfast_stream_events: storeGauge(['stream'], 'Events retained in the stream'),
+  holdfast_stream_lag: storeGauge(['stream', 'group'], 'Retained events that the consumer group has not acknowledged'),
 } as const satisfies Readonly<Record<`holdfast_${string}`, MetricKind>>
 
 export type MetricName = keyof typeof METRICS
 
-/** Upper ends of the classes of each histogram. */
+/** The upper bounds of the histogram buckets, in seconds. */
 export const BUCKETS_S: readonly number[] = [0.01, 0.1, 0.5, 1, 5, 30, 60, 300, 1_800]
 
 export type Labels = Readonly<Record<string, string>>
 
-/** One line of the text. `part`: what the name of a line of a histogram has at its end. */
+/** One line of the exposition format. `part` is the name suffix of a histogram line. */
 export interface Sample {
   readonly labels: Labels
   readonly value: number

@@ -1,38 +1,39 @@
-/** The metrics of one client. Nothing is counted, loaded or asked before somebody wants them. */
+/** The metrics of one client. Nothing is counted, loaded or queried until metrics are first requested. */
 import { addMeter, type MeterSwitch } from '../actors/kernel/meter.ts'
 import { closed } from '../actors/kernel/store-call.ts'
 import type { SeriesPoint } from '../backends/protocol/index.ts'
 import type { Samples } from './metric-list.ts'
 import type { QueueAndType } from './process-metrics.ts'
-import { type Board, boardOf, type MetricsRegistry, type Reader } from './registry.ts'
+import { type Collector, collectorOf, type MetricsRegistry, type Reader } from './registry.ts'
 import { Counts } from './series.ts'
-import { type Measured, StoreFigures } from './store-metrics.ts'
+import { type Measured, StoreMetrics } from './store-metrics.ts'
 
 export interface MetricsSource extends Measured {
   readonly namespace: string
-  /** What its workers have counted so far, as they do for charts. */
+  /** The chart data that the client's workers have collected so far. */
   ended(): readonly SeriesPoint[]
   /** The job types that the workers of this client can run. */
   handled(): readonly QueueAndType[]
-  /** Of the workers of this client. */
+  /** Slot usage of this client's workers. */
   slots(): readonly { readonly running: number; readonly concurrency: number; readonly lostSlots: number }[]
 }
 
 export class Metrics {
   readonly #source: MetricsSource
   readonly #meter: MeterSwitch
-  #shown: { readonly registry: MetricsRegistry; readonly board: Board; readonly reader: Reader } | null = null
+  #registered: { readonly registry: MetricsRegistry; readonly collector: Collector; readonly reader: Reader } | null =
+    null
   #opening: Promise<MetricsRegistry> | null = null
   #isClosed = false
 
-  /** `registry` null: one of its own, made when it is asked for. */
+  /** If `registry` is null, a private registry is created on first use. */
   constructor(source: MetricsSource, meter: MeterSwitch, registry: MetricsRegistry | null) {
     this.#source = source
     this.#meter = meter
-    if (registry !== null) this.#show(registry)
+    if (registry !== null) this.#register(registry)
   }
 
-  /** Everything in the registry, in the text format of Prometheus. */
+  /** Returns the whole registry in the Prometheus text format. */
   async text(): Promise<string> {
     if (this.#isClosed) throw closed()
     this.#opening ??= this.#open()
@@ -40,26 +41,26 @@ export class Metrics {
   }
 
   async #open(): Promise<MetricsRegistry> {
-    if (this.#shown !== null) return this.#shown.registry
+    if (this.#registered !== null) return this.#registered.registry
     const { Registry } = await import('prom-client')
-    return this.#show(new Registry())
+    return this.#register(new Registry())
   }
 
-  #show(registry: MetricsRegistry): MetricsRegistry {
+  #register(registry: MetricsRegistry): MetricsRegistry {
     const { namespace } = this.#source
-    const board = boardOf(registry)
-    const figures = new StoreFigures(this.#source)
-    const tally = board.tallyOf(namespace)
+    const collector = collectorOf(registry)
+    const storeMetrics = new StoreMetrics(this.#source)
+    const tally = collector.tallyOf(namespace)
     const read = async (): Promise<Samples> => {
       // The tally has no such method if version 0.2.0 of this package used the registry first.
       tally.declare?.(this.#source.handled())
-      return new Map([...(await figures.read()), ...this.#slots()])
+      return new Map([...(await storeMetrics.read()), ...this.#slots()])
     }
     const reader = { namespace, read }
-    board.add(reader)
+    collector.add(reader)
     tally.begin(this.#source.ended())
     addMeter(this.#meter, tally)
-    this.#shown = { registry, board, reader }
+    this.#registered = { registry, collector, reader }
     return registry
   }
 
@@ -74,9 +75,9 @@ export class Metrics {
     return new Map([['holdfast_slots', slots.all()]])
   }
 
-  /** What was counted stays in a registry of the application. */
+  /** Counters remain in an application's registry after the client closes. */
   close(): void {
     this.#isClosed = true
-    if (this.#shown !== null) this.#shown.board.delete(this.#shown.reader)
+    if (this.#registered !== null) this.#registered.collector.delete(this.#registered.reader)
   }
 }

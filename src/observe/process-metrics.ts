@@ -1,4 +1,7 @@
-/** Counts what this process does, once somebody has asked for metrics. Nothing here ever falls or asks a store. */
+/**
+ * Counts what this process does, starting when metrics are first requested. These counters never decrease and never
+ * query the store.
+ */
 import type { Meter } from '../actors/kernel/meter.ts'
 import type { Ack, ClaimedJob, MessageType, Reply, Request, SeriesPoint } from '../backends/protocol/index.ts'
 import { queueOf } from '../backends/shared/retention.ts'
@@ -9,7 +12,7 @@ import { METRICS, type MetricName, type Samples } from './metric-list.ts'
 import { Counts, Histogram, OTHER } from './series.ts'
 
 type ProcessMetric = { [N in MetricName]: (typeof METRICS)[N]['type'] extends 'gauge' ? never : N }[MetricName]
-type Kept = {
+type ProcessSeries = {
   readonly [N in ProcessMetric]: (typeof METRICS)[N]['type'] extends 'histogram' ? Histogram : Counts
 }
 
@@ -34,159 +37,164 @@ const DEAD_LETTER_CODES = Object.entries(FAILURE_CLASSES)
   .concat(OTHER)
 const OUTAGE_CODES = ['STORE_UNAVAILABLE', 'STORE_TIMEOUT', 'STORE_BUSY', 'STORE_FULL'] satisfies ErrorCode[]
 
-/** Codes that handlers make up are not told apart. */
-const known = (code: string): string => (Object.hasOwn(FAILURE_CLASSES, code) ? code : OTHER)
+/** Custom error codes from handlers are grouped under `other` to bound cardinality. */
+const codeLabel = (code: string): string => (Object.hasOwn(FAILURE_CLASSES, code) ? code : OTHER)
 
-/** What the answers to some calls tell beside what they are for. */
-const READERS: { readonly [T in MessageType]?: (kept: Kept, request: Request<T>, reply: Reply<T>) => void } = {
-  'job.enqueue': (kept, { jobs }, { results }) => {
+/** Derives counts from the requests and replies of store calls. */
+const READERS: {
+  readonly [T in MessageType]?: (metrics: ProcessSeries, request: Request<T>, reply: Reply<T>) => void
+} = {
+  'job.enqueue': (metrics, { jobs }, { results }) => {
     jobs.forEach(({ queue, type }, index) => {
       const outcome = results[index]?.outcome
       if (outcome === undefined) return
-      const count = kept.holdfast_jobs_enqueued_total.at(queue, type, outcome)
-      if (count.value === 0) declareEnqueues(kept, queue, type)
+      const count = metrics.holdfast_jobs_enqueued_total.at(queue, type, outcome)
+      if (count.value === 0) declareEnqueues(metrics, queue, type)
       count.value += 1
     })
   },
-  'job.ackAndClaim': (kept, { claims, acks }, { claimResults, ackResults }) => {
+  'job.ackAndClaim': (metrics, { claims, acks }, { claimResults, ackResults }) => {
     acks.forEach((ack, index) => {
-      if (ack.kind === 'dead' && ackResults[index] === 'applied') dead(kept, ack.id, ack.code)
+      if (ack.kind === 'dead' && ackResults[index] === 'applied') countDeadLetter(metrics, ack.id, ack.code)
     })
     claims.forEach((_, index) => {
       const { jobs = [], deadlined = [] } = claimResults[index] ?? {}
-      kept.holdfast_claims_total.at(jobs.length > 0 ? 'granted' : 'empty').value += 1
-      for (const id of deadlined) dead(kept, id, 'DEADLINE_EXCEEDED')
+      metrics.holdfast_claims_total.at(jobs.length > 0 ? 'granted' : 'empty').value += 1
+      for (const id of deadlined) countDeadLetter(metrics, id, 'DEADLINE_EXCEEDED')
     })
   },
-  'lease.reap': (kept, { decisions }, { ackResults }) => {
+  'lease.reap': (metrics, { decisions }, { ackResults }) => {
     decisions.forEach((decision, index) => {
       if (ackResults[index] !== 'applied' && ackResults[index] !== 'cancelled') return
-      kept.holdfast_leases_expired_total.at(queueOf(decision.id)).value += 1
-      if (decision.kind === 'dead') dead(kept, decision.id, decision.code)
+      metrics.holdfast_leases_expired_total.at(queueOf(decision.id)).value += 1
+      if (decision.kind === 'dead') countDeadLetter(metrics, decision.id, decision.code)
     })
   },
-  'store.maintain': (kept, _, { overdue = [], unknownDead = [] }) => {
-    for (const id of overdue) dead(kept, id, 'DEADLINE_EXCEEDED')
-    for (const id of unknownDead) dead(kept, id, 'UNKNOWN_JOB_TYPE')
+  'store.maintain': (metrics, _, { overdue = [], unknownDead = [] }) => {
+    for (const id of overdue) countDeadLetter(metrics, id, 'DEADLINE_EXCEEDED')
+    for (const id of unknownDead) countDeadLetter(metrics, id, 'UNKNOWN_JOB_TYPE')
   },
-  'dependency.notify': (kept, { news }, { outcomes }) => {
+  'dependency.notify': (metrics, { news }, { outcomes }) => {
     news.forEach(({ child }, index) => {
-      if (outcomes[index] === 'dead') dead(kept, child, 'PARENT_LOST')
+      if (outcomes[index] === 'dead') countDeadLetter(metrics, child, 'PARENT_LOST')
     })
   },
-  'job.cancel': (kept, { ids, dead: failure }, { outcomes }) => {
+  'job.cancel': (metrics, { ids, dead: failure }, { outcomes }) => {
     if (failure === undefined) return
     ids.forEach((id, index) => {
-      if (outcomes[index] === 'cancelled') dead(kept, id, failure.code)
+      if (outcomes[index] === 'cancelled') countDeadLetter(metrics, id, failure.code)
     })
   },
-  'schedule.change': (kept, { changes }, { outcomes }) => {
+  'schedule.change': (metrics, { changes }, { outcomes }) => {
     changes.forEach(({ jobs = [], skipped }, index) => {
       // Any worker can fire a schedule, so the series starts at zero even if another worker won this tick.
-      const counter = skipped && kept.holdfast_schedules_skipped_total.at(skipped.queue, skipped.type)
+      const counter = skipped && metrics.holdfast_schedules_skipped_total.at(skipped.queue, skipped.type)
       if (outcomes[index] !== 'applied') return
       if (skipped && counter) counter.value += skipped.count
-      for (const { queue, type } of jobs) kept.holdfast_schedules_fired_total.at(queue, type).value += 1
+      for (const { queue, type } of jobs) metrics.holdfast_schedules_fired_total.at(queue, type).value += 1
     })
   },
 }
 
-function declareEnqueues(kept: Kept, queue: string, type: string): void {
-  for (const outcome of ENQUEUE_OUTCOMES) kept.holdfast_jobs_enqueued_total.declare(queue, type, outcome)
+function declareEnqueues(metrics: ProcessSeries, queue: string, type: string): void {
+  for (const outcome of ENQUEUE_OUTCOMES) metrics.holdfast_jobs_enqueued_total.declare(queue, type, outcome)
 }
 
-function dead(kept: Kept, id: string, code: string): void {
-  kept.holdfast_dead_letters_total.at(queueOf(id), known(code)).value += 1
+function countDeadLetter(metrics: ProcessSeries, id: string, code: string): void {
+  metrics.holdfast_dead_letters_total.at(queueOf(id), codeLabel(code)).value += 1
 }
 
 export class Tally implements Meter {
-  readonly #kept = Object.fromEntries(
+  readonly #metrics = Object.fromEntries(
     Object.entries(METRICS).flatMap(([name, { type, labels }]) => {
       if (type === 'gauge') return []
       return [[name, type === 'histogram' ? new Histogram(labels) : new Counts(labels)]]
     }),
-  ) as unknown as Kept
+  ) as unknown as ProcessSeries
   readonly #declaredCalls = new Set<MessageType>()
 
   constructor() {
-    // What no label of others tells apart is there from the beginning.
-    for (const outcome of ['granted', 'empty']) this.#kept.holdfast_claims_total.at(outcome)
-    this.#kept.holdfast_main_loop_blocked_seconds_total.at()
+    // Series without application-defined labels exist from the start.
+    for (const outcome of ['granted', 'empty']) this.#metrics.holdfast_claims_total.at(outcome)
+    this.#metrics.holdfast_main_loop_blocked_seconds_total.at()
   }
 
   /** Starts the counters for these job types at zero. `increase()` and `rate()` ignore the first value of a series. */
   declare(jobs: readonly QueueAndType[]): void {
-    const kept = this.#kept
+    const metrics = this.#metrics
     for (const { queue, type } of jobs) {
-      declareEnqueues(kept, queue, type)
-      for (const outcome of ATTEMPT_OUTCOMES) kept.holdfast_attempts_total.declare(queue, type, outcome)
-      for (const outcome of ['done', 'failed']) kept.holdfast_steps_total.declare(queue, type, outcome)
-      kept.holdfast_attempt_duration_seconds.declare(queue, type)
-      kept.holdfast_step_duration_seconds.declare(queue, type)
-      kept.holdfast_schedules_fired_total.declare(queue, type)
-      kept.holdfast_schedules_skipped_total.declare(queue, type)
+      declareEnqueues(metrics, queue, type)
+      for (const outcome of ATTEMPT_OUTCOMES) metrics.holdfast_attempts_total.declare(queue, type, outcome)
+      for (const outcome of ['done', 'failed']) metrics.holdfast_steps_total.declare(queue, type, outcome)
+      metrics.holdfast_attempt_duration_seconds.declare(queue, type)
+      metrics.holdfast_step_duration_seconds.declare(queue, type)
+      metrics.holdfast_schedules_fired_total.declare(queue, type)
+      metrics.holdfast_schedules_skipped_total.declare(queue, type)
     }
     for (const queue of new Set(jobs.map((job) => job.queue))) {
-      for (const code of DEAD_LETTER_CODES) kept.holdfast_dead_letters_total.declare(queue, code)
-      kept.holdfast_job_wait_duration_seconds.declare(queue)
-      kept.holdfast_leases_expired_total.declare(queue)
+      for (const code of DEAD_LETTER_CODES) metrics.holdfast_dead_letters_total.declare(queue, code)
+      metrics.holdfast_job_wait_duration_seconds.declare(queue)
+      metrics.holdfast_leases_expired_total.declare(queue)
     }
   }
 
-  /** Takes over what ended before anybody asked. Of spans only their classes are known, so their sums are estimates. */
+  /**
+   * Imports attempts that finished before metrics were first requested. Only the buckets of their durations are known,
+   * so the histogram sums are estimates.
+   */
   begin(points: readonly SeriesPoint[]): void {
-    const kept = this.#kept
+    const metrics = this.#metrics
     for (const { queue: queueName, type: typeName, numbers } of points) {
       const [queue, type] = [queueName || OTHER, typeName || OTHER]
       const ran = bucketsIn(numbers, 'run').filter(({ count }) => count > 0)
-      // Others have ended jobs without an attempt.
+      // A point without run times only has jobs that finished without an attempt.
       if (ran.length === 0) continue
       for (const outcome of SERIES_OUTCOMES) {
         const count = outcomeIn(numbers, outcome)
-        if (count > 0) kept.holdfast_attempts_total.at(queue, type, outcome).value += count
+        if (count > 0) metrics.holdfast_attempts_total.at(queue, type, outcome).value += count
       }
-      for (const { ms, count } of ran) kept.holdfast_attempt_duration_seconds.at(queue, type).add(ms, count)
+      for (const { ms, count } of ran) metrics.holdfast_attempt_duration_seconds.at(queue, type).add(ms, count)
       for (const { ms, count } of bucketsIn(numbers, 'wait'))
-        if (count > 0) kept.holdfast_job_wait_duration_seconds.at(queue).add(ms, count)
+        if (count > 0) metrics.holdfast_job_wait_duration_seconds.at(queue).add(ms, count)
     }
   }
 
   ended({ queue, type, waitedMs }: ClaimedJob, ack: Ack, state: JobState): void {
     if (ack.kind === 'release' && !ack.started) return
-    const kept = this.#kept
-    kept.holdfast_attempts_total.at(queue, type, OUTCOMES[state] ?? 'released').value += 1
-    kept.holdfast_attempt_duration_seconds.at(queue, type).add(ack.durationMs)
-    if (waitedMs !== undefined) kept.holdfast_job_wait_duration_seconds.at(queue).add(waitedMs)
+    const metrics = this.#metrics
+    metrics.holdfast_attempts_total.at(queue, type, OUTCOMES[state] ?? 'released').value += 1
+    metrics.holdfast_attempt_duration_seconds.at(queue, type).add(ack.durationMs)
+    if (waitedMs !== undefined) metrics.holdfast_job_wait_duration_seconds.at(queue).add(waitedMs)
   }
 
   lost({ queue, type }: ClaimedJob): void {
-    this.#kept.holdfast_attempts_total.at(queue, type, 'lost').value += 1
+    this.#metrics.holdfast_attempts_total.at(queue, type, 'lost').value += 1
   }
 
   stepped({ queue, type }: ClaimedJob, outcome: 'done' | 'failed', ms: number): void {
-    this.#kept.holdfast_steps_total.at(queue, type, outcome).value += 1
-    this.#kept.holdfast_step_duration_seconds.at(queue, type).add(ms)
+    this.#metrics.holdfast_steps_total.at(queue, type, outcome).value += 1
+    this.#metrics.holdfast_step_duration_seconds.at(queue, type).add(ms)
   }
 
   blocked(ms: number): void {
-    this.#kept.holdfast_main_loop_blocked_seconds_total.at().value += ms / 1_000
+    this.#metrics.holdfast_main_loop_blocked_seconds_total.at().value += ms / 1_000
   }
 
   asked<T extends MessageType>(type: T, request: Request<T>, answer: Promise<Reply<T>>): void {
     if (!this.#declaredCalls.has(type)) {
       this.#declaredCalls.add(type)
-      for (const code of OUTAGE_CODES) this.#kept.holdfast_store_errors_total.declare(type.replace('.', '_'), code)
+      for (const code of OUTAGE_CODES) this.#metrics.holdfast_store_errors_total.declare(type.replace('.', '_'), code)
     }
     answer.then(
-      (reply) => READERS[type]?.(this.#kept, request, reply),
+      (reply) => READERS[type]?.(this.#metrics, request, reply),
       (error: unknown) => {
         const code = isHoldfastError(error) ? error.code : OTHER
-        if (code !== 'CLOSED') this.#kept.holdfast_store_errors_total.at(type.replace('.', '_'), code).value += 1
+        if (code !== 'CLOSED') this.#metrics.holdfast_store_errors_total.at(type.replace('.', '_'), code).value += 1
       },
     )
   }
 
   samples(): Samples {
-    return new Map(Object.entries(this.#kept).map(([name, series]) => [name as MetricName, series.all()]))
+    return new Map(Object.entries(this.#metrics).map(([name, series]) => [name as MetricName, series.all()]))
   }
 }

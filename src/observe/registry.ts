@@ -1,12 +1,13 @@
 /**
- * Puts the series of all clients that share a registry of prom-client into it, each metric once. What a closed client has counted stays, since
- * counters never fall. Registries are known by one of their metrics, so that a second copy of this package finds what the first has made.
+ * Registers each metric once in a prom-client registry and merges the series of all clients that share it. The counts
+ * of a closed client remain, because counters must not decrease. The collector is attached to the registered metrics,
+ * so that a second copy of this package finds and reuses it.
  */
 import { invalidArgument } from '../core/errors.ts'
 import { type Labels, METRICS, type MetricKind, type MetricName, type Sample, type Samples } from './metric-list.ts'
 import { Tally } from './process-metrics.ts'
 
-/** A `Registry` of prom-client. */
+/** A prom-client `Registry`. */
 export interface MetricsRegistry {
   metrics(): Promise<string>
   registerMetric(metric: never): void
@@ -19,7 +20,7 @@ export interface Reader {
   read(): Promise<Samples>
 }
 
-const BOARD = Symbol.for('holdfast.metrics.1')
+const COLLECTOR = Symbol.for('holdfast.metrics.1')
 const JOIN = {
   sum: (one: number, other: number) => one + other,
   max: Math.max,
@@ -28,29 +29,29 @@ const JOIN = {
 
 const CALLS = ['metrics', 'registerMetric', 'getSingleMetric'] as const
 
-/** Throws INVALID_ARGUMENT for what is none. */
+/** Throws INVALID_ARGUMENT if the value is not a registry. */
 export function parseRegistry(registry: MetricsRegistry): MetricsRegistry {
   const missing = CALLS.find((name) => typeof registry?.[name] !== 'function')
   if (missing === undefined) return registry
-  throw invalidArgument('metrics', `expected a Registry of prom-client; ${missing} is no function`)
+  throw invalidArgument('metrics', `expected a prom-client Registry; ${missing} is not a function`)
 }
 
-/** What `registry` shows of Holdfast. */
-export function boardOf(registry: MetricsRegistry): Board {
+/** Returns the registry's Holdfast collector. The first call creates it and registers the metrics. */
+export function collectorOf(registry: MetricsRegistry): Collector {
   const known = registry.getSingleMetric('holdfast_store_up')
-  if (typeof known === 'object' && known !== null && BOARD in known) return known[BOARD] as Board
-  const board = new Board()
+  if (typeof known === 'object' && known !== null && COLLECTOR in known) return known[COLLECTOR] as Collector
+  const collector = new Collector()
   for (const [name, kind] of Object.entries(METRICS) as [MetricName, MetricKind][])
-    registry.registerMetric(metricOf(name, kind, board) as never)
-  return board
+    registry.registerMetric(metricOf(name, kind, collector) as never)
+  return collector
 }
 
-export class Board {
+export class Collector {
   readonly #tallies = new Map<string, Tally>()
   readonly #readers = new Set<Reader>()
   #reading: Promise<Samples> | null = null
 
-  /** Where clients of a namespace count. */
+  /** The counters that all clients of a namespace share. */
   tallyOf(namespace: string): Tally {
     const tally = this.#tallies.get(namespace) ?? new Tally()
     this.#tallies.set(namespace, tally)
@@ -65,7 +66,7 @@ export class Board {
     this.#readers.delete(reader)
   }
 
-  /** All metrics of a scrape ask at once, and are told of the same moment. */
+  /** All metrics of a scrape call this concurrently and share one snapshot. */
   read(): Promise<Samples> {
     this.#reading ??= this.#read().finally(() => {
       this.#reading = null
@@ -92,6 +93,7 @@ class Joined {
       const all = this.#byName.get(name) ?? new Map<string, Sample>()
       this.#byName.set(name, all)
       for (const sample of some) {
+        // `lane` is the deprecated name of the `queue` label.
         const { queue } = sample.labels
         const labels = { ...common, ...sample.labels, ...(queue !== undefined && { lane: queue }) }
         put(all, { ...sample, labels }, METRICS[name].joined)
@@ -112,17 +114,25 @@ function put(all: Map<string, Sample>, sample: Sample, how: MetricKind['joined']
 
 const keyOf = (labels: Labels, part = ''): string => [part, ...Object.values(labels)].join('\n')
 
-/** As prom-client reads its own; it renames counters where it writes OpenMetrics. */
-const metricOf = (name: MetricName, { type, help, joined: aggregator }: MetricKind, board: Board) => ({
-  ...{ name, help, type, aggregator, [BOARD]: board },
+/**
+ * Builds an object that prom-client treats as a metric. It uses `this.name` because prom-client renames counters for
+ * OpenMetrics.
+ */
+const metricOf = (name: MetricName, { type, help, joined: aggregator }: MetricKind, collector: Collector) => ({
+  name,
+  help,
+  type,
+  aggregator,
+  [COLLECTOR]: collector,
   async get() {
-    const samples = (await board.read()).get(name) ?? []
+    const samples = (await collector.read()).get(name) ?? []
     const values = samples.map(({ labels, value, part }) => ({
-      ...{ labels, value },
+      labels,
+      value,
       ...(part !== undefined && { metricName: `${this.name}${part}` }),
     }))
     return { name: this.name, help, type, aggregator, values }
   },
-  /** The counts are of the process, and go on. */
+  /** Does nothing, because the counters cover the lifetime of the process. */
   reset() {},
 })

@@ -1,11 +1,12 @@
 /**
- * Values by labels. Of queues, types, topics, streams and groups others may invent any number: beyond 200 of them in a metric, as pairs where it has two, those
- * that are new go together under `other`, first whatever their type or group, then whatever their queue or stream.
+ * Stores metric values by label, with bounded cardinality. Applications can create any number of queues, types, topics,
+ * streams and groups. Once a metric has 200 such names, or pairs of names, new ones are grouped under `other`: first
+ * the type or group, then also the queue or stream.
  */
 import { BUCKETS_S, type Labels, type Sample } from './metric-list.ts'
 
 const NAMES_MAX = 200
-/** More queues whose types go together. */
+/** The number of additional queues that get a series with the type `other`. */
 const MORE_QUEUES = 25
 /** Series that are only declared may use this many names, so that idle job types leave room for active ones. */
 const DECLARED_NAMES_MAX = 50
@@ -15,7 +16,7 @@ const OPEN = ['type', 'topic', 'queue', 'group', 'stream']
 export class Series<Value> {
   readonly #labels: readonly string[]
   readonly #create: () => Value
-  /** Where in the labels the names of others are. */
+  /** The positions of the labels whose values the application defines. */
   readonly #open: readonly number[]
   readonly #names = new Set<string>()
   readonly #values = new Map<string, { readonly labels: Labels; readonly value: Value }>()
@@ -26,14 +27,14 @@ export class Series<Value> {
     this.#open = OPEN.map((label) => labels.indexOf(label)).filter((index) => index !== -1)
   }
 
-  /** The value of these labels, made when it is first asked for. */
+  /** Returns the value for these labels, and creates it on first use. */
   at(...names: readonly string[]): Value {
     const key = names.join('\n')
     const known = this.#values.get(key)
     if (known !== undefined) return known.value
     const open = this.#open.map((index) => names[index]).join('\n')
-    const fewer = this.#names.has(open) ? null : this.#fewer(names)
-    if (fewer !== null) return this.at(...fewer)
+    const grouped = this.#names.has(open) ? null : this.#grouped(names)
+    if (grouped !== null) return this.at(...grouped)
     this.#names.add(open)
     const labels = Object.fromEntries(this.#labels.map((label, index) => [label, names[index] ?? '']))
     const value = this.#create()
@@ -47,8 +48,8 @@ export class Series<Value> {
     if (this.#names.has(open) || this.#names.size < DECLARED_NAMES_MAX) this.at(...names)
   }
 
-  /** null: these names may have a series of their own. */
-  #fewer(names: readonly string[]): readonly string[] | null {
+  /** Returns the names with one replaced by `other`, or null if they can have their own series. */
+  #grouped(names: readonly string[]): readonly string[] | null {
     for (const [step, index] of this.#open.entries()) {
       if (this.#names.size < NAMES_MAX + MORE_QUEUES * step) return null
       if (names[index] !== OTHER) return names.with(index, OTHER)
@@ -64,7 +65,7 @@ export class Series<Value> {
 export class Count {
   value = 0
 
-  /** Of several that go together it is the highest. */
+  /** Keeps the maximum when several values share a series. */
   raise(value: number): void {
     this.value = Math.max(this.value, value)
   }
@@ -80,8 +81,8 @@ export class Counts extends Series<Count> {
   }
 }
 
-/** Spans of time, in the classes of a histogram. */
-class Spans {
+/** The buckets and sum of one histogram series. */
+class Buckets {
   readonly #counts = new Array<number>(BUCKETS_S.length + 1).fill(0)
   #sum = 0
 
@@ -105,12 +106,12 @@ class Spans {
   }
 }
 
-export class Histogram extends Series<Spans> {
+export class Histogram extends Series<Buckets> {
   constructor(labels: readonly string[]) {
-    super(labels, () => new Spans())
+    super(labels, () => new Buckets())
   }
 
   all(): readonly Sample[] {
-    return this.samples((spans, labels) => spans.samples(labels))
+    return this.samples((buckets, labels) => buckets.samples(labels))
   }
 }

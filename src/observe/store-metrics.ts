@@ -1,6 +1,6 @@
 /**
- * What a scrape is told of the store: asked for only then, and counted at most every 5 s. A store that is away, or slow, keeps no scrape waiting, and
- * nothing is said of it that is not known.
+ * Reads the store's gauges during a scrape, and recounts at most every 5 s. A slow or unavailable store does not delay
+ * the scrape. Its metrics are omitted instead.
  */
 import type { QueueStats } from '../backends/protocol/index.ts'
 import { type Clock, type Timers, withDeadline } from '../core/clock.ts'
@@ -9,13 +9,13 @@ import type { WorkerInfo } from '../worker/worker-list.ts'
 import type { MetricName, Sample, Samples } from './metric-list.ts'
 import { Counts } from './series.ts'
 
-/** Counts of jobs that a store has to make one by one end there. */
+/** A store that has to count jobs one by one stops at this number. */
 const COUNT_MAX = 100_000
 const COUNT_EVERY_MS = 5_000
-/** Counts that come too late for one scrape are good enough for the next. */
-const COUNT_KEPT_MS = 60_000
-/** Scrapes are answered within a second. */
-const ANSWER_MS = 900
+/** Counts that arrive too late for one scrape can be used by later scrapes for this long. */
+const COUNT_MAX_AGE_MS = 60_000
+/** Keeps a scrape under one second. */
+const TIMEOUT_MS = 900
 
 interface MeasuredTopic {
   readonly topic: string
@@ -29,7 +29,7 @@ interface MeasuredStream {
   readonly groups: readonly { readonly group: string; readonly lag: number }[]
 }
 
-/** What metrics need of a client. */
+/** The parts of a client that the store metrics use. */
 export interface Measured {
   /** `memory`, `sqlite`, `postgres` or `redis`. */
   readonly store: string
@@ -43,7 +43,7 @@ export interface Measured {
   streams(): Promise<readonly MeasuredStream[]>
 }
 
-export class StoreFigures {
+export class StoreMetrics {
   readonly #source: Measured
   #counted: { readonly at: number; readonly samples: Samples } | null = null
   #counting: Promise<void> | null = null
@@ -60,18 +60,23 @@ export class StoreFigures {
     const samples = new Map<MetricName, readonly Sample[]>()
     samples.set('holdfast_store_up', [{ labels: { store }, value: isUp ? 1 : 0 }])
     const counted = this.#counted
-    if (!isUp || counted === null || clock.monotonic() - counted.at >= COUNT_KEPT_MS) return samples
+    if (!isUp || counted === null || clock.monotonic() - counted.at >= COUNT_MAX_AGE_MS) return samples
     return new Map([...samples, ...counted.samples])
   }
 
   #inTime(work: Promise<unknown> | null): Promise<boolean> {
-    return withDeadline(Promise.resolve(work), ANSWER_MS, this.#source.timers, () => new Error('too late')).then(
+    return withDeadline(
+      Promise.resolve(work),
+      TIMEOUT_MS,
+      this.#source.timers,
+      () => new Error('the store did not respond in time'),
+    ).then(
       () => true,
       () => false,
     )
   }
 
-  /** One at a time, however long it takes. */
+  /** Starts a count unless one is still running. */
   #count(): void {
     const at = this.#source.clock.monotonic()
     this.#counting ??= samplesOf(this.#source)
@@ -92,7 +97,7 @@ async function samplesOf(source: Measured): Promise<Samples> {
     source.queues({ atMost: COUNT_MAX }),
     source.workers(),
     source.topics(),
-    // A user of the store may lack the right to them alone.
+    // The store user may have every permission except those for streams.
     source.streams().catch(() => []),
   ])
   return new Map([...ofQueues(queues), ...ofWorkers(workers), ...ofTopics(topics), ...ofStreams(streams)])

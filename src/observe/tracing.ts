@@ -1,6 +1,6 @@
 /**
- * Spans of OpenTelemetry: one for each enqueue, attempt and call of a step, in one trace however many processes lie between. The context travels with
- * the job, beside where it comes from. The API is looked for only where a program has set a provider.
+ * Creates OpenTelemetry spans for each enqueue, attempt and step. The trace context is stored in the job's metadata, so
+ * one trace spans all processes. The OpenTelemetry API is loaded only if the application has registered a provider.
  */
 import type { Attributes, Baggage, Context, Span } from '@opentelemetry/api'
 import type { Meter } from '../actors/kernel/meter.ts'
@@ -16,7 +16,7 @@ import { openUntraced, type TraceControl } from './untraced-backend.ts'
 
 type Api = typeof import('@opentelemetry/api')
 
-/** Where all copies of the API keep what a program has set. */
+/** The global key under which every copy of the OpenTelemetry API stores the registered providers. */
 const API = Symbol.for('opentelemetry.js.api.1')
 
 /** The key that `suppressTracing` in `@opentelemetry/core` sets. That package is not a dependency. */
@@ -30,7 +30,7 @@ export interface Tracing extends Spans, Meter {
   openBackend(open: () => Promise<Backend>): Promise<Backend>
 }
 
-/** null: the program traces nothing. */
+/** Returns null if the application does not use tracing. */
 export async function findTracing(clock: Clock): Promise<Tracing | null> {
   if (!hasProvider()) return null
   try {
@@ -60,7 +60,7 @@ class OpenTelemetry implements Tracing {
     this.#clock = clock
   }
 
-  /** Asked for each time: a program may replace its provider. */
+  /** The tracer is not cached, because the application can replace its provider. */
   get #tracer() {
     return this.#api.trace.getTracer('holdfast', VERSION)
   }
@@ -86,12 +86,12 @@ class OpenTelemetry implements Tracing {
     const inSpan = trace.setSpan(context.active(), span)
     propagation.inject(inSpan, carrier)
     const { traceId } = span.spanContext()
-    const known = jobs.map((job) => ({
+    const traced = jobs.map((job) => ({
       ...job,
       traceId: job.traceId ?? traceId,
       metadata: withOrigin(job.metadata, { trace: this.#replayCarrier(job, inSpan) ?? carrier }),
     }))
-    return context.with(inSpan, () => this.#ending(span, () => store(known)))
+    return context.with(inSpan, () => this.#endAfter(span, () => store(traced)))
   }
 
   /** A replayed job joins the caller's trace but keeps its original baggage. Returns null if the job has none. */
@@ -106,7 +106,7 @@ class OpenTelemetry implements Tracing {
     return carrier
   }
 
-  #ending<T>(span: Span, work: () => T): T {
+  #endAfter<T>(span: Span, work: () => T): T {
     const failed = (error: unknown): void => {
       this.#fail(span, toFailure(error))
       span.end()
@@ -156,9 +156,9 @@ class OpenTelemetry implements Tracing {
     const { context, trace } = this.#api
     const attributes = { 'holdfast.job.type': job.type, 'holdfast.step.name': name, 'holdfast.step.attempt': attempt }
     return this.within(job, () => {
-      // Behind a colon stands which one of many it is, and tools group by the names of spans.
+      // The part after a colon identifies one of many similar steps. It is dropped because tools group spans by name.
       const span = this.#tracer.startSpan(`step ${name.split(':', 1)[0]}`, { attributes })
-      return context.with(trace.setSpan(context.active(), span), () => this.#ending(span, call))
+      return context.with(trace.setSpan(context.active(), span), () => this.#endAfter(span, call))
     })
   }
 
@@ -172,7 +172,7 @@ class OpenTelemetry implements Tracing {
     const inSpan = trace.setSpan(context.active(), span)
     const carrier: Record<string, string> = {}
     propagation.inject(inSpan, carrier)
-    return context.with(inSpan, () => this.#ending(span, () => store(JSON.stringify(carrier))))
+    return context.with(inSpan, () => this.#endAfter(span, () => store(JSON.stringify(carrier))))
   }
 
   /** A span has only one parent, so a batch from several publish calls starts a new trace with a link to each call. */
@@ -195,7 +195,7 @@ class OpenTelemetry implements Tracing {
     const inSpan = trace.setSpan(context.active(), span)
     const baggage = propagation.getBaggage(parent)
     const active = baggage === undefined ? inSpan : propagation.setBaggage(inSpan, baggage)
-    return context.with(active, () => this.#ending(span, call))
+    return context.with(active, () => this.#endAfter(span, call))
   }
 
   ended(job: ClaimedJob, ack: Ack, state: JobState): void {
@@ -228,7 +228,7 @@ function parseCarrier(text = '{}'): unknown {
   }
 }
 
-/** By the conventions for messaging. */
+/** Follows the OpenTelemetry semantic conventions for messaging. */
 const messagingAttributes = (destination: string, name: string, kind: string): Attributes => ({
   'messaging.system': 'holdfast',
   'messaging.operation.name': name,

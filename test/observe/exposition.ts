@@ -1,4 +1,4 @@
-/** Reads the text that Prometheus is given. */
+/** Parses the Prometheus text format. */
 
 export interface Line {
   readonly name: string
@@ -17,7 +17,7 @@ export const linesOf = (text: string): readonly Line[] =>
       return { name, labels: Object.fromEntries(pairs), value: Number(value) }
     })
 
-/** The value of the one series with these labels among its own; null: there is none. */
+/** Returns the value of the only series that has these labels, or null if there is none. */
 export function valueIn(text: string, name: string, labels: Readonly<Record<string, string>> = {}): number | null {
   const found = linesOf(text).filter(
     (line) => line.name === name && Object.entries(labels).every(([key, value]) => line.labels[key] === value),

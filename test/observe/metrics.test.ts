@@ -1,4 +1,7 @@
-/** What Prometheus is told: what this process did, what the store holds, and never more series or certainty than there is. */
+/**
+ * Prometheus metrics of the process and the store: their values, their bounded cardinality and their absence during an
+ * outage.
+ */
 import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -34,7 +37,7 @@ describe('metrics', () => {
     expect(valueIn(await hf.metrics(), 'holdfast_schedules_skipped_total', { type: 'mail.send' })).toBe(0)
   })
 
-  it('count what ends, and what the store holds', async () => {
+  it('count finished attempts and stored jobs', async () => {
     const hf = await open({ metrics: new Registry() })
     await hf.enqueueMany(Array.from({ length: 3 }, (_, input) => ({ job: send, input })))
     await hf.enqueue(fails, null)
@@ -49,9 +52,9 @@ describe('metrics', () => {
     expect(valueIn(text, 'holdfast_dead_letters_total', { queue: 'default', code: 'MAX_ATTEMPTS_EXCEEDED' })).toBe(1)
     expect(valueIn(text, 'holdfast_attempt_duration_seconds_count', mail)).toBe(3)
     expect(valueIn(text, 'holdfast_attempt_duration_seconds_bucket', { ...mail, le: '+Inf' })).toBe(3)
-    expect(valueIn(text, 'holdfast_lane_jobs', { queue: 'mail', state: 'completed' })).toBe(3)
-    expect(valueIn(text, 'holdfast_lane_jobs', { queue: 'mail', state: 'scheduled' })).toBe(1)
-    expect(valueIn(text, 'holdfast_lane_paused', { queue: 'reports' })).toBe(1)
+    expect(valueIn(text, 'holdfast_queue_jobs', { queue: 'mail', state: 'completed' })).toBe(3)
+    expect(valueIn(text, 'holdfast_queue_jobs', { queue: 'mail', state: 'scheduled' })).toBe(1)
+    expect(valueIn(text, 'holdfast_queue_paused', { queue: 'reports' })).toBe(1)
     expect(valueIn(text, 'holdfast_store_up')).toBe(1)
   })
 
@@ -61,7 +64,7 @@ describe('metrics', () => {
     await hf.worker({ handlers: [...handlers, stepped] })
     const counters = async (): Promise<Map<string, number>> => {
       const lines = linesOf(await hf.metrics()).filter(({ name }) => /_(total|count|sum|bucket)$/.test(name))
-      // These two count the calls of an idle worker.
+      // An idle worker also increases these two, so they are excluded.
       const ofJobs = lines.filter(({ name }) => !/claims|main_loop/.test(name))
       return new Map(ofJobs.map(({ name, labels, value }) => [`${name} ${Object.values(labels)}`, value]))
     }
@@ -73,14 +76,14 @@ describe('metrics', () => {
     ]
     await Promise.allSettled(jobs.map(({ id }) => hf.result(id)))
     const increased = [...(await counters())].filter(([, value]) => value > 0).map(([series]) => series)
-    expect(increased).toContain('holdfast_dead_letters_total default,default,default,MAX_ATTEMPTS_EXCEEDED')
-    expect(increased).toContain('holdfast_steps_total default,default,reports,report,done')
+    expect(increased).toContain('holdfast_dead_letters_total default,default,default,MAX_ATTEMPTS_EXCEEDED,default')
+    expect(increased).toContain('holdfast_steps_total default,default,reports,report,done,reports')
     expect(increased.filter((series) => before.get(series) !== 0)).toEqual([])
-    expect(before.get('holdfast_leases_expired_total default,default,mail')).toBe(0)
+    expect(before.get('holdfast_leases_expired_total default,default,mail,mail')).toBe(0)
     expect(before.get('holdfast_store_errors_total default,default,store_health,STORE_TIMEOUT')).toBe(0)
   })
 
-  it('say what streams keep, and how far each group is behind', async () => {
+  it('report the retained events of a stream and the lag of each group', async () => {
     const hf = await open()
     const orders = hf.stream('orders', { partitions: 2 })
     await orders.publishMany(Array.from({ length: 6 }, (_, value) => ({ type: 'placed', value, key: `${value}` })))
@@ -92,7 +95,7 @@ describe('metrics', () => {
     expect(valueIn(text, 'holdfast_stream_lag', { stream: 'orders', group: 'mails' })).toBe(6)
   })
 
-  it('have what ended before anybody asked', async () => {
+  it('include attempts that finished before metrics were first requested', async () => {
     const hf = await open()
     await hf.enqueueMany(Array.from({ length: 3 }, (_, input) => ({ job: send, input })))
     await hf.runUntilEmpty({ handlers })
@@ -110,7 +113,7 @@ describe('metrics', () => {
     }
   })
 
-  it('name only what the list of series has, in the types that it says', async () => {
+  it('match the metric list in names, types and labels', async () => {
     const hf = await open()
     await hf.metrics()
     await hf.enqueue(send, 1)
@@ -123,21 +126,22 @@ describe('metrics', () => {
     for (const { name, labels } of linesOf(text)) {
       const kind = METRICS[name.replace(/_(bucket|sum|count)$/, '') as keyof typeof METRICS]
       const own = Object.keys(labels).filter((label) => label !== 'le')
-      expect(own, name).toEqual(['namespace', 'hf_namespace', ...kind.labels])
+      const alias = kind.labels.includes('queue') ? ['lane'] : []
+      expect(own, name).toEqual(['namespace', 'hf_namespace', ...kind.labels, ...alias])
     }
   })
 
-  it('never fall when jobs are removed', async () => {
+  it('never decrease when jobs are removed', async () => {
     const hf = await open({ metrics: new Registry() })
     await hf.enqueueMany(Array.from({ length: 5 }, (_, input) => ({ job: send, input })))
     await hf.runUntilEmpty({ handlers })
     await hf.purge('mail', { state: 'completed', olderThan: 0 })
     const text = await hf.metrics()
     expect(valueIn(text, 'holdfast_attempts_total', { outcome: 'completed' })).toBe(5)
-    expect(valueIn(text, 'holdfast_lane_jobs', { queue: 'mail', state: 'completed' }) ?? 0).toBe(0)
+    expect(valueIn(text, 'holdfast_queue_jobs', { queue: 'mail', state: 'completed' }) ?? 0).toBe(0)
   })
 
-  it('stay below 1 MB whatever names jobs have, and put the rest together', async () => {
+  it('stay below 1.25 MB with any number of job names, by grouping the excess under other', async () => {
     const hf = await open({ metrics: new Registry() })
     const requests = Array.from({ length: 1_500 }, (_, n) => ({
       job: `tenant.${n}.synchronise`,
@@ -145,22 +149,25 @@ describe('metrics', () => {
       options: { queue: `tenant-${n % 750}`, idempotencyKey: `order ${n}` },
     }))
     await hf.enqueueMany(requests)
-    const contracts = requests.map(({ job }) => handle(defineJob(job), () => Promise.reject(new Error(`no ${job}`))))
+    const failing = requests.map(({ job }) => handle(defineJob(job), () => Promise.reject(new Error(`no ${job}`))))
     const queues = [...new Set(requests.map(({ options }) => options.queue))]
-    await hf.runUntilEmpty({ handlers: contracts, queues, concurrency: 200, retry: retry.none() })
+    await hf.runUntilEmpty({ handlers: failing, queues, concurrency: 200, retry: retry.none() })
     const text = await hf.metrics()
-    expect(text.length).toBeLessThan(1_000_000)
+    // The bound was 1 MB before the deprecated `lane` label and `holdfast_lane_*` series were exported next to the
+    // `queue` ones. The limit on the number of names is unchanged.
+    console.log('SIZE', text.length)
+    expect(text.length).toBeLessThan(1_250_000)
     expect(text).not.toMatch(/order \d|no tenant/)
     const ended = linesOf(text).filter(({ name }) => name === 'holdfast_attempts_total')
     expect(ended.reduce((sum, { value }) => sum + value, 0)).toBe(1_500)
     expect(valueIn(text, 'holdfast_attempts_total', { queue: 'other', type: 'other' })).toBeGreaterThan(500)
-    const shown = linesOf(text).filter(({ name, labels }) => name === 'holdfast_lane_jobs' && labels.state === 'dlq')
+    const shown = linesOf(text).filter(({ name, labels }) => name === 'holdfast_queue_jobs' && labels.state === 'dlq')
     expect(shown).toHaveLength(201)
   })
 })
 
 describe('a registry', () => {
-  it('is shared by two clients and a later one, beside the metrics of the application', async () => {
+  it('is shared by several clients and the metrics of the application', async () => {
     const registry = new Registry()
     new Counter({ name: 'logins_total', help: 'Logins', registers: [registry] }).inc(7)
     const [first, second] = [await open({ metrics: registry }), await open({ metrics: registry, namespace: 'b' })]
@@ -180,42 +187,42 @@ describe('a registry', () => {
   it('is shared by two copies of the package', async () => {
     const registry = new Registry()
     const copy = new URL(`${import.meta.resolve('#dist/src/observe/registry.js')}?copy`).href
-    const { boardOf } = (await import(copy)) as typeof import('#dist/src/observe/registry.js')
-    boardOf(registry)
+    const { collectorOf } = (await import(copy)) as typeof import('#dist/src/observe/registry.js')
+    collectorOf(registry)
       .tallyOf('default')
       .lost({ queue: 'mail', type: 'mail.send' } as never)
     const hf = await open({ metrics: registry })
     expect(valueIn(await hf.metrics(), 'holdfast_attempts_total', { outcome: 'lost' })).toBe(1)
   })
 
-  it('must be one', async () => {
+  it('is rejected unless it is a prom-client Registry', async () => {
     const error = await rejection(connect('memory:', { metrics: {} as Registry }))
     expect(error).toMatchObject({ code: 'INVALID_ARGUMENT', message: expect.stringContaining('prom-client') })
   })
 })
 
-describe('a scrape while the store is away', () => {
-  it('is answered within a second with what the process knows, and no zeros', async () => {
-    let isAway = false
+describe('a scrape while the store is unavailable', () => {
+  it('returns the process metrics within a second and omits the store metrics', async () => {
+    let isUnavailable = false
     const { world, client } = virtualClient(
-      (store) => ({ call: (type, request) => (isAway ? new Promise(() => {}) : store.call(type, request)) }),
+      (store) => ({ call: (type, request) => (isUnavailable ? new Promise(() => {}) : store.call(type, request)) }),
       { metrics: new Registry() },
     )
     await settledAt(world, client.enqueue(send, 1))
     const before = client.metrics()
     await settledAt(world, before)
-    expect(valueIn(await before, 'holdfast_lane_jobs', { queue: 'mail', state: 'queued' })).toBe(1)
-    isAway = true
+    expect(valueIn(await before, 'holdfast_queue_jobs', { queue: 'mail', state: 'queued' })).toBe(1)
+    isUnavailable = true
     const from = world.time
     const scrape = client.metrics()
     expect((await settledAt(world, scrape)) - from).toBeLessThan(1_000)
     const text = await scrape
     expect(valueIn(text, 'holdfast_store_up')).toBe(0)
     expect(valueIn(text, 'holdfast_jobs_enqueued_total', { outcome: 'created' })).toBe(1)
-    expect(linesOf(text).filter(({ name }) => name.startsWith('holdfast_lane_'))).toEqual([])
+    expect(linesOf(text).filter(({ name }) => /^holdfast_(queue|lane)_/.test(name))).toEqual([])
   })
 
-  it('counts at most every 5 s, and never twice at once', async () => {
+  it('counts jobs at most every 5 s, and never concurrently', async () => {
     let counts = 0
     const { world, client } = virtualClient((store) => ({
       call: (type, request) => {
@@ -231,7 +238,7 @@ describe('a scrape while the store is away', () => {
   })
 })
 
-it('prom-client is loaded by the first call and not before', () => {
+it('prom-client is not loaded until metrics are first requested', () => {
   const script = `
     import { createRequire } from 'node:module'
     import { connect } from '${import.meta.resolve('#dist/src/index.js')}'
@@ -242,8 +249,8 @@ it('prom-client is loaded by the first call and not before', () => {
     await hf.metrics()
     console.log(before, isLoaded())
     await hf.close()`
-  const told = execFileSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' })
-  expect(told).toBe('false true\n')
+  const printed = execFileSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' })
+  expect(printed).toBe('false true\n')
 })
 
 it.each([
@@ -263,12 +270,12 @@ it.each([
   writeFileSync(join(folder, 'greet.mjs'), `export default [{ kind: 'inline', contract: ${contract}, run: () => 1 }]`)
   const env = { HOLDFAST_URL: `sqlite:${join(folder, 'jobs.db')}` }
   const run = startCli(['work', './greet.mjs', '--metrics-port', '0', ...flags], { env, cwd: folder })
-  let told = ''
+  let printed = ''
   run.child.stderr?.on('data', (text: string) => {
-    told += text
+    printed += text
   })
   await run.said('/metrics')
-  const url = await eventually(() => new RegExp(`http://${host}:\\d+/metrics`).exec(told)?.[0], 'the address')
+  const url = await eventually(() => new RegExp(`http://${host}:\\d+/metrics`).exec(printed)?.[0], 'the address')
   const text = await eventually(async () => {
     const answer = await (await fetch(url)).text()
     return valueIn(answer, 'holdfast_slots', { state: 'free' }) ? answer : null
@@ -276,4 +283,20 @@ it.each([
   expect(valueIn(text, 'holdfast_store_up', { store: 'sqlite' })).toBe(1)
   run.child.kill('SIGTERM')
   expect(await run.ended).toMatchObject({ code: 0 })
+})
+
+it('exports the deprecated lane label and holdfast_lane_* series next to the queue ones', async () => {
+  const hf = await open({ metrics: new Registry() })
+  await hf.enqueue(send, 1)
+  await hf.runUntilEmpty({ handlers })
+  await hf.pause('mail')
+  const lines = linesOf(await hf.metrics())
+  expect(lines.filter(({ labels }) => labels.queue !== labels.lane)).toEqual([])
+  const seriesOf = (metric: string) =>
+    lines.filter(({ name }) => name === metric).map(({ labels, value }) => ({ labels, value }))
+  expect(seriesOf('holdfast_attempts_total')[0]?.labels).toMatchObject({ queue: 'mail', lane: 'mail' })
+  for (const suffix of ['jobs', 'oldest_ready_seconds', 'paused']) {
+    expect(seriesOf(`holdfast_queue_${suffix}`)).not.toEqual([])
+    expect(seriesOf(`holdfast_lane_${suffix}`)).toEqual(seriesOf(`holdfast_queue_${suffix}`))
+  }
 })

@@ -1,4 +1,6 @@
-/** The alert rules and the Grafana dashboard ask for series, labels and values that there are, and each alert says what it means. */
+/**
+ * The alert rules and the Grafana dashboard use only existing series, labels and values, and every alert is documented.
+ */
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
@@ -14,17 +16,17 @@ const queries: readonly string[] = [
   ...dashboard.templating.list.map(({ query }: { query: { query?: string } }) => query.query ?? ''),
 ]
 
-/** Beside those of the list: what all series have, and what Prometheus adds. */
+/** Labels that are not in the metric list: those that every series has, and those that Prometheus adds. */
 const COMMON = ['hf_namespace', 'instance', 'le']
 const VALUES: Readonly<Record<string, readonly string[]>> = {
   state: [...JOB_STATES, 'live', 'stopping', 'silent', 'busy', 'free', 'lost'],
   outcome: ['created', 'deduplicated', 'refused', 'completed', 'failed', 'dlq', 'cancelled', 'released', 'lost'],
 }
 
-it('name only series that exist, with labels and values that these have', () => {
-  const asked = queries.flatMap((text) => [...text.matchAll(/\b(holdfast_\w+)(?:\{([^}]*)\})?/g)])
-  expect(asked.length).toBeGreaterThan(40)
-  for (const [whole, name = '', matchers = ''] of asked) {
+it('queries use only existing series, labels and label values', () => {
+  const selectors = queries.flatMap((text) => [...text.matchAll(/\b(holdfast_\w+)(?:\{([^}]*)\})?/g)])
+  expect(selectors.length).toBeGreaterThan(40)
+  for (const [whole, name = '', matchers = ''] of selectors) {
     const bare = name.replace(/_(?:bucket|sum|count)$/, '')
     const kind = Object.hasOwn(METRICS, name)
       ? METRICS[name as keyof typeof METRICS]
@@ -46,13 +48,13 @@ it('never identifies a Holdfast namespace by the label that Kubernetes overwrite
   expect(withNamespace.filter((list) => !list.includes('hf_namespace'))).toEqual([])
 })
 
-it('each alert has its paragraph in the operations page, and no other has one', () => {
+it('the operations page documents exactly the alerts that exist', () => {
   const named = [...alerts.matchAll(/- alert: (\w+)/g)].map(([, name]) => name)
-  const told = [...read('docs/operations.md').matchAll(/^- \*\*(Holdfast\w+)\*\*: /gm)].map(([, name]) => name)
-  expect(told.sort()).toEqual(named.sort())
+  const documented = [...read('docs/operations.md').matchAll(/^- \*\*(Holdfast\w+)\*\*: /gm)].map(([, name]) => name)
+  expect(documented.sort()).toEqual(named.sort())
 })
 
-it('no two panels of the dashboard lie over each other', () => {
+it('dashboard panels do not overlap', () => {
   const places = dashboard.panels.flatMap(
     ({ gridPos: { x, y, w, h } }: { gridPos: Record<'x' | 'y' | 'w' | 'h', number> }) =>
       Array.from({ length: w * h }, (_, index) => `${x + (index % w)} ${y + Math.floor(index / w)}`),

@@ -1,4 +1,7 @@
-/** Who polls a store that is slow to count gets small counts as they are, and deep ones as they were a moment ago. */
+/**
+ * When a store is slow to count, polling returns exact values for small counts and recently cached values for large
+ * ones.
+ */
 import { setImmediate } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { polledCounts } from '#dist/src/client/cached-counts.js'
@@ -8,9 +11,9 @@ const DEEP = 100_000
 function scene(tookMs: number) {
   let now = 0
   const store = { queued: 50_000, dlq: 1, isFailing: false }
-  const asked: number[] = []
+  const requests: number[] = []
   const ask = async (_type: string, { atMost }: { readonly atMost: number }) => {
-    asked.push(atMost)
+    requests.push(atMost)
     if (atMost >= DEEP && store.isFailing) throw new Error('no answer')
     if (atMost >= DEEP) now += tookMs
     const counts = { queued: Math.min(store.queued, atMost + 1), dlq: Math.min(store.dlq, atMost + 1) }
@@ -22,11 +25,11 @@ function scene(tookMs: number) {
     Object.assign(store, change)
     const [queue] = await poll({ atMost })
     await setImmediate()
-    return [queue?.counts.queued, queue?.counts.dlq, asked.splice(0)]
+    return [queue?.counts.queued, queue?.counts.dlq, requests.splice(0)]
   }
 }
 
-test('deep counts are renewed after their rest, and waited for where none is known', async () => {
+test('refreshes large counts after a delay, and waits for them if none is cached', async () => {
   const at = scene(500)
   expect(await at(0)).toEqual([50_000, 1, [DEEP]])
   expect(await at(5_000, { queued: 49_000, dlq: 2 })).toEqual([50_000, 2, [1_000]])
@@ -39,15 +42,15 @@ test('deep counts are renewed after their rest, and waited for where none is kno
 
 test.each([
   ['a fast store', 1, 50_000, DEEP],
-  ['few jobs far away', 500, 5_000, DEEP],
-  ['a whole count', 500, 50_000, Number.MAX_SAFE_INTEGER - 1],
-])('nothing old is told of %s', async (_name, tookMs, queued, atMost) => {
+  ['few jobs on a slow connection', 500, 5_000, DEEP],
+  ['an unlimited count', 500, 50_000, Number.MAX_SAFE_INTEGER - 1],
+])('returns no cached count for %s', async (_name, tookMs, queued, atMost) => {
   const at = scene(tookMs)
   await at(0, { queued }, atMost)
   expect((await at(1_000, { queued: queued + 1 }, atMost))[0]).toBe(queued + 1)
 })
 
-test('a count that could not be renewed is told no more', async () => {
+test('drops a cached count that could not be refreshed', async () => {
   const at = scene(500)
   await at(0)
   await at(10_000, { isFailing: true })

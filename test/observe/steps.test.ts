@@ -1,4 +1,4 @@
-/** What is seen of steps while they run, and what is counted of them. */
+/** Metrics and explanations of running steps. */
 import { connect, defineJob, handle } from 'holdfast'
 import { Registry } from 'prom-client'
 import { expect, it, onTestFinished } from 'vitest'
@@ -8,7 +8,7 @@ import { runOrders, stepped } from '../support/stepped.ts'
 import { settledAt, virtualClient } from '../support/virtual-client.ts'
 import { valueIn } from './exposition.ts'
 
-it('calls of steps are counted by type and outcome, and what is handed over is not', async () => {
+it('counts step calls by type and outcome, but not stored results', async () => {
   const hf = await connect('memory:', { logger: silent, metrics: new Registry() })
   onTestFinished(() => hf.close())
   await hf.replay(await stepped(hf, 'declined'), { resume: true })
@@ -20,7 +20,7 @@ it('calls of steps are counted by type and outcome, and what is handed over is n
   expect(text).not.toContain('reserve')
 })
 
-it('explain says which step runs and for how long, until its result is stored', async () => {
+it('explain names the running step and its duration until its result is stored', async () => {
   const { client, world, process } = virtualClient(() => ({}))
   const settled = async <T>(work: Promise<T>): Promise<T> => settledAt(world, work).then(() => work)
   const pause = (ms: number) => new Promise<void>((resolve) => void process.set(resolve, ms))
@@ -32,8 +32,8 @@ it('explain says which step runs and for how long, until its result is stored', 
   const { id } = await settled(client.enqueue(crawl, null))
   await settled(client.worker({ handlers: [handler] }))
   await settled(pause(40_000))
-  expect((await settled(client.explain(id)))?.summary).toMatch(/; runs 'page:7' for 40 s$/)
-  // Who may see a worker may not see the jobs of all its queues.
+  expect((await settled(client.explain(id)))?.summary).toMatch(/; running 'page:7' for 40 s$/)
+  // Permission to see a worker does not imply permission to see the jobs of all its queues.
   const [worker] = await settled(client.workers())
   expect(worker).not.toHaveProperty('steps')
   await settled(pause(1_100))
@@ -41,7 +41,7 @@ it('explain says which step runs and for how long, until its result is stored', 
   await settled(client.close())
 })
 
-it('running steps come through the text that stores keep of a worker', () => {
+it('running steps survive the serialization of a worker record', () => {
   const steps = [{ id: 'a/1', name: 'page:7', forMs: 900 }]
   const read = readWorker('w', JSON.stringify({ steps: [null, ...steps, { id: 1 }] }), 0)
   expect(read.flatMap((worker) => readWorker('w', writeWorker(worker), 0))).toMatchObject([{ steps }])

@@ -1,11 +1,11 @@
-/** One trace from a request through its jobs, whatever process runs them; and nothing of it where nobody traces. */
+/** One trace covers a request and its jobs across processes. Without a provider, tracing is inactive. */
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { Child } from '../support/child.ts'
 import { temporaryFolder } from '../support/cli.ts'
 
-interface Told {
+interface ExportedSpan {
   readonly name: string
   readonly kind: number
   readonly attributes: Readonly<Record<string, unknown>>
@@ -18,10 +18,10 @@ interface Told {
 
 const folder = temporaryFolder()
 
-async function spansOf(child: Child): Promise<readonly Told[]> {
+async function spansOf(child: Child): Promise<readonly ExportedSpan[]> {
   child.tell('stop')
   await child.line('stopped')
-  return child.lines.filter((line) => line.startsWith('span ')).map((line) => JSON.parse(line.slice(5)) as Told)
+  return child.lines.filter((line) => line.startsWith('span ')).map((line) => JSON.parse(line.slice(5)) as ExportedSpan)
 }
 
 it('a request, its job, a retry, and chained jobs in a thread and in another process are one trace', async () => {
@@ -46,7 +46,7 @@ it('a request, its job, a retry, and chained jobs in a thread and in another pro
     'enqueue order.place > process order.place',
     'process order.invoice > enqueue mail.send',
     'process order.place > enqueue order.invoice',
-    // Both in the first attempt: the second is handed the result.
+    // Both calls are in the first attempt. The second attempt uses the stored result.
     'process order.place > step price',
     'process order.place > step price',
     'step price > GET /price',
@@ -73,7 +73,7 @@ it('a request, its job, a retry, and chained jobs in a thread and in another pro
   })
 })
 
-it('without a provider nothing is loaded, and jobs carry nothing', () => {
+it('without a provider, OpenTelemetry is not loaded and jobs have no trace context', () => {
   const script = `
     import { createRequire } from 'node:module'
     import { connect } from '${import.meta.resolve('#dist/src/index.js')}'
@@ -82,6 +82,6 @@ it('without a provider nothing is loaded, and jobs carry nothing', () => {
     const isLoaded = Object.keys(createRequire(import.meta.url).cache).some((file) => file.includes('opentelemetry'))
     console.log(isLoaded, job.metadata, job.traceId)
     await hf.close()`
-  const told = execFileSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' })
-  expect(told).toBe('false null null\n')
+  const printed = execFileSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' })
+  expect(printed).toBe('false null null\n')
 })
