@@ -1,4 +1,4 @@
-/** What a command is, and what it is given to run: its arguments, its output and the store that its URL names. */
+/** The interface that every command implements, and helpers that open the store named on the command line. */
 import { resolve } from 'node:path'
 import { type ConnectOptions, connect, type Holdfast, HoldfastError, isHoldfastError, type JobId } from '../index.ts'
 import { type ArgumentRule, nameFlag, type ParsedArguments, textFlag, UsageError } from './input/arguments.ts'
@@ -7,45 +7,46 @@ import type { Output } from './output/output.ts'
 import type { ProgressBar } from './output/progress-bar.ts'
 import { hasPassword } from './output/text.ts'
 
-/** 0 done, 1 failed, 2 bad usage or input. */
+/** 0: success. 1: failure. 2: invalid usage or input. */
 export type ExitCode = 0 | 1 | 2
 
 export interface CommandContext extends ParsedArguments {
   readonly output: Output
   readonly bar: ProgressBar
   readonly env: NodeJS.ProcessEnv
-  /** One line on standard error. */
+  /** Writes one line to standard error. */
   readonly warn: (line: string) => void
-  /** For the store; null: the library's own. */
+  /** The logger to pass to `connect`. Null selects the library's default. */
   readonly logger: ConnectOptions['logger'] | null
 }
 
 export interface Command extends ArgumentRule {
   readonly name: string
   readonly summary: string
-  /** It logs as services do, also at a terminal. */
+  /** Commands that run handlers log JSON like a service does, even on a terminal. */
   readonly runsHandlers?: boolean
-  /** The package cannot run it, and only says where it is; people are not shown it. */
-  readonly isElsewhere?: boolean
+  /** Hides the command from the help text. It is not part of the package and only prints where to find it. */
+  readonly isHidden?: boolean
   run(context: CommandContext): Promise<ExitCode>
 }
 
-/** An error that came up while the store was being opened: the URL or the file is at fault, not the command. */
+/** Wraps an error thrown while opening the store. The URL or the file is at fault, not the command. */
 export class OpenError extends Error {
   override readonly name = 'OpenError'
 }
 
-/** `--url`, else `HOLDFAST_URL`, else `fallback`. */
+/** Returns `--url`, or else `HOLDFAST_URL`, or else `fallback`. */
 export function storeUrl({ flags, env }: CommandContext, fallback?: string): string {
   const fromEnvironment = env.HOLDFAST_URL === '' ? undefined : env.HOLDFAST_URL
   const url = textFlag(flags, 'url') ?? fromEnvironment ?? fallback
-  if (url === undefined) throw new UsageError('no store: give --url URL or set HOLDFAST_URL, such as sqlite:./jobs.db')
-  // An `.env` file leaves quotes and the CR of Windows around it.
+  if (url === undefined)
+    throw new UsageError('no store specified: pass --url URL or set HOLDFAST_URL, for example sqlite:./jobs.db')
+  // A value from an `.env` file can have quotes and a Windows carriage return around it.
   const bare = url.trim().replace(/^(["'])(.*)\1$/, '$2')
   return bare.replace(/^[a-z+]+:/i, (scheme) => scheme.toLowerCase())
 }
 
-/** A command that only looks or changes must not make a new store out of a mistyped path. */
+/** Makes a SQLite URL require an existing file, so that a mistyped path does not create a new store. */
 export function existingOnly(url: string): string {
   const isFile = /^sqlite:(?!:memory:)/.test(url)
   if (!isFile || /[?&]mode=/.test(url)) return url
@@ -59,7 +60,7 @@ export async function openStore(context: CommandContext, url: string, options: C
   return opening(context, () => connect(url, { ...options, ...chosen }))
 }
 
-/** What opens the store of the URL; what goes wrong then is an OpenError. */
+/** Runs `work`, which opens the store, and wraps its errors in an OpenError. */
 export async function opening<T>(context: CommandContext, work: () => Promise<T>): Promise<T> {
   let opened: T
   try {
@@ -73,7 +74,7 @@ export async function opening<T>(context: CommandContext, work: () => Promise<T>
   return opened
 }
 
-/** Opens the store, runs `work` on it and closes it again, come what may. */
+/** Opens the store, runs `work` and always closes the store afterwards. */
 export async function withStore<T>(
   context: CommandContext,
   work: (store: Holdfast) => Promise<T>,
@@ -82,12 +83,12 @@ export async function withStore<T>(
   const url = storeUrl(context)
   const store = await openExisting(context, url).catch((error: unknown) => {
     if (options.mayCreate !== true || !isMissingFile(error)) throw error
-    return makeStore(context, url)
+    return createStore(context, url)
   })
   try {
     return await work(store)
   } catch (error) {
-    throw isHoldfastError(error) && error.code === 'JOB_NOT_FOUND' ? withPlace(error, url) : error
+    throw isHoldfastError(error) && error.code === 'JOB_NOT_FOUND' ? withStoreUrl(error, url) : error
   } finally {
     await store.close()
   }
@@ -101,17 +102,17 @@ const isMissingFile = (error: unknown): boolean =>
   error.cause.code === 'STORE_UNAVAILABLE' &&
   'path' in error.cause.details
 
-/** Said, since in another folder the same URL is another store, which no worker looks at. */
-async function makeStore(context: CommandContext, url: string): Promise<Holdfast> {
+/** Prints the absolute path, because the same relative URL names a different store in another folder. */
+async function createStore(context: CommandContext, url: string): Promise<Holdfast> {
   const store = await openStore(context, url)
-  context.warn(`this made a new store, ${resolve(url.replace(/^sqlite:|\?.*$/g, ''))}`)
+  context.warn(`created a new store at ${resolve(url.replace(/^sqlite:|\?.*$/g, ''))}`)
   return store
 }
 
-/** Most often the job is somewhere else. */
-const withPlace = (cause: HoldfastError, url: string): HoldfastError =>
-  new HoldfastError(cause.code, `${cause.message} of ${url}`, { details: cause.details, cause })
+/** Adds the store URL to the message, because a missing job is usually in another store. */
+const withStoreUrl = (cause: HoldfastError, url: string): HoldfastError =>
+  new HoldfastError(cause.code, `${cause.message} (store: ${url})`, { details: cause.details, cause })
 
-/** The same for a command whose first word says which job. */
+/** Like `withStore`, for a command whose first argument is a job ID. */
 export const withJob = <T>(context: CommandContext, work: (store: Holdfast, id: JobId) => Promise<T>): Promise<T> =>
   withStore(context, async (store) => work(store, await findJob(store, context.words[0] ?? '')))

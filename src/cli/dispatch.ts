@@ -1,6 +1,6 @@
 /**
- * From the words of the command line to a command that runs, and from whatever happens to an exit code (0 done, 1 failed, 2 bad
- * usage or input) and at most one line on standard error. Called by `main.ts` with the streams of the process.
+ * Runs the command named in the arguments. Any error becomes one line on standard error and an exit code: 1 for a
+ * failure, 2 for invalid usage or input. `main.ts` calls this with the streams of the process.
  */
 
 import { currentName } from '../core/lane-aliases.ts'
@@ -73,19 +73,19 @@ const COMMANDS: readonly Command[] = [
 const LOG_LEVELS = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent']
 const SEE_HELP = 'see holdfast help'
 
-/** What a command sees of its process. */
-export interface Surroundings {
+/** The parts of the process that a command can use. */
+export interface ProcessIo {
   readonly env: NodeJS.ProcessEnv
   readonly stdout: Terminal
   readonly stderr: Terminal
 }
 
-export async function dispatch(argv: readonly string[], surroundings: Surroundings): Promise<ExitCode> {
+export async function dispatch(argv: readonly string[], io: ProcessIo): Promise<ExitCode> {
   const warn = (line: string): void => {
-    surroundings.stderr.write(`holdfast: ${maskUrls(plain(line))}\n`)
+    io.stderr.write(`holdfast: ${maskUrls(plain(line))}\n`)
   }
   try {
-    return await run(argv, surroundings, warn)
+    return await run(argv, io, warn)
   } catch (error) {
     const failed = describeError(error)
     warn(failed.line)
@@ -93,7 +93,7 @@ export async function dispatch(argv: readonly string[], surroundings: Surroundin
   }
 }
 
-function createOutput(isJson: boolean, { stdout, env }: Surroundings): Output {
+function createOutput(isJson: boolean, { stdout, env }: ProcessIo): Output {
   return new Output({
     isJson,
     isTerminal: stdout.isTTY === true,
@@ -102,14 +102,10 @@ function createOutput(isJson: boolean, { stdout, env }: Surroundings): Output {
   })
 }
 
-async function run(
-  argv: readonly string[],
-  surroundings: Surroundings,
-  warn: (line: string) => void,
-): Promise<ExitCode> {
-  const { env, stderr } = surroundings
+async function run(argv: readonly string[], io: ProcessIo, warn: (line: string) => void): Promise<ExitCode> {
+  const { env, stderr } = io
   const { name, rest, wantsHelp, wantsVersion } = findCommand(argv)
-  const output = createOutput(argv.includes('--json'), surroundings)
+  const output = createOutput(argv.includes('--json'), io)
   if (name === 'version' || (name === null && wantsVersion)) {
     showVersion(output)
     return 0
@@ -129,14 +125,14 @@ async function run(
   const advice = adviceOnDurations(parsed.flags)
   if (advice !== null) warn(advice)
   const bar = new ProgressBar(stderr, env)
-  const isForPeople = stderr.isTTY === true && !env.HOLDFAST_LOG && command.runsHandlers !== true
-  const logger = isForPeople ? lineLogger(warn) : null
+  const isInteractive = stderr.isTTY === true && !env.HOLDFAST_LOG && command.runsHandlers !== true
+  const logger = isInteractive ? lineLogger(warn) : null
   const context: CommandContext = { ...parsed, output, bar, env, warn, logger }
   return command.run(context)
 }
 
-/** What other tools call it. */
-const ELSEWHERE = new Map([
+/** Command names from other tools, mapped to the Holdfast command to suggest. */
+const SUGGESTED_COMMANDS = new Map([
   ['add', 'enqueue'],
   ['delete', 'remove'],
   ['health', 'doctor'],
@@ -156,7 +152,7 @@ function lookUp(typed: string): Command {
   const command = COMMANDS.find((each) => each.name === name)
   if (command !== undefined) return command
   const names = COMMANDS.map((each) => each.name)
-  const near = ELSEWHERE.get(name) ?? nearest(name, names)
+  const near = SUGGESTED_COMMANDS.get(name) ?? nearest(name, names)
   throw new UsageError(`unknown command '${typed}'${near === null ? '' : `; did you mean '${near}'?`}; ${SEE_HELP}`)
 }
 

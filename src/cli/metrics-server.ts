@@ -12,7 +12,7 @@ export interface MetricsAddress {
   readonly port: number
 }
 
-/** undefined: nobody wants metrics. 0: any port that is free. */
+/** Reads a port flag. Returns undefined if the flag is not set. Port 0 means any free port. */
 export function portFlag(flags: FlagValues, name: string): number | undefined {
   const port = numberFlag(flags, name)
   if (port === undefined || (Number.isInteger(port) && port >= 0 && port <= 65_535)) return port
@@ -36,14 +36,14 @@ interface MetricsOptions {
   readonly address: MetricsAddress | null
 }
 
-/** Does `work` while the metrics of `store` are served, and says where. */
+/** Serves the metrics of `store` while `work` runs, and prints their URL. */
 export async function withMetrics<T>({ context, store, address }: MetricsOptions, work: () => Promise<T>): Promise<T> {
   if (address === null) return work()
-  // Counts begin with the first call.
+  // Counting starts with the first call of `metrics()`.
   await store.metrics()
   const server = createServer((request, response) => {
-    const isAsked = request.url?.split('?')[0] === '/metrics' && request.method === 'GET'
-    if (isAsked) void answer(response, store)
+    const isScrape = request.url?.split('?')[0] === '/metrics' && request.method === 'GET'
+    if (isScrape) void answer(response, store)
     else response.writeHead(404, { 'content-type': 'text/plain' }).end('metrics are at /metrics\n')
   })
   await listen(server, address)

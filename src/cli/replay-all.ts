@@ -1,6 +1,6 @@
 /**
- * Replays all dead letters that a filter means, as the button of the dashboard does: by its data API, so that another process goes on when this one
- * ends, and whoever does it again replays none a second time.
+ * Replays all dead letters that match a filter. It uses the dashboard's bulk operation API, so another process can
+ * continue the operation if this one exits, and repeating the command never replays a job twice.
  */
 import { randomUUID } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -11,13 +11,13 @@ import { userName } from './user-name.ts'
 export interface Replayed {
   readonly operation: string
   readonly replayed: number
-  /** Replayed before, or changed in the meantime. */
+  /** Jobs that were already replayed, or that changed in the meantime. */
   readonly skipped: number
   readonly failed: number
 }
 
-/** Of an operation, as the data API tells it. */
-interface Standing {
+/** The progress of a bulk operation, as returned by the dashboard API. */
+interface OperationStatus {
   readonly id: string
   readonly state: 'waiting' | 'running' | 'done' | 'stopped' | 'failed'
   readonly done: number
@@ -28,7 +28,7 @@ interface Standing {
 }
 
 const ORIGIN = 'http://localhost'
-const LOOK_MS = 100
+const POLL_MS = 100
 
 export async function replayAll(
   { bar }: CommandContext,
@@ -36,42 +36,46 @@ export async function replayAll(
   { metadata: meta, since, until, ...filter }: ListOptions,
   options: { readonly overMs: number; readonly children: boolean },
 ): Promise<Replayed> {
-  const ask = asking(store)
-  const { nowMs } = await ask<{ nowMs: number }>('session')
+  const callApi = apiClient(store)
+  const { nowMs } = await callApi<{ nowMs: number }>('session')
   const times = {
     ...(since !== undefined && { since: epochOf(since) }),
     ...(until !== undefined && { until: epochOf(until) }),
   }
-  const wish = { action: 'replay', filter: { ...filter, ...times, states: ['dlq'], ...(meta && { meta }) }, ...options }
-  // What died in this very moment was seen too.
-  let now = await ask<Standing>('operations', { ...wish, asOf: nowMs + 1, requestId: randomUUID() })
-  while (now.state === 'waiting' || now.state === 'running') {
-    bar.update({ done: now.done + now.skipped + now.failed, total: now.total, note: 'dead letters' })
-    await pause(LOOK_MS)
-    now = await ask<Standing>(`operations/${encodeURIComponent(now.id)}`)
+  const operation = {
+    action: 'replay',
+    filter: { ...filter, ...times, states: ['dlq'], ...(meta && { meta }) },
+    ...options,
+  }
+  // Add 1 ms to include jobs that were dead-lettered in the current millisecond.
+  let status = await callApi<OperationStatus>('operations', { ...operation, asOf: nowMs + 1, requestId: randomUUID() })
+  while (status.state === 'waiting' || status.state === 'running') {
+    bar.update({ done: status.done + status.skipped + status.failed, total: status.total, note: 'dead letters' })
+    await pause(POLL_MS)
+    status = await callApi<OperationStatus>(`operations/${encodeURIComponent(status.id)}`)
   }
   bar.clear()
-  if (now.state !== 'done')
+  if (status.state !== 'done')
     throw new HoldfastError(
       'INVALID_STATE',
-      `${now.message ?? 'somebody stopped it'}; ${now.done} were replayed, and the same again does none of them twice`,
+      `${status.message ?? 'the operation was stopped'}; ${status.done} jobs were replayed, and running the command again skips them`,
     )
-  return { operation: now.id, replayed: now.done, skipped: now.skipped, failed: now.failed }
+  return { operation: status.id, replayed: status.done, skipped: status.skipped, failed: status.failed }
 }
 
 const epochOf = (instant: NonNullable<ListOptions['since']>): number =>
   typeof instant === 'string' ? Date.parse(instant) : Number(instant)
 
-function asking(store: Holdfast) {
+function apiClient(store: Holdfast) {
   const name = userName()
-  const answer = store.dashboard({ authorize: () => ({ can: 'all', ...(name !== undefined && { name }) }) })
+  const handler = store.dashboard({ authorize: () => ({ can: 'all', ...(name !== undefined && { name }) }) })
   return async <T>(path: string, body?: object): Promise<T> => {
     const headers = { 'content-type': 'application/json', 'x-holdfast': '1', origin: ORIGIN }
     const request = body === undefined ? {} : { method: 'POST', headers, body: JSON.stringify(body) }
-    const response = await answer(new Request(`${ORIGIN}/api/${path}`, request))
-    const said: unknown = await response.json()
-    if (response.ok) return said as T
-    const { code, message, details } = (said as { readonly error: HoldfastError }).error
+    const response = await handler(new Request(`${ORIGIN}/api/${path}`, request))
+    const json: unknown = await response.json()
+    if (response.ok) return json as T
+    const { code, message, details } = (json as { readonly error: HoldfastError }).error
     throw new HoldfastError(code, message, { details })
   }
 }

@@ -1,18 +1,21 @@
-/** Ctrl-C and SIGTERM for commands that run for long: the first asks, the second ends the process at once with code 1. */
+/**
+ * Handles SIGINT and SIGTERM for long-running commands. The first signal requests a shutdown. The second exits
+ * immediately with code 1.
+ */
 import { spawn } from 'node:child_process'
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const
 
-/** How long the end of the process may take before it is killed. */
-const END_MS = 1_000
+/** How long the process has to exit before it is killed. */
+const EXIT_TIMEOUT_MS = 1_000
 
 /**
- * Even `process.exit` waits for a thread inside a native call, however long that takes. So a small process is left behind that kills
- * this one if it is still there after a second.
+ * Spawns a small watchdog that kills this process if it is still alive after one second. Even `process.exit` waits
+ * indefinitely for a thread that is inside a native call.
  */
-export function endForCertain(): void {
+export function ensureExit(): void {
   const watch = `const parent = process.ppid
-    setTimeout(() => { if (process.ppid === parent) process.kill(parent, 'SIGKILL') }, ${END_MS})`
+    setTimeout(() => { if (process.ppid === parent) process.kill(parent, 'SIGKILL') }, ${EXIT_TIMEOUT_MS})`
   spawn(process.execPath, ['-e', watch], { detached: true, stdio: 'ignore', env: {} })
     .on('error', () => {})
     .unref()
@@ -22,7 +25,7 @@ export interface CaughtSignals {
   /** Resolves at the first signal. */
   readonly first: Promise<void>
   readonly isStopping: boolean
-  /** Gives the signals back to the platform, unless one came: then the next must still end the process at once. */
+  /** Removes the signal listeners, unless a signal has arrived. In that case the next one must still force the exit. */
   release(): void
 }
 
@@ -34,7 +37,7 @@ export function catchSignals(): CaughtSignals {
   })
   const listener = (): void => {
     if (isStopping) {
-      endForCertain()
+      ensureExit()
       process.exit(1)
     }
     isStopping = true

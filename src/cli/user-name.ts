@@ -1,7 +1,7 @@
-/** Who types: kept with what is done, such as the pause of a queue. */
+/** The name of the user who runs the command. It is recorded with actions such as pausing a queue. */
 import { userInfo } from 'node:os'
 
-/** undefined: the machine has no name for them, as in containers. */
+/** Returns undefined if the user has no name, which is common in containers. */
 export function userName(): string | undefined {
   try {
     return userInfo().username || undefined

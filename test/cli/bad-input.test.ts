@@ -1,4 +1,7 @@
-/** Whatever is typed wrong, or points at a wrong file, is one line on standard error and exit code 2; never a stack. */
+/**
+ * Invalid input, including a path to the wrong file, produces one line on standard error and exit code 2, without a
+ * stack trace.
+ */
 import { chmodSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
@@ -7,17 +10,17 @@ import { type CliRun, runCli, runInProcess, temporaryFolder } from '../support/c
 const folder = temporaryFolder()
 const at = (name: string): string => join(folder, name)
 const MEMORY = ['--url', 'memory:']
-/** What `job ID --json` prints, cut short. */
+/** An abbreviated output of `job ID --json`. */
 const PRINTED = '{"id":"a/1","type":"a","input":{"url":"redis://***@host"},"hasOutput":false,"history":[]}'
 
-function expectOneLine({ code, stdout, stderr }: Omit<CliRun, 'signal'>, says: RegExp): void {
+function expectOneLine({ code, stdout, stderr }: Omit<CliRun, 'signal'>, message: RegExp): void {
   expect({ code, stdout, lines: stderr.split('\n').length - 1 }).toEqual({ code: 2, stdout: '', lines: 1 })
-  expect(stderr).toMatch(says)
+  expect(stderr).toMatch(message)
   expect(stderr).not.toMatch(/^ +at /m)
 }
 
-async function expectRefusal(args: readonly string[], says: RegExp, env?: Record<string, string>): Promise<void> {
-  expectOneLine(await runInProcess(args, env), says)
+async function expectRejection(args: readonly string[], message: RegExp, env?: Record<string, string>): Promise<void> {
+  expectOneLine(await runInProcess(args, env), message)
 }
 
 beforeAll(async () => {
@@ -47,22 +50,23 @@ describe('bad usage', () => {
     [['frobnicate'], /unknown command 'frobnicate'; see holdfast help/],
     [['jobs', ...MEMORY, '--colour'], /Unknown option '--colour'; usage: holdfast jobs/],
     [['enqueue', ...MEMORY, 'a', '1', '--prioritty', '1'], /'--prioritty'; did you mean --priority\?/],
-    [['enqueue', ...MEMORY, 'a', '{name:', 'Ada}'], /unexpected argument 'Ada}'; JSON stands in quotes/],
+    [['enqueue', ...MEMORY, 'a', '{name:', 'Ada}'], /unexpected argument 'Ada}'; put JSON in quotes/],
     [['jobs', ...MEMORY, 'extra'], /unexpected argument 'extra'/],
-    [['jobs'], /no store: give --url URL or set HOLDFAST_URL/],
-    [['job', ...MEMORY], /something is missing; usage: holdfast job ID/],
-    [['enqueue', ...MEMORY, 'a'], /something is missing/],
+    [['jobs'], /no store specified: pass --url URL or set HOLDFAST_URL/],
+    [['job', ...MEMORY], /missing argument; usage: holdfast job ID/],
+    [['enqueue', ...MEMORY, 'a'], /missing argument/],
     [['jobs', '--url'], /argument missing/],
     [['bench'], /npm run bench/],
     [['help', 'nothing'], /unknown command 'nothing'/],
-  ])('%j', (args, says) => expectRefusal(args, says))
+  ])('%j', (args, message) => expectRejection(args, message))
 
-  it('an empty HOLDFAST_LOG, as compose files make it, is none', async () => {
+  it('ignores an empty HOLDFAST_LOG, as Compose files produce', async () => {
     const { code } = await runCli(['stats', ...MEMORY], { env: { HOLDFAST_LOG: '' } })
     expect(code).toBe(0)
     expect((await runInProcess(['stats', ...MEMORY], { HOLDFAST_LOG: 'DEBUG' })).code).toBe(0)
   })
-  it('HOLDFAST_LOG', () => expectRefusal(['stats', ...MEMORY], /HOLDFAST_LOG/, { HOLDFAST_LOG: 'loud' }))
+  it('rejects an unknown HOLDFAST_LOG level', () =>
+    expectRejection(['stats', ...MEMORY], /HOLDFAST_LOG/, { HOLDFAST_LOG: 'loud' }))
 })
 
 describe('bad values', () => {
@@ -79,36 +83,36 @@ describe('bad values', () => {
     [['--key', ''], /idempotencyKey: /],
     [['--metadata', '[1]'], /--metadata: expected a JSON object/],
     [['--metadata', '{'], /--metadata: not valid JSON/],
-    [['--metadata', '{"id":9007199254740993}'], /--metadata: a number would round 9007199254740993/],
+    [['--metadata', '{"id":9007199254740993}'], /--metadata: 9007199254740993 is too large for a number/],
     [['--namespace', 'a b'], /namespace: .*INVALID_NAME/],
     [['--delay', '1s', '--run-at', '0'], /either delay or runAt/],
-  ])('enqueue %j', (flags, says) => expectRefusal(['enqueue', 'a', '{}', ...MEMORY, ...flags], says))
+  ])('enqueue %j', (flags, message) => expectRejection(['enqueue', 'a', '{}', ...MEMORY, ...flags], message))
 
   it.each<[string[], RegExp]>([
-    [['enqueue', 'a', '{not json'], /JSON: not valid JSON.*put it into a file and give @FILE/],
+    [['enqueue', 'a', '{not json'], /JSON: not valid JSON.*put the JSON in a file and pass @FILE/],
     [['enqueue', 'a', 'Ada'], /JSON: not valid JSON.*'"Ada"'/],
-    [['enqueue', 'a', at('empty.mjs')], /not valid JSON; @.*empty\.mjs reads the file/],
+    [['enqueue', 'a', at('empty.mjs')], /not valid JSON; use @.*empty\.mjs to read the file/],
     [['enqueue', 'a', '@missing.json'], /missing\.json: the file cannot be read/],
-    [['enqueue', 'a', '1', '--input', '2'], /give the input once/],
-    [['enqueue', 'a', PRINTED], /input\.url: holds \*\*\*/],
+    [['enqueue', 'a', '1', '--input', '2'], /either as an argument or with --input/],
+    [['enqueue', 'a', PRINTED], /input\.url: contains \*\*\*/],
     [['enqueue', 'a', '{"__proto__":1}'], /__proto__.*INVALID_PAYLOAD/],
     [['enqueue', '', '{}'], /type: .*INVALID_NAME/],
     [['jobs', '--state', 'lost'], /state: expected one of .*INVALID_STATE/],
     [['jobs', '--limit', '501'], /limit: expected a whole number from 1 to 500/],
     [['jobs', '--cursor', 'x'], /cursor: /],
-    [['jobs', '--lane', 'ä'], /lane: .*INVALID_NAME/],
-    [['job', 'nonsense'], /no job has the id "nonsense" in the namespace default of memory: \(JOB_NOT_FOUND\)/],
+    [['jobs', '--queue', 'ä'], /queue: .*INVALID_NAME/],
+    [['job', 'nonsense'], /no job has the id "nonsense" in the namespace default \(store: memory:\) \(JOB_NOT_FOUND\)/],
     [['explain', 'default/01JDY5ABCDEFGHJKMNPQRSTVWX'], /JOB_NOT_FOUND/],
     [['logs', 'default/01JDY5ABCDEFGHJKMNPQRSTVWX'], /JOB_NOT_FOUND/],
     [['cancel', 'x\u001b[31m'], /JOB_NOT_FOUND/],
     [['replay', 'x'], /JOB_NOT_FOUND/],
     [['retry', 'x'], /JOB_NOT_FOUND/],
-    [['pause', 'a b'], /lane: .*INVALID_NAME/],
+    [['pause', 'a b'], /queue: .*INVALID_NAME/],
     [['demo', './missing'], /\.\/missing: no such folder/],
     [['demo', at('fine.mjs')], /expected a folder/],
-  ])('%j', (args, says) => expectRefusal([...args, ...MEMORY], says))
+  ])('%j', (args, message) => expectRejection([...args, ...MEMORY], message))
 
-  it('an input over the limit, to the whole program', async () => {
+  it('rejects an input over the size limit from standard input', async () => {
     const input = JSON.stringify('x'.repeat(1_048_577))
     const run = await runCli(['enqueue', 'a', '-', ...MEMORY], { input })
     expectOneLine(run, /input: \d+ bytes encoded; the limit is 1048576.*PAYLOAD_TOO_LARGE/)
@@ -123,7 +127,7 @@ describe('bad stores', () => {
     ['sqlite:x.db?bogus=1', /'bogus'; sqlite: knows only mode(?!;)/],
     ['sqlite:', /needs a path/],
     ['sqlite:x.db?mode=append', /mode must be one of/],
-  ])('%s', (url, says) => expectRefusal(['jobs', '--url', url], says))
+  ])('%s', (url, message) => expectRejection(['jobs', '--url', url], message))
 
   it.each<[string, RegExp]>([
     ['not-a-database.db', /is not a SQLite database/],
@@ -132,22 +136,22 @@ describe('bad stores', () => {
     ['folder', /is a folder/],
     ['missing/jobs.db', /folder .* is missing/],
     ['typo.db', /typo\.db does not exist/],
-  ])('sqlite:%s', async (name, says) => {
-    await expectRefusal(['stats', '--url', `sqlite:${at(name)}`], says)
-    await expectRefusal(['stats', '--url', `SQLITE:${at(name)}`], says)
+  ])('sqlite:%s', async (name, message) => {
+    await expectRejection(['stats', '--url', `sqlite:${at(name)}`], message)
+    await expectRejection(['stats', '--url', `SQLITE:${at(name)}`], message)
   })
 
-  it('a password of the URL is in no output', async () => {
+  it('never prints the password of a URL', async () => {
     const { stderr } = await runInProcess(['jobs'], { HOLDFAST_URL: 'mysql://root:s3cret@host/db' })
     expect(stderr).not.toContain('s3cret')
   })
 
-  it('doctor says what to do about a file that is no database', async () => {
+  it('doctor gives advice for a file that is not a database', async () => {
     const url = `sqlite:${at('not-a-database.db')}`
     const { code, stdout, stderr } = await runInProcess(['doctor', '--url', url])
     expect({ code, stderr }).toEqual({ code: 1, stderr: '' })
     expect(stdout).toMatch(/wrong +store opens +.*is not a SQLite database/)
-    expect(stdout).toMatch(/→ mend the path/)
+    expect(stdout).toMatch(/→ check the path/)
   })
 })
 
@@ -158,13 +162,13 @@ describe('bad handler modules', () => {
     ['no-default.mjs', /expected `export default`/],
     ['empty.mjs', /handlers: expected at least one handler/],
     ['two.mjs', /two handlers for the job type 'a'.*DUPLICATE_HANDLER/],
-    ['broken.mjs', /the module does not load/],
-    ['throws.mjs', /the module does not load: on load second line/],
-  ])('%s', (module, says) => expectRefusal(['work', at(module), ...MEMORY], says))
+    ['broken.mjs', /the module failed to load/],
+    ['throws.mjs', /the module failed to load: on load second line/],
+  ])('%s', (module, message) => expectRejection(['work', at(module), ...MEMORY], message))
 
   it.each<[string[], RegExp]>([
     [['--concurrency', '0'], /concurrency: expected a whole number/],
     [['--lease', '1ms'], /lease: expected at least/],
-    [['--lanes', 'a, b c'], /lanes\[1\]: /],
-  ])('work %j', (flags, says) => expectRefusal(['work', at('fine.mjs'), ...MEMORY, ...flags], says))
+    [['--queues', 'a, b c'], /queues\[1\]: /],
+  ])('work %j', (flags, message) => expectRejection(['work', at('fine.mjs'), ...MEMORY, ...flags], message))
 })

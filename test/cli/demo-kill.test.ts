@@ -1,4 +1,6 @@
-/** The demo is killed without warning at random moments, twenty in a whole run, and started again each time; in the end nothing is missing. */
+/**
+ * Kills the demo with SIGKILL at random times, 20 times in a full run, and restarts it each time. No job may be lost.
+ */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -8,11 +10,11 @@ import { seedFrom, shareOf } from '../../scripts/slice.mjs'
 import { type CliProcess, runInProcess, runJson, startCli, temporaryFolder } from '../support/cli.ts'
 
 const KILLS = shareOf(20)
-/** Several batches of the scan, and more work than all those processes can do before they are killed. */
+/** Enough files for several scan batches, and more than the killed processes can finish together. */
 const FILES = 250 * KILLS
 const KILL_AFTER_MS_MAX = 450
 
-/** mulberry32: small, and the same for a seed everywhere. */
+/** mulberry32, a small generator that gives the same sequence for a seed on every platform. */
 function seeded(seed: number): () => number {
   let state = seed
   return () => {
@@ -23,7 +25,7 @@ function seeded(seed: number): () => number {
   }
 }
 
-it(`loses nothing over ${KILLS} kills`, { timeout: 180_000 }, async () => {
+it(`loses no jobs in ${KILLS} kills`, { timeout: 180_000 }, async () => {
   const seed = seedFrom('KILL_SEED')
   console.log(`KILL_SEED=${seed}`)
   const random = seeded(seed)
@@ -40,9 +42,9 @@ it(`loses nothing over ${KILLS} kills`, { timeout: 180_000 }, async () => {
   let midWork = 0
   for (let kill = 0; kill < KILLS; kill += 1) {
     const run = startCli(['demo', folder, '--url', url, '--json'])
-    // Every fourth is killed while it begins, the others some time after their first commit.
+    // Every fourth process is killed during startup, and the others some time after their first commit.
     if (kill % 4 !== 3) await firstCommit(run, database)
-    // The one wait of this test that is for time: the moment of the kill is what is drawn.
+    // This is the only timed wait in the test, because the time of the kill is the random input.
     await Promise.race([pause(random() * KILL_AFTER_MS_MAX), run.ended])
     run.child.kill('SIGKILL')
     const { signal, stderr } = await run.ended
@@ -50,7 +52,7 @@ it(`loses nothing over ${KILLS} kills`, { timeout: 180_000 }, async () => {
     const { stdout } = await runInProcess(['stats', '--url', url, '--json'])
     if (signal === 'SIGKILL' && JSON.parse(stdout).counts.running > 0) midWork += 1
   }
-  // Otherwise the kills missed the work and the test shows nothing.
+  // The test proves nothing unless enough kills interrupted running jobs.
   expect(midWork).toBeGreaterThanOrEqual(Math.floor(KILLS / 2))
 
   const last = await runJson(['demo', folder, '--url', url])

@@ -34,18 +34,18 @@ it('digests every file', async () => {
   expect(await demo(makeFolder(20, 2_000))).toMatchObject({ run: 1, files: 20, completed: 20, failed: 0, lost: 0 })
 })
 
-it('says so where the server keeps nothing', async () => {
+it('warns if the server has no persistence', async () => {
   const forgetful = await RedisServer.start()
   try {
     const { code, stderr } = await runCli(['demo', makeFolder(1, 100), '--url', forgetful.url, '--json'])
     expect(code).toBe(0)
-    expect(stderr).toMatch(/jobs do not outlive the server/)
+    expect(stderr).toMatch(/jobs are lost when the server restarts/)
   } finally {
     await forgetful.stop()
   }
 })
 
-it('two at once share one run, and both tell the whole of it', async () => {
+it('shares one run between two processes, which both report the full result', async () => {
   const folder = makeFolder(300, 150_000)
   const [one, other] = await Promise.all([demo(folder), demo(folder)])
   for (const result of [one, other])

@@ -1,4 +1,4 @@
-/** The demo's own account: a job that the store had accepted and does not have any more is said to be lost. */
+/** The demo's accounting: a job that the store accepted but no longer has is reported as lost. */
 
 import { JOB_STATES, type Stats } from 'holdfast'
 import { describe, expect, it } from 'vitest'
@@ -46,8 +46,8 @@ const session = {
   doneBefore: 4,
 }
 
-describe('the result of a demo', () => {
-  it('has lost nothing when scan, reading and counters agree', () => {
+describe('the demo result', () => {
+  it('reports no lost jobs when the scan, the listing and the counters agree', () => {
     // The store also counts the scan and the report.
     const result = toResult({ session, report, stats: statsOf(10, 2) })
     expect(result).toMatchObject({ lost: 0, failed: 0, run: 3, resumed: true, doneBefore: 4, elapsedMs: 1_000 })
@@ -55,28 +55,28 @@ describe('the result of a demo', () => {
     expect(result.url).toBe('redis://***@host')
   })
 
-  it('ends with a command that finds its store again, where that is still there', () => {
+  it('ends with the dashboard command for its store, unless the store is in memory', () => {
     const lastLine = (url: string): string => {
       const written: string[] = []
       const write = (text: string) => written.push(text)
       const output = new Output({ isJson: false, isTerminal: false, hasColour: false, write })
       const result = toResult({ session: { ...session, url }, report, stats: statsOf(10, 2) })
-      showResult(output, result, { stories: [], storeFlags: " --url 'sqlite:./my jobs.db'" })
+      showResult(output, result, { explanations: [], storeFlags: " --url 'sqlite:./my jobs.db'" })
       return written.at(-1) ?? ''
     }
     expect(lastLine('sqlite:./my jobs.db')).toMatch(/: npx holdfast dashboard --url 'sqlite:\.\/my jobs\.db'\n$/)
     expect(lastLine('memory:')).toMatch(/ 0 lost\n$/)
   })
 
-  it('has lost what was accepted and was not read', () => {
+  it('reports an accepted job as lost if it is not listed', () => {
     expect(toResult({ session, report: { ...report, found: 9 }, stats: statsOf(10, 2) }).lost).toBe(1)
   })
 
-  it('has lost what was accepted and is not counted', () => {
+  it('reports an accepted job as lost if it is not counted', () => {
     expect(toResult({ session, report, stats: statsOf(8, 2) }).lost).toBe(2)
   })
 
-  it('has failed files that were found and not digested', () => {
+  it('reports a file as failed if it was found but not digested', () => {
     expect(toResult({ session, report: { ...report, completed: 5 }, stats: statsOf(9, 3) })).toMatchObject({
       failed: 1,
       lost: 0,

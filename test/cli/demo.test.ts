@@ -1,4 +1,7 @@
-/** The demo on small folders: its numbers are right, runs are shared and gone on with, odd files are taken as they are. */
+/**
+ * Runs the demo on small folders: its numbers are correct, runs can be shared and resumed, and unusual files are
+ * handled.
+ */
 import { createHash, randomBytes } from 'node:crypto'
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -55,7 +58,7 @@ function makeFolder(files: Readonly<Record<string, string | Buffer>>) {
 const demo = (folder: string, url: string): Promise<Demo> => runJson<Demo>(['demo', folder, '--url', url])
 
 describe('demo', () => {
-  it('digests every file and shows each way a job can go', async () => {
+  it('digests every file and runs the flaky, poison, late and delayed jobs', async () => {
     const big = randomBytes(5 * 1024 * 1024)
     const { folder, url } = makeFolder({
       'a.txt': 'one two\nthree\n',
@@ -95,12 +98,12 @@ describe('demo', () => {
     expect(await demo(folder, url)).toMatchObject({ run: 2, resumed: false, files: 5, completed: 5, lost: 0 })
   })
 
-  it('tells people a summary and the stories of the flaky and the poison job', async () => {
+  it('prints a summary and explains the flaky and poison jobs', async () => {
     const { folder, url } = makeFolder({ 'a.txt': 'x' })
     const { code, stdout, stderr } = await runCli(['demo', folder, '--url', url])
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
     expect(stdout).toMatch(/^total +1 +1 B/m)
-    expect(stdout).toMatch(/attempt 2 failed after .*not yet: failure 2 of 2/)
+    expect(stdout).toMatch(/attempt 2 failed after .*simulated failure 2 of 2/)
     expect(stdout).toMatch(/attempt 3 crashed after .*PANIC/)
     expect(stdout).toMatch(/2 retried, 3 crashes, 2 dead letters, 0 lost/)
     expect(stdout).not.toContain('\u001b')
@@ -116,7 +119,7 @@ describe('demo', () => {
     expect(await demo(folder, `sqlite:${join(folder, 'own.db')}`)).toMatchObject({ files: 1, completed: 1, lost: 0 })
   })
 
-  it('several processes share one run and all see its end', async () => {
+  it('shares one run between several processes, which all see it finish', async () => {
     const files = Object.fromEntries(Array.from({ length: 200 }, (_, n) => [`${n}.txt`, `file ${n}`]))
     const { folder, url } = makeFolder(files)
     const results = await Promise.all([demo(folder, url), demo(folder, url), demo(folder, url)])
@@ -125,18 +128,18 @@ describe('demo', () => {
     expect(results.filter(({ resumed }) => !resumed)).toHaveLength(1)
   })
 
-  it('says how to go on when it is interrupted, and goes on', async () => {
+  it('prints the resume command when interrupted, and resumes', async () => {
     const { folder, url } = makeFolder({ 'a.txt': 'x', 'b.txt': 'y' })
     const run = startCli(['demo', folder, '--url', url])
-    // Paused, it cannot end before the signal comes.
+    // Pause the queue so that the run cannot finish before the signal arrives.
     const hf = await connect(url, { logger: silent })
     const queue = await eventually(async () => (await hf.queues())[0]?.queue, 'the demo has begun')
     await hf.pause(queue)
     run.child.kill('SIGINT')
     const { code, stdout } = await run.ended
     expect(code).toBe(1)
-    expect(stdout).toMatch(/^Stopped: \d+ of \d+ jobs have ended/)
-    expect(stdout).toContain(`To go on: npx holdfast demo ${folder} --url ${url}\n`)
+    expect(stdout).toMatch(/^Stopped: \d+ of \d+ jobs have finished/)
+    expect(stdout).toContain(`To resume: npx holdfast demo ${folder} --url ${url}\n`)
     await hf.resume(queue)
     await hf.close()
     expect(await demo(folder, url)).toMatchObject({

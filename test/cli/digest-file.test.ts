@@ -1,4 +1,4 @@
-/** The handler of the demo's file jobs by itself: small and large files alike, and files that are gone. */
+/** Unit tests of the demo's file handler, with small, large and missing files. */
 import { createHash } from 'node:crypto'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -16,7 +16,7 @@ describe('digest of a file', () => {
     ['empty.txt', '', 0, 0],
     ['words.txt', '  one\ttwo\r\n\nthree', 2, 3],
     ['bytes.bin', '\u0000\u0001 \u00ff', 0, 2],
-    // Larger than what is read whole, so that words and lines are counted across chunks.
+    // This file is streamed, so words and lines are counted across chunks.
     ['large.txt', 'some words in a line\n'.repeat(250_000), 250_000, 1_250_000],
   ])('%s', async (name, content, lines, words) => {
     const bytes = Buffer.from(content, 'latin1')
@@ -29,7 +29,7 @@ describe('digest of a file', () => {
     if (bytes.length > 1_000) expect(result.gzipBytes + result.brotliBytes).toBeLessThan(bytes.length / 10)
   })
 
-  it('of a file that is gone, or is no file, is a permanent error', async () => {
+  it('throws a permanent error for a missing file or a folder', async () => {
     mkdirSync(join(folder, 'inner'))
     await expect(digest('gone.txt')).rejects.toMatchObject({
       permanent: true,

@@ -1,4 +1,4 @@
-/** `holdfast doctor` on stores that lack something: what is wrong is named, with what to do, and the exit code says so. */
+/** Runs `holdfast doctor` on stores with problems. It must name each problem, give advice and set the exit code. */
 import { randomBytes } from 'node:crypto'
 import { connect, defineJob, HoldfastError, handle } from 'holdfast'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -36,55 +36,58 @@ const fresh = (): string => `d-${randomBytes(5).toString('hex')}`
 describe('Redis', () => {
   let clock: ServerClock
   let server: RedisServer
-  let kept: RedisServer
+  let durable: RedisServer
   beforeAll(async () => {
     clock = await ServerClock.make()
     server = await RedisServer.start()
-    kept = await RedisServer.start({ appendOnly: true, appendFsync: 'always', env: clock.env })
+    durable = await RedisServer.start({ appendOnly: true, appendFsync: 'always', env: clock.env })
   })
   afterAll(async () => {
     await server.stop()
-    await kept.stop()
+    await durable.stop()
     await clock.remove()
   })
 
-  it('that keeps nothing is wrong; one that does is in order', async () => {
+  it('fails a server without persistence and passes one with it', async () => {
     const lost = await doctor(server.url)
     expect(lost.code).toBe(1)
     expect(lost.check('durability')).toMatchObject({ status: 'wrong', found: 'none' })
     expect(lost.check('durability')?.advice).toMatch(/appendonly yes/)
-    const { code, check, checks } = await doctor(kept.url, fresh())
+    const { code, check, checks } = await doctor(durable.url, fresh())
     expect([code, checks.filter(({ status }) => status !== 'ok')]).toEqual([0, []])
-    expect(check('clock of the store')?.found).toBe('the same as here')
-    expect(check('rights')?.found).toBe('all that are needed')
+    expect(check('clock of the store')?.found).toBe('in sync with this machine')
+    expect(check('rights')?.found).toBe('all required permissions granted')
     expect(check('keyspace')?.found).toBe('1')
     expect(check('versions')?.found).toMatch(/^holdfast \d+\.\d+\.\d+/)
   })
 
-  it('whose clock is off is told by how much', async () => {
+  it('reports the clock skew', async () => {
     clock.set(5_000)
-    expect((await doctor(kept.url, fresh())).check('clock of the store')).toMatchObject({
+    expect((await doctor(durable.url, fresh())).check('clock of the store')).toMatchObject({
       status: 'note',
       found: expect.stringMatching(/^(5(\.\d)?|4\.9) s ahead of this machine$/),
     })
     clock.set(-120_000)
-    const { code, check } = await doctor(kept.url, fresh())
+    const { code, check } = await doctor(durable.url, fresh())
     clock.set(0)
     expect(code).toBe(1)
     expect(check('clock of the store')).toMatchObject({ status: 'wrong', found: expect.stringMatching(/2 min behind/) })
   })
 
-  it('whose schedules no worker fires is wrong after a minute', async () => {
+  it('fails when schedules have been overdue for a minute without a worker', async () => {
     const namespace = fresh()
-    const hf = await connect(kept.url, { namespace, logger: silent })
+    const hf = await connect(durable.url, { namespace, logger: silent })
     await hf.schedule('nightly', 'report', {}, { every: '1s' })
     const found = async (aheadMs: number) => {
       clock.set(aheadMs)
-      return (await doctor(kept.url, namespace)).check('schedules')
+      return (await doctor(durable.url, namespace)).check('schedules')
     }
     try {
-      expect(await found(20_000)).toMatchObject({ status: 'note', found: expect.stringMatching(/fires nightly, due/) })
-      expect(await found(120_000)).toMatchObject({ status: 'wrong', advice: 'start a worker of any kind' })
+      expect(await found(20_000)).toMatchObject({
+        status: 'note',
+        found: expect.stringMatching(/to fire nightly, overdue/),
+      })
+      expect(await found(120_000)).toMatchObject({ status: 'wrong', advice: 'start a worker for any queue' })
       await hf.pauseSchedule('nightly')
       expect(await found(120_000)).toMatchObject({ status: 'ok' })
     } finally {
@@ -93,7 +96,7 @@ describe('Redis', () => {
     }
   })
 
-  it('of which the user lacks a right: all that are missing, by name', async () => {
+  it('lists every permission that the user lacks', async () => {
     const isHint = (name: string): boolean => ['publish', 'subscribe'].includes(name)
     expect([...NEEDED_COMMANDS, ...STREAM_COMMANDS].sort()).toEqual(
       redisCommands().filter((name) => !Object.hasOwn(CONDITIONAL, name) && !isHint(name)),
@@ -104,30 +107,30 @@ describe('Redis', () => {
       namespace,
       redisCommands().filter((name) => !missing.includes(name)),
     )
-    await kept.command('ACL', 'SETUSER', 'poor', 'reset', 'on', '>pw', ...rules.split(' '))
-    const { code, check } = await doctor(`redis://poor:pw@127.0.0.1:${kept.port}`, namespace)
+    await durable.command('ACL', 'SETUSER', 'poor', 'reset', 'on', '>pw', ...rules.split(' '))
+    const { code, check } = await doctor(`redis://poor:pw@127.0.0.1:${durable.port}`, namespace)
     expect(code).toBe(1)
     expect(check('rights')).toMatchObject({ status: 'wrong', found: 'missing: +blpop, +hincrby, +zcard' })
     expect(check('rights')?.advice).toMatch(/ACL SETUSER/)
     expect(check('rights for streams')).toBeUndefined()
   })
 
-  it('asks for the right to each command with as many arguments as it takes: a server may crash of fewer', async () => {
+  it('checks each permission with the full argument count, because fewer can crash a server', async () => {
     const names = ALL_FORMS.map((form) => form.split(' ')[0] ?? '')
-    const told = (await kept.command('COMMAND', 'INFO', ...names)) as readonly (readonly [string, number])[]
+    const commandInfo = (await durable.command('COMMAND', 'INFO', ...names)) as readonly (readonly [string, number])[]
     const wrong = ALL_FORMS.filter((form, index) => {
-      const [, arity = 0] = told[index] ?? []
+      const [, arity = 0] = commandInfo[index] ?? []
       const { length } = form.split(' ')
       return arity > 0 ? length !== arity : length < -arity
     })
     expect(wrong).toEqual([])
   })
 
-  it('of which the user has the rights for jobs alone: well, with a note on what streams would need', async () => {
+  it('passes a user with only the job permissions, and notes those that streams need', async () => {
     const namespace = fresh()
     const names = redisCommands().filter((name) => !STREAM_COMMANDS.includes(name))
-    await kept.command('ACL', 'SETUSER', 'jobs', 'reset', 'on', '>pw', ...aclRules(namespace, names).split(' '))
-    const { code, check } = await doctor(`redis://jobs:pw@127.0.0.1:${kept.port}`, namespace)
+    await durable.command('ACL', 'SETUSER', 'jobs', 'reset', 'on', '>pw', ...aclRules(namespace, names).split(' '))
+    const { code, check } = await doctor(`redis://jobs:pw@127.0.0.1:${durable.port}`, namespace)
     expect({ code, rights: check('rights')?.status }).toEqual({ code: 0, rights: 'ok' })
     expect(check('rights for streams')).toMatchObject({
       status: 'note',
@@ -135,10 +138,10 @@ describe('Redis', () => {
     })
   })
 
-  it('with work for nobody, and with workers of another release', async () => {
+  it('reports queues without a worker, and workers of another version', async () => {
     const namespace = fresh()
-    const hf = await connect(kept.url, { namespace, logger: silent })
-    const raw = await openBackend(kept.url, namespace)
+    const hf = await connect(durable.url, { namespace, logger: silent })
+    const raw = await openBackend(durable.url, namespace)
     await hf.enqueue('task', null, { queue: 'lonely' })
     await hf.enqueue('task', null, { queue: 'served' })
     await announce(raw, [
@@ -147,20 +150,23 @@ describe('Redis', () => {
     ])
     clock.set(30_000)
     await announce(raw, [beatOf('old', { queues: ['served'], version: '0.0.1' })])
-    const young = await doctor(kept.url, namespace)
+    const young = await doctor(durable.url, namespace)
     expect(young.check('lanes')).toMatchObject({ status: 'note', found: expect.stringMatching(/lonely \(1 ready\)/) })
     expect(young.check('lanes')?.found).not.toContain('served')
-    expect(young.check('workers')).toMatchObject({ status: 'note', found: '1 live, 1 not heard of: dies' })
+    expect(young.check('workers')).toMatchObject({
+      status: 'note',
+      found: '1 live, 1 without a recent heartbeat: dies',
+    })
     expect(young.check('versions')).toMatchObject({
       status: 'note',
-      found: expect.stringMatching(/live workers with 0\.0\.1$/),
+      found: expect.stringMatching(/live workers run 0\.0\.1$/),
     })
     clock.set(70_000)
     await announce(raw, [beatOf('old', { queues: ['served'], version: '0.0.1' })])
-    const old = await doctor(kept.url, namespace)
+    const old = await doctor(durable.url, namespace)
     expect(old.check('lanes')).toMatchObject({ status: 'wrong', advice: 'start workers for these queues' })
     await hf.pause('lonely')
-    expect((await doctor(kept.url, namespace)).check('lanes')).toMatchObject({
+    expect((await doctor(durable.url, namespace)).check('lanes')).toMatchObject({
       status: 'note',
       found: 'paused with ready jobs: lonely (1)',
     })
@@ -178,7 +184,7 @@ describe('PostgreSQL', () => {
   })
   afterAll(() => server.stop())
 
-  it('of which the role lacks rights: all that are missing, by name', async () => {
+  it('lists every permission that the role lacks', async () => {
     const database = await server.createDatabase()
     const owner = server.urlOf({ database })
     expect((await runInProcess(['migrate', '--role', 'app'], { HOLDFAST_URL: owner })).code).toBe(0)
@@ -197,7 +203,7 @@ describe('PostgreSQL', () => {
     expect(check('workers')).toMatchObject({ status: 'wrong' })
   })
 
-  it('whose table of jobs is locked is asked everything at once, and not one thing after the other', async () => {
+  it('runs its checks concurrently while the job table is locked', async () => {
     const database = await server.createDatabase()
     const url = server.urlOf({ database })
     expect((await runInProcess(['migrate'], { HOLDFAST_URL: url })).code).toBe(0)
@@ -212,15 +218,12 @@ describe('PostgreSQL', () => {
     await rival.end()
     const { code, check } = await examined
     expect([code, check('writable')?.status]).toEqual([0, 'ok'])
-    // What the doctor puts there itself is no job of anybody.
-    expect([check('newest job')?.found, check('lanes')?.found]).toEqual([
-      'none',
-      '0, none with ready jobs and no worker',
-    ])
+    // The doctor's own test job is not reported.
+    expect([check('newest job')?.found, check('lanes')?.found]).toEqual(['none', '0, none waiting for a worker'])
   })
 })
 
-it('a store that keeps nothing because it was asked for is a note', async () => {
+it('gives only a note for the durability of a memory store', async () => {
   const { code, check } = await doctor('memory:')
   expect([code, check('durability')?.status]).toEqual([0, 'note'])
 })
@@ -229,7 +232,7 @@ describe('a store that cannot be opened', () => {
   const opening = (code: ConstructorParameters<typeof HoldfastError>[0], details = {}) =>
     describeError(new OpenError('', { cause: new HoldfastError(code, 'as said', { details }) })).code
 
-  it('ends commands with 1 when it may be there again, with 2 when it was named wrong', () => {
+  it('exits with 1 for a transient error and with 2 for a wrong URL', () => {
     expect(opening('STORE_UNAVAILABLE', { server: 'localhost:1' })).toBe(1)
     expect(opening('STORE_TIMEOUT')).toBe(1)
     expect(opening('STORE_UNAVAILABLE', { path: '/no/such/folder' })).toBe(2)
@@ -237,7 +240,7 @@ describe('a store that cannot be opened', () => {
     expect(opening('INVALID_URL')).toBe(2)
   })
 
-  it('such as a server that is not there', async () => {
+  it('reports an unreachable server', async () => {
     const url = `redis://127.0.0.1:${await freePort()}`
     const [stats, examined] = await Promise.all([runInProcess(['stats'], { HOLDFAST_URL: url }), doctor(url)])
     expect([stats.code, stats.stdout]).toEqual([1, ''])
@@ -250,7 +253,7 @@ describe('a store that cannot be opened', () => {
   })
 })
 
-it('a worker that works makes its queue served', async () => {
+it('passes a queue that has a live worker', async () => {
   const hf = await connect('memory:doctor', { logger: silent })
   await hf.worker({ handlers: [handle(defineJob('task'), () => {})] })
   expect((await doctor('memory:doctor')).check('lanes')).toMatchObject({ status: 'ok' })

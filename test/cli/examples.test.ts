@@ -1,4 +1,4 @@
-/** Each example ends by itself with exit code 0 and shows what it says it shows. They run against the build under test. */
+/** Runs each example against the build under test. It must exit with 0 and print the expected output. */
 import { cpSync, mkdirSync, symlinkSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -10,7 +10,7 @@ import { RedisServer } from '../support/redis-server.ts'
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const project = temporaryFolder()
 
-/** A project of its own, in which `holdfast` is the package as it is installed. */
+/** Creates a separate project in which `holdfast` resolves like an installed package. */
 beforeAll(() => {
   cpSync(join(ROOT, 'examples'), join(project, 'examples'), { recursive: true })
   const modules = join(project, 'node_modules')
@@ -53,15 +53,15 @@ describe('examples', () => {
     ['ordered-orders.mjs', [/was killed in the middle/, /8 of 8 customers in order/]],
   ])(
     '%s',
-    async (name, says) => {
-      // Others take an argument for the name of a worker.
+    async (name, patterns) => {
+      // Only this example gets an argument, because others would read it as a worker name.
       const args = name === 'inspector.mjs' ? ['--no-browser'] : []
       const { code, stdout, stderr } = await startNode([join('examples', name), ...args], {
         cwd: project,
         env: { PORT: String(await freePort()) },
       }).ended
       expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
-      for (const text of says) expect(stdout).toMatch(text)
+      for (const text of patterns) expect(stdout).toMatch(text)
     },
     60_000,
   )

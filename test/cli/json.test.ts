@@ -1,6 +1,6 @@
-/** What is typed or piped in as JSON, and that what the command line prints of a value goes back in as that value. */
+/** Parsing of JSON input, and the round trip of values that the CLI prints. */
 import { describe, expect, it } from 'vitest'
-import { datePaths, parseJson, putDates, revive, reviveBeside } from '#dist/src/cli/input/json.js'
+import { datePaths, parseJson, putDates, revive, reviveWithSource } from '#dist/src/cli/input/json.js'
 import { decodeText } from '#dist/src/cli/input/read-text.js'
 import { maskUrls } from '#dist/src/cli/output/text.js'
 import { toJson } from '#dist/src/core/values/json-value.js'
@@ -19,14 +19,14 @@ describe('numbers', () => {
     ],
   ])('%s', (text, value) => expect(read(text)).toEqual(value))
 
-  it('that nothing holds are refused, and a long text is read fast', () => {
-    expect(() => read('[1e400]')).toThrow(/1e400 is beyond what a number holds/)
+  it('rejects a number out of range, and parses a long string quickly', () => {
+    expect(() => read('[1e400]')).toThrow(/1e400 is out of range for a number/)
     const long = '\\"'.repeat(2_000_000)
     expect(read(`["${long}",12345678901234567890]`)).toEqual([JSON.parse(`"${long}"`), 12345678901234567890n])
   })
 })
 
-describe('values that JSON lacks', () => {
+describe('values that JSON cannot represent', () => {
   const value = {
     big: 12n,
     bytes: Buffer.from([1, 2]),
@@ -38,14 +38,14 @@ describe('values that JSON lacks', () => {
     raw: [Uint8Array.of(1, 2).buffer, new DataView(Uint8Array.of(1, 2).buffer)],
   }
 
-  it('come back as they were printed', () => expect(read(toJson(value))).toEqual(value))
+  it('survive a round trip', () => expect(read(toJson(value))).toEqual(value))
 
-  it('are told from objects that only look like them', () => {
+  it('are distinguished from objects that only look similar', () => {
     const update = { a: { $set: { n: 1 } }, b: { $bigint: 'x' }, c: { $url: '/path' }, d: { $bytes: 'AQI=', more: 1 } }
     expect(read(JSON.stringify(update))).toEqual(update)
   })
 
-  it('but dates, which are found again by their places', () => {
+  it('include dates, which are restored by their paths', () => {
     const record = { input: { at: new Date(0), list: [1, new Date(1)], text: '2030-01-31T09:00:00Z' }, n: 1 }
     const paths = datePaths(record)
     expect(paths).toEqual([
@@ -57,14 +57,19 @@ describe('values that JSON lacks', () => {
     expect(revive(printed)).toEqual(record)
   })
 
-  it('and what was hidden come back beside the job that they were printed from, changed parts as they are now', () => {
+  it('are restored from the source job, along with redacted passwords, while edits are kept', () => {
     const source = { ...value, at: new Date(0), dates: [new Date(1)], url: 'redis://u:s3cret@host', n: 1 }
     const printed = JSON.parse(maskUrls(toJson(source))) as object
-    expect(reviveBeside(printed, source)).toEqual(source)
+    expect(reviveWithSource(printed, source)).toEqual(source)
     const changed = { ...printed, at: '2030-01-31T09:00:00Z', n: 2, set: { $set: ['x'] } }
-    expect(reviveBeside(changed, source)).toEqual({ ...source, at: new Date(changed.at), n: 2, set: new Set(['x']) })
-    expect(() => reviveBeside({ ...printed, copy: ['redis://***@host'] }, source)).toThrow(
-      /^input\.copy\[0\]: holds \*\*\*/,
+    expect(reviveWithSource(changed, source)).toEqual({
+      ...source,
+      at: new Date(changed.at),
+      n: 2,
+      set: new Set(['x']),
+    })
+    expect(() => reviveWithSource({ ...printed, copy: ['redis://***@host'] }, source)).toThrow(
+      /^input\.copy\[0\]: contains \*\*\*/,
     )
   })
 
@@ -80,7 +85,7 @@ describe('values that JSON lacks', () => {
       [undefined, 2],
     ],
   ])('keep a null that the user typed: %j in place of %j', (typed, source, expected) => {
-    expect(reviveBeside(typed, source)).toStrictEqual(expected)
+    expect(reviveWithSource(typed, source)).toStrictEqual(expected)
   })
 })
 
@@ -89,16 +94,16 @@ describe('standard input', () => {
   const utf16 = Buffer.from(text, 'utf16le')
   it.each([
     ['UTF-8', Buffer.from(text)],
-    ['UTF-8 with a mark', Buffer.from(`\ufeff${text}`)],
+    ['UTF-8 with a byte order mark', Buffer.from(`\ufeff${text}`)],
     ['UTF-16', utf16],
-    ['UTF-16 with a mark', Buffer.from(`\ufeff${text}`, 'utf16le')],
+    ['UTF-16 with a byte order mark', Buffer.from(`\ufeff${text}`, 'utf16le')],
     ['swapped UTF-16', Buffer.from(utf16).swap16()],
-    ['swapped UTF-16 with a mark', Buffer.from(`\ufeff${text}`, 'utf16le').swap16()],
+    ['swapped UTF-16 with a byte order mark', Buffer.from(`\ufeff${text}`, 'utf16le').swap16()],
   ])('is read as %s', (_, bytes) => expect(decodeText(bytes, '')).toBe(text))
 
-  it('is refused in other encodings', () => {
+  it('is rejected in other encodings', () => {
     expect(() => decodeText(Buffer.from('"Müller"', 'latin1'), 'standard input')).toThrow(
-      /standard input: it is neither UTF-8 nor UTF-16/,
+      /standard input: the text is neither UTF-8 nor UTF-16/,
     )
   })
 })

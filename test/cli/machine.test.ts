@@ -1,4 +1,4 @@
-/** `holdfast machine`: what other tools read of it is the machine that the engine runs, and the way of a job is in it. */
+/** `holdfast machine` exports the state machine that the engine runs, and can highlight the path of one job. */
 import { join } from 'node:path'
 import { connect, defineJob, handle, retry } from 'holdfast'
 import { beforeAll, describe, expect, it } from 'vitest'
@@ -28,7 +28,7 @@ async function printed(...args: readonly string[]): Promise<string> {
 }
 
 describe('machine', () => {
-  it('--format xstate is a machine with the moves of the engine', async () => {
+  it('--format xstate has the same transitions as the engine', async () => {
     for (const args of [[], [id]]) {
       const machine = createMachine(JSON.parse(await printed(...args, '--format', 'xstate')))
       const moves = Object.entries(machine.states).map(([state, { transitions }]) => [
@@ -39,7 +39,7 @@ describe('machine', () => {
     }
   })
 
-  it('prints Mermaid, in which a job has its way marked and counted', async () => {
+  it('prints Mermaid with the transitions of a job highlighted and counted', async () => {
     expect(await printed()).toMatch(/^stateDiagram-v2\n {2}\[\*\] --> waiting: hold\n/)
     const text = await printed(id)
     expect(text).toContain('running --> retry_wait: retry × 2\n')
@@ -47,14 +47,14 @@ describe('machine', () => {
     expect(text).toMatch(/class queued,running,retry_wait,completed way\n$/)
   })
 
-  it('--format svg draws every state, and the way of a job stronger', async () => {
+  it('--format svg draws every state and highlights the path of a job', async () => {
     const [plain, own] = [await printed('--format', 'svg'), await printed(id, '--format', 'svg')]
     for (const state of Object.keys(TRANSITIONS)) expect(plain).toContain(`>${state}</text>`)
     expect(plain).not.toContain('stroke-width="3"')
     expect(own.match(/<rect [^>]*stroke-width="3"/g)).toHaveLength(5)
   })
 
-  it('refuses another format by naming those that there are', async () => {
+  it('rejects an unknown format and lists the valid ones', async () => {
     const { code, stderr } = await runInProcess(['machine', '--format', 'png'])
     expect(code).toBe(2)
     expect(stderr).toContain('mermaid, svg, xstate; got png')

@@ -1,4 +1,4 @@
-/** `holdfast migrate`: tables come to be, or are only shown, on each kind of store. */
+/** `holdfast migrate` creates the schema, or only prints the SQL, on each backend. */
 import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -12,7 +12,7 @@ import { PostgresServer } from '../support/postgres-server.ts'
 const folder = mkdtempSync(join(tmpdir(), 'holdfast-migrate-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-/** What this release applies to a new store, in order. */
+/** The migrations that this release applies to a new store, in order. */
 const migrationsOf = (dialect: string): readonly string[] =>
   readdirSync(new URL(`../../src/backends/${dialect}/migration`, import.meta.url))
     .map((file) => file.replace(/\.sql$/, ''))
@@ -27,7 +27,7 @@ describe('a SQLite store', () => {
   const path = join(folder, 'jobs.db')
   const url = `sqlite:${path}`
 
-  it('is only shown with --dry-run, and by hand comes out the same', async () => {
+  it('is not created by --dry-run, whose SQL produces the same schema when run manually', async () => {
     const { stdout, code } = await run(url, '--dry-run')
     expect(code).toBe(0)
     expect(existsSync(path)).toBe(false)
@@ -40,13 +40,13 @@ describe('a SQLite store', () => {
       migrations: [],
       sql: '',
     })
-    expect((await run(url, '--dry-run')).stdout).toBe('-- the sqlite store has nothing to run\n')
+    expect((await run(url, '--dry-run')).stdout).toBe('-- the sqlite store has no migrations to run\n')
     const store = await connect(url)
     expect((await store.health()).store.details).toMatchObject({ schemaVersion: versionOf('sqlite') })
     await store.close()
   })
 
-  it('is made without', async () => {
+  it('is created without --dry-run', async () => {
     const other = `sqlite:${join(folder, 'other.db')}`
     expect((await run(other)).stdout).toBe(`the sqlite store is at schema version ${versionOf('sqlite')}\n`)
     expect(await json(other)).toEqual({
@@ -57,7 +57,7 @@ describe('a SQLite store', () => {
     })
   })
 
-  it('has no roles', async () => {
+  it('rejects --role', async () => {
     for (const flags of [
       ['--role', 'app'],
       ['--role', 'app', '--dry-run'],
@@ -68,8 +68,8 @@ describe('a SQLite store', () => {
   })
 })
 
-it('a store without tables has nothing to run', async () => {
-  expect((await run('memory:', '--dry-run')).stdout).toBe('-- the memory store has nothing to run\n')
+it('a store without a schema has no migrations to run', async () => {
+  expect((await run('memory:', '--dry-run')).stdout).toBe('-- the memory store has no migrations to run\n')
   expect((await run('memory:')).stdout).toBe('the memory store has no schema\n')
 })
 
@@ -81,7 +81,7 @@ describe('a PostgreSQL store', () => {
   })
   afterAll(() => server.stop())
 
-  it('is only shown with --dry-run, rights and all, and by hand comes out the same', async () => {
+  it('is not changed by --dry-run, whose SQL includes grants and produces the same schema when run manually', async () => {
     const url = server.urlOf({ database: await server.createDatabase() })
     const { stdout, stderr, code } = await run(url, '--dry-run', '--role', 'app')
     expect([code, stderr]).toEqual([0, ''])
@@ -93,7 +93,7 @@ describe('a PostgreSQL store', () => {
     expect((await run(url, '--dry-run')).stdout).toMatch(/^-- A role that only runs jobs/)
   })
 
-  it('is made by one role for another, which then needs no more', async () => {
+  it('is migrated by the owner for another role, which needs no further grants', async () => {
     const database = await server.createDatabase()
     const url = server.urlOf({ database })
     const applied = await run(url, '--role', 'app')
@@ -104,7 +104,7 @@ describe('a PostgreSQL store', () => {
     expect(await json(server.urlOf({ database, user: 'app', password: 'app' }))).toMatchObject({ migrations: [] })
   })
 
-  it('that may not be made says so in one line, and changes nothing', async () => {
+  it('reports in one line that the role may not migrate, and changes nothing', async () => {
     const url = server.urlOf({ database: await server.createDatabase(), user: 'poor', password: 'poor' })
     const { code, stdout, stderr } = await run(url)
     expect([code, stdout]).toEqual([2, ''])
@@ -114,7 +114,7 @@ describe('a PostgreSQL store', () => {
   })
 })
 
-it('as a function refuses what it does not know', async () => {
+it('migrate() rejects invalid arguments', async () => {
   expect(await codeOf(migrate('sqlite::memory:', { dry: true } as never))).toBe('INVALID_ARGUMENT')
   expect(await codeOf(migrate('sqlite::memory:', { dryRun: 'yes' } as never))).toBe('INVALID_ARGUMENT')
   expect(await codeOf(migrate('sqlite::memory:', { role: '' }))).toBe('INVALID_ARGUMENT')

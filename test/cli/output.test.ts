@@ -17,13 +17,13 @@ const ID = 'mail/01JDY5ABCDEFGHJKMNPQRSTVWX'
 const ESC = '\u001b'
 
 describe('output', () => {
-  it('highlights the end of an id and shows it whole', () => {
+  it('prints a full ID with its last characters highlighted', () => {
     const { output, read } = capture({ hasColour: true })
     output.line({ text: ID, style: 'id' })
     expect(read()).toBe(`mail/01JDY5ABCDEFGHJKMNPQ${ESC}[36mRSTVWX${ESC}[39m\n`)
   })
 
-  it('writes no escape without colour', () => {
+  it('writes no escape sequences when colour is off', () => {
     const { output, read } = capture()
     output.table(
       ['JOB', 'N'],
@@ -42,13 +42,13 @@ describe('output', () => {
     expect(read()).not.toContain(ESC)
   })
 
-  it('lets nothing stored forge a line or a colour', () => {
+  it('prevents stored text from forging a line or a colour', () => {
     const { output, read } = capture()
     output.table(['TYPE'], [[`evil\n${ESC}[2Jjob`]])
     expect(read()).toBe('TYPE\nevil job\n')
   })
 
-  it('prints one JSON object in place of everything else', () => {
+  it('prints only one JSON object with --json', () => {
     const { output, read } = capture({ isJson: true })
     output.result({ a: 1, text: `x${ESC}[1m` }, () => output.line('never'))
     expect(read().trimEnd().split('\n')).toHaveLength(1)
@@ -76,15 +76,15 @@ describe('progress bar', () => {
     return text
   }
 
-  it('draws and wipes one line on a terminal', () => {
+  it('draws and clears one line on a terminal', () => {
     const text = draw(true, { NO_COLOR: '1' })
     expect(text).toBe(`\r${ESC}[2K${'█'.repeat(14)}${'░'.repeat(14)} 50 of 100  on it\r${ESC}[2K`)
   })
 
-  it('says nothing elsewhere', () => expect(draw(false)).toBe(''))
+  it('writes nothing when the stream is not a terminal', () => expect(draw(false)).toBe(''))
 })
 
-it('warnings of the library are lines for people', async () => {
+it('the line logger prints library warnings as plain lines', async () => {
   const lines: string[] = []
   const hf = await connect('memory:', { logger: lineLogger((line) => lines.push(line)) })
   const job = defineJob('fails')

@@ -1,4 +1,4 @@
-/** Steps on the command line: seen, explained, signalled, woken and replayed. */
+/** CLI commands for jobs with steps: inspecting, explaining, signalling, waking and replaying them. */
 import { join } from 'node:path'
 import { connect } from 'holdfast'
 import { afterAll, expect, it } from 'vitest'
@@ -13,25 +13,28 @@ afterAll(() => hf.close())
 const holdfast = (...args: string[]) => runInProcess(args, { HOLDFAST_URL: url })
 const json = async (...args: string[]) => JSON.parse((await holdfast(...args, '--json')).stdout)
 
-it('shows what a job waits for, tells of a mistyped signal, and delivers the right one', async () => {
+it('shows the awaited signal, warns about a mistyped one and delivers the right one', async () => {
   const id = await stepped(hf, 'approval')
   const { stdout } = await holdfast('job', id)
   expect(stdout).toMatch(/1 +look up +done .*█ +\{"card":"card 4242"\}/)
-  expect(stdout).toMatch(/answer +waiting .*·\nIt waits for the signal 'approved' since 20\S+ \(.+\), until 20/)
+  expect(stdout).toMatch(/answer +waiting .*·\nWaiting for the signal 'approved' since 20\S+ \(.+\), until 20/)
   for (const key of ['a', 'a', 'b'])
-    expect((await holdfast('signal', id, 'aproved', '--key', key)).stderr).toMatch(/waits for 'approved', not/)
+    expect((await holdfast('signal', id, 'aproved', '--key', key)).stderr).toMatch(/is waiting for 'approved', not/)
   expect(await json('explain', id)).toMatchObject({
-    summary: expect.stringMatching(/3 steps done; 2 signals 'aproved' that nobody waits for$/),
+    summary: expect.stringMatching(/3 steps done; 2 signals 'aproved' received but not awaited$/),
     nextAction: { kind: 'wait_for_signal', signals: ['approved'] },
     suggestedAction: expect.stringContaining(
-      `meant to be 'approved'? It goes on when it is sent the signal (holdfast signal ${id} approved JSON)`,
+      `meant to be 'approved'? Send the signal to resume the job (holdfast signal ${id} approved JSON)`,
     ),
   })
   expect(await holdfast('signal', id, 'approved', '{by')).toMatchObject({ code: 2, stdout: '' })
   expect(await json('signal', id, 'approved', '{"n":{"$bigint":"7"}}')).toMatchObject({ outcome: 'delivered' })
   await runOrders(hf)
   expect(await hf.result(id)).toEqual({ n: 7n })
-  expect(await holdfast('signal', id, 'approved')).toMatchObject({ code: 1, stdout: 'not sent: the job has ended\n' })
+  expect(await holdfast('signal', id, 'approved')).toMatchObject({
+    code: 1,
+    stdout: 'not sent: the job has already finished\n',
+  })
 })
 
 it('retry ends a sleep', async () => {
@@ -43,30 +46,30 @@ it('retry ends a sleep', async () => {
   expect((await holdfast('steps', id)).stdout).toMatch(/2 +cool down +slept/)
 })
 
-it('a sleeper that is cancelled has run', async () => {
+it('explains that a job cancelled during a sleep had already started', async () => {
   const id = await stepped(hf, 'sleep')
   await hf.cancel(id)
   expect(await json('explain', id)).toMatchObject({
-    summary: 'cancelled while it waited in its handler; 3 steps done',
+    summary: 'cancelled while suspended; 3 steps done',
     events: [{ state: 'queued' }, { state: 'cancelled' }],
   })
   expect((await holdfast('steps', id)).stdout).toMatch(/cool down +left open .*\n$/)
 })
 
-it('names the step that a job died of, and replays from a step', async () => {
+it('names the step that dead-lettered a job, and replays from a step', async () => {
   const id = await stepped(hf, 'declined')
   const { stdout } = await holdfast('explain', id)
-  expect(stdout).toContain("dead: step 'charge (card)' failed 3 times: card 4242 was declined")
+  expect(stdout).toContain("dead-lettered: step 'charge (card)' failed 3 times: card 4242 was declined")
   expect(stdout).toContain(`holdfast replay ${id} --from-step 'charge (card)'`)
   const from = await json('replay', id, '--from-step', 'reserve:0')
   expect((await json('steps', from.id)).steps).toMatchObject([{ name: 'look up', leaseEpoch: 0 }])
   const resumed = await json('replay', id, '--resume')
-  expect((await holdfast('steps', resumed.id)).stdout.match(/taken over/g)).toHaveLength(3)
+  expect((await holdfast('steps', resumed.id)).stdout.match(/from original job/g)).toHaveLength(3)
   expect((await holdfast('replay', id, '--from-step', 'chrage')).stderr).toMatch(/it has look up, reserve:0/)
   expect(await holdfast('replay', id, '--from-step', 'look up', '--resume')).toMatchObject({ code: 2 })
 })
 
-it('job shows the newest steps, steps all of them', async () => {
+it('job shows the most recent steps, and steps shows all of them', async () => {
   const id = await stepped(hf, 40)
   expect((await holdfast('job', id)).stdout).toContain(`11 earlier steps: holdfast steps ${id}`)
   expect((await holdfast('steps', id)).stdout.match(/ done /g)).toHaveLength(41)

@@ -1,6 +1,6 @@
 /**
- * The end of `holdfast work`: by signals, with handlers that do not end, by a job that kills the process, by a parent that dies.
- * F6, F8, F10; C010, C026, C030.
+ * How `holdfast work` shuts down: on signals, with handlers that do not stop, when a job crashes the process, and when
+ * the parent of a handler process dies.
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -19,7 +19,7 @@ const INDEX = JSON.stringify(new URL('../../dist/src/index.js', import.meta.url)
 const DIST_INDEX =
   process.env.HOLDFAST_DIST === undefined ? INDEX : JSON.stringify(`${process.env.HOLDFAST_DIST}/src/index.js`)
 
-/** Writes the pid of whoever runs it, and then does what it is told. */
+/** A handler that writes its process ID to a file, then performs the action named in its input. */
 const HANDLER = `
 import { execSync, spawn } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
@@ -27,7 +27,7 @@ export default ({ act, file }) => {
   writeFileSync(file, String(process.pid))
   if (act === 'loop') for (;;);
   if (act === 'sleep') execSync(\`echo $$ > '\${file}.sleeper'; exec sleep 300\`)
-  // A native crash in a thread is the end of its whole process.
+  // A native crash in a thread kills the whole process.
   if (act === 'crash') process.kill(process.pid, 'SIGSEGV')
   if (act === 'waits' || act === 'leaves') {
     const { ppid } = process
@@ -72,7 +72,7 @@ afterAll(() => Promise.all([...servers.values()].map((server) => server.stop()))
 
 const started: CliProcess[] = []
 const clients: Holdfast[] = []
-/** Files with the pids of what handlers have started, and of handler processes, should a test fail to end them. */
+/** PID files of handler processes and the programs they start, for cleanup if a test leaves them running. */
 const sleepers: string[] = []
 afterEach(async () => {
   killWritten(sleepers.splice(0))
@@ -92,13 +92,13 @@ const isAlive = (pid: number): boolean => {
 interface Stage {
   readonly hf: Holdfast
   work(options?: object, flags?: readonly string[]): CliProcess
-  /** Enqueues a job and gives back its id and the file it writes its pid to. */
+  /** Enqueues a job and returns its ID and the file to which it writes its PID. */
   job(type: string, act: string, options?: object): Promise<{ id: string; file: string; pid: () => Promise<number> }>
 }
 
 async function stage(name: string, store: (typeof STORES)[number] = 'sqlite'): Promise<Stage> {
   const url = servers.get(store)?.url ?? `sqlite:${join(folder, `${name}.db`)}`
-  // One server serves all tests.
+  // All tests share one server, so each uses its own namespace.
   const namespace = `${store}-${name}`
   const hf = await connect(url, { logger: silent, namespace })
   clients.push(hf)
@@ -134,7 +134,7 @@ async function stage(name: string, store: (typeof STORES)[number] = 'sqlite'): P
   }
 }
 
-describe('F8 one signal', () => {
+describe('one signal', () => {
   it.each([
     ['an inline handler that ignores it', 'sqlite', 'inline', 'deaf'],
     ['an inline handler that ignores it', 'postgres', 'inline', 'deaf'],
@@ -142,7 +142,7 @@ describe('F8 one signal', () => {
     ['a thread in a loop', 'sqlite', 'thread', 'loop'],
     ['a process in a loop', 'sqlite', 'process', 'loop'],
   ] as const)(
-    'C026 with %s, on %s: the process ends with 0, and the job is free at once and uncharged',
+    'with %s on %s: exits with 0 and releases the job immediately without using an attempt',
     async (_name, store, type, act) => {
       const { hf, work, job } = await stage(`once-${type}`, store)
       const { id, pid } = await job(type, act)
@@ -156,7 +156,7 @@ describe('F8 one signal', () => {
     },
   )
 
-  it('with a thread in a native call: the job is free, and the process does not wait for the call', async () => {
+  it('with a thread in a native call: releases the job and exits without waiting for the call', async () => {
     const { hf, work, job } = await stage('once-native')
     const { id, pid } = await job('thread', 'sleep')
     const run = work()
@@ -167,8 +167,8 @@ describe('F8 one signal', () => {
   })
 })
 
-describe('F8 C030 two signals', () => {
-  /** The second is sent once the first has been seen, or the two may arrive as one. */
+describe('two signals', () => {
+  /** Repeats the signal until the process exits, because two signals sent together can be delivered as one. */
   async function twice(run: CliProcess, signal: NodeJS.Signals): Promise<void> {
     run.child.kill(signal)
     const again = setInterval(() => run.child.kill(signal), 50)
@@ -176,7 +176,7 @@ describe('F8 C030 two signals', () => {
   }
 
   it.each(STORES)(
-    'end it at once with 1, its handler processes too; nothing is given back, and the lease stands, on %s',
+    'exit immediately with 1, kill the handler processes and leave the job leased, on %s',
     async (store) => {
       const { hf, work, job } = await stage('twice', store)
       const { id, pid } = await job('process', 'loop')
@@ -190,7 +190,7 @@ describe('F8 C030 two signals', () => {
     },
   )
 
-  it('end it also while a thread is in a native call', async () => {
+  it('end the process even while a thread is in a native call', async () => {
     const { work, job } = await stage('twice-native')
     const { pid } = await job('thread', 'sleep')
     const run = work({ killGrace: '1h' })
@@ -200,24 +200,20 @@ describe('F8 C030 two signals', () => {
   })
 })
 
-it.each(STORES)(
-  'F7 a worker whose slots are all lost ends, so that a fresh one can be started, on %s',
-  async (store) => {
-    const { hf, work, job } = await stage('stuck', store)
-    const options = { timeout: 100, maxAttempts: 1 }
-    const jobs = [await job('thread', 'sleep', options), await job('thread', 'sleep', options)]
-    const run = work()
-    await Promise.all(jobs.map(({ pid }) => pid()))
-    const { code, stderr } = await within(run.ended, 'the process ends')
-    expect(code).not.toBe(0)
-    expect(stderr).toMatch(/the worker stops: .*2 handler threads or processes cannot be terminated/)
-    expect(stderr).toMatch(/[23] of its handlers cannot be ended/)
-    for (const { id } of jobs)
-      expect(await hf.get(id)).toMatchObject({ state: 'dlq', lastFailure: { code: 'TIMEOUT' } })
-  },
-)
+it.each(STORES)('a worker exits when all its slots are lost, so that it can be restarted, on %s', async (store) => {
+  const { hf, work, job } = await stage('stuck', store)
+  const options = { timeout: 100, maxAttempts: 1 }
+  const jobs = [await job('thread', 'sleep', options), await job('thread', 'sleep', options)]
+  const run = work()
+  await Promise.all(jobs.map(({ pid }) => pid()))
+  const { code, stderr } = await within(run.ended, 'the process ends')
+  expect(code).not.toBe(0)
+  expect(stderr).toMatch(/the worker is stopping: .*2 handler threads or processes cannot be terminated/)
+  expect(stderr).toMatch(/[23] of the handlers cannot be stopped/)
+  for (const { id } of jobs) expect(await hf.get(id)).toMatchObject({ state: 'dlq', lastFailure: { code: 'TIMEOUT' } })
+})
 
-it('F7 work --until-empty whose slots are all lost says so and ends, too', async () => {
+it('work --until-empty reports the problem and exits when all its slots are lost', async () => {
   const { work, job } = await stage('stuck-until-empty')
   const options = { timeout: 100, maxAttempts: 1 }
   const jobs = [await job('thread', 'sleep', options), await job('thread', 'sleep', options)]
@@ -228,7 +224,7 @@ it('F7 work --until-empty whose slots are all lost says so and ends, too', async
   expect(stderr).toMatch(/cannot be terminated/)
 })
 
-it('a handler process dies with its parent, also in an endless loop', async () => {
+it('a handler process exits with its parent, even in an endless loop', async () => {
   const { work, job } = await stage('orphan')
   const { pid } = await job('process', 'loop')
   const run = work()
@@ -241,28 +237,25 @@ it('a handler process dies with its parent, also in an endless loop', async () =
 it.each([
   ['awaits it', 'waits'],
   ['ends its process as soon as it has no parent', 'leaves'],
-])(
-  'F10 a handler process dies with its parent and takes along a program, also when its handler %s',
-  async (_name, act) => {
-    const { work, job } = await stage(`orphan-${act}`)
-    const { pid, file } = await job('process', act)
-    const run = work()
-    const child = await pid()
-    const program = await writtenPid(`${file}.sleeper`)
-    expect(await areGone([child, program])).toBe(false)
-    run.child.kill('SIGKILL')
-    await run.ended
-    await eventually(() => areGone([child, program]), 'both are gone')
-  },
-)
+])('a handler process and the program it started exit with the parent when the handler %s', async (_name, act) => {
+  const { work, job } = await stage(`orphan-${act}`)
+  const { pid, file } = await job('process', act)
+  const run = work()
+  const child = await pid()
+  const program = await writtenPid(`${file}.sleeper`)
+  expect(await areGone([child, program])).toBe(false)
+  run.child.kill('SIGKILL')
+  await run.ended
+  await eventually(() => areGone([child, program]), 'both are gone')
+})
 
-it('F6 C010 a job that kills the whole process is dead after three deaths, and the others are done', async () => {
+it('a job that crashes the whole process is dead-lettered after three crashes, and the other jobs complete', async () => {
   const { hf, work, job } = await stage('poison')
   const poison = await job('thread', 'crash')
   const good = await Promise.all(Array.from({ length: 20 }, () => job('inline', 'end')))
   let deaths = 0
   let isOver = false
-  // The supervisor: starts the worker again whenever it dies.
+  // Acts as a supervisor that restarts the worker whenever it dies.
   const supervised = (async () => {
     while (!isOver) {
       const run = work({ lease: 300, reap: 50, poll: 20, prefetch: 0 })
@@ -271,7 +264,8 @@ it('F6 C010 a job that kills the whole process is dead after three deaths, and t
     }
   })()
   await eventually(async () => (await hf.get(poison.id))?.state === 'dlq', 'the poison is dead', 30_000)
-  // Whoever runs beside it when the process dies loses an attempt too, which its history shows as what it was, but not its last crash.
+  // Jobs that run next to the poison job also lose an attempt in a crash. Their history shows it, but they are not
+  // dead-lettered.
   await eventually(async () => (await hf.stats()).counts.completed === 20, 'the others are done', 30_000)
   isOver = true
   for (const { child } of started) if (child.exitCode === null && child.signalCode === null) child.kill('SIGTERM')

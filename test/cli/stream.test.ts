@@ -1,4 +1,4 @@
-/** The commands about streams: what they print for people, the shape of their JSON, and what they refuse. */
+/** The stream commands: their text output, their JSON and the input that they reject. */
 import { join } from 'node:path'
 import { connect } from 'holdfast'
 import { expect, it } from 'vitest'
@@ -14,7 +14,7 @@ async function json(...args: string[]): Promise<unknown> {
   return JSON.parse(stdout)
 }
 
-it('streams and stream show events and groups, move a group and remove old events', async () => {
+it('streams and stream show events and groups, reset a group and prune old events', async () => {
   expect((await run('streams')).stdout).toMatch(/^No streams\./)
   const hf = await connect(url, { logger: silent })
   const orders = hf.stream('orders', { keep: '30d' })
@@ -27,16 +27,18 @@ it('streams and stream show events and groups, move a group and remove old event
   expect(await json('stream', 'read', 'orders', '--after', '4')).toMatchObject({ events: [{ offset: 5, key: 'c-5' }] })
   expect((await run('stream', 'lag', 'orders')).stdout).toMatch(/^billing +0 +2 +3 +0 +-$/m)
   expect(await json('stream', 'reset', 'orders', 'billing', '--to', '4')).toMatchObject({ group: 'billing', lag: 1 })
-  expect((await run('stream', 'reset', 'orders', 'billing', '--to', 'start')).stdout).toMatch(/^billing has 5 events/)
+  expect((await run('stream', 'reset', 'orders', 'billing', '--to', 'start')).stdout).toMatch(
+    /^the lag of billing on orders is now 5 events/,
+  )
   expect(await json('stream', 'prune', 'orders', '--through', '3')).toMatchObject({ removed: 0, missed: [] })
   expect((await run('stream', 'prune', 'orders', '--through', '3', '--force')).stdout).toBe(
-    '3 events of orders are removed\nbilling had not acknowledged 3 of them\n',
+    'removed 3 events from orders\nbilling had not acknowledged 3 of them\n',
   )
   for (const [args, problem] of [
     [['stream', 'raed', 'orders'], /did you mean 'read'/],
     [['stream', 'read', 'order'], /there is no stream order; did you mean orders\?/],
-    [['stream', 'read'], /something is missing/],
-    [['stream', 'read', 'orders', '--force'], /--force is no flag of stream read/],
+    [['stream', 'read'], /missing argument/],
+    [['stream', 'read', 'orders', '--force'], /stream read does not accept --force/],
     [['stream', 'read', 'orders', '--partition', '1'], /orders has no partition 1/],
     [['stream', 'reset', 'orders', 'biling', '--to', 'end'], /orders has no group biling; did you mean billing\?/],
     [['stream', 'reset', 'orders', 'billing', '--to', 'now'], /expected start, end or an offset/],
@@ -48,7 +50,7 @@ it('streams and stream show events and groups, move a group and remove old event
   await hf.close()
 })
 
-it('tail shows the last events and those that follow, until it is told to stop', async () => {
+it('tail prints the last events and follows new ones until it receives a signal', async () => {
   const file = `sqlite:${join(temporaryFolder(), 'jobs.db')}`
   const hf = await connect(file, { logger: silent })
   const orders = hf.stream('orders')

@@ -18,7 +18,7 @@ const check = <T>(property: fc.IProperty<T>): void => fc.assert(property, { seed
 const DANGEROUS = /[\u0000-\u001f\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/
 
 describe(`text for a terminal (seed ${seed})`, () => {
-  it('loses every control, escape and bidi character', () => {
+  it('removes every control, escape and bidi character', () => {
     check(fc.property(fc.string({ unit: 'binary' }), (text) => !DANGEROUS.test(plain(text))))
     expect(plain('a\u001b[31mred\u001b[0m\nb\u202eevil\u0007\u009b2Jc')).toBe('ared bevilc')
     expect(plain('\u001b]8;;http://x\u0007link\u001b]8;;\u0007')).toBe('link')
@@ -29,7 +29,7 @@ describe(`text for a terminal (seed ${seed})`, () => {
     expect(plain('Grüße, 世界, שלום, 🚀')).toBe('Grüße, 世界, שלום, 🚀')
   })
 
-  it('escapes in JSON what a terminal may act on and keeps the value', () => {
+  it('escapes terminal control characters in JSON without changing the value', () => {
     check(
       fc.property(fc.jsonValue(), fc.string({ unit: 'binary' }), (value, text) => {
         const json = toJson({ value, text })
@@ -39,7 +39,7 @@ describe(`text for a terminal (seed ${seed})`, () => {
     )
   })
 
-  it('shows values that JSON lacks by name', () => {
+  it('tags values that JSON cannot represent with their type', () => {
     const value = { big: 12n, bytes: Uint8Array.of(1, 2), nan: Number.NaN, at: new Date(0), none: undefined }
     expect(JSON.parse(toJson(value))).toEqual({
       big: { $bigint: '12' },
@@ -79,14 +79,14 @@ describe('passwords in URLs', () => {
     expect(maskStoreUrl('redis://u:a/b@c@host')).toBe('redis://***@host')
   })
 
-  it('are not looked for in paths', () => {
+  it('are not detected in paths', () => {
     expect(maskUrls('https://example.com/@user')).toBe('https://example.com/@user')
     expect(hasPassword('sqlite:./a@b.db')).toBe(false)
     expect(hasPassword('redis://:pw@host')).toBe(true)
   })
 })
 
-describe('sizes and spans', () => {
+describe('sizes and durations', () => {
   it.each([
     [0, '0 B'],
     [999, '999 B'],
@@ -110,5 +110,5 @@ describe('sizes and spans', () => {
     [100_000, '1 min 40 s'],
     [9_000_000, '2 h 30 min'],
     [86_400_001, '1 d 1 ms'],
-  ])('%d ms that somebody has set are %s, never rounded', (ms, text) => expect(showExactSpan(ms)).toBe(text))
+  ])('formats a configured duration of %d ms exactly, as %s', (ms, text) => expect(showExactSpan(ms)).toBe(text))
 })

@@ -1,4 +1,4 @@
-/** `job --graph`, `enqueue --after` and `replay --children`, on a store of this process. */
+/** `job --graph`, `enqueue --after` and `replay --children` on an in-memory store. */
 import { connect, defineJob, handle } from 'holdfast'
 import { expect, it } from 'vitest'
 import { runInProcess } from '../support/cli.ts'
@@ -7,7 +7,7 @@ import { silent } from '../support/silent.ts'
 const url = 'memory:tree'
 const holdfast = (...args: string[]) => runInProcess(args, { HOLDFAST_URL: url })
 
-it('shows what a job waits for and what waits for it, and replays a family', async () => {
+it('shows the parents and children of a job, and replays it with its descendants', async () => {
   const hf = await connect(url, { logger: silent })
   const requests = [
     { job: 'fetch', input: 1, as: 'a' },
@@ -28,7 +28,10 @@ it('shows what a job waits for and what waits for it, and replays a family', asy
   const { stdout: whole } = await holdfast('job', a, '--graph')
   expect(whole).toContain(`├─ ${b}  resize  waiting\n│  └─ ${last}  publish  waiting\n└─ ${c}  resize  waiting\n`)
   expect(JSON.parse((await holdfast('job', a, '--graph', '--json')).stdout)).toMatchObject({
-    ...{ id: a, state: 'queued', parents: [], more: 0 },
+    id: a,
+    state: 'queued',
+    parents: [],
+    more: 0,
     children: [{ id: b, children: [{ id: last }] }, { id: c }],
   })
   await hf.cancel(a)
@@ -60,7 +63,7 @@ it('dlq --replay --children runs a join of several dead letters once', async () 
   await hf.close()
 })
 
-it('says how the last run of a schedule ended, and replays each dead letter once', async () => {
+it("shows the result of a schedule's last run, and replays each dead letter once", async () => {
   const hf = await connect(url, { logger: silent })
   const report = defineJob('report', { queue: 'reports' })
   await hf.schedule('nightly', report, {}, { cron: '0 3 * * *', maxAttempts: 1 })
@@ -79,7 +82,7 @@ it('says how the last run of a schedule ended, and replays each dead letter once
   })
   const replay = async (...args: string[]) => JSON.parse((await holdfast('dlq', '--replay', '--json', ...args)).stdout)
   expect(await replay('--type', 'other')).toMatchObject({ replayed: 0, skipped: 0 })
-  expect(await replay('--lane', 'reports')).toMatchObject({ replayed: 1, skipped: 0, failed: 0 })
+  expect(await replay('--queue', 'reports')).toMatchObject({ replayed: 1, skipped: 0, failed: 0 })
   expect(await replay()).toMatchObject({ replayed: 0, skipped: 1 })
   expect((await hf.stats('reports')).counts).toMatchObject({ dlq: 1, queued: 1 })
   expect(await holdfast('dlq', '--replay', '--limit', '5')).toMatchObject({ code: 2, stdout: '' })

@@ -1,4 +1,4 @@
-/** `holdfast work` until a signal: what runs may end, a second signal ends the process at once. */
+/** `holdfast work` and signals: the first lets running jobs finish, and the second exits immediately. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
@@ -6,7 +6,7 @@ import { runJson, startCli, temporaryFolder } from '../support/cli.ts'
 
 const folder = temporaryFolder()
 
-/** Says when it begins; `wait` ends when its signal fires or after the given time. */
+/** A handler that reports its start on standard error, then waits for the given time. */
 const MODULE = `
 import { setTimeout as pause } from 'node:timers/promises'
 const contract = { type: 'wait', queue: 'default', retry: null, timeoutMs: null, maxCrashes: 3, keepResultMs: null, input: null, output: null }
@@ -29,7 +29,7 @@ async function startWorkerOn(name: string, waitMs: number) {
 }
 
 describe('work', () => {
-  it.each(['SIGTERM', 'SIGINT'] as const)('lets handlers end at %s and exits with 0', async (signal) => {
+  it.each(['SIGTERM', 'SIGINT'] as const)('lets handlers finish on %s and exits with 0', async (signal) => {
     const { run, id, env } = await startWorkerOn(`${signal}.db`, 400)
     run.child.kill(signal)
     const { code, stdout } = await run.ended
@@ -38,7 +38,7 @@ describe('work', () => {
     expect(await runJson(['job', id], { env })).toMatchObject({ state: 'completed', output: 'waited' })
   })
 
-  it('--until-empty gives back what has not ended by --stop-deadline', async () => {
+  it('--until-empty releases jobs that are still running at --stop-deadline', async () => {
     const env = { HOLDFAST_URL: `sqlite:${join(folder, 'until-empty.db')}` }
     const { id } = await runJson<{ id: string }>(['enqueue', 'wait', '600000'], { env })
     const args = ['work', './wait.mjs', '--json', '--until-empty', '--stop-deadline', '50ms']
@@ -46,11 +46,11 @@ describe('work', () => {
     await run.said('handler began')
     run.child.kill('SIGTERM')
     const { code, stdout } = await run.ended
-    expect({ code, told: JSON.parse(stdout) }).toEqual({ code: 0, told: { taken: null, stopped: true } })
+    expect({ code, printed: JSON.parse(stdout) }).toEqual({ code: 0, printed: { taken: null, stopped: true } })
     expect(await runJson(['job', id], { env })).toMatchObject({ state: 'queued', attempts: 0 })
   })
 
-  it.each(['20 sheep', '-1s', 'soon'])('refuses --stop-deadline %s before it takes a job', async (deadline) => {
+  it.each(['20 sheep', '-1s', 'soon'])('rejects --stop-deadline %s before it claims a job', async (deadline) => {
     const env = { HOLDFAST_URL: `sqlite:${join(folder, 'refused.db')}` }
     const { code, stdout, stderr } = await startCli(['work', './wait.mjs', '--stop-deadline', deadline], {
       env,
@@ -60,10 +60,10 @@ describe('work', () => {
     expect(stderr).toMatch(/^holdfast: --stop-deadline: expected .*\n$/)
   })
 
-  it('exits at once with 1 at the second signal', async () => {
+  it('exits immediately with 1 on the second signal', async () => {
     const { run } = await startWorkerOn('twice.db', 60_000)
     run.child.kill('SIGINT')
-    // The first must have been seen, or the two may arrive as one.
+    // Repeat the signal, because two signals sent together can be delivered as one.
     const again = setInterval(() => run.child.kill('SIGINT'), 50)
     const { code, stdout } = await run.ended
     clearInterval(again)

@@ -27,7 +27,7 @@ async function start(): Promise<{ readonly dashboard: CliProcess; readonly link:
 test('lets in whoever has the link, by a cookie, and takes the key out of the address', async () => {
   const { dashboard, link } = await start()
   const { origin } = new URL(link)
-  expect(await (await fetch(origin, { headers: { accept: 'text/html' } })).text()).toMatch(/^Open the link .* printed/)
+  expect(await (await fetch(origin, { headers: { accept: 'text/html' } })).text()).toMatch(/^Open the link printed/)
   expect((await fetch(`${origin}/api/session`)).status).toBe(403)
   expect((await fetch(`${origin}/?key=${'x'.repeat(32)}`)).status).toBe(403)
   const first = await fetch(link, { redirect: 'manual' })
@@ -50,6 +50,6 @@ test('says that a port is taken', async () => {
   other.close()
   expect([code, stderr]).toEqual([
     2,
-    `holdfast: --port: ${port} is taken by another program; give another one, or 0 for any\n`,
+    `holdfast: --port: ${port} is already in use; choose another port, or 0 for any free one\n`,
   ])
 })

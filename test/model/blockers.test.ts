@@ -1,4 +1,4 @@
-/** Why a job does not run, from what its queue allows: words and numbers come from the data alone, and what is not known is not said. */
+/** The blockers of a job. Their text depends only on the given data, and unknown data produces no blocker. */
 import fc from 'fast-check'
 import type { JobRecord, JobState } from 'holdfast'
 import { JOB_STATES } from 'holdfast'
@@ -72,8 +72,8 @@ const withLimits = (limits: QueueLimits): readonly Blocker[] =>
   blockersOf(jobOf(), { ...nothing, workers: [workerOf()], limits })
 const textsOf = (blockers: readonly Blocker[]): readonly string[] => blockers.map(({ text }) => text)
 
-describe('the limits of a queue', () => {
-  test('of jobs at once, when it is reached', () => {
+describe('queue limits', () => {
+  test('reports the concurrency limit once it is reached', () => {
     expect(textsOf(withLimits({ maxInFlight: 3, inFlight: 2 }))).toEqual([])
     expect(withLimits({ maxInFlight: 3, inFlight: 3 })).toEqual([
       { kind: 'limit', maxInFlight: 3, inFlight: 3, text: 'queue mail is at its concurrency limit of 3 (3 running)' },
@@ -87,7 +87,7 @@ describe('the limits of a queue', () => {
     ])
   })
 
-  test('of starts in a time, while it holds back', () => {
+  test('reports the rate limit while it delays jobs', () => {
     expect(textsOf(withLimits({ rate: { limit: 5, perMs: 60_000 }, throttledInMs: 0 }))).toEqual([])
     expect(textsOf(withLimits({ rate: { limit: 5, perMs: 60_000 }, throttledInMs: 2_500 }))).toEqual([
       'queue mail is rate limited to 5 per 60 s; the next job can start in 2.5 s',
@@ -97,7 +97,7 @@ describe('the limits of a queue', () => {
     ])
   })
 
-  test('of a key, with those that hold it', () => {
+  test('reports the per-key limit with the running jobs of that key', () => {
     const key = { maxPerKey: 1, concurrencyKey: 'tenant-7', keyInFlight: 1 }
     expect(textsOf(withLimits({ ...key, keyInFlight: 0 }))).toEqual([])
     expect(textsOf(withLimits({ ...key, concurrencyKey: null }))).toEqual([])
@@ -115,7 +115,7 @@ describe('the limits of a queue', () => {
     expect(textsOf(withLimits({ ...key, keyInFlight: 13, holders: many }))[0]).toMatch(/mail\/9 and 3 more$/)
   })
 
-  test('come after a paused queue and before a queue, and hold back only what is ready', () => {
+  test('lists limits after a pause and before the queue position, and only for ready jobs', () => {
     const context = { ...nothing, isPaused: true, workers: [], ahead: { count: 1_000, max: 1_000 } }
     const limits = { maxInFlight: 1, inFlight: 1 }
     const kinds = blockersOf(jobOf(), { ...context, limits }).map(({ kind }) => kind)
@@ -128,7 +128,7 @@ describe('the limits of a queue', () => {
   })
 })
 
-test('a queue without a worker names a live one that has a handler for the type elsewhere', () => {
+test('a queue without a worker names a live worker that handles the type in another queue', () => {
   const gone = workerOf({ id: 'gone', isAlive: false, lastBeatMs: 20_000 })
   const workers = [gone, workerOf({ id: 'other', types: ['else'], queues: ['a'] }), workerOf({ queues: ['a', 'b'] })]
   expect(textsOf(blockersOf(jobOf(), { ...nothing, workers }))).toEqual([
@@ -136,19 +136,19 @@ test('a queue without a worker names a live one that has a handler for the type 
   ])
 })
 
-test('a worker that lists only some of its queues and types is taken to serve what it does not list', () => {
-  const shy = workerOf({ queues: [], types: [], moreQueues: 1, moreTypes: 1 })
-  expect(blockersOf(jobOf(), { ...nothing, workers: [shy] })).toEqual([])
+test('a worker with truncated queue and type lists is assumed to serve the unlisted ones', () => {
+  const truncated = workerOf({ queues: [], types: [], moreQueues: 1, moreTypes: 1 })
+  expect(blockersOf(jobOf(), { ...nothing, workers: [truncated] })).toEqual([])
 })
 
-test('a waiting job waits for its parent, an ended one for nothing', () => {
+test('a waiting job is blocked by its parent, and a finished job has no blockers', () => {
   const context = { ...nothing, isPaused: true, workers: [] }
   const kindsOf = (state: JobState) => blockersOf(jobOf({ state }), context).map(({ kind }) => kind)
   expect(kindsOf('waiting')).toEqual(['waiting_for_parent'])
   for (const state of ['completed', 'cancelled', 'dlq'] as const) expect(kindsOf(state)).toEqual([])
 })
 
-test('every explanation is whole sentences of one line, whatever is known', () => {
+test('every explanation is one well-formed line, whichever data is known', () => {
   const maybe = <T>(value: fc.Arbitrary<T>) => fc.option(value, { nil: null })
   const number = fc.integer({ min: 0, max: 5 })
   const limits = fc.record({
@@ -196,7 +196,7 @@ test('every explanation is whole sentences of one line, whatever is known', () =
   )
 })
 
-test('spans read as people say them', () => {
+test('formats durations in a readable unit', () => {
   expect([0, 1_449, 60_000, 120_000, 7_200_000, 259_200_000].map(span)).toEqual([
     '0 s',
     '1.4 s',

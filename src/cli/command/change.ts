@@ -2,22 +2,23 @@
 
 import { type Command, withJob } from '../command.ts'
 import { defined, instantFlag, nameFlag, textFlag, UsageError } from '../input/arguments.ts'
-import { warnOfTwin } from '../input/find-queue.ts'
-import { inputInstead, readJson } from '../input/job-input.ts'
+import { warnOfCaseTypo } from '../input/find-queue.ts'
+import { readJson, replacementInput } from '../input/job-input.ts'
 import { revive } from '../input/json.ts'
 
 const CANCEL_LINES = {
   cancelled: 'cancelled',
-  requested:
-    'cancellation requested: the signal of its handler fires; it is cancelled when that ends, or when its lease runs out',
-  already_terminal: 'the job had ended already',
+  requested: 'cancellation requested: the job is cancelled when its handler stops or its lease expires',
+  already_terminal: 'the job has already finished',
 } as const
 
 export const cancelCommand: Command = {
   name: 'cancel',
   usage: 'cancel ID [--force]',
-  summary: 'cancel a job; --force takes a running one from its worker at once',
-  options: { force: { type: 'boolean', meaning: 'end it at once when its worker does not let go' } },
+  summary: 'cancel a job; --force does not wait for a running handler to stop',
+  options: {
+    force: { type: 'boolean', meaning: 'cancel a running job immediately, even if its handler does not stop' },
+  },
   words: [1, 1],
   wordFlag: 'id',
   async run(context) {
@@ -32,14 +33,17 @@ export const replayCommand: Command = {
   name: 'replay',
   usage:
     'replay ID [--from-step NAME | --resume] [--queue NAME] [--input JSON] … (JSON - reads standard input, @FILE a file)',
-  summary: 'make a new job from an ended one',
+  summary: 'create a new job from a finished one',
   options: {
-    'from-step': { type: 'string', meaning: 'keep the steps before this one; do it and all later ones again' },
-    resume: { type: 'boolean', meaning: 'keep all steps that went well; do only the rest' },
-    queue: { type: 'string', meaning: 'the queue of the new job; default: that of the old one' },
-    'run-at': { type: 'string', meaning: 'not before this instant, or span from now' },
-    input: { type: 'string', meaning: 'another input, as JSON; - reads standard input, @FILE a file' },
-    children: { type: 'boolean', meaning: 'also replay the jobs that were cancelled because it failed' },
+    'from-step': {
+      type: 'string',
+      meaning: 'keep the results of earlier steps, and rerun this step and all later ones',
+    },
+    resume: { type: 'boolean', meaning: 'keep the results of completed steps, and run only the rest' },
+    queue: { type: 'string', meaning: 'queue for the new job; default: the queue of the original' },
+    'run-at': { type: 'string', meaning: 'earliest start, as a timestamp or a duration from now' },
+    input: { type: 'string', meaning: 'replacement input as JSON; - reads standard input, @FILE reads a file' },
+    children: { type: 'boolean', meaning: 'also replay the children that were cancelled because this job failed' },
     'allow-missing-parents': {
       type: 'boolean',
       meaning: 'replay it even if its parents or their outputs have expired',
@@ -52,15 +56,15 @@ export const replayCommand: Command = {
     const typed = textFlag(flags, 'input')
     const children = flags.children === true
     const [fromStep, resume] = [textFlag(flags, 'from-step'), flags.resume === true]
-    if (fromStep !== undefined && resume) throw new UsageError('give either --from-step or --resume')
+    if (fromStep !== undefined && resume) throw new UsageError('pass either --from-step or --resume, not both')
     const input = typed === undefined ? undefined : { given: await readJson(context, typed, '--input') }
     const options = defined({ queue: nameFlag(flags, 'queue'), runAt: instantFlag(flags, 'run-at'), fromStep, resume })
     const result = await withJob(context, async (store, replayOf) => {
-      const replaced = input && { input: await inputInstead(store, replayOf, input.given) }
-      await warnOfTwin(context, store, options.queue)
+      const replaced = input && { input: await replacementInput(store, replayOf, input.given) }
+      await warnOfCaseTypo(context, store, options.queue)
       const { state, replayedAs } = (await store.explain(replayOf)) ?? {}
-      if (replayedAs !== undefined) context.warn(`it was replayed before, as ${replayedAs.id}; this is one more`)
-      // So that `dlq --replay` finds it.
+      if (replayedAs !== undefined) context.warn(`the job was already replayed as ${replayedAs.id}; replaying it again`)
+      // `once` records the replay, so that a later `dlq --replay` skips this job.
       const once = state === 'dlq' && replayedAs === undefined && options.queue === undefined
       const allowMissingParents = flags['allow-missing-parents'] === true
       const { id } = await store.replay(replayOf, { ...options, ...replaced, children, once, allowMissingParents })
@@ -84,7 +88,7 @@ export const retryCommand: Command = {
       await store.retryNow(found)
       return { id: found, wait: before?.state === 'scheduled' ? before.steps?.waits[0] : undefined }
     })
-    const how = wait?.signal === null ? 'is over' : 'ends without its signal, as if its time were over'
+    const how = wait?.signal === null ? 'was cut short' : 'timed out without its signal'
     const line = wait === undefined ? 'ready now' : `ready now: '${wait.name}' ${how}`
     context.output.result({ id, ready: true, ...(wait && { ended: wait.name }) }, () => context.output.line(line))
     return 0
@@ -92,16 +96,16 @@ export const retryCommand: Command = {
 }
 
 const SIGNAL_LINES = {
-  delivered: 'delivered: the job waited for it, and is ready now',
-  stored: 'stored: it is kept until the job takes it',
-  already_terminal: 'not sent: the job has ended',
+  delivered: 'delivered: the job was waiting for this signal and is ready now',
+  stored: 'stored: the job receives the signal when it waits for it',
+  already_terminal: 'not sent: the job has already finished',
 } as const
 
 export const signalCommand: Command = {
   name: 'signal',
   usage: 'signal ID NAME [JSON] [--key KEY]  (JSON - reads standard input, @FILE a file)',
-  summary: 'send a signal to a job that waits for it, or will',
-  options: { key: { type: 'string', meaning: 'of signals with one key the job takes one, however often it is sent' } },
+  summary: 'send a signal to a job',
+  options: { key: { type: 'string', meaning: 'idempotency key: the job receives only one signal per key' } },
   words: [2, 3],
   async run(context) {
     const { words, flags, output, warn } = context
@@ -109,10 +113,10 @@ export const signalCommand: Command = {
     const value = json === undefined ? null : revive(await readJson(context, json, 'JSON'))
     const result = await withJob(context, async (store, id) => {
       const outcome = await store.signal(id, name, value, defined({ key: textFlag(flags, 'key') }))
-      // The signal is stored: advice that cannot be had must not make anybody send it again.
+      // The signal is already stored, so a failure to build the hint must not fail the command and invite a resend.
       const next = outcome === 'stored' ? (await store.explain(id).catch(() => null))?.nextAction : undefined
       if (next?.kind === 'wait_for_signal' && !next.signals.includes(name))
-        warn(`the job waits for '${next.signals.join("' or '")}', not for '${name}'`)
+        warn(`the job is waiting for '${next.signals.join("' or '")}', not for '${name}'`)
       return { id, name, outcome }
     })
     output.result(result, () => output.line(SIGNAL_LINES[result.outcome]))

@@ -1,6 +1,7 @@
 /**
- * `holdfast dashboard`: shows the store in a browser until it is told to stop. The printed link holds a key, which becomes a cookie and leaves the
- * address, so that neither history nor a shared link lets others in.
+ * `holdfast dashboard` serves the dashboard until it receives a signal. The printed link contains an access key. The
+ * first request moves the key into a cookie and removes it from the URL, so that browser history and shared links do
+ * not grant access.
  */
 import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { createServer, type Server } from 'node:http'
@@ -14,18 +15,18 @@ import { catchSignals } from '../signals.ts'
 import { userName } from '../user-name.ts'
 
 const PORT = 3_003
-/** Without `--port` the next ones are tried. */
+/** How many consecutive ports are tried when `--port` is not set. */
 const PORTS = 20
 const LOOPBACK = /^(?:localhost|127\.[\d.]+|::1)$/
-const NO_KEY = 'Open the link that holdfast dashboard has printed, with its ?key=. Each start prints a new one.\n'
+const NO_KEY = 'Open the link printed by holdfast dashboard, including its ?key=. The key changes at every start.\n'
 
 export const dashboardCommand: Command = {
   name: 'dashboard',
   usage: 'dashboard [--port 3003] [--host 127.0.0.1]',
-  summary: 'show queues, jobs and dead letters in a browser',
+  summary: 'serve the web dashboard',
   options: {
-    port: { type: 'string', meaning: `default: ${PORT}, or the next that is free; 0 takes any` },
-    host: { type: 'string', meaning: 'the address to listen on; default: only this machine' },
+    port: { type: 'string', meaning: `default: ${PORT} or the next free port; 0 picks any free port` },
+    host: { type: 'string', meaning: 'address to listen on; default 127.0.0.1' },
   },
   words: [0, 0],
   async run(context) {
@@ -41,21 +42,21 @@ async function show(context: CommandContext, store: Holdfast, port: number | und
   const server = createServer()
   try {
     const ports = port === undefined ? Array.from({ length: PORTS }, (_, index) => PORT + index) : [port]
-    const taken = await listen(server, host, ports)
-    const cookie = `holdfast-${taken}`
+    const boundPort = await listen(server, host, ports)
+    const cookie = `holdfast-${boundPort}`
     const name = userName() ?? 'somebody'
     const dashboard = store.dashboard({
       authorize: ({ headers }) => (isKey(cookieOf(headers, cookie), key) ? { name, can: 'all' } : null),
     })
     server.on('request', toNodeHandler(withKey(dashboard, { key, cookie })))
-    // The first request loads the dashboard: whoever opens the link need not wait for that.
+    // The first request loads the dashboard code. Make it now so that the user does not wait for it.
     await dashboard(new Request('http://localhost/'))
-    const url = `http://${host.includes(':') ? `[${host}]` : host}:${taken}/?key=${key}`
+    const url = `http://${host.includes(':') ? `[${host}]` : host}:${boundPort}/?key=${key}`
     if (!LOOPBACK.test(host))
-      context.warn(`--host ${host}: others in the network can read what is sent; put a proxy with TLS before it`)
+      context.warn(`--host ${host}: traffic is not encrypted; put a TLS proxy in front of the dashboard`)
     context.output.result({ url }, () => {
       context.output.line(url)
-      context.output.line({ text: 'the link lets in whoever has it; Ctrl-C ends the dashboard', style: 'dim' })
+      context.output.line({ text: 'Anyone with this link has full access. Press Ctrl-C to stop.', style: 'dim' })
     })
     await signals.first
     return 0
@@ -66,7 +67,7 @@ async function show(context: CommandContext, store: Holdfast, port: number | und
   }
 }
 
-/** Gives the port. */
+/** Listens on the first free port of the list and returns it. */
 async function listen(server: Server, host: string, [port = 0, ...others]: readonly number[]): Promise<number> {
   const problem = await new Promise<NodeJS.ErrnoException | null>((resolve) => {
     server.once('error', resolve).listen(port, host, () => {
@@ -77,11 +78,11 @@ async function listen(server: Server, host: string, [port = 0, ...others]: reado
   if (problem === null) return (server.address() as AddressInfo).port
   if (problem.code === 'EADDRINUSE' && others.length > 0) return listen(server, host, others)
   if (problem.code === 'EADDRINUSE')
-    throw new UsageError(`--port: ${port} is taken by another program; give another one, or 0 for any`)
+    throw new UsageError(`--port: ${port} is already in use; choose another port, or 0 for any free one`)
   throw new UsageError(`--port, --host: cannot listen on ${host}:${port}: ${problem.message}`)
 }
 
-/** A request with the key in its address gets the cookie, and the address without it. */
+/** Handles a request with the key in its URL: sets the cookie and redirects to the same URL without the key. */
 function withKey(
   dashboard: DashboardHandler,
   { key, cookie }: { readonly key: string; readonly cookie: string },
@@ -90,9 +91,9 @@ function withKey(
     const url = new URL(request.url)
     if (!isKey(url.searchParams.get('key'), key)) {
       const response = await dashboard(request, from)
-      // In a browser it would say to sign in to an application, and there is none.
-      const isShutOut = response.status === 403 && response.headers.get('content-type')?.startsWith('text/plain')
-      return isShutOut ? new Response(NO_KEY, response) : response
+      // The default 403 text tells the user to sign in to the application, but there is no application here.
+      const isDenied = response.status === 403 && response.headers.get('content-type')?.startsWith('text/plain')
+      return isDenied ? new Response(NO_KEY, response) : response
     }
     url.searchParams.delete('key')
     // If a proxy has stripped a prefix, only the browser knows the whole path. A bare query string keeps that path.

@@ -1,6 +1,7 @@
 /**
- * `holdfast demo [folder]`: digests every file of a folder as one durable job each, beside a flaky, a poisonous, a late and a
- * delayed one. Killed at any point and started again it goes on where it was; several processes share one run.
+ * `holdfast demo [FOLDER]` hashes and measures every file in a folder, with one durable job per file. It also runs a
+ * flaky job, a poison job, a job past its deadline and a delayed job. A killed run resumes at the next start, and
+ * several processes can share one run.
  */
 import { realpathSync, statSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
@@ -13,18 +14,18 @@ import { reportJob, type ScanInput } from '../demo/definitions.ts'
 import { type DemoContext, demoHandlers } from '../demo/handlers.ts'
 import { showResult, toResult } from '../demo/result.ts'
 import { findOrStartRun, KEEP_DAYS, type Run } from '../demo/run.ts'
-import { NOTHING_KEPT } from '../doctor/store.ts'
+import { NO_PERSISTENCE_ADVICE } from '../doctor/store.ts'
 import { nameFlag, textFlag, UsageError } from '../input/arguments.ts'
 import { shellWord } from '../output/text.ts'
 import { type CaughtSignals, catchSignals } from '../signals.ts'
 
 const DEFAULT_URL = 'sqlite:./holdfast-demo.db'
-/** Short, so that a run whose process was killed goes on two seconds after the next start. */
+/** The lease is short so that a killed run resumes within two seconds of the next start. */
 const LEASE = '2s'
 const REAP = '500ms'
 const POLL = '250ms'
-const LOOK_MS = 150
-/** Twice the cores, since a slot waits for its commit a good part of its time; 4 on 2 cores was best of 2, 4 and 8. */
+const PROGRESS_POLL_MS = 150
+/** Two slots per core, because a slot spends much of its time waiting for commits. On 2 cores, 4 beat 2 and 8. */
 const SLOTS = Math.min(8, Math.max(4, 2 * availableParallelism()))
 const STOP_DEADLINE = '2s'
 const REPORT_TIMEOUT = '10m'
@@ -34,16 +35,16 @@ export const demoCommand: Command = {
   name: 'demo',
   runsHandlers: true,
   usage: 'demo [FOLDER]',
-  summary: 'digest the files of a folder as durable jobs; kill it and start it again',
+  summary: 'hash the files in a folder as durable jobs; kill it and run it again to resume',
   options: {},
   words: [0, 1],
   async run(context) {
-    // Failing jobs are part of the show; the log of the engine would tear the progress bar.
+    // Some demo jobs fail on purpose, and their log lines would break up the progress bar.
     process.env.HOLDFAST_LOG ??= 'silent'
     const url = storeUrl(context, DEFAULT_URL)
     const input = toScanInput(context.words[0], url)
     const store = await openStore(context, url, { keepCompleted: `${KEEP_DAYS}d` })
-    if (store.capabilities.durability === 'none' && /^redis/.test(url)) context.warn(NOTHING_KEPT)
+    if (store.capabilities.durability === 'none' && /^redis/.test(url)) context.warn(NO_PERSISTENCE_ADVICE)
     const signals = catchSignals()
     try {
       return await runDemo({ context, store, input, url, signals })
@@ -68,7 +69,7 @@ function toScanInput(word: string | undefined, url: string): ScanInput {
   throw new UsageError(`${word}: expected a folder`)
 }
 
-/** The files of the store itself, which change while they would be read. */
+/** The store's own files. The scan skips them because they change during the run. */
 function storeFiles(url: string): readonly string[] {
   const path = /^sqlite:(?:\/\/)?([^?]*)/i.exec(url)?.[1] ?? ''
   if (path === '' || path === ':memory:') return []
@@ -77,7 +78,7 @@ function storeFiles(url: string): readonly string[] {
   try {
     real = resolve(realpathSync(dirname(file)), file.slice(dirname(file).length + 1))
   } catch {
-    // The folder is missing, which opening the store will say.
+    // The folder does not exist. Opening the store reports that.
   }
   return ['', '-wal', '-shm', '-journal'].map((suffix) => real + suffix)
 }
@@ -108,7 +109,7 @@ async function runDemo(demo: Demo): Promise<ExitCode> {
   if (last === null) {
     context.bar.clear()
     await worker.stop({ deadline: STOP_DEADLINE })
-    return sayHowToGoOn(demo, await store.stats(run.queue))
+    return showResumeHint(demo, await store.stats(run.queue))
   }
   const report = await reportOf(store, run)
   await worker.stop({ deadline: STOP_DEADLINE })
@@ -118,37 +119,37 @@ async function runDemo(demo: Demo): Promise<ExitCode> {
     url,
     folder: input.folder,
     elapsedMs: performance.now() - startedAt,
-    doneBefore: endedOf(before),
+    doneBefore: finishedCount(before),
   }
   const result = toResult({ session, report, stats: await store.stats(run.queue) })
-  const stories = await Promise.all(
+  const explanations = await Promise.all(
     ['flaky', 'poison'].map(async (name) => {
       const id = report.extras[name]?.id
       return id === undefined ? null : store.explain(id)
     }),
   )
-  const told = { stories, storeFlags: storeFlags(demo) }
-  context.output.result(result, () => showResult(context.output, result, told))
+  const details = { explanations, storeFlags: storeFlags(demo) }
+  context.output.result(result, () => showResult(context.output, result, details))
   return result.lost === 0 ? 0 : 1
 }
 
-const endedOf = ({ counts }: Stats): number => counts.completed + counts.cancelled + counts.dlq
+const finishedCount = ({ counts }: Stats): number => counts.completed + counts.cancelled + counts.dlq
 
-/** Waits until nothing of the run is live; null: a signal came first. */
+/** Waits until every job of the run has finished. Returns null if a signal arrives first. */
 async function untilDone({ context, store, signals }: Demo, run: Run): Promise<Stats | null> {
   for (;;) {
     const stats = await store.stats(run.queue)
-    const ended = endedOf(stats)
+    const ended = finishedCount(stats)
     const { running, retry_wait: retrying, scheduled, dlq } = stats.counts
     const note = `${running} running, ${retrying} retrying, ${scheduled} scheduled, ${dlq} dead`
     context.bar.update({ done: ended, total: stats.total, note })
     if (ended === stats.total && stats.total > 0) return stats
-    await Promise.race([pause(LOOK_MS), signals.first])
+    await Promise.race([pause(PROGRESS_POLL_MS), signals.first])
     if (signals.isStopping) return null
   }
 }
 
-/** The report is a job too: whichever process gets to it makes it, and its end is the end of the run for all of them. */
+/** The report is a job too. Any process can run it, and its completion ends the run for all of them. */
 async function reportOf(store: Holdfast, run: Run) {
   const scan = await store.get(run.scanId)
   if (scan !== null && scan.state !== 'completed') {
@@ -159,12 +160,12 @@ async function reportOf(store: Holdfast, run: Run) {
     return await handle.result({ timeout: REPORT_TIMEOUT })
   } catch (error) {
     if (isHoldfastError(error))
-      throw new Error(`the report of the run could not be made: ${error.message}`, { cause: error })
+      throw new Error(`the report of the run could not be created: ${error.message}`, { cause: error })
     throw error
   }
 }
 
-/** With which another command finds the same store; what the environment says it finds by itself. */
+/** The flags that another command needs to open the same store. A URL from the environment needs no flag. */
 function storeFlags({ context: { flags, env }, url }: Demo): string {
   const isFromEnvironment = textFlag(flags, 'url') === undefined && (env.HOLDFAST_URL ?? '') !== ''
   const namespace = nameFlag(flags, 'namespace')
@@ -174,14 +175,14 @@ function storeFlags({ context: { flags, env }, url }: Demo): string {
   ].join('')
 }
 
-function sayHowToGoOn(demo: Demo, stats: Stats): ExitCode {
+function showResumeHint(demo: Demo, stats: Stats): ExitCode {
   const { context } = demo
   const [folder] = context.words
   const again = `npx holdfast demo${folder === undefined ? '' : ` ${shellWord(folder)}`}${storeFlags(demo)}`
-  const state = { stopped: true, ended: endedOf(stats), jobs: stats.total }
+  const state = { stopped: true, ended: finishedCount(stats), jobs: stats.total }
   context.output.result(state, () => {
-    context.output.line(`Stopped: ${state.ended} of ${state.jobs} jobs have ended; nothing is lost.`)
-    context.output.line(`To go on: ${again}`)
+    context.output.line(`Stopped: ${state.ended} of ${state.jobs} jobs have finished. No jobs are lost.`)
+    context.output.line(`To resume: ${again}`)
   })
   return 1
 }

@@ -1,6 +1,6 @@
 /**
- * `holdfast doctor`: looks at what a working installation needs and says what to do about what is wrong. Exit code 1 when a
- * check is `wrong`; a `note` is worth reading but harms nothing.
+ * `holdfast doctor` checks the installation and the store, and suggests a fix for each problem. It exits with 1 if any
+ * check is `wrong`. A `note` is informational.
  */
 import { createRequire } from 'node:module'
 import { connect, isHoldfastError } from '../../index.ts'
@@ -12,17 +12,24 @@ import type { Style } from '../output/output.ts'
 import { maskStoreUrl } from '../output/text.ts'
 
 const NODE_MIN = [20, 19] as const
-/** No clock of a machine that runs this release is before it. */
+/** A clock that shows a time before this release was published must be wrong. */
 const RELEASED_AT = Date.UTC(2026, 0, 1)
 
 const STATUS_STYLE: Readonly<Record<Check['status'], Style>> = { ok: 'green', note: 'yellow', wrong: 'red' }
 
 const NAME_WIDTH = 20
+/** Labels shown in place of check names. The names themselves are part of the `--json` output and cannot change. */
+const LABELS: Readonly<Record<string, string>> = {
+  lanes: 'queues',
+  'clock of the store': 'store clock',
+  rights: 'permissions',
+  'rights for streams': 'stream permissions',
+}
 
 export const doctorCommand: Command = {
   name: 'doctor',
   usage: 'doctor',
-  summary: 'check the installation and the store, and say what to do',
+  summary: 'check the installation and the store, and suggest fixes',
   options: {},
   words: [0, 0],
   async run(context) {
@@ -37,10 +44,14 @@ export const doctorCommand: Command = {
     const { output } = context
     output.result({ ok: isOk, url: maskStoreUrl(url), checks }, () => {
       for (const { name, status, found, advice } of checks) {
-        output.line({ text: status.padEnd(6), style: STATUS_STYLE[status] }, name.padEnd(NAME_WIDTH), found)
+        output.line(
+          { text: status.padEnd(6), style: STATUS_STYLE[status] },
+          (LABELS[name] ?? name).padEnd(NAME_WIDTH),
+          found,
+        )
         if (advice !== null) output.line(' '.repeat(NAME_WIDTH + 6), '→ ', advice)
       }
-      output.line(isOk ? 'All is in order.' : 'Something is wrong; see the advice above.')
+      output.line(isOk ? 'No problems found.' : 'Problems found. See the advice above.')
     })
     return isOk ? 0 : 1
   },
@@ -53,7 +64,7 @@ function checkNode(): Check {
   return fits ? ok('node', found) : wrong('node', found, `install Node ${NODE_MIN.join('.')} or later`)
 }
 
-/** Opens a store without a file, since the native part of the driver is loaded only then. */
+/** Opens an in-memory database, because the driver loads its native module only on first use. */
 async function checkDriver(isNeeded: boolean): Promise<Check> {
   const name = 'sqlite driver'
   try {
@@ -63,12 +74,12 @@ async function checkDriver(isNeeded: boolean): Promise<Check> {
   } catch (error) {
     const { problem, advice } = isHoldfastError(error) ? error.details : {}
     const found = typeof problem === 'string' ? `better-sqlite3: ${problem}` : describeError(error).line
-    return (isNeeded ? wrong : note)(name, found, typeof advice === 'string' ? advice : 'see the message')
+    return (isNeeded ? wrong : note)(name, found, typeof advice === 'string' ? advice : 'see the error message')
   }
 }
 
 function checkClock(): Check {
   const now = new Date()
   const found = now.toISOString()
-  return now.getTime() > RELEASED_AT ? ok('clock', found) : wrong('clock', found, 'set the clock of this machine')
+  return now.getTime() > RELEASED_AT ? ok('clock', found) : wrong('clock', found, 'correct the system clock')
 }

@@ -1,4 +1,4 @@
-/** `holdfast help [COMMAND]` and the texts that point to it. */
+/** Prints the output of `holdfast help [COMMAND]`. */
 import { withAlias } from '../../core/lane-aliases.ts'
 import type { Command } from '../command.ts'
 import type { Output } from '../output/output.ts'
@@ -6,7 +6,7 @@ import type { Output } from '../output/output.ts'
 const GLOBAL_FLAGS = [
   ['--url URL', 'the store: sqlite:PATH, postgres://HOST/DATABASE, redis://HOST:PORT, memory:; also from HOLDFAST_URL'],
   ['--namespace NS', 'the namespace in the store; default `default`'],
-  ['--json', 'one JSON object on standard output, in place of tables'],
+  ['--json', 'print one JSON object instead of tables'],
   ['--help, --version', ''],
 ] as const
 
@@ -17,12 +17,12 @@ export function showHelp(output: Output, commands: readonly Command[]): void {
     output.line('')
     output.line({ text: 'usage: holdfast <command> [--url URL] [--namespace NS] [--json]', style: 'bold' })
     output.line('')
-    const here = commands.filter(({ isElsewhere }) => !isElsewhere)
-    for (const { name, summary } of here) output.line(`  ${name.padEnd(10)}`, summary)
+    const visible = commands.filter(({ isHidden }) => !isHidden)
+    for (const { name, summary } of visible) output.line(`  ${name.padEnd(10)}`, summary)
     output.line('')
     for (const [flag, meaning] of GLOBAL_FLAGS) output.line(`  ${flag.padEnd(18)}`, meaning)
     output.line('')
-    output.line('Exit codes: 0 done, 1 failed, 2 bad usage or input. holdfast help COMMAND tells more of one.')
+    output.line('Exit codes: 0 success, 1 failure, 2 invalid usage or input. Run holdfast help COMMAND for details.')
   })
 }
 

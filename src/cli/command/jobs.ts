@@ -1,4 +1,4 @@
-/** Commands that list jobs: `jobs` and, of the dead letters, `dlq`. */
+/** Commands that list jobs: `jobs`, and `dlq` for dead letters. */
 import type { JobPage, JobRecord, JobState, ListOptions } from '../../index.ts'
 import { type Command, type CommandContext, type ExitCode, withStore } from '../command.ts'
 import {
@@ -22,16 +22,16 @@ const FLAGS = {
   queue: { type: 'string', meaning: 'only jobs of this queue' },
   type: { type: 'string', meaning: 'only jobs of this type' },
   key: { type: 'string', meaning: 'only jobs with this concurrency or idempotency key' },
-  worker: { type: 'string', meaning: 'only jobs that this worker runs, or ran last' },
+  worker: { type: 'string', meaning: 'only jobs whose current or last attempt is on this worker' },
   meta: { type: 'string', multiple: true, meaning: 'only jobs whose metadata has this value: tenant=42' },
-  since: { type: 'string', meaning: 'only jobs enqueued since then: 2h for two hours ago, or an instant' },
-  until: { type: 'string', meaning: 'only jobs enqueued before then' },
-  limit: { type: 'string', meaning: 'how many; default 100' },
-  cursor: { type: 'string', meaning: 'where the page before ended' },
+  since: { type: 'string', meaning: 'only jobs enqueued since this time: a timestamp, or 2h for two hours ago' },
+  until: { type: 'string', meaning: 'only jobs enqueued before this time' },
+  limit: { type: 'string', meaning: 'maximum number of jobs; default 100' },
+  cursor: { type: 'string', meaning: 'cursor from the previous page' },
 } as const
 const USAGE =
   '[--queue NAME] [--type TYPE] [--key KEY] [--worker ID] [--meta NAME=VALUE] [--since 2h] [--until 1h] [--limit N] [--cursor CURSOR]'
-/** Where hardly any job is meant, somebody who waits is told how far it looked. */
+/** Time limit for one page. If a filter matches few jobs, the command returns early with a cursor. */
 const WITHIN = '10s' as const
 
 export const jobsCommand: Command = {
@@ -52,21 +52,21 @@ export const jobsCommand: Command = {
 export const dlqCommand: Command = {
   name: 'dlq',
   usage: `dlq ${USAGE} [--replay [--over 10m] [--children]]`,
-  summary: 'list the dead letters, newest first; --replay makes new jobs of them all',
+  summary: 'list dead letters, newest first; --replay replays them',
   options: {
     ...FLAGS,
-    replay: { type: 'boolean', meaning: 'replay all that these flags choose, each once however often you do it' },
-    over: { type: 'string', meaning: 'with --replay: spread their starts over this time' },
+    replay: { type: 'boolean', meaning: 'replay all matching dead letters, except those that were already replayed' },
+    over: { type: 'string', meaning: 'with --replay: spread the start times over this duration' },
     children: {
       type: 'boolean',
-      meaning: 'with --replay: also replay the jobs that were cancelled because these failed',
+      meaning: 'with --replay: also replay the children that were cancelled because these jobs failed',
     },
   },
   words: [0, 0],
   async run(context) {
     if (context.flags.replay === true) return replay(context)
-    if (context.flags.over !== undefined) throw new UsageError('--over: only with --replay')
-    if (context.flags.children === true) throw new UsageError('--children: only with --replay')
+    if (context.flags.over !== undefined) throw new UsageError('--over requires --replay')
+    if (context.flags.children === true) throw new UsageError('--children requires --replay')
     showPage(context, await readPage(context, ['dlq']))
     return 0
   },
@@ -75,32 +75,34 @@ export const dlqCommand: Command = {
 async function replay(context: CommandContext): Promise<ExitCode> {
   const { flags, output } = context
   if (flags.limit !== undefined || flags.cursor !== undefined)
-    throw new UsageError('--replay takes all that the other flags choose: leave out --limit and --cursor')
-  const chosen = chosenBy(flags)
+    throw new UsageError('--replay applies to all matching jobs: remove --limit and --cursor')
+  const filter = filterOf(flags)
   const result = await withStore(context, async (store) => {
-    const { jobs } = await store.list({ ...chosen, state: 'dlq', limit: 1 })
-    if (jobs.length === 0 && chosen.queue !== undefined) await findQueue(context, store, chosen.queue)
-    return replayAll(context, store, chosen, {
+    const { jobs } = await store.list({ ...filter, state: 'dlq', limit: 1 })
+    if (jobs.length === 0 && filter.queue !== undefined) await findQueue(context, store, filter.queue)
+    return replayAll(context, store, filter, {
       overMs: durationFlag(flags, 'over') ?? 0,
       children: flags.children === true,
     })
   })
   const { replayed, skipped, failed } = result
   output.result(result, () => {
-    const kept = replayed === 0 ? '' : '; the dead letters stay until holdfast purge QUEUE --state dlq'
-    output.line(`${showNumber(replayed)} replayed${kept}`)
-    if (skipped > 0) output.line(`${showNumber(skipped)} left alone: they were replayed before, or have changed`)
-    if (failed > 0) output.line(`${showNumber(failed)} cannot be replayed; holdfast replay ID says why`)
+    const hint = replayed === 0 ? '' : '; the dead letters remain until you run holdfast purge QUEUE --state dlq'
+    output.line(`${showNumber(replayed)} replayed${hint}`)
+    if (skipped > 0) output.line(`${showNumber(skipped)} skipped: already replayed, or changed in the meantime`)
+    if (failed > 0) output.line(`${showNumber(failed)} could not be replayed; run holdfast replay ID to see why`)
   })
   return failed > 0 ? 1 : 0
 }
 
 async function readPage(context: CommandContext, state: readonly JobState[] | undefined): Promise<JobPage> {
   const { flags } = context
-  const chosen = chosenBy(flags)
-  const { queue } = chosen
+  const filter = filterOf(flags)
+  const { queue } = filter
   const options: ListOptions = defined({
-    ...{ ...chosen, state, within: WITHIN },
+    ...filter,
+    state,
+    within: WITHIN,
     limit: numberFlag(flags, 'limit'),
     cursor: textFlag(flags, 'cursor'),
   })
@@ -111,7 +113,7 @@ async function readPage(context: CommandContext, state: readonly JobState[] | un
   })
 }
 
-const chosenBy = (flags: FlagValues): ListOptions =>
+const filterOf = (flags: FlagValues): ListOptions =>
   defined({
     queue: nameFlag(flags, 'queue'),
     type: textFlag(flags, 'type'),
@@ -122,7 +124,7 @@ const chosenBy = (flags: FlagValues): ListOptions =>
     until: pastFlag(flags, 'until'),
   })
 
-/** `tenant=42,plan=pro`; a comma belongs to the value unless another name follows. */
+/** Parses `tenant=42,plan=pro`. A comma is part of the value unless another `name=` follows it. */
 function metadataFlag(text: string | undefined): Readonly<Record<string, string>> | undefined {
   if (text === undefined) return undefined
   const pairs = text.split(/,(?=[^,=]+=)/).map((pair) => /^([^=]+)=(.*)$/s.exec(pair))
@@ -138,14 +140,14 @@ function metadataFlag(text: string | undefined): Readonly<Record<string, string>
 function showPage({ output }: CommandContext, page: JobPage): void {
   const { jobs, cursor, looked = 0 } = page
   output.result(page, () => {
-    if (jobs.length > 0) output.table(['JOB', 'TYPE', 'STATE', 'ATTEMPTS', 'AGE', 'WHY'], jobs.map(toRow))
-    else output.line(cursor === null ? 'No jobs.' : `None so far, among ${showNumber(looked)} that were looked at.`)
+    if (jobs.length > 0) output.table(['JOB', 'TYPE', 'STATE', 'ATTEMPTS', 'AGE', 'ERROR'], jobs.map(toRow))
+    else output.line(cursor === null ? 'No jobs.' : `No matches yet among the ${showNumber(looked)} jobs scanned.`)
     if (cursor !== null) output.line({ text: `More: --cursor ${cursor}`, style: 'dim' })
   })
 }
 
 function toRow(job: JobRecord): readonly Cell[] {
-  // What a job failed with before it completed is told by `job` and `explain`.
+  // Earlier failures of a completed job are shown by `job` and `explain`, not in the list.
   const failure = job.state === 'completed' ? null : job.lastFailure
   const why = job.dlqCode ?? failure?.code ?? ''
   const message = failure?.message ?? ''

@@ -1,4 +1,4 @@
-/** `holdfast limit QUEUE`: sets limits of a queue, takes them away, and shows how much of them is used. */
+/** `holdfast limit QUEUE` sets or removes the limits of a queue and shows their current usage. */
 import type { QueuePolicy, QueuePolicyReport, RateLimit, StartRate } from '../../index.ts'
 import { type Command, withStore } from '../command.ts'
 import { defined, type FlagValues, nameFlag, readDuration, UsageError } from '../input/arguments.ts'
@@ -9,14 +9,14 @@ import { showExactSpan, showNumber, showSpan } from '../output/text.ts'
 export const limitCommand: Command = {
   name: 'limit',
   usage:
-    'limit QUEUE [--max-in-flight N] [--rate N/1m[/BURST]] [--per-key N] [--enqueue-rate N/1m] [--create]  (none takes one away)',
-  summary: 'limit what runs, starts or is accepted in a queue; without flags show the limits',
+    'limit QUEUE [--max-in-flight N] [--rate N/1m[/BURST]] [--per-key N] [--enqueue-rate N/1m] [--create]  (the value none removes a limit)',
+  summary: 'set or show the concurrency and rate limits of a queue',
   options: {
-    'max-in-flight': { type: 'string', meaning: 'how many of its jobs run at once' },
-    rate: { type: 'string', meaning: 'how many start in a time, and how many of them at once: 100/1m, 100/1m/20' },
-    'per-key': { type: 'string', meaning: 'how many with one concurrency key run at once' },
-    'enqueue-rate': { type: 'string', meaning: 'how many are accepted in a time: 1000/1h' },
-    create: { type: 'boolean', meaning: 'take the name as it is, although another queue has nearly that one' },
+    'max-in-flight': { type: 'string', meaning: 'maximum number of jobs running at once' },
+    rate: { type: 'string', meaning: 'rate limit for job starts, with an optional burst: 100/1m, 100/1m/20' },
+    'per-key': { type: 'string', meaning: 'maximum number of jobs running at once per concurrency key' },
+    'enqueue-rate': { type: 'string', meaning: 'rate limit for enqueues: 1000/1h' },
+    create: { type: 'boolean', meaning: 'use this queue name even if it looks like a typo of an existing one' },
   },
   words: [1, 1],
   wordFlag: 'queue',
@@ -56,27 +56,29 @@ function rateFlag(flags: FlagValues, name: 'rate' | 'enqueue-rate'): StartRate |
     const shape = name === 'rate' ? '100/1m, 100/1m/20' : '100/1m'
     throw new UsageError(`--${name}: expected ${shape} or 'none'; got ${JSON.stringify(text)}`)
   }
-  // `100/s`, `100/minute`
+  // A unit without a number means one of that unit, as in `100/s` or `100/minute`.
   const span = readDuration(/^[a-z]/i.test(per) ? `1${per}` : per, `--${name}`)
   return { limit: Number(limit), per: span, ...(burst === undefined ? {} : { burst: Number(burst) }) }
 }
 
 const showRate = ({ limit, perMs, burst }: RateLimit): string =>
-  `${showNumber(limit)} in ${showExactSpan(perMs)}${burst === limit ? '' : `, ${showNumber(burst)} at once`}`
+  `${showNumber(limit)} per ${showExactSpan(perMs)}${burst === limit ? '' : `, burst ${showNumber(burst)}`}`
 
-/** The limits of a queue in one line; empty: it has none. */
+/** Formats the limits of a queue on one line. Returns an empty string if it has none. */
 export function limitsLine({ maxInFlight, rate, maxPerKey, enqueueRate }: QueuePolicy): string {
   return [
     maxInFlight === null ? [] : [`${showNumber(maxInFlight)} in flight`],
-    rate === null ? [] : [`starts ${showRate(rate)}`],
+    rate === null ? [] : [`rate ${showRate(rate)}`],
     maxPerKey === null ? [] : [`${showNumber(maxPerKey)} per key`],
-    enqueueRate === null ? [] : [`enqueues ${showRate(enqueueRate)}`],
+    enqueueRate === null ? [] : [`enqueue rate ${showRate(enqueueRate)}`],
   ]
     .flat()
     .join('; ')
 }
 
-/** `paused for 3 h by anna: provider down`; empty: it is not paused. */
+/**
+ * Formats a pause, such as `paused for 3 h by anna: provider down`. Returns an empty string if the queue is not paused.
+ */
 export function pauseText({ paused, pause }: QueuePolicy): string {
   if (!paused || pause === undefined) return paused ? 'paused' : ''
   const { by, reason, since } = pause
@@ -88,10 +90,10 @@ export function showPolicy(output: Output, report: QueuePolicyReport): void {
   output.line(
     `queue ${report.queue}: ${[limitsLine(report) || 'no limits', pauseText(report)].filter((text) => text !== '').join('; ')}`,
   )
-  const tokens = report.tokens === null ? '' : `, ${showNumber(report.tokens)} more may start now`
-  const enqueues = report.enqueueTokens === null ? '' : `, ${showNumber(report.enqueueTokens)} more are accepted now`
+  const tokens = report.tokens === null ? '' : `, ${showNumber(report.tokens)} more can start now`
+  const enqueues = report.enqueueTokens === null ? '' : `, ${showNumber(report.enqueueTokens)} more can be enqueued now`
   output.line(`${showNumber(report.inFlight)} in flight${tokens}${enqueues}`)
-  if (report.parked > 0) output.line(`${showNumber(report.parked)} set aside, waiting for their key`)
+  if (report.parked > 0) output.line(`${showNumber(report.parked)} deferred by the per-key limit`)
   if (report.fullKeys.length > 0) output.line(`keys at their limit: ${report.fullKeys.join(', ')}`)
   for (const { reason, count, lastAt } of report.throttles)
     output.line(`${reason}: ${showNumber(count)} times, last at ${new Date(lastAt).toISOString()}`)

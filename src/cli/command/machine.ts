@@ -1,4 +1,4 @@
-/** `holdfast machine`: the lifecycle of jobs for other tools, or the way that one job went through it. */
+/** `holdfast machine` exports the job state machine, optionally with the path of one job highlighted. */
 import { wayOf } from '../../dashboard/server/jobs/job-path.ts'
 import { type Command, type CommandContext, withJob } from '../command.ts'
 import { textFlag, UsageError } from '../input/arguments.ts'
@@ -9,7 +9,7 @@ const FORMATS = Object.keys(MACHINE_FORMATS) as MachineFormat[]
 export const machineCommand: Command = {
   name: 'machine',
   usage: 'machine [ID] [--format mermaid|svg|xstate]',
-  summary: 'the states of jobs and the moves between them; with an ID, the way of that job',
+  summary: 'export the job state diagram; with an ID, highlight the path of that job',
   options: { format: { type: 'string', meaning: `${FORMATS.join(', ')}; default mermaid` } },
   words: [0, 1],
   wordFlag: 'id',
@@ -29,6 +29,6 @@ export const machineCommand: Command = {
 
 const wayFrom = (context: CommandContext): Promise<readonly Move[]> =>
   withJob(context, async (store, id) => {
-    const [job, attempts, story] = await Promise.all([store.get(id), store.attempts(id), store.explain(id)])
-    return job === null ? [] : wayOf(job, attempts, job.parents, story?.steps?.suspended)
+    const [job, attempts, explanation] = await Promise.all([store.get(id), store.attempts(id), store.explain(id)])
+    return job === null ? [] : wayOf(job, attempts, job.parents, explanation?.steps?.suspended)
   })

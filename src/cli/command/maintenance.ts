@@ -1,4 +1,4 @@
-/** Commands about the store as a whole: `maintain`, `migrate`; and `bench`, which lives elsewhere. */
+/** Commands for the whole store: `maintain` and `migrate`. `bench` only points to the repository. */
 import { migrate } from '../../index.ts'
 import { type Command, opening, storeUrl, withStore } from '../command.ts'
 import { nameFlag, textFlag, UsageError } from '../input/arguments.ts'
@@ -7,7 +7,7 @@ import { maskStoreUrl } from '../output/text.ts'
 export const maintainCommand: Command = {
   name: 'maintain',
   usage: 'maintain',
-  summary: 'take back expired leases, fire schedules that are due, and remove what is kept no longer',
+  summary: 'run maintenance once: recover expired leases, fire due schedules, apply retention',
   options: {},
   words: [0, 0],
   async run(context) {
@@ -22,10 +22,10 @@ export const maintainCommand: Command = {
 export const migrateCommand: Command = {
   name: 'migrate',
   usage: 'migrate [--dry-run] [--role NAME]',
-  summary: 'bring the store to the schema of this release, or show the SQL that would',
+  summary: 'migrate the store to the schema of this release, or print the SQL',
   options: {
-    'dry-run': { type: 'boolean', meaning: 'show the SQL and run nothing' },
-    role: { type: 'string', meaning: 'the PostgreSQL role that gets the rights to run jobs' },
+    'dry-run': { type: 'boolean', meaning: 'print the SQL without running it' },
+    role: { type: 'string', meaning: 'PostgreSQL role to grant the permissions needed to run jobs' },
   },
   words: [0, 0],
   async run(context) {
@@ -44,7 +44,7 @@ export const migrateCommand: Command = {
         const version = schemaVersion === null ? 'has no schema' : `is at schema version ${schemaVersion}`
         const applied = migrations.length === 0 ? '' : `; applied ${migrations.join(', ')}`
         output.line(`the ${store} store ${version}${applied}`)
-      } else if (sql === '') output.line(`-- the ${store} store has nothing to run`)
+      } else if (sql === '') output.line(`-- the ${store} store has no migrations to run`)
       else for (const line of sql.trimEnd().split('\n')) output.line(line)
     })
     return 0
@@ -53,13 +53,13 @@ export const migrateCommand: Command = {
 
 export const benchCommand: Command = {
   name: 'bench',
-  isElsewhere: true,
+  isHidden: true,
   usage: 'bench',
-  summary: 'measure (in a checkout of the project: npm run bench)',
+  summary: 'run the benchmarks (only in a checkout of the repository: npm run bench)',
   options: {},
   words: [0, 0],
   run: () =>
     Promise.reject(
-      new UsageError('benchmarks are not part of the package; in a checkout of the project: npm run bench'),
+      new UsageError('benchmarks are not part of the package; run npm run bench in a checkout of the repository'),
     ),
 }

@@ -24,12 +24,12 @@ export const queuesCommand: Command = {
   },
 }
 
-/** Queues of Holdfast's own, such as that of `doctor`, are worth a line only with jobs in them. */
-const isWorthALine = ({ queue, counts }: QueueStats): boolean =>
+/** Internal queues, such as the one that `doctor` uses, are listed only while they contain jobs. */
+const isListed = ({ queue, counts }: QueueStats): boolean =>
   !queue.startsWith('holdfast.') || JOB_STATES.some((state) => counts[state] > 0)
 
 function showQueues(output: Output, all: readonly QueueStats[], policies: readonly QueuePolicy[]): void {
-  const queues = all.filter(isWorthALine)
+  const queues = all.filter(isListed)
   if (queues.length === 0) {
     output.line('No queues.')
     return
@@ -40,19 +40,19 @@ function showQueues(output: Output, all: readonly QueueStats[], policies: readon
   const isAnyLimited = [...limits.values()].some((line) => line !== '')
   const row = ({ queue, paused, counts, oldestReadyMs }: QueueStats): readonly Cell[] => [
     queue,
-    paused ? { text: shorten(pauses.get(queue) || 'paused', PAUSE_CHARS), style: 'yellow' } : 'open',
+    paused ? { text: shorten(pauses.get(queue) || 'paused', PAUSE_CHARS), style: 'yellow' } : 'active',
     ...states.map((state) => showNumber(counts[state])),
     oldestReadyMs === null ? '-' : showSpan(oldestReadyMs),
     ...(isAnyLimited ? [limits.get(queue) || '-'] : []),
   ]
-  const head = ['LANE', 'IS', ...states.map((state) => state.toUpperCase()), 'OLDEST READY']
+  const head = ['QUEUE', 'STATUS', ...states.map((state) => state.toUpperCase()), 'OLDEST READY']
   output.table(isAnyLimited ? [...head, 'LIMITS'] : head, queues.map(row))
 }
 
 export const statsCommand: Command = {
   name: 'stats',
   usage: 'stats [QUEUE]',
-  summary: 'count the jobs of one queue, or of all',
+  summary: 'count jobs by state, in one queue or in all',
   options: {},
   words: [0, 1],
   wordFlag: 'queue',
@@ -69,8 +69,8 @@ export const statsCommand: Command = {
         JOB_STATES.map((state) => [stateCell(state), showNumber(stats.counts[state])]),
       )
       const age =
-        stats.oldestReadyMs === null ? '' : `; the oldest ready job waits since ${showSpan(stats.oldestReadyMs)}`
-      output.line(`${showNumber(stats.total)} in all${age}`)
+        stats.oldestReadyMs === null ? '' : `; the oldest ready job has waited ${showSpan(stats.oldestReadyMs)}`
+      output.line(`${showNumber(stats.total)} total${age}`)
       if (policy !== null && limitsLine(policy) !== '') showPolicy(output, policy)
     })
     return 0
@@ -81,22 +81,24 @@ async function setPaused(context: CommandContext, paused: boolean): Promise<Exit
   const { flags } = context
   const queue = await withStore(context, async (store) => {
     const found = await findQueue(context, store, context.words[0] ?? '', { hasCreate: true })
-    const note = defined({ reason: nameFlag(flags, 'reason'), by: nameFlag(flags, 'by') ?? userName() })
-    await (paused ? store.pause(found, note) : store.resume(found))
+    const pauseInfo = defined({ reason: nameFlag(flags, 'reason'), by: nameFlag(flags, 'by') ?? userName() })
+    await (paused ? store.pause(found, pauseInfo) : store.resume(found))
     return found
   })
-  context.output.result({ queue, paused }, () => context.output.line(`queue ${queue} is ${paused ? 'paused' : 'open'}`))
+  context.output.result({ queue, paused }, () =>
+    context.output.line(`queue ${queue} is ${paused ? 'paused' : 'active'}`),
+  )
   return 0
 }
 
 export const pauseCommand: Command = {
   name: 'pause',
   usage: 'pause QUEUE [--reason TEXT] [--by NAME] [--create]',
-  summary: 'stop taking jobs from a queue; what runs goes on',
+  summary: 'pause a queue; running jobs continue',
   options: {
-    reason: { type: 'string', meaning: 'why, for those who look at the queue or its jobs' },
-    by: { type: 'string', meaning: 'whom to ask; default: your name on this machine' },
-    create: { type: 'boolean', meaning: 'take the name as it is, although another queue has nearly that one' },
+    reason: { type: 'string', meaning: 'reason for the pause, shown with the queue and its jobs' },
+    by: { type: 'string', meaning: 'who paused the queue; default: your user name' },
+    create: { type: 'boolean', meaning: 'use this queue name even if it looks like a typo of an existing one' },
   },
   words: [1, 1],
   wordFlag: 'queue',
@@ -106,9 +108,9 @@ export const pauseCommand: Command = {
 export const resumeCommand: Command = {
   name: 'resume',
   usage: 'resume QUEUE [--create]',
-  summary: 'take jobs from a paused queue again',
+  summary: 'resume a paused queue',
   options: {
-    create: { type: 'boolean', meaning: 'take the name as it is, although another queue has nearly that one' },
+    create: { type: 'boolean', meaning: 'use this queue name even if it looks like a typo of an existing one' },
   },
   words: [1, 1],
   wordFlag: 'queue',

@@ -4,17 +4,17 @@ import { type AttemptRecord, type Holdfast, HoldfastError, type JobDetail, type 
 import { type Command, type CommandContext, withJob } from '../command.ts'
 import { defined, numberFlag, textFlag } from '../input/arguments.ts'
 import { datePaths } from '../input/json.ts'
-import { stateCell, tellStory } from '../output/explanation.ts'
+import { showExplanation, stateCell } from '../output/explanation.ts'
 import { showTree, treeOf } from '../output/job-tree.ts'
 import type { Cell } from '../output/output.ts'
 import { showSteps, stepsOf } from '../output/step-table.ts'
 import { shorten } from '../output/text.ts'
 
 const VALUE_CHARS = 2_000
-/** The newest ones, in `job`. */
+/** How many of the most recent steps `job` shows. */
 const STEPS_SHOWN = 30
 
-/** As the library says it where it does not give null. */
+/** Builds the same error that the library throws from methods that do not return null for a missing job. */
 function notFound({ namespace }: Holdfast, id: string): HoldfastError {
   const problem = `no job has the id ${JSON.stringify(shorten(id, 80))} in the namespace ${namespace}`
   return new HoldfastError('JOB_NOT_FOUND', problem, { details: { jobId: id } })
@@ -30,7 +30,7 @@ export const jobCommand: Command = {
   name: 'job',
   usage: 'job ID [--graph]',
   summary: 'show one job with its input, output, attempts and steps',
-  options: { graph: { type: 'boolean', meaning: 'what it waits for, and what waits for it, as a tree' } },
+  options: { graph: { type: 'boolean', meaning: "show the job's parents and children as a tree" } },
   words: [1, 1],
   wordFlag: 'id',
   async run(context) {
@@ -62,14 +62,14 @@ const instantCell = (ms: number | null): Cell => (ms === null ? '-' : new Date(m
 const valueCell = (value: unknown): Cell => shorten(toJson(value), VALUE_CHARS)
 
 function showJob({ output }: CommandContext, job: JobDetail, attempts: readonly AttemptRecord[]): void {
-  const gone = attempts.reduce((sum, { omittedBefore = 0 }) => sum + omittedBefore, 0)
+  const omitted = attempts.reduce((sum, { omittedBefore = 0 }) => sum + omittedBefore, 0)
   output.fields([
     ['job', { text: job.id, style: 'id' }],
     ['type', job.type],
     ['queue', job.queue],
     ...(job.partition === null ? [] : [['partition', String(job.partition)] as const]),
     ['state', stateCell(job.state)],
-    ['attempts', `${job.attempts} of ${job.maxAttempts}${gone === 0 ? '' : `, ${gone} no longer kept`}`],
+    ['attempts', `${job.attempts} of ${job.maxAttempts}${omitted === 0 ? '' : `, ${omitted} no longer retained`}`],
     ['priority', String(job.priority)],
     ['created', instantCell(job.createdAt)],
     ['due', instantCell(job.runAt)],
@@ -92,7 +92,7 @@ function showJob({ output }: CommandContext, job: JobDetail, attempts: readonly 
 export const stepsCommand: Command = {
   name: 'steps',
   usage: 'steps ID',
-  summary: 'show all steps of a job, and what it waits for',
+  summary: 'show all steps of a job, and what it is waiting for',
   options: {},
   words: [1, 1],
   wordFlag: 'id',
@@ -112,10 +112,10 @@ export const stepsCommand: Command = {
 export const logsCommand: Command = {
   name: 'logs',
   usage: 'logs ID [--after CURSOR] [--limit N]',
-  summary: 'show what the handlers of a job wrote to ctx.log',
+  summary: 'show the lines that a job logged with ctx.log',
   options: {
-    after: { type: 'string', meaning: 'the cursor of the last line that was seen' },
-    limit: { type: 'string', meaning: 'how many; default 100' },
+    after: { type: 'string', meaning: 'start after the line with this cursor' },
+    limit: { type: 'string', meaning: 'maximum number of lines; default 100' },
   },
   words: [1, 1],
   wordFlag: 'id',
@@ -128,7 +128,7 @@ export const logsCommand: Command = {
       return found
     })
     output.result({ lines }, () => {
-      if (lines.length === 0) output.line('No lines.')
+      if (lines.length === 0) output.line('No logs.')
       for (const line of lines) showLine(context, line)
     })
     return 0
@@ -137,14 +137,16 @@ export const logsCommand: Command = {
 
 function showLine({ output }: CommandContext, { at, level, attempt, msg, fields, truncated }: LogLine): void {
   const hasFields = Object.keys(fields).length > 0
-  const rest = [msg, hasFields ? toJson(fields) : '', truncated ? '(cut)' : ''].filter((text) => text !== '').join(' ')
+  const rest = [msg, hasFields ? toJson(fields) : '', truncated ? '(truncated)' : '']
+    .filter((text) => text !== '')
+    .join(' ')
   output.line({ text: `${new Date(at).toISOString()} `, style: 'dim' }, `${level} `, `#${attempt} `, rest)
 }
 
 export const explainCommand: Command = {
   name: 'explain',
   usage: 'explain ID',
-  summary: 'tell what happened to a job, why, and what comes next',
+  summary: 'explain what happened to a job, why, and what happens next',
   options: {},
   words: [1, 1],
   wordFlag: 'id',
@@ -154,7 +156,7 @@ export const explainCommand: Command = {
       if (found === null) throw notFound(store, id)
       return found
     })
-    context.output.result(explanation, () => tellStory(context.output, explanation))
+    context.output.result(explanation, () => showExplanation(context.output, explanation))
     return 0
   },
 }

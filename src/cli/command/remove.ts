@@ -8,7 +8,7 @@ import { showNumber } from '../output/text.ts'
 export const removeCommand: Command = {
   name: 'remove',
   usage: 'remove ID',
-  summary: 'delete a job that does not run, with all that is kept of it',
+  summary: 'delete a job that is not running, with all its data',
   options: {},
   words: [1, 1],
   wordFlag: 'id',
@@ -25,19 +25,25 @@ export const removeCommand: Command = {
 export const purgeCommand: Command = {
   name: 'purge',
   usage: 'purge QUEUE --state STATE[,STATE] [--older-than 30d]',
-  summary: 'delete the jobs of a queue that are in a state, all or the old ones',
+  summary: 'delete the jobs of a queue by state and, optionally, by age',
   options: {
-    state: { type: 'string', multiple: true, meaning: 'which jobs go: completed, dlq, …; all states but running' },
-    'older-than': { type: 'string', meaning: 'only those that ended so long ago, or wait for so long: 30d' },
+    state: {
+      type: 'string',
+      multiple: true,
+      meaning: 'states to delete, such as completed,dlq; any state except running',
+    },
+    'older-than': {
+      type: 'string',
+      meaning: 'only jobs that have been finished or waiting for at least this long: 30d',
+    },
   },
   words: [1, 1],
   wordFlag: 'queue',
   async run(context) {
     const { flags, output, words } = context
     const state = statesFlag(flags, 'state')
-    if (state === undefined)
-      throw new UsageError('--state is missing: say which jobs go, such as --state completed,dlq')
-    // Digits alone are milliseconds elsewhere; here a slip like that would delete everything.
+    if (state === undefined) throw new UsageError('--state is required, for example --state completed,dlq')
+    // Other flags read a bare number as milliseconds. Here that mistake would delete every job.
     if (/^\s*\d+\s*$/.test(textFlag(flags, 'older-than') ?? ''))
       throw new UsageError('--older-than: expected a unit, such as 30d or 12h')
     const olderThan = durationFlag(flags, 'older-than') ?? 0

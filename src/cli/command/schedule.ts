@@ -1,4 +1,6 @@
-/** Commands about schedules: `schedules` shows when each runs next, `schedule` runs, pauses, resumes or removes one. */
+/**
+ * Commands for schedules. `schedules` lists them with their next runs. `schedule` runs, pauses, resumes or removes one.
+ */
 
 import { nearest } from '../../core/options/nearest.ts'
 import type { Holdfast, JobDetail, JobId, JobState, ScheduleInfo } from '../../index.ts'
@@ -10,7 +12,7 @@ import { shorten, showExactSpan, showNumber, showSpan } from '../output/text.ts'
 
 const NEXT = 5
 const ERROR_CHARS = 200
-/** Schedules whose last run is looked up. */
+/** The last run is looked up for at most this many schedules. */
 const LAST_MAX = 500
 
 interface LastRun {
@@ -21,7 +23,7 @@ interface LastRun {
   readonly error: string | null
 }
 
-/** null: it has none, or it is kept no longer. */
+/** Returns null if the schedule has not run yet or its last job is no longer retained. */
 function lastRun(job: JobDetail | null | undefined): LastRun | null {
   if (!job) return null
   const { id, state, createdAt, finishedAt, lastFailure } = job
@@ -34,7 +36,7 @@ type Shown = ScheduleInfo & { readonly last: LastRun | null }
 export const schedulesCommand: Command = {
   name: 'schedules',
   usage: 'schedules',
-  summary: `list the schedules with their next ${NEXT} runs, in the time zone of each and in yours`,
+  summary: `list schedules with their next ${NEXT} runs, in their time zone and in yours`,
   options: {},
   words: [0, 0],
   async run(context) {
@@ -51,7 +53,7 @@ export const schedulesCommand: Command = {
 
 function showSchedules(output: Output, schedules: readonly Shown[]): void {
   if (schedules.length === 0) {
-    output.line('No schedules. An application makes them with hf.schedule.')
+    output.line('No schedules. Create one with hf.schedule().')
     return
   }
   const titles = ['ID', 'JOB', 'WHEN', 'LAST RUN', 'NEXT', 'IN YOUR TIME ZONE', 'SKIPPED', 'MISSED']
@@ -65,7 +67,7 @@ function showSchedules(output: Output, schedules: readonly Shown[]): void {
       )
 }
 
-/** How it ended and when, or how it stands. */
+/** The state of the last run, and how long ago it finished or was created. */
 const lastCell = (last: LastRun | null): Cell =>
   last === null
     ? '-'
@@ -74,7 +76,7 @@ const lastCell = (last: LastRun | null): Cell =>
 function rowsOf(schedule: Shown): readonly (readonly Cell[])[] {
   const { id, type, cron, timeZone, everyMs, isPaused, last, next, skipped, missed } = schedule
   const when = cron === null ? `every ${showExactSpan(everyMs ?? 0)}` : `${cron} ${timeZone}`
-  const none: Cell = isPaused ? { text: 'paused', style: 'yellow' } : 'never again'
+  const none: Cell = isPaused ? { text: 'paused', style: 'yellow' } : 'no more runs'
   const times = next.map((at) => [showInstant(at, timeZone ?? 'UTC'), showInstant(at)] as const)
   const [[first, own] = [none, ''], ...others] = times
   return [
@@ -83,7 +85,7 @@ function rowsOf(schedule: Shown): readonly (readonly Cell[])[] {
   ]
 }
 
-/** Such as `2030-01-31 09:00:00 CET`; without a zone in that of this process. */
+/** Formats a time as `2030-01-31 09:00:00 CET`. The default time zone is that of this process. */
 function showInstant(at: number, timeZone?: string): string {
   const [numeric, twoDigits] = ['numeric', '2-digit'] as const
   const date = { year: numeric, month: twoDigits, day: twoDigits } as const
@@ -98,21 +100,24 @@ const ACTIONS: ReadonlyMap<string, Action> = new Map<string, Action>([
     'run',
     async (store, id) => {
       const { id: jobId } = await store.runSchedule(id)
-      return { result: { id, jobId }, line: [{ text: jobId, style: 'id' }, ' is enqueued'] }
+      return { result: { id, jobId }, line: [{ text: jobId, style: 'id' }, ' was enqueued'] }
     },
   ],
   [
     'pause',
     async (store, id) => {
       await store.pauseSchedule(id)
-      return { result: { id, paused: true }, line: [`${id} is paused; what ticks meanwhile does not run`] }
+      return {
+        result: { id, paused: true },
+        line: [`${id} is paused; runs that fall due during the pause are skipped`],
+      }
     },
   ],
   [
     'resume',
     async (store, id) => {
       await store.resumeSchedule(id)
-      return { result: { id, paused: false }, line: [`${id} goes on with its next tick`] }
+      return { result: { id, paused: false }, line: [`${id} resumes at its next scheduled time`] }
     },
   ],
   [
@@ -121,7 +126,7 @@ const ACTIONS: ReadonlyMap<string, Action> = new Map<string, Action>([
       const removed = await store.unschedule(id)
       return {
         result: { id, removed },
-        line: [`${id} is removed, until an application makes it again at its next start`],
+        line: [`${id} was removed; an application that still declares it recreates it at its next start`],
       }
     },
   ],
@@ -130,7 +135,7 @@ const ACTIONS: ReadonlyMap<string, Action> = new Map<string, Action>([
 export const scheduleCommand: Command = {
   name: 'schedule',
   usage: `schedule ${[...ACTIONS.keys()].join('|')} ID`,
-  summary: 'make a job of a schedule now, pause it, resume it or remove it',
+  summary: 'run a schedule now, or pause, resume or remove it',
   options: {},
   words: [1, 2],
   async run(context) {

@@ -1,4 +1,7 @@
-/** Commands about streams: `streams` shows them with their groups, `stream` reads one, shows how far a group is, moves it, or removes old events. */
+/**
+ * Commands for streams. `streams` lists them with their consumer groups. `stream` reads events, shows lag, resets a
+ * group's offset or prunes old events.
+ */
 
 import { nearest } from '../../core/options/nearest.ts'
 import { toJson } from '../../core/values/json-value.ts'
@@ -21,7 +24,7 @@ const VALUE_CHARS = 2_000
 export const streamsCommand: Command = {
   name: 'streams',
   usage: 'streams',
-  summary: 'list the streams with their events, and how far each group is behind',
+  summary: 'list streams with their event counts and the lag of each consumer group',
   options: {},
   words: [0, 0],
   async run(context) {
@@ -33,24 +36,29 @@ export const streamsCommand: Command = {
 
 function showStreams(output: Output, streams: readonly StreamInfo[]): void {
   if (streams.length === 0) {
-    output.line('No streams. An application makes one with hf.stream.')
+    output.line('No streams. Create one with hf.stream().')
     return
   }
   const rows = streams.flatMap(({ stream, partitions, keep, groups }) => {
     const events = partitions.reduce((sum, { first, end }) => sum + end + 1 - first, 0)
-    const own = [{ text: stream, style: 'bold' }, showNumber(partitions.length), showNumber(events), keepText(keep)]
+    const own = [
+      { text: stream, style: 'bold' },
+      showNumber(partitions.length),
+      showNumber(events),
+      retentionText(keep),
+    ]
     const [first = ['-', '-', '-'], ...others] = groups.map(groupCells)
     return [[...own, ...first], ...others.map((cells) => ['', '', '', '', ...cells])] as (readonly Cell[])[]
   })
-  output.table(['STREAM', 'PARTITIONS', 'EVENTS', 'KEEPS', 'GROUP', 'BEHIND', 'CONSUMERS'], rows)
+  output.table(['STREAM', 'PARTITIONS', 'EVENTS', 'RETENTION', 'GROUP', 'LAG', 'CONSUMERS'], rows)
 }
 
-function keepText({ ageMs, events }: StreamInfo['keep']): string {
+function retentionText({ ageMs, events }: StreamInfo['keep']): string {
   const parts = [
     ...(ageMs === null ? [] : [showExactSpan(ageMs)]),
-    ...(events === null ? [] : [`${showNumber(events)} each`]),
+    ...(events === null ? [] : [`${showNumber(events)} per partition`]),
   ]
-  return parts.join(', ') || 'for ever'
+  return parts.join(', ') || 'forever'
 }
 
 function groupCells({ group, lag, partitions }: GroupInfo): readonly Cell[] {
@@ -59,11 +67,11 @@ function groupCells({ group, lag, partitions }: GroupInfo): readonly Cell[] {
   const state: Cell =
     stopped === 0
       ? showNumber(consumers)
-      : { text: `${showNumber(consumers)}, ${showNumber(stopped)} partitions stand still`, style: 'red' }
+      : { text: `${showNumber(consumers)}, ${showNumber(stopped)} partitions stopped`, style: 'red' }
   return [group, showNumber(lag), state]
 }
 
-/** One event on a line, for people. */
+/** Prints one event on one line. */
 export function showEvent(output: Output, { partition, offset, at, type, key, value }: StreamEvent): void {
   const place = { text: `${new Date(at).toISOString()} ${partition}/${offset} `, style: 'dim' } as const
   const of = key === null ? '' : ` ${key}`
@@ -75,17 +83,17 @@ export function showEvent(output: Output, { partition, offset, at, type, key, va
   )
 }
 
-interface Chosen {
+interface ActionInput {
   readonly context: CommandContext
   readonly info: StreamInfo
   readonly stream: EventStream
-  /** The words behind the stream. */
+  /** The arguments after the stream name. */
   readonly words: readonly string[]
 }
 
 interface Action {
   readonly flags: readonly string[]
-  run(chosen: Chosen): Promise<void>
+  run(input: ActionInput): Promise<void>
 }
 
 const ACTIONS: ReadonlyMap<string, Action> = new Map<string, Action>([
@@ -99,15 +107,15 @@ export const streamCommand: Command = {
   name: 'stream',
   usage:
     'stream read STREAM [--partition P] [--after N] [--limit N] | stream lag STREAM [GROUP] | stream reset STREAM GROUP --to start|end|N [--partition P] | stream prune STREAM [--through N] [--older-than 30d] [--partition P] [--force]',
-  summary: 'read a stream, show how far a group is, move it, or remove old events',
+  summary: 'read a stream, show or reset the offsets of a consumer group, or prune old events',
   options: {
-    partition: { type: 'string', meaning: 'may be left out where the stream has a single one' },
-    after: { type: 'string', meaning: 'read: only events behind this offset' },
-    limit: { type: 'string', meaning: 'read: how many; default 100, at most 1000' },
-    to: { type: 'string', meaning: 'reset: start, end, or the offset of the last event that is to count as done' },
-    through: { type: 'string', meaning: 'prune: all up to this offset' },
-    'older-than': { type: 'string', meaning: 'prune: all that are at least so old' },
-    force: { type: 'boolean', meaning: 'prune: also what groups have not acknowledged' },
+    partition: { type: 'string', meaning: 'partition number; optional if the stream has only one' },
+    after: { type: 'string', meaning: 'read: only events after this offset' },
+    limit: { type: 'string', meaning: 'read: maximum number of events; default 100, at most 1000' },
+    to: { type: 'string', meaning: 'reset: start, end, or the offset of the last event to treat as acknowledged' },
+    through: { type: 'string', meaning: 'prune: remove events up to and including this offset' },
+    'older-than': { type: 'string', meaning: 'prune: remove events that are at least this old' },
+    force: { type: 'boolean', meaning: 'prune: also remove events that a group has not acknowledged' },
   },
   words: [1, 3],
   async run(context) {
@@ -122,7 +130,7 @@ export const streamCommand: Command = {
     const stray = Object.keys(streamCommand.options).find(
       (flag) => context.flags[flag] !== undefined && !action.flags.includes(flag),
     )
-    if (stray !== undefined) throw new UsageError(`--${stray} is no flag of stream ${name}`)
+    if (stray !== undefined) throw new UsageError(`stream ${name} does not accept --${stray}`)
     await withStore(context, async (store) => {
       const info = await findStream(store, typed)
       await action.run({ context, info, stream: store.stream(info.stream), words })
@@ -131,14 +139,14 @@ export const streamCommand: Command = {
   },
 }
 
-/** A mistyped name must not make a stream. */
+/** Finds an existing stream, so that a mistyped name does not create one. */
 export async function findStream(store: Holdfast, typed: string): Promise<StreamInfo> {
   const streams = await store.streams()
   const found = streams.find(({ stream }) => stream === typed.trim())
   if (found !== undefined) return found
   if (typed.trim() === '$jobs')
     throw new UsageError(
-      'there is no stream $jobs, since the feed is off: say feed: true in the connect of one process',
+      'there is no stream $jobs because the job event feed is disabled; pass { feed: true } to connect()',
     )
   const near = nearest(
     typed,
@@ -148,15 +156,16 @@ export async function findStream(store: Holdfast, typed: string): Promise<Stream
   throw new UsageError(`there is no stream ${typed}${hint}`)
 }
 
-/** The partition that is meant. */
+/** Returns the partition from `--partition`, which is optional if the stream has only one. */
 function partitionOf(flags: FlagValues, { stream, partitions }: StreamInfo): number {
   const partition = numberFlag(flags, 'partition') ?? (partitions.length === 1 ? 0 : undefined)
-  if (partition === undefined) throw new UsageError(`${stream} has ${partitions.length} partitions: say --partition`)
+  if (partition === undefined)
+    throw new UsageError(`${stream} has ${partitions.length} partitions: choose one with --partition`)
   if (partitions[partition] === undefined) throw new UsageError(`${stream} has no partition ${partition}`)
   return partition
 }
 
-async function read({ context: { flags, output }, info, stream }: Chosen): Promise<void> {
+async function read({ context: { flags, output }, info, stream }: ActionInput): Promise<void> {
   const options = { after: numberFlag(flags, 'after'), limit: numberFlag(flags, 'limit') }
   const events = await stream.read({ partition: partitionOf(flags, info), ...defined(options) })
   output.result({ events }, () => {
@@ -175,44 +184,44 @@ function findGroup({ stream, groups }: StreamInfo, typed: string): GroupInfo {
   throw new UsageError(`${stream} has no group ${typed}${near === null ? '' : `; did you mean ${near}?`}`)
 }
 
-async function lag({ context: { output }, info, words: [typed] }: Chosen): Promise<void> {
+async function lag({ context: { output }, info, words: [typed] }: ActionInput): Promise<void> {
   const groups = typed === undefined ? info.groups : [findGroup(info, typed)]
   output.result({ stream: info.stream, groups }, () => {
-    if (groups.length === 0) output.line(`Nobody reads ${info.stream} as a group.`)
-    else output.table(['GROUP', 'PARTITION', 'DONE', 'BEHIND', 'MISSED', 'CONSUMER'], groups.flatMap(lagRows))
+    if (groups.length === 0) output.line(`${info.stream} has no consumer groups.`)
+    else output.table(['GROUP', 'PARTITION', 'OFFSET', 'LAG', 'MISSED', 'CONSUMER'], groups.flatMap(lagRows))
   })
 }
 
 const lagRows = ({ group, partitions }: GroupInfo): readonly (readonly Cell[])[] =>
   partitions.map(({ partition, offset, lag: behind, missed, consumer, isStopped }) => [
     ...[group, String(partition), showNumber(offset), showNumber(behind), showNumber(missed)],
-    isStopped ? { text: `${consumer} stands still`, style: 'red' } : (consumer ?? '-'),
+    isStopped ? { text: `${consumer} (stopped)`, style: 'red' } : (consumer ?? '-'),
   ])
 
-async function reset({ context: { flags, output }, info, stream, words: [typed] }: Chosen): Promise<void> {
+async function reset({ context: { flags, output }, info, stream, words: [typed] }: ActionInput): Promise<void> {
   const to = textFlag(flags, 'to')
   if (typed === undefined || to === undefined) throw missing(streamCommand)
   const { group } = findGroup(info, typed)
   const isWhole = to === 'start' || to === 'end'
   if (isWhole && flags.partition !== undefined)
-    throw new UsageError('--partition goes with an offset; start and end are for all of them')
+    throw new UsageError('--partition requires an offset; start and end apply to all partitions')
   if (!isWhole && !/^\d+$/.test(to)) throw new UsageError(`--to: expected start, end or an offset; got '${to}'`)
   await stream.seek(group, isWhole ? to : { partition: partitionOf(flags, info), offset: Number(to) })
   const behind = await stream.lag(group)
   output.result({ stream: info.stream, group, lag: behind }, () =>
-    output.line(`${group} has ${showNumber(behind)} events of ${info.stream} before it`),
+    output.line(`the lag of ${group} on ${info.stream} is now ${showNumber(behind)} events`),
   )
 }
 
-async function prune({ context: { flags, output }, info, stream }: Chosen): Promise<void> {
+async function prune({ context: { flags, output }, info, stream }: ActionInput): Promise<void> {
   const through = numberFlag(flags, 'through')
   const olderThan = durationFlag(flags, 'older-than')
-  if (through === undefined && flags.partition !== undefined) throw new UsageError('--partition goes with --through')
+  if (through === undefined && flags.partition !== undefined) throw new UsageError('--partition requires --through')
   const place = through === undefined ? undefined : { partition: partitionOf(flags, info), offset: through }
   const options = defined({ through: place, olderThan, force: flags.force === true })
   const result = await stream.prune(options)
   output.result({ stream: info.stream, ...result }, () => {
-    output.line(`${showNumber(result.removed)} events of ${info.stream} are removed`)
+    output.line(`removed ${showNumber(result.removed)} events from ${info.stream}`)
     for (const { group, events } of result.missed)
       output.line({ text: `${group} had not acknowledged ${showNumber(events)} of them`, style: 'yellow' })
   })

@@ -1,4 +1,4 @@
-/** `holdfast tail STREAM`: shows events as they are published, until it is told to stop. */
+/** `holdfast tail STREAM` prints events as they are published, until it receives a signal. */
 import { setTimeout as pause } from 'node:timers/promises'
 import type { EventStream, StreamEvent, StreamInfo } from '../../index.ts'
 import { type Command, type CommandContext, withStore } from '../command.ts'
@@ -7,15 +7,15 @@ import { catchSignals } from '../signals.ts'
 import { findStream, showEvent } from './stream.ts'
 
 const LAST = 10
-/** Between two looks, and for each partition, which is read on its own. */
+/** The poll interval. It grows with the number of partitions, because each one is read separately. */
 const PAUSE_MS = 200
-const PAUSE_MS_A_PARTITION = 5
+const PAUSE_MS_PER_PARTITION = 5
 
 export const tailCommand: Command = {
   name: 'tail',
   usage: 'tail STREAM [--last N]',
-  summary: 'show the last events of a stream, and all that follow',
-  options: { last: { type: 'string', meaning: `of each partition, to begin with; default ${LAST}` } },
+  summary: 'print the last events of a stream and follow new ones',
+  options: { last: { type: 'string', meaning: `number of past events to show per partition; default ${LAST}` } },
   words: [1, 1],
   async run(context) {
     await withStore(context, async (store) => {
@@ -26,7 +26,7 @@ export const tailCommand: Command = {
   },
 }
 
-/** Events of one look are shown by the time at which they were published. */
+/** Polls all partitions. The events of each poll are printed in order of publication time. */
 async function follow(context: CommandContext, stream: EventStream, { partitions }: StreamInfo): Promise<void> {
   const last = numberFlag(context.flags, 'last') ?? LAST
   const seen = partitions.map(({ partition, end }) => ({ partition, after: Math.max(0, end - last) }))
@@ -43,7 +43,7 @@ async function follow(context: CommandContext, stream: EventStream, { partitions
       for (const event of events.sort(byTime)) context.output.result(event, () => showEvent(context.output, event))
       if (events.length > 0) continue
       const { signal } = stopped
-      await pause(PAUSE_MS + PAUSE_MS_A_PARTITION * seen.length, undefined, { signal }).catch(() => undefined)
+      await pause(PAUSE_MS + PAUSE_MS_PER_PARTITION * seen.length, undefined, { signal }).catch(() => undefined)
     }
   } finally {
     signals.release()

@@ -1,4 +1,6 @@
-/** Commands about topics: `topics` shows each partition, `topic` frees one that its head holds up, or changes their number. */
+/**
+ * Commands for topics. `topics` lists their partitions. `topic` unblocks a partition or changes the partition count.
+ */
 
 import { nearest } from '../../core/options/nearest.ts'
 import type { Holdfast, JobId, PartitionInfo, TopicInfo } from '../../index.ts'
@@ -12,7 +14,7 @@ import { showNumber, showSpan } from '../output/text.ts'
 export const topicsCommand: Command = {
   name: 'topics',
   usage: 'topics',
-  summary: 'list the partitions of each topic with what waits, the job in front and who runs it',
+  summary: 'list the partitions of each topic with their depth, head job and owner',
   options: {},
   words: [0, 0],
   async run(context) {
@@ -24,11 +26,11 @@ export const topicsCommand: Command = {
 
 function showTopics(output: Output, topics: readonly TopicInfo[]): void {
   if (topics.length === 0) {
-    output.line('No topics. An application names them when it connects.')
+    output.line('No topics. Declare them in the topics option of connect().')
     return
   }
   const rows = topics.flatMap(({ topic, partitions, draining }) => [
-    ...draining.map((info) => rowOf(topic, `${info.partition} (before)`, info)),
+    ...draining.map((info) => rowOf(topic, `${info.partition} (draining)`, info)),
     ...partitions.map((info) => rowOf(topic, String(info.partition), info)),
   ])
   output.table(['TOPIC', 'PARTITION', 'DEPTH', 'HEAD', 'STATE', 'AGE', 'OWNER'], rows)
@@ -50,10 +52,10 @@ const REPARTITION = 'repartition'
 export const topicCommand: Command = {
   name: 'topic',
   usage: `topic ${FAIL_HEAD} TOPIC PARTITION [--id ID] [--reason TEXT] | topic ${REPARTITION} TOPIC PARTITIONS`,
-  summary: 'end the job that holds up a partition as a dead letter, or change the number of partitions',
+  summary: 'dead-letter the job that blocks a partition, or change the number of partitions',
   options: {
     id: { type: 'string', meaning: 'only if this job is the head' },
-    reason: { type: 'string', meaning: 'kept with the job as its last error' },
+    reason: { type: 'string', meaning: "reason, stored as the job's last error" },
   },
   words: [1, 3],
   async run(context) {
@@ -67,7 +69,7 @@ export const topicCommand: Command = {
     }
     if (typed === undefined || number === undefined) throw missing(topicCommand)
     if (!/^\d+$/.test(number)) {
-      const what = action === FAIL_HEAD ? 'a partition, as holdfast topics numbers them,' : 'a number of partitions'
+      const what = action === FAIL_HEAD ? 'a partition number (see holdfast topics)' : 'a number of partitions'
       throw new UsageError(`expected ${what} after the topic; got '${number}'`)
     }
     await withStore(context, async (store) => run(context, store, await findTopic(store, typed), Number(number)))
@@ -82,16 +84,16 @@ const failHead: Action = async ({ flags, output }, store, topic, partition) => {
   const id: JobId | undefined = typed === undefined ? undefined : await findJob(store, typed)
   const failed = await store.failHead(topic, partition, defined({ id, reason: textFlag(flags, 'reason') }))
   output.result({ topic, partition, id: failed }, () =>
-    output.line({ text: failed, style: 'id' }, ' is a dead letter now; the next one starts'),
+    output.line({ text: failed, style: 'id' }, ' was dead-lettered; the next job in the partition can start'),
   )
 }
 
 const repartition: Action = async ({ flags, output, warn }, store, topic, partitions) => {
   const [flag] = ['id', 'reason'].filter((name) => flags[name] !== undefined)
-  if (flag !== undefined) throw new UsageError(`--${flag} belongs to topic ${FAIL_HEAD}`)
+  if (flag !== undefined) throw new UsageError(`--${flag} only applies to topic ${FAIL_HEAD}`)
   await store.repartition(topic, partitions)
   output.result({ topic, partitions }, () => output.line(`topic ${topic} has ${showNumber(partitions)} partitions`))
-  warn(`now tell connect of every process: topics: { '${topic}': { partitions: ${partitions} } }`)
+  warn(`now update connect() in every process: topics: { '${topic}': { partitions: ${partitions} } }`)
 }
 
 async function findTopic(store: Holdfast, typed: string): Promise<string> {

@@ -1,7 +1,7 @@
 /**
- * `holdfast work MODULE`: runs the handlers of a user's module until it is told to stop, or with `--until-empty` until nothing
- * can run. The first SIGINT or SIGTERM stops gracefully, the second ends the process at once. When too many handlers cannot be
- * stopped it says so and ends with a code other than 0: whoever supervises the process starts a fresh one.
+ * `holdfast work MODULE` runs the handlers of a module until it receives a signal or, with `--until-empty`, until no
+ * job is ready. The first SIGINT or SIGTERM starts a graceful shutdown, and the second exits immediately. If too many
+ * handlers cannot be stopped, the command exits with a non-zero code so that a supervisor restarts it.
  */
 import type { Duration, Handler, Holdfast, Worker } from '../../index.ts'
 import { type Command, type CommandContext, type ExitCode, withStore } from '../command.ts'
@@ -9,25 +9,31 @@ import { defined, durationFlag, listFlag, numberFlag } from '../input/arguments.
 import { findQueue } from '../input/find-queue.ts'
 import { loadHandlers, type ModuleOptions } from '../input/handler-module.ts'
 import { metricsAddress, withMetrics } from '../metrics-server.ts'
-import { catchSignals, endForCertain } from '../signals.ts'
+import { catchSignals, ensureExit } from '../signals.ts'
 
 export const workCommand: Command = {
   name: 'work',
   runsHandlers: true,
   usage:
     'work MODULE [--queues A,B] [--concurrency N] [--lease 30s] [--stop-deadline 20s] [--until-empty] [--metrics-port N] [--metrics-host HOST]',
-  summary: "run the handlers that a module's default export holds",
+  summary: 'start a worker with the handlers that a module exports by default',
   options: {
     queues: {
       type: 'string',
       multiple: true,
-      meaning: "the queues to take jobs from; default: those of the handlers' contracts",
+      meaning: "queues to serve; default: the queues in the handlers' job definitions",
     },
-    concurrency: { type: 'string', meaning: 'how many handlers run at once' },
-    lease: { type: 'string', meaning: 'how long a job stays with a worker that says nothing of it' },
-    'stop-deadline': { type: 'string', meaning: 'how long running jobs may go on after a signal; default 20s' },
-    'until-empty': { type: 'boolean', meaning: 'end when nothing is left that can run now' },
-    'metrics-port': { type: 'string', meaning: 'serve metrics for Prometheus on this port' },
+    concurrency: { type: 'string', meaning: 'maximum number of handlers running at once' },
+    lease: {
+      type: 'string',
+      meaning: 'lease duration; a job whose lease is not renewed in time can be claimed by another worker',
+    },
+    'stop-deadline': {
+      type: 'string',
+      meaning: 'how long running jobs can continue after SIGINT or SIGTERM; default 20s',
+    },
+    'until-empty': { type: 'boolean', meaning: 'exit when no more jobs are ready' },
+    'metrics-port': { type: 'string', meaning: 'serve Prometheus metrics on this port' },
     'metrics-host': {
       type: 'string',
       meaning: 'the address to serve metrics on; default 127.0.0.1, use 0.0.0.0 in a container',
@@ -36,7 +42,7 @@ export const workCommand: Command = {
   words: [1, 1],
   async run(context) {
     const { flags } = context
-    // Read now, so that a wrong one is not found out by the signal.
+    // Parse the deadline now, so that an invalid value fails at startup and not at shutdown.
     const deadline = durationFlag(flags, 'stop-deadline') ?? STOP_DEADLINE
     const address = metricsAddress(flags)
     const options: ModuleOptions = {
@@ -48,16 +54,16 @@ export const workCommand: Command = {
       }),
     }
     const work = flags['until-empty'] === true ? workUntilEmpty : workUntilStopped
-    // Also where it fails: until it says otherwise, a thread may be held.
-    let isHeld = Array.isArray(options.handlers) && options.handlers.some(isThread)
+    // Assume that a thread may block the exit until the worker reports otherwise. This also covers errors.
+    let mayBlockExit = Array.isArray(options.handlers) && options.handlers.some(isThread)
     try {
-      const run = (store: Holdfast): Promise<Ended> =>
+      const run = (store: Holdfast): Promise<WorkResult> =>
         withMetrics({ context, store, address }, () => work({ context, store, options, deadline }))
-      const ended = await withStore(context, run, { mayCreate: true })
-      isHeld = ended.isHeld
-      return ended.code
+      const result = await withStore(context, run, { mayCreate: true })
+      mayBlockExit = result.mayBlockExit
+      return result.code
     } finally {
-      if (isHeld) endForCertain()
+      if (mayBlockExit) ensureExit()
     }
   },
 }
@@ -69,51 +75,51 @@ interface Work {
   readonly deadline: Duration
 }
 
-interface Ended {
+interface WorkResult {
   readonly code: ExitCode
-  /** A thread inside a native call, or one that may be, keeps even `process.exit` waiting. */
-  readonly isHeld: boolean
+  /** Whether a thread may be stuck in a native call, which blocks even `process.exit`. */
+  readonly mayBlockExit: boolean
 }
 
-/** Handlers that may end, the grace of those that do not, and the last words to the store fit into the 30 s that orchestrators give. */
+/** This deadline, the grace period after it and the final acks together fit into the 30 s that orchestrators allow. */
 const STOP_DEADLINE: Duration = '20s'
 
-async function workUntilEmpty({ context, store, options, deadline }: Work): Promise<Ended> {
+async function workUntilEmpty({ context, store, options, deadline }: Work): Promise<WorkResult> {
   const signals = catchSignals()
   try {
     const running = store.runUntilEmpty(options)
-    // Closed while it runs, it rejects; that is no failure then.
+    // `runUntilEmpty` rejects if the store is closed while it runs. After a signal, that is not a failure.
     running.catch(() => undefined)
     const taken = await Promise.race([running, signals.first.then(() => null)])
     if (taken === null) await store.close({ deadline })
     if (taken === 0) for (const queue of listFlag(context.flags, 'queues') ?? []) await findQueue(context, store, queue)
     context.output.result({ taken, stopped: taken === null }, () => {
       context.output.line(
-        taken === null ? 'stopped' : `${taken} ${taken === 1 ? 'run' : 'runs'}; nothing is left that can run now`,
+        taken === null ? 'stopped' : `${taken} ${taken === 1 ? 'run' : 'runs'}; no more jobs are ready`,
       )
     })
-    return { code: 0, isHeld: options.handlers.some(isThread) }
+    return { code: 0, mayBlockExit: options.handlers.some(isThread) }
   } finally {
     signals.release()
   }
 }
 
-/** What a module exports has not been looked at yet where this is asked first. */
+/** Accepts any value, because it is first called before the module's exports are validated. */
 const isThread = (handler: Partial<Handler<never>> | null): boolean =>
   handler?.kind === 'thread' && handler.isolation?.kind !== 'process'
 
-/** Resolves with what is wrong when the worker claims nothing any more because its handlers cannot be stopped. */
+/** Resolves with the problem when the worker stops claiming jobs because its handlers cannot be stopped. */
 function whenStuck(worker: Worker, store: Holdfast): Promise<string> {
   return new Promise((resolve) => {
-    const look = async (): Promise<void> => {
+    const check = async (): Promise<void> => {
       const { claiming, store: contact, problems } = await store.health()
       if (!claiming.ok && contact.ok) resolve(problems.join('; '))
     }
-    worker.on('slotLost', () => void look())
+    worker.on('slotLost', () => void check())
   })
 }
 
-async function workUntilStopped({ context, store, options, deadline }: Work): Promise<Ended> {
+async function workUntilStopped({ context, store, options, deadline }: Work): Promise<WorkResult> {
   const signals = catchSignals()
   try {
     const worker = await store.worker(options)
@@ -126,17 +132,19 @@ async function workUntilStopped({ context, store, options, deadline }: Work): Pr
     context.bar.update({ done: 0, total: null, note: `jobs done; queues ${worker.queues.join(', ')}` })
     const problem = await Promise.race([signals.first.then(() => null), whenStuck(worker, store)])
     context.bar.clear()
-    if (problem !== null) context.warn(`the worker stops: ${problem}`)
+    if (problem !== null) context.warn(`the worker is stopping: ${problem}`)
     await worker.stop({ deadline })
     const { lostSlots } = worker
     if (lostSlots > 0)
-      context.warn(`${lostSlots} of its handlers cannot be ended; where one keeps the process, it is killed (code 137)`)
+      context.warn(
+        `${lostSlots} of the handlers cannot be stopped; if they block the exit, the process is killed (code 137)`,
+      )
     context.output.result({ workerId: worker.id, ...counts }, () => {
       context.output.line(
         `stopped: ${counts.completed} completed, ${counts.failed} failed attempts, ${counts.dead} dead-lettered`,
       )
     })
-    return { code: problem === null ? 0 : 1, isHeld: lostSlots > 0 }
+    return { code: problem === null ? 0 : 1, mayBlockExit: lostSlots > 0 }
   } finally {
     context.bar.clear()
     signals.release()

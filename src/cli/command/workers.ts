@@ -1,4 +1,4 @@
-/** `holdfast workers`: who works on the store, and how lately each was heard of. */
+/** `holdfast workers` lists the workers of the store and their last heartbeats. */
 import type { WorkerInfo } from '../../index.ts'
 import { type Command, withStore } from '../command.ts'
 import type { Cell, Output } from '../output/output.ts'
@@ -9,7 +9,7 @@ const NAMES_CHARS = 60
 export const workersCommand: Command = {
   name: 'workers',
   usage: 'workers',
-  summary: 'list the workers with their queues, their types and their last sign of life',
+  summary: 'list workers with their queues, job types and last heartbeat',
   options: {},
   words: [0, 0],
   async run(context) {
@@ -21,10 +21,10 @@ export const workersCommand: Command = {
 
 function showWorkers(output: Output, workers: readonly WorkerInfo[]): void {
   if (workers.length === 0) {
-    output.line('No workers. One starts with: holdfast work MODULE')
+    output.line('No workers. Start one with: holdfast work MODULE')
     return
   }
-  const head = ['WORKER', 'IS', 'RUNS', 'HEARD', 'UP', 'LANES', 'TYPES', 'VERSION', 'NODE']
+  const head = ['WORKER', 'STATUS', 'RUNNING', 'HEARTBEAT', 'UPTIME', 'QUEUES', 'TYPES', 'VERSION', 'NODE']
   if (workers.every(({ release }) => release === undefined)) output.table(head, workers.map(rowOf))
   else
     output.table(
@@ -41,7 +41,7 @@ function rowOf(worker: WorkerInfo): readonly Cell[] {
     `${showNumber(running)}/${showNumber(concurrency)}`,
     `${showSpan(lastBeatMs)} ago`,
     showSpan(Math.max(0, Date.now() - startedAt)),
-    // A consumer has a group of a stream, and no queue.
+    // A stream consumer has a group instead of a queue.
     namesOf([...queues, ...(worker.groups ?? [])], worker.moreQueues),
     namesOf(types, worker.moreTypes),
     version,

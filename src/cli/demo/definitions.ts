@@ -1,24 +1,30 @@
 /**
- * The job types of the demo and what they carry. All jobs of one run wait in one queue, whose name is made of the folder and
- * the number of the run, so that every process finds the same run and its counts are those of the queue.
+ * The demo's job definitions, inputs and outputs. All jobs of a run share one queue, named after the folder and the run
+ * number. Every process therefore finds the same run, and the queue's counts are the run's counts.
  */
 import { defineJob, type JobId, type JobState, retry } from '../../index.ts'
 
-/** A digest is harmless to repeat, so no number of killed processes may dead-letter it. */
-const PATIENCE = 5_000
-const patient = { retry: retry.exponential({ attempts: PATIENCE, base: '100ms', cap: '2s' }), maxCrashes: PATIENCE }
+/** A digest is idempotent, so its limits are high enough that killing the process never dead-letters it. */
+const MANY_ATTEMPTS = 5_000
+const persistent = {
+  retry: retry.exponential({ attempts: MANY_ATTEMPTS, base: '100ms', cap: '2s' }),
+  maxCrashes: MANY_ATTEMPTS,
+}
 
 export interface ScanInput {
   readonly folder: string
-  /** `tracked`: what git tracks, else all but `dist`; `walk`: every file but those of `.git` and `node_modules`. */
+  /**
+   * `tracked`: the files that git tracks or, without git, everything except `dist`. `walk`: every file outside `.git`
+   * and `node_modules`.
+   */
   readonly mode: 'tracked' | 'walk'
-  /** Absolute paths that are the demo's own: its store. */
+  /** Absolute paths to skip: the files of the demo's own store. */
   readonly skip: readonly string[]
 }
 
 export interface ScanOutput {
   readonly files: number
-  /** Distinct ids that the store gave back, the extra jobs included. */
+  /** The number of distinct job IDs that the store returned, including the extra jobs. */
   readonly accepted: number
 }
 
@@ -26,7 +32,7 @@ export interface FileInput {
   readonly folder: string
   /** Relative to the folder. */
   readonly path: string
-  /** The path as bytes when it is not UTF-8, so that `path` is only for people; else null. */
+  /** The path as bytes if it is not valid UTF-8, in which case `path` is only for display. Otherwise null. */
   readonly raw: Uint8Array | null
 }
 
@@ -59,11 +65,11 @@ export interface ExtraJob {
   readonly state: JobState
   readonly attempts: number
   readonly dlqCode: string | null
-  /** From its creation to its last start; null: it never ran. */
+  /** Time from creation to the last start. Null if the job never ran. */
   readonly waitedMs: number | null
 }
 
-/** What the report job gives back. */
+/** The output of the report job. */
 export interface RunReport {
   /** Regular files that the scan found. */
   readonly files: number
@@ -71,40 +77,40 @@ export interface RunReport {
   readonly completed: number
   /** Jobs that took more than one attempt. */
   readonly retried: number
-  /** Jobs in the dead letters: the poison, the late, and files that could not be read. */
+  /** Dead letters: the poison job, the late job and unreadable files. */
   readonly dlq: number
   /** Attempts that ended because a thread or a process died. */
   readonly crashes: number
   /** Processes that worked on the run, by their worker ids. */
   readonly workers: number
-  /** Jobs that the store had accepted, and of these how many were found in a state; the difference is lost. */
+  /** `accepted` jobs were enqueued, and `found` of them are in the store. Any difference means lost jobs. */
   readonly accepted: number
   readonly found: number
-  /** From the first start of a file to the last end, stops of all processes included. */
+  /** Time from the first file's start to the last file's finish, including time when no process was running. */
   readonly spanMs: number
   readonly totals: Sums
-  /** By bytes, the rest summed up under `other`. */
+  /** Sorted by size. The smallest extensions are grouped under `other`. */
   readonly extensions: readonly (Sums & { readonly extension: string })[]
   readonly largest: readonly LargeFile[]
   readonly extras: Readonly<Record<string, ExtraJob>>
 }
 
-export const scanJob = defineJob<ScanInput, ScanOutput>('demo.scan', patient)
-export const fileJob = defineJob<FileInput, FileDigest>('demo.file', patient)
-export const reportJob = defineJob<null, RunReport>('demo.report', patient)
+export const scanJob = defineJob<ScanInput, ScanOutput>('demo.scan', persistent)
+export const fileJob = defineJob<FileInput, FileDigest>('demo.file', persistent)
+export const reportJob = defineJob<null, RunReport>('demo.report', persistent)
 
-/** Fails twice, then succeeds. The budget is wide because killed processes take attempts too. */
+/** Fails twice, then succeeds. It allows many attempts because killing the process also uses one. */
 export const flakyJob = defineJob<{ readonly failures: number }, string>('demo.flaky', {
   retry: retry.fixed(50, '300ms'),
   maxCrashes: 50,
 })
-/** Ends its thread each time; three times in a row are enough. */
+/** Crashes its thread on every attempt, and is dead-lettered after three crashes. */
 export const poisonJob = defineJob<null>('demo.poison', { retry: retry.fixed(50, '100ms'), maxCrashes: 3 })
-/** Comes too late: its deadline has passed when it is stored. */
+/** Is enqueued with a deadline that has already passed. */
 export const lateJob = defineJob<null>('demo.late')
-export const delayedJob = defineJob<null, string>('demo.delayed', patient)
+export const delayedJob = defineJob<null, string>('demo.delayed', persistent)
 
 export const DELAY_MS = 2_000
 export const EXTRA_TYPES = [flakyJob.type, poisonJob.type, lateJob.type, delayedJob.type] as const
-/** Types whose jobs the scan enqueues; the scan and the report are the machinery of the run itself. */
+/** The types that the scan enqueues. The scan and report jobs themselves are not counted. */
 export const ACCEPTED_TYPES: readonly string[] = [fileJob.type, ...EXTRA_TYPES]

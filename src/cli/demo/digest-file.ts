@@ -1,7 +1,7 @@
 /**
- * The handler of `demo.file`, loaded in handler threads: reads one file once and gives its SHA-256, sizes and counts.
- * A file that is gone or may not be read can never be digested, so that is a permanent error. Loads nothing but Node at first,
- * because every thread pays for it.
+ * The handler of `demo.file`, which runs in a thread. It reads a file once and returns its SHA-256, sizes and counts. A
+ * missing or unreadable file is a permanent error. Only Node modules are imported up front, because every thread pays
+ * for each import.
  */
 import { createHash } from 'node:crypto'
 import { createReadStream, readFileSync, statSync } from 'node:fs'
@@ -11,18 +11,18 @@ import type { JobContext } from '../../index.ts'
 import type { FileDigest, FileInput } from './definitions.ts'
 import { absolutePath } from './path.ts'
 
-/** Below this a file is read whole; above, memory would grow with it. */
+/** Files up to this size are read at once. Larger files are streamed to bound memory use. */
 const WHOLE_BYTES_MAX = 4 * 1024 * 1024
-/** 11, the default, takes 20 times as long for a tenth less. */
+/** The default quality of 11 takes 20 times as long and saves only a tenth. */
 const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } }
-const HOPELESS = new Set(['ENOENT', 'EACCES', 'EPERM', 'EISDIR', 'ENOTDIR', 'ELOOP', 'ENAMETOOLONG', 'ENXIO'])
+const PERMANENT_CODES = new Set(['ENOENT', 'EACCES', 'EPERM', 'EISDIR', 'ENOTDIR', 'ELOOP', 'ENAMETOOLONG', 'ENXIO'])
 
 export default async function digestFile(input: FileInput, context: JobContext): Promise<FileDigest> {
   const path = absolutePath(input.folder, input.raw ?? input.path)
   try {
     return statSync(path).size <= WHOLE_BYTES_MAX ? digestWhole(path) : await digestStream(path, context.signal)
   } catch (error) {
-    if (error instanceof Error && 'code' in error && HOPELESS.has(String(error.code))) {
+    if (error instanceof Error && 'code' in error && PERMANENT_CODES.has(String(error.code))) {
       const { PermanentError } = await import('../../index.ts')
       throw new PermanentError(`${input.path} cannot be read: ${String(error.code)}`, { cause: error })
     }
@@ -61,7 +61,7 @@ async function digestStream(path: string | Buffer, signal: AbortSignal): Promise
   return { sha256: hash.digest('hex'), bytes, lines: counter.lines, words: counter.words, gzipBytes, brotliBytes }
 }
 
-/** Counts what comes out of a compressor and waits when it is behind. */
+/** Counts the output bytes of a compressor and applies backpressure. */
 class Compressed {
   readonly #stream: ReturnType<typeof createGzip> | ReturnType<typeof createBrotliCompress>
   #bytes = 0
@@ -89,7 +89,7 @@ class Compressed {
 const NEWLINE = 10
 const isBlank = (byte: number): boolean => byte === 32 || (byte >= 9 && byte <= 13)
 
-/** Counts as `wc` does in the C locale: lines are newlines, words are runs of bytes without white space. */
+/** Counts like `wc` in the C locale: lines are newlines, and words are runs of non-whitespace bytes. */
 class TextCounter {
   lines = 0
   words = 0

@@ -1,6 +1,6 @@
 /**
- * Names the regular files under a folder one by one, never the whole list at once; symbolic links are not followed.
- * What vanishes while it is read is left out; a folder that may not be read is an error of the scan.
+ * Iterates over the regular files under a folder without following symbolic links. Files that disappear during the scan
+ * are skipped. An unreadable folder fails the scan.
  */
 import { execFile } from 'node:child_process'
 import { lstat, opendir } from 'node:fs/promises'
@@ -8,13 +8,13 @@ import type { ScanInput } from './definitions.ts'
 import { absolutePath } from './path.ts'
 
 const GIT_OUTPUT_BYTES_MAX = 64 * 1024 * 1024
-const NEVER = ['.git', 'node_modules']
+const EXCLUDED = ['.git', 'node_modules']
 const ZERO = 0
 
-/** Paths relative to the folder, as bytes. */
+/** Yields paths relative to the folder, as bytes. */
 export async function* listFiles({ folder, mode, skip }: ScanInput): AsyncGenerator<Buffer> {
   const tracked = mode === 'tracked' ? await listTracked(folder) : []
-  const found = tracked.length > 0 ? tracked : walk(folder, mode === 'tracked' ? [...NEVER, 'dist'] : NEVER)
+  const found = tracked.length > 0 ? tracked : walk(folder, mode === 'tracked' ? [...EXCLUDED, 'dist'] : EXCLUDED)
   const skipped = new Set(skip)
   for await (const relative of found) {
     if (!skipped.has(String(absolutePath(folder, relative.toString()))) && (await isFile(folder, relative)))
@@ -22,7 +22,7 @@ export async function* listFiles({ folder, mode, skip }: ScanInput): AsyncGenera
   }
 }
 
-/** What git tracks under the folder; nothing when it is no checkout or git is not there. */
+/** The files that git tracks under the folder. Empty if the folder is not a checkout or git is not installed. */
 function listTracked(folder: string): Promise<readonly Buffer[]> {
   const options = { cwd: folder, encoding: 'buffer', maxBuffer: GIT_OUTPUT_BYTES_MAX } as const
   return new Promise((resolve) => {

@@ -1,6 +1,6 @@
 /**
- * The handlers of the demo. The scan repeats safely: each job has a key made of its path, so what an earlier attempt has stored
- * is found again and not made twice. Files and the poison run in threads, the rest inline.
+ * The demo's handlers. The scan is safe to retry, because each file job has an idempotency key derived from its path.
+ * The file and poison handlers run in threads, and the others run inline.
  */
 import { createHash } from 'node:crypto'
 import { type EnqueueRequest, type Handler, type Holdfast, handle, inThread, type JobContext } from '../../index.ts'
@@ -29,13 +29,13 @@ export interface DemoContext {
 export const demoHandlers: readonly Handler<DemoContext>[] = [
   handle<ScanInput, ScanInput, ScanOutput, DemoContext>(scanJob, scan),
   handle(flakyJob, (input, { attempt }) => {
-    if (attempt <= input.failures) throw new Error(`not yet: failure ${attempt} of ${input.failures}`)
-    return `worked at attempt ${attempt}`
+    if (attempt <= input.failures) throw new Error(`simulated failure ${attempt} of ${input.failures}`)
+    return `succeeded at attempt ${attempt}`
   }),
   handle(lateJob, () => {
     throw new Error('a job past its deadline was run')
   }),
-  handle(delayedJob, () => 'came when it was due'),
+  handle(delayedJob, () => 'ran after its delay'),
   handle(reportJob, (_input, { context, queue, signal }: JobContext<DemoContext>) =>
     makeReport(context.store, queue, signal),
   ),
@@ -64,7 +64,7 @@ async function scan(input: ScanInput, { context, queue, signal }: JobContext<Dem
 }
 
 function toRequest(folder: string, bytes: Buffer, queue: string): EnqueueRequest {
-  // A path may be longer than a key and hold any byte.
+  // The path is hashed because it can exceed the key length limit and contain any byte.
   const key = `file:${createHash('sha256').update(bytes).digest('hex')}`
   const input = { folder, ...readablePath(bytes) }
   return { job: fileJob as EnqueueRequest['job'], input, options: { queue, idempotencyKey: key } }

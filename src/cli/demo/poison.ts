@@ -1,4 +1,6 @@
-/** The handler of `demo.poison`: ends its own thread, as a crash in native code would. The process and its other jobs live on. */
+/**
+ * The handler of `demo.poison`. It exits its thread to simulate a crash. The process and its other jobs keep running.
+ */
 export default function poison(): never {
   process.exit(13)
 }

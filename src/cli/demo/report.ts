@@ -1,6 +1,6 @@
 /**
- * Makes the report of a run from the store alone: pages through the jobs of its queue, reads the outputs in small batches and
- * keeps only sums, so that memory does not grow with the number of files.
+ * Builds the report of a run from the store. It pages through the queue, reads outputs in small batches and keeps only
+ * totals, so memory use does not grow with the number of files.
  */
 import type { Holdfast, JobRecord } from '../../index.ts'
 import {
@@ -18,13 +18,13 @@ import {
 } from './definitions.ts'
 
 const PAGE_JOBS = 500
-/** Outputs asked for at once. */
+/** How many outputs are read concurrently. */
 const READS = 64
 const LARGEST_FILES = 5
 const EXTENSIONS_SHOWN = 12
 const EXTENSION_CHARS_MAX = 12
 
-const NOTHING: Sums = { files: 0, bytes: 0, lines: 0, words: 0, gzipBytes: 0, brotliBytes: 0 }
+const ZERO_SUMS: Sums = { files: 0, bytes: 0, lines: 0, words: 0, gzipBytes: 0, brotliBytes: 0 }
 
 const add = (sums: Sums, more: Sums): Sums => ({
   files: sums.files + more.files,
@@ -35,7 +35,7 @@ const add = (sums: Sums, more: Sums): Sums => ({
   brotliBytes: sums.brotliBytes + more.brotliBytes,
 })
 
-/** The sums of a run while they are being made. */
+/** Accumulates the totals of a run. */
 class Tally {
   completed = 0
   retried = 0
@@ -45,7 +45,7 @@ class Tally {
   readonly workers = new Set<string>()
   startedAt = Number.POSITIVE_INFINITY
   finishedAt = 0
-  totals = NOTHING
+  totals = ZERO_SUMS
   scan: ScanOutput | null = null
   largest: LargeFile[] = []
   readonly extensions = new Map<string, Sums>()
@@ -69,7 +69,7 @@ class Tally {
     const extension = extensionOf(path)
     this.completed += 1
     this.totals = add(this.totals, sums)
-    this.extensions.set(extension, add(this.extensions.get(extension) ?? NOTHING, sums))
+    this.extensions.set(extension, add(this.extensions.get(extension) ?? ZERO_SUMS, sums))
     this.largest = [...this.largest, { path, bytes: digest.bytes, sha256 }]
       .sort((a, b) => b.bytes - a.bytes)
       .slice(0, LARGEST_FILES)
@@ -115,7 +115,7 @@ function extensionOf(path: string): string {
 function topExtensions(all: ReadonlyMap<string, Sums>): RunReport['extensions'] {
   const sorted = [...all].map(([extension, sums]) => ({ extension, ...sums })).sort((a, b) => b.bytes - a.bytes)
   if (sorted.length <= EXTENSIONS_SHOWN) return sorted
-  const rest = sorted.slice(EXTENSIONS_SHOWN).reduce<Sums>(add, NOTHING)
+  const rest = sorted.slice(EXTENSIONS_SHOWN).reduce<Sums>(add, ZERO_SUMS)
   return [...sorted.slice(0, EXTENSIONS_SHOWN), { ...rest, extension: 'other' }]
 }
 
@@ -144,7 +144,7 @@ async function readJob(store: Holdfast, job: JobRecord, tally: Tally): Promise<v
   if (job.type !== fileJob.type && job.type !== scanJob.type) return
   const detail = await store.get(job.id)
   if (detail === null || !detail.hasOutput) return
-  // The types of this run wrote these values, so their shapes are known.
+  // The demo's own handlers wrote these values, so their shapes are known.
   if (job.type === fileJob.type) tally.file(detail.input as FileInput, detail.output as FileDigest)
   else tally.scan = detail.output as ScanOutput
 }

@@ -1,23 +1,23 @@
-/** What one process of the demo says in the end: the numbers of `--json`, and the same told to people. */
+/** Builds and prints the final result of the demo, as JSON or as text. */
 import type { Explanation, Stats } from '../../index.ts'
 import { JOB_STATES } from '../../index.ts'
-import { tellStory } from '../output/explanation.ts'
+import { showExplanation } from '../output/explanation.ts'
 import type { Cell, Output } from '../output/output.ts'
 import { maskStoreUrl, shorten, showBytes, showNumber, showSpan } from '../output/text.ts'
 import type { RunReport, Sums } from './definitions.ts'
 import type { Run } from './run.ts'
 
-/** The scan and the report themselves, which the queue counts too. */
-const MACHINERY_JOBS = 2
+/** The scan and report jobs, which are also in the queue's counts. */
+const CONTROL_JOBS = 2
 const PATH_CHARS = 60
 
 export interface Session {
   readonly run: Run
   readonly url: string
   readonly folder: string
-  /** Of this process, on a clock that never goes back. */
+  /** Run time of this process, on a monotonic clock. */
   readonly elapsedMs: number
-  /** Jobs of the run that had ended when this process came. */
+  /** Jobs of the run that had already finished when this process started. */
   readonly doneBefore: number
 }
 
@@ -27,7 +27,7 @@ export interface DemoResult {
   readonly folder: string
   readonly run: number
   readonly queue: string
-  /** True when the run was there already: its process was stopped, or still works on it. */
+  /** True if the run already existed, because another process was stopped or is still working on it. */
   readonly resumed: boolean
   readonly doneBefore: number
   readonly files: number
@@ -39,7 +39,7 @@ export interface DemoResult {
   /** How many worker processes shared the run. */
   readonly workers: number
   readonly accepted: number
-  /** Accepted jobs that are in no state: always 0, or Holdfast is broken. */
+  /** Accepted jobs that the store no longer has. Anything but 0 is a bug in Holdfast. */
   readonly lost: number
   readonly jobsPerSecond: number
   readonly durationMs: number
@@ -59,8 +59,8 @@ interface ResultParts {
 export function toResult({ session, report, stats }: ResultParts): DemoResult {
   const { run, url, folder, elapsedMs, doneBefore } = session
   const { accepted, found, spanMs, files, completed, ...rest } = report
-  // Counted twice, by reading every job and by the counters of the store; the worse answer counts.
-  const counted = JOB_STATES.reduce((sum, state) => sum + stats.counts[state], 0) - MACHINERY_JOBS
+  // Jobs are counted twice, by listing them and from the store's counters. The lower count is used.
+  const counted = JOB_STATES.reduce((sum, state) => sum + stats.counts[state], 0) - CONTROL_JOBS
   return {
     url: maskStoreUrl(url),
     folder,
@@ -87,15 +87,15 @@ export function toResult({ session, report, stats }: ResultParts): DemoResult {
   }
 }
 
-interface Told {
-  readonly stories: readonly (Explanation | null)[]
-  /** What other commands are told to find the same store. */
+interface ResultDetails {
+  readonly explanations: readonly (Explanation | null)[]
+  /** The flags that other commands need to open the same store. */
   readonly storeFlags: string
 }
 
-export function showResult(output: Output, result: DemoResult, { stories, storeFlags }: Told): void {
+export function showResult(output: Output, result: DemoResult, { explanations, storeFlags }: ResultDetails): void {
   const { run, resumed, doneBefore, folder } = result
-  const began = resumed ? `, gone on with after ${showNumber(doneBefore)} of its jobs` : ''
+  const began = resumed ? `, resumed after ${showNumber(doneBefore)} finished jobs` : ''
   output.line({ text: `Run ${run} of ${folder}`, style: 'bold' }, began)
   output.line('')
   showSums(output, result)
@@ -109,13 +109,13 @@ export function showResult(output: Output, result: DemoResult, { stories, storeF
     ]),
   )
   output.line('')
-  for (const story of stories) {
-    if (story === null) continue
-    tellStory(output, story)
+  for (const explanation of explanations) {
+    if (explanation === null) continue
+    showExplanation(output, explanation)
     output.line('')
   }
   showEnd(output, result)
-  // A store in memory has gone with this process.
+  // An in-memory store ends with this process, so there is nothing to open in the dashboard.
   if (result.url.includes('memory:')) return
   output.line({ text: `See it in a browser: npx holdfast dashboard${storeFlags}`, style: 'bold' })
 }
@@ -141,7 +141,7 @@ function showEnd(output: Output, result: DemoResult): void {
   const unread = failed === 0 ? '' : ` (${showNumber(failed)} could not be read)`
   output.line(
     { text: `${showNumber(completed)} of ${showNumber(files)} files digested`, style: 'green' },
-    `${unread} in ${showSpan(result.durationMs)}, ${showNumber(result.jobsPerSecond)} jobs a second`,
+    `${unread} in ${showSpan(result.durationMs)}, ${showNumber(result.jobsPerSecond)} jobs/s`,
   )
   output.line(
     `${showNumber(retried)} retried, ${showNumber(crashes)} crashes, ${showNumber(dlq)} dead letters, ${showNumber(lost)} lost`,

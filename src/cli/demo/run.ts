@@ -1,13 +1,13 @@
 /**
- * A run of the demo: found when one of the same folder has not ended, else made. All of it is in the store: the scan job that
- * starts it, its queue, and the report job whose end is its end. Two processes that start at once make the same run, since
- * they give the scan the same queue and idempotency key.
+ * Finds the unfinished demo run for a folder, or starts a new one. A run lives entirely in the store, as a scan job, a
+ * queue and a final report job. Two processes that start at the same time join the same run, because they enqueue the
+ * scan with the same queue and idempotency key.
  */
 import { createHash } from 'node:crypto'
 import type { Holdfast, JobId, JobRecord } from '../../index.ts'
 import { reportJob, type ScanInput, scanJob } from './definitions.ts'
 
-/** Ended jobs are kept this long, so a run left alone for longer cannot be counted any more and is not resumed. */
+/** Retention of finished jobs. A run is only resumed while its jobs are retained, because they must be counted. */
 export const KEEP_DAYS = 30
 const RESUME_MS_MAX = 7 * 86_400_000
 
@@ -15,7 +15,7 @@ export interface Run {
   readonly number: number
   readonly queue: string
   readonly scanId: JobId
-  /** True when the run was there already. */
+  /** True if the run already existed. */
   readonly isResumed: boolean
 }
 
@@ -30,7 +30,7 @@ export async function findOrStartRun(store: Holdfast, input: ScanInput): Promise
     queue,
     idempotencyKey: 'scan',
     metadata: { ...placeOf(input), run: number },
-    // The folder is looked at first: without it there is nothing to show.
+    // The scan runs first, because it enqueues all other jobs.
     priority: 10,
   })
   return { number, queue, scanId: handle.id, isResumed: handle.deduplicated }
@@ -62,7 +62,7 @@ async function findLatest(
   return null
 }
 
-/** A run is over when its report was made, when its scan failed for good, or when it was left alone for too long. */
+/** A run is over when its report job has finished, its scan has failed permanently, or it is too old to resume. */
 async function isOver(store: Holdfast, scan: JobRecord): Promise<boolean> {
   if (scan.state === 'dlq' || scan.state === 'cancelled' || Date.now() - scan.createdAt > RESUME_MS_MAX) return true
   const { jobs } = await store.list({

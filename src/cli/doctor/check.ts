@@ -1,17 +1,17 @@
-/** One thing that the doctor has looked at, and what to do about it. */
+/** The result of one `doctor` check, with advice on how to fix a problem. */
 export interface Check {
   readonly name: string
   readonly status: 'ok' | 'note' | 'wrong'
   readonly found: string
-  /** null: nothing to do. */
+  /** Null if no action is needed. */
   readonly advice: string | null
 }
 
 export const ok = (name: string, found: string): Check => ({ name, status: 'ok', found, advice: null })
-/** Worth reading, harms nothing. */
+/** An informational finding that does not affect the exit code. */
 export const note = (name: string, found: string, advice: string): Check => ({ name, status: 'note', found, advice })
-/** The command ends with 1. */
+/** A problem that makes the command exit with 1. */
 export const wrong = (name: string, found: string, advice: string): Check => ({ name, status: 'wrong', found, advice })
 
-/** Runs a check; one that throws is wrong. */
+/** Runs a check and reports it as `wrong` if it throws. */
 export type Attempt = (name: string, check: () => Promise<Check>) => Promise<Check>

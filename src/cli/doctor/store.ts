@@ -1,4 +1,7 @@
-/** What the doctor looks at in a store: how it is reached and set up. The trial job that proves writing leaves nothing behind. */
+/**
+ * The `doctor` checks of the store's connection and configuration. The write check uses a test job and removes it
+ * again.
+ */
 import { type Health, type Holdfast, isHoldfastError } from '../../index.ts'
 import { type CommandContext, existingOnly, OpenError, openStore } from '../command.ts'
 import { describeError } from '../failure.ts'
@@ -6,7 +9,9 @@ import { maskStoreUrl, showBytes, showSpan } from '../output/text.ts'
 import { type Attempt, type Check, note, ok, wrong } from './check.ts'
 import { checkWork, TRIAL_QUEUE } from './work.ts'
 
-/** Leases and delays go by the store's clock; a time that a producer gives goes by its own. */
+/**
+ * Clock skew thresholds. Leases and delays use the store's clock, but absolute times come from the producer's clock.
+ */
 const CLOCK_NOTE_MS = 1_000
 const CLOCK_WRONG_MS = 60_000
 
@@ -41,25 +46,27 @@ export async function checkStore(context: CommandContext, url: string): Promise<
 
 function openAdvice(url: string, cause: unknown): string {
   const code = isHoldfastError(cause) ? cause.code : ''
-  if (code === 'DEPENDENCY_MISSING') return 'do what the message says'
-  if (!/^(?:rediss?|postgres(?:ql)?)\b/.test(url)) return 'mend the path, the rights or the file, or restore a backup'
-  if (code === 'STORE_FULL') return 'give the server more room, or let workers that are running drain it'
-  if (code === 'UNSUPPORTED' || code === 'STORE_SCHEMA_TOO_NEW') return 'do what the message says'
-  if (code === 'STORE_DENIED') return 'mend the user or password, or grant what the message names (docs/operations.md)'
-  return 'start the server, or mend the host, port or TLS of the URL'
+  if (code === 'DEPENDENCY_MISSING') return 'follow the instructions in the error message'
+  if (!/^(?:rediss?|postgres(?:ql)?)\b/.test(url))
+    return 'check the path, its permissions and the file, or restore a backup'
+  if (code === 'STORE_FULL') return 'give the server more memory or disk space, or let running workers drain it'
+  if (code === 'UNSUPPORTED' || code === 'STORE_SCHEMA_TOO_NEW') return 'follow the instructions in the error message'
+  if (code === 'STORE_DENIED')
+    return 'check the user and password, or grant the permission named in the error (docs/operations.md)'
+  return 'start the server, or check the host, port and TLS settings in the URL'
 }
 
 const attempt: Attempt = async (name, check) => {
   try {
     return await check()
   } catch (error) {
-    return wrong(name, describeError(error).line, 'mend the store; the message says what it refuses')
+    return wrong(name, describeError(error).line, 'fix the store error shown above')
   }
 }
 
 function checkHealth({ store }: Health): Check {
-  if (store.ok) return ok('store opens', `${store.name}, answers in ${showSpan(store.latencyMs ?? 0)}`)
-  return wrong('store opens', store.error ?? 'it does not answer', 'see the message; the store must answer first')
+  if (store.ok) return ok('store opens', `${store.name}, responds in ${showSpan(store.latencyMs ?? 0)}`)
+  return wrong('store opens', store.error ?? 'no response', 'fix the connection error shown above')
 }
 
 function checkOffset({ store: { clockAheadMs, latencyMs } }: Health): readonly Check[] {
@@ -67,31 +74,31 @@ function checkOffset({ store: { clockAheadMs, latencyMs } }: Health): readonly C
   const offMs = Math.abs(clockAheadMs)
   const found =
     offMs <= Math.max(50, latencyMs ?? 0)
-      ? 'the same as here'
+      ? 'in sync with this machine'
       : `${showSpan(offMs)} ${clockAheadMs > 0 ? 'ahead of' : 'behind'} this machine`
-  const advice = 'run a time service on both: run times and deadlines that producers give are by their clocks'
+  const advice = 'synchronize both clocks with NTP: producers compute run times and deadlines from their own clocks'
   if (offMs >= CLOCK_WRONG_MS) return [wrong('clock of the store', found, advice)]
   return [offMs >= CLOCK_NOTE_MS ? note('clock of the store', found, advice) : ok('clock of the store', found)]
 }
 
-/** What to say of a server that has no disk. */
-export const NOTHING_KEPT =
-  'jobs do not outlive the server: on Redis set appendonly yes, appendfsync always and maxmemory-policy noeviction, or say what your host promises by durability=WORD in the URL'
+/** Advice for a server without persistence. */
+export const NO_PERSISTENCE_ADVICE =
+  "jobs are lost when the server restarts: on Redis, set appendonly yes, appendfsync always and maxmemory-policy noeviction, or declare your host's guarantee with durability=WORD in the URL"
 
-/** Whoever opens a store without a file has asked for one that keeps nothing; a server that keeps nothing is a mistake. */
+/** An in-memory store is non-durable by choice, so it gets a note. A non-durable server is a misconfiguration. */
 function checkDurability({ capabilities: { durability } }: Holdfast, url: string): Check {
   switch (durability) {
     case 'none':
       return /memory/.test(url) && !/^(?:redis|postgres)/.test(url)
-        ? note('durability', durability, 'jobs do not outlive this process; sqlite:PATH keeps them')
-        : wrong('durability', durability, NOTHING_KEPT)
+        ? note('durability', durability, 'jobs are lost when this process exits; use sqlite:PATH to persist them')
+        : wrong('durability', durability, NO_PERSISTENCE_ADVICE)
     case 'process':
-      return wrong('durability', durability, 'a crash of the machine may destroy the database: set fsync = on')
+      return wrong('durability', durability, 'a machine crash can corrupt the database: set fsync = on')
     case 'everysec':
       return note(
         'durability',
         durability,
-        'a crash of the server may lose its last second or two; appendfsync always (Redis) or synchronous_commit = on (PostgreSQL) loses nothing',
+        'a server crash can lose the last one or two seconds of writes; to prevent that, set appendfsync always (Redis) or synchronous_commit = on (PostgreSQL)',
       )
     default:
       return ok('durability', durability)
@@ -102,18 +109,17 @@ function checkRights({ store: { details } }: Health, url: string): readonly Chec
   const { missingRights, missingStreamRights = '' } = details
   if (typeof missingRights !== 'string') return []
   const advice = url.startsWith('redis')
-    ? 'ACL SETUSER NAME with these, and the key patterns of docs/keyspace.md'
+    ? 'grant these with ACL SETUSER NAME, along with the key patterns in docs/keyspace.md'
     : 'GRANT these to the role, or run holdfast migrate --role NAME as the owner'
   const found =
-    missingRights === '' ? ok('rights', 'all that are needed') : wrong('rights', `missing: ${missingRights}`, advice)
+    missingRights === ''
+      ? ok('rights', 'all required permissions granted')
+      : wrong('rights', `missing: ${missingRights}`, advice)
   if (missingStreamRights === '') return [found]
-  return [
-    found,
-    note('rights for streams', `missing: ${missingStreamRights}`, `only where streams are used: ${advice}`),
-  ]
+  return [found, note('rights for streams', `missing: ${missingStreamRights}`, `only needed for streams: ${advice}`)]
 }
 
-/** What the store tells of itself; names and values that are known to be bad are judged, the rest is shown. */
+/** Lists the details that the store reports about itself, and flags values that are known to be unsafe. */
 function checkDetails({
   missingRights: _,
   missingStreamRights: __,
@@ -123,7 +129,7 @@ function checkDetails({
     const text = /bytes$/i.test(name) && typeof value === 'number' ? showBytes(value) : maskStoreUrl(String(value))
     const low = text.toLowerCase()
     if (name === 'journalMode' && low !== 'wal' && low !== 'memory')
-      return wrong(name, text, 'the journal must be WAL; open the file once with a process that may write it')
+      return wrong(name, text, 'the journal mode must be WAL; open the file once from a process with write access')
     if (name === 'synchronous' && !['full', 'extra', '2', '3'].includes(low))
       return wrong(name, text, 'commits would not survive a power cut; synchronous must be FULL')
     if (/integrity|quickCheck/i.test(name) && low !== 'ok' && low !== 'true')
@@ -132,9 +138,9 @@ function checkDetails({
   })
 }
 
-/** A job that nobody can claim is stored, cancelled and so removed; with `keepCancelled: 0` nothing of it is left. */
+/** Enqueues a delayed job that no worker can claim, then cancels it. With `keepCancelled: 0`, that removes it. */
 async function checkWritable(store: Holdfast): Promise<Check> {
   const trial = await store.enqueue('holdfast.doctor', null, { queue: TRIAL_QUEUE, delay: '1d' })
   await store.cancel(trial.id)
-  return ok('writable', 'a trial job was stored and removed')
+  return ok('writable', 'a test job was stored and removed')
 }

@@ -1,4 +1,6 @@
-/** What the doctor looks at in the work itself: who does it, what waits for nobody, leases that ran out, dead letters. */
+/**
+ * The `doctor` checks of the workload: workers, queues and schedules without a worker, expired leases and dead letters.
+ */
 import { type Holdfast, type QueueStats, type ScheduleInfo, VERSION, type WorkerInfo } from '../../index.ts'
 import { showNumber, showSpan } from '../output/text.ts'
 import { type Attempt, type Check, note, ok, wrong } from './check.ts'
@@ -7,13 +9,13 @@ const EXPIRED_LONG_MS = 60_000
 const WAITED_LONG_MS = 60_000
 const CLOCK_BACK_MS = 60_000
 const PAGES_MAX = 20
-/** Enough to see past the trial jobs of several doctors. */
+/** Enough to skip the test jobs of several concurrent `doctor` runs. */
 const NEWEST_MAX = 10
 const NAMES_MAX = 5
-/** Of the trial job, which comes and goes while the rest is looked at. */
+/** The queue of the test job. The other checks run concurrently with the write check, so they ignore this queue. */
 export const TRIAL_QUEUE = 'holdfast.doctor'
 
-/** All at once, so that a store that answers nothing is told of after one deadline. `now` is the store's. */
+/** Runs the checks concurrently, so that an unresponsive store costs only one timeout. `now` is the store's time. */
 export function checkWork(store: Holdfast, now: number, attempt: Attempt): readonly Promise<Check>[] {
   const workers = store.workers()
   return [
@@ -33,8 +35,8 @@ function checkWorkers(workers: readonly WorkerInfo[]): Check {
   const silent = workers.filter(({ isAlive }) => !isAlive)
   const found = `${showNumber(workers.length - silent.length)} live`
   if (silent.length === 0) return ok('workers', found)
-  const text = `${found}, ${showNumber(silent.length)} not heard of: ${names(silent.map(({ id }) => id))}`
-  return note('workers', text, 'they died, hang, or cannot reach the store: look at their processes and hosts')
+  const text = `${found}, ${showNumber(silent.length)} without a recent heartbeat: ${names(silent.map(({ id }) => id))}`
+  return note('workers', text, 'these workers crashed, hang or cannot reach the store: check their processes and hosts')
 }
 
 function checkVersions(workers: readonly WorkerInfo[]): Check {
@@ -42,11 +44,11 @@ function checkVersions(workers: readonly WorkerInfo[]): Check {
     workers.filter(({ isAlive, version }) => isAlive && version !== VERSION).map((each) => each.version),
   )
   if (others.size === 0) return ok('versions', `holdfast ${VERSION}`)
-  const text = `holdfast ${VERSION} here, live workers with ${names([...others].sort())}`
-  return note('versions', text, 'in a rolling upgrade that passes; else bring all processes to one version')
+  const text = `this is holdfast ${VERSION}, but live workers run ${names([...others].sort())}`
+  return note('versions', text, 'expected during a rolling upgrade; otherwise run the same version in all processes')
 }
 
-/** A queue that is paused waits because somebody wants it to. */
+/** A paused queue is waiting on purpose, so it only gets a note. */
 function checkQueues(all: readonly QueueStats[], workers: readonly WorkerInfo[]): Check {
   const queues = all
     .filter(({ queue }) => queue !== TRIAL_QUEUE)
@@ -57,28 +59,28 @@ function checkQueues(all: readonly QueueStats[], workers: readonly WorkerInfo[])
   const live = workers.filter(({ isAlive, isStopping }) => isAlive && !isStopping)
   const isServed = (queue: string): boolean => live.some((each) => each.queues.includes(queue) || each.moreQueues > 0)
   const waiting = queues.filter(({ paused, ready }) => !paused && ready > 0)
-  const lonely = waiting.filter(({ queue }) => !isServed(queue))
+  const unserved = waiting.filter(({ queue }) => !isServed(queue))
   const paused = queues.filter((queue) => queue.paused && queue.ready > 0)
-  if (lonely.length > 0) {
-    const text = `no live worker for ${names(lonely.map(({ queue, ready }) => `${queue} (${showNumber(ready)} ready)`))}`
-    const oldestMs = Math.max(...lonely.map(({ oldestReadyMs }) => oldestReadyMs ?? 0))
+  if (unserved.length > 0) {
+    const text = `no live worker for ${names(unserved.map(({ queue, ready }) => `${queue} (${showNumber(ready)} ready)`))}`
+    const oldestMs = Math.max(...unserved.map(({ oldestReadyMs }) => oldestReadyMs ?? 0))
     const make = oldestMs > WAITED_LONG_MS ? wrong : note
-    return make('lanes', `${text}, the oldest since ${showSpan(oldestMs)}`, 'start workers for these queues')
+    return make('lanes', `${text}; the oldest job has waited ${showSpan(oldestMs)}`, 'start workers for these queues')
   }
-  if (paused.length === 0) return ok('lanes', `${showNumber(queues.length)}, none with ready jobs and no worker`)
+  if (paused.length === 0) return ok('lanes', `${showNumber(queues.length)}, none waiting for a worker`)
   const text = `paused with ready jobs: ${names(paused.map(({ queue, ready }) => `${queue} (${showNumber(ready)})`))}`
-  return note('lanes', text, 'holdfast resume QUEUE when what they were paused for is over')
+  return note('lanes', text, 'run holdfast resume QUEUE when the pause is no longer needed')
 }
 
-/** Any live worker fires them. With one a tick that has come may still wait, for a run to end. */
+/** Any live worker fires schedules. If there is one, an overdue tick may just be waiting for the previous run. */
 function checkSchedules(all: readonly ScheduleInfo[], workers: readonly WorkerInfo[], now: number): Check {
   const late = all.filter(({ nextAt }) => nextAt !== null && nextAt < now)
   if (late.length === 0 || workers.some(({ isAlive }) => isAlive))
-    return ok('schedules', `${showNumber(all.length)}, none that waits for a worker`)
+    return ok('schedules', `${showNumber(all.length)}, none waiting for a worker`)
   const longestMs = Math.max(...late.map(({ nextAt }) => now - (nextAt ?? now)))
   const make = longestMs > WAITED_LONG_MS ? wrong : note
-  const text = `no live worker fires ${names(late.map(({ id }) => id))}, due since ${showSpan(longestMs)}`
-  return make('schedules', text, 'start a worker of any kind')
+  const text = `no live worker to fire ${names(late.map(({ id }) => id))}, overdue by ${showSpan(longestMs)}`
+  return make('schedules', text, 'start a worker for any queue')
 }
 
 async function checkLeases(store: Holdfast, now: number): Promise<Check> {
@@ -100,8 +102,8 @@ async function checkLeases(store: Holdfast, now: number): Promise<Check> {
   }
   const found = `${showNumber(running)} running, ${showNumber(expired)} with an expired lease`
   if (expired === 0) return ok('leases', found)
-  const advice = 'their workers died and no other took them back: start a worker, or run holdfast maintain'
-  const text = `${found}, the oldest since ${showSpan(longestMs)}`
+  const advice = 'their workers are gone and the jobs have not been recovered: start a worker, or run holdfast maintain'
+  const text = `${found}; the oldest expired ${showSpan(longestMs)} ago`
   return longestMs > EXPIRED_LONG_MS ? wrong('leases', text, advice) : note('leases', text, advice)
 }
 
@@ -112,14 +114,14 @@ async function checkNewest(store: Holdfast, now: number): Promise<Check> {
   const aheadMs = newest.createdAt - now
   const found = new Date(newest.createdAt).toISOString()
   if (aheadMs <= CLOCK_BACK_MS) return ok('newest job', found)
-  const advice = 'the clock of the store was set back; compare it with others'
+  const advice = "the store's clock was set back; check its time settings"
   return wrong('newest job', `${found}, ${showSpan(aheadMs)} ahead of the store's clock`, advice)
 }
 
 async function checkDeadLetters(store: Holdfast): Promise<Check> {
   const { counts } = await store.stats()
   if (counts.dlq === 0) return ok('dead letters', 'none')
-  const advice = 'look at them with holdfast dlq, mend the cause, then holdfast replay ID'
+  const advice = 'list them with holdfast dlq, fix the cause, then run holdfast replay ID'
   return note('dead letters', showNumber(counts.dlq), advice)
 }
 

@@ -1,12 +1,12 @@
 /**
- * Reads the command line: finds the command, parses its flags strictly, and turns flag text into values.
- * Everything wrong is a `UsageError` of one line; ranges and names are left to the library, which knows its limits.
+ * Parses the command line: finds the command, parses its flags strictly and converts their values. Invalid input throws
+ * a one-line `UsageError`. The library validates ranges and names, because it knows the limits.
  */
 import { type ParseArgsConfig, parseArgs } from 'node:util'
 import { nearest } from '../../core/options/nearest.ts'
 import { type JobState, parseDuration } from '../../index.ts'
 
-/** What the user typed cannot be done; shown as one line, exit code 2. */
+/** Invalid command-line input. It is shown as one line, with exit code 2. */
 export class UsageError extends Error {
   override readonly name = 'UsageError'
 }
@@ -17,12 +17,12 @@ export type OptionTable = NonNullable<ParseArgsConfig['options']>
 interface FlagRule {
   readonly type: 'string' | 'boolean'
   readonly multiple?: true
-  /** What `holdfast help COMMAND` says of it, in one line. */
+  /** The one-line description in `holdfast help COMMAND`. */
   readonly meaning: string
 }
 export type FlagValues = Readonly<Record<string, string | boolean | undefined>>
 
-/** What every command takes. */
+/** Flags that every command accepts. */
 const GLOBAL_OPTIONS = {
   url: { type: 'string' },
   namespace: { type: 'string' },
@@ -33,14 +33,14 @@ const GLOBAL_OPTIONS = {
 const FRONT_OPTIONS: OptionTable = { ...GLOBAL_OPTIONS, version: { type: 'boolean', short: 'v' } }
 
 export interface FoundCommand {
-  /** null: none was given. */
+  /** Null if no command was given. */
   readonly name: string | null
   readonly rest: readonly string[]
   readonly wantsVersion: boolean
   readonly wantsHelp: boolean
 }
 
-/** The first word that is not a flag is the command; flags may stand before it. */
+/** The command is the first argument that is not a flag. Flags can come before it. */
 export function findCommand(argv: readonly string[]): FoundCommand {
   const { tokens, values } = parseArgs({
     args: [...argv],
@@ -60,9 +60,9 @@ export function findCommand(argv: readonly string[]): FoundCommand {
 export interface ArgumentRule {
   readonly usage: string
   readonly options: Readonly<Record<string, FlagRule>>
-  /** How many words besides the flags. */
+  /** The allowed number of positional arguments. */
   readonly words: readonly [min: number, max: number]
-  /** The one word may be given as this flag too, which other commands have. */
+  /** A flag that can replace the single positional argument, for consistency with other commands. */
   readonly wordFlag?: 'queue' | 'id'
 }
 
@@ -75,7 +75,7 @@ export function parseArguments(args: readonly string[], rule: ArgumentRule): Par
   const { wordFlag } = rule
   const word: OptionTable = wordFlag === undefined ? {} : { [wordFlag]: { type: 'string' } }
   const { values, positionals } = parseStrictly(args, { ...GLOBAL_OPTIONS, ...rule.options, ...word }, rule.usage)
-  // A list may be given piece by piece.
+  // A list flag can be repeated. Its values are joined with commas.
   const flags = Object.fromEntries(
     Object.entries(values).map(([name, value]) => [name, Array.isArray(value) ? value.join(',') : value]),
   )
@@ -85,14 +85,14 @@ export function parseArguments(args: readonly string[], rule: ArgumentRule): Par
   const [min, max] = rule.words
   if (positionals.length < min) throw missing(rule)
   if (positionals.length > max) {
-    const advice = positionals.some((word) => /^[{[]/.test(word)) ? "; JSON stands in quotes: '{…}'" : ''
+    const advice = positionals.some((word) => /^[{[]/.test(word)) ? "; put JSON in quotes: '{…}'" : ''
     throw new UsageError(`unexpected argument '${positionals[max] ?? ''}'${advice}; usage: holdfast ${rule.usage}`)
   }
   return { flags, words: positionals }
 }
 
 export const missing = ({ usage }: Pick<ArgumentRule, 'usage'>): UsageError =>
-  new UsageError(`something is missing; usage: holdfast ${usage}`)
+  new UsageError(`missing argument; usage: holdfast ${usage}`)
 
 function parseStrictly(args: readonly string[], options: OptionTable, usage: string) {
   const end = args.indexOf('--')
@@ -108,7 +108,7 @@ function parseStrictly(args: readonly string[], options: OptionTable, usage: str
   }
 }
 
-/** What the same thing is called in other commands and in the library. */
+/** Groups of interchangeable flag names: the names used by other commands and the library, and deprecated names. */
 const SAME_FLAGS = [
   ['queue', 'lane', 'lanes', 'queues'],
   ['key', 'idempotency-key'],
@@ -116,7 +116,7 @@ const SAME_FLAGS = [
   ['meta', 'metadata'],
 ] as const
 
-/** `--queues` where the command says `--queue`, `--runAt` where it says `--run-at`. */
+/** Maps an alias to the command's own flag, such as `--queues` to `--queue` or `--runAt` to `--run-at`. */
 function toKnownName(arg: string, options: OptionTable): string {
   const [, typed = '', value = ''] = /^--([A-Za-z-]+)(=.*)?$/s.exec(arg) ?? []
   if (typed === '' || Object.hasOwn(options, typed)) return arg
@@ -126,7 +126,7 @@ function toKnownName(arg: string, options: OptionTable): string {
   return known === undefined ? arg : `--${known}${value}`
 }
 
-/** `--priority -5` reads as two flags to the parser, so a negative number is joined to the flag before it. */
+/** The parser reads `--priority -5` as two flags, so a negative number is joined to the flag before it. */
 function joinNegative(args: readonly string[], options: OptionTable): string[] {
   const joined: string[] = []
   for (const arg of args) {
@@ -143,7 +143,7 @@ export function textFlag(flags: FlagValues, name: string): string | undefined {
   return typeof value === 'string' ? value : undefined
 }
 
-/** Of a queue or namespace, in which no spaces can be. */
+/** Reads and trims a name, such as a queue or namespace, which cannot contain spaces. */
 export const nameFlag = (flags: FlagValues, name: string): string | undefined => textFlag(flags, name)?.trim()
 
 export function numberFlag(flags: FlagValues, name: string): number | undefined {
@@ -160,11 +160,11 @@ export function durationFlag(flags: FlagValues, name: string): number | undefine
   return text === undefined ? undefined : readDuration(text, `--${name}`)
 }
 
-/** Milliseconds; digits alone are that. */
+/** Parses a duration to milliseconds. A bare number is already in milliseconds. */
 export const readDuration = (text: string, field: string): number =>
   parseDuration(BARE_NUMBER.test(text) ? Number(text) : text, field)
 
-/** Flags that hold a duration; where it stands. */
+/** Flags that contain a duration, each with a pattern that extracts it. */
 const DURATIONS = {
   delay: /^(.*)$/,
   over: /^(.*)$/,
@@ -176,7 +176,7 @@ const DURATIONS = {
   'enqueue-rate': /^\d+\/([^/]*)/,
 }
 
-/** What to say of durations without a unit, which most people mean in seconds; null: nothing. */
+/** Returns a warning if a duration has no unit, because people usually mean seconds. Otherwise returns null. */
 export function adviceOnDurations(flags: FlagValues): string | null {
   const bare = Object.entries(DURATIONS).flatMap(([name, place]) => {
     const text = place.exec(textFlag(flags, name) ?? '')?.[1] ?? ''
@@ -185,14 +185,16 @@ export function adviceOnDurations(flags: FlagValues): string | null {
   const [first] = bare
   if (first === undefined) return null
   const names = bare.map(({ name }) => `--${name}`).join(', ')
-  return `${names}: digits alone are milliseconds; for seconds write ${first.text}s`
+  return `${names}: a number without a unit means milliseconds; for seconds, write ${first.text}s`
 }
 
-/** Digits alone are epoch milliseconds; a duration counts from now; the library checks the rest. */
+/**
+ * Reads a time. A bare number is epoch milliseconds, a duration counts from now, and the library parses anything else.
+ */
 export const instantFlag = (flags: FlagValues, name: string): string | number | undefined =>
   readInstant(textFlag(flags, name), (text) => Date.now() + parseDuration(text.replace(/^(?:in |\+)/, '')))
 
-/** The same, a duration being so long ago. */
+/** Like `instantFlag`, but a duration counts back from now. */
 export const pastFlag = (flags: FlagValues, name: string): string | number | undefined =>
   readInstant(textFlag(flags, name), (text) => Date.now() - parseDuration(text.replace(/^-| ago$/g, '')))
 
@@ -214,11 +216,11 @@ export function listFlag(flags: FlagValues, name: string): readonly string[] | u
     .map((item) => item.trim())
 }
 
-/** States as people type them; the library checks the names. */
+/** Normalizes the case and hyphens of state names. The library validates them. */
 export const statesFlag = (flags: FlagValues, name: string): readonly JobState[] | undefined =>
   listFlag(flags, name)?.map((state) => state.toLowerCase().replaceAll('-', '_') as JobState)
 
-/** Leaves out what is undefined, as `exactOptionalPropertyTypes` wants it. */
+/** Drops undefined properties, as `exactOptionalPropertyTypes` requires. */
 export function defined<T extends object>(values: T): { [K in keyof T]?: Exclude<T[K], undefined> } {
   return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined)) as {
     [K in keyof T]?: Exclude<T[K], undefined>

@@ -1,19 +1,19 @@
 /**
- * The job that somebody means: by its id, by the id without its queue, or by the last letters of it, which tables highlight. Every command
- * that takes an id asks here.
+ * Resolves a typed job ID for every command that takes one. It accepts a full ID, an ID without its queue, or the last
+ * characters of an ID, which tables highlight.
  */
 import type { Holdfast, JobId } from '../../index.ts'
 import { UsageError } from './arguments.ts'
 
-/** The letters of an id, at least as many as tables highlight; a queue may stand before them. */
+/** An optional queue, then at least as many ID characters as tables highlight. */
 const TYPED = /^(?:([^/]+)\/)?([0-9A-HJKMNP-TV-Z]{6,26})$/i
 const ID_CHARS = 26
-/** Letters at the end of an id are found by reading it: so many of the newest jobs are looked at. */
+/** Finding an ID by its suffix needs a scan, which is limited to this many pages of the newest jobs. */
 const PAGES_MAX = 20
 const PAGE_JOBS = 500
 const SHOWN_MAX = 4
 
-/** What is no part of an id is given back as it is: the library says that no job has it. */
+/** Text that matches no job is returned unchanged, so that the library reports the job as not found. */
 export async function findJob(store: Holdfast, typed: string): Promise<JobId> {
   const text = typed.trim()
   const [, queue, letters] = TYPED.exec(text) ?? []

@@ -1,13 +1,13 @@
-/** Says what is odd about a queue that somebody typed: it is not there, or only in other letters. Every command that takes a queue asks here. */
+/** Checks a typed queue name for every command that takes one. It reports unknown queues and likely typos. */
 
 import { nearest } from '../../core/options/nearest.ts'
 import type { Holdfast } from '../../index.ts'
 import type { CommandContext } from '../command.ts'
 import { UsageError } from './arguments.ts'
 
-/** The names of all queues that the store knows of; null: this is one of them. */
+/** Returns the names of all known queues, or null if `queue` is one of them. */
 async function othersThan(store: Holdfast, queue: string): Promise<readonly string[] | null> {
-  // One job is found faster than all queues are counted. It also checks the name.
+  // Listing one job is faster than counting all queues, and it also validates the name.
   const { jobs } = await store.list({ queue, limit: 1 })
   if (jobs.length > 0) return null
   const [queues, policies, workers] = await Promise.all([store.queues(), store.policies(), store.workers()])
@@ -15,15 +15,16 @@ async function othersThan(store: Holdfast, queue: string): Promise<readonly stri
   return names.includes(queue) ? null : names
 }
 
-const twinOf = (queue: string, names: readonly string[]): string | undefined =>
+const caseVariantOf = (queue: string, names: readonly string[]): string | undefined =>
   names.find((name) => name.toLowerCase() === queue.toLowerCase())
 
-/** One of a series, such as `mail-2` beside `mail-1`, is no slip. */
+/** A name that differs only in its digits, such as `mail-2` next to `mail-1`, is not a typo. */
 const isOfSeries = (queue: string, name: string): boolean => queue.replace(/\d+/g, '0') === name.replace(/\d+/g, '0')
 
 /**
- * The queue, which need not be there yet: limits and pauses may be set before its first job. One that differs from another in nothing but
- * capitals is a slip; for a command that has `--create` also one that is near to another, unless that flag says that it is not.
+ * Returns the queue name. The queue need not exist, because limits and pauses can be set before its first job. A name
+ * that differs from an existing one only in case is rejected as a typo. Commands with a `--create` flag also reject
+ * similar names, unless that flag is set.
  */
 export async function findQueue(
   { flags, warn }: CommandContext,
@@ -34,10 +35,10 @@ export async function findQueue(
   const queue = typed.trim()
   const others = flags.create === true ? null : await othersThan(store, queue)
   if (others === null) return queue
-  const twin = twinOf(queue, others)
-  const near = twin ?? nearest(queue, others)
-  if (twin !== undefined || (hasCreate && near !== null && !isOfSeries(queue, near))) {
-    const advice = hasCreate ? ' --create takes it as it is' : ''
+  const variant = caseVariantOf(queue, others)
+  const near = variant ?? nearest(queue, others)
+  if (variant !== undefined || (hasCreate && near !== null && !isOfSeries(queue, near))) {
+    const advice = hasCreate ? ' Pass --create to use the name anyway' : ''
     throw new UsageError(`there is no queue ${queue}; did you mean ${near}?${advice}`)
   }
   const hint = near === null ? await scheduleHint(store, queue) : `; did you mean ${near}?`
@@ -45,16 +46,22 @@ export async function findQueue(
   return queue
 }
 
-/** `pause nightly` stops a queue, also where `nightly` is only a schedule. */
+/** `pause nightly` pauses a queue, even if the user meant the schedule `nightly`. */
 async function scheduleHint(store: Holdfast, name: string): Promise<string> {
   if (!store.capabilities.schedules) return ''
   const isSchedule = (await store.schedules({ next: 0 })).some(({ id }) => id === name)
-  return isSchedule ? `; for the schedule ${name} there is holdfast schedule` : ''
+  return isSchedule ? `; to manage the schedule ${name}, use holdfast schedule` : ''
 }
 
-/** For commands that store a job, which is how queues begin. What is wrong with the name they say themselves. */
-export async function warnOfTwin({ warn }: CommandContext, store: Holdfast, queue: string | undefined): Promise<void> {
+/**
+ * For commands that enqueue a job and may thereby create a queue. An invalid name is left for the enqueue to report.
+ */
+export async function warnOfCaseTypo(
+  { warn }: CommandContext,
+  store: Holdfast,
+  queue: string | undefined,
+): Promise<void> {
   const others = queue === undefined ? null : await othersThan(store, queue).catch(() => null)
-  const twin = twinOf(queue ?? '', others ?? [])
-  if (twin !== undefined) warn(`queue ${queue} is new; did you mean ${twin}?`)
+  const variant = caseVariantOf(queue ?? '', others ?? [])
+  if (variant !== undefined) warn(`queue ${queue} is new; did you mean ${variant}?`)
 }

@@ -1,33 +1,34 @@
 /**
- * The input of a new job as it was typed, piped in, or printed by `job ID --json`. The whole record of a job of the same type stands for its
- * input: no handler is meant to get a record of its own kind.
+ * Reads the input of a new job from an argument, standard input or a file. If the JSON is a whole job record of the
+ * same type, as printed by `job ID --json`, the record's input is used.
  */
 import { existsSync } from 'node:fs'
 import type { Holdfast, JobDetail } from '../../index.ts'
 import type { CommandContext } from '../command.ts'
 import { UsageError } from './arguments.ts'
-import { parseJson, putDates, revive, reviveBeside } from './json.ts'
+import { parseJson, putDates, revive, reviveWithSource } from './json.ts'
 import { readStandardInput, readTextFile } from './read-text.ts'
 
-/** `-` reads standard input, `@FILE` a file. What is wrong with the JSON is told before a store is opened. */
+/** `-` reads standard input and `@FILE` reads a file. Invalid JSON is reported before the store is opened. */
 export async function readJson({ warn }: CommandContext, typed: string, what: string): Promise<unknown> {
-  const onLong = (digits: string): void => warn(`${digits} is kept as a bigint, since a number would round it`)
+  const onLong = (digits: string): void =>
+    warn(`${digits} is stored as a bigint, because a number would lose precision`)
   if (typed === '-') return parseJson(await readStandardInput(), 'standard input', onLong)
   const path = typed.replace(/^@/, '')
   if (path !== typed) return parseJson(await readTextFile(path), path, onLong)
-  if (typed.includes('\ufffd')) warn(`${what}: some letters came in garbled; the terminal is not set to UTF-8`)
+  if (typed.includes('\ufffd')) warn(`${what}: the argument contains invalid characters; set the terminal to UTF-8`)
   try {
     return parseJson(typed, what, onLong)
   } catch (error) {
-    throw existsSync(typed) ? new UsageError(`${what}: not valid JSON; @${typed} reads the file`) : error
+    throw existsSync(typed) ? new UsageError(`${what}: not valid JSON; use @${typed} to read the file`) : error
   }
 }
 
-/** What `job ID --json` prints, as far as it counts here. */
+/** The fields of `job ID --json` that are needed here. */
 interface PrintedJob {
   readonly id: string
   readonly input?: unknown
-  /** Where the dates are. */
+  /** The paths of the values that are dates. */
   readonly dates?: unknown
 }
 
@@ -44,21 +45,21 @@ export async function inputFor(
   type: string,
   given: unknown,
 ): Promise<unknown> {
-  if (isPrintedJob(given, type)) return inputBeside(await read(store, given.id), given)
-  return revive(given, (place) => warn(`${place} holds ***, which is stored as it is`))
+  if (isPrintedJob(given, type)) return inputFromSource(await read(store, given.id), given)
+  return revive(given, (place) => warn(`${place} contains ***, which is stored literally`))
 }
 
-/** Input for a job in place of the one with this id. */
-export async function inputInstead(store: Holdfast, id: string, given: unknown): Promise<unknown> {
+/** Input for a replay of the job with this ID. */
+export async function replacementInput(store: Holdfast, id: string, given: unknown): Promise<unknown> {
   const source = await read(store, id)
-  return inputBeside(source, source !== null && isPrintedJob(given, source.type) ? given : { input: given })
+  return inputFromSource(source, source !== null && isPrintedJob(given, source.type) ? given : { input: given })
 }
 
-/** Of a job whose own input is damaged nothing can be told, which is no reason not to replace it. */
+/** Returns null if the job cannot be read, because a corrupt input must still be replaceable. */
 const read = (store: Holdfast, id: string): Promise<JobDetail | null> => store.get(id).catch(() => null)
 
-function inputBeside(source: JobDetail | null, printed: Omit<PrintedJob, 'id'>): unknown {
-  if (source !== null) return reviveBeside(printed.input, source.input)
+function inputFromSource(source: JobDetail | null, printed: Omit<PrintedJob, 'id'>): unknown {
+  if (source !== null) return reviveWithSource(printed.input, source.input)
   putDates(printed, printed.dates)
   return revive(printed.input)
 }

@@ -1,22 +1,23 @@
 /**
- * From JSON to the values of a job: the other way round of `toJson`, so that what `job ID --json` prints goes back in. Whole numbers that a
- * number would round become bigints. Pure.
+ * Converts JSON to job values. This is the inverse of `toJson`, so the output of `job ID --json` can be used as input.
+ * Integers that would lose precision as a number become bigints.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { isPlain, reviveKind, toDate, toJson } from '../../core/values/json-value.ts'
 import { isMasked, maskUrls } from '../output/text.ts'
 import { UsageError } from './arguments.ts'
 
-/** A string, which is left alone, or a number; of valid JSON. */
+/** Matches a string or a number in valid JSON. Strings are matched so that digits inside them are skipped. */
 const TOKEN = /"(?:[^"\\]+|\\.)*"|-?\d[\d.eE+-]*/g
-/** Without these no number in the text can be a problem. */
+/** A number can only overflow or lose precision if the text matches this. */
 const MAY_NOT_FIT = /\d{16}|[eE]\+?\d{3}/
 
 /**
- * The JSON, with `$bigint` for whole numbers that a number would round, of which `onLong` is told the first; `revive` makes values of it.
+ * Parses JSON and wraps integers that would lose precision as `$bigint`, which `revive` converts later. Calls `onLong`
+ * with the first such integer.
  */
 export function parseJson(text: string, what: string, onLong: (digits: string) => void): unknown {
-  // Files of Windows begin with it.
+  // Strip the byte order mark that Windows files can start with.
   const json = text.replace(/^\ufeff/, '')
   const value = parseText(json, what)
   if (!MAY_NOT_FIT.test(json)) return value
@@ -41,16 +42,18 @@ function parseText(json: string, what: string): unknown {
 function fits(token: string, what: string): boolean {
   if (token.startsWith('"')) return true
   const value = Number(token)
-  if (!Number.isFinite(value)) throw new UsageError(`${what}: ${token} is beyond what a number holds`)
-  // What JavaScript writes for a number is that number, also where not all of its digits count.
+  if (!Number.isFinite(value)) throw new UsageError(`${what}: ${token} is out of range for a number`)
+  // An integer fits if JavaScript prints it back unchanged, even if it is beyond the safe integer range.
   return /[.eE]/.test(token) || token === '-0' || String(value) === token
 }
 
 function adviceOn(json: string): string {
-  if (json.trim() === '') return '; nothing was given'
-  if (/^[\p{L}\p{N}][^"{}[\]:]*$/u.test(json)) return `; text has quotes of its own: '${JSON.stringify(json)}'`
-  if (/^[{[]\s*'/.test(json)) return '; JSON has double quotes'
-  return /^'|^[{[]\s*[\p{L}_]/u.test(json) ? '; the shell took its quotes: put it into a file and give @FILE' : ''
+  if (json.trim() === '') return '; the input is empty'
+  if (/^[\p{L}\p{N}][^"{}[\]:]*$/u.test(json)) return `; a string needs its own quotes: '${JSON.stringify(json)}'`
+  if (/^[{[]\s*'/.test(json)) return '; JSON needs double quotes'
+  return /^'|^[{[]\s*[\p{L}_]/u.test(json)
+    ? '; the shell removed the quotes: put the JSON in a file and pass @FILE'
+    : ''
 }
 
 type Path = readonly (string | number)[]
@@ -58,34 +61,37 @@ type Path = readonly (string | number)[]
 const pathText = (path: Path): string =>
   path.map((part) => (typeof part === 'number' ? `[${part}]` : `.${part}`)).join('')
 
-/** Deeper than any value that is kept, which the library says. */
+/** Deeper than the library allows, so the library rejects anything beyond this depth. */
 const DEPTH_MAX = 100
 
-/** Told of each text from which `maskUrls` took something out. */
+/** Called for each string that `maskUrls` has redacted. */
 type OnMasked = (place: string) => void
 
-/** The values that `toJson` writes as `$bigint`, `$bytes` and so on; other objects with such a key are what they are. */
+/**
+ * Restores the values that `toJson` writes as `$bigint`, `$bytes` and so on. Other objects with such a key are
+ * unchanged.
+ */
 export function revive(value: unknown, onMasked: OnMasked = refuseMasked, path: Path = []): unknown {
-  if (typeof value === 'string') return lookAt(value, onMasked, path)
+  if (typeof value === 'string') return checkMasked(value, onMasked, path)
   if (typeof value !== 'object' || value === null || value instanceof Date || path.length > DEPTH_MAX) return value
   if (Array.isArray(value)) return value.map((item, index) => revive(item, onMasked, [...path, index]))
   const entries = Object.entries(value).map(
-    ([key, item]) => [lookAt(key, onMasked, path), revive(item, onMasked, [...path, key])] as const,
+    ([key, item]) => [checkMasked(key, onMasked, path), revive(item, onMasked, [...path, key])] as const,
   )
-  const [[name, held] = ['', null]] = entries
-  return (entries.length === 1 ? reviveKind(name, held) : undefined) ?? Object.fromEntries(entries)
+  const [[name, payload] = ['', null]] = entries
+  return (entries.length === 1 ? reviveKind(name, payload) : undefined) ?? Object.fromEntries(entries)
 }
 
-function lookAt(text: string, onMasked: OnMasked, path: Path): string {
+function checkMasked(text: string, onMasked: OnMasked, path: Path): string {
   if (isMasked(text)) onMasked(`input${pathText(path)}`)
   return text
 }
 
 function refuseMasked(place: string): never {
-  throw new UsageError(`${place}: holds *** where a user or password was taken out before it was shown; give it whole`)
+  throw new UsageError(`${place}: contains *** in place of a redacted user or password; pass the full value`)
 }
 
-/** Where dates are in what `toJson` writes of a value, which shows them as text like any other. */
+/** Returns the paths of all dates in a value. `toJson` writes dates as ordinary strings. */
 export function datePaths(value: unknown, path: Path = []): readonly Path[] {
   if (value instanceof Date) return [path]
   if (Array.isArray(value)) return value.flatMap((item, index) => datePaths(item, [...path, index]))
@@ -93,7 +99,7 @@ export function datePaths(value: unknown, path: Path = []): readonly Path[] {
   return Object.entries(value).flatMap(([key, item]) => datePaths(item, [...path, key]))
 }
 
-/** Makes dates again of the texts at these places. */
+/** Converts the strings at these paths back to dates. */
 export function putDates(value: unknown, paths: unknown): void {
   for (const path of Array.isArray(paths) ? paths : []) {
     if (!Array.isArray(path)) continue
@@ -105,10 +111,10 @@ export function putDates(value: unknown, paths: unknown): void {
 }
 
 /**
- * The same beside the value that it was printed from: what was left as it was shown is that value itself, dates and hidden passwords
- * included, and a text in place of a date is one.
+ * Like `revive`, but with the original value that the JSON was printed from. Unchanged parts are taken from the
+ * original, which restores dates and redacted passwords. A string that replaces a date becomes a date.
  */
-export function reviveBeside(value: unknown, source: unknown, path: Path = []): unknown {
+export function reviveWithSource(value: unknown, source: unknown, path: Path = []): unknown {
   if (path.length > DEPTH_MAX) return value
   // Only an existing array item is printed as null when it is `undefined`. Any other null was typed by the user.
   if (value === null) return null
@@ -118,10 +124,10 @@ export function reviveBeside(value: unknown, source: unknown, path: Path = []): 
     return value.map((item, index) =>
       item === null && index < source.length && source[index] === undefined
         ? undefined
-        : reviveBeside(item, source[index], [...path, index]),
+        : reviveWithSource(item, source[index], [...path, index]),
     )
   if (!isPlain(value) || !isPlain(source)) return revive(value, refuseMasked, path)
   const entries = Object.entries(value)
   if (entries.length === 1 && entries[0]?.[0].startsWith('$')) return revive(value, refuseMasked, path)
-  return Object.fromEntries(entries.map(([key, item]) => [key, reviveBeside(item, source[key], [...path, key])]))
+  return Object.fromEntries(entries.map(([key, item]) => [key, reviveWithSource(item, source[key], [...path, key])]))
 }

@@ -1,15 +1,15 @@
-/** A job with those that wait for it, as a small tree; what it waits for itself stands above. */
+/** Prints a job and its descendants as a tree, with its parents listed above it. */
 import type { Holdfast, JobDetail, JobId, JobRelative, JobState } from '../../index.ts'
 import { stateCell } from './explanation.ts'
 import type { Output } from './output.ts'
 
 export interface JobNode {
   readonly id: JobId
-  /** null: it is not there any more. */
+  /** Null if the job no longer exists. */
   readonly type: string | null
   readonly state: JobState | null
   readonly children: readonly JobNode[]
-  /** Children that are not listed. */
+  /** The number of children that are not listed. */
   readonly more: number
 }
 
@@ -17,7 +17,7 @@ export interface JobTree extends JobNode {
   readonly parents: readonly (JobRelative & Pick<JobNode, 'type'>)[]
 }
 
-/** Of all jobs in a tree: it is for people, and each costs a call. */
+/** The maximum number of jobs in a tree. Each costs a store call, and a larger tree would be unreadable. */
 const NODES_MAX = 200
 
 export async function treeOf(store: Holdfast, job: JobDetail): Promise<JobTree> {
@@ -27,7 +27,7 @@ export async function treeOf(store: Holdfast, job: JobDetail): Promise<JobTree> 
     const nodes: JobNode[] = []
     for (const { id: child, state: childState } of children?.first ?? []) {
       if (seen.size >= NODES_MAX) break
-      // Of a job that waits for several the rest stands where it came first.
+      // A job with several parents is expanded only where it first appears.
       const found = seen.has(child) ? null : await store.get(child)
       nodes.push(
         found === null ? { id: child, type: null, state: childState, children: [], more: 0 } : await nodeOf(found),
@@ -49,7 +49,7 @@ export function showTree(output: Output, tree: JobTree): void {
   showNode(output, tree, { line: '', below: '' })
 }
 
-const stateOf = (state: JobState | null) => (state === null ? 'not there any more' : stateCell(state))
+const stateOf = (state: JobState | null) => (state === null ? 'no longer exists' : stateCell(state))
 
 function showNode(
   output: Output,

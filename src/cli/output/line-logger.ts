@@ -1,4 +1,4 @@
-/** What the library warns of as lines for people at a terminal, in place of the JSON that services log. */
+/** A logger that prints the library's warnings as plain lines on a terminal, instead of JSON. */
 import type { ConnectOptions } from '../../index.ts'
 
 type Logger = NonNullable<ConnectOptions['logger']>
@@ -13,6 +13,6 @@ export function lineLogger(warn: (line: string) => void): Logger {
     isLevelEnabled: (level: string) => !['trace', 'debug', 'info'].includes(level),
     child: () => logger,
   }
-  // Of pino's the library uses no more than these.
+  // The library uses only these members of a pino logger.
   return logger as unknown as Logger
 }

@@ -1,8 +1,8 @@
-/** The machine of jobs as text that other tools read, with the way of one job through it. Pure. */
+/** Renders the job state machine as Mermaid, SVG or XState, with the path of one job highlighted. */
 import { type Line, linesFor, PICTURE, PLACES, type Place, placesOn } from '../../dashboard/ui/job/lifecycle-lines.ts'
 import { JOB_STATES, type JobState, jobMachine } from '../../index.ts'
 
-/** A move that a job made; `from` null: it was enqueued. */
+/** A state transition that a job made. `from` is null for the enqueue. */
 export interface Move {
   readonly from: JobState | null
   readonly to: JobState
@@ -24,7 +24,7 @@ function stepsWith(way: readonly Move[]): readonly Step[] {
     return [...jobMachine.states[from].transitions].flatMap(([event, [transition]]) => {
       const to = transition?.target?.[0]?.key as JobState | undefined
       if (to === undefined) return []
-      // Two events may lead to one state: records do not say which it was, so the first stands for both.
+      // Two events can lead to the same state, and the records do not say which occurred. The first gets the count.
       const times = seen.has(to) ? 0 : timesOf(from, to)
       seen.add(to)
       return [{ from, event, to, times }]
@@ -45,7 +45,7 @@ function toMermaid(way: readonly Move[]): string {
   return ['stateDiagram-v2', ...moves, ...marks].join('\n')
 }
 
-/** What `createMachine` takes, and the editor of Stately. */
+/** The format that XState's `createMachine` and the Stately editor accept. */
 function toXState(way: readonly Move[]): string {
   const steps = stepsWith(way)
   const states = (['new', ...JOB_STATES] as const).map((state) => {

@@ -1,6 +1,6 @@
 /**
- * Where the command line writes its results: tables and lines for people, one JSON object for programs. Colour only on a
- * terminal and never with `NO_COLOR` (https://no-color.org). Only this file and the progress bar touch the streams.
+ * Writes command results as tables and lines, or as one JSON object with `--json`. Colour is used only on a terminal
+ * and never with `NO_COLOR` (https://no-color.org). Only this file and the progress bar write to the streams.
  */
 import { withLaneKeys } from '../../core/lane-aliases.ts'
 import { toJson } from '../../core/values/json-value.ts'
@@ -16,11 +16,11 @@ const STYLES = {
 } as const
 export type Style = keyof typeof STYLES
 
-/** One cell: text, or text with a style. `id` highlights the last six characters, by which people tell jobs apart. */
+/** Text with an optional style. The `id` style highlights the last six characters, which distinguish job IDs. */
 export type Cell = string | { readonly text: string; readonly style: Style | 'id' }
 
 const ID_TAIL = 6
-/** A number, a share such as 3/7, a size or a span: what lines up at its right end. */
+/** Cells that are right-aligned: a number, a fraction such as 3/7, a size or a duration. */
 const NUMERIC = /^(-|[\d.,/]+( ?[A-Za-z%]{1,3})?)$/
 const widthOf = (text: string): number => [...text].length
 
@@ -44,18 +44,18 @@ export class Output {
     this.#write = options.write
   }
 
-  /** The result: `value` as one JSON object with `--json`, else what `show` writes. */
+  /** Prints `value` as one JSON object with `--json`. Otherwise calls `show`. */
   result(value: object, show: () => void): void {
     if (this.isJson) this.#write(`${maskUrls(toJson(withLaneKeys(value)))}\n`)
     else show()
   }
 
-  /** One line of cells; nothing stored in them can reach the terminal as control. */
+  /** Prints one line. Control characters in the cells are removed. */
   line(...cells: readonly Cell[]): void {
     this.#write(`${cells.map((cell) => this.#paint(cell, textOf(cell))).join('')}\n`)
   }
 
-  /** Columns as wide as their widest cell, numbers to the right. */
+  /** Prints a table. Each column is as wide as its widest cell, and numeric columns are right-aligned. */
   table(head: readonly string[], rows: readonly (readonly Cell[])[]): void {
     const columns = head.map((title, index) => {
       const texts = rows.map((row) => textOf(row[index] ?? ''))
@@ -78,7 +78,7 @@ export class Output {
     for (const row of rows) this.#write(`${layout(row)}\n`)
   }
 
-  /** Name and value pairs, one a line. */
+  /** Prints one name and value per line. */
   fields(pairs: readonly (readonly [name: string, value: Cell])[]): void {
     const width = Math.max(0, ...pairs.map(([name]) => name.length))
     for (const [name, value] of pairs) this.line({ text: name.padEnd(width + 2), style: 'dim' }, value)

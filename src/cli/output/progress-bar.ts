@@ -1,6 +1,6 @@
 /**
- * One line on standard error that shows how far long work is, drawn only on a terminal and wiped when the work is done.
- * Elsewhere every call does nothing, so that pipes and logs hold the result alone.
+ * A one-line progress bar on standard error. It is drawn only on a terminal and cleared when the work is done, so pipes
+ * and logs contain only the result.
  */
 import { mayColour } from './output.ts'
 import { plain, shorten, showNumber } from './text.ts'
@@ -16,7 +16,7 @@ export interface Terminal {
 
 export interface Progress {
   readonly done: number
-  /** null: not known. */
+  /** Null if the total is unknown. */
   readonly total: number | null
   readonly note: string
 }
@@ -28,7 +28,7 @@ export class ProgressBar {
   #drawnAt = Number.NEGATIVE_INFINITY
   #isDrawn = false
 
-  /** `now` tells milliseconds on a clock that never goes back. */
+  /** `now` returns milliseconds on a monotonic clock. */
   constructor(stream: Terminal, env: NodeJS.ProcessEnv, now: () => number = () => performance.now()) {
     this.#stream = stream
     this.#now = now
@@ -45,7 +45,6 @@ export class ProgressBar {
     this.#stream.write(`\r\u001b[2K${this.#bar(progress)}${rest}`)
   }
 
-  /** Wipes the line. */
   clear(): void {
     if (this.#isDrawn) this.#stream.write('\r\u001b[2K')
     this.#isDrawn = false

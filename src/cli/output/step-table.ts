@@ -1,4 +1,4 @@
-/** The steps of a job as a waterfall in the terminal, and what it runs or waits for now. */
+/** Prints the steps of a job as a waterfall chart, followed by its running steps and open waits. */
 import { toJson } from '../../core/values/json-value.ts'
 import type { Holdfast, JobDetail, StepRecord, StepStanding } from '../../index.ts'
 import { isWait, outcomeWord, type StepBar, stepWaterfall, withRuns } from '../../steps/waterfall.ts'
@@ -18,11 +18,11 @@ const STYLES: Readonly<Record<StepRecord['outcome'], Style>> = {
 
 export interface JobSteps extends Pick<StepStanding, 'waits' | 'running' | 'unawaited'> {
   readonly steps: readonly StepRecord[]
-  /** By the store's clock; of a job that has ended its end. */
+  /** The store's current time, or the finish time of a finished job. */
   readonly asOf: number
 }
 
-/** null: the job knows nothing of steps. */
+/** Returns null if the job has no steps, waits or signals. */
 export async function stepsOf(store: Holdfast, { id, createdAt }: JobDetail): Promise<JobSteps | null> {
   const [steps, explanation] = await Promise.all([store.steps(id), store.explain(id)])
   if (steps.length === 0 && explanation?.steps === undefined) return null
@@ -30,7 +30,7 @@ export async function stepsOf(store: Holdfast, { id, createdAt }: JobDetail): Pr
   return { steps, waits, running, unawaited, asOf: createdAt + (explanation?.durations.totalMs ?? 0) }
 }
 
-/** Only the `last` records. */
+/** Shows only the `last` most recent steps. */
 export function showSteps(output: Output, job: JobDetail, found: JobSteps, last = found.steps.length): void {
   const { steps, waits, running, unawaited, asOf } = found
   if (steps.length > last)
@@ -47,15 +47,17 @@ export function showSteps(output: Output, job: JobDetail, found: JobSteps, last 
       shorten(resultOf(step), VALUE_CHARS),
     ]
   })
-  if (rows.length > 0) output.table(['RUN', 'STEP', 'OUTCOME', 'TOOK', 'WHEN', 'RESULT'], rows)
+  if (rows.length > 0) output.table(['RUN', 'STEP', 'OUTCOME', 'DURATION', 'TIMELINE', 'RESULT'], rows)
   const since = (at: number): string => `since ${new Date(at).toISOString()} (${showSpan(Math.max(0, asOf - at))})`
-  for (const step of running) output.line(`It runs '${step.name}' ${since(step.since)}.`)
+  for (const step of running) output.line(`Running '${step.name}' ${since(step.since)}.`)
   for (const wait of waits.slice(0, last)) {
-    const what = wait.signal === null ? `sleeps in '${wait.name}'` : `waits for the signal '${wait.signal}'`
-    output.line(`It ${what} ${since(wait.since)}, until ${new Date(wait.until).toISOString()}.`)
+    const what = wait.signal === null ? `Sleeping in '${wait.name}'` : `Waiting for the signal '${wait.signal}'`
+    output.line(`${what} ${since(wait.since)}, until ${new Date(wait.until).toISOString()}.`)
   }
   for (const { name, count } of unawaited)
-    output.line(`Nobody waits for the signal '${name}', which was sent ${count === 1 ? 'once' : `${count} times`}.`)
+    output.line(
+      `The signal '${name}' was sent ${count === 1 ? 'once' : `${count} times`}, but the job is not waiting for it.`,
+    )
 }
 
 function resultOf({ failure, value }: StepRecord): string {
@@ -64,7 +66,7 @@ function resultOf({ failure, value }: StepRecord): string {
 }
 
 function drawn({ step, place }: StepBar<StepRecord>): string {
-  if (place === null) return 'taken over'
+  if (place === null) return 'from original job'
   const from = Math.min(BAR_CHARS - 1, Math.round(place.from * BAR_CHARS))
   const width = Math.max(1, Math.round((place.from + place.width) * BAR_CHARS) - from)
   return ' '.repeat(from) + (isWait(step.kind) ? '·' : '█').repeat(width)

@@ -1,6 +1,6 @@
 /**
- * Text that is safe to show: nothing stored can move the cursor, recolour the terminal, reorder a line or forge one, and no
- * password of a store URL appears anywhere. Pure; everything the command line writes passes through here.
+ * Makes text safe to print. Stored data cannot move the cursor, change colours, or reorder or forge a line, and
+ * passwords in URLs are redacted. All CLI output passes through these functions.
  */
 import { stripVTControlCharacters } from 'node:util'
 
@@ -11,31 +11,31 @@ export { shellWord } from '../../core/options/shell-word.ts'
 const UNSAFE = /[\u0000-\u001f\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]|\p{Surrogate}/gu
 const BLANK = /[\t\n\r\v\f\u0085\u2028\u2029]+/g
 
-/** One line without anything that a terminal would act on. */
+/** Returns the text as one line without terminal control characters. */
 export function plain(text: string): string {
   return stripVTControlCharacters(text).replace(BLANK, ' ').replace(UNSAFE, '')
 }
 
 const USERINFO = /([a-z][a-z0-9+.-]*:\/\/)[^\s'"/?#]*@/gi
-/** In an error about a store URL a password may hold a `/`, so all up to the last `@` goes. */
+/** An unencoded password in a store URL can contain `/`, so this matches everything up to the last `@`. */
 const USERINFO_WIDE = /([a-z][a-z0-9+.-]*:\/\/)[^\s'"]*@/gi
 const SECRET_PARAMETER = /([?&](?:password|pass|pwd|token|secret)=)[^&\s'"]*/gi
 
-/** The same text with the user and password of every URL in it replaced by `***`. */
+/** Replaces the user and password of every URL in the text with `***`. */
 export function maskUrls(text: string): string {
   return text.replace(USERINFO, '$1***@').replace(SECRET_PARAMETER, '$1***')
 }
 
-/** Whether something was taken out of the text by `maskUrls`. */
+/** Whether `maskUrls` has redacted part of the text. */
 export const isMasked = (text: string): boolean =>
   /:\/\/\*\*\*@|[?&](?:password|pass|pwd|token|secret)=\*\*\*/i.test(text)
 
-/** The same for a store URL, or a message about one, whose password may not be encoded. */
+/** Like `maskUrls`, for a store URL or an error message about one, where the password may be unencoded. */
 export function maskStoreUrl(text: string): string {
   return maskUrls(text.replace(USERINFO_WIDE, '$1***@'))
 }
 
-/** Whether the URL holds a password, which other users of the machine can read in the list of processes. */
+/** Whether the URL contains a password, which other users of the machine could see in the process list. */
 export function hasPassword(url: string): boolean {
   return /^[a-z][a-z0-9+.-]*:\/\/[^\s/]*:[^\s]*@/i.test(url) || /[?&](?:password|pass|pwd)=./i.test(url)
 }
@@ -57,7 +57,7 @@ export function showBytes(bytes: number): string {
   return `${unit === 0 ? String(value) : value.toFixed(value < 9.95 ? 1 : 0)} ${UNITS[unit] ?? ''}`
 }
 
-/** A span in the unit that reads best: `12 ms`, `1.5 s`, `3 min`, `2 h`, `4 d`. */
+/** Formats a duration in the most readable unit: `12 ms`, `1.5 s`, `3 min`, `2 h`, `4 d`. */
 export function showSpan(ms: number): string {
   if (ms < 999.5) return `${Math.round(ms)} ms`
   if (ms < 99_950) return `${(ms / 1000).toFixed(1)} s`
@@ -73,7 +73,7 @@ const EXACT_UNITS = [
   ['ms', 1],
 ] as const
 
-/** A span that somebody has set, to the millisecond: `10 s`, `2 h 30 min`. */
+/** Formats a configured duration exactly: `10 s`, `2 h 30 min`. */
 export function showExactSpan(ms: number): string {
   let rest = ms
   const parts = EXACT_UNITS.flatMap(([unit, size]) => {
