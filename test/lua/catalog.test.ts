@@ -1,4 +1,4 @@
-/** The Lua scripts as texts: headers, names of keys and arguments, forbidden commands, sizes, and that files and catalog agree. */
+/** The Lua scripts as texts: headers, names of keys and arguments, forbidden commands, and that files and catalog agree. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
