@@ -85,7 +85,9 @@ export interface Holdfast
     StepClient,
     MetricsClient,
     DashboardClient {
+  /** The namespace that this client uses. */
   readonly namespace: string
+  /** The features that the store supports. */
   readonly capabilities: Capabilities
   /** Checks that the store has the `wanted` capabilities. Throws CAPABILITY_MISSING with a list of the missing ones. */
   require(wanted: Partial<Capabilities>): void

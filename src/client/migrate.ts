@@ -13,6 +13,7 @@ export interface MigrateOptions {
   readonly dryRun?: boolean
   /** A PostgreSQL role that is granted exactly the privileges needed to run jobs. */
   readonly role?: string
+  /** The namespace, as in `connect()`. Default `default`. */
   readonly namespace?: string
   /** Timeout for the migration after connecting, including any wait for another migrating process. Default 10 min. */
   readonly deadline?: Duration

@@ -31,12 +31,15 @@ export interface QueueStats extends StoredQueueStats, LaneAlias {}
 
 /** Job counts for one queue or for all queues. */
 export interface Stats {
+  /** Number of jobs in each state. */
   readonly counts: Readonly<Record<JobState, number>>
   /** Number of stored jobs in all states. */
   readonly total: number
   /** Jobs that could run now: queued jobs, plus delayed jobs and retries that are due. */
   readonly ready: number
+  /** How long the oldest ready job has waited, in milliseconds. Null if no job is ready. */
   readonly oldestReadyMs: number | null
+  /** The counts of each queue. */
   readonly queues: readonly QueueStats[]
   /** @deprecated Use `queues`. */
   readonly lanes: readonly QueueStats[]

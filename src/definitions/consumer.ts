@@ -63,8 +63,11 @@ export interface LoopOptions
 
 /** The second argument of a consumer's handler. */
 export interface ConsumeContext {
+  /** The name of the stream. */
   readonly stream: string
+  /** The name of the consumer group. */
   readonly group: string
+  /** The partition of these events. */
   readonly partition: number
   /** Attempt number for these events, starting at 1. */
   readonly attempt: number
@@ -79,6 +82,7 @@ export interface ConsumeContext {
    * with the cause.
    */
   readonly signal: AbortSignal
+  /** Writes to the client's logger. */
   readonly log: JobLogger
 }
 

@@ -23,9 +23,11 @@ export interface AfterChoice {
 
 /** A parent of the running job, as returned by `ctx.parents()`. */
 export interface ParentJob {
+  /** The id of the parent. */
   readonly id: JobId
   /** The job type, or null if the parent no longer exists. */
   readonly type: string | null
+  /** The parent's state, or null if it no longer exists. */
   readonly state: JobState | null
   /**
    * The parent's output, or undefined if it has none or it was not retained. If the parent failed and a replay of it

@@ -192,8 +192,11 @@ export interface JobLogger {
 
 /** The second argument of a handler. It is the same for inline handlers and handlers in threads. */
 export interface JobContext<Context = AppContext> extends LaneAlias, StepContext {
+  /** The id of the job. */
   readonly jobId: JobId
+  /** The job type. */
   readonly type: string
+  /** The queue of the job. */
   readonly queue: string
   /** Attempt number, starting at 1. */
   readonly attempt: number
@@ -206,6 +209,7 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
    * store's clock does not go backwards.
    */
   readonly leaseEpoch: number
+  /** The id of the worker that runs the job. */
   readonly workerId: string
   /**
    * Aborts on a timeout, the deadline, cancellation, a lost lease or shutdown. `signal.reason` is a HoldfastError with
@@ -218,7 +222,9 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
   readonly scheduleId: string | null
   /** The schedule tick that created the job, or null. Retries and replays keep the same value. */
   readonly scheduledFor: Date | null
+  /** The `metadata` that the job was enqueued with, or null. */
   readonly metadata: Readonly<Record<string, unknown>> | null
+  /** The trace id of the job, or null. */
   readonly traceId: string | null
   /** For an inline handler, the worker's `context` option. In a thread, the return value of the module's `setup()`. */
   readonly context: Context

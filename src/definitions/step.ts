@@ -5,6 +5,7 @@ import type { Duration } from '../core/time/duration.ts'
 
 /** The argument of a step function. */
 export interface StepInfo {
+  /** The name of the step. */
   readonly name: string
   /**
    * An idempotency key for the step's external side effects. It is unique to this step and the same in every attempt.
@@ -81,8 +82,11 @@ export type StepOutcome = 'done' | 'failed' | 'timed_out' | 'open' | 'lost'
 export interface StepRecord {
   /** Sequence number in the order of storage. It starts at 1 and can have gaps. */
   readonly number: number
+  /** The name of the step or wait. */
   readonly name: string
+  /** `step`, `transaction`, `sleep`, or `signal` for `waitFor`. */
   readonly kind: StepKind
+  /** `done`, `failed`, `timed_out`, `open` for a wait in progress, or `lost` for a wait that lost a race. */
   readonly outcome: StepOutcome
   /** When the record was stored, in epoch milliseconds on the store's clock. */
   readonly at: number
@@ -92,5 +96,6 @@ export interface StepRecord {
   readonly leaseEpoch: number
   /** The result of the step, or the value of the signal. */
   readonly value: unknown
+  /** The error of a failed step, or null. */
   readonly failure: Failure | null
 }

@@ -7,6 +7,7 @@ type Listener<E extends keyof ConsumerEvents> = (...args: ConsumerEvents[E]) => 
 
 /** A running consumer of a stream. */
 export class Consumer {
+  /** The consumer id, as shown in `groups()`. */
   readonly id: string
   readonly #runtime: ConsumerRuntime
   readonly #stop: (deadlineMs: number) => Promise<void>

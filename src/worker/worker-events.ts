@@ -35,24 +35,34 @@ export interface WorkerEvents {
 
 /** A progress update from `ctx.progress`. */
 export interface ProgressEventFields {
+  /** The id of the job. */
   readonly jobId: string
+  /** The job type. */
   readonly type: string
+  /** Attempt number, starting at 1. */
   readonly attempt: number
+  /** The id of the worker that runs the job. */
   readonly workerId: string
+  /** The value that the handler passed to `ctx.progress`. */
   readonly progress: unknown
 }
 
 /** Describes an abandoned handler, and the current number of lost slots. */
 export interface SlotEventFields {
+  /** The id of the job. */
   readonly jobId: string
+  /** The job type. */
   readonly type: string
+  /** Attempt number, starting at 1. */
   readonly attempt: number
   /**
    * Where the handler is stuck: on the main thread, in a thread inside a native call, or in a process that cannot be
    * killed.
    */
   readonly where: 'inline' | 'thread' | 'process'
+  /** The id of the worker that runs the job. */
   readonly workerId: string
+  /** The worker's number of lost slots after this event. */
   readonly lostSlots: number
 }
 

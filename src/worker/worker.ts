@@ -233,7 +233,9 @@ type Listener<E extends keyof WorkerEvents> = (...args: WorkerEvents[E]) => void
 
 /** A running worker. */
 export class Worker {
+  /** The worker id, as listed by `hf.workers()`. */
   readonly id: string
+  /** The queues that this worker claims jobs from. */
   readonly queues: readonly string[]
   /** @deprecated Use `queues`. */
   readonly lanes: readonly string[]

@@ -16,6 +16,7 @@ export interface ResultOptions {
 }
 
 export interface JobHandle<Output = unknown> {
+  /** The id of the job. */
   readonly id: JobId
   /** True if a job with the same idempotency key already existed. `id` is then the id of that job. */
   readonly deduplicated: boolean

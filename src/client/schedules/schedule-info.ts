@@ -8,20 +8,31 @@ import { tickAfter } from '../../schedules/tick.ts'
 
 /** A schedule and its status. Times are in epoch milliseconds. */
 export interface ScheduleInfo extends LaneAlias {
+  /** The id of the schedule. */
   readonly id: string
+  /** The type of the schedule's jobs. */
   readonly type: string
   /** The queue of the schedule's jobs. */
   readonly queue: string
+  /** The input of the schedule's jobs. */
   readonly input: unknown
   /** The cron expression, or null if the schedule uses `everyMs`. */
   readonly cron: string | null
+  /** The time zone of `cron`, or null if the schedule uses `everyMs`. */
   readonly timeZone: string | null
+  /** The interval in milliseconds, or null if the schedule uses `cron`. */
   readonly everyMs: number | null
+  /** The `startAt` option in epoch milliseconds, or null. */
   readonly startAt: number | null
+  /** The `endAt` option in epoch milliseconds, or null. */
   readonly endAt: number | null
+  /** What happens to a tick while a previous job is unfinished. */
   readonly overlap: Overlap
+  /** What happens to ticks that were not fired in time. */
   readonly catchUp: CatchUp
+  /** The `jitter` option in milliseconds. */
   readonly jitterMs: number
+  /** True if the schedule is paused. */
   readonly isPaused: boolean
   /**
    * The next tick, or null if the schedule is paused or has ended. A time in the past means that the tick is waiting
@@ -30,7 +41,9 @@ export interface ScheduleInfo extends LaneAlias {
   readonly nextAt: number | null
   /** The upcoming ticks. The `next` option of `schedules()` sets their number. */
   readonly next: readonly number[]
+  /** The last tick that created a job, or null. */
   readonly lastAt: number | null
+  /** The id of the most recent job, or null. */
   readonly lastJobId: JobId | null
   /** Number of ticks that were skipped because a previous job had not finished. */
   readonly skipped: number

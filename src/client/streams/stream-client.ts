@@ -47,6 +47,7 @@ export interface PruneOptions {
  * the stored partition count differs from the `partitions` option.
  */
 export interface EventStream<Events = Record<string, unknown>> {
+  /** The name of the stream. */
   readonly name: string
   /**
    * Appends an event to its partition and resolves when it is stored. Within a partition, the events from one process

@@ -16,6 +16,7 @@ import type { StreamLog } from './stream-log.ts'
 
 /** The position of a group in one partition. */
 export interface GroupPartition {
+  /** The partition number, starting at 0. */
   readonly partition: number
   /** Offset of the last acknowledged event, or 0 if there is none. */
   readonly offset: number

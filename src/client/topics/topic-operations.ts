@@ -15,6 +15,7 @@ import { misplaced } from '../jobs/enqueue-errors.ts'
 
 /** A partition of a topic. Its jobs run one at a time, in order. */
 export interface PartitionInfo {
+  /** The partition number, starting at 0. */
   readonly partition: number
   /** Number of unfinished jobs, including the head. */
   readonly depth: number
