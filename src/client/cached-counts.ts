@@ -9,14 +9,14 @@ import { dueCount } from '../backends/shared/due-counts.ts'
 import type { Clock } from '../core/clock.ts'
 import { JOB_STATES } from '../core/job.ts'
 
-const NEAR = 1_000
+const SHALLOW_LIMIT = 1_000
 /**
  * A count is cached only if it was slow and covered many jobs. With high network latency, even small counts are slow.
  */
 const SLOW = { ms: 20, jobs: 20_000 } as const
-const SHARE = 20
+const REFRESH_FACTOR = 20
 /** Maximum age of a cached count. */
-const KEPT_MS = 45_000
+const MAX_AGE_MS = 45_000
 /** A caller that sets a higher limit wants current counts, so the cache is bypassed. */
 const POLLED_MAX = 1_000_000
 
@@ -28,17 +28,17 @@ export function polledCounts(
   clock: Pick<Clock, 'monotonic'>,
 ): (options: { readonly atMost: number }) => Promise<Queues> {
   const count: Count = async (atMost) => (await backend.ask('queue.stats', { queues: null, atMost })).queues
-  const polls = new Map<number, Poll>()
+  const polls = new Map<number, CachedCount>()
   return ({ atMost }) => {
-    if (atMost <= NEAR || atMost > POLLED_MAX) return count(atMost)
-    const poll = polls.get(atMost) ?? new Poll(count, atMost, clock)
+    if (atMost <= SHALLOW_LIMIT || atMost > POLLED_MAX) return count(atMost)
+    const poll = polls.get(atMost) ?? new CachedCount(count, atMost, clock)
     polls.set(atMost, poll)
     return poll.read()
   }
 }
 
 /** The cached counts for one value of `atMost`. */
-class Poll {
+class CachedCount {
   readonly #count: Count
   readonly #atMost: number
   readonly #clock: Pick<Clock, 'monotonic'>
@@ -55,12 +55,13 @@ class Poll {
     const last = this.#last
     if (last === null || last.tookMs < SLOW.ms) return this.#countDeep()
     const ageMs = this.#clock.monotonic() - last.at
-    if (ageMs >= KEPT_MS) return this.#countDeep()
-    const near = await this.#count(NEAR)
-    if (!near.some((stats) => [...Object.values(stats.counts), dueCount(stats)].includes(NEAR + 1))) return near
-    const queues = filledIn(near, last.queues)
+    if (ageMs >= MAX_AGE_MS) return this.#countDeep()
+    const shallow = await this.#count(SHALLOW_LIMIT)
+    if (!shallow.some((stats) => [...Object.values(stats.counts), dueCount(stats)].includes(SHALLOW_LIMIT + 1)))
+      return shallow
+    const queues = filledIn(shallow, last.queues)
     if (queues === null) return this.#countDeep()
-    if (ageMs >= SHARE * last.tookMs && !this.#isRenewing) void this.#renew()
+    if (ageMs >= REFRESH_FACTOR * last.tookMs && !this.#isRenewing) void this.#renew()
     return queues
   }
 
@@ -85,20 +86,20 @@ class Poll {
  * Replaces capped counts with cached ones. Returns null if a full count is needed or cheap: a count has reached the cap
  * since it was cached, or the capped counts cover few jobs.
  */
-function filledIn(near: Queues, deep: Queues): Queues | null {
+function filledIn(shallow: Queues, deep: Queues): Queues | null {
   const known = new Map(deep.map((stats) => [stats.queue, stats]))
-  const queues = near.map((stats) => ({ ...stats, counts: { ...stats.counts } }))
+  const queues = shallow.map((stats) => ({ ...stats, counts: { ...stats.counts } }))
   let jobs = 0
   for (const stats of queues) {
     const { queue, counts } = stats
-    if (dueCount(stats) === NEAR + 1) {
+    if (dueCount(stats) === SHALLOW_LIMIT + 1) {
       const due = known.get(queue)?.due
-      if (due === undefined || dueCount({ due }) <= NEAR) return null
+      if (due === undefined || dueCount({ due }) <= SHALLOW_LIMIT) return null
       stats.due = due
     }
-    for (const state of JOB_STATES.filter((each) => counts[each] === NEAR + 1)) {
+    for (const state of JOB_STATES.filter((each) => counts[each] === SHALLOW_LIMIT + 1)) {
       counts[state] = known.get(queue)?.counts[state] ?? 0
-      if (counts[state] <= NEAR) return null
+      if (counts[state] <= SHALLOW_LIMIT) return null
       jobs += counts[state]
     }
   }

@@ -43,8 +43,8 @@ import {
 import type { WorkerInfo } from '../worker/worker-list.ts'
 import { closeStore } from './close-store.ts'
 import { type ConnectOptions, parseConnectOptions, type StoreClient, type StorePool } from './connect-options.ts'
-import { withViews } from './dashboard-client.ts'
-import { toldBy } from './dependencies/child-events.ts'
+import { finalizeClient } from './dashboard-client.ts'
+import { reportChildFinished } from './dependencies/child-events.ts'
 import { parentsOf } from './dependencies/parent-outputs.ts'
 import { definitionContext } from './jobs/definition-context.ts'
 import type { DefinitionContext } from './jobs/enqueue.ts'
@@ -279,7 +279,12 @@ function build(platform: Platform): Built {
     results.notify(id)
     feeds.notify(id)
   }
-  const dependencyResolver = new DependencyResolver({ backend, retention, warn, onEnded: toldBy(runtimes, onEnded) })
+  const dependencyResolver = new DependencyResolver({
+    backend,
+    retention,
+    warn,
+    onEnded: reportChildFinished(runtimes, onEnded),
+  })
   const cancelRunning = (id: JobId): void => {
     for (const runtime of runtimes) runtime.cancel(id)
   }
@@ -292,21 +297,19 @@ function build(platform: Platform): Built {
   })
   const schedulers: Engine['schedulers'] = new Set()
   const schedules = new ScheduleOperations({
-    ...{ backend, random, warn, definition, checkTopics, logger: options.logger, audience: { results, feeds } },
+    ...{ backend, random, warn, definition, checkTopics, logger: options.logger, waiters: { results, feeds } },
     onChanged: (inMs) => {
       for (const scheduler of schedulers) scheduler.next(inMs)
     },
   })
   const store = new StoreOperations({
-    ...{
-      backend,
-      clock,
-      retention,
-      unknownTypeMs,
-      onEnded,
-      dependencyResolver,
-      fireSchedules: () => schedules.fireDue(),
-    },
+    backend,
+    clock,
+    retention,
+    unknownTypeMs,
+    onEnded,
+    dependencyResolver,
+    fireSchedules: () => schedules.fireDue(),
     workers: () => [...runtimes],
   })
   const streams = new StreamOperations({ backend, clock, random, warn, spans, payloadBytesMax })
@@ -349,7 +352,7 @@ function assemble(parts: Parts): Holdfast {
   let closing: Promise<void> | null = null
   const startWorker = workerStarter({ engine, topics, runtimes, isClosing: () => closing !== null })
   const consumers = new StreamConsumers({ engine, startWorker, backend, retention: engine.retention, definition })
-  return withViews(engine, {
+  return finalizeClient(engine, {
     namespace,
     capabilities,
     require: (wanted: Partial<Capabilities>) => requireCapabilities(capabilities, wanted),

@@ -5,17 +5,17 @@ import type { Engine } from '../worker/engine.ts'
 import type { Runtime } from '../worker/runtime.ts'
 
 /** How long to wait for pending notifications to child jobs. Other workers deliver any that remain. */
-const LAST_NEWS_MS = 1_000
+const NOTIFY_TIMEOUT_MS = 1_000
 
 export async function closeStore(
   { backend, warn, dependencyResolver, timers }: Engine,
   runtimes: Set<Runtime>,
-  audience: readonly { close(): void }[],
+  waiters: readonly { close(): void }[],
 ): Promise<void> {
-  for (const each of audience) each.close()
+  for (const each of waiters) each.close()
   runtimes.clear()
   if (dependencyResolver.isUnderWay)
-    await Promise.race([dependencyResolver.settle(), delay(LAST_NEWS_MS, timers, true)])
+    await Promise.race([dependencyResolver.settle(), delay(NOTIFY_TIMEOUT_MS, timers, true)])
   try {
     await backend.close()
   } catch (error) {

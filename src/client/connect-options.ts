@@ -135,7 +135,7 @@ export function parseConnectOptions(options: ConnectOptions): ParsedOptions {
     retention: parseRetention(options),
     topics: parseTopics(options.topics),
     feed: parseFeed(options.feed),
-    release: options.release === undefined ? releaseHere() : parseText(options.release, 'release', LIMITS.nameChars),
+    release: options.release === undefined ? releaseFromEnv() : parseText(options.release, 'release', LIMITS.nameChars),
     unknownTypeMs: parseUnknownTypeAfter(options.unknownTypeAfter),
     callDeadlineMs:
       options.callDeadline === undefined
@@ -145,7 +145,7 @@ export function parseConnectOptions(options: ConnectOptions): ParsedOptions {
 }
 
 /** An invalid `HOLDFAST_RELEASE` is ignored, because it must not prevent a deployment from starting. */
-function releaseHere(): string | null {
+function releaseFromEnv(): string | null {
   const text = (process.env.HOLDFAST_RELEASE ?? '').trim().slice(0, LIMITS.nameChars)
   return isText(text, LIMITS.nameChars) ? text : null
 }

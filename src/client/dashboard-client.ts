@@ -19,7 +19,7 @@ interface Engine {
 }
 
 /** Adds `dashboard()` and the stubs for other libraries' methods, and freezes the client. */
-export const withViews = <Calls extends ServedCalls>(engine: Engine, calls: Calls): Calls & DashboardClient =>
+export const finalizeClient = <Calls extends ServedCalls>(engine: Engine, calls: Calls): Calls & DashboardClient =>
   Object.freeze(withForeignCalls({ ...calls, dashboard: dashboards(served(calls, engine), engine.logger) }))
 
 export const served = (calls: ServedCalls, { backend, clock, payloadBytesMax }: Omit<Engine, 'logger'>): Served => ({

@@ -7,25 +7,25 @@ import { HoldfastError } from '../core/errors.ts'
 const ENQUEUE = 'hf.enqueue(job, input, options)'
 const MANY = 'hf.enqueueMany([{ job, input }])'
 const WORKER = 'hf.worker({ handlers: [handle(job, handler)] })'
-const BY_CLOCK = 'hf.schedule(id, job, input, { cron })'
+const SCHEDULE = 'hf.schedule(id, job, input, { cron })'
 
 const REPLAY = 'hf.replay(id), which creates a new job with a new id'
 
-const MEANT = {
+const EQUIVALENTS = {
   ...{ add: ENQUEUE, addJob: ENQUEUE, send: ENQUEUE, push: ENQUEUE, insert: ENQUEUE, addBulk: MANY },
-  ...{ process: WORKER, work: WORKER, consume: WORKER, every: BY_CLOCK, upsertJobScheduler: BY_CLOCK },
+  ...{ process: WORKER, work: WORKER, consume: WORKER, every: SCHEDULE, upsertJobScheduler: SCHEDULE },
   ...{ getJob: 'hf.get(id)', getJobs: 'hf.list({ state })', getJobCounts: 'hf.stats()' },
   ...{ drain: 'hf.purge(queue, { state })', clean: 'hf.purge(queue, { state, olderThan })' },
   obliterate: 'hf.purge(queue, { state }), which removes no running job, limit or schedule',
   ...{ retry: REPLAY, retryJobs: REPLAY },
 } as const
 
-const refusing = (name: string, meant: string) => () => {
-  throw new HoldfastError('INVALID_ARGUMENT', `hf.${name} does not exist in Holdfast. Use ${meant}`)
+const stub = (name: string, equivalent: string) => () => {
+  throw new HoldfastError('INVALID_ARGUMENT', `hf.${name} does not exist in Holdfast. Use ${equivalent}`)
 }
 
 export function withForeignCalls<Client extends object>(client: Client): Client {
-  for (const [name, meant] of Object.entries(MEANT))
-    if (!(name in client)) Object.defineProperty(client, name, { value: refusing(name, meant), enumerable: false })
+  for (const [name, equivalent] of Object.entries(EQUIVALENTS))
+    if (!(name in client)) Object.defineProperty(client, name, { value: stub(name, equivalent), enumerable: false })
   return client
 }

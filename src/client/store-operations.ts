@@ -22,7 +22,7 @@ import {
   type QueuePolicyReport,
 } from '../definitions/queue-policy.ts'
 import type { Retention } from '../definitions/retention.ts'
-import { DEADLINE_PASSED, type Deaths, UNKNOWN_TYPE } from '../worker/unattended-events.ts'
+import { DEADLINE_PASSED, UNKNOWN_TYPE, type UnattendedEvents } from '../worker/unattended-events.ts'
 import type { WorkerHealth } from '../worker/worker-health.ts'
 import { listWorkers, type WorkerInfo } from '../worker/worker-list.ts'
 
@@ -117,7 +117,7 @@ export interface StoreOperationsContext {
 interface LocalWorker {
   readonly fatal: HoldfastError | null
   readonly keeper: Keeper
-  readonly deaths: Pick<Deaths, 'reaped' | 'buried'>
+  readonly unattended: Pick<UnattendedEvents, 'reaped' | 'deadLettered'>
   health(): WorkerHealth
 }
 
@@ -208,24 +208,26 @@ export class StoreOperations {
       this.#context
     await Promise.all(workers().map(({ keeper }) => keeper.afterGap()))
     // If this client has a worker, it emits the events for jobs that finish here, as it does for its own maintenance.
-    const deaths: LocalWorker['deaths'] = workers().find(({ fatal }) => fatal === null)?.deaths ?? {
+    const unattended: LocalWorker['unattended'] = workers().find(({ fatal }) => fatal === null)?.unattended ?? {
       reaped: ({ lease, ack: { kind } }) => {
         if (kind === 'dead' || kind === 'cancel') onEnded(lease.id)
       },
-      buried: (ids) => ids.forEach(onEnded),
+      deadLettered: (ids) => ids.forEach(onEnded),
     }
     const reaped = await reapExpired({
       backend,
       clock,
       leaseMs: DEFAULTS.leaseMs,
       retention,
-      onReaped: (each) => deaths.reaped(each),
+      onReaped: (each) => unattended.reaped(each),
       onDependenciesDue: () => dependencyResolver.look(),
     })
     const maintenance = {
-      ...{ backend, retention, unknownTypeMs },
-      onUnknown: (ids: readonly JobId[]) => deaths.buried(ids, UNKNOWN_TYPE),
-      onOverdue: (ids: readonly JobId[]) => deaths.buried(ids, DEADLINE_PASSED),
+      backend,
+      retention,
+      unknownTypeMs,
+      onUnknown: (ids: readonly JobId[]) => unattended.deadLettered(ids, UNKNOWN_TYPE),
+      onOverdue: (ids: readonly JobId[]) => unattended.deadLettered(ids, DEADLINE_PASSED),
     }
     return { reaped, ...(await maintainStore(maintenance)), fired: await fireSchedules() }
   }
@@ -247,18 +249,18 @@ export class StoreOperations {
   }
 
   #claimingHealth(): Health['claiming'] {
-    const turns = this.#context.backend.contact('job.ackAndClaim')
+    const claims = this.#context.backend.contact('job.ackAndClaim')
     const all = this.#context.workers()
     const each = all.map((worker) => worker.health())
     const fatal = all.find((worker) => worker.fatal !== null)?.fatal ?? null
     // The worker does not see a failure while its claim is being retried, but a health check must report it.
-    const isFailing = all.length > 0 && turns.failuresInARow > 0
+    const isFailing = all.length > 0 && claims.failuresInARow > 0
     return {
       ok: !isFailing && each.every((worker) => worker.ok),
       workers: all.filter((worker) => worker.fatal === null).length,
-      lastTurnAt: turns.lastOkAt,
-      failuresInARow: turns.failuresInARow,
-      lastError: fatal?.message ?? turns.lastError?.message ?? null,
+      lastTurnAt: claims.lastOkAt,
+      failuresInARow: claims.failuresInARow,
+      lastError: fatal?.message ?? claims.lastError?.message ?? null,
       lostSlots: each.reduce((sum, worker) => sum + worker.lostSlots, 0),
       each,
     }

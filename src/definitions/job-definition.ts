@@ -323,16 +323,16 @@ export function handle<Input, Parsed, Output, Context = AppContext, Returned = O
   contract: JobContract<Input, Parsed, Output, Returned>,
   handler: (input: Parsed, context: JobContext<Context>) => Returned | Promise<Returned>,
 ): InlineHandler<Context> {
-  requireContract(contract, 'handle')
+  requireDefinition(contract, 'handle')
   if (typeof handler !== 'function') throw invalidArgument(`handle('${contract.type}')`, 'expected a function')
   return { kind: 'inline', contract: contract as JobContract, run: handler as InlineHandler<Context>['run'] }
 }
 
 /** A job type's name does not identify its queue, so a handler that is registered by name might never receive a job. */
-function requireContract(contract: unknown, by: string): void {
-  const isContract =
+function requireDefinition(contract: unknown, by: string): void {
+  const isDefinition =
     typeof contract === 'object' && contract !== null && typeof Reflect.get(contract, 'type') === 'string'
-  if (!isContract)
+  if (!isDefinition)
     throw invalidArgument(`${by}(contract)`, 'expected a job definition from defineJob(), not a job type name')
 }
 
@@ -351,7 +351,7 @@ export function inThread<Input, Parsed, Output, Returned>(
   module: URL | string,
   options: IsolationOptions = {},
 ): ThreadHandler {
-  requireContract(contract, 'inThread')
+  requireDefinition(contract, 'inThread')
   const by = `inThread('${contract.type}')`
   const isolation = parseIsolation(options, by)
   return { kind: 'thread', contract: contract as JobContract, module: parseModule(module, by), isolation }

@@ -124,12 +124,12 @@ export function parseRetention({
   return { ...all, queues: overrides, lanes: overrides }
 }
 
-type KeptState = keyof QueueRetentionOptions
-const NAME_OF_SHORT = (state: KeptState): string => `keep${state[0]?.toUpperCase() ?? ''}${state.slice(1)}`
+type RetainedState = keyof QueueRetentionOptions
+const NAME_OF_SHORT = (state: RetainedState): string => `keep${state[0]?.toUpperCase() ?? ''}${state.slice(1)}`
 
-type Given = { readonly [S in KeptState]?: Keep | undefined }
+type Given = { readonly [S in RetainedState]?: Keep | undefined }
 
-function parseQueue(base: QueueRetention, given: Given, nameOf: (state: KeptState) => string): QueueRetention {
+function parseQueue(base: QueueRetention, given: Given, nameOf: (state: RetainedState) => string): QueueRetention {
   const completed = parseKeep(given.completed, nameOf('completed'), {
     ms: base.completedMs,
     count: base.completedCount,
@@ -149,12 +149,12 @@ function parseQueue(base: QueueRetention, given: Given, nameOf: (state: KeptStat
   }
 }
 
-interface Kept {
+interface RetentionLimit {
   readonly ms: number | null
   readonly count: number | null
 }
 
-function parseKeep(value: Keep | undefined, field: string, base: Kept): Kept {
+function parseKeep(value: Keep | undefined, field: string, base: RetentionLimit): RetentionLimit {
   if (value === undefined) return base
   if (typeof value !== 'object' || value === null) return { ms: parseAge(value, field), count: null }
   refuseUnknown(value, KEEP, field)

@@ -123,7 +123,7 @@ interface GivenEvent extends PublishOptions {
 }
 
 /** Throws INVALID_NAME, INVALID_ARGUMENT, INVALID_PAYLOAD or PAYLOAD_TOO_LARGE. */
-export function takeEvent({ type, value, key = null }: GivenEvent, payloadBytesMax: number): UnplacedEvent {
+export function prepareEvent({ type, value, key = null }: GivenEvent, payloadBytesMax: number): UnplacedEvent {
   return {
     type: parseJobType(type),
     key: key === null ? null : parseText(parseTopicKey(key), 'key', LIMITS.idempotencyKeyChars),

@@ -45,7 +45,7 @@ export function parseTopicContract(
 ): { readonly topic?: string; readonly key?: (input: unknown) => TopicKey } {
   if (topic === undefined && key === undefined) return {}
   if (topic === undefined) throw invalidArgument('key', `defineJob('${type}'): requires the option topic`)
-  if (queue !== undefined) throw besideTopic('queue')
+  if (queue !== undefined) throw conflictsWithTopic('queue')
   if (typeof key !== 'function') {
     throw invalidArgument(
       'key',
@@ -56,7 +56,7 @@ export function parseTopicContract(
 }
 
 /** A topic is itself a queue and has its own order, so `queue` and `priority` conflict with it. */
-export const besideTopic = (field: 'queue' | 'priority'): HoldfastError =>
+export const conflictsWithTopic = (field: 'queue' | 'priority'): HoldfastError =>
   invalidArgument(
     field,
     field === 'queue'

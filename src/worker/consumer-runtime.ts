@@ -18,15 +18,15 @@ import { toFailure } from '../core/failure.ts'
 import { DEFAULTS } from '../core/options/config.ts'
 import type { ConsumeHandler, ConsumeSettings } from '../definitions/consumer.ts'
 import { ConsumerListeners } from './consumer-events.ts'
-import { type Engine, engineHere, type WorkerEngine } from './engine.ts'
-import { announceAs } from './registration.ts'
+import { bindEngine, type Engine, type WorkerEngine } from './engine.ts'
+import { registerMember } from './registration.ts'
 
 /** Number of renewals per lease duration. */
 const RENEWALS = 6
 /** How long a stopping consumer waits for the store to release its partitions. */
-const GIVE_BACK_MS = 2_000
+const RELEASE_TIMEOUT_MS = 2_000
 
-export interface Consuming {
+export interface ConsumerConfig {
   readonly id: string
   readonly stream: string
   readonly group: string
@@ -47,63 +47,63 @@ export class ConsumerRuntime {
   readonly events: ConsumerListeners
   readonly group: string
   private readonly engine: WorkerEngine
-  private readonly consuming: Consuming
-  private readonly link: GroupCalls
+  private readonly config: ConsumerConfig
+  private readonly calls: GroupCalls
   private readonly slots: Slots
   private readonly shares: GroupShares
   private readonly membership: HeartbeatSender
   private readonly supervisor: Supervisor
   private readonly env: PartitionEnvironment
   private readonly runs = new Map<number, PartitionRun>()
-  private won: ReadonlySet<number> = new Set()
+  private assigned: ReadonlySet<number> = new Set()
   private renewing: TimerHandle = null
-  private givingUp: TimerHandle = null
+  private abandonTimer: TimerHandle = null
   private hasEnded = false
-  private tellEnd: () => void = () => {}
+  private resolveEnded: () => void = () => {}
   /** Resolves when the consumer has stopped. */
   readonly ended = new Promise<void>((resolve) => {
-    this.tellEnd = resolve
+    this.resolveEnded = resolve
   })
   private stopping: Promise<void> | null = null
   private stopHints: () => void = () => {}
   private isKnown = false
   private isReady = false
 
-  constructor(shared: Engine, consuming: Consuming) {
-    const engine = engineHere(shared)
+  constructor(shared: Engine, config: ConsumerConfig) {
+    const engine = bindEngine(shared)
     const { backend, clock, logger, random, timers, inContext } = engine
-    const { id, stream, group, settings, partitions } = consuming
+    const { id, stream, group, settings, partitions } = config
     this.engine = engine
-    this.consuming = consuming
+    this.config = config
     this.group = `${stream}/${group}`
     this.events = new ConsumerListeners((event, error) =>
       logger.error({ event, err: toFailure(error) }, 'a consumer event listener threw an error'),
     )
-    this.link = new GroupCalls(backend, { stream, group })
+    this.calls = new GroupCalls(backend, { stream, group })
     this.slots = new Slots(settings.concurrency)
     // A process can use one id for its worker and for consumers of several groups. Ids cannot contain `@`, so this is
     // unique.
     const member = { id: `${id}@${this.group}`, concurrency: settings.concurrency }
     this.shares = new GroupShares({ backend, group: this.group, partitions, look: () => member })
     this.supervisor = new Supervisor({ clock, logger, onEscalate: () => void this.stop(0) })
-    this.membership = announceAs(
+    this.membership = registerMember(
       engine,
       { id: member.id, queues: [], types: [], leaseMs: settings.leaseMs },
-      { look: () => this.present, onHeartbeat: () => this.heard() },
+      { look: () => this.present, onHeartbeat: () => this.onHeartbeat() },
     )
     this.env = {
       ...{ stream, group, clock, random, logger, inContext, settings, timers, spans: engine.spans },
-      ...{ consumer: id, link: this.link, slots: this.slots, handler: consuming.handler },
+      ...{ consumer: id, link: this.calls, slots: this.slots, handler: config.handler },
       guard: new LeaseGuard(clock, timers),
-      quarantine: consuming.quarantine,
-      ...this.tellings(),
+      quarantine: config.quarantine,
+      ...this.callbacks(),
     }
   }
 
   /** The callbacks through which partitions report to the consumer. */
-  private tellings() {
+  private callbacks() {
     const { logger, warn } = this.engine
-    const { stream, group, bury, onProgress } = this.consuming
+    const { stream, group, bury, onProgress } = this.config
     const names = { stream, group }
     return {
       onProgress,
@@ -145,7 +145,7 @@ export class ConsumerRuntime {
 
   private dropped(): void {
     if (this.stopping !== null) return
-    const { stream, group } = this.consuming
+    const { stream, group } = this.config
     const problem = `the group ${group} of ${stream} was dropped, so its consumer has stopped`
     this.env.onError(new HoldfastError('INVALID_STATE', problem, { details: { stream, group } }))
     void this.stop(DEFAULTS.stopDeadlineMs)
@@ -153,12 +153,12 @@ export class ConsumerRuntime {
 
   private get present() {
     const isStopping = this.stopping !== null
-    const { concurrency } = this.consuming.settings
+    const { concurrency } = this.config.settings
     return { concurrency, running: this.slots.running, isStopping, groups: isStopping ? [] : [this.group] }
   }
 
   get id(): string {
-    return this.consuming.id
+    return this.config.id
   }
 
   /** The partitions that this consumer has leased. */
@@ -169,10 +169,10 @@ export class ConsumerRuntime {
   /** Resolves when the group exists. Processing starts in a later tick, so that the caller can add listeners first. */
   async start(): Promise<void> {
     const { backend, inContext } = this.engine
-    const { stream, group, settings } = this.consuming
+    const { stream, group, settings } = this.config
     const { leaseMs, maxBlockedMs } = settings
     this.env.guard.start(backend.backend, { leaseMs, paceMs: leaseMs, maxBlockedMs, group: { stream, group } })
-    await this.link.change([{ kind: 'join', from: settings.from }])
+    await this.calls.change([{ kind: 'join', from: settings.from }])
     this.stopHints = backend.backend.awaitEnds(streamHint(stream), () =>
       inContext(() => {
         for (const run of this.runs.values()) run.hint()
@@ -186,8 +186,8 @@ export class ConsumerRuntime {
     })
   }
 
-  private heard(): void {
-    if (!this.isKnown) this.consuming.onMembers()
+  private onHeartbeat(): void {
+    if (!this.isKnown) this.config.onMembers()
     this.isKnown = true
     void this.refresh()
   }
@@ -196,18 +196,18 @@ export class ConsumerRuntime {
   async refresh(): Promise<void> {
     if (!this.isReady) return
     try {
-      const won = await this.shares.won()
-      this.engine.inContext(() => this.take(new Set(won)))
+      const assigned = await this.shares.won()
+      this.engine.inContext(() => this.take(new Set(assigned)))
     } catch (error) {
       this.env.onError(error as HoldfastError)
     }
   }
 
-  private take(won: ReadonlySet<number>): void {
+  private take(assigned: ReadonlySet<number>): void {
     if (this.stopping !== null) return
-    this.won = won
-    for (const [partition, run] of this.runs) if (!won.has(partition)) run.end()
-    for (const partition of won) if (!this.runs.has(partition)) this.begin(partition)
+    this.assigned = assigned
+    for (const [partition, run] of this.runs) if (!assigned.has(partition)) run.end()
+    for (const partition of assigned) if (!this.runs.has(partition)) this.begin(partition)
   }
 
   private begin(partition: number): void {
@@ -216,14 +216,14 @@ export class ConsumerRuntime {
     void run.over.then(() => {
       this.runs.delete(partition)
       // The partition may have been assigned to this consumer again while its last handler was running.
-      if (this.stopping === null && this.won.has(partition)) this.begin(partition)
+      if (this.stopping === null && this.assigned.has(partition)) this.begin(partition)
     })
   }
 
   private armRenewal(): void {
     if (this.hasEnded) return
     const { timers } = this.engine
-    const waitMs = this.consuming.settings.leaseMs / RENEWALS
+    const waitMs = this.config.settings.leaseMs / RENEWALS
     this.renewing = timers.set(() => void this.renew().then(() => this.armRenewal()), waitMs, true)
   }
 
@@ -234,7 +234,7 @@ export class ConsumerRuntime {
     if (leases.length === 0) return
     const sentAt = clock.monotonic()
     try {
-      const { outcomes } = await this.link.change(leases.map(({ renewal }) => renewal))
+      const { outcomes } = await this.calls.change(leases.map(({ renewal }) => renewal))
       for (const [index, lease] of leases.entries()) lease.renewed(outcomes[index], sentAt)
     } catch (error) {
       this.env.onError(error as HoldfastError)
@@ -258,9 +258,9 @@ export class ConsumerRuntime {
     const { timers } = this.engine
     const runs = [...this.runs.values()]
     for (const run of runs) run.abort(new HoldfastError('SHUTTING_DOWN', 'the consumer is shutting down'))
-    this.givingUp = timers.set(() => {
+    this.abandonTimer = timers.set(() => {
       for (const run of runs) run.giveUp()
-    }, this.consuming.settings.killGraceMs)
+    }, this.config.settings.killGraceMs)
   }
 
   private async shutDown(): Promise<void> {
@@ -270,14 +270,14 @@ export class ConsumerRuntime {
     for (const run of runs) run.end()
     await Promise.all(runs.map(({ idle }) => idle))
     const late = (): HoldfastError => new HoldfastError('STORE_TIMEOUT', 'timed out while releasing partitions')
-    await withDeadline(Promise.all(runs.map(({ over }) => over)), GIVE_BACK_MS, timers, late).catch(() => {})
+    await withDeadline(Promise.all(runs.map(({ over }) => over)), RELEASE_TIMEOUT_MS, timers, late).catch(() => {})
     this.hasEnded = true
     this.stopHints()
     this.env.guard.stop()
-    for (const timer of [this.renewing, this.givingUp]) timers.clear(timer)
+    for (const timer of [this.renewing, this.abandonTimer]) timers.clear(timer)
     await this.supervisor.stop()
-    this.consuming.onMembers()
-    this.tellEnd()
+    this.config.onMembers()
+    this.resolveEnded()
     await delay(0, timers)
   }
 }

@@ -91,7 +91,7 @@ export interface WorkerEngine extends Engine {
   readonly inContext: InContext
 }
 
-export function engineHere(engine: Engine): WorkerEngine {
+export function bindEngine(engine: Engine): WorkerEngine {
   const inContext = captureContext()
   return { ...engine, inContext, timers: timersIn(inContext, engine.timers) }
 }

@@ -11,24 +11,24 @@ import type { WorkerEngine, WorkerSettings } from './engine.ts'
 
 const NAMES_MAX = 10
 
-type Tell = Pick<MembershipOptions, 'look' | 'onHeartbeat'>
+type HeartbeatHooks = Pick<MembershipOptions, 'look' | 'onHeartbeat'>
 
-export function announce(engine: WorkerEngine, settings: WorkerSettings, tell: Tell): HeartbeatSender {
+export function registerWorker(engine: WorkerEngine, settings: WorkerSettings, hooks: HeartbeatHooks): HeartbeatSender {
   const { id, queues, handlers, leaseMs, typeLeases } = settings
   warnOfOtherQueues(settings, engine.warn)
   const shortestMs = Math.min(leaseMs, ...typeLeases.values())
-  return announceAs(engine, { id, queues, types: [...handlers.keys()], leaseMs: shortestMs }, tell)
+  return registerMember(engine, { id, queues, types: [...handlers.keys()], leaseMs: shortestMs }, hooks)
 }
 
 /** Registers a worker or a stream consumer. The store lists consumers as workers. */
-export function announceAs(
+export function registerMember(
   { backend, clock, timers, random, warn, ends, release }: WorkerEngine,
   own: Pick<WorkerIdentity, 'id' | 'queues' | 'types' | 'leaseMs'>,
-  tell: Tell,
+  hooks: HeartbeatHooks,
 ): HeartbeatSender {
   const machine = { host: hostname(), pid: process.pid, nodeVersion: NODE_VERSION, version: VERSION }
   const identity = { ...own, ...machine, ...(release !== null && { release }) }
-  return new HeartbeatSender({ backend, clock, timers, random, warn, ends, identity, ...tell })
+  return new HeartbeatSender({ backend, clock, timers, random, warn, ends, identity, ...hooks })
 }
 
 /**
@@ -38,7 +38,7 @@ export function announceAs(
 function warnOfOtherQueues({ id, queues, handlers }: WorkerSettings, warn: Warn): void {
   const declared = [...new Set([...handlers.values()].map(({ contract }) => contract.queue))]
   if (declared.some((queue) => queue === DEFAULTS.queue || queues.includes(queue))) return
-  const [taken, meant] = [queues, declared].map((names) => names.slice(0, NAMES_MAX).join(', '))
-  const message = `the worker claims from the queues ${taken}, but its job definitions use ${meant}. Check the worker's queues option`
+  const [claimed, expected] = [queues, declared].map((names) => names.slice(0, NAMES_MAX).join(', '))
+  const message = `the worker claims from the queues ${claimed}, but its job definitions use ${expected}. Check the worker's queues option`
   warn({ code: 'OTHER_LANES', worker_id: id }, message)
 }

@@ -31,12 +31,11 @@ import type { JobId, JobState } from '../core/job.ts'
 import { DEFAULTS } from '../core/options/config.ts'
 import { originOf } from '../core/origin.ts'
 import { logAttempt } from '../core/telemetry.ts'
-import { attemptFields } from './attempt-fields.ts'
-import { type Engine, engineHere, type WorkerEngine, type WorkerSettings } from './engine.ts'
-import { announce } from './registration.ts'
-import { DEADLINE_PASSED, Deaths, UNKNOWN_TYPE } from './unattended-events.ts'
+import { bindEngine, type Engine, type WorkerEngine, type WorkerSettings } from './engine.ts'
+import { registerWorker } from './registration.ts'
+import { DEADLINE_PASSED, UNKNOWN_TYPE, UnattendedEvents } from './unattended-events.ts'
 import { untilEmpty } from './until-empty.ts'
-import { WorkerListeners } from './worker-events.ts'
+import { attemptFields, WorkerListeners } from './worker-events.ts'
 import { judgeWorker, type WorkerHealth } from './worker-health.ts'
 import { newPool } from './worker-pool.ts'
 
@@ -59,7 +58,7 @@ export class Runtime {
   private readonly shares: PartitionAssignment
   private readonly scheduler: Scheduler
   private readonly notes: UpdateWriter
-  readonly deaths: Deaths
+  readonly unattended: UnattendedEvents
   private readonly parts: readonly Parameters<Supervisor['start']>[0][]
   private readonly pool: PoolActor | null
   private stopping: Promise<void> | null = null
@@ -69,10 +68,10 @@ export class Runtime {
   private readonly slotsLost = new LostSlots((slot, change) => this.slotChanged(slot, change))
 
   constructor(shared: Engine, settings: WorkerSettings) {
-    const engine = engineHere(shared)
+    const engine = bindEngine(shared)
     this.engine = engine
     this.settings = settings
-    this.deaths = new Deaths(engine, this.events, settings.id)
+    this.unattended = new UnattendedEvents(engine, this.events, settings.id)
     const { backend, clock, timers, random, logger, warn, inContext, retention, unknownTypeMs } = engine
     const { leaseMs, maxBlockedMs, typeLeases, queues, keepLogs } = settings
     this.notes = new UpdateWriter({ backend, clock, timers, warn, keepLines: keepLogs.lines })
@@ -103,9 +102,9 @@ export class Runtime {
       namesAllQueues: settings.isPassing,
       partitions: () => this.shares.next(),
       mayClaim: () => this.mayClaim,
-      onSettled: (ending, ackResult) => this.settled(ending, ackResult),
+      onSettled: (ending, ackResult) => this.acknowledged(ending, ackResult),
       onLost: (actor) => this.lost(actor),
-      onDeadlined: (ids) => this.deaths.buried(ids, DEADLINE_PASSED),
+      onDeadlined: (ids) => this.unattended.deadLettered(ids, DEADLINE_PASSED),
       onError: (error) => this.failed(error),
     })
     const reaper = new Reaper({
@@ -114,8 +113,8 @@ export class Runtime {
       afterGap: () => this.keeper.afterGap(),
       onReaped: (reaped) => this.reaped(reaped),
       onDependenciesDue: () => engine.dependencyResolver.look(),
-      onUnknown: (ids) => this.deaths.buried(ids, UNKNOWN_TYPE),
-      onOverdue: (ids) => this.deaths.buried(ids, DEADLINE_PASSED),
+      onUnknown: (ids) => this.unattended.deadLettered(ids, UNKNOWN_TYPE),
+      onOverdue: (ids) => this.unattended.deadLettered(ids, DEADLINE_PASSED),
     })
     this.keeper = keeper
     this.shutdown = new Shutdown({ timers, dispatcher: this.dispatcher, keeper, killGraceMs: settings.killGraceMs })
@@ -125,7 +124,7 @@ export class Runtime {
       void this.shares.refresh()
       if (answer?.scheduleInMs !== undefined) this.scheduler.next(answer.scheduleInMs)
     }
-    this.membership = announce(engine, settings, { look, onHeartbeat })
+    this.membership = registerWorker(engine, settings, { look, onHeartbeat })
     // Actors stop in reverse order, so the worker keeps sending heartbeats until it has drained.
     this.parts = [this.scheduler, this.membership, ...keepers, reaper, cancels, notifier, this.dispatcher]
   }
@@ -191,10 +190,10 @@ export class Runtime {
     const { id: workerId, maxBlockedMs, pollMs, typeLeases } = this.settings
     const leaseMs = Math.min(this.settings.leaseMs, ...typeLeases.values())
     const { running, concurrency: slots, isStopping } = this.present
-    const keptMs = this.keeper.hasStandIn ? Math.max(leaseMs, maxBlockedMs) : leaseMs
+    const leaseSurvivalMs = this.keeper.hasStandIn ? Math.max(leaseMs, maxBlockedMs) : leaseMs
     const trialMs = this.dispatcher.trial.isOn ? TRIAL_MS : 0
     const quietMaxMs = QUIET_POLLS * pollMs + this.engine.backend.deadlineMs + trialMs
-    const facts = { workerId, running, slots, isStopping, fatal: this.fatal, keptMs, quietMaxMs }
+    const facts = { workerId, running, slots, isStopping, fatal: this.fatal, leaseSurvivalMs, quietMaxMs }
     return judgeWorker({
       ...this.dispatcher.pulse.read(),
       ...facts,
@@ -269,7 +268,7 @@ export class Runtime {
     await delay(0, this.engine.timers)
   }
 
-  private settled({ actor, ack }: Ending, ackResult: AckResult): void {
+  private acknowledged({ actor, ack }: Ending, ackResult: AckResult): void {
     // A job that lost its lease in quarantine is released, but must still be reported as lost.
     const wasLost = ack.kind === 'release' && ack.started && actor.abortedBy?.code === 'LEASE_LOST'
     if (ackResult === 'leaseLost' || ackResult === 'gone' || (wasLost && ackResult === 'applied')) {
@@ -279,7 +278,7 @@ export class Runtime {
     const state = actor.lifecycle.send(ackResult === 'cancelled' ? 'cancel' : eventOf(ack.kind))
     this.engine.meter.on?.ended(actor.job, ack, state)
     this.engine.ends.ended(actor.job, ack.durationMs, state)
-    if (this.isHeard(ack.kind, state)) {
+    if (this.isObserved(ack.kind, state)) {
       const fields = attemptFields(actor, ack, state)
       logAttempt(this.engine.logger, fields)
       this.events.ended(ack.kind, fields)
@@ -291,7 +290,7 @@ export class Runtime {
   }
 
   /** Most attempts succeed and have no listener. In that case the event fields are not built. */
-  private isHeard(kind: Ack['kind'], state: JobState): boolean {
+  private isObserved(kind: Ack['kind'], state: JobState): boolean {
     if (kind !== 'complete' || state !== 'completed') return true
     return this.events.has('completed') || this.engine.logger.isLevelEnabled('debug')
   }
@@ -299,7 +298,7 @@ export class Runtime {
   private reaped(reaped: Reaped): void {
     const { kind } = reaped.ack
     if (kind === 'requeue' || kind === 'release') this.dispatcher.wake()
-    this.deaths.reaped(reaped)
+    this.unattended.reaped(reaped)
   }
 
   private lost({ job }: JobActor): void {

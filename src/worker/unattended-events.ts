@@ -14,7 +14,7 @@ import type { WorkerListeners } from './worker-events.ts'
 /** The batch is small because job records include their inputs. */
 const READ_AT_ONCE = 20
 
-interface Death {
+interface Outcome {
   /** Null if the job was cancelled. */
   readonly dlqCode: string | null
   readonly failure: Failure
@@ -32,7 +32,7 @@ export const UNKNOWN_TYPE: Failure = {
 /** How each outcome of an expired lease is counted. A requeued job counts as a failed attempt. */
 const AFTER = { requeue: 'failed', retry: 'failed', dead: 'dlq', cancel: 'cancelled' } as const
 
-export class Deaths {
+export class UnattendedEvents {
   private readonly engine: WorkerEngine
   private readonly events: WorkerListeners
   private readonly workerId: string
@@ -51,17 +51,17 @@ export class Deaths {
     )
     if (kind !== 'release') this.engine.ends.others(AFTER[kind])
     if (kind === 'dead' || kind === 'cancel') this.engine.onEnded(lease.id)
-    if (kind === 'dead') void this.tell([lease.id], { dlqCode: ack.code, failure: expiryFailure(lease.workerId) })
+    if (kind === 'dead') void this.emit([lease.id], { dlqCode: ack.code, failure: expiryFailure(lease.workerId) })
   }
 
   /** Reports jobs that were dead-lettered outside an attempt. */
-  buried(ids: readonly JobId[], failure: Failure): void {
+  deadLettered(ids: readonly JobId[], failure: Failure): void {
     this.engine.ends.others('dlq', ids.length)
     for (const id of ids) {
       this.engine.logger.warn({ job_id: id, dlq_code: failure.code }, failure.message)
       this.engine.onEnded(id)
     }
-    void this.tell(ids, { dlqCode: failure.code, failure })
+    void this.emit(ids, { dlqCode: failure.code, failure })
   }
 
   /** Reports a job that was cancelled because a parent failed. */
@@ -69,15 +69,15 @@ export class Deaths {
     this.engine.ends.others('cancelled')
     this.engine.logger.warn({ job_id: id, error: failure }, 'a job was cancelled because its parent failed')
     this.engine.onEnded(id)
-    void this.tell([id], { dlqCode: null, failure })
+    void this.emit([id], { dlqCode: null, failure })
   }
 
   /**
    * Reads the other event fields from the store. If the read fails or the job was not retained, they get empty
    * defaults.
    */
-  private async tell(ids: readonly JobId[], death: Death): Promise<void> {
-    const event = death.dlqCode === null ? 'cancelled' : 'dead'
+  private async emit(ids: readonly JobId[], outcome: Outcome): Promise<void> {
+    const event = outcome.dlqCode === null ? 'cancelled' : 'dead'
     if (!this.events.has(event)) return
     for (let from = 0; from < ids.length; from += READ_AT_ONCE) {
       const some = ids.slice(from, from + READ_AT_ONCE)
@@ -85,14 +85,14 @@ export class Deaths {
       some.forEach((jobId, index) => {
         const job = jobs[index]
         this.events.emit(event, {
-          ...death,
+          ...outcome,
           jobId,
           type: job?.type ?? '',
           ...withLane({ queue: jobId.slice(0, jobId.lastIndexOf('/')) }),
           attempt: job?.attempts ?? 0,
           workerId: this.workerId,
           durationMs: 0,
-          state: death.dlqCode === null ? 'cancelled' : 'dlq',
+          state: outcome.dlqCode === null ? 'cancelled' : 'dlq',
           traceId: job?.traceId ?? null,
           retryInMs: null,
         })

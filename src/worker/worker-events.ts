@@ -1,6 +1,8 @@
 /** The events that a worker emits, and the mapping from an attempt's outcome to its events. */
+import type { JobActor } from '../actors/attempt/job-actor.ts'
 import type { Ack } from '../backends/protocol/index.ts'
 import type { HoldfastError } from '../core/errors.ts'
+import type { JobState } from '../core/job.ts'
 import type { JobEventFields } from '../core/telemetry.ts'
 import { Listeners } from './listeners.ts'
 
@@ -105,5 +107,23 @@ export class WorkerListeners extends Listeners<WorkerEvents> {
         // A released job returns to its queue without an event.
         return
     }
+  }
+}
+
+/** Builds the fields that worker events and log lines report for a finished attempt. */
+export function attemptFields({ job, env }: JobActor, ack: Ack, state: JobState): JobEventFields {
+  return {
+    jobId: job.id,
+    type: job.type,
+    queue: job.queue,
+    lane: job.queue,
+    attempt: job.attempt,
+    workerId: env.workerId,
+    durationMs: ack.durationMs,
+    state,
+    traceId: job.traceId,
+    failure: 'failure' in ack ? ack.failure : null,
+    retryInMs: ack.kind === 'retry' && state === 'retry_wait' ? ack.delayMs : null,
+    dlqCode: ack.kind === 'dead' ? ack.code : null,
   }
 }

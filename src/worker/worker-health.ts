@@ -36,7 +36,7 @@ export interface WorkerFacts extends PulseReading {
   /** The error that stopped the worker, or null. */
   readonly fatal: Error | null
   /** How long leases survive while the event loop is blocked. */
-  readonly keptMs: number
+  readonly leaseSurvivalMs: number
   /** A worker with a free slot that has been inactive for this long is stuck. */
   readonly quietMaxMs: number
 }
@@ -60,7 +60,7 @@ export function judgeWorker(facts: WorkerFacts): WorkerHealth {
 }
 
 function problemsOf(facts: WorkerFacts): readonly string[] {
-  const { slots, running, isStopping, fatal, keptMs, blockedMs, quietMs, quietMaxMs } = facts
+  const { slots, running, isStopping, fatal, leaseSurvivalMs, blockedMs, quietMs, quietMaxMs } = facts
   if (fatal !== null) return [`stopped after a fatal error: ${fatal.message}`]
   const problems: string[] = [...facts.unloaded]
   if (facts.tooHeavy !== null) problems.push(facts.tooHeavy)
@@ -69,7 +69,7 @@ function problemsOf(facts: WorkerFacts): readonly string[] {
   // A worker without a free slot does not claim, so its inactivity is normal.
   if (!isStopping && running < slots && quietMs !== null && quietMs > quietMaxMs)
     problems.push(`has a free slot but has not claimed for ${seconds(quietMs)}`)
-  if (blockedMs >= keptMs)
+  if (blockedMs >= leaseSurvivalMs)
     problems.push(`the event loop was blocked for ${seconds(blockedMs)}, long enough for leases to expire`)
   return problems
 }

@@ -7,10 +7,10 @@ import type { Engine, WorkerSettings } from './engine.ts'
 export function newPool(
   { timers, logger }: Pick<Engine, 'timers' | 'logger'>,
   { handlers, concurrency: threads }: WorkerSettings,
-  told: Pick<PoolOptions, 'lost' | 'onRetry'>,
+  hooks: Pick<PoolOptions, 'lost' | 'onRetry'>,
 ): PoolActor | null {
   const modules = [...handlers.values()].filter((handler): handler is ThreadHandler => handler.kind === 'thread')
   if (modules.length === 0) return null
   const onIdleCrash = (error: unknown): void => logger.warn({ err: error }, 'an idle handler thread crashed')
-  return new PoolActor({ threads, timers, modules, onIdleCrash, ...told })
+  return new PoolActor({ threads, timers, modules, onIdleCrash, ...hooks })
 }

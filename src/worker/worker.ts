@@ -8,7 +8,7 @@ import type { Random } from '../core/random.ts'
 import { nonce } from '../core/random.ts'
 import { LOG_LEVELS, type LogLevel } from '../core/telemetry.ts'
 import { type Duration, parseDuration, parseLease } from '../core/time/duration.ts'
-import { type AppContext, type Handler, type RetryOption } from '../definitions/job-definition.ts'
+import type { AppContext, Handler, RetryOption } from '../definitions/job-definition.ts'
 import { type OpenTransaction, parseOpenTransaction } from '../transactions/caller-transaction.ts'
 import type { KeepLogs, WorkerSettings } from './engine.ts'
 import { parseQueues, type QueueChoice, toRetry } from './queue-options.ts'
@@ -148,15 +148,17 @@ export function toSettings(
   }
   const handlers = toHandlerMap(options.handlers)
   const { queues, queueRetry } = parseQueues(options, handlers)
-  const ofContracts = new Set([...handlers.values()].map(({ contract }) => contract.topic))
-  const topics = queues.filter((queue) => named.has(queue) || ofContracts.has(queue))
+  const definedTopics = new Set([...handlers.values()].map(({ contract }) => contract.topic))
+  const topics = queues.filter((queue) => named.has(queue) || definedTopics.has(queue))
   const [ownLeaseMs, ownReapMs] =
     topics.length > 0 ? [DEFAULTS.topicLeaseMs, DEFAULTS.topicReapMs] : [DEFAULTS.leaseMs, DEFAULTS.reapMs]
   const leaseMs = options.lease === undefined ? ownLeaseMs : parseLease(options.lease, 'lease')
   const typeLeases = toTypeLeases(handlers, leaseMs)
   return {
     id: options.id === undefined ? defaultId(random) : parseName(options.id, 'id'),
-    ...{ queues, topics, isPassing },
+    queues,
+    topics,
+    isPassing,
     concurrency:
       options.concurrency === undefined
         ? DEFAULTS.concurrency

@@ -31,7 +31,7 @@ function counting(counts: Map<string, number>): (backend: Backend) => Backend {
     over(backend, {
       call: (type, request) => {
         count(type satisfies MessageType)
-        if ('acks' in request && request.acks.some(({ note }) => note !== undefined)) count('noted turn')
+        if ('acks' in request && request.acks.some(({ note }) => note !== undefined)) count('ack with update')
         return backend.call(type, request)
       },
     })
@@ -134,7 +134,7 @@ export function logSuite({ harness }: SuiteContext): void {
         'inline',
         handle(task, (_, ctx) => {
           const { seen, values } = hostileLogs()
-          for (const said of values) Reflect.apply(ctx.log.error, ctx.log, said)
+          for (const args of values) Reflect.apply(ctx.log.error, ctx.log, args)
           return seen.ran
         }),
       ],
@@ -250,7 +250,7 @@ export function logSuite({ harness }: SuiteContext): void {
     it('is rejected after the lease is lost, and later log lines are dropped', async () => {
       const hf = await client().connect()
       const other = await client().connect()
-      const [started, stolen, told] = [gate(), gate(), gate<readonly (string | undefined)[]>()]
+      const [started, stolen, codes] = [gate(), gate(), gate<readonly (string | undefined)[]>()]
       const job = await hf.enqueue(task, 'x')
       const handler = handle(task, async (_, ctx) => {
         ctx.log.info('before')
@@ -260,13 +260,13 @@ export function logSuite({ harness }: SuiteContext): void {
         ctx.log.info('after')
         // An update within the write interval can resolve without reaching the store, but a later one must be rejected.
         const refused = await eventually(() => codeOf(ctx.progress('late')).catch(() => null), 'a refusal')
-        told.open([refused, await codeOf(ctx.progress('later'))])
+        codes.open([refused, await codeOf(ctx.progress('later'))])
       })
       const worker = await client().worker(hf, { handlers: [handler] })
       await started.passed
       expect(await other.cancel(job.id, { force: true })).toBe('cancelled')
       stolen.open()
-      expect(await within(told.passed, 'the handler')).toEqual(['LEASE_LOST', 'LEASE_LOST'])
+      expect(await within(codes.passed, 'the handler')).toEqual(['LEASE_LOST', 'LEASE_LOST'])
       await worker.stop()
       expect((await hf.get(job.id))?.progress).toBe('mine')
       expect((await hf.logs(job.id)).map(({ msg }) => msg)).toEqual(['before'])
@@ -279,11 +279,11 @@ export function logSuite({ harness }: SuiteContext): void {
         handlers: [handle(task, (input, ctx) => (input === 'x' ? input : ctx.log.info('a word')))],
       })
       await (await hf.enqueue(task, 'x')).result()
-      expect([counts.get('job.update'), counts.get('noted turn')]).toEqual([undefined, undefined])
+      expect([counts.get('job.update'), counts.get('ack with update')]).toEqual([undefined, undefined])
       const job = await hf.enqueue(task, 'speak')
       await job.result()
       await worker.stop()
-      expect([counts.get('job.update'), counts.get('noted turn')]).toEqual([undefined, 1])
+      expect([counts.get('job.update'), counts.get('ack with update')]).toEqual([undefined, 1])
       expect(await hf.logs(job.id)).toHaveLength(1)
     })
   })

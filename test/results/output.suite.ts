@@ -10,7 +10,7 @@ import { silent } from '../support/silent.ts'
 const ODD_MODULE = new URL('../support/handlers/odd-output.mjs', import.meta.url)
 
 /** The stored output of each case, and the expected warning about dropped parts. */
-const KEPT: readonly [name: string, output: unknown, missing: string | null][] = [
+const STORED: readonly [name: string, output: unknown, missing: string | null][] = [
   ['decimal', { price: '12.50' }, null],
   ['document', { _id: { hex: 'a1' }, png: Buffer.from('abc') }, null],
   ['instance', new Map([['invoices', [{ lines: ['12.50'], at: new Date(7) }, 'boxed']]]), null],
@@ -43,7 +43,7 @@ export function outputSuite({ harness }: SuiteContext): void {
       'without a schema never fail the job: serializable parts are stored and dropped parts are logged: %s',
       async (where) => {
         const { hf, odd, warnings } = await scene(where)
-        for (const [name, output, missing] of KEPT) {
+        for (const [name, output, missing] of STORED) {
           const job = await hf.enqueue(odd, name)
           expect(await within(job.result(), 'the job ends'), name).toEqual(output)
           const notes = (await hf.logs(job.id)).map(({ level, fields }) => [level, fields.why])
@@ -61,7 +61,7 @@ export function outputSuite({ harness }: SuiteContext): void {
         }
         // Warnings are limited to one per second.
         expect(warnings[0]?.why).toContain('output.bytes: ')
-        expect(warnings.length).toBeLessThan(KEPT.length)
+        expect(warnings.length).toBeLessThan(STORED.length)
       },
     )
 

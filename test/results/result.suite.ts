@@ -117,7 +117,7 @@ export function resultSuite({ harness }: SuiteContext): void {
 
     it('receive a store notification when a job finishes in another client', async () => {
       const hints = { count: 0, queues: [] as string[] }
-      const heard = (backend: Backend): Backend =>
+      const countingHints = (backend: Backend): Backend =>
         over(backend, {
           awaitEnds: (queue, listener) => {
             hints.queues.push(queue)
@@ -128,7 +128,7 @@ export function resultSuite({ harness }: SuiteContext): void {
           },
         })
       const hf = await harness().connect()
-      const other = await harness().connect({ wrap: heard })
+      const other = await harness().connect({ wrap: countingHints })
       await harness().worker(hf, { handlers: [handle(task, (n) => n)] })
       const never = rejection(other.result((await hf.enqueue(task, 'x', { delay: '1h' })).id, { timeout: '30s' }))
       // The first jobs can finish before the subscription is active.

@@ -17,7 +17,7 @@ const sound: WorkerFacts = {
   lostSlots: 0,
   isStopping: false,
   fatal: null,
-  keptMs: 30_000,
+  leaseSurvivalMs: 30_000,
   quietMaxMs: 15_000,
   unloaded: [],
   tooHeavy: null,

@@ -3,14 +3,14 @@ import type { DependencyResolverOptions } from '../../actors/dependencies/depend
 import type { JobId } from '../../core/job.ts'
 import type { Runtime } from '../../worker/runtime.ts'
 
-export function toldBy(
+export function reportChildFinished(
   runtimes: ReadonlySet<Runtime>,
   onEnded: (id: JobId) => void,
 ): DependencyResolverOptions['onEnded'] {
   return (id, state, failure) => {
-    const deaths = [...runtimes].find(({ fatal }) => fatal === null)?.deaths
-    if (deaths === undefined) onEnded(id)
-    else if (state === 'dlq') deaths.buried([id], failure)
-    else deaths.cancelled(id, failure)
+    const unattended = [...runtimes].find(({ fatal }) => fatal === null)?.unattended
+    if (unattended === undefined) onEnded(id)
+    else if (state === 'dlq') unattended.deadLettered([id], failure)
+    else unattended.cancelled(id, failure)
   }
 }

@@ -27,13 +27,13 @@ const inEntry = (index: number, problem: string): HoldfastError =>
 export function toStages(entries: readonly GraphEntry[]): Stages {
   const names = namesOf(entries)
   const jobs = entries.map(({ job }, index) => withIds(job, index, names))
-  const places = new Map(jobs.map(({ id }, index) => [id, index]))
+  const indexes = new Map(jobs.map(({ id }, index) => [id, index]))
   const children = new Map<JobId, JobId[]>()
   for (const { id, after } of jobs)
-    for (const parent of after?.parents ?? []) if (places.has(parent)) childrenOf(children, parent).push(id)
+    for (const parent of after?.parents ?? []) if (indexes.has(parent)) childrenOf(children, parent).push(id)
   const stages: JobDefinition[][] = []
   const stageAfter = new Map<string, number>()
-  for (const index of parentsFirst(jobs, places, entries)) {
+  for (const index of parentsFirst(jobs, indexes, entries)) {
     const job = jobs[index] as JobDefinition
     const own = children.get(job.id)
     const key = job.keyHash === undefined ? null : `${job.queue} ${job.keyHash}`
@@ -81,7 +81,7 @@ function withIds(job: JobDefinition, index: number, names: ReadonlyMap<string, J
 /** Sorts the entries topologically. An entry moves only if an earlier entry depends on it. */
 function parentsFirst(
   jobs: readonly JobDefinition[],
-  places: ReadonlyMap<JobId, number>,
+  indexes: ReadonlyMap<JobId, number>,
   entries: readonly GraphEntry[],
 ): readonly number[] {
   const order: number[] = []
@@ -90,7 +90,7 @@ function parentsFirst(
   for (const [start, { after }] of jobs.entries()) {
     if (isDone[start] === true) continue
     // Fast path: parents are almost always listed before their children.
-    if (after === undefined || after.parents.every((parent) => isDone[places.get(parent) ?? -1] !== false)) {
+    if (after === undefined || after.parents.every((parent) => isDone[indexes.get(parent) ?? -1] !== false)) {
       isDone[start] = true
       order.push(start)
       continue
@@ -108,17 +108,17 @@ function parentsFirst(
         continue
       }
       next[at] = (next[at] as number) + 1
-      const place = places.get(parent)
-      if (place === undefined || isDone[place] === true) continue
-      if (onPath.has(place)) throw circle([...path.slice(path.indexOf(place)), place], entries)
-      path.push(place)
-      onPath.add(place)
+      const position = indexes.get(parent)
+      if (position === undefined || isDone[position] === true) continue
+      if (onPath.has(position)) throw cycleError([...path.slice(path.indexOf(position)), position], entries)
+      path.push(position)
+      onPath.add(position)
     }
   }
   return order
 }
 
-function circle(path: readonly number[], entries: readonly GraphEntry[]): HoldfastError {
+function cycleError(path: readonly number[], entries: readonly GraphEntry[]): HoldfastError {
   const names = path.map((index) => entries[index]?.name ?? `requests[${index}]`)
   return inEntry(path[0] as number, `dependency cycle: ${names.slice(0, 10).join(' → ')}`)
 }

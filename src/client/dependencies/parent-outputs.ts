@@ -8,7 +8,7 @@ import { heapBytesOf, PARENT_OUTPUT_BYTES_MAX } from '../../core/heap.ts'
 import type { JobId } from '../../core/job.ts'
 import { originOf } from '../../core/origin.ts'
 import type { ParentJob } from '../../definitions/dependencies.ts'
-import { makeLinks } from './parents.ts'
+import { createDependencies } from './parents.ts'
 import { eachJob } from './relatives.ts'
 
 /** The memory that one call has decoded. The handler is assumed to hold it until its attempt is over. */
@@ -33,11 +33,11 @@ export async function parentsOf(reader: ParentsReader, backend: BackendActor): P
   const decoder = new OutputDecoder(reader)
   try {
     const parents = await decoder.read(ids, backend)
-    const links = [...parents.values()].flatMap(({ id, state }) =>
+    const dependencies = [...parents.values()].flatMap(({ id, state }) =>
       state === 'completed' ? [] : [{ parent: id, child: reader.id }],
     )
-    const standings = await makeLinks(links, backend)
-    const replayIds = new Map(links.map(({ parent }, index) => [parent, standings[index]?.madeGoodBy]))
+    const statuses = await createDependencies(dependencies, backend)
+    const replayIds = new Map(dependencies.map(({ parent }, index) => [parent, statuses[index]?.madeGoodBy]))
     const replays = await decoder.read(
       [...replayIds.values()].flatMap((id) => id ?? []),
       backend,

@@ -20,7 +20,7 @@ export interface ParentsContext {
 }
 
 /** Maximum number of dependencies per store call. */
-const LINKS_AT_ONCE = 1_000
+const DEPENDENCY_BATCH = 1_000
 
 /** Throws UNSUPPORTED if the store does not support dependencies. */
 export const requireContinuations = ({ backend }: BackendActor): void =>
@@ -51,37 +51,37 @@ export async function registerWithParents(
 ): Promise<readonly JobDefinition[]> {
   const links = dependenciesOf(jobs).filter(({ parent }) => isWanted(parent))
   if (links.length === 0) return jobs
-  const standings = await makeLinks(links, backend)
-  const missing = links.flatMap(({ parent }, index) => ((standings[index] ?? null) === null ? [parent] : []))
+  const statuses = await createDependencies(links, backend)
+  const missing = links.flatMap(({ parent }, index) => ((statuses[index] ?? null) === null ? [parent] : []))
   if (missing.length > 0) throw parentNotFound([...new Set(missing)], namespace)
-  const standingOf = new Map(links.map(({ parent }, index) => [parent, standings[index] ?? null]))
-  return jobs.map((job) => withOpenParents(job, standingOf))
+  const statusOf = new Map(links.map(({ parent }, index) => [parent, statuses[index] ?? null]))
+  return jobs.map((job) => withOpenParents(job, statusOf))
 }
 
 /** Stores the dependencies and returns the status of each parent, or null for a parent that does not exist. */
-export async function makeLinks(
+export async function createDependencies(
   links: readonly Link[],
   backend: BackendActor,
 ): Promise<readonly (ParentStatus | null)[]> {
-  const standings: (ParentStatus | null)[] = []
-  for (const some of chunksOf(links, () => 1, { size: LINKS_AT_ONCE }))
-    standings.push(...(await backend.ask('dependency.create', { links: some })).parents)
-  return standings
+  const statuses: (ParentStatus | null)[] = []
+  for (const some of chunksOf(links, () => 1, { size: DEPENDENCY_BATCH }))
+    statuses.push(...(await backend.ask('dependency.create', { links: some })).parents)
+  return statuses
 }
 
-function withOpenParents(job: JobDefinition, standingOf: ReadonlyMap<JobId, ParentStatus | null>): JobDefinition {
+function withOpenParents(job: JobDefinition, statusOf: ReadonlyMap<JobId, ParentStatus | null>): JobDefinition {
   const { after, ...others } = job
   if (after === undefined) return job
-  const parents = after.parents.filter((parent) => !isOver(standingOf.get(parent), after.onFailure))
+  const parents = after.parents.filter((parent) => !isOver(statusOf.get(parent), after.onFailure))
   return parents.length === 0 ? others : { ...others, after: { ...after, parents } }
 }
 
 /** True if the job no longer has to wait for this parent. */
-const isOver = (standing: ParentStatus | null | undefined, onFailure: ParentPolicy): boolean =>
-  standing !== null &&
-  standing !== undefined &&
-  isTerminal(standing.state) &&
-  (standing.state === 'completed' || standing.isResolvedByReplay || onFailure === 'run')
+const isOver = (status: ParentStatus | null | undefined, onFailure: ParentPolicy): boolean =>
+  status !== null &&
+  status !== undefined &&
+  isTerminal(status.state) &&
+  (status.state === 'completed' || status.isResolvedByReplay || onFailure === 'run')
 
 export function dependenciesOf(jobs: readonly JobDefinition[]): readonly Link[] {
   const links: Link[] = []

@@ -17,10 +17,10 @@ import { invalidArgument } from '../../core/errors.ts'
 import { isCancelledWithParent, type JobDefinition, type JobId, type JobState } from '../../core/job.ts'
 import { originOf, withOrigin } from '../../core/origin.ts'
 import { onceIdOf } from '../../core/replay-id.ts'
-import { BatchRoom } from '../jobs/bulk-limit.ts'
+import { BatchSizeGuard } from '../jobs/bulk-limit.ts'
 import { type EnqueueManyContext, storeJobs } from '../jobs/enqueue-many.ts'
 import { type ReplayContext, replayed } from '../jobs/replay.ts'
-import { makeLinks } from './parents.ts'
+import { createDependencies } from './parents.ts'
 import { eachJob } from './relatives.ts'
 import { retainParents } from './replay-parents.ts'
 
@@ -68,7 +68,7 @@ class ReplayPlan {
   readonly #source: StoredJob
   readonly #replay: JobDefinition
   readonly #context: Context
-  readonly #room: BatchRoom
+  readonly #room: BatchSizeGuard
   /** Maps a job to its replay, which is planned or stored. A failed replay has an entry of its own. */
   readonly #next = new Map<JobId, JobId>()
   /** Maps each failed job that was read to the job that it is a replay of. */
@@ -86,7 +86,7 @@ class ReplayPlan {
     this.#source = source
     this.#replay = replay
     this.#context = context
-    this.#room = new BatchRoom(context.definition.payloadBytesMax)
+    this.#room = new BatchSizeGuard(context.definition.payloadBytesMax)
   }
 
   /** Returns the replay of the source first. */
@@ -103,7 +103,7 @@ class ReplayPlan {
     await this.#readFailed([...parents, ...this.#planned.flatMap(({ replayOf }) => replayOf ?? [])])
     const resolvedBy = await this.#completedReplays()
     const descendants = this.#planned.map((job) => this.#withParents(job, resolvedBy))
-    await makeLinks(this.#pins, this.#context.backend)
+    await createDependencies(this.#pins, this.#context.backend)
     const children = this.#childrenByReplay(descendants)
     const withChildren = (job: JobDefinition): JobDefinition => ({ ...job, children: children.get(job.id) ?? [] })
     return [withChildren(this.#replay), ...descendants.map(withChildren)]
@@ -126,11 +126,13 @@ class ReplayPlan {
   /** Plans a replay of each cancelled child of these jobs. Returns the jobs whose children come next. */
   async #visitChildren(parents: readonly JobId[]): Promise<JobId[]> {
     const { backend, dependencyResolver } = this.#context
-    const links = parents.flatMap((parent) => (this.#children.get(parent) ?? []).map((child) => ({ parent, child })))
-    const ids = [...new Set(links.map(({ child }) => child))].filter((id) => !this.#next.has(id))
+    const dependencies = parents.flatMap((parent) =>
+      (this.#children.get(parent) ?? []).map((child) => ({ parent, child })),
+    )
+    const ids = [...new Set(dependencies.map(({ child }) => child))].filter((id) => !this.#next.has(id))
     const states = await readStates(ids, backend)
     // Cancellation spreads asynchronously. A child that has not been notified yet would be missed, and then cancelled.
-    await dependencyResolver.deliver(links.filter(({ child }) => states.get(child) === 'waiting'))
+    await dependencyResolver.deliver(dependencies.filter(({ child }) => states.get(child) === 'waiting'))
     const candidates = ids.filter((id) => states.get(id) === 'cancelled' || states.get(id) === 'waiting')
     const visited: JobId[] = []
     let generation = await this.#read(candidates, isCancelledWithParent)
@@ -192,13 +194,13 @@ class ReplayPlan {
 
   /** Maps each failed parent that already has a completed replay to that replay. */
   async #completedReplays(): Promise<ReadonlyMap<JobId, JobId>> {
-    const links = this.#planned.flatMap((job) =>
+    const dependencies = this.#planned.flatMap((job) =>
       parentIdsOf(job).flatMap((parent) => (this.#failed.has(parent) ? [{ parent, child: sourceOf(job) }] : [])),
     )
-    const standings = await makeLinks(links, this.#context.backend)
+    const statuses = await createDependencies(dependencies, this.#context.backend)
     return new Map(
-      links.flatMap(({ parent }, index) => {
-        const replay = standings[index]?.madeGoodBy
+      dependencies.flatMap(({ parent }, index) => {
+        const replay = statuses[index]?.madeGoodBy
         return replay === undefined ? [] : [[parent, replay] as const]
       }),
     )

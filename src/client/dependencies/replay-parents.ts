@@ -4,7 +4,7 @@ import { readStates } from '../../actors/kernel/job-states.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type { JobDefinition, JobId } from '../../core/job.ts'
 import { originOf, withOrigin } from '../../core/origin.ts'
-import { makeLinks } from './parents.ts'
+import { createDependencies } from './parents.ts'
 import { eachJob } from './relatives.ts'
 
 /**
@@ -35,13 +35,15 @@ export async function retainParents(
   )
   rejectIf((parent) => states.get(parent) === null)
 
-  const links = needs.map(({ parent, child }) => ({ parent, child }))
-  const standings = await makeLinks(links, backend)
+  const dependencies = needs.map(({ parent, child }) => ({ parent, child }))
+  const statuses = await createDependencies(dependencies, backend)
   // The output of a failed parent is that of its completed replay.
-  const holders = new Map(links.map(({ parent }, index) => [parent, standings[index]?.madeGoodBy ?? parent]))
+  const holders = new Map(dependencies.map(({ parent }, index) => [parent, statuses[index]?.madeGoodBy ?? parent]))
   const holderOf = (parent: JobId): JobId => holders.get(parent) ?? parent
-  await makeLinks(
-    links.flatMap(({ parent, child }) => (holderOf(parent) === parent ? [] : [{ parent: holderOf(parent), child }])),
+  await createDependencies(
+    dependencies.flatMap(({ parent, child }) =>
+      holderOf(parent) === parent ? [] : [{ parent: holderOf(parent), child }],
+    ),
     backend,
   )
   const readable = new Set<JobId>()

@@ -9,7 +9,7 @@ const GRAPH_BYTES = 2_000
 const DEPENDENCY_BYTES = 100
 
 /** Rejects a bulk call before the process runs out of memory. */
-export class BatchRoom {
+export class BatchSizeGuard {
   private payloadBytes = 0
   private overheadBytes = 0
   private entries = 0

@@ -10,8 +10,8 @@ import type { JobContract } from '../../definitions/job-definition.ts'
 import type { EnqueueRequest } from '../../definitions/job-requests.ts'
 import { type Stages, toStages } from '../dependencies/job-graph.ts'
 import { dependenciesOf, type ParentsContext, registerWithParents, withParents } from '../dependencies/parents.ts'
-import { BatchRoom } from './bulk-limit.ts'
-import { checkTaken, type DefinitionContext, type EnqueueTarget, takeJob, toTarget } from './enqueue.ts'
+import { BatchSizeGuard } from './bulk-limit.ts'
+import { type DefinitionContext, type EnqueueTarget, prepareJob, toTarget, validateJob } from './enqueue.ts'
 import { requireAccepted } from './enqueue-errors.ts'
 
 export interface EnqueueManyContext extends ParentsContext {
@@ -31,7 +31,7 @@ export async function enqueueMany(
   if (!Array.isArray(requests)) throw invalidArgument('requests', 'expected an array')
   if (requests.length > LIMITS.enqueueBatch * 100)
     throw invalidArgument('requests', `at most ${LIMITS.enqueueBatch * 100} entries at once`)
-  const definitions = await takeAll(requests, context)
+  const definitions = await prepareAll(requests, context)
   await context.checkTopics(definitions)
   return traced(context.spans, definitions, (jobs) => storeAll(context, jobs, requests))
 }
@@ -59,18 +59,18 @@ export const storeJobs = (
     storeGraph(toStages(jobs.map((job) => ({ job, name: null }))), { ...context, resend: true }, jobs),
   )
 
-async function takeAll(
+async function prepareAll(
   requests: readonly EnqueueRequest[],
   { definition: context }: EnqueueManyContext,
 ): Promise<readonly JobDefinition[]> {
-  const room = new BatchRoom(context.payloadBytesMax)
+  const room = new BatchSizeGuard(context.payloadBytesMax)
   const checked = new Map<number, EnqueueTarget>()
   const definitions = requests.map((request, index) => {
     const definition = inEntry(index, () => {
       refuseUnknown(request, REQUEST_KEYS, 'request')
       const target = toTarget(request.job as JobContract | string)
       if (target.input !== null) checked.set(index, target)
-      return takeJob(target, request.input, request.options ?? {}, context)
+      return prepareJob(target, request.input, request.options ?? {}, context)
     })
     room.takeJob(definition, request.as !== undefined)
     return definition
@@ -104,17 +104,17 @@ async function storeGraph(
   const isOwn = new Set(definitions.map(({ id }) => id))
   const results = new Map<JobId, EnqueueResult>()
   // Register with parents outside the batch first, because a missing parent must be detected before any job is written.
-  const noted = await registerWithParents(stages.flat().map(withParents), context, (parent) => !isOwn.has(parent))
+  const registered = await registerWithParents(stages.flat().map(withParents), context, (parent) => !isOwn.has(parent))
   let from = 0
   for (const { length } of stages) {
-    const stage = noted.slice(from, from + length)
+    const stage = registered.slice(from, from + length)
     from += length
-    const jobs = await behindKept(stage, results, context)
+    const jobs = await withExistingParents(stage, results, context)
     for (const result of await storeStage(jobs, results, context)) results.set(result[0], result[1])
     // A parent that was not stored as `waiting` may have finished before its children were stored, so check it again.
     const mayHaveEnded = (parent: JobId): boolean => stateOf(results.get(parent)) !== 'waiting'
-    const apart = jobs.filter(({ id }) => !isWithParents(results.get(id)))
-    context.dependencyResolver.ask(dependenciesOf(apart).filter(({ parent }) => mayHaveEnded(parent)))
+    const separate = jobs.filter(({ id }) => !isWithParents(results.get(id)))
+    context.dependencyResolver.ask(dependenciesOf(separate).filter(({ parent }) => mayHaveEnded(parent)))
   }
   return definitions.map(({ id }) => results.get(id) as EnqueueResult)
 }
@@ -125,23 +125,23 @@ const stateOf = (result: EnqueueResult | undefined): string | null =>
 const isWithParents = (result: EnqueueResult | undefined): boolean => result !== undefined && 'isWithParents' in result
 
 /** If a parent was deduplicated by its idempotency key, its children depend on the existing job instead. */
-async function behindKept(
+async function withExistingParents(
   jobs: readonly JobDefinition[],
   results: ReadonlyMap<JobId, EnqueueResult>,
   context: EnqueueManyContext,
 ): Promise<readonly JobDefinition[]> {
-  const kept = new Set<JobId>()
-  const keptOf = (parent: JobId): JobId => {
+  const existing = new Set<JobId>()
+  const existingIdOf = (parent: JobId): JobId => {
     const result = results.get(parent)
     if (result?.outcome !== 'deduplicated') return parent
-    kept.add(result.id)
+    existing.add(result.id)
     return result.id
   }
-  const behind = jobs.map((job) => {
+  const redirected = jobs.map((job) => {
     if (job.after?.parents.some((parent) => results.get(parent)?.outcome === 'deduplicated') !== true) return job
-    return withParents({ ...job, after: { ...job.after, parents: job.after.parents.map(keptOf) } })
+    return withParents({ ...job, after: { ...job.after, parents: job.after.parents.map(existingIdOf) } })
   })
-  return kept.size === 0 ? jobs : registerWithParents(behind, context, (parent) => kept.has(parent))
+  return existing.size === 0 ? jobs : registerWithParents(redirected, context, (parent) => existing.has(parent))
 }
 
 /**
@@ -157,7 +157,7 @@ async function storeStage(
   for (const some of chunksOf(jobs, weightOf, { size })) {
     const { results } = await context.backend.ask('job.enqueue', { jobs: some, resend: context.resend ?? false })
     all.push(...results)
-    if (results.some(({ outcome }) => outcome === 'refused')) await takeBack([...before.values(), ...all], context)
+    if (results.some(({ outcome }) => outcome === 'refused')) await rollBack([...before.values(), ...all], context)
     requireAccepted(results)
   }
   return all.map((result, index) => [jobs[index]?.id ?? '', result])
@@ -166,7 +166,7 @@ async function storeStage(
 /**
  * Removes the stored jobs and throws ENQUEUE_RATE_EXCEEDED. `details.stored` lists the jobs that had already started.
  */
-async function takeBack(results: readonly EnqueueResult[], { backend }: EnqueueManyContext): Promise<never> {
+async function rollBack(results: readonly EnqueueResult[], { backend }: EnqueueManyContext): Promise<never> {
   const ids = results.flatMap(({ outcome, id }) => (outcome === 'created' ? [id] : []))
   const { outcomes } = await backend.ask('job.remove', { ids })
   const removed = new Set(ids.filter((_, index) => outcomes[index] === 'removed'))
@@ -195,7 +195,7 @@ async function checkAll(
 ): Promise<void> {
   for (const [index, target] of targets) {
     try {
-      const checking = checkTaken(target, definitions[index] as JobDefinition)
+      const checking = validateJob(target, definitions[index] as JobDefinition)
       if (checking !== undefined) await checking
     } catch (error) {
       inEntry(index, () => {

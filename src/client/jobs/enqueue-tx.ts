@@ -22,7 +22,7 @@ import {
 } from '../../transactions/caller-transaction.ts'
 import { recogniseTransaction } from '../../transactions/recognise.ts'
 import { dependenciesOf, requireIds, withParents } from '../dependencies/parents.ts'
-import { checkTaken, type DefinitionContext, type EnqueueTarget, takeJob, toTarget } from './enqueue.ts'
+import { type DefinitionContext, type EnqueueTarget, prepareJob, toTarget, validateJob } from './enqueue.ts'
 
 export interface EnqueueTxContext {
   readonly backend: BackendActor
@@ -84,8 +84,8 @@ function enqueueNow(
 ): EnqueueResult {
   const store = storeOf(backend, caller)
   const target = toTarget(request.job)
-  const taken = takeHeld(target, request, definition)
-  const checking = checkTaken(target, taken)
+  const prepared = prepareWithParents(target, request, definition)
+  const checking = validateJob(target, prepared)
   if (checking !== undefined) {
     checking.catch(() => {}) // The validation result is no longer needed.
     throw refuse(
@@ -93,7 +93,7 @@ function enqueueNow(
     )
   }
   try {
-    return traced(spans, [taken], ([job = taken]) => runSteps(store.enqueue(job), caller.execute))
+    return traced(spans, [prepared], ([job = prepared]) => runSteps(store.enqueue(job), caller.execute))
   } catch (error) {
     throw toHoldfastError(store, error)
   }
@@ -103,14 +103,14 @@ function enqueueNow(
  * The job is not registered with its parents here, because they may be finishing concurrently. It checks them after the
  * transaction ends.
  */
-function takeHeld(
+function prepareWithParents(
   target: EnqueueTarget,
   { input, options }: EnqueueTxRequest,
   context: DefinitionContext,
 ): JobDefinition {
-  const taken = takeJob(target, input, options, context)
-  requireIds(taken)
-  return withParents(taken)
+  const prepared = prepareJob(target, input, options, context)
+  requireIds(prepared)
+  return withParents(prepared)
 }
 
 async function enqueueLater(
@@ -120,15 +120,15 @@ async function enqueueLater(
 ): Promise<EnqueueResult> {
   const store = storeOf(backend, caller)
   const target = toTarget(request.job)
-  const taken = takeHeld(target, request, definition)
-  const checking = checkTaken(target, taken)
+  const prepared = prepareWithParents(target, request, definition)
+  const checking = validateJob(target, prepared)
   if (checking !== undefined) await checking
   try {
     const probing = caller.probe()
     if (probing !== null) await probing
-    const result = await traced(spans, [taken], ([job = taken]) => awaitSteps(store.enqueue(job), caller.execute))
-    store.written?.(taken, result, caller.onEnd ?? null)
-    if (taken.after !== undefined) caller.onEnd?.(() => dependencyResolver.note(dependenciesOf([taken])))
+    const result = await traced(spans, [prepared], ([job = prepared]) => awaitSteps(store.enqueue(job), caller.execute))
+    store.written?.(prepared, result, caller.onEnd ?? null)
+    if (prepared.after !== undefined) caller.onEnd?.(() => dependencyResolver.note(dependenciesOf([prepared])))
     return result
   } catch (error) {
     throw toHoldfastError(store, error)

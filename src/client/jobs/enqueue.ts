@@ -81,7 +81,7 @@ export function toTarget(job: JobContract | string): EnqueueTarget {
 }
 
 /** Copies all arguments synchronously, because the caller may mutate them while an asynchronous schema is running. */
-export function takeJob(
+export function prepareJob(
   target: EnqueueTarget,
   input: unknown,
   options: EnqueueOptions,
@@ -100,7 +100,7 @@ export function takeJob(
  * Validates the encoded input. The schema's output is discarded, because the worker parses the input again. Throws
  * VALIDATION_FAILED synchronously for a synchronous schema, and returns a promise only if the schema did.
  */
-export function checkTaken(target: EnqueueTarget, { payload }: JobDefinition): Check {
+export function validateJob(target: EnqueueTarget, { payload }: JobDefinition): Check {
   return target.input === null ? undefined : checkInput(target, decodeValue(payload))
 }
 
@@ -112,9 +112,9 @@ export function checkInput({ type, input: schema }: Pick<JobContract, 'type' | '
   } catch (cause) {
     throw schemaFailed(type, cause)
   }
-  if (!isThenable(result)) return judge(type, result)
+  if (!isThenable(result)) return requireValid(type, result)
   return Promise.resolve(result).then(
-    (later) => judge(type, later),
+    (later) => requireValid(type, later),
     (cause) => {
       throw schemaFailed(type, cause)
     },
@@ -131,7 +131,7 @@ interface Issue {
   readonly message: string
 }
 
-function judge(type: string, result: unknown): void {
+function requireValid(type: string, result: unknown): void {
   const issues = issuesOf(type, result)
   if (issues === null) return
   const [first] = issues
@@ -193,7 +193,7 @@ function toDefinition(
   const metadata = parseMetadata(options.metadata)
   const retry = options.retry === undefined ? null : parseJobRetry(options.retry)
   const explicit = maxAttempts === undefined ? null : parseInteger(maxAttempts, 'maxAttempts', 1, LIMITS.attempts)
-  const fromContract = typeof target.retry === 'object' ? target.retry?.attempts : undefined
+  const fromDefinition = typeof target.retry === 'object' ? target.retry?.attempts : undefined
   const definition: JobDefinition = {
     id: `${queue}/${context.ulid()}`,
     type: target.type,
@@ -204,7 +204,7 @@ function toDefinition(
     delayMs: delay === undefined ? 0 : parseDuration(delay, 'delay'),
     deadlineAt: deadline === undefined ? null : parseInstant(deadline, 'deadline'),
     timeoutMs: timeout === undefined ? target.timeoutMs : parseTimeout(timeout, 'timeout'),
-    maxAttempts: explicit ?? retry?.attempts ?? fromContract ?? DEFAULTS.attempts,
+    maxAttempts: explicit ?? retry?.attempts ?? fromDefinition ?? DEFAULTS.attempts,
     maxAttemptsFixed: explicit !== null || retry !== null,
     retry,
     maxCrashes:
@@ -222,10 +222,10 @@ function toDefinition(
     keepResultMs: keepResult === undefined ? target.keepResultMs : parseDuration(keepResult, 'keepResult'),
     replayOf: null,
   }
-  const held = withAfter(definition, options, context)
-  if (keyHash === undefined) return held
+  const withParents = withAfter(definition, options, context)
+  if (keyHash === undefined) return withParents
   context.requireTopics()
-  return extended(held, { keyHash })
+  return extended(withParents, { keyHash })
 }
 
 function withAfter(job: JobDefinition, options: EnqueueOptions, context: DefinitionContext): JobDefinition {

@@ -50,7 +50,7 @@ export interface Enqueued {
 }
 
 /** The client's services for awaiting results and progress. */
-export interface Audience {
+export interface Waiters {
   readonly results: ResultWaiters
   readonly feeds: ProgressFeeds
 }
@@ -63,7 +63,7 @@ class Handle<Output> implements JobHandle<Output> {
   readonly #results: ResultWaiters
   readonly #feeds: ProgressFeeds
 
-  constructor({ id, deduplicated, state, isCommitted }: Enqueued, { results, feeds }: Audience) {
+  constructor({ id, deduplicated, state, isCommitted }: Enqueued, { results, feeds }: Waiters) {
     this.id = id
     this.deduplicated = deduplicated
     this.state = state
@@ -87,8 +87,8 @@ class Handle<Output> implements JobHandle<Output> {
   }
 }
 
-export function createHandle<Output>(enqueued: Enqueued, audience: Audience): JobHandle<Output> {
-  return new Handle(enqueued, audience)
+export function createHandle<Output>(enqueued: Enqueued, waiters: Waiters): JobHandle<Output> {
+  return new Handle(enqueued, waiters)
 }
 
 /** Throws INVALID_ARGUMENT or INVALID_DURATION. */

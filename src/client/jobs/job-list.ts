@@ -31,16 +31,16 @@ const OPTIONS = new Set([
   ...['key', 'worker', 'metadata', 'since', 'until', 'within'],
 ])
 /** Minimum store page size when filtering. Enqueue times of neighbouring jobs can be slightly out of order. */
-const LOOK_MIN = 100
+const PAGE_MIN = 100
 
-type Chosen = (job: StoredJob) => boolean
+type Filter = (job: StoredJob) => boolean
 
-interface Wish {
+interface ParsedList {
   readonly query: Omit<ListQuery, 'limit' | 'cursor' | 'budgetMs'>
   readonly limit: number
   readonly cursor: string | null
   /** The filter that is applied in the client, or null if the store handles all options. */
-  readonly isChosen: Chosen | null
+  readonly filter: Filter | null
   /** The search ends at a page whose jobs are all older than this time. */
   readonly since: number
   readonly withinMs: number
@@ -52,35 +52,35 @@ export interface ListContext {
 }
 
 export async function listJobs(options: ListOptions, { backend, clock }: ListContext): Promise<JobPage> {
-  const { query, limit, cursor: first, isChosen, since, withinMs } = parseList(withCurrentNames(options))
+  const { query, limit, cursor: first, filter, since, withinMs } = parseList(withCurrentNames(options))
   const endsAt = clock.monotonic() + withinMs
-  const lookAt = (cursor: string | null, size: number): Promise<Reply<'job.list'>> => {
+  const readPage = (cursor: string | null, size: number): Promise<Reply<'job.list'>> => {
     const budget = withinMs === Number.POSITIVE_INFINITY ? {} : { budgetMs: Math.max(1, endsAt - clock.monotonic()) }
     return backend.ask('job.list', { ...query, ...budget, limit: size, cursor })
   }
   const jobs: StoredJob[] = []
   let cursor = first
   let looked = 0
-  let size = isChosen === null ? limit : Math.max(limit, LOOK_MIN)
+  let size = filter === null ? limit : Math.max(limit, PAGE_MIN)
   do {
-    let page = await lookAt(cursor, size)
-    let chosen = page.jobs.filter(isChosen ?? (() => true))
-    while (chosen.length > limit - jobs.length) {
+    let page = await readPage(cursor, size)
+    let matches = page.jobs.filter(filter ?? (() => true))
+    while (matches.length > limit - jobs.length) {
       // Too many jobs match. Read the page again, up to the last match that fits.
-      page = await lookAt(cursor, page.jobs.indexOf(chosen[limit - jobs.length - 1] as StoredJob) + 1)
-      chosen = page.jobs.filter(isChosen ?? (() => true))
+      page = await readPage(cursor, page.jobs.indexOf(matches[limit - jobs.length - 1] as StoredJob) + 1)
+      matches = page.jobs.filter(filter ?? (() => true))
     }
-    jobs.push(...chosen)
+    jobs.push(...matches)
     looked += page.looked ?? page.jobs.length
     const isPast = page.jobs.length > 0 && page.jobs.every(({ createdAt }) => createdAt < since)
     cursor = isPast ? null : page.cursor
-    if (isChosen !== null) size = LIMITS.listLimit
-  } while (cursor !== null && jobs.length < (isChosen === null ? 1 : limit) && clock.monotonic() < endsAt)
+    if (filter !== null) size = LIMITS.listLimit
+  } while (cursor !== null && jobs.length < (filter === null ? 1 : limit) && clock.monotonic() < endsAt)
   return { jobs: jobs.map(toRecord), cursor, looked }
 }
 
 /** Validates the options before the store is called. */
-function parseList(options: ListOptions): Wish {
+function parseList(options: ListOptions): ParsedList {
   refuseUnknown(options, OPTIONS, 'options')
   const { queue, state, type, limit, cursor = null, since, until, within } = options
   const times = {
@@ -96,17 +96,17 @@ function parseList(options: ListOptions): Wish {
     },
     limit: limit === undefined ? DEFAULTS.listLimit : parseInteger(limit, 'limit', 1, LIMITS.listLimit),
     cursor: cursor === null ? null : parseCursor(cursor),
-    isChosen: choiceOf(options, times),
+    filter: filterOf(options, times),
     since: times.since,
     withinMs: within === undefined ? Number.POSITIVE_INFINITY : parseDuration(within, 'within'),
   }
 }
 
-function choiceOf(
+function filterOf(
   { key, worker, metadata, since, until }: ListOptions,
   times: { readonly since: number; readonly until: number },
-): Chosen | null {
-  const rules: Chosen[] = []
+): Filter | null {
+  const rules: Filter[] = []
   if (since !== undefined || until !== undefined)
     rules.push(({ createdAt }) => createdAt >= times.since && createdAt < times.until)
   if (key !== undefined) {
@@ -124,7 +124,7 @@ function choiceOf(
       return own !== null && wanted.every(([name, text]) => Object.hasOwn(own, name) && textOf(own[name]) === text)
     })
   }
-  return rules.length === 0 ? null : (job) => rules.every((isRight) => isRight(job))
+  return rules.length === 0 ? null : (job) => rules.every((rule) => rule(job))
 }
 
 /** Returns null unless the value is a string, number or boolean. */

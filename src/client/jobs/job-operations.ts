@@ -21,8 +21,8 @@ import { retainParents } from '../dependencies/replay-parents.ts'
 import type { ProgressFeeds } from '../results/progress-feed.ts'
 import { notFound } from '../results/result-outcome.ts'
 import type { ResultWaiters } from '../results/result-waiters.ts'
-import { takenOver } from '../steps/replay-steps.ts'
-import { checkTaken, takeJob, toTarget } from './enqueue.ts'
+import { inheritedSteps } from '../steps/replay-steps.ts'
+import { prepareJob, toTarget, validateJob } from './enqueue.ts'
 import { accepted } from './enqueue-errors.ts'
 import { type EnqueueManyContext, enqueueMany } from './enqueue-many.ts'
 import { type EnqueueTxRequest, enqueueTx } from './enqueue-tx.ts'
@@ -64,8 +64,8 @@ export class JobOperations {
   async enqueue(job: JobContract | string, input: unknown, options: EnqueueOptions = {}): Promise<JobHandle> {
     this.#context.backend.requireRoom()
     const target = toTarget(job)
-    const definition = takeJob(target, input, options, this.#context.definition)
-    const checking = checkTaken(target, definition)
+    const definition = prepareJob(target, input, options, this.#context.definition)
+    const checking = validateJob(target, definition)
     if (checking !== undefined) await checking
     return await this.#store(definition)
   }
@@ -200,7 +200,7 @@ export class JobOperations {
         details: { jobId: id, state: source.state },
       })
     }
-    const steps = await takenOver(id, options, this.#context.backend)
+    const steps = await inheritedSteps(id, options, this.#context.backend)
     const replay = await replayOf(source, options, this.#context)
     const first = { ...replay, ...steps, ...(isOnce && { id: onceIdOf(source) }) }
     if (withChildren) return this.#handle(await replayWithChildren(source, first, this.#context, allowMissing))

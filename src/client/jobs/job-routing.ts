@@ -5,7 +5,7 @@ import { toFailure } from '../../core/failure.ts'
 import type { JobDefinition } from '../../core/job.ts'
 import { parseName } from '../../core/options/config.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
-import { besideTopic, parseTopicKey } from '../../definitions/topic.ts'
+import { conflictsWithTopic, parseTopicKey } from '../../definitions/topic.ts'
 import { hashOfKey } from '../../partitions/partition.ts'
 
 export type JobPlace = Pick<JobDefinition, 'queue' | 'keyHash'>
@@ -20,8 +20,8 @@ export function placeOf(target: Target, input: unknown, options: EnqueueOptions)
       throw invalidArgument('key', 'requires the option topic. For a concurrency limit, use concurrencyKey')
     return { queue: queue === undefined ? target.queue : parseName(queue, 'queue') }
   }
-  if (queue !== undefined) throw besideTopic('queue')
-  if (priority !== undefined && priority !== 0) throw besideTopic('priority')
+  if (queue !== undefined) throw conflictsWithTopic('queue')
+  if (priority !== undefined && priority !== 0) throw conflictsWithTopic('priority')
   return { queue: parseName(topic, 'topic'), keyHash: hashOfKey(parseTopicKey(key ?? keyFrom(target, input))) }
 }
 

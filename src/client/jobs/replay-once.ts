@@ -12,7 +12,7 @@ import { chunksOf } from '../../core/values/chunks.ts'
 import type { ReplayedOnce, ReplayOnceOptions } from '../../dashboard/server/client.ts'
 import { readJobs } from '../dependencies/relatives.ts'
 import { retainParents } from '../dependencies/replay-parents.ts'
-import { takenOver } from '../steps/replay-steps.ts'
+import { inheritedSteps } from '../steps/replay-steps.ts'
 import { requireAccepted } from './enqueue-errors.ts'
 import { isJobId } from './job-id.ts'
 import { replayOf } from './replay.ts'
@@ -82,7 +82,7 @@ async function wantedFor(
       definition: { payloadBytesMax, ulid: () => replayUlid(source, isForAll ? SHARED_SALT : mark) },
     },
   )
-  return { ...job, ...(await takenOver(source.id, options, backend)) }
+  return { ...job, ...(await inheritedSteps(source.id, options, backend)) }
 }
 
 async function store(definitions: readonly JobDefinition[], backend: BackendActor): Promise<void> {

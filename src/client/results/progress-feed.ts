@@ -138,8 +138,8 @@ export class ProgressFeeds {
   private readonly waiting = new Set<Feed>()
   private readonly hints: ResultHints
   private timer: TimerHandle = null
-  private lookedAt = Number.NEGATIVE_INFINITY
-  private isLooking = false
+  private polledAt = Number.NEGATIVE_INFINITY
+  private isPolling = false
   private isClosed = false
 
   constructor(options: ProgressFeedsOptions) {
@@ -148,7 +148,7 @@ export class ProgressFeeds {
     this.hints = new ResultHints({
       backend: backend.backend,
       clock,
-      onHint: (queue, at) => this.hurry((id) => id.startsWith(`${queue}/`), at),
+      onHint: (queue, at) => this.pollEarly((id) => id.startsWith(`${queue}/`), at),
     })
   }
 
@@ -164,7 +164,7 @@ export class ProgressFeeds {
 
   /** Called when a job has finished, to poll it immediately. */
   notify(ended: JobId): void {
-    if (this.waiting.size > 0) this.hurry((id) => id === ended, this.options.clock.monotonic())
+    if (this.waiting.size > 0) this.pollEarly((id) => id === ended, this.options.clock.monotonic())
   }
 
   close(): void {
@@ -188,55 +188,55 @@ export class ProgressFeeds {
     if (this.waiting.delete(feed)) this.hints.remove(feed.id)
   }
 
-  private hurry(isMeant: (id: JobId) => boolean, at: number): void {
-    for (const feed of this.waiting) if (isMeant(feed.id)) feed.dueAt = Math.min(feed.dueAt, at)
+  private pollEarly(matches: (id: JobId) => boolean, at: number): void {
+    for (const feed of this.waiting) if (matches(feed.id)) feed.dueAt = Math.min(feed.dueAt, at)
     this.arm()
   }
 
   private arm(): void {
     const { clock, timers } = this.options
     timers.clear(this.timer)
-    if (this.isLooking || this.isClosed || this.waiting.size === 0) return
+    if (this.isPolling || this.isClosed || this.waiting.size === 0) return
     const first = Math.min(...Array.from(this.waiting, ({ dueAt }) => dueAt))
-    const waitMs = Math.max(first, this.lookedAt + GAP_MS) - clock.monotonic()
-    this.timer = timers.set(() => this.look(), Math.max(0, waitMs))
+    const waitMs = Math.max(first, this.polledAt + GAP_MS) - clock.monotonic()
+    this.timer = timers.set(() => this.poll(), Math.max(0, waitMs))
   }
 
-  private look(): void {
+  private poll(): void {
     const now = this.options.clock.monotonic()
     const due = [...this.waiting].filter(({ dueAt }) => dueAt <= now + GAP_MS)
     const ids = [...new Set(due.map(({ id }) => id))].slice(0, JOBS_MAX)
     const feeds = due.filter(({ id }) => ids.includes(id))
-    this.isLooking = true
-    this.lookedAt = now
+    this.isPolling = true
+    this.polledAt = now
     for (const feed of feeds) {
       feed.dueAt = now + feed.pauseMs
       feed.pauseMs = Math.min(PAUSE_MAX_MS, feed.pauseMs * PAUSE_GROWTH)
     }
-    const over = (): void => {
-      this.isLooking = false
+    const onDone = (): void => {
+      this.isPolling = false
       this.arm()
     }
     this.options.backend.ask('job.states', { ids, withProgress: true }).then(
       ({ states, progress }) => {
         for (const feed of feeds) {
           const place = ids.indexOf(feed.id)
-          this.looked(feed, states[place] ?? null, progress?.[place] ?? null)
+          this.onPolled(feed, states[place] ?? null, progress?.[place] ?? null)
         }
-        over()
+        onDone()
       },
       (error: HoldfastError) => {
         // After a retryable error, such as an outage, polling continues.
         if (!error.retryable) for (const feed of feeds) feed.fail(error)
-        over()
+        onDone()
       },
     )
   }
 
-  private looked(feed: Feed, state: JobState | null, progress: Payload | null): void {
+  private onPolled(feed: Feed, state: JobState | null, progress: Payload | null): void {
     if (!this.waiting.has(feed)) return
     if (state !== null) feed.found(state, progress)
     else if (feed.wasSeen) feed.end()
-    else if (this.lookedAt >= feed.appearsBy) feed.fail(notFound(feed.id, this.options.namespace))
+    else if (this.polledAt >= feed.appearsBy) feed.fail(notFound(feed.id, this.options.namespace))
   }
 }

@@ -42,7 +42,7 @@ export class ResultHints {
       known.waiters += 1
       return
     }
-    const stop = this.options.backend.awaitEnds(queue, () => this.heard(queue))
+    const stop = this.options.backend.awaitEnds(queue, () => this.onNotification(queue))
     this.queues.set(queue, { waiters: 1, gapMs: GAP_MIN_MS, dueAt: Number.NEGATIVE_INFINITY, stop })
   }
 
@@ -67,7 +67,7 @@ export class ResultHints {
     this.queues.clear()
   }
 
-  private heard(queue: string): void {
+  private onNotification(queue: string): void {
     const hints = this.queues.get(queue)
     const now = this.options.clock.monotonic()
     if (hints === undefined || hints.dueAt > now) return

@@ -27,7 +27,7 @@ const JOBS_MAX = 50
  */
 const MAY_HAVE_FAILED: ReadonlySet<JobState> = new Set(['running', 'retry_wait'])
 /** Time limit for the final poll after a waiter's timeout has passed. */
-const LAST_LOOK_MS = 1_000
+const LAST_POLL_MS = 1_000
 
 export interface Wait {
   readonly id: JobId
@@ -64,8 +64,8 @@ export class ResultWaiters {
   private readonly hints: ResultHints
   private timer: TimerHandle = null
   private timerAt = Number.POSITIVE_INFINITY
-  private lookedAt = Number.NEGATIVE_INFINITY
-  private isLooking = false
+  private polledAt = Number.NEGATIVE_INFINITY
+  private isPolling = false
   private isFetching = false
   private isClosed = false
 
@@ -147,8 +147,8 @@ export class ResultWaiters {
     const { timers } = this.options
     let at = Number.POSITIVE_INFINITY
     for (const { dueAt, untilMs, isLate } of this.all()) {
-      const isUnderWay = this.isLooking || dueAt === Number.POSITIVE_INFINITY
-      at = Math.min(at, isUnderWay ? Number.POSITIVE_INFINITY : dueAt, isLate ? untilMs + LAST_LOOK_MS : untilMs)
+      const isInFlight = this.isPolling || dueAt === Number.POSITIVE_INFINITY
+      at = Math.min(at, isInFlight ? Number.POSITIVE_INFINITY : dueAt, isLate ? untilMs + LAST_POLL_MS : untilMs)
     }
     timers.clear(this.timer)
     this.timerAt = Number.POSITIVE_INFINITY
@@ -158,7 +158,7 @@ export class ResultWaiters {
   /** Sets the timer, unless it is already set for an earlier time. */
   private armFor(time: number): void {
     const { clock, timers } = this.options
-    const at = Math.max(time, this.lookedAt + GAP_MS)
+    const at = Math.max(time, this.polledAt + GAP_MS)
     if (at >= this.timerAt) return
     timers.clear(this.timer)
     this.timerAt = at
@@ -174,52 +174,52 @@ export class ResultWaiters {
   private tick(): void {
     const now = this.options.clock.monotonic()
     for (const waiter of this.all()) {
-      if (waiter.isLate && waiter.untilMs + LAST_LOOK_MS <= now) this.giveUp(waiter)
+      if (waiter.isLate && waiter.untilMs + LAST_POLL_MS <= now) this.giveUp(waiter)
       else if (!waiter.isLate && waiter.untilMs <= now) {
         waiter.isLate = true
         waiter.dueAt = now
       }
     }
-    if (!this.isLooking) this.look(now)
+    if (!this.isPolling) this.poll(now)
     this.arm()
   }
 
-  private look(now: number): void {
+  private poll(now: number): void {
     const ids: JobId[] = []
     for (const [id, waiters] of this.waiters) {
       if (ids.length >= STATES_MAX) break
       if ([...waiters].some(({ dueAt, pauseMs }) => dueAt - pauseMs * EARLY <= now)) ids.push(id)
     }
     if (ids.length === 0) return
-    this.isLooking = true
-    this.lookedAt = now
-    const over = (): void => {
-      this.isLooking = false
+    this.isPolling = true
+    this.polledAt = now
+    const onDone = (): void => {
+      this.isPolling = false
       this.arm()
     }
     this.options.backend.ask('job.states', { ids }).then(
       ({ states }) => {
-        for (const [index, id] of ids.entries()) this.looked(id, states[index] ?? null)
-        over()
+        for (const [index, id] of ids.entries()) this.onPolled(id, states[index] ?? null)
+        onDone()
       },
       (error: HoldfastError) => {
         this.failed(ids, error)
-        over()
+        onDone()
       },
     )
   }
 
-  private looked(id: JobId, state: JobState | null): void {
+  private onPolled(id: JobId, state: JobState | null): void {
     const waiters = this.waiters.get(id) ?? new Set()
     const hasEnded = state !== null && isTerminal(state)
     if (hasEnded) this.hints.ended(id)
     const isFailureWanted = state !== null && MAY_HAVE_FAILED.has(state) && [...waiters].some(({ isLate }) => isLate)
     if (hasEnded || isFailureWanted) this.fetch(id)
-    else for (const waiter of waiters) this.goOn(waiter, state)
+    else for (const waiter of waiters) this.keepWaiting(waiter, state)
   }
 
   /** Handles a job that is unfinished or missing. */
-  private goOn(waiter: Waiter, state: JobState | null, lastFailure: Failure | null = null): void {
+  private keepWaiting(waiter: Waiter, state: JobState | null, lastFailure: Failure | null = null): void {
     const { id, mayAppear } = waiter.wait
     if (state === null && waiter.wasSeen) this.end(waiter, resultLost(id))
     else if (state === null && !mayAppear) this.end(waiter, notFound(id, this.options.namespace))
@@ -227,11 +227,11 @@ export class ResultWaiters {
       waiter.wasSeen ||= state !== null
       waiter.state = state
       if (waiter.isLate) this.giveUp(waiter, lastFailure)
-      else this.rest(waiter)
+      else this.backOff(waiter)
     }
   }
 
-  private rest(waiter: Waiter): void {
+  private backOff(waiter: Waiter): void {
     waiter.pauseMs = Math.min(PAUSE_MAX_MS, waiter.pauseMs * PAUSE_GROWTH)
     waiter.dueAt = this.options.clock.monotonic() + waiter.pauseMs
   }
@@ -250,7 +250,7 @@ export class ResultWaiters {
     for (const waiter of ids.flatMap((id) => [...(this.waiters.get(id) ?? [])])) {
       if (!error.retryable) this.end(waiter, error)
       else if (waiter.isLate) this.giveUp(waiter)
-      else this.rest(waiter)
+      else this.backOff(waiter)
     }
   }
 
@@ -286,7 +286,7 @@ export class ResultWaiters {
   private fetched(id: JobId, job: StoredJob | null): void {
     for (const waiter of this.waiters.get(id) ?? []) {
       if (job === null || !isTerminal(job.state)) {
-        this.goOn(waiter, job?.state ?? null, job?.lastFailure)
+        this.keepWaiting(waiter, job?.state ?? null, job?.lastFailure)
         continue
       }
       this.remove(waiter)

@@ -27,9 +27,9 @@ import {
   toRecord,
 } from '../../schedules/schedule.ts'
 import { type Timing, tickAfter } from '../../schedules/tick.ts'
-import { checkTaken, type DefinitionContext, ENQUEUE_OPTIONS, takeJob, toTarget } from '../jobs/enqueue.ts'
+import { type DefinitionContext, ENQUEUE_OPTIONS, prepareJob, toTarget, validateJob } from '../jobs/enqueue.ts'
 import { requireAccepted } from '../jobs/enqueue-errors.ts'
-import { type Audience, createHandle, type JobHandle } from '../jobs/job-handle.ts'
+import { createHandle, type JobHandle, type Waiters } from '../jobs/job-handle.ts'
 import { infoOf, type ScheduleInfo } from './schedule-info.ts'
 
 /** The result of `hf.schedule()`. */
@@ -52,7 +52,7 @@ export interface ScheduleOperationsContext {
   readonly logger: Logger
   readonly warn: Warn
   readonly definition: DefinitionContext
-  readonly audience: Audience
+  readonly waiters: Waiters
   /** Rejects if a topic job targets an ordinary queue, or an ordinary job targets a topic. */
   readonly checkTopics: (definitions: readonly JobDefinition[]) => Promise<void>
   /** Called with the milliseconds until a tick that the workers may not know about yet. */
@@ -60,7 +60,7 @@ export interface ScheduleOperationsContext {
 }
 
 /** A change to a schedule. `to: null` removes the schedule, and an absent `to` leaves it unchanged. */
-interface AckResult<T> {
+interface ScheduleUpdate<T> {
   readonly to?: Schedule | null
   readonly jobs?: readonly JobDefinition[]
   readonly answer: T
@@ -133,10 +133,10 @@ export class ScheduleOperations {
   async #template(job: JobContract | string, input: unknown, options: ScheduleOptions): Promise<JobTemplate> {
     const { definition: context, checkTopics } = this.#context
     const target = toTarget(job)
-    const definition = takeJob(target, input, jobOptionsOf(options), context)
+    const definition = prepareJob(target, input, jobOptionsOf(options), context)
     if (definition.after !== undefined)
       throw invalidArgument('after', 'is not supported in a schedule. Enqueue dependent jobs from the handler instead')
-    await checkTaken(target, definition)
+    await validateJob(target, definition)
     await checkTopics([definition])
     const { id: _id, runAt: _runAt, deadlineAt: _deadlineAt, replayOf: _replayOf, ...template } = definition
     return template
@@ -185,7 +185,7 @@ export class ScheduleOperations {
 
   /** Enqueues the schedule's job now, without changing its ticks. */
   async run(id: string): Promise<JobHandle> {
-    const { backend, random, audience } = this.#context
+    const { backend, random, waiters } = this.#context
     const mark = nonce(random)
     const { answer, isRefused } = await this.#change(parseId(id), (found, now) => {
       const { plan, progress } = existing(found, id)
@@ -197,7 +197,7 @@ export class ScheduleOperations {
     // A direct enqueue gives the reason why the queue rejected the job.
     const results = isRefused ? (await backend.ask('job.enqueue', { jobs: [answer] })).results : []
     requireAccepted(results)
-    return createHandle({ id: answer.id, deduplicated: false, state: 'queued', isCommitted: true }, audience)
+    return createHandle({ id: answer.id, deduplicated: false, state: 'queued', isCommitted: true }, waiters)
   }
 
   /** Fires the ticks that are due at the start of the call. Ticks that become due during the call are not fired. */
@@ -219,21 +219,21 @@ export class ScheduleOperations {
   /** Updates a schedule with compare-and-set. After a conflict, it reads the schedule and calls `decide` again. */
   async #change<T>(
     id: string,
-    decide: (found: Found | null, now: number) => AckResult<T> | Promise<AckResult<T>>,
-  ): Promise<AckResult<T> & { readonly isRefused: boolean }> {
+    decide: (found: Found | null, now: number) => ScheduleUpdate<T> | Promise<ScheduleUpdate<T>>,
+  ): Promise<ScheduleUpdate<T> & { readonly isRefused: boolean }> {
     this.#requireSchedules()
     const { backend, random, onChanged } = this.#context
     for (let tries = 0; tries < TRIES_MAX; tries += 1) {
       const { found, nowMs } = await readSchedule(backend, id)
-      const ackResult = await decide(found, nowMs)
-      const { to, jobs = [] } = ackResult
-      if (to === undefined) return { ...ackResult, isRefused: false }
+      const update = await decide(found, nowMs)
+      const { to, jobs = [] } = update
+      if (to === undefined) return { ...update, isRefused: false }
       const record = to === null ? null : toRecord(to, nonce(random), nowMs)
       const change = { id, from: found?.revision ?? null, to: record, jobs }
       const { outcomes } = await backend.ask('schedule.change', { changes: [change] })
       if (outcomes[0] === 'conflict') continue
       if (record !== null && record.lookAt !== null) onChanged(record.lookAt - nowMs)
-      return { ...ackResult, isRefused: outcomes[0] === 'refused' }
+      return { ...update, isRefused: outcomes[0] === 'refused' }
     }
     throw new HoldfastError('STORE_BUSY', `could not update schedule ${id}: too many concurrent changes. Try again`, {
       details: { id },
@@ -288,11 +288,11 @@ function registered(
     return { outcome: 'created', schedule: { plan, progress: { ...INITIAL_PROGRESS, nextAt: firstTick(plan, now) } } }
   const { plan: before, progress } = found.schedule
   if (isSamePart(plan, before)) return { outcome: 'unchanged', schedule: found.schedule }
-  const goesOn =
+  const continues =
     isSamePart([plan.rule, plan.startAt], [before.rule, before.startAt]) &&
     progress.nextAt !== null &&
     progress.nextAt <= (plan.endAt ?? progress.nextAt)
-  if (goesOn) return { outcome: 'changed', schedule: { plan, progress } }
+  if (continues) return { outcome: 'changed', schedule: { plan, progress } }
   const hasStarted = before.startAt === null || before.startAt <= now
   const nextAt = hasStarted ? tickAfter(plan, now) : firstTick(plan, now)
   return { outcome: 'changed', schedule: { plan, progress: { ...progress, nextAt, isHeld: false, caughtUp: 0 } } }

@@ -13,7 +13,7 @@ import { TAKEN_OVER } from '../../steps/waterfall.ts'
 /** How many names an error lists. */
 const NAMES_MAX = 20
 
-export async function takenOver(
+export async function inheritedSteps(
   source: JobId,
   { fromStep, resume }: ReplayOptions,
   backend: BackendActor,
@@ -24,10 +24,10 @@ export async function takenOver(
   refuseWithout('steps', backend.backend, 'steps')
   // Receipts are keyed by the id of the source, so they are of no use to the replay.
   const stored = (await readSteps(source, backend)).filter((step) => !isReceipts(headOf(step)))
-  const kept = fromStep === undefined ? goneWell(stored) : before(stored, fromStep)
+  const inherited = fromStep === undefined ? succeeded(stored) : before(stored, fromStep)
   const marked = (step: StoredCheckpoint): string => headText({ ...headOf(step), leaseEpoch: TAKEN_OVER })
   return {
-    steps: kept.map((step) => ({ number: step.number, head: marked(step), value: step.value })),
+    steps: inherited.map((step) => ({ number: step.number, head: marked(step), value: step.value })),
     signals: await unconsumedSignals(source, stored.at(-1)?.number ?? 0, backend),
   }
 }
@@ -44,7 +44,7 @@ async function unconsumedSignals(
 }
 
 /** Drops failed steps and unfinished waits, so that the replay runs them again. */
-function goneWell(stored: readonly StoredCheckpoint[]): readonly StoredCheckpoint[] {
+function succeeded(stored: readonly StoredCheckpoint[]): readonly StoredCheckpoint[] {
   const heads = stored.map(headOf)
   const ended = new Set(heads.flatMap(({ name, outcome }) => (outcome === 'open' ? [] : [name])))
   return stored.filter((_, index) => {

@@ -59,7 +59,8 @@ export function stepCalls(context: StepOperationsContext): StepClient {
       requireOffered()
       refuseUnknown(options, SIGNAL_OPTIONS, 'options')
       const signal = {
-        ...{ id, name: parseStepName(name) },
+        id,
+        name: parseStepName(name),
         // A generated key deduplicates the signal if it is resent after a lost reply.
         key: options.key === undefined ? `:${ulid()}` : `=${parseText(options.key, 'key', LIMITS.idempotencyKeyChars)}`,
         value: encodeValue(value ?? null, 'value', context.payloadBytesMax),

@@ -13,13 +13,13 @@ import { defineJob, handle, type InlineHandler, type JobContract } from '../../d
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
 import { type StreamEvent, toStreamEvent } from '../../definitions/stream.ts'
 import type { WorkerOptions } from '../../worker/worker.ts'
-import { type DefinitionContext, takeJob, toTarget } from '../jobs/enqueue.ts'
+import { type DefinitionContext, prepareJob, toTarget } from '../jobs/enqueue.ts'
 import { accepted } from '../jobs/enqueue-errors.ts'
 
 /**
  * The job is enqueued first and dead-lettered second. If the process dies in between, the job runs after this delay.
  */
-const BETWEEN_MS = 60_000
+const FALLBACK_DELAY_MS = 60_000
 /** Allowance for the fields of an event other than its value. */
 const ENVELOPE_BYTES = 8_192
 
@@ -32,7 +32,7 @@ export interface DeadEventsContext {
 /**
  * Returns the job definition for a group's dead letters. Throws INVALID_ARGUMENT if the combined names are too long.
  */
-export function deadEventContract(stream: string, group: string, settings: ConsumeSettings): JobContract {
+export function deadEventDefinition(stream: string, group: string, settings: ConsumeSettings): JobContract {
   // Each dead letter would produce a new feed event for the same consumer, which could loop forever.
   if (stream === FEED)
     throw invalidArgument(
@@ -54,12 +54,10 @@ export async function deadLetterEvent(
   { backend, retention, definition }: DeadEventsContext,
 ): Promise<string> {
   const { partition, offset, type } = event
-  const options = {
-    ...{ idempotencyKey: `${partition}/${offset}`, delay: BETWEEN_MS },
-    metadata: { partition, offset, type },
-  }
+  const metadata = { partition, offset, type }
+  const options = { idempotencyKey: `${partition}/${offset}`, delay: FALLBACK_DELAY_MS, metadata }
   const room = { ...definition, payloadBytesMax: definition.payloadBytesMax + ENVELOPE_BYTES }
-  const job = takeJob(toTarget(contract), toStreamEvent(event, null), options, room)
+  const job = prepareJob(toTarget(contract), toStreamEvent(event, null), options, room)
   const { results } = await backend.ask('job.enqueue', { jobs: [job], resend: false })
   const [result] = results.map(accepted)
   const id = result?.id ?? job.id

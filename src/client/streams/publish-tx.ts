@@ -13,7 +13,7 @@ import type { AsynchronousTransaction, SynchronousTransaction } from '../../tran
 import { storeOf, throughTransaction, toHoldfastError } from '../jobs/enqueue-tx.ts'
 import type { StreamLog } from './stream-log.ts'
 
-interface Taken {
+interface Prepared {
   readonly log: StreamLog
   readonly events: readonly UnplacedEvent[]
 }
@@ -24,25 +24,25 @@ type Placed = readonly TransactionalPublished[]
  * `take` validates the caller's arguments before anything is written. Errors are thrown inside an open synchronous
  * transaction, and are rejections otherwise.
  */
-export const publishTx = (backend: BackendActor, transaction: unknown, take: () => Taken): Promise<Placed> =>
+export const publishTx = (backend: BackendActor, transaction: unknown, take: () => Prepared): Promise<Placed> =>
   throughTransaction(backend, transaction, {
     now: (caller) => traced(take(), (taken) => publishNow(backend, caller, taken)),
     later: async (caller) => traced(take(), (taken) => publishLater(backend, caller, taken)),
   })
 
-const traced = <T>({ log, events }: Taken, store: (taken: Taken) => T): T =>
+const traced = <T>({ log, events }: Prepared, store: (taken: Prepared) => T): T =>
   log.traced(events, (withTrace) => store({ log, events: withTrace }))
 
 /** Events without a key all go to one partition, which preserves their order. */
-function eventsOf({ log, events }: Taken): readonly TransactionalEvent[] {
-  const turn = log.nextTurn()
-  return events.map((event) => ({
-    ...{ ...event, stream: log.name },
-    hash: event.key === null ? turn : hashOfKey(event.key),
-  }))
+function eventsOf({ log, events }: Prepared): readonly TransactionalEvent[] {
+  const keylessHash = log.nextKeylessHash()
+  return events.map((event) => {
+    const hash = event.key === null ? keylessHash : hashOfKey(event.key)
+    return { ...event, stream: log.name, hash }
+  })
 }
 
-function publishNow(backend: BackendActor, caller: SynchronousTransaction, taken: Taken): Placed {
+function publishNow(backend: BackendActor, caller: SynchronousTransaction, taken: Prepared): Placed {
   const store = storeOf(backend, caller)
   const events = eventsOf(taken)
   const [event] = events
@@ -57,7 +57,7 @@ function publishNow(backend: BackendActor, caller: SynchronousTransaction, taken
   }
 }
 
-async function publishLater(backend: BackendActor, caller: AsynchronousTransaction, taken: Taken): Promise<Placed> {
+async function publishLater(backend: BackendActor, caller: AsynchronousTransaction, taken: Prepared): Promise<Placed> {
   const store = storeOf(backend, caller)
   const events = eventsOf(taken)
   const [event] = events

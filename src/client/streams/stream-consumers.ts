@@ -9,7 +9,7 @@ import { ConsumerRuntime } from '../../worker/consumer-runtime.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { defaultId, type Worker } from '../../worker/worker.ts'
 import type { StartWorker } from '../worker-starter.ts'
-import { type DeadEventsContext, deadEventContract, deadLetterEvent, replayWorker } from './dead-events.ts'
+import { type DeadEventsContext, deadEventDefinition, deadLetterEvent, replayWorker } from './dead-events.ts'
 import type { StreamLog } from './stream-log.ts'
 import { StreamLoop } from './stream-loop.ts'
 
@@ -52,7 +52,7 @@ export class StreamConsumers {
     const settings = parseConsume(options)
     const { engine, startWorker } = this.#context
     const id = settings.id ?? defaultId(engine.random)
-    const contract = settings.skipsPoison ? deadEventContract(log.name, group, settings) : null
+    const contract = settings.skipsPoison ? deadEventDefinition(log.name, group, settings) : null
     const partitions = await log.open()
     if (this.#isClosed) throw closed()
     if ([...this.#runtimes].some((each) => each.id === id && each.group === `${log.name}/${group}`))
@@ -62,7 +62,7 @@ export class StreamConsumers {
       quarantine: this.#quarantine,
       bury: async (event, failure) =>
         contract === null ? '' : deadLetterEvent(contract, { event, failure }, this.#context),
-      onProgress: () => log.keepUp(),
+      onProgress: () => log.applyRetention(),
       onMembers: () => this.#membersChanged(runtime),
     })
     this.#runtimes.add(runtime)

@@ -144,7 +144,7 @@ export class StreamGroups {
     const changes = [...last].map(([partition, offset]) => ({ kind: 'ack', partition, offset, epoch: null }) as const)
     const { outcomes, positions } = await this.#change(group, changes)
     for (const [index, change] of changes.entries()) this.#require(outcomes[index], { group, ...change, positions })
-    this.#log.keepUp()
+    this.#log.applyRetention()
   }
 
   async seek(name: string, to: 'start' | 'end' | EventPlace): Promise<void> {
@@ -163,14 +163,14 @@ export class StreamGroups {
   async drop(name: string): Promise<boolean> {
     const group = parseName(name, 'group')
     this.#joined.delete(group)
-    const isThere = (await this.#log.look()).groups.some((each) => each.group === group)
-    if (isThere) await this.#change(group, [{ kind: 'drop' }])
-    return isThere
+    const exists = (await this.#log.describe()).groups.some((each) => each.group === group)
+    if (exists) await this.#change(group, [{ kind: 'drop' }])
+    return exists
   }
 
   async lag(name: string): Promise<number> {
     const group = parseName(name, 'group')
-    const found = infoOf(await this.#log.look()).find((each) => each.group === group)
+    const found = infoOf(await this.#log.describe()).find((each) => each.group === group)
     if (found === undefined) throw this.#noGroup(group)
     return found.lag
   }
@@ -180,9 +180,9 @@ export class StreamGroups {
     return invalidArgument('group', problem)
   }
 
-  #require(outcome: GroupOutcome | undefined, asked: Asked): void {
+  #require(outcome: GroupOutcome | undefined, request: GroupRequest): void {
     if (outcome === 'done') return
-    const { group, partition, offset, positions } = asked
+    const { group, partition, offset, positions } = request
     if (positions.length === 0) throw this.#noGroup(group)
     const place = `partition ${partition} of ${this.#log.name}`
     const details = { stream: this.#log.name, group, partition }
@@ -194,7 +194,7 @@ export class StreamGroups {
   }
 }
 
-interface Asked {
+interface GroupRequest {
   readonly group: string
   readonly partition: number
   readonly offset: number | 'start' | 'end'

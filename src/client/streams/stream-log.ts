@@ -42,13 +42,13 @@ export class StreamLog {
   #opening: Promise<number> | null = null
   #prunedAt = Number.NEGATIVE_INFINITY
   /** Counts publish calls, to distribute events without a key round-robin across the partitions. */
-  #turn: number
+  #keylessHash: number
 
   constructor(name: string, options: ParsedStream, context: StreamContext) {
     this.name = name
     this.#options = options
     this.#context = context
-    this.#turn = Math.floor(context.random.next() * 256)
+    this.#keylessHash = Math.floor(context.random.next() * 256)
   }
 
   /**
@@ -66,7 +66,7 @@ export class StreamLog {
   async #register(): Promise<number> {
     const { partitions, keep } = this.#options
     if (this.name === FEED) await this.#requireFeed()
-    const found = await this.#look([{ stream: this.name, partitions, keep }])
+    const found = await this.#describe([{ stream: this.name, partitions, keep }])
     const stored = found.partitions.length
     if (partitions !== null && stored !== partitions)
       throw invalidArgument('partitions', `the stream ${this.name} has ${stored} partitions, not ${partitions}`, {
@@ -84,21 +84,21 @@ export class StreamLog {
   }
 
   /** Reads the current state of the stream from the store. */
-  async look(): Promise<Stream> {
+  async describe(): Promise<Stream> {
     await this.open()
-    return this.#look([])
+    return this.#describe([])
   }
 
-  async #look(changes: Request<'stream.describe'>['changes']): Promise<Stream> {
+  async #describe(changes: Request<'stream.describe'>['changes']): Promise<Stream> {
     const { streams } = await this.#context.backend.ask('stream.describe', { changes, names: [this.name] })
     if (streams[0] !== undefined) return streams[0]
     throw new HoldfastError('INTERNAL', `the stream ${this.name} was created but is missing from the store`)
   }
 
   /** Returns the hash for the next batch of events without a key. */
-  nextTurn(): number {
-    this.#turn += 1
-    return this.#turn
+  nextKeylessHash(): number {
+    this.#keylessHash += 1
+    return this.#keylessHash
   }
 
   /** If the application traces, calls `store` in a producer span, with events that carry its context. */
@@ -114,16 +114,16 @@ export class StreamLog {
 
   /** A batch above the store's limit is split into several calls. */
   async #publish(events: readonly UnplacedEvent[]): Promise<readonly EventPlace[]> {
-    const turn = this.nextTurn()
+    const keylessHash = this.nextKeylessHash()
     const count = await this.open()
     const placed = events.map((event) => ({
       ...event,
-      partition: partitionOf(event.key === null ? turn : hashOfKey(event.key), count),
+      partition: partitionOf(event.key === null ? keylessHash : hashOfKey(event.key), count),
     }))
     const places: EventPlace[] = []
     const size = this.#context.backend.backend.limits.enqueueJobs
     for (const some of chunksOf(placed, weightOf, { size })) places.push(...(await this.#store(some)))
-    this.keepUp()
+    this.applyRetention()
     return places
   }
 
@@ -152,7 +152,7 @@ export class StreamLog {
   }
 
   /** Applies the stream's retention in the background, unless that was done within the last minute. */
-  keepUp(): void {
+  applyRetention(): void {
     const { clock, warn } = this.#context
     const now = clock.monotonic()
     if (now - this.#prunedAt < KEEP_EVERY_MS) return
@@ -164,7 +164,7 @@ export class StreamLog {
 
   /** Applies the stored retention settings, which another process may have changed. */
   async pruneOld(force = false): Promise<PruneResult> {
-    const found = await this.look()
+    const found = await this.describe()
     if (isForEver(found)) return { removed: 0, missed: [] }
     const { ageMs: olderThanMs, events } = found.keep
     return this.prune({ through: null, olderThanMs, events, force })

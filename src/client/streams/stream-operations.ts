@@ -1,5 +1,7 @@
 /** Client operations on streams: opening, listing and publishing. */
+
 import { refuseWithout } from '../../backends/capabilities.ts'
+import { decodeValue } from '../../backends/codec.ts'
 import { FEED } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { LIMITS, parseFlag, parseInteger, parseName, refuseUnknown } from '../../core/options/config.ts'
@@ -13,14 +15,15 @@ import {
   type NewStreamEvent,
   type PublishOptions,
   parseStream,
+  prepareEvent,
   type StreamEvent,
   type StreamOptions,
-  takeEvent,
   toStreamEvent,
+  type UnplacedEvent,
 } from '../../definitions/stream.ts'
 import type { Transaction } from '../../transactions/caller-transaction.ts'
-import { BatchRoom } from '../jobs/bulk-limit.ts'
-import { checkEvent } from './event-check.ts'
+import { BatchSizeGuard } from '../jobs/bulk-limit.ts'
+import { checkInput } from '../jobs/enqueue.ts'
 import { publishTx } from './publish-tx.ts'
 import type { EventStream, PruneOptions, ReadOptions, StreamClient, StreamInfo } from './stream-client.ts'
 import type { StreamConsumers } from './stream-consumers.ts'
@@ -86,7 +89,7 @@ export class StreamOperations {
         consumers.consume(log, { group, handler, options: own }),
       each: (group: string, own: LoopOptions = {}) => consumers.loop(log, group, own),
       lag: (group: string) => groups.lag(group),
-      groups: async () => infoOf(await log.look()),
+      groups: async () => infoOf(await log.describe()),
       seek: (group: string, to: 'start' | 'end' | EventPlace) => groups.seek(group, to),
       dropGroup: (group: string) => groups.drop(group),
       prune: (own?: PruneOptions) => prune(log, own),
@@ -105,7 +108,7 @@ export class StreamOperations {
       const { log } = this.#open(stream, {})
       refuseFeed(log)
       checkPublishOptions(options)
-      return { log, events: [takeEvent({ ...event, ...options }, payloadBytesMax)] }
+      return { log, events: [prepareEvent({ ...event, ...options }, payloadBytesMax)] }
     }
     return publishTx(backend, transaction, take).then(onlyOf)
   }
@@ -115,14 +118,14 @@ export class StreamOperations {
     return publishTx(backend, transaction, () => {
       const { log } = this.#open(stream, {})
       refuseFeed(log)
-      return { log, events: takeEvents(events, payloadBytesMax) }
+      return { log, events: prepareEvents(events, payloadBytesMax) }
     })
   }
 
   async #publish({ log, schemas }: Checked, event: NewStreamEvent, options: PublishOptions = {}): Promise<EventPlace> {
     refuseFeed(log)
     checkPublishOptions(options)
-    const taken = takeEvent({ ...event, ...options }, this.#context.payloadBytesMax)
+    const taken = prepareEvent({ ...event, ...options }, this.#context.payloadBytesMax)
     const checking = checkEvent(schemas, taken)
     if (checking !== undefined) await checking
     return onlyOf(await log.publish([taken]))
@@ -130,7 +133,7 @@ export class StreamOperations {
 
   async #publishMany({ log, schemas }: Checked, events: readonly NewStreamEvent[]): Promise<readonly EventPlace[]> {
     refuseFeed(log)
-    const taken = takeEvents(events, this.#context.payloadBytesMax)
+    const taken = prepareEvents(events, this.#context.payloadBytesMax)
     for (const [index, event] of schemas === undefined ? [] : taken.entries()) {
       try {
         await checkEvent(schemas, event)
@@ -153,15 +156,15 @@ export class StreamOperations {
   }
 }
 
-function takeEvents(events: readonly NewStreamEvent[], payloadBytesMax: number) {
+function prepareEvents(events: readonly NewStreamEvent[], payloadBytesMax: number) {
   if (!Array.isArray(events)) throw invalidArgument('events', 'expected an array')
   if (events.length > LIMITS.enqueueBatch * 100)
     throw invalidArgument('events', `at most ${LIMITS.enqueueBatch * 100} events per call`)
-  const room = new BatchRoom(payloadBytesMax)
+  const room = new BatchSizeGuard(payloadBytesMax)
   return events.map((event, index) => {
     try {
       checkGivenEvent(event)
-      const own = takeEvent(event, payloadBytesMax)
+      const own = prepareEvent(event, payloadBytesMax)
       room.take(own.payload)
       return own
     } catch (error) {
@@ -230,3 +233,14 @@ export const streamCalls = (streams: StreamOperations, consumers: StreamConsumer
   publishManyTx: (transaction, stream, events) => streams.publishManyTx(transaction, stream, events),
   streams: () => streams.list(),
 })
+
+/** Validates an event against its schema. Throws VALIDATION_FAILED. Returns a promise only for an async schema. */
+function checkEvent(schemas: EventSchemas | undefined, { type, payload }: UnplacedEvent): void | Promise<void> {
+  if (schemas === undefined) return
+  const schema = Object.hasOwn(schemas, type) ? schemas[type] : undefined
+  if (schema !== undefined) return checkInput({ type, input: schema }, decodeValue(payload))
+  throw invalidArgument(
+    'type',
+    `the stream has no event type '${type}'; expected one of ${Object.keys(schemas).join(', ')}`,
+  )
+}

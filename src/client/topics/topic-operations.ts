@@ -73,7 +73,7 @@ export class TopicOperations {
     return this.#context.topics
   }
 
-  async #look(changes: readonly TopicChange[], lines: readonly string[] | null): Promise<readonly Topic[]> {
+  async #describe(changes: readonly TopicChange[], lines: readonly string[] | null): Promise<readonly Topic[]> {
     const { backend } = this.#context
     requirePartitions(backend)
     const { topics } = await backend.ask('topic.describe', { changes, lines })
@@ -86,7 +86,7 @@ export class TopicOperations {
     const wanted = [...this.#context.topics]
     if (wanted.length === 0) return
     const changes = wanted.map(([topic, partitions]) => ({ topic, partitions, kind: 'register' as const }))
-    const topics = await this.#look(changes, [])
+    const topics = await this.#describe(changes, [])
     for (const [name, partitions] of wanted) {
       const stored = topics.find(({ topic }) => topic === name)?.partitions
       if (stored === partitions) continue
@@ -103,13 +103,13 @@ export class TopicOperations {
   /** Rejects a whole batch before it is written if any job is known to confuse a topic with an ordinary queue. */
   async check(definitions: readonly JobDefinition[]): Promise<void> {
     if (definitions.some(({ queue, keyHash }) => keyHash !== undefined && !this.#known.has(queue)))
-      await this.#look([], [])
+      await this.#describe([], [])
     const wrong = definitions.find(({ queue, keyHash }) => this.#known.has(queue) !== (keyHash !== undefined))
     if (wrong !== undefined) throw misplaced(wrong.queue, wrong.keyHash === undefined)
   }
 
   async list(): Promise<readonly TopicInfo[]> {
-    const topics = await this.#look([], null)
+    const topics = await this.#describe([], null)
     if (topics.length === 0) return []
     const { ownerSilentMs: forgetAfterMs, workerListMax: limit } = DEFAULTS
     const { workers } = await this.#context.backend.ask('worker.list', { forgetAfterMs, limit })
@@ -134,8 +134,8 @@ export class TopicOperations {
     })
   }
 
-  async #lines(name: string): Promise<Topic> {
-    const topic = (await this.#look([], [name])).find((each) => each.topic === name)
+  async #withPartitions(name: string): Promise<Topic> {
+    const topic = (await this.#describe([], [name])).find((each) => each.topic === name)
     if (topic === undefined) throw misplaced(name, false)
     return topic
   }
@@ -143,7 +143,7 @@ export class TopicOperations {
   async repartition(name: string, partitions: number): Promise<void> {
     const topic = parseName(name, 'topic')
     const wanted = parseInteger(partitions, 'partitions', 1, PARTITIONS_MAX)
-    const topics = await this.#look([{ topic, partitions: wanted, kind: 'repartition' }], [topic])
+    const topics = await this.#describe([{ topic, partitions: wanted, kind: 'repartition' }], [topic])
     const now = topics.find((each) => each.topic === topic)
     if (now === undefined) throw misplaced(topic, false)
     if (now.partitions === wanted) return
@@ -158,7 +158,7 @@ export class TopicOperations {
     const { id, reason } = options
     const message = reason === undefined ? 'failed manually' : parseText(reason, 'reason', REASON_CHARS)
     for (let tries = 0; tries < TRIES; tries += 1) {
-      const found = await this.#lines(topic)
+      const found = await this.#withPartitions(topic)
       parseInteger(partition, 'partition', 0, countOf(found) - 1)
       const heads = (found.lines ?? []).filter((line) => line.partition === partition).map(({ head }) => head.id)
       const head = heads.find((each) => id === undefined || each === id)
