@@ -94,11 +94,7 @@ const flat = ({ code, message, name, stack }: Failure): Failure => ({
 })
 
 /** Returns the error's message, followed by the messages of nested errors that it does not already contain. */
-function fullMessageOf(
-  thrown: unknown,
-  own: unknown,
-  { cause, errors = [] }: Pick<Failure, 'cause' | 'errors'>,
-): string {
+function messageOf(thrown: unknown, own: unknown, { cause, errors = [] }: Pick<Failure, 'cause' | 'errors'>): string {
   const ownMessage = typeof own === 'string' ? own : ''
   const inner = cause !== undefined && GENERIC_MESSAGES.has(ownMessage) ? [cause] : errors
   const reasons = new Set(inner.map(({ message }) => message).filter((reason) => !ownMessage.includes(reason)))
@@ -108,11 +104,7 @@ function fullMessageOf(
 type ReadDelay = (value: unknown) => number | undefined
 
 /** Converts the cause and the nested errors of a thrown error, up to the depth limit. */
-function nestedFailuresOf(
-  thrown: object | null,
-  depth: number,
-  durationOf?: ReadDelay,
-): Pick<Failure, 'cause' | 'errors'> {
+function nestedOf(thrown: object | null, depth: number, durationOf?: ReadDelay): Pick<Failure, 'cause' | 'errors'> {
   if (thrown === null || depth >= CAUSE_DEPTH_MAX - 1) return {}
   const cause = read(thrown, 'cause') ?? undefined
   const errors = errorsIn(thrown).map((each) => toFailure(each, undefined, depth + 1))
@@ -140,12 +132,9 @@ const stepOf = (thrown: object | null): Pick<Failure, 'step'> | undefined =>
 /** `durationOf` parses the delay of a `RetryAfter`. It is injected so that this file does not depend on the parser. */
 export function toFailure(thrown: unknown, durationOf?: ReadDelay, depth = 0): Failure {
   const object = (typeof thrown === 'object' || typeof thrown === 'function') && thrown !== null ? thrown : null
-  const inside = nestedFailuresOf(object, depth, durationOf)
-  const ownMessage = text(
-    fullMessageOf(thrown, object === null ? undefined : read(object, 'message'), inside),
-    MESSAGE_BYTES_MAX,
-  )
-  const message = ownMessage === undefined || ownMessage === '' ? 'the handler threw without a message' : ownMessage
+  const nested = nestedOf(object, depth, durationOf)
+  const full = text(messageOf(thrown, object === null ? undefined : read(object, 'message'), nested), MESSAGE_BYTES_MAX)
+  const message = full === undefined || full === '' ? 'the handler threw without a message' : full
   const name = object === null ? undefined : text(read(object, 'name'), NAME_BYTES_MAX)
   const stack = object === null ? undefined : text(read(object, 'stack'), STACK_BYTES_MAX)
   const isPermanent = object !== null && read(object, 'permanent') === true
@@ -154,7 +143,7 @@ export function toFailure(thrown: unknown, durationOf?: ReadDelay, depth = 0): F
     message,
     ...(name === undefined ? {} : { name }),
     ...(stack === undefined ? {} : { stack }),
-    ...inside,
+    ...nested,
     ...stepOf(object),
     ...(isPermanent ? { permanent: true as const } : {}),
   }
@@ -167,8 +156,9 @@ function withRetryDelay(failure: Failure, delay: unknown, durationOf: ReadDelay)
   const short = withoutStacks(failure)
   const retryAfterMs = durationOf(delay)
   if (retryAfterMs !== undefined) return { ...short, retryAfterMs }
-  const isUnset = delay === ''
-  return isUnset ? short : { ...short, message: `${short.message} (invalid delay; using the retry policy instead)` }
+  return delay === ''
+    ? short
+    : { ...short, message: `${short.message} (invalid delay; using the retry policy instead)` }
 }
 
 /** Drops stack traces. A job may throw `RetryAfter` repeatedly for days, and those stacks have no diagnostic value. */

@@ -59,14 +59,9 @@ export async function rehearse<Context = AppContext>(
     new Pass(handler as InlineHandler<unknown>, isKilled ? options : withoutCrash, first)
   const changed = await findLostState([...second.changedResults.keys()], createPass, input)
   if (changed === undefined) return killed
-  const [actual, expected] = [
-    second.changedResults.get(changed),
-    baseline.steps.find(({ name }) => name === changed)?.value,
-  ]
-  throw mismatchError(
-    `the step '${changed}' returns ${inspect(actual)} instead of ${inspect(expected)}; ${advice}`,
-    changed,
-  )
+  const actual = inspect(second.changedResults.get(changed))
+  const expected = inspect(baseline.steps.find(({ name }) => name === changed)?.value)
+  throw mismatchError(`the step '${changed}' returns ${actual} instead of ${expected}; ${advice}`, changed)
 }
 
 /**

@@ -17,7 +17,7 @@ export function adaptPg(value: unknown): CallerTransaction | null {
       if (statusOf(value) === 'E') throw refuse(HAS_FAILED)
     },
     // Probe unless the status is reliable: a pending query may begin or end a transaction, and older pg has no status.
-    probe: () => (isIdle(value) && statusOf(value) === 'T' ? null : probe((text) => run({ text }))),
+    probe: () => (isDrained(value) && statusOf(value) === 'T' ? null : probe((text) => run({ text }))),
     execute: async (text: string, values: TransactionValue[]): Promise<TransactionRows> =>
       rowsOf(await run({ text, values, rowMode: 'array' })),
     onEnd: (listener) => onEnd(value as object, listener),
@@ -53,7 +53,7 @@ function onEnd(client: object, listener: () => void): void {
 }
 
 /** True if no query is running or queued, so that the last reported status is current. */
-const isIdle = (client: unknown): boolean => memberOf(client, 'readyForQuery') === true
+const isDrained = (client: unknown): boolean => memberOf(client, 'readyForQuery') === true
 
 /** The last status that the server reported: `I` is idle, `T` is in a transaction, and `E` is in a failed one. */
 function statusOf(client: unknown): unknown {

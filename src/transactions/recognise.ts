@@ -1,5 +1,5 @@
 /** Selects the adapter for a caller's transaction. Libraries are detected by the shape of their objects. */
-import type { TransactionHandle, TransactionRows } from '../backends/transactional.ts'
+import type { TransactionHandle, TransactionRows, TransactionValue } from '../backends/transactional.ts'
 import { show } from '../core/options/config.ts'
 import { adaptBetterSqlite3 } from './better-sqlite3.ts'
 import { type Adapter, type CallerTransaction, memberOf, methodOf, refuse } from './caller-transaction.ts'
@@ -46,12 +46,8 @@ function adaptHandle(value: unknown): CallerTransaction | null {
     const execute: TransactionHandle['execute'] = (text, values) => handle.execute(text, values)
     return { dialect, isSynchronous: false, requireOpen, probe: () => null, execute }
   }
-  return {
-    dialect,
-    isSynchronous: true,
-    requireOpen,
-    execute: (text, values) => requireSynchronous(handle.execute(text, values)),
-  }
+  const execute = (text: string, values: TransactionValue[]) => requireSynchronous(handle.execute(text, values))
+  return { dialect, isSynchronous: true, requireOpen, execute }
 }
 
 function requireSynchronous(rows: ReturnType<TransactionHandle['execute']>): TransactionRows {

@@ -88,9 +88,7 @@ export class Inspection {
     throw new HoldfastError(
       'PAYLOAD_TOO_LARGE',
       `${root}: more than ${limitBytes} bytes encoded, which is the limit${limitOption(root)}`,
-      {
-        details: { field: root, limit: limitBytes },
-      },
+      { details: { field: root, limit: limitBytes } },
     )
   }
 

@@ -109,9 +109,7 @@ export function parseJobType(value: unknown, field = 'type'): string {
   throw new HoldfastError(
     'INVALID_NAME',
     `${field}: expected text of 1 to ${LIMITS.nameChars} printable characters; got ${show(value)}`,
-    {
-      details: { field, limit: LIMITS.nameChars },
-    },
+    { details: { field, limit: LIMITS.nameChars } },
   )
 }
 

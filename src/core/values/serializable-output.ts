@@ -26,9 +26,9 @@ const DEPTH_MAX = 64
 const REPORTED_PATHS_MAX = 5
 
 /** Marks a value that was omitted. */
-const OMITTED = Symbol('nothing')
+const OMITTED = Symbol('omitted')
 /** Marks an object that is being copied. Reaching it again means that the value has a cycle. */
-const IN_PROGRESS = Symbol('open')
+const IN_PROGRESS = Symbol('in progress')
 
 const isPlain = (value: object): boolean => {
   const prototype: unknown = Object.getPrototypeOf(value)
