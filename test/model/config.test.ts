@@ -259,7 +259,7 @@ describe('numbers and options', () => {
 
   test('a misspelt option is an error that lists the known ones', () => {
     expect(() => refuseUnknown({ concurency: 1 }, new Set(['concurrency', 'queues']), 'worker')).toThrow(
-      /worker\.concurency: unknown option; did you mean concurrency\? valid options: concurrency, lanes/,
+      /worker\.concurency: unknown option; did you mean concurrency\? valid options: concurrency, queues/,
     )
     expect(() => refuseUnknown({ queues: [] }, new Set(['queues']), 'worker')).not.toThrow()
   })

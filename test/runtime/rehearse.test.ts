@@ -120,8 +120,8 @@ test.each([
   [{ crash: true }, 'crash'],
   [{ result: {} }, 'result'],
   [{ signals: ['go'] }, 'pairs'],
-  [{ results: { book: 1, boook: 1 } }, "no step 'boook'"],
-  [{ results: { book: 1 }, signals: { okk: 1 } }, "no signal 'okk'"],
+  [{ results: { book: 1, boook: 1 } }, "never called the step 'boook'"],
+  [{ results: { book: 1 }, signals: { okk: 1 } }, "never waited for the signal 'okk'"],
   [{}, "'book' needs this option"],
 ])('%j is refused', async (options, said) => {
   const refused = rehearse(
