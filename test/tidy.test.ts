@@ -104,16 +104,19 @@ describe('imports', () => {
   test('of workers stay apart from the engine', () => {
     const allowed =
       /^src\/core\/(steps\/.*|errors|failure|clock|import-module|options\/config|time\/(instant|retry-delay)|values\/(structured-clone|serializable-output|plain-data|log-fields))\.ts$/
+    // Both sides use these files, which import values from the allowed files only.
+    const shared = /^src\/(actors\/(attempt\/handler-context|pool\/run-message)|definitions\/input-validation)\.ts$/
     // Threads that host a part of a store are parts of the backends.
     const hosted: Readonly<Record<string, RegExp>> = {
       'workers/sqlite-store.ts': /^src\/(backends\/(sqlite\/|lease\/background-renewer)|core\/(clock|random))/,
       'workers/thread-steps.ts': /^src\/transactions\/step-commit/,
+      'workers/thread-transport.ts': /^src\/client\/jobs\/enqueue\.ts$/,
       'workers/lease-keeper.ts':
         /^src\/(backends\/(lease\/(lease-policy|background-renewer|remote-login)|(redis|postgres)\/[\w/]+\/renewer)|core\/(clock|random))\b/,
     }
     const wrong = imports.filter(({ from, to, isType }) => {
-      if (!from.startsWith('workers/') || !to.startsWith('src/') || isType) return false
-      return !allowed.test(to) && hosted[from]?.test(to) !== true
+      if (!(from.startsWith('workers/') || shared.test(from)) || !to.startsWith('src/') || isType) return false
+      return !allowed.test(to) && !shared.test(to) && hosted[from]?.test(to) !== true
     })
     expect(wrong.map(({ from, to }) => `${from} -> ${to}`)).toEqual([])
     const back = imports.filter(

@@ -4,9 +4,10 @@
  * Started by `src/actors/pool/handler-process.ts`.
  */
 import { Worker } from 'node:worker_threads'
+import { decodeRun, type RunRequest } from '../src/actors/pool/run-message.ts'
 import { toFailure } from '../src/core/failure.ts'
 import type { WorkerRole } from '../src/worker-file.ts'
-import type { FromProcess, MainMessage, ProcessMessage, RunMessage, ThreadMessage } from './handler-protocol.ts'
+import type { FromProcess, MainMessage, ProcessMessage, ThreadMessage } from './handler-protocol.ts'
 import { MainChannel, type MainPort } from './main-channel.ts'
 import { ModuleRunner } from './module-runner.ts'
 import { beginOutput, capOutput } from './output-cap.ts'
@@ -56,20 +57,22 @@ function receive(message: ProcessMessage): void {
     case 'load':
       void runner.tryLoad(message.position).then((problem) => post({ type: 'loaded', problem }))
       return
-    case 'run':
+    case 'run': {
+      const request = decodeRun(message.message)
       // Nothing of it begins before this is out of our hands: however we end, the other side reads it.
-      post({ type: 'taken', task: message.message[0] }, (error) => {
-        if (!(error instanceof Error)) void run(message.message)
+      post({ type: 'taken', task: request.task }, (error) => {
+        if (!(error instanceof Error)) void run(request)
       })
       return
+    }
     default:
       toLink(message)
   }
 }
 
-async function run(message: RunMessage): Promise<void> {
+async function run(request: RunRequest): Promise<void> {
   beginOutput()
-  reply(message[0], await runner.run(message))
+  reply(request.task, await runner.run(request))
 }
 
 /**

@@ -5,8 +5,9 @@
  * `src/actors/pool/thread-host.ts` and `handler-process.ts` speak one side, the files beside this one the other.
  */
 import type { MessagePort } from 'node:worker_threads'
+import type { AbortReason, RunMessage } from '../src/actors/pool/run-message.ts'
 import type { ErrorCode } from '../src/core/errors.ts'
-import type { Failure, JobId, RetryPolicy } from '../src/core/job.ts'
+import type { Failure, RetryPolicy } from '../src/core/job.ts'
 import type { Interest } from '../src/core/steps/awaited.ts'
 import type { LeftOut } from '../src/core/values/serializable-output.ts'
 import type { EnqueueOptions } from '../src/definitions/job-definition.ts'
@@ -16,63 +17,6 @@ import type { CommitOrder } from '../src/transactions/step-commit.ts'
 export interface ThreadData {
   readonly modules: readonly string[]
 }
-
-/** What made the job, and for which time. */
-export interface ScheduleTick {
-  readonly id: string
-  readonly at: number
-}
-
-/** The job as a thread is told of it. Times in epoch milliseconds. */
-export interface ThreadJob {
-  readonly jobId: JobId
-  readonly type: string
-  readonly queue: string
-  readonly attempt: number
-  readonly maxAttempts: number
-  readonly isLastAttempt: boolean
-  readonly leaseEpoch: number
-  readonly workerId: string
-  readonly deadlineAt: number | null
-  /** Absent: no schedule made it. */
-  readonly schedule?: ScheduleTick
-  readonly metadata: Readonly<Record<string, unknown>> | null
-  readonly traceId: string | null
-}
-
-/** Why the signal of a task fires; the thread makes a HoldfastError of it. */
-export interface AbortReason {
-  readonly code: ErrorCode
-  readonly message: string
-}
-
-/** One attempt. A tuple, not an object: cloning names costs as much as cloning values. */
-export type RunMessage = readonly [
-  task: number,
-  module: number,
-  input: unknown,
-  abort: AbortReason | null,
-  jobId: JobId,
-  type: string,
-  queue: string,
-  attempt: number,
-  maxAttempts: number,
-  isLastAttempt: boolean,
-  leaseEpoch: number,
-  workerId: string,
-  deadlineAt: number | null,
-  metadata: Readonly<Record<string, unknown>> | null,
-  traceId: string | null,
-  /** The thread says when the handler begins: a timeout must not count the start of a thread or the load of a module. */
-  reportsStart: boolean,
-  /** The place in `LOG_LEVELS` of the lowest level that anybody wants: lines below it stay where they are. */
-  logFrom: number,
-  /** By the clock that all threads and processes of a machine share: from then on the handler is not called. */
-  startBefore: number | null,
-  schedule: ScheduleTick | null,
-  /** `input` is the stored text. */
-  isEncoded: boolean,
-]
 
 /** A task that was given up before it could be sent. */
 export type VoidMessage = readonly []
@@ -119,6 +63,7 @@ export type FromProcess =
 /** What a contract sets for jobs enqueued in a thread. Its schemas and a retry function stay in the thread. */
 export interface ThreadContract {
   readonly queue: string
+  readonly topic?: string
   readonly retry: RetryPolicy | null
   readonly timeoutMs: number | null
   readonly maxCrashes: number

@@ -3,15 +3,8 @@
  * that a rejection on the main thread means that the thread died. Started by piscina in `src/actors/pool/thread-host.ts`.
  */
 import { MessageChannel, parentPort, workerData } from 'node:worker_threads'
-import type {
-  LoadMessage,
-  LoadReply,
-  PortMessage,
-  RunMessage,
-  RunReply,
-  ThreadData,
-  VoidMessage,
-} from './handler-protocol.ts'
+import { decodeRun, type RunMessage } from '../src/actors/pool/run-message.ts'
+import type { LoadMessage, LoadReply, PortMessage, RunReply, ThreadData, VoidMessage } from './handler-protocol.ts'
 import { MainChannel } from './main-channel.ts'
 import { ModuleRunner } from './module-runner.ts'
 import { beginOutput, capMessages, capOutput } from './output-cap.ts'
@@ -32,5 +25,5 @@ export function onTask(message: LoadMessage | RunMessage | VoidMessage): Promise
   if (typeof message === 'number') return runner.tryLoad(message)
   if (message.length === 0) return Promise.resolve([0, undefined] as const)
   beginOutput()
-  return runner.run(message)
+  return runner.run(decodeRun(message))
 }

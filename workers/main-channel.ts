@@ -4,9 +4,10 @@
  * the two travel on different ports: it is kept until that task begins or the main thread says to forget it.
  */
 
+import type { AbortReason } from '../src/actors/pool/run-message.ts'
 import { systemTimers } from '../src/core/clock.ts'
 import { HoldfastError, PermanentError } from '../src/core/errors.ts'
-import type { AbortReason, ErrorMessage, MainMessage, ThreadMessage } from './handler-protocol.ts'
+import type { ErrorMessage, MainMessage, ThreadMessage } from './handler-protocol.ts'
 import { type Line, LogWindow } from './log-window.ts'
 
 /** Unanswered calls of one thread. A handler that never awaits `progress` learns here that it is too fast. */

@@ -4,6 +4,7 @@
  */
 import { setImmediate } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
+import type { RunRequest } from '../src/actors/pool/run-message.ts'
 import { sharedMonotonic, systemClock } from '../src/core/clock.ts'
 import { HoldfastError } from '../src/core/errors.ts'
 import { toFailure } from '../src/core/failure.ts'
@@ -14,14 +15,12 @@ import { fromCloneable } from '../src/core/values/structured-clone.ts'
 import type { JobContext } from '../src/definitions/job-definition.ts'
 import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
-import { createContext } from './handler-context.ts'
-import type { LoadMessage, LoadReply, RunMessage, RunReply } from './handler-protocol.ts'
+import type { LoadMessage, LoadReply, RunReply } from './handler-protocol.ts'
 import type { MainChannel, TaskScope } from './main-channel.ts'
+import { createContext, type ModuleSetup } from './thread-transport.ts'
 
-interface LoadedModule {
+interface LoadedModule extends ModuleSetup {
   readonly handler: (input: unknown, context: JobContext<unknown>) => unknown
-  readonly context: unknown
-  readonly transaction: OpenTransaction | null
 }
 
 const asObject = (value: unknown): object | null =>
@@ -104,10 +103,10 @@ class NotLoaded extends Error {}
 class NotDecoded extends HoldfastError {}
 
 /** Not by the codec, which every thread would have to load. */
-function inputOf(message: RunMessage): unknown {
-  if (!message[19]) return fromCloneable(message[2])
+function inputOf({ input, isEncoded }: RunRequest): unknown {
+  if (!isEncoded) return fromCloneable(input)
   try {
-    return JSON.parse(message[2] as string)
+    return JSON.parse(input as string)
   } catch (cause) {
     throw new NotDecoded('STORE_CORRUPT', 'a stored value cannot be decoded', { cause })
   }
@@ -133,18 +132,14 @@ export class ModuleRunner {
     }
   }
 
-  async run(message: RunMessage): Promise<RunReply> {
-    const scope = this.#link.begin(message[0], message[3])
+  async run(request: RunRequest): Promise<RunReply> {
+    const scope = this.#link.begin(request.task, request.abort)
     try {
-      requireTime(scope, message[17])
-      const input = inputOf(message)
-      const module = this.#loaded[message[1]] ?? (await this.#loadFor(scope, message))
-      const context = createContext(scope, this.#link, {
-        message,
-        context: module.context,
-        transaction: module.transaction,
-      })
-      if (message[15]) this.#link.started(scope)
+      requireTime(scope, request.startBefore)
+      const input = inputOf(request)
+      const module = this.#loaded[request.module] ?? (await this.#loadFor(scope, request))
+      const context = createContext(scope, this.#link, request, module)
+      if (request.reportsStart) this.#link.started(scope)
       const outcome = readOutput(await outputOf(scope, module.handler(input, context)))
       this.#link.conclude(scope)
       return [scope.sent, ...outcome]
@@ -163,15 +158,15 @@ export class ModuleRunner {
   }
 
   /** What came in meanwhile is heard before the handler may begin: a `setup()` can block its thread for long. */
-  async #loadFor(scope: TaskScope, message: RunMessage): Promise<LoadedModule> {
+  async #loadFor(scope: TaskScope, request: RunRequest): Promise<LoadedModule> {
     scope.onAbort = () => this.#link.unbegun(scope)
-    const module = await this.#load(message[1]).catch((cause: unknown) => {
+    const module = await this.#load(request.module).catch((cause: unknown) => {
       throw new NotLoaded('the module did not load', { cause })
     })
     // The loop looks for messages between the one and the other.
     await setImmediate()
     await setImmediate()
-    requireTime(scope, message[17])
+    requireTime(scope, request.startBefore)
     scope.onAbort = () => undefined
     return module
   }

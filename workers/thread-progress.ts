@@ -25,13 +25,8 @@ export class ThreadProgress {
 
   report(reported: unknown): Promise<void> {
     // A copy of it as it is now: the handler may go on to change it.
-    let value: unknown
-    try {
-      value = sendable(reported, 'progress')
-    } catch (error) {
-      return rejected(error)
-    }
-    if (this.#lost !== null) return rejected(this.#lost)
+    const value = sendable(reported, 'progress')
+    if (this.#lost !== null) throw this.#lost
     const waitMs = this.#sentAt + INTERVAL_MS - performance.now()
     if (waitMs <= 0 || this.#scope.isEnded) return this.#send(value)
     this.#latest = { value }
@@ -55,11 +50,4 @@ export class ThreadProgress {
     this.#timer = undefined
     if (this.#latest !== null) void this.#send(this.#latest.value)
   }
-}
-
-/** A rejection that nobody has to await: a handler may drop the promise without ending its thread. */
-function rejected(error: unknown): Promise<never> {
-  const promise = Promise.reject(error)
-  promise.catch(() => undefined)
-  return promise
 }

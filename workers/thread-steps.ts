@@ -4,6 +4,7 @@
  */
 
 import { AsyncLocalStorage } from 'node:async_hooks'
+import type { StepTransport } from '../src/actors/attempt/handler-context.ts'
 import { systemClock } from '../src/core/clock.ts'
 import { HoldfastError } from '../src/core/errors.ts'
 import { tagWithStep, toFailure } from '../src/core/failure.ts'
@@ -12,7 +13,7 @@ import { checked, requireFunction, unkeptResult } from '../src/core/steps/misuse
 import { Unawaited } from '../src/core/steps/unawaited.ts'
 import { retryDelay } from '../src/core/time/retry-delay.ts'
 import { fromCloneable } from '../src/core/values/structured-clone.ts'
-import type { StepContext, StepInfo, StepOptions, WaitForOptions } from '../src/definitions/step.ts'
+import type { StepInfo, StepOptions, WaitForOptions } from '../src/definitions/step.ts'
 import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
 import type { StepAnswer, StepCallRef, ThreadStep } from './handler-protocol.ts'
@@ -41,13 +42,15 @@ function inNewCall<T>(name: string, call: () => T): T {
 /** Marks the call of a wait as a step call, which the link drops after the attempt. */
 const NO_ORDERS = (): void => undefined
 
-export class ThreadSteps {
+export class ThreadSteps implements StepTransport {
   readonly #scope: TaskScope
   readonly #link: MainChannel
+  readonly #open: OpenTransaction | null
   readonly #unawaited = new Unawaited()
   #lastWait = 0
 
-  constructor(scope: TaskScope, link: MainChannel) {
+  constructor(scope: TaskScope, link: MainChannel, open: OpenTransaction | null) {
+    this.#open = open
     this.#scope = scope
     this.#link = link
     scope.onStepsEnd = () => {
@@ -59,7 +62,7 @@ export class ThreadSteps {
     }
   }
 
-  readonly step = ((name: string, run: StepFunction, options?: StepOptions): Promise<unknown> => {
+  step(name: string, run: StepFunction, options?: StepOptions): Promise<unknown> {
     let late = new AbortController()
     const answer = this.#ask({ type: 'step', name, run, options }, (order) => {
       if (order.type === 'late') late.abort(new HoldfastError(order.reason.code, order.reason.message))
@@ -68,15 +71,18 @@ export class ThreadSteps {
       return resultOf(run, new CalledStep(name, order, [this.#scope.signal, late.signal]))
     })
     return this.#unawaited.step(name, tagWithStep(name, answer))
-  }) as StepContext['step']
+  }
 
-  transaction(name: string, run: (transaction: never) => unknown, open: OpenTransaction | null): Promise<unknown> {
+  transaction(name: string, run: (transaction: never) => unknown): Promise<unknown> {
     const { task } = this.#scope
     const commit = async ({ call: step, order }: Extract<StepOrder, { type: 'commit' }>): Promise<void> => {
       // Only now: it brings the codec and the adapters, which no other thread needs.
       const { commitStep } = await import('../src/transactions/step-commit.ts')
       await commitStep({
-        ...{ order, open, run, clock: systemClock },
+        order,
+        open: this.#open,
+        run,
+        clock: systemClock,
         askNumber: () =>
           this.#link.call(this.#scope, (call) => ({ type: 'number', task, call, step })) as Promise<number>,
         inside: (call) => inNewCall(name, call),
@@ -88,11 +94,13 @@ export class ThreadSteps {
     return this.#unawaited.step(name, tagWithStep(name, answer))
   }
 
-  readonly sleep = ((name: string, until: unknown): Promise<unknown> =>
-    this.#wait(name, until, true)) as StepContext['sleep']
+  sleep(name: string, until: unknown): Promise<unknown> {
+    return this.#wait(name, until, true)
+  }
 
-  readonly waitFor = ((name: string, options: WaitForOptions): Promise<unknown> =>
-    this.#wait(name, options, false)) as StepContext['waitFor']
+  waitFor(name: string, options?: WaitForOptions): Promise<unknown> {
+    return this.#wait(name, options, false)
+  }
 
   /** `obey` does what the main thread says, and gives what that is to be told; null: nothing. */
   async #ask(

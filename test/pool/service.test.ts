@@ -81,7 +81,10 @@ describe.each(['thread', 'process'] as const)('in a %s', (isolation) => {
     it('by contract checks the input in the thread and sends what the contract sets', async () => {
       const { services, seen } = recorder()
       const refused = output(await pool.act('enqueueContract', { input: { n: 'one' } }, services))
-      expect(refused).toEqual({ code: 'VALIDATION_FAILED', message: 'child.typed: input.n: expected a number' })
+      expect(refused).toEqual({
+        code: 'VALIDATION_FAILED',
+        message: "input of 'child.typed' is not valid: input.n: expected a number",
+      })
       expect(seen.enqueued).toEqual([])
       expect(output(await pool.act('enqueueContract', { input: { n: 1 } }, services))).toMatchObject({
         id: 'default/1',

@@ -14,13 +14,13 @@ export const timedOut = ({ id, timeoutMs }: ClaimedJob): HoldfastError =>
 export function limitOf(
   job: ClaimedJob,
   startMs: number,
-  sinceClaimMs: () => number,
+  deadlineInMs: number | null,
 ): { readonly reason: HoldfastError; readonly waitMs: number } | null {
-  const { timeoutMs, deadlineInMs } = job
+  const { timeoutMs } = job
   const hasTimeout = timeoutMs !== null && timeoutMs > 0
   if (!hasTimeout && deadlineInMs === null) return null
   const timeoutLeftMs = hasTimeout ? timeoutMs + startMs : Number.POSITIVE_INFINITY
-  const deadlineLeftMs = deadlineInMs === null ? Number.POSITIVE_INFINITY : deadlineInMs - sinceClaimMs()
+  const deadlineLeftMs = deadlineInMs ?? Number.POSITIVE_INFINITY
   const reason = deadlineLeftMs < timeoutLeftMs ? deadlineExceeded(job) : timedOut(job)
   return { reason, waitMs: Math.min(deadlineLeftMs, timeoutLeftMs) }
 }

@@ -1,218 +1,138 @@
 /**
- * The `ctx` of an inline handler. Everything costly (the signal, the logger) is made when it is first touched, so that a
- * handler which needs none of it pays for none of it.
+ * The `ctx` argument of every handler, whether it runs inline, in a thread or in a process. The context forwards each call to a
+ * transport: `inline-transport.ts` on the main thread, `workers/thread-transport.ts` elsewhere. Handler threads load this file, so
+ * it must not import the rest of the engine.
  */
-
-import { encodeValue } from '../../backends/codec.ts'
 import type { JobId } from '../../core/job.ts'
-import { originOf, ownMetadata } from '../../core/origin.ts'
 import { race } from '../../core/steps/awaited.ts'
-import { requireFunction } from '../../core/steps/misuse.ts'
-import type {
-  EnqueueOptions,
-  InlineHandler,
-  JobContext,
-  JobContract,
-  JobLogger,
-} from '../../definitions/job-definition.ts'
-import { commitStep } from '../../transactions/step-commit.ts'
-import { enqueueFrom, insideOf } from '../steps/step-call.ts'
-import { StepRun } from '../steps/step-run.ts'
-import { expectedAttempts, storedFrom } from './attempt.ts'
-import { type AttemptOwner, leaseEpochOf, leaseLost } from './attempt-owner.ts'
-import { createJobLog } from './job-log.ts'
-import { lineText } from './log-line.ts'
+import type { EnqueueOptions, JobContext, JobContract, JobLogger } from '../../definitions/job-definition.ts'
+import type { JobInfo } from '../pool/run-message.ts'
+import type { Enqueued } from './attempt-updates.ts'
 
-export class HandlerContext implements JobContext<unknown> {
-  readonly #owner: AttemptOwner
-  #log: JobLogger | null = null
-  #steps: StepRun | null = null
+type Context = JobContext<unknown>
 
-  constructor(owner: AttemptOwner) {
-    this.#owner = owner
+/** The step calls of one attempt. */
+export interface StepTransport {
+  step(...args: Parameters<Context['step']>): Promise<unknown>
+  transaction(name: string, run: (transaction: never) => unknown): Promise<unknown>
+  sleep(...args: Parameters<Context['sleep']>): Promise<unknown>
+  waitFor(...args: Parameters<Context['waitFor']>): Promise<unknown>
+}
+
+/** Connects a context to its attempt. A method may throw synchronously; the context turns that into a rejection. */
+export interface ContextTransport
+  extends Pick<Context, 'context' | 'signal' | 'log' | 'progress' | 'publish' | 'parents'> {
+  readonly job: JobInfo
+  readonly steps: StepTransport
+  enqueue(job: JobContract | string, input: unknown, options?: EnqueueOptions): Promise<Enqueued>
+}
+
+/**
+ * Every member is a getter, so a handler pays only for the members that it reads. The functions are bound, so that
+ * `const { progress } = ctx` works.
+ */
+export class HandlerContext implements Context {
+  readonly #transport: ContextTransport
+
+  constructor(transport: ContextTransport) {
+    this.#transport = transport
   }
 
   get jobId(): JobId {
-    return this.#owner.job.id
+    return this.#transport.job.jobId
   }
   get type(): string {
-    return this.#owner.job.type
+    return this.#transport.job.type
+  }
+  get queue(): string {
+    return this.#transport.job.queue
   }
   get lane(): string {
     return this.queue
   }
-
-  get queue(): string {
-    return this.#owner.job.queue
-  }
   get attempt(): number {
-    return this.#owner.job.attempt
+    return this.#transport.job.attempt
   }
   get maxAttempts(): number {
-    return expectedAttempts(this.#owner.env, this.#owner.job)
+    return this.#transport.job.maxAttempts
   }
   get isLastAttempt(): boolean {
     return this.attempt >= this.maxAttempts
   }
   get leaseEpoch(): number {
-    return leaseEpochOf(this.#owner.job)
+    return this.#transport.job.leaseEpoch
   }
   get workerId(): string {
-    return this.#owner.env.workerId
-  }
-  get signal(): AbortSignal {
-    return this.#owner.signal()
+    return this.#transport.job.workerId
   }
   get deadlineAt(): Date | null {
-    const { deadlineAt } = this.#owner.job
-    return deadlineAt === null ? null : new Date(deadlineAt)
+    return dateOf(this.#transport.job.deadlineAt)
   }
   get scheduleId(): string | null {
-    return originOf(this.#owner.job.metadata)?.schedule?.id ?? null
+    return this.#transport.job.scheduleId
   }
   get scheduledFor(): Date | null {
-    const { schedule } = originOf(this.#owner.job.metadata) ?? {}
-    return schedule === undefined ? null : new Date(schedule.at)
+    return dateOf(this.#transport.job.scheduledFor)
   }
-  get metadata(): Readonly<Record<string, unknown>> | null {
-    return ownMetadata(this.#owner.job.metadata)
+  get metadata(): Context['metadata'] {
+    return this.#transport.job.metadata
   }
   get traceId(): string | null {
-    return this.#owner.job.traceId
+    return this.#transport.job.traceId
+  }
+  get signal(): AbortSignal {
+    return this.#transport.signal
   }
   get context(): unknown {
-    return this.#owner.env.context
+    return this.#transport.context
   }
   get log(): JobLogger {
-    this.#log ??= this.#createLog()
-    return this.#log
+    return this.#transport.log
   }
-
-  #createLog(): JobLogger {
-    const { env, job } = this.#owner
-    const child = env.logger.child({
-      job_id: job.id,
-      type: job.type,
-      attempt: job.attempt,
-      worker_id: env.workerId,
-      trace_id: job.traceId,
-    })
-    return createJobLog(child, storedFrom(env), (level, fields, message) => {
-      // Not made for an attempt that is over: it could not be stored.
-      if (!this.#owner.isOver)
-        this.#owner.notes.log(lineText({ at: env.clock.now(), level, attempt: job.attempt, fields, message }))
-    })
+  /** Creates no promise of its own, because a handler may report progress 100,000 times without yielding. */
+  get progress(): Context['progress'] {
+    return (value) => rejectOnThrow(() => this.#transport.progress(value))
   }
-
-  // Bound, so that `const { progress } = ctx` works, as it does in a thread.
-  get progress(): (value: unknown) => Promise<void> {
-    return (value) => this.#report(value)
+  get enqueue(): Context['enqueue'] {
+    return (job, input, options) => handled(() => this.#transport.enqueue(job as JobContract | string, input, options))
   }
-
-  /** Makes no promise of its own: a handler may report a hundred thousand times before anything else can run. */
-  #report(value: unknown): Promise<void> {
-    const { env, job, notes } = this.#owner
-    try {
-      this.#requireLease()
-      const progress = encodeValue(value, 'progress', env.payloadBytesMax)
-      const stored = notes.report(progress)
-      env.onProgress(job, progress)
-      return stored
-    } catch (error) {
-      return rejected(error)
-    }
+  get publish(): Context['publish'] {
+    return (...args) => handled(() => this.#transport.publish(...args))
   }
-
-  get enqueue(): JobContext<unknown>['enqueue'] {
-    return (contract, input, options: EnqueueOptions = {}) =>
-      this.#withLease(async (owner) => {
-        const job = contract as JobContract | string
-        const { id, deduplicated } = await enqueueFrom(owner, { job, input, options: options ?? {} })
-        // Plain data, as in a thread: a handler may return it.
-        return { id, deduplicated }
-      })
+  get parents(): Context['parents'] {
+    return () => handled(() => this.#transport.parents())
   }
-
-  get publish(): JobContext<unknown>['publish'] {
-    return (stream, type, value, options) => this.#withLease(({ env }) => env.publish(stream, { type, value }, options))
+  get step(): Context['step'] {
+    return (...args) => rejectOnThrow(() => this.#transport.steps.step(...args)) as Promise<never>
   }
-
-  get parents(): JobContext<unknown>['parents'] {
-    return () =>
-      this.#withLease(({ env, job }) => env.parents({ id: job.id, metadata: job.metadata, attempt: this.#owner }))
+  get transaction(): Context['transaction'] {
+    return (name, run) => rejectOnThrow(() => this.#transport.steps.transaction(name, run)) as Promise<never>
   }
-
-  get step(): JobContext<unknown>['step'] {
-    return (name, run, options) =>
-      this.#inSteps((steps) => steps.unawaited.step(name, steps.step(name, run, options))) as Promise<never>
+  get sleep(): Context['sleep'] {
+    return (...args) => rejectOnThrow(() => this.#transport.steps.sleep(...args)) as Promise<never>
   }
-
-  get transaction(): JobContext<unknown>['transaction'] {
-    return (name, run) =>
-      this.#inSteps((steps) => {
-        requireFunction('transaction', name, run)
-        const { transaction: open, clock } = this.#owner.env
-        const inside = (call: () => unknown): unknown => insideOf(this.#owner, name, call)
-        const answer = steps.transaction(name, (order, askNumber) =>
-          commitStep({ order, askNumber, open, run, inside, clock }),
-        )
-        return steps.unawaited.step(name, answer)
-      }) as Promise<never>
+  get waitFor(): Context['waitFor'] {
+    return (...args) => rejectOnThrow(() => this.#transport.steps.waitFor(...args)) as Promise<never>
   }
-
-  get sleep(): JobContext<unknown>['sleep'] {
-    return (name, until) => this.#inSteps((steps) => steps.sleep(name, until)) as Promise<never>
-  }
-
-  get waitFor(): JobContext<unknown>['waitFor'] {
-    return (name, options) => this.#inSteps((steps) => steps.waitFor(name, options)) as Promise<never>
-  }
-
-  get race(): JobContext<unknown>['race'] {
+  get race(): Context['race'] {
     return race
   }
+}
 
-  #inSteps(call: (steps: StepRun) => Promise<unknown>): Promise<unknown> {
-    try {
-      this.#steps ??= new StepRun(this.#owner)
-      return call(this.#steps)
-    } catch (error) {
-      return rejected(error)
-    }
-  }
+const dateOf = (epochMs: number | null): Date | null => (epochMs === null ? null : new Date(epochMs))
 
-  #requireLease(): void {
-    const { job, isOver, abortedBy } = this.#owner
-    // @guard lost-lease-blocks-writes
-    if (abortedBy?.code === 'LEASE_LOST') throw abortedBy
-    if (isOver) throw leaseLost(job, 'this attempt is over')
-  }
-
-  /** A handler may leave the promise alone, as in a thread: its rejection must not end the process. */
-  #withLease<T>(call: (owner: AttemptOwner) => Promise<T>): Promise<T> {
-    const promise = this.#settled(call)
-    promise.catch(() => undefined)
-    return promise
-  }
-
-  /** What throws at once rejects as well. */
-  async #settled<T>(call: (owner: AttemptOwner) => Promise<T>): Promise<T> {
-    this.#requireLease()
-    return await call(this.#owner)
+/** Returns the promise of `call` untouched: attaching a listener to a step or a wait would count as awaiting it. */
+function rejectOnThrow<T>(call: () => Promise<T>): Promise<T> {
+  try {
+    return call()
+  } catch (error) {
+    return handled(() => Promise.reject(error))
   }
 }
 
-/** Where its worker was made, and in the trace of its job. */
-export function callHandler(owner: AttemptOwner, { run }: InlineHandler<unknown>, input: unknown): unknown {
-  const { env, job } = owner
-  const { on } = env.spans
-  if (on === null) return env.inContext(run, input, new HandlerContext(owner))
-  on.begin(job)
-  return env.inContext(() => on.within(job, () => run(input, new HandlerContext(owner))))
-}
-
-function rejected(error: unknown): Promise<never> {
-  const promise = Promise.reject(error)
+/** A handler need not await the promise, so its rejection must not be an unhandled one that ends the process. */
+function handled<T>(call: () => Promise<T>): Promise<T> {
+  const promise = rejectOnThrow(call)
   promise.catch(() => undefined)
   return promise
 }

@@ -4,15 +4,12 @@
  * fired, the grace is running), `over` (the settlement is decided; what the handler still does changes nothing). What is aborted before
  * its handler begins is over at once, and no handler begins after the attempt's time. It never throws and calls `onOver` exactly once.
  */
-import { decodeValue } from '../../backends/codec.ts'
 import type { Ack, ClaimedJob } from '../../backends/protocol/index.ts'
 import type { TimerHandle } from '../../core/clock.ts'
-import { HoldfastError } from '../../core/errors.ts'
+import type { HoldfastError } from '../../core/errors.ts'
 import type { Member } from '../../core/in-flight-set.ts'
-import type { Failure } from '../../core/job.ts'
-import type { LeftOut, Salvaged } from '../../core/values/serializable-output.ts'
-import type { Handler, InlineHandler, ThreadHandler } from '../../definitions/job-definition.ts'
-import type { ThreadRun } from '../pool/thread-run.ts'
+import type { Failure, Payload } from '../../core/job.ts'
+import type { Handler } from '../../definitions/job-definition.ts'
 import { limitOf } from './abort-reason.ts'
 import {
   type AttemptEnvironment,
@@ -23,14 +20,10 @@ import {
   type Leaving,
   withUpdate,
 } from './attempt.ts'
-import type { AttemptOwner } from './attempt-owner.ts'
 import type { AttemptUpdates } from './attempt-updates.ts'
-import { callHandler } from './handler-context.ts'
+import { type CallOwner, HandlerCall } from './handler-call.ts'
 import { createLifecycle, type Lifecycle } from './lifecycle.ts'
-import { keepOutput, tellLeftOut } from './output.ts'
-import { AttemptServices } from './thread-services.ts'
-import { crossesEncoded, threadTask } from './thread-task.ts'
-import { check, failureOf, isThenable, type Schema } from './user-values.ts'
+import { failureOf } from './user-values.ts'
 
 /** What a thread may take to start and to load its module before the timeout of an attempt counts anyway. */
 const THREAD_START_MS = 30_000
@@ -50,11 +43,10 @@ export interface JobHooks {
   }
 }
 
-export class JobActor implements AttemptOwner, Member {
+export class JobActor implements CallOwner, Member {
   readonly job: ClaimedJob
   readonly env: AttemptEnvironment
   private startedAt: number
-  private readonly claimedAt: number
   private phase: 'held' | 'checking' | 'begun' = 'held'
   readonly lifecycle: Lifecycle
   /** Monotonic time before the request that last granted or renewed the lease was sent; kept by the lease keeper. */
@@ -70,10 +62,8 @@ export class JobActor implements AttemptOwner, Member {
   private controller: AbortController | null = null
   private timer: TimerHandle = null
   private limit: { readonly reason: HoldfastError; readonly at: number } | null = null
-  private thread: ThreadRun | null = null
+  private call: HandlerCall | null = null
   private ranMs: number | null = null
-  /** Settles when an inline handler that awaits has ended. */
-  private pending: unknown = null
   private said: AttemptUpdates | null = null
 
   constructor(job: ClaimedJob, env: AttemptEnvironment, hooks: JobHooks) {
@@ -82,13 +72,17 @@ export class JobActor implements AttemptOwner, Member {
     this.hooks = hooks
     this.startedAt = hooks.claimedAt
     this.leaseConfirmedAt = hooks.claimedAt
-    this.claimedAt = hooks.claimedAt
     this.lifecycle = createLifecycle(job.id, 'queued', env.inspect)
     this.lifecycle.send('claim')
   }
 
   get isInThread(): boolean {
-    return this.thread !== null
+    return this.call !== null && this.call.thread !== null
+  }
+
+  get deadlineInMs(): number | null {
+    const { deadlineInMs } = this.job
+    return deadlineInMs === null ? null : deadlineInMs - (this.env.clock.monotonic() - this.hooks.claimedAt)
   }
 
   get abortedBy(): HoldfastError | null {
@@ -127,7 +121,7 @@ export class JobActor implements AttemptOwner, Member {
 
   private async prepareOrSuspend(handler: Handler<unknown>, delayMs: number): Promise<void> {
     // The event loop may have been blocked during the check, so the lease may need a renewal.
-    await this.hooks.keeper.afterGap()
+    await this.renewIfStalled()
     if (this.isOver) return
     if (delayMs === 0) this.prepare(handler)
     else this.end(ackSuspension(this.env, this.job, { kind: 'wait', delayMs, awaits: [], seen: 0 }, this.elapsed()))
@@ -136,16 +130,23 @@ export class JobActor implements AttemptOwner, Member {
   private prepare(handler: Handler<unknown>): void {
     this.armTimeout(handler.kind === 'thread' ? THREAD_START_MS : 0)
     if (this.isOver) return
-    let input: unknown
-    try {
-      input = crossesEncoded(handler, this.job) ? this.job.payload : decodeValue(this.job.payload)
-    } catch (error) {
-      this.fail({ ...failureOf(error, this.env.clock), code: 'BAD_PAYLOAD' })
-      return
+    this.call = new HandlerCall(this, handler)
+    this.call.start()
+  }
+
+  renewIfStalled(): Promise<void> | null {
+    return this.hooks.keeper.afterGap()
+  }
+
+  begin(): boolean {
+    if (this.isOver) return false
+    // The timer is late if earlier work has blocked the event loop.
+    if (this.limit !== null && this.env.clock.monotonic() >= this.limit.at) {
+      this.abort(this.limit.reason)
+      return false
     }
-    const { input: schema } = handler.contract
-    if (schema === null) this.run(handler, input)
-    else this.validate(schema, handler, input)
+    this.phase = 'begun'
+    return true
   }
 
   /** Releases the job without using an attempt if its input is still being validated, so that its handler is not called. */
@@ -170,8 +171,8 @@ export class JobActor implements AttemptOwner, Member {
       this.end(ackSuspension(this.env, this.job, leaving, this.elapsed()))
       this.controller?.abort(reason)
       // One that was told to end before hears no second reason.
-      if (isFirst) this.thread?.abort({ code: 'SUSPENDED', message: reason.message })
-      else this.thread?.kill()
+      if (isFirst) this.call?.thread?.abort({ code: 'SUSPENDED', message: reason.message })
+      else this.call?.thread?.kill()
       return
     }
     // A job that is held without having been started ends the moment it is.
@@ -182,35 +183,18 @@ export class JobActor implements AttemptOwner, Member {
       return
     }
     this.controller?.abort(reason)
-    this.thread?.abort({ code: reason.code, message: reason.message })
+    this.call?.thread?.abort({ code: reason.code, message: reason.message })
     this.env.timers.clear(this.timer)
-    this.timer = this.env.timers.set(() => this.graceIsOver(reason), this.env.killGraceMs)
+    this.timer = this.env.timers.set(() => this.isOver || this.call?.terminate(reason), this.env.killGraceMs)
   }
 
-  /** Its thread will not call the handler: nobody waits until the module is loaded, which has its grace all the same. */
-  private unbegun(): void {
-    const { thread, env } = this
-    if (thread === null || this.isOver || this.abortReason === null) return
-    const grace = env.timers.set(() => thread.kill(), env.killGraceMs, true)
-    void thread.outcome.then(() => env.timers.clear(grace))
-    this.failed(this.abortReason)
-  }
-
-  private graceIsOver(reason: HoldfastError): void {
-    if (this.isOver) return
-    if (this.thread === null) this.giveUp(reason)
-    else this.thread.kill()
-  }
-
-  private giveUp(reason: HoldfastError): void {
-    const { id: jobId, type, attempt } = this.job
-    if (isThenable(this.pending)) this.env.lost.add({ jobId, type, attempt, where: 'inline' }, this.pending)
-    this.failed(reason)
+  restartTimeout(): void {
+    this.armTimeout(0)
   }
 
   /** The timeout runs from the start of the handler; `startMs` is what its thread may take to get there. */
   private armTimeout(startMs: number): void {
-    const limit = limitOf(this.job, startMs, () => this.env.clock.monotonic() - this.claimedAt)
+    const limit = limitOf(this.job, startMs, this.deadlineInMs)
     if (limit === null || this.isOver || this.abortReason !== null) return
     const { reason, waitMs } = limit
     this.env.timers.clear(this.timer)
@@ -225,118 +209,19 @@ export class JobActor implements AttemptOwner, Member {
     this.hooks.keeper.limit(this, at + this.env.killGraceMs)
   }
 
-  private validate(schema: Schema, handler: Handler<unknown>, input: unknown): void {
-    check(schema, input).then(
-      (checked) => {
-        if (this.isOver) return
-        if ('value' in checked) {
-          // The loop may have stood still meanwhile.
-          const renewal = this.hooks.keeper.afterGap()
-          if (renewal === null) this.run(handler, checked.value)
-          else void renewal.then(() => this.run(handler, checked.value))
-        } else {
-          const message = `the input does not satisfy the schema of '${this.job.type}': ${checked.problem}`
-          this.fail({ code: 'BAD_PAYLOAD', message })
-        }
-      },
-      (error: unknown) => this.fail({ ...failureOf(error, this.env.clock), code: 'BAD_PAYLOAD' }),
-    )
-  }
-
-  private run(handler: Handler<unknown>, input: unknown): void {
-    if (this.isOver) return
-    // Its timer may be late: what came before has taken the loop for itself.
-    if (this.limit !== null && this.env.clock.monotonic() >= this.limit.at) {
-      this.abort(this.limit.reason)
-      return
-    }
-    this.phase = 'begun'
-    if (handler.kind === 'thread') this.runInThread(handler, input)
-    else this.runInline(handler, input)
-  }
-
-  private runInline(handler: InlineHandler<unknown>, input: unknown): void {
-    try {
-      const output = callHandler(this, handler, input)
-      if (isThenable(output)) {
-        this.pending = output.then(
-          (value) => this.succeeded(value),
-          (error: unknown) => this.failed(error),
-        )
-      } else this.succeeded(output)
-    } catch (error) {
-      this.failed(error)
-    }
-  }
-
-  private runInThread(handler: ThreadHandler, input: unknown): void {
-    const { job, env } = this
-    if (env.pool === null) {
-      this.failed(new HoldfastError('INTERNAL', 'a thread handler without a pool'))
-      return
-    }
-    const calls = {
-      onStart: job.timeoutMs === null ? null : () => this.armTimeout(0),
-      onUnbegun: () => this.unbegun(),
-    }
-    const parts = { job, env, claimedAt: this.claimedAt, calls }
-    this.thread = env.pool.run(threadTask(handler, input, parts), new AttemptServices(this))
-    void this.thread.outcome.then((outcome) => {
-      if (outcome.kind === 'succeeded') this.succeeded(outcome.output, outcome.leftOut)
-      else this.ended(outcome.failure, outcome.kind === 'unloaded')
-    })
-  }
-
-  private succeeded(output: unknown, leftOut: LeftOut | null = null): void {
-    if (this.isOver) return
-    const code = this.abortReason?.code
-    if (code === 'TIMEOUT' || code === 'DEADLINE_EXCEEDED' || code === 'LEASE_LOST') {
-      this.failed(this.abortReason)
-      return
-    }
-    const schema = this.env.handlers.get(this.job.type)?.contract.output ?? null
-    if (schema === null) {
-      this.complete({ value: output, leftOut }, false)
-      return
-    }
-    if (leftOut !== null) {
-      this.fail({ code: 'BAD_OUTPUT', message: leftOut.why })
-      return
-    }
-    check(schema, output).then(
-      (checked) => {
-        if ('value' in checked) this.complete({ value: checked.value, leftOut: null }, true)
-        else
-          this.fail({
-            code: 'BAD_OUTPUT',
-            message: `the output does not satisfy the schema of '${this.job.type}': ${checked.problem}`,
-          })
-      },
-      (error: unknown) => this.fail({ ...failureOf(error, this.env.clock), code: 'BAD_OUTPUT' }),
-    )
-  }
-
-  /** A promised output must be there whole; any other is no reason to fail when the work is done. */
-  private complete(returned: Salvaged, isPromised: boolean): void {
-    if (this.isOver) return
-    const { payload: output, leftOut } = keepOutput(this.env, this.job, returned)
-    if (leftOut !== null && isPromised) {
-      this.fail({ code: 'BAD_OUTPUT', message: leftOut.why })
-      return
-    }
-    if (leftOut !== null) tellLeftOut(this, leftOut)
-    this.end(ackSuccess(this.env, this.job, { output, durationMs: this.elapsed() }))
+  complete(output: Payload | null): void {
+    if (!this.isOver) this.end(ackSuccess(this.env, this.job, { output, durationMs: this.elapsed() }))
   }
 
   /** What its steps still bring is kept, unless they were told to end and had their time. */
-  private failed(error: unknown): void {
+  failed(error: unknown): void {
     const steps = this.abortReason === null ? (this.said?.steps?.lastWords() ?? null) : null
     if (steps !== null) void steps.then(() => this.ended(failureOf(error, this.env.clock)))
     else if (!this.isOver) this.ended(failureOf(error, this.env.clock))
   }
 
   /** An attempt that did not succeed: why it was stopped, if it was, outweighs what the handler threw. */
-  private ended(failure: Failure, isUnloaded = false): void {
+  ended(failure: Failure, isUnloaded = false): void {
     if (this.isOver) return
     const reason = this.abortReason
     if (reason?.code === 'LEASE_LOST') this.end(null)
@@ -346,7 +231,7 @@ export class JobActor implements AttemptOwner, Member {
     else this.fail({ code: reason.code === 'JOB_CANCELLED' ? 'CANCELLED' : reason.code, message: reason.message })
   }
 
-  private fail(failure: Failure): void {
+  fail(failure: Failure): void {
     if (this.isOver) return
     this.isOver = true
     this.ranMs = this.elapsed()

@@ -112,8 +112,8 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
   }
 
   onReply(child: HandlerProcess, run: PoolRun, reply: RunReply): void {
-    const isUnloaded = reply[4] === true
-    if (isUnloaded || this.#isStopped || this.#isWorn(child) || child.isEnding) child.end()
+    const [, , , , isUnloaded] = reply
+    if (isUnloaded === true || this.#isStopped || this.#isWorn(child) || child.isEnding) child.end()
     else this.#makeIdle(child)
     this.replied(run, reply)
   }

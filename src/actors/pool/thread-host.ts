@@ -7,7 +7,7 @@
 import { createRequire } from 'node:module'
 import type { Worker } from 'node:worker_threads'
 import type { Piscina } from 'piscina'
-import type { LoadReply, RunMessage, RunReply, ThreadData } from '../../../workers/handler-protocol.ts'
+import type { LoadReply, RunReply, ThreadData } from '../../../workers/handler-protocol.ts'
 import { queueMicrotask, withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
@@ -21,6 +21,7 @@ import {
   STOP_DEADLINE_MS,
   unsendableInput,
 } from './module-host.ts'
+import type { RunMessage } from './run-message.ts'
 import { ThreadChannels } from './thread-channels.ts'
 import { handlerEnvironment, inheritedFlags } from './thread-environment.ts'
 import { crashOf, PoolRun, runMessage, takenBack } from './thread-run.ts'

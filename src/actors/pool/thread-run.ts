@@ -5,19 +5,13 @@
  * To piscina it is also the signal that ends the task's thread, which spares an AbortController a task.
  */
 import type { MessagePort } from 'node:worker_threads'
-import type {
-  AbortReason,
-  MainMessage,
-  RunMessage,
-  StepAnswer,
-  ThreadJob,
-  ThreadStep,
-} from '../../../workers/handler-protocol.ts'
+import type { MainMessage, StepAnswer, ThreadStep } from '../../../workers/handler-protocol.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { Failure } from '../../core/job.ts'
 import type { Interest } from '../../core/steps/awaited.ts'
 import type { LeftOut } from '../../core/values/serializable-output.ts'
 import type { Isolation } from '../../definitions/isolation.ts'
+import { type AbortReason, encodeRun, type JobInfo, type RunMessage } from './run-message.ts'
 
 /** An attempt to run. `input` is decoded and validated; only what structured cloning keeps may be in it. */
 export interface ThreadTask {
@@ -26,7 +20,7 @@ export interface ThreadTask {
   readonly input: unknown
   /** `input` is the stored text instead. */
   readonly isEncoded?: boolean
-  readonly job: ThreadJob
+  readonly job: JobInfo
   /** By the clock that all threads share: from then on the handler is not called. */
   readonly startBefore: number | null
   /** Told when the handler begins, which may be long after `run`: a thread has to start and the module to load first. */
@@ -165,29 +159,17 @@ export class PoolRun implements ThreadRun {
 /** What is sent to the thread. */
 export function runMessage(run: PoolRun): RunMessage {
   const { number, module, task } = run.parts
-  const { job } = task
-  return [
-    number,
+  return encodeRun({
+    task: number,
     module,
-    task.input,
-    run.abortReason,
-    job.jobId,
-    job.type,
-    job.queue,
-    job.attempt,
-    job.maxAttempts,
-    job.isLastAttempt,
-    job.leaseEpoch,
-    job.workerId,
-    job.deadlineAt,
-    job.metadata,
-    job.traceId,
-    task.onStart !== null,
-    task.logFrom,
-    task.startBefore,
-    job.schedule ?? null,
-    task.isEncoded === true,
-  ]
+    input: task.input,
+    isEncoded: task.isEncoded === true,
+    abort: run.abortReason,
+    reportsStart: task.onStart !== null,
+    logFrom: task.logFrom,
+    startBefore: task.startBefore,
+    job: task.job,
+  })
 }
 
 /** The outcome of a run that was taken back before any thread or process had it. */

@@ -1,17 +1,12 @@
 /** The steps of a handler in a thread or process, by the same book as an inline one: a step calls its function over there. */
-import type {
-  AbortReason,
-  MainMessage,
-  StepAnswer,
-  StepCallRef,
-  ThreadStep,
-} from '../../../workers/handler-protocol.ts'
+import type { MainMessage, StepAnswer, StepCallRef, ThreadStep } from '../../../workers/handler-protocol.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { Failure } from '../../core/job.ts'
 import { Awaited, type Interest, outcomeOf } from '../../core/steps/awaited.ts'
 import { fromCloneable, toCloneable } from '../../core/values/structured-clone.ts'
 import type { StepInfo, StepOptions, WaitForOptions } from '../../definitions/step.ts'
 import { type AttemptOwner, leaseLost } from '../attempt/attempt-owner.ts'
+import type { AbortReason } from '../pool/run-message.ts'
 import { inScope, insideOf, type StepScope } from './step-call.ts'
 import { StepRun } from './step-run.ts'
 import type { Commit } from './step-transaction.ts'

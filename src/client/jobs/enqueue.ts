@@ -3,10 +3,8 @@
  * and encodes the values. Any invalid argument throws a typed error before the store is called.
  */
 import { types } from 'node:util'
-import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { decodeValue, encodeValue } from '../../backends/codec.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
-import { toFailure } from '../../core/failure.ts'
 import type { JobDefinition, RetryPolicy } from '../../core/job.ts'
 import {
   DEFAULTS,
@@ -23,6 +21,7 @@ import { parseDuration, parseTimeout } from '../../core/time/duration.ts'
 import { parseInstant, parseRunAt } from '../../core/time/instant.ts'
 import { extended } from '../../core/values/extended.ts'
 import { parseAfter } from '../../definitions/dependencies.ts'
+import { type Check, checkInput, requireJobDefinition } from '../../definitions/input-validation.ts'
 import { type EnqueueOptions, type JobContract, parseRetryPolicy } from '../../definitions/job-definition.ts'
 import { placeOf } from './job-routing.ts'
 
@@ -65,10 +64,7 @@ export type EnqueueTarget = Pick<
 >
 
 export function toTarget(job: JobContract | string): EnqueueTarget {
-  if (typeof job !== 'string') {
-    if (typeof job?.type === 'string' && typeof job.queue === 'string' && 'input' in job) return job
-    throw invalidArgument('job', 'expected a job definition from defineJob(), or the name of a job type')
-  }
+  if (typeof job !== 'string') return requireJobDefinition(job)
   return {
     type: parseJobType(job),
     queue: DEFAULTS.queue,
@@ -102,68 +98,6 @@ export function prepareJob(
  */
 export function validateJob(target: EnqueueTarget, { payload }: JobDefinition): Check {
   return target.input === null ? undefined : checkInput(target, decodeValue(payload))
-}
-
-export function checkInput({ type, input: schema }: Pick<JobContract, 'type' | 'input'>, input: unknown): Check {
-  if (schema === null) return
-  let result: unknown
-  try {
-    result = schema['~standard'].validate(input)
-  } catch (cause) {
-    throw schemaFailed(type, cause)
-  }
-  if (!isThenable(result)) return requireValid(type, result)
-  return Promise.resolve(result).then(
-    (later) => requireValid(type, later),
-    (cause) => {
-      throw schemaFailed(type, cause)
-    },
-  )
-}
-
-type Check = void | Promise<void>
-
-const isThenable = (value: unknown): value is PromiseLike<unknown> =>
-  typeof value === 'object' && value !== null && typeof Reflect.get(value, 'then') === 'function'
-
-interface Issue {
-  readonly path: string
-  readonly message: string
-}
-
-function requireValid(type: string, result: unknown): void {
-  const issues = issuesOf(type, result)
-  if (issues === null) return
-  const [first] = issues
-  throw new HoldfastError(
-    'VALIDATION_FAILED',
-    `input of '${type}' is not valid: ${first === undefined ? 'the schema rejected it' : `${first.path}: ${first.message}`}`,
-    { details: { field: 'input', issues } },
-  )
-}
-
-/** Returns the schema's issues, or null if the input is valid. A malformed result counts as a validation failure. */
-function issuesOf(type: string, result: unknown): readonly Issue[] | null {
-  try {
-    if (typeof result !== 'object' || result === null) throw new TypeError('validate() returned no result')
-    const issues: unknown = Reflect.get(result, 'issues')
-    if (issues === undefined) return null
-    return Array.isArray(issues) ? issues.slice(0, 10).map(readIssue) : []
-  } catch (cause) {
-    throw schemaFailed(type, cause)
-  }
-}
-
-function schemaFailed(type: string, cause: unknown): HoldfastError {
-  const problem = `the schema of '${type}' failed: ${toFailure(cause).message}`
-  return new HoldfastError('VALIDATION_FAILED', problem, { details: { field: 'input', issues: [] }, cause })
-}
-
-const readIssue = (issue: StandardSchemaV1.Issue): Issue => ({ path: pathOf(issue.path), message: issue.message })
-
-function pathOf(path: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined): string {
-  const keys = (path ?? []).map((part) => String(typeof part === 'object' ? part.key : part))
-  return ['input', ...keys].join('.')
 }
 
 function toDefinition(

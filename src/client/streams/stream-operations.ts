@@ -7,6 +7,7 @@ import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { LIMITS, parseFlag, parseInteger, parseName, refuseUnknown } from '../../core/options/config.ts'
 import { parseDuration } from '../../core/time/duration.ts'
 import type { ConsumeHandler, ConsumeOptions, LoopOptions } from '../../definitions/consumer.ts'
+import { checkInput } from '../../definitions/input-validation.ts'
 import {
   checkGivenEvent,
   checkPublishOptions,
@@ -23,7 +24,6 @@ import {
 } from '../../definitions/stream.ts'
 import type { Transaction } from '../../transactions/caller-transaction.ts'
 import { BatchSizeGuard } from '../jobs/bulk-limit.ts'
-import { checkInput } from '../jobs/enqueue.ts'
 import { publishTx } from './publish-tx.ts'
 import type { EventStream, PruneOptions, ReadOptions, StreamClient, StreamInfo } from './stream-client.ts'
 import type { StreamConsumers } from './stream-consumers.ts'

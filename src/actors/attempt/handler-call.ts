@@ -1,0 +1,198 @@
+/**
+ * One call of a handler: decodes and validates the input, runs the handler inline or in the pool, then validates and encodes the
+ * output. It reports the outcome to its owner, the `JobActor`, and knows nothing about leases, timeouts or acks. It never throws.
+ */
+import { decodeValue } from '../../backends/codec.ts'
+import { sharedMonotonic } from '../../core/clock.ts'
+import { HoldfastError } from '../../core/errors.ts'
+import type { Failure, Payload } from '../../core/job.ts'
+import type { LeftOut } from '../../core/values/serializable-output.ts'
+import { toCloneable } from '../../core/values/structured-clone.ts'
+import type { Handler, InlineHandler, ThreadHandler } from '../../definitions/job-definition.ts'
+import type { ThreadRun, ThreadTask } from '../pool/thread-run.ts'
+import { storedFrom } from './attempt.ts'
+import type { AttemptOwner } from './attempt-owner.ts'
+import { HandlerContext } from './handler-context.ts'
+import { InlineTransport, jobInfoOf } from './inline-transport.ts'
+import { lowestWanted } from './job-log.ts'
+import { keepOutput, tellLeftOut } from './output.ts'
+import { AttemptServices } from './thread-services.ts'
+import { check, failureOf, isThenable, type Schema } from './user-values.ts'
+
+/** The attempt that a call belongs to. It ignores outcomes that are reported after it is over. */
+export interface CallOwner extends AttemptOwner {
+  /** Milliseconds until the job's deadline, or null if it has none. */
+  readonly deadlineInMs: number | null
+  /** Resolves once the lease is renewed after a stall of the event loop. Returns null if there was no stall. */
+  renewIfStalled(): Promise<void> | null
+  /** Called right before the handler. Returns false if the handler must not be called any more. */
+  begin(): boolean
+  /** Starts the timeout again, when a thread reports that the handler has begun. */
+  restartTimeout(): void
+  complete(output: Payload | null): void
+  /** The input or the output is invalid. */
+  fail(failure: Failure): void
+  /** The handler threw `error` on the main thread, or was stopped because of it. */
+  failed(error: unknown): void
+  /** The handler failed in the pool. `isUnloaded` means that its module did not load. */
+  ended(failure: Failure, isUnloaded: boolean): void
+}
+
+export class HandlerCall {
+  /** The run in the pool. Null for an inline handler, and until the input is validated. */
+  thread: ThreadRun | null = null
+  private readonly owner: CallOwner
+  private readonly handler: Handler<unknown>
+  /** Settles when an asynchronous inline handler has finished. */
+  private pending: PromiseLike<unknown> | null = null
+
+  constructor(owner: CallOwner, handler: Handler<unknown>) {
+    this.owner = owner
+    this.handler = handler
+  }
+
+  start(): void {
+    const { owner } = this
+    let input: unknown
+    try {
+      input = this.isSentEncoded ? owner.job.payload : decodeValue(owner.job.payload)
+    } catch (error) {
+      owner.fail({ ...failureOf(error, owner.env.clock), code: 'BAD_PAYLOAD' })
+      return
+    }
+    const schema = this.handler.contract.input
+    if (schema === null) this.run(input)
+    else
+      this.validate(schema, input, 'input', (valid) => {
+        // The event loop may have been blocked during validation.
+        const renewal = owner.renewIfStalled()
+        if (renewal === null) this.run(valid)
+        else void renewal.then(() => this.run(valid))
+      })
+  }
+
+  /** Gives up on a handler that has ignored its abort. A thread is terminated; an inline handler cannot be, so its slot is lost. */
+  terminate(reason: HoldfastError): void {
+    if (this.thread !== null) {
+      this.thread.kill()
+      return
+    }
+    const { id: jobId, type, attempt } = this.owner.job
+    if (isThenable(this.pending)) this.owner.env.lost.add({ jobId, type, attempt, where: 'inline' }, this.pending)
+    this.owner.failed(reason)
+  }
+
+  /** JSON input without a schema is parsed in the handler's thread, so that the main thread neither parses nor clones it. */
+  private get isSentEncoded(): boolean {
+    const { kind, contract } = this.handler
+    const { payload } = this.owner.job
+    return kind === 'thread' && contract.input === null && typeof payload === 'string' && payload !== ''
+  }
+
+  private validate(schema: Schema, value: unknown, what: 'input' | 'output', onValid: (valid: unknown) => void): void {
+    const { owner } = this
+    const code = what === 'input' ? 'BAD_PAYLOAD' : 'BAD_OUTPUT'
+    check(schema, value).then(
+      (checked) => {
+        if (owner.isOver) return
+        if ('value' in checked) onValid(checked.value)
+        else
+          owner.fail({
+            code,
+            message: `the ${what} does not satisfy the schema of '${owner.job.type}': ${checked.problem}`,
+          })
+      },
+      (error: unknown) => owner.fail({ ...failureOf(error, owner.env.clock), code }),
+    )
+  }
+
+  private run(input: unknown): void {
+    if (!this.owner.begin()) return
+    if (this.handler.kind === 'thread') this.runInPool(this.handler, input)
+    else this.runInline(this.handler, input)
+  }
+
+  private runInline(handler: InlineHandler<unknown>, input: unknown): void {
+    try {
+      const output = callInline(this.owner, handler, input)
+      if (isThenable(output)) {
+        this.pending = output.then(
+          (value) => this.returned(value, null),
+          (error: unknown) => this.owner.failed(error),
+        )
+      } else this.returned(output, null)
+    } catch (error) {
+      this.owner.failed(error)
+    }
+  }
+
+  private runInPool({ module, isolation }: ThreadHandler, input: unknown): void {
+    const { owner, isSentEncoded: isEncoded } = this
+    const { job, env } = owner
+    if (env.pool === null) {
+      owner.failed(new HoldfastError('INTERNAL', 'the worker has a thread handler but no pool'))
+      return
+    }
+    env.spans.on?.begin(job)
+    const task: ThreadTask = {
+      module,
+      isolation,
+      input: isEncoded ? input : toCloneable(input),
+      isEncoded,
+      logFrom: lowestWanted(env.logger, storedFrom(env)),
+      startBefore: owner.deadlineInMs === null ? null : sharedMonotonic() + owner.deadlineInMs,
+      onStart: job.timeoutMs === null ? null : () => owner.restartTimeout(),
+      onUnbegun: () => this.abortedWhileLoading(),
+      job: jobInfoOf(owner),
+    }
+    this.thread = env.pool.run(task, new AttemptServices(owner))
+    void this.thread.outcome.then((outcome) => {
+      if (outcome.kind === 'succeeded') this.returned(outcome.output, outcome.leftOut)
+      else owner.ended(outcome.failure, outcome.kind === 'unloaded')
+    })
+  }
+
+  /** The thread will not call the handler, so the attempt ends now. The thread still gets the grace period to finish loading. */
+  private abortedWhileLoading(): void {
+    const { thread, owner } = this
+    if (thread === null || owner.isOver || owner.abortedBy === null) return
+    const { timers, killGraceMs } = owner.env
+    const grace = timers.set(() => thread.kill(), killGraceMs, true)
+    void thread.outcome.then(() => timers.clear(grace))
+    owner.failed(owner.abortedBy)
+  }
+
+  /** `leftOut` describes the parts of the output that a thread could not send. */
+  private returned(output: unknown, leftOut: LeftOut | null): void {
+    const { owner } = this
+    if (owner.isOver) return
+    const code = owner.abortedBy?.code
+    const schema = this.handler.contract.output ?? null
+    if (code === 'TIMEOUT' || code === 'DEADLINE_EXCEEDED' || code === 'LEASE_LOST') owner.failed(owner.abortedBy)
+    else if (schema === null) this.complete(output, leftOut, false)
+    else if (leftOut !== null) owner.fail({ code: 'BAD_OUTPUT', message: leftOut.why })
+    else this.validate(schema, output, 'output', (valid) => this.complete(valid, null, true))
+  }
+
+  /** An output with a schema must be stored whole. Without a schema the job completes even if parts cannot be stored. */
+  private complete(value: unknown, unsent: LeftOut | null, hasSchema: boolean): void {
+    const { owner } = this
+    const { payload, leftOut } = keepOutput(owner.env, owner.job, { value, leftOut: unsent })
+    if (leftOut !== null && hasSchema) {
+      owner.fail({ code: 'BAD_OUTPUT', message: leftOut.why })
+      return
+    }
+    if (leftOut !== null) tellLeftOut(owner, leftOut)
+    owner.complete(payload)
+  }
+}
+
+/** Calls the handler in the async context in which its worker was created, and inside the job's trace span. */
+function callInline(owner: AttemptOwner, { run }: InlineHandler<unknown>, input: unknown): unknown {
+  const { env, job } = owner
+  const { on } = env.spans
+  const ctx = new HandlerContext(new InlineTransport(owner))
+  if (on === null) return env.inContext(run, input, ctx)
+  on.begin(job)
+  return env.inContext(() => on.within(job, () => run(input, ctx)))
+}

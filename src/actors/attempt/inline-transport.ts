@@ -1,0 +1,129 @@
+/**
+ * Carries out the `ctx` calls of one attempt on the main thread. Inline handlers call it directly, and the calls of handlers in threads
+ * and processes reach it through `thread-services.ts`. Everything costly is created on first use.
+ */
+import { encodeValue } from '../../backends/codec.ts'
+import { originOf, ownMetadata } from '../../core/origin.ts'
+import { requireFunction } from '../../core/steps/misuse.ts'
+import type { EnqueueOptions, JobContext, JobContract, JobLogger } from '../../definitions/job-definition.ts'
+import { commitStep } from '../../transactions/step-commit.ts'
+import type { JobInfo } from '../pool/run-message.ts'
+import { enqueueFrom, insideOf } from '../steps/step-call.ts'
+import { StepRun } from '../steps/step-run.ts'
+import { expectedAttempts, storedFrom } from './attempt.ts'
+import { type AttemptOwner, leaseEpochOf, leaseLost } from './attempt-owner.ts'
+import type { Enqueued } from './attempt-updates.ts'
+import type { ContextTransport, StepTransport } from './handler-context.ts'
+import { createJobLog } from './job-log.ts'
+import { lineText } from './log-line.ts'
+
+export class InlineTransport implements ContextTransport {
+  readonly #owner: AttemptOwner
+  #job: JobInfo | null = null
+  #log: JobLogger | null = null
+  #steps: StepTransport | null = null
+
+  constructor(owner: AttemptOwner) {
+    this.#owner = owner
+  }
+
+  get job(): JobInfo {
+    this.#job ??= jobInfoOf(this.#owner)
+    return this.#job
+  }
+
+  get context(): unknown {
+    return this.#owner.env.context
+  }
+
+  get signal(): AbortSignal {
+    return this.#owner.signal()
+  }
+
+  get log(): JobLogger {
+    this.#log ??= createLog(this.#owner)
+    return this.#log
+  }
+
+  get steps(): StepTransport {
+    this.#steps ??= createSteps(this.#owner)
+    return this.#steps
+  }
+
+  progress(value: unknown): Promise<void> {
+    const { env, job, notes } = this.#requireLease()
+    const progress = encodeValue(value, 'progress', env.payloadBytesMax)
+    const stored = notes.report(progress)
+    env.onProgress(job, progress)
+    return stored
+  }
+
+  async enqueue(job: JobContract | string, input: unknown, options?: EnqueueOptions | null): Promise<Enqueued> {
+    const { id, deduplicated } = await enqueueFrom(this.#requireLease(), { job, input, options: options ?? {} })
+    // Plain data instead of the job handle, so that it can be sent to a thread or returned as the job's output.
+    return { id, deduplicated }
+  }
+
+  publish(...[stream, type, value, options]: Parameters<JobContext['publish']>): ReturnType<JobContext['publish']> {
+    return this.#requireLease().env.publish(stream, { type, value }, options)
+  }
+
+  parents(): ReturnType<JobContext['parents']> {
+    const { env, job } = this.#requireLease()
+    return env.parents({ id: job.id, metadata: job.metadata, attempt: this.#owner })
+  }
+
+  #requireLease(): AttemptOwner {
+    const { job, isOver, abortedBy } = this.#owner
+    // @guard lost-lease-blocks-writes
+    if (abortedBy?.code === 'LEASE_LOST') throw abortedBy
+    if (isOver) throw leaseLost(job, 'this attempt is over')
+    return this.#owner
+  }
+}
+
+export function jobInfoOf({ env, job }: AttemptOwner): JobInfo {
+  const schedule = originOf(job.metadata)?.schedule
+  return {
+    jobId: job.id,
+    type: job.type,
+    queue: job.queue,
+    attempt: job.attempt,
+    maxAttempts: expectedAttempts(env, job),
+    leaseEpoch: leaseEpochOf(job),
+    workerId: env.workerId,
+    deadlineAt: job.deadlineAt,
+    scheduleId: schedule?.id ?? null,
+    scheduledFor: schedule?.at ?? null,
+    metadata: ownMetadata(job.metadata),
+    traceId: job.traceId,
+  }
+}
+
+function createLog(owner: AttemptOwner): JobLogger {
+  const { env, job } = owner
+  const { id, type, attempt, traceId } = job
+  const child = env.logger.child({ job_id: id, type, attempt, worker_id: env.workerId, trace_id: traceId })
+  return createJobLog(child, storedFrom(env), (level, fields, message) => {
+    // A line of a finished attempt cannot be stored, so it is not even formatted.
+    if (!owner.isOver) owner.notes.log(lineText({ at: env.clock.now(), level, attempt, fields, message }))
+  })
+}
+
+function createSteps(owner: AttemptOwner): StepTransport {
+  const steps = new StepRun(owner)
+  const { transaction: open, clock } = owner.env
+  return {
+    step: (name, run, options) => steps.unawaited.step(name, steps.step(name, run, options)),
+    transaction(name, run) {
+      requireFunction('transaction', name, run)
+      const inside = (call: () => unknown): unknown => insideOf(owner, name, call)
+      const result = steps.transaction(name, (order, askNumber) =>
+        commitStep({ order, askNumber, open, run, inside, clock }),
+      )
+      return steps.unawaited.step(name, result)
+    },
+    sleep: (name, until) => steps.sleep(name, until),
+    waitFor: (name, options) => steps.waitFor(name, options),
+  }
+}

@@ -1,0 +1,74 @@
+/**
+ * The message that starts one attempt in a handler thread or process, with its encoder and decoder. It travels as a tuple, because
+ * cloning property names costs as much as cloning values. Handler threads load this file, so it must not import the rest of the engine.
+ */
+import type { ErrorCode } from '../../core/errors.ts'
+import type { JobId } from '../../core/job.ts'
+
+/** The job data behind a handler's `ctx`. Times are in epoch milliseconds. */
+export interface JobInfo {
+  readonly jobId: JobId
+  readonly type: string
+  readonly queue: string
+  readonly attempt: number
+  readonly maxAttempts: number
+  readonly leaseEpoch: number
+  readonly workerId: string
+  readonly deadlineAt: number | null
+  readonly scheduleId: string | null
+  readonly scheduledFor: number | null
+  readonly metadata: Readonly<Record<string, unknown>> | null
+  readonly traceId: string | null
+}
+
+/** Why a task was aborted. The thread turns it into a HoldfastError. */
+export interface AbortReason {
+  readonly code: ErrorCode
+  readonly message: string
+}
+
+export interface RunRequest {
+  /** The number that identifies this attempt in all later messages. */
+  readonly task: number
+  /** The index of the handler module in `ThreadData.modules`. */
+  readonly module: number
+  readonly input: unknown
+  /** True if `input` is the stored JSON text, which the thread must parse. */
+  readonly isEncoded: boolean
+  /** Set if the attempt was aborted before the message was sent. */
+  readonly abort: AbortReason | null
+  /** Asks the thread to report when the handler begins, so that the timeout excludes thread startup and module loading. */
+  readonly reportsStart: boolean
+  /** The index in `LOG_LEVELS` of the lowest enabled level. The thread does not send lines below it. */
+  readonly logFrom: number
+  /** The handler is not called at or after this `sharedMonotonic()` time. */
+  readonly startBefore: number | null
+  readonly job: JobInfo
+}
+
+export type RunMessage = ReturnType<typeof encodeRun>
+
+// biome-ignore format: the rows match those of decodeRun
+export function encodeRun({ task, module, input, isEncoded, abort, reportsStart, logFrom, startBefore, job }: RunRequest) {
+  const { jobId, type, queue, attempt, maxAttempts, leaseEpoch, workerId } = job
+  const { deadlineAt, scheduleId, scheduledFor, metadata, traceId } = job
+  return [
+    task, module, input, isEncoded, abort, reportsStart, logFrom, startBefore,
+    jobId, type, queue, attempt, maxAttempts, leaseEpoch, workerId,
+    deadlineAt, scheduleId, scheduledFor, metadata, traceId,
+  ] as const
+}
+
+// biome-ignore format: the rows match those of encodeRun
+export function decodeRun(message: RunMessage): RunRequest {
+  const [
+    task, module, input, isEncoded, abort, reportsStart, logFrom, startBefore,
+    jobId, type, queue, attempt, maxAttempts, leaseEpoch, workerId,
+    deadlineAt, scheduleId, scheduledFor, metadata, traceId,
+  ] = message
+  const job = {
+    jobId, type, queue, attempt, maxAttempts, leaseEpoch, workerId,
+    deadlineAt, scheduleId, scheduledFor, metadata, traceId,
+  }
+  return { task, module, input, isEncoded, abort, reportsStart, logFrom, startBefore, job }
+}

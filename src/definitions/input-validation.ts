@@ -1,0 +1,76 @@
+/**
+ * Validates an input against the schema of its job definition. The client and the handler threads share this code, so that an invalid
+ * input gives the same error everywhere. Handler threads load this file, so it must import values from `core/` only.
+ */
+import type { StandardSchemaV1 } from '@standard-schema/spec'
+import { HoldfastError, invalidArgument } from '../core/errors.ts'
+import { toFailure } from '../core/failure.ts'
+import type { JobContract } from './job-definition.ts'
+
+export function requireJobDefinition(job: JobContract): JobContract {
+  if (typeof job?.type === 'string' && typeof job.queue === 'string' && 'input' in job) return job
+  throw invalidArgument('job', 'expected a job definition from defineJob(), or the name of a job type')
+}
+
+/** Throws VALIDATION_FAILED. Returns a promise only if the schema is asynchronous, and then rejects instead of throwing. */
+export function checkInput({ type, input: schema }: Pick<JobContract, 'type' | 'input'>, input: unknown): Check {
+  if (schema === null) return
+  let result: unknown
+  try {
+    result = schema['~standard'].validate(input)
+  } catch (cause) {
+    throw schemaFailed(type, cause)
+  }
+  if (!isThenable(result)) return requireValid(type, result)
+  return Promise.resolve(result).then(
+    (later) => requireValid(type, later),
+    (cause) => {
+      throw schemaFailed(type, cause)
+    },
+  )
+}
+
+export type Check = void | Promise<void>
+
+const isThenable = (value: unknown): value is PromiseLike<unknown> =>
+  typeof value === 'object' && value !== null && typeof Reflect.get(value, 'then') === 'function'
+
+interface Issue {
+  readonly path: string
+  readonly message: string
+}
+
+function requireValid(type: string, result: unknown): void {
+  const issues = issuesOf(type, result)
+  if (issues === null) return
+  const [first] = issues
+  throw new HoldfastError(
+    'VALIDATION_FAILED',
+    `input of '${type}' is not valid: ${first === undefined ? 'the schema rejected it' : `${first.path}: ${first.message}`}`,
+    { details: { field: 'input', issues } },
+  )
+}
+
+/** Returns the first ten issues, or null if the input is valid. A malformed result counts as a failure of the schema. */
+function issuesOf(type: string, result: unknown): readonly Issue[] | null {
+  try {
+    if (typeof result !== 'object' || result === null) throw new TypeError('validate() returned no result')
+    const issues: unknown = Reflect.get(result, 'issues')
+    if (issues === undefined) return null
+    return Array.isArray(issues) ? issues.slice(0, 10).map(readIssue) : []
+  } catch (cause) {
+    throw schemaFailed(type, cause)
+  }
+}
+
+function schemaFailed(type: string, cause: unknown): HoldfastError {
+  const problem = `the schema of '${type}' failed: ${toFailure(cause).message}`
+  return new HoldfastError('VALIDATION_FAILED', problem, { details: { field: 'input', issues: [] }, cause })
+}
+
+const readIssue = (issue: StandardSchemaV1.Issue): Issue => ({ path: pathOf(issue.path), message: issue.message })
+
+function pathOf(path: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined): string {
+  const keys = (path ?? []).map((part) => String(typeof part === 'object' ? part.key : part))
+  return ['input', ...keys].join('.')
+}

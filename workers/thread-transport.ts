@@ -1,0 +1,196 @@
+/**
+ * Sends the `ctx` calls of a handler in a thread or process to the main thread. After the attempt has ended, calls reject with
+ * LEASE_LOST and log lines are dropped. `module-runner.ts` creates one context per attempt.
+ */
+import { type ContextTransport, HandlerContext } from '../src/actors/attempt/handler-context.ts'
+import type { JobInfo, RunRequest } from '../src/actors/pool/run-message.ts'
+import { systemClock } from '../src/core/clock.ts'
+import { parseJobType, parseName } from '../src/core/options/config.ts'
+import { writtenForm } from '../src/core/time/instant.ts'
+import { loggedLine } from '../src/core/values/log-fields.ts'
+import { fromCloneable } from '../src/core/values/structured-clone.ts'
+import { checkInput, requireJobDefinition } from '../src/definitions/input-validation.ts'
+import type { EnqueueOptions, JobContext, JobContract, JobLogger } from '../src/definitions/job-definition.ts'
+import type { TopicKey } from '../src/definitions/topic.ts'
+import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
+import { sendable } from './clonable.ts'
+import type { LogLevel, ThreadContract, ThreadEnqueue } from './handler-protocol.ts'
+import type { MainChannel, TaskScope } from './main-channel.ts'
+import { ThreadProgress } from './thread-progress.ts'
+import { currentStepCall, ThreadSteps } from './thread-steps.ts'
+
+type Result<Name extends 'enqueue' | 'publish' | 'parents'> = ReturnType<JobContext[Name]>
+
+/** The parts of a context that come from the handler module. */
+export interface ModuleSetup {
+  /** The value that the module's `setup()` returned. */
+  readonly context: unknown
+  readonly transaction: OpenTransaction | null
+}
+
+class ThreadTransport implements ContextTransport {
+  readonly job: JobInfo
+  readonly context: unknown
+  readonly log: JobLogger
+  readonly #scope: TaskScope
+  readonly #channel: MainChannel
+  readonly #openTransaction: OpenTransaction | null
+  #progress: ThreadProgress | null = null
+  #steps: ThreadSteps | null = null
+
+  constructor(scope: TaskScope, channel: MainChannel, request: RunRequest, setup: ModuleSetup) {
+    this.job = request.job
+    this.context = setup.context
+    this.log = createLogger(scope, channel, request.logFrom)
+    this.#scope = scope
+    this.#channel = channel
+    this.#openTransaction = setup.transaction
+  }
+
+  get signal(): AbortSignal {
+    return this.#scope.signal
+  }
+
+  get steps(): ThreadSteps {
+    this.#steps ??= new ThreadSteps(this.#scope, this.#channel, this.#openTransaction)
+    return this.#steps
+  }
+
+  progress(value: unknown): Promise<void> {
+    this.#progress ??= new ThreadProgress(this.#scope, this.#channel)
+    return this.#progress.report(value)
+  }
+
+  async enqueue(job: JobContract | string, input: unknown, options?: EnqueueOptions): Result<'enqueue'> {
+    let request: ReturnType<typeof enqueueRequest>
+    try {
+      request = enqueueRequest(job, input, options)
+    } catch (error) {
+      await validateAsClient(job, input, options ?? {})
+      throw error
+    }
+    // Only an asynchronous schema is awaited: a handler may enqueue and return at once, which ends the attempt.
+    const pending =
+      typeof job === 'string' || job.input === null ? undefined : checkInput(job, fromCloneable(request.input))
+    if (pending !== undefined) await pending
+    const { task } = this.#scope
+    return this.#channel.call(this.#scope, (call) => ({ type: 'enqueue', task, call, ...request })) as Result<'enqueue'>
+  }
+
+  publish(...[stream, type, value, options]: Parameters<JobContext['publish']>): Result<'publish'> {
+    const { task } = this.#scope
+    const request = {
+      stream: parseName(stream, 'stream'),
+      event: parseJobType(type),
+      value: sendable(value, 'value'),
+      options: sendable(options, 'options') ?? null,
+    }
+    return this.#channel.call(this.#scope, (call) => ({ type: 'publish', task, call, ...request })) as Result<'publish'>
+  }
+
+  parents(): Result<'parents'> {
+    const { task } = this.#scope
+    return this.#channel
+      .call(this.#scope, (call) => ({ type: 'parents', task, call }))
+      .then(fromCloneable) as Result<'parents'>
+  }
+}
+
+/** Copies the arguments now, because the handler may change them while an asynchronous schema is still validating. */
+function enqueueRequest(job: JobContract | string, input: unknown, given: EnqueueOptions | undefined) {
+  const step = currentStepCall()
+  const options: ThreadEnqueue = {
+    contract: typeof job === 'string' ? null : plainDefinition(requireJobDefinition(job)),
+    options: (sendable(withPlainTimes(withKey(job, input, given)), 'options') as EnqueueOptions | undefined) ?? null,
+    ...(step !== undefined && { step }),
+  }
+  return { jobType: typeof job === 'string' ? job : job.type, input: sendable(input, 'input'), options }
+}
+
+/**
+ * Throws the error that an inline handler gets for arguments that cannot be sent to the main thread. The validator needs the codec,
+ * so a thread loads it only after such a failure.
+ */
+async function validateAsClient(job: JobContract | string, input: unknown, options: EnqueueOptions): Promise<void> {
+  const { prepareJob, toTarget } = await import('../src/client/jobs/enqueue.ts')
+  prepareJob(toTarget(job), input, options, {
+    ulid: () => '',
+    now: () => systemClock.now(),
+    payloadBytesMax: Number.POSITIVE_INFINITY,
+    requireTopics: NOOP,
+    requireContinuations: NOOP,
+  })
+}
+
+function plainDefinition({ queue, topic, timeoutMs, maxCrashes, keepResultMs, retry }: JobContract): ThreadContract {
+  const policy = typeof retry === 'function' ? null : retry
+  return { queue, timeoutMs, maxCrashes, keepResultMs, retry: policy, ...(topic !== undefined && { topic }) }
+}
+
+/** The instants and durations of date libraries are class instances, which cannot be cloned. Their plain form is sent instead. */
+const withPlainTimes = (options: unknown): unknown =>
+  typeof options !== 'object' || options === null
+    ? options
+    : Object.fromEntries(Object.entries(options).map(([key, value]) => [key, writtenForm(value)]))
+
+/** The `key` function of a job definition cannot be cloned, so it is called here and its result is sent as an option. */
+function withKey(
+  job: JobContract | string,
+  input: unknown,
+  options: EnqueueOptions | undefined,
+): EnqueueOptions | undefined {
+  if (typeof job === 'string' || job.topic === undefined || job.key === undefined) return options
+  const key = options?.key ?? (job.key as (input: unknown) => TopicKey)(input)
+  return { ...options, topic: options?.topic ?? job.topic, key }
+}
+
+const NOOP = (): void => undefined
+
+/** Logging never fails the handler, and never runs getters or other code of the logged values. */
+function createLogger(scope: TaskScope, channel: MainChannel, from: number): JobLogger {
+  const at = (level: LogLevel, index: number): JobLogger['info'] => {
+    if (index < from) return NOOP
+    return (first, second) => {
+      if (scope.isEnded) return
+      try {
+        channel.log(scope, { level, ...loggedLine(first, second) })
+      } catch {
+        // The line is dropped, for example when a value is nested too deeply for the remaining stack.
+      }
+    }
+  }
+  return {
+    trace: at('trace', 0),
+    debug: at('debug', 1),
+    info: at('info', 2),
+    warn: at('warn', 3),
+    error: at('error', 4),
+    fatal: at('fatal', 5),
+  }
+}
+
+const COPIED = Object.getOwnPropertyNames(HandlerContext.prototype).filter(
+  (name) => name !== 'constructor' && name !== 'signal',
+)
+
+/**
+ * Holds the members of a context as own properties, so that `{ ...ctx }` works in a handler module. `signal` stays a getter of the
+ * class, which a spread omits: creating a signal per attempt costs 4.7 µs, and an own accessor 1.4 µs (2 cores, November 2026).
+ */
+class SpreadableContext {
+  [member: string]: unknown
+  readonly #context: HandlerContext
+
+  constructor(context: HandlerContext) {
+    this.#context = context
+    for (const name of COPIED) this[name] = context[name as keyof HandlerContext]
+  }
+
+  get signal(): AbortSignal {
+    return this.#context.signal
+  }
+}
+
+export function createContext(...parts: ConstructorParameters<typeof ThreadTransport>): JobContext<unknown> {
+  return new SpreadableContext(new HandlerContext(new ThreadTransport(...parts))) as unknown as JobContext<unknown>
+}
