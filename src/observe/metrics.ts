@@ -54,7 +54,9 @@ export class Metrics {
     const read = async (): Promise<Samples> => {
       // The tally has no such method if version 0.2.0 of this package used the registry first.
       tally.declare?.(this.#source.handled())
-      return new Map([...(await storeMetrics.read()), ...this.#slots()])
+      // The collector of version 0.2.0 throws on metrics that it has not registered, such as `holdfast_queue_jobs`.
+      const samples = [...(await storeMetrics.read()), ...this.#slots()]
+      return new Map(samples.filter(([name]) => registry.getSingleMetric(name) !== undefined))
     }
     const reader = { namespace, read }
     collector.add(reader)
