@@ -323,7 +323,7 @@ describe('commands', () => {
     expect(await json('stats', 'tight')).toMatchObject({ total: 0, policy })
     expect(await json('queues')).toMatchObject({ policies: [policy] })
     expect((await holdfast('queues')).stdout).toMatch(
-      /^tight .* 10 in flight; rate 100 per 1 min, burst 20; 2 per key; enqueue rate 1,000 per 1 h$/m,
+      /^tight .* max 10 in flight; rate 100 per 1 min, burst 20; max 2 per key; enqueue rate 1,000 per 1 h$/m,
     )
     const none = flags.map((flag) => (flag.startsWith('--') ? flag : 'none'))
     expect((await holdfast('limit', 'tight', ...none)).stdout).toMatch(/^queue tight: no limits$/m)

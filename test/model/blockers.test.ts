@@ -112,7 +112,7 @@ describe('queue limits', () => {
       },
     ])
     const many = Array.from({ length: 13 }, (_, index) => `mail/${index}`)
-    expect(textsOf(withLimits({ ...key, keyInFlight: 13, holders: many }))[0]).toMatch(/mail\/9 and 3 more$/)
+    expect(textsOf(withLimits({ ...key, keyInFlight: 13, holders: many }))[0]).toMatch(/mail\/9 and 3 more\)$/)
   })
 
   test('lists limits after a pause and before the queue position, and only for ready jobs', () => {

@@ -25,7 +25,7 @@ const LEASE = '2s'
 const REAP = '500ms'
 const POLL = '250ms'
 const PROGRESS_POLL_MS = 150
-/** Two slots per core, because a slot spends much of its time waiting for commits. On 2 cores, 4 beat 2 and 8. */
+/** Two slots per core, because a slot spends much of its time waiting for commits. On 2 cores, 4 was faster than 2 or 8. */
 const SLOTS = Math.min(8, Math.max(4, 2 * availableParallelism()))
 const STOP_DEADLINE = '2s'
 const REPORT_TIMEOUT = '10m'

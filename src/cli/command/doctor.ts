@@ -51,7 +51,7 @@ export const doctorCommand: Command = {
         )
         if (advice !== null) output.line(' '.repeat(NAME_WIDTH + 6), '→ ', advice)
       }
-      output.line(isOk ? 'No problems found.' : 'Problems found. See the advice above.')
+      output.line(isOk ? 'All checks passed.' : 'Some checks failed. See the advice above.')
     })
     return isOk ? 0 : 1
   },

@@ -67,9 +67,9 @@ const showRate = ({ limit, perMs, burst }: RateLimit): string =>
 /** Formats the limits of a queue on one line. Returns an empty string if it has none. */
 export function limitsLine({ maxInFlight, rate, maxPerKey, enqueueRate }: QueuePolicy): string {
   return [
-    maxInFlight === null ? [] : [`${showNumber(maxInFlight)} in flight`],
+    maxInFlight === null ? [] : [`max ${showNumber(maxInFlight)} in flight`],
     rate === null ? [] : [`rate ${showRate(rate)}`],
-    maxPerKey === null ? [] : [`${showNumber(maxPerKey)} per key`],
+    maxPerKey === null ? [] : [`max ${showNumber(maxPerKey)} per key`],
     enqueueRate === null ? [] : [`enqueue rate ${showRate(enqueueRate)}`],
   ]
     .flat()

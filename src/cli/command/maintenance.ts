@@ -4,6 +4,16 @@ import { type Command, opening, storeUrl, withStore } from '../command.ts'
 import { nameFlag, textFlag, UsageError } from '../input/arguments.ts'
 import { maskStoreUrl } from '../output/text.ts'
 
+const MAINTENANCE_LABELS: Readonly<Record<string, string>> = {
+  reaped: 'expired leases recovered',
+  pruned: 'jobs removed by retention',
+  outputsDropped: 'outputs removed by retention',
+  promoted: 'due jobs made ready',
+  deadlined: 'dead-lettered: deadline passed',
+  unknown: 'dead-lettered: unknown job type',
+  fired: 'jobs created by schedules',
+}
+
 export const maintainCommand: Command = {
   name: 'maintain',
   usage: 'maintain',
@@ -13,7 +23,9 @@ export const maintainCommand: Command = {
   async run(context) {
     const done = await withStore(context, (store) => store.maintain())
     context.output.result(done, () => {
-      context.output.fields(Object.entries(done).map(([name, count]) => [name, String(count)]))
+      context.output.fields(
+        Object.entries(done).map(([name, count]) => [MAINTENANCE_LABELS[name] ?? name, String(count)]),
+      )
     })
     return 0
   },
