@@ -139,14 +139,14 @@ export function workerSuite({ harness }: SuiteContext): void {
         [{ handlers: [] }, 'INVALID_ARGUMENT'],
         [{ handlers: [...handlers, ...handlers] }, 'DUPLICATE_HANDLER'],
         [{ handlers, concurrency: 0 }, 'INVALID_ARGUMENT'],
-        [{ handlers, queues: [] }, 'INVALID_ARGUMENT'],
+        [{ handlers, lanes: [] }, 'INVALID_ARGUMENT'],
         [{ handlers, lease: 5 }, 'INVALID_ARGUMENT'],
         [{ handlers, id: 'a:b' }, 'INVALID_NAME'],
         [{ handlers, concurency: 2 }, 'INVALID_ARGUMENT'],
       ] as const) {
         expect([options, await codeOf(hf.worker(options as { handlers: typeof handlers }))]).toEqual([options, code])
       }
-      await expect(hf.worker({ handlers, queues: ['mail'] as never })).rejects.toThrow("queues: ['mail']")
+      await expect(hf.worker({ handlers, queues: 'mail' as never })).rejects.toThrow("such as ['mail']")
       expect((await hf.health()).claiming.workers).toBe(0)
     })
   })

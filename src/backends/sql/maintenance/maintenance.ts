@@ -85,7 +85,9 @@ function* typesOfHeads(topics: readonly TopicLines[]): Plan<readonly QueueType[]
   return found
 }
 
-interface UnknownRow extends QueueType {
+interface UnknownRow {
+  readonly lane: string
+  readonly type: string
   readonly since: number
   readonly said_at: number
 }
@@ -99,7 +101,7 @@ function* deadLetterUnknown(request: Request<'store.maintain'>, roll: TypeRoll, 
   if (roll.unknown.length === 0) return []
   const before = yield* read<UnknownRow>('type_list', [{}])
   const rows = roll.unknown.map(({ queue, type }) => {
-    const last = before.find((row) => row.queue === queue && row.type === type)
+    const last = before.find((row) => row.lane === queue && row.type === type)
     return {
       queue,
       type,
