@@ -31,6 +31,7 @@ export type BackendHandlers = { [T in MessageType]: (request: Request<T>) => Pro
 export type SyncBackendHandlers = { [T in MessageType]: (request: Request<T>) => Reply<T> }
 
 export * from './dependency-messages.ts'
+export * from './job-fields.ts'
 export type * from './job-messages.ts'
 export type * from './schedule-messages.ts'
 export * from './step-messages.ts'

@@ -14,6 +14,7 @@ import type {
   RetryPolicy,
 } from '../../core/job.ts'
 import type { WithEndedParents } from './dependency-messages.ts'
+import type { FieldsWith } from './job-fields.ts'
 import type { Checkpoint } from './step-messages.ts'
 import type { KeepDead, ThrottleReason } from './store-messages.ts'
 
@@ -232,19 +233,18 @@ export type PromoteOutcome = 'promoted' | 'invalid_state' | 'not_found'
 export type RemoveOutcome = 'removed' | 'running' | 'not_found'
 
 /** A record as a store holds it: values still encoded. */
-export interface StoredJob extends Omit<JobRecord, 'lane' | 'progress' | 'scheduleId' | 'scheduledFor'> {
-  /** As it was enqueued with. */
-  readonly keyHash?: number
+export interface StoredJob
+  extends ReadFields,
+    Omit<JobRecord, keyof ReadFields | 'lane' | 'progress' | 'scheduleId' | 'scheduledFor'> {
   /** Of a `waiting` job: the parents that it still waits for. Only from `job.get`. */
   readonly openParents?: readonly JobId[]
   /** Jobs noted under it as waiting for it, the first 25 by id. Only from `job.get`; absent: none. */
   readonly children?: { readonly count: number; readonly ids: readonly JobId[] }
-  readonly payload: Payload
   readonly output: Payload | null
   readonly progress: Payload | null
-  readonly maxAttemptsFixed: boolean
-  readonly keepResultMs: number | null
 }
+
+type ReadFields = Pick<JobDefinition, FieldsWith<{ isRead: true }>>
 
 export interface ListQuery {
   readonly queue: string | null

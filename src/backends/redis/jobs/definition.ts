@@ -3,75 +3,38 @@
  * options that differ from the usual as JSON, then one letter for the kind of payload and the payload itself.
  */
 import { HoldfastError } from '../../../core/errors.ts'
-import type { JobDefinition, JobId, Payload, RetryPolicy } from '../../../core/job.ts'
+import type { JobDefinition, Payload } from '../../../core/job.ts'
+import { type FieldsWith, JOB_FIELD_LIST, JOB_FIELDS } from '../../protocol/index.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 
-/** What is not written when it is this. Part of the format: a change needs a new keyspace version. */
-const USUAL = { maxAttempts: 7, maxCrashes: 3 } as const
-
-interface Options {
-  readonly timeoutMs?: number
-  readonly maxAttempts?: number
-  readonly maxAttemptsFixed?: true
-  readonly maxCrashes?: number
-  readonly retry?: RetryPolicy
-  readonly idempotencyKey?: string
-  readonly concurrencyKey?: string
-  readonly metadata?: Readonly<Record<string, unknown>>
-  readonly traceId?: string
-  readonly keepResultMs?: number
-  readonly replayOf?: JobId
-  /** Only of a job of a topic. */
-  readonly keyHash?: number
-  /** It had records or signals before its first run. The one thing that may be added later: by `job_signal.lua`. */
+/** The fields that differ from their defaults. */
+type Options = Partial<Pick<JobDefinition, FieldsWith<{ redis: object }>>> & {
+  /** The job had checkpoints or signals before its first run. `job_signal.lua` may add this flag later. */
   readonly resumed?: true
 }
+
+const OPTIONS = JOB_FIELD_LIST.flatMap(([name, { redis }]) => (redis === 'separate' ? [] : [{ name, ...redis }]))
 
 const JSON_PAYLOAD = 'j'
 const BYTES_PAYLOAD = 'b'
 const NO_PAYLOAD = 'u'
 
-/** True for a job of which nothing but type and payload is said. */
-function isUsual(job: JobDefinition): boolean {
-  return (
-    job.retry === null &&
-    job.metadata === null &&
-    job.timeoutMs === null &&
-    job.idempotencyKey === null &&
-    job.concurrencyKey === null &&
-    job.traceId === null &&
-    job.keepResultMs === null &&
-    job.replayOf === null &&
-    job.keyHash === undefined &&
-    job.steps === undefined &&
-    !job.maxAttemptsFixed &&
-    job.maxAttempts === USUAL.maxAttempts &&
-    job.maxCrashes === USUAL.maxCrashes
-  )
-}
-
-function optionsOf(job: JobDefinition): Options {
-  return {
-    ...(job.timeoutMs === null ? {} : { timeoutMs: job.timeoutMs }),
-    ...(job.maxAttempts === USUAL.maxAttempts ? {} : { maxAttempts: job.maxAttempts }),
-    ...(job.maxAttemptsFixed ? { maxAttemptsFixed: true } : {}),
-    ...(job.maxCrashes === USUAL.maxCrashes ? {} : { maxCrashes: job.maxCrashes }),
-    ...(job.retry === null ? {} : { retry: job.retry }),
-    ...(job.idempotencyKey === null ? {} : { idempotencyKey: job.idempotencyKey }),
-    ...(job.concurrencyKey === null ? {} : { concurrencyKey: job.concurrencyKey }),
-    ...(job.metadata === null ? {} : { metadata: job.metadata }),
-    ...(job.traceId === null ? {} : { traceId: job.traceId }),
-    ...(job.keepResultMs === null ? {} : { keepResultMs: job.keepResultMs }),
-    ...(job.replayOf === null ? {} : { replayOf: job.replayOf }),
-    ...(job.keyHash === undefined ? {} : { keyHash: job.keyHash }),
-    ...(job.steps === undefined ? {} : { resumed: true }),
+/** Returns the options line, which is empty for a job that has only defaults. */
+function packOptions(job: JobDefinition): string {
+  let options: Record<string, unknown> | null = null
+  for (const { name, default: omitted } of OPTIONS) {
+    if (job[name] === omitted) continue
+    options ??= {}
+    options[name] = job[name]
   }
+  if (job.steps !== undefined) options = { ...options, resumed: true }
+  return options === null ? '' : JSON.stringify(options)
 }
 
 /** The lines below the first one, which the script writes. */
 export function packDefinition(job: JobDefinition): RedisArgument {
   const { type, payload } = job
-  const lines = isUsual(job) ? `${type}\n\n` : `${type}\n${JSON.stringify(optionsOf(job))}\n`
+  const lines = `${type}\n${packOptions(job)}\n`
   if (typeof payload === 'string') return payload === '' ? lines + NO_PAYLOAD : lines + JSON_PAYLOAD + payload
   return Buffer.concat([Buffer.from(lines + BYTES_PAYLOAD, 'utf8'), payload])
 }
@@ -151,8 +114,8 @@ function unpackPlain(bytes: Buffer): ClaimedDefinition | null {
     runAt: Number(head[1]),
     deadlineAt: null,
     type: lastType,
-    maxAttempts: USUAL.maxAttempts,
-    maxCrashes: USUAL.maxCrashes,
+    maxAttempts: JOB_FIELDS.maxAttempts.redis.default,
+    maxCrashes: JOB_FIELDS.maxCrashes.redis.default,
     options: NO_OPTIONS,
     payload: text.slice(head[0].length + 1),
   }
@@ -177,8 +140,8 @@ export function unpackClaimed(bytes: Buffer): ClaimedDefinition {
     runAt: optional(runAt) ?? createdAt,
     deadlineAt: optional(deadline),
     type: bytes.toString('utf8', first + 1, second),
-    maxAttempts: options.maxAttempts ?? USUAL.maxAttempts,
-    maxCrashes: options.maxCrashes ?? USUAL.maxCrashes,
+    maxAttempts: options.maxAttempts ?? JOB_FIELDS.maxAttempts.redis.default,
+    maxCrashes: options.maxCrashes ?? JOB_FIELDS.maxCrashes.redis.default,
     options,
     payload: payloadOf(bytes, third + 1),
   }

@@ -1,6 +1,6 @@
 /** Accepts jobs. An id or key that is known, live or archived, is answered with the job that has it. */
 import type { JobDefinition } from '../../../core/job.ts'
-import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
+import { type EnqueueResult, JOB_FIELD_LIST, type Reply, type Request } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
 import { holdRow, isWaiting } from '../dependencies/child.ts'
 import { markRow } from '../dependencies/dependencies.ts'
@@ -8,7 +8,7 @@ import { admit, isForTopic, type Results, type Stored } from '../limits/enqueue-
 import { atomically, byId, change, missed, type Plan, type Row, read, write } from '../plan.ts'
 import { continueSources } from '../steps/checkpoints.ts'
 import { ENDING, endRow } from './finish.ts'
-import { corrupt, readState, writeObject } from './row.ts'
+import { corrupt, readState } from './row.ts'
 
 /** A key cannot change hands in every try. */
 const TRIES_MAX = 10
@@ -118,30 +118,19 @@ export function createdAs(job: JobDefinition, now: number): EnqueueResult {
 
 const runAtOf = ({ runAt, delayMs }: JobDefinition, now: number): number => runAt ?? now + delayMs
 
-/** What `job_enqueue` is given for a job. */
+const COLUMNS = JOB_FIELD_LIST.flatMap(([name, { sql }]) => (sql === 'separate' ? [] : [{ name, ...sql }]))
+/** Rows are copied from this one, so that they share a shape and only the fields that are set need a write. */
+const EMPTY_ROW: Row = Object.fromEntries([...COLUMNS.map(({ param }) => [param, null]), ['admitted', 0]])
+
+/** Builds the parameters of `job_enqueue` for a job. */
 export function enqueueRow(job: JobDefinition, isAdmitted: boolean): Row {
-  return {
-    id: job.id,
-    queue: job.queue,
-    key: job.idempotencyKey,
-    type: job.type,
-    priority: job.priority,
-    run_at: job.runAt,
-    delay_ms: job.delayMs,
-    deadline_at: job.deadlineAt,
-    timeout_ms: job.timeoutMs,
-    max_attempts: job.maxAttempts,
-    max_attempts_fixed: job.maxAttemptsFixed ? 1 : 0,
-    max_crashes: job.maxCrashes,
-    retry: writeObject(job.retry),
-    metadata: writeObject(job.metadata),
-    trace_id: job.traceId,
-    replay_of: job.replayOf,
-    keep_result_ms: job.keepResultMs,
-    payload: job.payload,
-    concurrency_key: job.concurrencyKey,
-    admitted: isAdmitted ? 1 : 0,
+  const row: Record<string, unknown> = { ...EMPTY_ROW }
+  row.admitted = isAdmitted ? 1 : 0
+  for (const { name, param, as } of COLUMNS) {
+    const value = job[name]
+    if (value !== null) row[param] = as === 'json' ? JSON.stringify(value) : as === 'flag' ? Number(value) : value
   }
+  return row
 }
 
 /** What `topic_enqueue` is given. A replay stands where its `source` stood. */

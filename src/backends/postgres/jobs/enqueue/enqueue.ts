@@ -4,7 +4,7 @@
  */
 import { HoldfastError } from '../../../../core/errors.ts'
 import type { JobDefinition } from '../../../../core/job.ts'
-import type { Reply, Request } from '../../../protocol/index.ts'
+import { JOB_FIELD_LIST, type Reply, type Request } from '../../../protocol/index.ts'
 import { createdAs, enqueue, enqueueRow } from '../../../sql/jobs/enqueue.ts'
 import { type Plan, read } from '../../../sql/plan.ts'
 import { sqlStateOf } from '../../connection/errors.ts'
@@ -54,43 +54,16 @@ function* addAlike(jobs: readonly JobDefinition[]): Plan<Enqueued | null> {
   return { results: jobs.map((job) => createdAs(job, added.now)) }
 }
 
-/** All is the same but ids and payloads, and what most jobs do not have is not there. */
+const fieldsWith = (wanted: 'batch' | 'unset'): readonly (keyof JobDefinition)[] =>
+  JOB_FIELD_LIST.flatMap(([name, { bulk }]) => (bulk === wanted ? [name] : []))
+const SHARED = fieldsWith('batch')
+const UNSET = fieldsWith('unset')
+
+/** Whether the jobs differ only in id and payload, and use no field that the bulk insert cannot store. */
 function areAlike(jobs: readonly JobDefinition[]): boolean {
   const [first] = jobs
-  return first !== undefined && isPlain(first) && jobs.every((job) => job === first || isLike(job, first))
+  if (first === undefined) return false
+  const expected = [...SHARED.map((name) => first[name]), ...UNSET.map(() => null)]
+  const names = [...SHARED, ...UNSET]
+  return jobs.every((job) => names.every((name, index) => (job[name] ?? null) === expected[index]))
 }
-
-const isPlain = ({
-  idempotencyKey,
-  concurrencyKey,
-  retry,
-  metadata,
-  traceId,
-  replayOf,
-  keyHash,
-  after,
-  children,
-}: JobDefinition): boolean =>
-  idempotencyKey === null &&
-  concurrencyKey === null &&
-  retry === null &&
-  metadata === null &&
-  traceId === null &&
-  replayOf === null &&
-  keyHash === undefined &&
-  after === undefined &&
-  children === undefined
-
-const isLike = (job: JobDefinition, first: JobDefinition): boolean =>
-  isPlain(job) &&
-  job.queue === first.queue &&
-  job.type === first.type &&
-  job.priority === first.priority &&
-  job.runAt === first.runAt &&
-  job.delayMs === first.delayMs &&
-  job.deadlineAt === first.deadlineAt &&
-  job.timeoutMs === first.timeoutMs &&
-  job.maxAttempts === first.maxAttempts &&
-  job.maxAttemptsFixed === first.maxAttemptsFixed &&
-  job.maxCrashes === first.maxCrashes &&
-  job.keepResultMs === first.keepResultMs

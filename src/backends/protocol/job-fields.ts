@@ -1,0 +1,63 @@
+/**
+ * Declares how every backend stores each field of a job. The encoders and the fast paths are driven by this table, so a new
+ * field of `JobDefinition` does not compile until it has an entry, and cannot be dropped silently.
+ */
+import type { JobDefinition } from '../../core/job.ts'
+
+type Name = keyof JobDefinition
+
+/** The backend writes this field with code of its own, outside the job's row or options. */
+const SEPARATE = 'separate'
+
+interface JobField<Value> {
+  /** The parameter of the SQLite and PostgreSQL enqueue statements. */
+  readonly sql: { readonly param: string; readonly as?: 'json' | 'flag' } | typeof SEPARATE
+  /**
+   * How PostgreSQL's bulk insert (`job_add`) treats the field: one value per `job`, or one for the whole `batch`. A job in
+   * which an `unset` field has a value takes the general statement.
+   */
+  readonly bulk: 'job' | 'batch' | 'unset'
+  /** An option in the JSON line of the Redis definition is omitted when it has its default. Defaults are part of the format. */
+  readonly redis: { readonly default: Value } | typeof SEPARATE
+  /**
+   * True if the field is part of `StoredJob`, so that every backend's reader must return it. The memory backend keeps the
+   * whole definition and needs nothing else.
+   */
+  readonly isRead: boolean
+}
+
+const NULL = { default: null }
+
+// Redis writes its options in this order.
+// biome-ignore format: one row per field
+export const JOB_FIELDS = {
+  id:               { sql: { param: 'id' },                             bulk: 'job',   redis: SEPARATE,               isRead: true },
+  type:             { sql: { param: 'type' },                           bulk: 'batch', redis: SEPARATE,               isRead: true },
+  queue:            { sql: { param: 'queue' },                          bulk: 'batch', redis: SEPARATE,               isRead: true },
+  payload:          { sql: { param: 'payload' },                        bulk: 'job',   redis: SEPARATE,               isRead: true },
+  priority:         { sql: { param: 'priority' },                       bulk: 'batch', redis: SEPARATE,               isRead: true },
+  runAt:            { sql: { param: 'run_at' },                         bulk: 'batch', redis: SEPARATE,               isRead: false },
+  delayMs:          { sql: { param: 'delay_ms' },                       bulk: 'batch', redis: SEPARATE,               isRead: false },
+  deadlineAt:       { sql: { param: 'deadline_at' },                    bulk: 'batch', redis: SEPARATE,               isRead: true },
+  timeoutMs:        { sql: { param: 'timeout_ms' },                     bulk: 'batch', redis: NULL,                   isRead: true },
+  maxAttempts:      { sql: { param: 'max_attempts' },                   bulk: 'batch', redis: { default: 7 },         isRead: true },
+  maxAttemptsFixed: { sql: { param: 'max_attempts_fixed', as: 'flag' }, bulk: 'batch', redis: { default: false },     isRead: true },
+  maxCrashes:       { sql: { param: 'max_crashes' },                    bulk: 'batch', redis: { default: 3 },         isRead: true },
+  retry:            { sql: { param: 'retry', as: 'json' },              bulk: 'unset', redis: NULL,                   isRead: true },
+  idempotencyKey:   { sql: { param: 'key' },                            bulk: 'unset', redis: NULL,                   isRead: true },
+  concurrencyKey:   { sql: { param: 'concurrency_key' },                bulk: 'unset', redis: NULL,                   isRead: true },
+  metadata:         { sql: { param: 'metadata', as: 'json' },           bulk: 'unset', redis: NULL,                   isRead: true },
+  traceId:          { sql: { param: 'trace_id' },                       bulk: 'unset', redis: NULL,                   isRead: true },
+  keepResultMs:     { sql: { param: 'keep_result_ms' },                 bulk: 'batch', redis: NULL,                   isRead: true },
+  replayOf:         { sql: { param: 'replay_of' },                      bulk: 'unset', redis: NULL,                   isRead: true },
+  keyHash:          { sql: SEPARATE,                                    bulk: 'unset', redis: { default: undefined }, isRead: true },
+  after:            { sql: SEPARATE,                                    bulk: 'unset', redis: SEPARATE,               isRead: false },
+  children:         { sql: SEPARATE,                                    bulk: 'unset', redis: SEPARATE,               isRead: false },
+  steps:            { sql: SEPARATE,                                    bulk: 'unset', redis: SEPARATE,               isRead: false },
+  signals:          { sql: SEPARATE,                                    bulk: 'unset', redis: SEPARATE,               isRead: false },
+} as const satisfies { readonly [Field in Name]-?: JobField<JobDefinition[Field]> }
+
+/** The names of the fields whose entry matches `Shape`. */
+export type FieldsWith<Shape> = { [Field in Name]-?: (typeof JOB_FIELDS)[Field] extends Shape ? Field : never }[Name]
+
+export const JOB_FIELD_LIST = Object.entries(JOB_FIELDS) as readonly (readonly [Name, JobField<unknown>])[]
