@@ -92,7 +92,7 @@ export class PostgresBackend implements Backend {
   private constructor(parts: Parts) {
     this.parts = parts
     const { clock } = parts.options
-    this.plans = plansOf({ turn, fence, publish: publishing(clock), clock })
+    this.plans = plansOf({ ackAndClaim: turn, fence, publish: publishing(clock), clock })
     this.transactional = parts.transactional
     this.capabilities = Object.freeze({
       ...POSTGRES_CAPABILITIES,

@@ -10,7 +10,7 @@ import {
   type Migration,
   migrationsIn,
   missingMigrations,
-  type Named,
+  type StoreLabel,
 } from '../sql/migration.ts'
 import { type LinkOptions, openLink } from './connection/connect.ts'
 import type { Link, PostgresDatabase, Prepared } from './connection/database.ts'
@@ -46,7 +46,7 @@ interface Target {
   readonly schema: string
   readonly migrations: readonly Migration[]
   readonly role: string | undefined
-  readonly named: Named
+  readonly named: StoreLabel
 }
 
 /**

@@ -31,18 +31,18 @@ export type Planned = { readonly [T in PlannedType]: (request: Request<T>) => Pl
 
 /** What a dialect does in its own way. */
 export interface Dialect {
-  turn(request: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>>
+  ackAndClaim(request: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>>
   publish(request: Request<'stream.publish'>): Plan<Reply<'stream.publish'>>
   /** Until the transaction ends nobody claims or ends a job; whoever does then sees what it did. null: every message runs by itself as it is. */
   readonly fence: (() => Plan<unknown>) | null
   readonly clock: Pick<Clock, 'monotonic'>
 }
 
-export function plansOf({ turn, publish, fence, clock }: Dialect): Planned {
+export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planned {
   const trim = new Trim()
   return {
     'job.enqueue': (request) => enqueue(request),
-    'job.ackAndClaim': turn,
+    'job.ackAndClaim': ackAndClaim,
     'lease.renew': renew,
     'lease.reap': reap,
     'job.update': note,

@@ -19,7 +19,7 @@ export interface Migration {
 export type LedgerRow = Omit<Migration, 'text'>
 
 /** As errors name the store. */
-export interface Named {
+export interface StoreLabel {
   /** Such as `the SQLite store jobs.db`. */
   readonly store: string
   readonly details: Readonly<Record<string, unknown>>
@@ -50,7 +50,7 @@ export const titleOf = ({ version, name }: Pick<Migration, 'version' | 'name'>):
 export function missingMigrations(
   migrations: readonly Migration[],
   ledger: readonly LedgerRow[],
-  { store, details }: Named,
+  { store, details }: StoreLabel,
 ): readonly Migration[] {
   const known = new Map(migrations.map((migration) => [migration.version, migration]))
   for (const { version, name, checksum, isBreaking } of ledger) {

@@ -10,7 +10,7 @@ import {
   type Migration,
   migrationsIn,
   missingMigrations,
-  type Named,
+  type StoreLabel,
 } from '../sql/migration.ts'
 import { TEXTS } from './texts.js'
 
@@ -40,7 +40,7 @@ function readLedger(database: Database.Database): readonly LedgerRow[] {
     .map(({ breaking, ...row }) => ({ ...row, isBreaking: breaking === 1 }))
 }
 
-const named = (path: string): Named => ({ store: `the SQLite store ${path}`, details: { path } })
+const named = (path: string): StoreLabel => ({ store: `the SQLite store ${path}`, details: { path } })
 
 export interface Migrating {
   readonly database: Database.Database

@@ -26,7 +26,7 @@ export class SqliteStore {
   /** The store's time of the message at hand. */
   private now = 0
   private readonly plans = plansOf({
-    turn: turnAt(() => this.now),
+    ackAndClaim: turnAt(() => this.now),
     publish,
     fence: null,
     clock: { monotonic: () => this.clock.monotonic() },

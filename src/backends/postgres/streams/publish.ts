@@ -6,7 +6,7 @@ import type { Clock } from '../../../core/clock.ts'
 import type { NewEvent, Reply, Request } from '../../protocol/index.ts'
 import { SENT_MS } from '../../rules.ts'
 import { atomically, change, type Plan, read } from '../../sql/plan.ts'
-import { place } from '../../sql/streams/partition.ts'
+import { assignOffsets } from '../../sql/streams/partition.ts'
 import { firstsIn, offsetsFrom } from '../../sql/streams/publish-receipts.ts'
 
 type Publish = Request<'stream.publish'>
@@ -52,7 +52,7 @@ function* publishNow({ stream, nonce, events }: Publish): Plan<Published> {
   let taken = yield* read<TakenRow>('event_publish', rows, { stream, nonce, force: 0 })
   const waiting = taken.flatMap(({ part, is_waiting }) => (is_waiting ? [part] : []))
   if (waiting.length > 0) {
-    yield* place(waiting)
+    yield* assignOffsets(waiting)
     // What has come since then was not there before this.
     taken = yield* read<TakenRow>('event_publish', rows, { stream, nonce, force: 1 })
   }

@@ -57,12 +57,13 @@ function* tellAll(news: readonly ParentNotification[], lostAfterMs: number): Pla
     of('released').map(({ row, waits }) => ({ id: row.id, delay_ms: waits.delayMs })),
   )
   const { endedParents } = yield* end(all.flatMap(({ ending }) => ending ?? []))
-  return { outcomes, ...naming(endedParents) }
+  return { outcomes, ...endedParentsField(endedParents) }
 }
 
 /** Absent where there are none. */
-export const naming = (endedParents: readonly EndedParent[]): { readonly endedParents?: readonly EndedParent[] } =>
-  endedParents.length === 0 ? {} : { endedParents }
+export const endedParentsField = (
+  endedParents: readonly EndedParent[],
+): { readonly endedParents?: readonly EndedParent[] } => (endedParents.length === 0 ? {} : { endedParents })
 
 /** A waiting job that hears of its parents, one after the other. */
 class Child {

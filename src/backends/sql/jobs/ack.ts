@@ -10,12 +10,12 @@ import { end } from '../dependencies/parent.ts'
 import { atomically, byId, change, missed, type Plan, type Row, read, write } from '../plan.ts'
 import { ENDING, type Ending } from './finish.ts'
 import { type FoundRow, readState, writeObject } from './row.ts'
-import { noteLast } from './update.ts'
+import { storeFinalUpdates } from './update.ts'
 
 type Kind<K extends Ack['kind']> = Extract<Ack, { kind: K }>
 export type Complete = Kind<'complete'>
 
-export interface Settled {
+export interface AppliedAcks {
   readonly ackResults: readonly AckResult[]
   readonly endedParents: readonly EndedParent[]
 }
@@ -27,7 +27,7 @@ interface Applied {
 }
 
 /** `ifExpired`: only where the lease has run out; of the reaper. */
-export function* settle(acks: readonly Ack[], ifExpired = false): Plan<Settled> {
+export function* applyAcks(acks: readonly Ack[], ifExpired = false): Plan<AppliedAcks> {
   const ackResults = new Map<Ack, AckResult>()
   const parents: EndedParent[] = []
   for (const group of groupsOf(acks)) {
@@ -47,16 +47,16 @@ export function* settle(acks: readonly Ack[], ifExpired = false): Plan<Settled> 
  * The attempt says with its end how far it came, or what it did. An older value may still be on its way, and must not come in between; nor may anybody
  * take the job between its records and its end.
  */
-export const tellsProgress = ({ note }: Ack): boolean =>
+export const hasProgressOrSteps = ({ note }: Ack): boolean =>
   note !== undefined && (note.progress !== null || note.steps !== undefined)
 
 /** Of `group` all tell their progress, or none. */
 function* applyWithNotes(group: readonly Ack[], ifExpired: boolean): Plan<Applied> {
   const plan = function* (): Plan<Applied> {
-    yield* noteLast(group)
+    yield* storeFinalUpdates(group)
     return yield* apply(group, ifExpired)
   }
-  return yield* group.some(tellsProgress) ? atomically(plan) : plan()
+  return yield* group.some(hasProgressOrSteps) ? atomically(plan) : plan()
 }
 
 /** By kind, in the order in which the kinds first come; one by one when a job occurs twice. */
@@ -65,7 +65,7 @@ function groupsOf(acks: readonly Ack[]): readonly (readonly Ack[])[] {
   if (new Set(acks.map(({ id }) => id)).size < acks.length) return acks.map((one) => [one])
   const groups = new Map<string, Ack[]>()
   for (const ack of acks) {
-    const name = `${ack.kind} ${tellsProgress(ack)}`
+    const name = `${ack.kind} ${hasProgressOrSteps(ack)}`
     const group = groups.get(name)
     if (group === undefined) groups.set(name, [ack])
     else group.push(ack)

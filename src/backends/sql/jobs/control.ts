@@ -2,7 +2,7 @@
 import { HoldfastError } from '../../../core/errors.ts'
 import { type Failure, isTerminal, type JobId } from '../../../core/job.ts'
 import type { CancelOutcome, EndedParent, PromoteOutcome, Reply, Request } from '../../protocol/index.ts'
-import { naming } from '../dependencies/child.ts'
+import { endedParentsField } from '../dependencies/child.ts'
 import { end } from '../dependencies/parent.ts'
 import { atomically, byId, missed, type Plan, read, write } from '../plan.ts'
 import { wake } from '../steps/checkpoints.ts'
@@ -32,7 +32,7 @@ export function* cancel({ ids, force, keepMs, dead }: Request<'job.cancel'>): Pl
       seen.add(id)
       return outcome
     }),
-    ...naming(parents),
+    ...endedParentsField(parents),
   }
 }
 

@@ -1,9 +1,9 @@
 /** Leases after the grant: renewed, and reaped once they ran out. */
 import type { ExpiredLease, Reply, Request } from '../../protocol/index.ts'
-import { naming } from '../dependencies/child.ts'
+import { endedParentsField } from '../dependencies/child.ts'
 import { areDependenciesDue } from '../dependencies/dependencies.ts'
 import { change, missed, type Plan, read, write } from '../plan.ts'
-import { settle } from './ack.ts'
+import { applyAcks } from './ack.ts'
 import { knownIds, leaseName } from './update.ts'
 
 export function* renew({ leases, leaseMs }: Request<'lease.renew'>): Plan<Reply<'lease.renew'>> {
@@ -24,7 +24,7 @@ export function* renew({ leases, leaseMs }: Request<'lease.renew'>): Plan<Reply<
 
 /** A lease that was renewed or settled since it was seen as expired is left alone; after a reaped one its token proves nothing. */
 export function* reap({ decisions, limit }: Request<'lease.reap'>): Plan<Reply<'lease.reap'>> {
-  const { ackResults, endedParents } = yield* settle(decisions, true)
+  const { ackResults, endedParents } = yield* applyAcks(decisions, true)
   const tokens = decisions
     .filter((_, index) => ackResults[index] === 'applied' || ackResults[index] === 'cancelled')
     .map(({ id, token }) => ({ id, token }))
@@ -35,7 +35,7 @@ export function* reap({ decisions, limit }: Request<'lease.reap'>): Plan<Reply<'
   return {
     ackResults: ackResults.map((ackResult) => (ackResult === 'alreadyApplied' ? 'leaseLost' : ackResult)),
     expired: rows.map(readExpired),
-    ...naming(endedParents),
+    ...endedParentsField(endedParents),
     ...((yield* areDependenciesDue()) && { dependenciesDue: true }),
   }
 }

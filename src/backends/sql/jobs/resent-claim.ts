@@ -4,7 +4,7 @@ import { type Plan, read } from '../plan.ts'
 import { readClaimed, type TimedRow } from './row.ts'
 
 /** In the order in which they were granted. */
-export function* heldBy({ workerId, nonce }: Claim): Plan<ClaimedJob[]> {
+export function* alreadyClaimedBy({ workerId, nonce }: Claim): Plan<ClaimedJob[]> {
   const mark = `:${workerId}:${nonce}.`
   const jobs: ClaimedJob[] = []
   for (const row of yield* read<TimedRow>('lease_held', [{ worker_id: workerId }])) {

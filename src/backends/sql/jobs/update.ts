@@ -30,7 +30,7 @@ export function* knownIds(ids: readonly string[]): Plan<ReadonlySet<string>> {
 export const leaseName = ({ id, token }: LeaseRef): string => `${id} ${token}`
 
 /** What attempts that end now had not told yet. */
-export function* noteLast(acks: readonly Ack[]): Plan<void> {
+export function* storeFinalUpdates(acks: readonly Ack[]): Plan<void> {
   if (!acks.some(({ note: last }) => last !== undefined)) return
   yield* store(acks.flatMap(({ id, token, note: last }) => (last === undefined ? [] : [{ id, token, ...last }])))
 }

@@ -36,12 +36,12 @@ export function* placedParts(streamIds: readonly number[]): Plan<readonly PartRo
   const parts = yield* listParts(streamIds)
   const waiting = parts.flatMap(({ part, waiting }) => (waiting === 0 ? [] : [part]))
   if (waiting.length === 0) return parts
-  yield* place(waiting)
+  yield* assignOffsets(waiting)
   return yield* listParts(streamIds)
 }
 
 /** Gives offsets to all that was committed in these partitions before this was called. On SQLite nothing ever waits for one. */
-export function* place(parts: readonly number[]): Plan<void> {
+export function* assignOffsets(parts: readonly number[]): Plan<void> {
   let left = parts
   while (left.length > 0) {
     const rows = yield* read<{ part: number }>(

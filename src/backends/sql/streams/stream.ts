@@ -3,7 +3,7 @@ import type { EventRead, EventsRead, Reply, Request, StoredEvent, Stream, Stream
 import { readPayload } from '../jobs/row.ts'
 import { atomically, change, type Plan, read } from '../plan.ts'
 import { groupsOf } from './group.ts'
-import { place, placedParts, type StreamRow } from './partition.ts'
+import { assignOffsets, placedParts, type StreamRow } from './partition.ts'
 
 export function* lookAtStreams(
   { changes, names }: Request<'stream.describe'>,
@@ -79,7 +79,7 @@ export function* readEvents({ reads }: Request<'stream.read'>): Plan<Reply<'stre
   const rows = yield* read<EventRow>('event_list', wanted)
   const waiting = rows.flatMap((row) => (row[1] === null && row[8] > 0 ? [row[8]] : []))
   if (waiting.length === 0) return { parts: gather(reads, rows) }
-  yield* place(waiting)
+  yield* assignOffsets(waiting)
   return { parts: gather(reads, yield* read<EventRow>('event_list', wanted)) }
 }
 

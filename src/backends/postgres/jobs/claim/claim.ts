@@ -16,14 +16,14 @@ import type {
   Throttle,
 } from '../../../protocol/index.ts'
 import { Load } from '../../../shared/claim-bytes.ts'
-import { naming } from '../../../sql/dependencies/child.ts'
-import { type Complete, settle, tellsProgress } from '../../../sql/jobs/ack.ts'
+import { endedParentsField } from '../../../sql/dependencies/child.ts'
+import { applyAcks, type Complete, hasProgressOrSteps } from '../../../sql/jobs/ack.ts'
 import { deadLetterCorrupt } from '../../../sql/jobs/corrupt-rows.ts'
 import { deadLetterExpired, MOVED_PER_CLAIM_MAX, promoteDue } from '../../../sql/jobs/due.ts'
 import { retainedOutput } from '../../../sql/jobs/finish.ts'
-import { heldBy } from '../../../sql/jobs/resent-claim.ts'
+import { alreadyClaimedBy } from '../../../sql/jobs/resent-claim.ts'
 import { readClaimed, type TimedRow } from '../../../sql/jobs/row.ts'
-import { noteLast } from '../../../sql/jobs/update.ts'
+import { storeFinalUpdates } from '../../../sql/jobs/update.ts'
 import { type Candidate, claimLimited, claimMixed, type QueueClaim } from '../../../sql/limits/limited-claim.ts'
 import type { QueueRow } from '../../../sql/limits/policy-row.ts'
 import { atomically, change, type Plan, type Row, read } from '../../../sql/plan.ts'
@@ -38,14 +38,14 @@ export type AckAndClaimRow = readonly [kind: number, i: number | null, ...TimedR
 
 export function* turnQueues({ acks, claims, resend }: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> {
   const [claim] = claims
-  const completes = acks.filter((one): one is Complete => one.kind === 'complete' && !tellsProgress(one))
+  const completes = acks.filter((one): one is Complete => one.kind === 'complete' && !hasProgressOrSteps(one))
   const isPlain = claims.length === 1 && !resend && completes.length > 0 && isDistinct(acks)
   // `job_ack_and_claim` reports jobs by their position, and the runner sends them in claim order.
   if (claim !== undefined && isPlain) return yield* turnAtOnce(acks, inClaimOrder(completes), claim)
-  const { ackResults, endedParents } = yield* settle(acks)
+  const { ackResults, endedParents } = yield* applyAcks(acks)
   const claimResults: ClaimResult[] = []
-  for (const one of claims) claimResults.push(yield* grant(one, resend ? yield* heldBy(one) : []))
-  return { ackResults, claimResults, ...naming(endedParents) }
+  for (const one of claims) claimResults.push(yield* grant(one, resend ? yield* alreadyClaimedBy(one) : []))
+  return { ackResults, claimResults, ...endedParentsField(endedParents) }
 }
 
 const isDistinct = (acks: readonly Ack[]): boolean => new Set(acks.map(({ id }) => id)).size === acks.length
@@ -58,11 +58,11 @@ function* turnAtOnce(
   const ackResults = new Map<Ack, AckResult>()
   const atOnce = new Set<Ack>(completes)
   const others = acks.filter((one) => !atOnce.has(one))
-  const settled = yield* settle(others)
+  const settled = yield* applyAcks(others)
   others.forEach((ack, index) => {
     ackResults.set(ack, settled.ackResults[index] ?? 'leaseLost')
   })
-  yield* noteLast(completes)
+  yield* storeFinalUpdates(completes)
   const rows = yield* read<AckAndClaimRow>(
     'job_ack_and_claim',
     completes.map(completionRow),
@@ -74,7 +74,7 @@ function* turnAtOnce(
   }
   // Those that did not end are told why.
   const missing = completes.filter((ack) => !ackResults.has(ack))
-  const explained = yield* settle(missing)
+  const explained = yield* applyAcks(missing)
   missing.forEach((ack, index) => {
     ackResults.set(ack, explained.ackResults[index] ?? 'leaseLost')
   })
@@ -86,7 +86,7 @@ function* turnAtOnce(
   return {
     ackResults: acks.map((ack) => ackResults.get(ack) ?? 'leaseLost'),
     claimResults: [{ ...granted, more: granted.more || (hasReleased && !isAnew) }],
-    ...naming([...settled.endedParents, ...explained.endedParents]),
+    ...endedParentsField([...settled.endedParents, ...explained.endedParents]),
   }
 }
 

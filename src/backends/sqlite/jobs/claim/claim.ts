@@ -7,11 +7,11 @@ import type { JobId } from '../../../../core/job.ts'
 import type { Claim, ClaimedJob, ClaimResult, Reply, Request, Throttle } from '../../../protocol/index.ts'
 import { leaseToken, nextEpoch } from '../../../rules.ts'
 import { Load } from '../../../shared/claim-bytes.ts'
-import { naming } from '../../../sql/dependencies/child.ts'
-import { settle } from '../../../sql/jobs/ack.ts'
+import { endedParentsField } from '../../../sql/dependencies/child.ts'
+import { applyAcks } from '../../../sql/jobs/ack.ts'
 import { deadLetterCorrupt } from '../../../sql/jobs/corrupt-rows.ts'
 import { deadLetterExpired, MOVED_PER_CLAIM_MAX, promoteDue } from '../../../sql/jobs/due.ts'
-import { heldBy } from '../../../sql/jobs/resent-claim.ts'
+import { alreadyClaimedBy } from '../../../sql/jobs/resent-claim.ts'
 import { type ClaimRow, type Granted, readClaimed } from '../../../sql/jobs/row.ts'
 import { type Candidate, claimLimited, claimMixed, type QueueClaim } from '../../../sql/limits/limited-claim.ts'
 import { change, type Plan, type Row, read, write } from '../../../sql/plan.ts'
@@ -24,15 +24,15 @@ const FIRST_QUEUES = 4
 /** `now`: the store's time of the message at hand. */
 export function turnAt(now: () => number): (request: Request<'job.ackAndClaim'>) => Plan<Reply<'job.ackAndClaim'>> {
   return function* turn({ acks, claims, resend }) {
-    const { ackResults, endedParents } = yield* settle(acks)
+    const { ackResults, endedParents } = yield* applyAcks(acks)
     const claimResults: ClaimResult[] = []
     for (const claim of claims) claimResults.push(yield* grant(claim, { now: now(), resend }))
-    return { ackResults, claimResults, ...naming(endedParents) }
+    return { ackResults, claimResults, ...endedParentsField(endedParents) }
   }
 }
 
 function* grant(claim: Claim, { now, resend }: { now: number; resend: boolean }): Plan<ClaimResult> {
-  const jobs = resend ? yield* heldBy(claim) : []
+  const jobs = resend ? yield* alreadyClaimedBy(claim) : []
   const limit = jobs.length > 0 ? jobs.length : claim.limit
   const load = new Load(claim.bytes)
   const deadlined: JobId[] = []
