@@ -107,7 +107,6 @@ export const SHARED_STATEMENTS = [
   'parked_old',
   'part_first',
   'part_list',
-  'pause_drop',
   'ready_keys',
   'savepoint_set',
   'savepoint_undo',

@@ -33,13 +33,6 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim): Plan<
   }
   const deadlined = overdue.length
   const queues = yield* read<QueueRow>('queue_list', [{}])
-  // An earlier release that ends a pause leaves the words about it.
-  yield* change(
-    'pause_drop',
-    queues
-      .filter(({ paused, pause_since }) => paused === 0 && pause_since !== null)
-      .map(({ lane }) => ({ queue: lane })),
-  )
   const topics = queues.some(({ is_topic }) => is_topic === 1) ? yield* listTopics() : []
   yield* change(
     'topic_close',
