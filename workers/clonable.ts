@@ -1,20 +1,24 @@
 /**
- * Makes of a handler's value the copy that is sent: plain objects and arrays with nothing in them that runs, so that each getter is read
- * once and a send cannot fail, which inside piscina would end the thread. What the main thread could not keep is refused here by its
- * place, in the words of `src/backends/codec.ts`. Pure; called for outputs, progress values and inputs of new jobs.
+ * Copies a handler's value into plain data before it is sent to the main thread. Each getter is read exactly once, and
+ * sending the copy cannot fail. That matters because a failed send inside piscina would end the thread. Values that
+ * `src/backends/codec.ts` could not store are rejected here, with the path of the offending part. It is used for
+ * outputs, progress values and the inputs of new jobs.
  */
 import { types } from 'node:util'
 import { HoldfastError } from '../src/core/errors.ts'
 import { errorData, toFailure } from '../src/core/failure.ts'
 import { standInFor, withStandIns } from '../src/core/values/structured-clone.ts'
 
-/** As deep as `src/backends/codec.ts` keeps values. */
+/** The same nesting limit as in `src/backends/codec.ts`. */
 const DEPTH_MAX = 64
 
-/** From so many parts on, copies are remembered: a value may refer to the same parts many times over. */
+/** Beyond this many parts, copies are memoized, because a value may refer to the same parts many times. */
 const FORGOTTEN_MAX = 10_000
 
-/** What is wrong, and where. Told from whatever a getter throws, a proxy too, without running code of that. */
+/**
+ * A part that cannot be sent, with its path. `is` tells it apart from anything that a getter throws, even a Proxy,
+ * without running any of that value's code.
+ */
 class Flaw {
   #place: string
   readonly why: string
@@ -32,7 +36,7 @@ class Flaw {
     return this.#place
   }
 
-  /** The flaw seen from one level further out. */
+  /** Prepends one level to the path of the flaw. */
   static in(place: string, thrown: unknown): Flaw {
     const flaw = Flaw.is(thrown) ? thrown : new Flaw(`cannot leave the thread: ${toFailure(thrown).message}`)
     flaw.#place = place + flaw.#place
@@ -50,13 +54,13 @@ function className(value: object): string {
   return typeof made === 'function' && made.name !== '' ? made.name : 'an unnamed class'
 }
 
-/** The class that `types` tells a view by, also when the value is of one derived from it. */
+/** Returns the built-in class of a typed array or DataView, even if the value is an instance of a subclass. */
 function viewClass(value: ArrayBufferView): new (memory: ArrayBuffer) => ArrayBufferView {
   const name = Reflect.get(Object.getPrototypeOf(Uint8Array.prototype), Symbol.toStringTag, value) ?? 'DataView'
   return Reflect.get(globalThis, name)
 }
 
-/** Of a view into a large buffer only its own part is sent. null: no memory. */
+/** Copies an ArrayBuffer or a view, and returns null for other values. Only the viewed part of a buffer is copied. */
 function copyMemory(value: object): object | null {
   if (types.isArrayBuffer(value)) return new Uint8Array(new Uint8Array(value)).buffer
   if (!ArrayBuffer.isView(value)) return null
@@ -106,7 +110,7 @@ class Copier {
       if (standIn !== null) this.hasStandIns = true
       return standIn ?? copyMemory(value)
     } catch (error) {
-      // Else there is no memory for it.
+      // A TypeError means a detached buffer. Any other error is a failed allocation.
       if (!(error instanceof TypeError)) throw error
       throw new Flaw(`a ${className(value)} whose buffer was transferred cannot be serialized`)
     }
@@ -124,13 +128,13 @@ class Copier {
     if (known !== undefined) return known as readonly unknown[]
     const copy: unknown[] = []
     this.remember(value, copy)
-    // A getter inside may add to it.
+    // The length is read once, because a getter inside the array may append to it.
     const { length } = value
     let index = 0
     try {
       for (; index < length; index += 1) {
         const item = value[index]
-        // Nothing keeps holes, and the first one ends the walk: there may be four thousand million of them.
+        // Holes cannot be stored. Stopping at the first one matters, because there may be four billion of them.
         if (item === undefined && !(index in value)) throw new Flaw('a hole in an array cannot be serialized')
         copy.push(this.copy(item, depth + 1))
       }
@@ -175,7 +179,7 @@ class Copier {
 
 /** The copy of `value`, named `root` in errors, that may be sent; `fromCloneable` of `src/core/values/structured-clone.ts` reads it. Throws INVALID_PAYLOAD with `details.path`. */
 export function sendable(value: unknown, root: string): unknown {
-  // Most handlers give nothing back, or one word.
+  // Fast path: most handlers return nothing or a primitive.
   if (value === undefined || typeof value === 'string' || typeof value === 'number') return value
   try {
     const copier = new Copier()

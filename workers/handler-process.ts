@@ -1,7 +1,8 @@
 /**
- * The entry point of a handler process: the same as `handler-worker.ts`, over the channel of a child process. It ends when its parent
- * lets go of it or dies, with all that its handlers have started, also while a handler blocks it: a thread of its own looks for that.
- * Started by `src/actors/pool/handler-process.ts`.
+ * The entry point of a handler process. It does the same as `handler-worker.ts`, over the IPC channel of a child
+ * process. When its parent disconnects or dies, it exits together with every program that its handlers started. A
+ * separate thread watches the parent, so this works even while a handler blocks the event loop.
+ * `src/actors/pool/handler-process.ts` starts it.
  */
 import { Worker } from 'node:worker_threads'
 import { decodeRun, type RunRequest } from '../src/actors/pool/run-message.ts'
@@ -15,13 +16,16 @@ import { endGroup } from './process-group.ts'
 
 type Sent = (error?: Error | null) => void
 
-// Taken before any handler module is loaded: what it does to `process` later must not cut the line.
+// Captured before any handler module loads, so that changes to `process` cannot break the channel.
 const send = process.send?.bind(process) as ((message: unknown, sent?: Sent) => boolean) | undefined
 const exit = process.exit.bind(process)
 const parent = process.ppid
 let toLink: (message: MainMessage) => void = () => undefined
 
-/** Whoever says something must be able to hear what is answered, and each attempt ends by saying something. */
+/**
+ * Also restores the listeners, so that replies can be received. Every attempt ends with a message, so this runs after
+ * each one.
+ */
 function post(message: FromProcess | ThreadMessage, sent: Sent = () => undefined): void {
   keepListening()
   if (process.connected) send?.(message, sent)
@@ -32,14 +36,14 @@ const port: MainPort = {
   on: (_event, listener) => {
     toLink = listener
   },
-  // The channel is what keeps an idle process alive.
+  // The channel must stay referenced, because it keeps an idle process alive.
   unref: () => undefined,
 }
 
 const link = new MainChannel(port)
 let runner = new ModuleRunner([], link)
 
-/** A few values can be cloned to a thread but not to another process. */
+/** Sends the outcome. A few values can be cloned to a thread but not serialized to another process. */
 function reply(task: number, outcome: Extract<FromProcess, { type: 'reply' }>['reply']): void {
   try {
     post({ type: 'reply', task, reply: outcome })
@@ -59,7 +63,7 @@ function receive(message: ProcessMessage): void {
       return
     case 'run': {
       const request = decodeRun(message.message)
-      // Nothing of it begins before this is out of our hands: however we end, the other side reads it.
+      // The run starts only after `taken` has been written, so the parent receives it however this process ends.
       post({ type: 'taken', task: request.task }, (error) => {
         if (!(error instanceof Error)) void run(request)
       })
@@ -76,8 +80,9 @@ async function run(request: RunRequest): Promise<void> {
 }
 
 /**
- * The group goes last, after what handler modules do at the exit; and also where one of them throws there. A parent that has died may still
- * stand as ours at this moment.
+ * Exits and kills the process group. The group is killed after the exit listeners of handler modules, even if one of
+ * them throws. The `ppid` check below is not enough, because a parent that has just died may still appear as the
+ * parent.
  */
 function leave(): void {
   process.on('exit', endGroup)
@@ -88,7 +93,7 @@ function leave(): void {
   }
 }
 
-/** A handler that removes all listeners means its own. */
+/** Restores Holdfast's listeners, in case a handler has called `process.removeAllListeners()`. */
 function keepListening(): void {
   const has = (name: string, listener: unknown): boolean => (process.rawListeners(name) as unknown[]).includes(listener)
   if (!has('message', receive)) process.on('message', receive)
@@ -98,14 +103,14 @@ function keepListening(): void {
 if (send === undefined) throw new Error('this file runs as a child process only')
 capOutput()
 keepListening()
-// Said once, it holds whatever becomes of the listeners: without it the channel of a process that has none keeps nothing alive.
+// An explicit `ref()` keeps the process alive even if a handler removes the listeners.
 process.channel?.ref()
 process.on('uncaughtException', (error) => {
   post({ type: 'dying', failure: toFailure(error) }, () => exit(1))
-  // Where there is no line to tell it by, or it is full.
+  // A fallback in case the channel is closed or full.
   setTimeout(() => exit(1), 1_000)
 })
-// One that ends by itself is cleared up after by its parent, as long as there is one.
+// If this process exits by itself, its parent kills the group. Without a parent it has to do that itself.
 process.on('exit', () => {
   if (process.ppid !== parent) endGroup()
 })

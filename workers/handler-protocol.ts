@@ -1,8 +1,11 @@
 /**
- * What crosses between the main thread and a handler thread or process; types only, all of it plain data.
- * Tasks and replies travel through piscina. Services (progress, enqueue, log, abort) travel through one port a thread, made
- * by the thread and handed over once when it loads, so that a task that uses no service costs no message. To a process all of it goes through its one channel, in order.
- * `src/actors/pool/thread-host.ts` and `handler-process.ts` speak one side, the files beside this one the other.
+ * The types of the messages between the main thread and a handler thread or process. All messages are plain data.
+ *
+ * For threads, tasks and replies travel through piscina. Service messages (progress, enqueue, log, abort) travel
+ * through a separate port, which each thread creates and hands over once at startup. A task that uses no service
+ * therefore costs no extra message. For processes, everything travels in order through the IPC channel.
+ *
+ * `src/actors/pool/` implements the main thread's side, and this folder implements the other.
  */
 import type { MessagePort } from 'node:worker_threads'
 import type { AbortReason, RunMessage } from '../src/actors/pool/run-message.ts'
@@ -13,37 +16,38 @@ import type { LeftOut } from '../src/core/values/serializable-output.ts'
 import type { EnqueueOptions } from '../src/definitions/job-definition.ts'
 import type { CommitOrder } from '../src/transactions/step-commit.ts'
 
-/** Handed to a thread at its start: the modules it may load. Tasks name them by position. */
+/** The `workerData` of a handler thread: the modules that it may load. Tasks refer to them by index. */
 export interface ThreadData {
   readonly modules: readonly string[]
 }
 
-/** A task that was given up before it could be sent. */
+/** An emptied `RunMessage`: the task was abandoned before it could be sent. */
 export type VoidMessage = readonly []
 
-/** Import the module of this position and run its `setup()`, nothing more. */
+/** Asks to import the module with this index and to run its `setup()`. */
 export type LoadMessage = number
 
-/** What is wrong with a module, or null when it is loaded. */
+/** The reason why the module did not load, or null if it did. */
 export type LoadReply = string | null
 
 /**
- * How many service messages the attempt sent, so that none is overtaken by its outcome; then the outcome. `isUnloaded`: the module did not
- * load, so nothing of the handler has begun, and this thread or process may never load it.
+ * The outcome of an attempt. `sent` is the number of service messages that the attempt sent, so that the main thread
+ * can handle all of them before the outcome. `isUnloaded` means that the module did not load: the handler never
+ * started, and this thread or process may never be able to load it.
  */
 export type RunReply =
   | readonly [sent: number, output: unknown, failure?: undefined, leftOut?: LeftOut | null, isUnloaded?: undefined]
   | readonly [sent: number, output: undefined, failure: Failure, leftOut?: undefined, isUnloaded?: true]
 
-/** The first message of a thread, through its `parentPort`. */
+/** The first message of a thread, sent through its `parentPort`. */
 export interface PortMessage {
   readonly type: 'holdfast.port'
   readonly port: MessagePort
-  /** One number in shared memory: the main thread adds the log lines it took. */
+  /** A counter in shared memory, to which the main thread adds the log lines that it has consumed. */
   readonly taken: Int32Array
 }
 
-/** Main to a handler process, before and beside `MainMessage`: its modules first, then one run at a time. */
+/** Messages from the main process to a handler process. The list of modules comes first, then one run at a time. */
 export type ProcessMessage =
   | { readonly type: 'modules'; readonly modules: readonly string[] }
   | { readonly type: 'load'; readonly position: LoadMessage }
@@ -51,8 +55,8 @@ export type ProcessMessage =
   | MainMessage
 
 /**
- * A handler process to main, beside `ThreadMessage`. `taken` is sent for each run before anything of it begins: without it, it has not
- * begun. `dying` tells of an exception that nobody caught, before it ends the process.
+ * Messages from a handler process to the main process, in addition to `ThreadMessage`. `taken` is sent before any part
+ * of a run starts, so a run without it has not started. `dying` reports an uncaught exception before the process exits.
  */
 export type FromProcess =
   | { readonly type: 'loaded'; readonly problem: LoadReply }
@@ -60,7 +64,7 @@ export type FromProcess =
   | { readonly type: 'reply'; readonly task: number; readonly reply: RunReply }
   | { readonly type: 'dying'; readonly failure: Failure }
 
-/** What a contract sets for jobs enqueued in a thread. Its schemas and a retry function stay in the thread. */
+/** The cloneable part of a job definition, for jobs enqueued in a thread. Schemas and functions stay in the thread. */
 export interface ThreadContract {
   readonly queue: string
   readonly topic?: string
@@ -71,8 +75,9 @@ export interface ThreadContract {
 }
 
 /**
- * The `options` that `ThreadServices.enqueue` is given. `contract` is null when the handler named the job by its type;
- * else the input has passed the contract's schema in the thread. `options` is what the handler wrote, unchecked.
+ * The `options` argument of `ThreadServices.enqueue`. `contract` is null if the handler passed a type name. Otherwise
+ * the thread has validated the input against the job definition's schema. `options` are the handler's own options, not
+ * yet validated.
  */
 export interface ThreadEnqueue {
   readonly contract: ThreadContract | null
@@ -89,22 +94,23 @@ export interface StepCallRef {
 
 export type LogLevel = 'trace' | 'debug' | 'info' | 'warn' | 'error' | 'fatal'
 
-/** A step, sleep or wait as the handler named it, unchecked. */
+/** The arguments of a step, sleep or wait, not yet validated. */
 export interface ThreadStep {
   readonly task: number
   readonly name: unknown
-  /** What it was given beside: options, or until when it sleeps. */
+  /** The options of the call, or the duration or end time of a sleep. */
   readonly options: unknown
-  /** The step in which it was called; null: in none, as it should be. */
+  /** The name of the enclosing step, or null. Nesting is an error, which the main thread reports. */
   readonly outer: string | null
 }
 
-/** What a step gives that is over. `hasThrown`: what its function threw last, which the thread has. */
+/** The result of a finished step. `hasThrown` tells the thread to rethrow the last error of the step's function. */
 export type StepAnswer = { readonly value: unknown } | { readonly hasThrown: true }
 
 /**
- * Thread to main. `task` says for which attempt, `call` which answer belongs to it. `unbegun`: it was aborted while its module
- * loads, so the handler will not be called; its outcome comes when the module is there.
+ * Messages from a thread to the main thread. `task` identifies the attempt, and `call` pairs a request with its reply.
+ * `skipped` means that the attempt was aborted while its module was loading. Its handler will not be called, and its
+ * outcome follows once the module has loaded.
  */
 export type ThreadMessage =
   | { readonly type: 'started'; readonly task: number }
@@ -113,14 +119,14 @@ export type ThreadMessage =
   | { readonly type: 'parents'; readonly task: number; readonly call: number }
   | ({ readonly type: 'step'; readonly call: number } & ThreadStep)
   | ({ readonly type: 'transaction'; readonly call: number } & ThreadStep)
-  /** That transaction is about to write its record. */
+  /** The transaction `step` is about to write its checkpoint and needs a number for it. */
   | { readonly type: 'number'; readonly task: number; readonly call: number; readonly step: number }
-  /** The handler has failed while steps of it run. `lost` names the steps that have lost a race. */
+  /** The handler has failed while its steps are still running. `lost` names the steps that have lost a race. */
   | { readonly type: 'lastWords'; readonly task: number; readonly call: number; readonly lost: readonly string[] }
-  /** The handler has ended and never waited for that step. */
+  /** The handler has finished without ever awaiting this step. */
   | { readonly type: 'unawaited'; readonly task: number; readonly name: string }
   | { readonly type: 'turned'; readonly task: number }
-  /** The function of that step has ended; `failure` undefined: well. */
+  /** The function of the step has finished. It succeeded if `failure` is undefined. */
   | {
       readonly type: 'stepped'
       readonly task: number
@@ -128,10 +134,10 @@ export type ThreadMessage =
       readonly value: unknown
       readonly failure: Failure | undefined
     }
-  /** A sleep or a wait for a signal begins. It is answered to `awaited`. */
+  /** Starts a sleep or a wait for a signal. The thread requests its result with `awaited`. */
   | ({ readonly type: 'wait'; readonly wait: number; readonly isSleep: boolean } & ThreadStep)
   | { readonly type: 'awaited'; readonly task: number; readonly call: number; readonly wait: number }
-  /** The handler has started to await that wait, or the wait has lost a race. */
+  /** The handler has started to await the wait, or the wait has lost a race. */
   | {
       readonly type: 'interest'
       readonly task: number
@@ -144,7 +150,7 @@ export type ThreadMessage =
       readonly task: number
       readonly call: number
       readonly stream: string
-      /** Its type. */
+      /** The event type. */
       readonly event: string
       readonly value: unknown
       readonly options: unknown
@@ -165,24 +171,30 @@ export type ThreadMessage =
       readonly message: string | undefined
     }
 
-/** A HoldfastError, or the refusal of the result of a step, as data. */
+/** A HoldfastError, or the BAD_OUTPUT error of a step, as plain data. */
 export interface ErrorMessage {
   readonly code: ErrorCode | 'BAD_OUTPUT'
   readonly permanent?: true
   readonly message: string
   readonly details: Readonly<Record<string, unknown>>
-  /** Plain data; absent: none that matters to the handler. */
+  /** Plain data. Present only if the handler needs the cause. */
   readonly cause?: unknown
 }
 
-/** Main to thread. `step`: call the function of that step; `late`: its signal fires. `forget` ends an `abort` that was sent to every thread because its own was not known. */
+/**
+ * Messages from the main thread to a thread. `step` asks it to call the function of a step, and `late` aborts that
+ * step's signal. An `abort` is sent to every thread if the task's thread is not known, and `forget` then clears it.
+ */
 export type MainMessage =
   | { readonly type: 'abort'; readonly task: number; readonly reason: AbortReason }
   | { readonly type: 'forget'; readonly task: number }
   | { readonly type: 'step'; readonly call: number; readonly key: string; readonly attempt: number }
-  /** Run that transaction; answered by `stepped`. */
+  /** Asks the thread to run the transaction. It replies with `stepped`. */
   | { readonly type: 'commit'; readonly call: number; readonly order: CommitOrder }
-  /** Answered by `turned`, when the handler has done what it does at once with all that came before. */
+  /**
+   * The thread replies with `ticked` after one tick of its event loop, when the handler has reacted to all earlier
+   * messages.
+   */
   | { readonly type: 'turn'; readonly task: number }
   | { readonly type: 'late'; readonly call: number; readonly reason: AbortReason }
   | { readonly type: 'resolve'; readonly call: number; readonly value: unknown }

@@ -1,6 +1,7 @@
 /**
- * The entry point of a handler thread: runs what piscina hands on and answers with outcomes. It never throws across the pool, so
- * that a rejection on the main thread means that the thread died. Started by piscina in `src/actors/pool/thread-host.ts`.
+ * The entry point of a handler thread. It runs the tasks that piscina passes to it and returns their outcomes as data.
+ * It never throws, so a rejection on the main thread means that the thread died. `src/actors/pool/thread-host.ts`
+ * starts it through piscina.
  */
 import { MessageChannel, parentPort, workerData } from 'node:worker_threads'
 import { decodeRun, type RunMessage } from '../src/actors/pool/run-message.ts'
@@ -17,10 +18,10 @@ const link = new MainChannel(channel.port1, taken)
 const runner = new ModuleRunner((workerData as ThreadData).modules, link)
 parentPort?.postMessage({ type: 'holdfast.port', port: channel.port2, taken } satisfies PortMessage, [channel.port2])
 if (parentPort !== null) capMessages(parentPort)
-// A handler may end its thread while lines of it are held.
+// A handler may exit the thread while log lines are still buffered.
 process.once('exit', () => link.flush())
 
-/** What piscina calls for each task. */
+/** piscina calls this for each task. */
 export function onTask(message: LoadMessage | RunMessage | VoidMessage): Promise<LoadReply | RunReply> {
   if (typeof message === 'number') return runner.tryLoad(message)
   if (message.length === 0) return Promise.resolve([0, undefined] as const)

@@ -1,7 +1,7 @@
 /**
- * The thread that renews leases of a Redis or PostgreSQL store while a main loop cannot: a host of `LeaseStandIn`, with a connection
- * of its own. It is told of boards and pages, and finds what is held in memory that it shares with the main loop.
- * What can go wrong is left to end the thread; the main thread starts another.
+ * The thread that renews leases in Redis or PostgreSQL while the main event loop is blocked. It runs a `LeaseStandIn`
+ * over its own connection, and reads the current leases from tables in shared memory. Unexpected errors end the thread,
+ * and the main thread then starts a new one.
  */
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads'
 import { LeaseStandIn } from '../src/backends/lease/background-renewer.ts'
@@ -28,10 +28,10 @@ async function openRenewer(place: LeasePlace, options: RenewerOptions): Promise<
   }
 }
 
-/** A password that was refused may have been the one before. */
+/** The delay before retrying a rejected login. The password may have just been rotated. */
 const NEXT_PASSWORD_MS = 1_000
 
-/** A store that is away is waited for, however long; one that refuses is not. */
+/** Connects to the store. It retries indefinitely while the store is unavailable, and throws on a permanent error. */
 async function reach(place: LeasePlace, options: RenewerOptions): Promise<Renewer> {
   for (;;) {
     try {
@@ -63,7 +63,7 @@ function run(port: MessagePort, { place, originMs, boards, isAsking }: KeeperDat
   for (const { id, terms, pages, scope } of boards) standIn.add(id, terms, pages, scope)
   const close = async (): Promise<void> => {
     standIn.stop()
-    // Without a connection there is nothing to close, and nothing to wait for.
+    // If the connection is not open yet, there is nothing to close or to wait for.
     await renewer?.close()
   }
   opening.then(

@@ -1,21 +1,23 @@
 /**
- * The log lines of one handler thread on their way to the main thread. A line is sent at once, so that the last one before the
- * thread dies arrives, while less than a window of them waits there to be taken; the main thread counts in shared memory those it
- * took, which a handler that never yields can read. What comes beyond that is held here, the newest lines, and sent when there is
- * room again or the attempt ends; lines among them say how many were left out. So a handler that logs without
- * end takes neither the time nor the memory of the main thread.
+ * Flow control for the log lines of one handler thread, so that a handler that logs endlessly cannot exhaust the time
+ * or memory of the main thread.
+ *
+ * A line is sent immediately while fewer than `WINDOW` lines are unconsumed, so the last line before a crash still
+ * arrives. The main thread counts the consumed lines in shared memory, which works even if the handler never yields.
+ * Beyond the window, the newest lines are buffered here until there is room or the attempt ends. A warning line reports
+ * how many lines were dropped.
  */
 import type { LoggedLine } from '../src/core/values/log-fields.ts'
 import type { LogLevel } from './handler-protocol.ts'
 
-/** Lines that the main thread has not taken: it is held up by these for about 10 ms. */
+/** The maximum number of unconsumed lines. Handling this many blocks the main thread for about 10 ms. */
 const WINDOW = 500
-/** As many as a job may keep, `LIMITS.keepLogs`. */
+/** Equal to `LIMITS.keepLogs`, the most lines that a job can retain. */
 const HELD_MAX = 1_000
 const HELD_BYTES_MAX = 1_000_000
-/** A held line that nothing else sends waits about so long for room. */
+/** How often to check for room while lines are buffered. */
 const LOOK_EVERY_MS = 20
-/** Least time between two lines that say how many were left out, but for the last one of an attempt. */
+/** The minimum time between two warnings about dropped lines. The last warning of an attempt is exempt. */
 const TELL_EVERY_MS = 1_000
 
 export interface Line extends LoggedLine {
@@ -32,7 +34,7 @@ export class LogWindow {
   #toldAt = Number.NEGATIVE_INFINITY
   #timer: NodeJS.Timeout | undefined
 
-  /** `taken`: one number, which the main thread adds to. */
+  /** `taken` is the shared counter of the lines that the main thread has consumed. */
   constructor(taken: Int32Array, send: (line: Line) => void) {
     this.#taken = taken
     this.#sent = Atomics.load(taken, 0)
@@ -45,7 +47,7 @@ export class LogWindow {
     else this.#hold(line)
   }
 
-  /** Sends all that is held, room or not: the attempt ends, or the thread. */
+  /** Sends all buffered lines regardless of the window. Called when the attempt or the thread ends. */
   flush(): void {
     if (this.#timer === undefined && this.#held.length + this.#leftOut === 0) return
     clearTimeout(this.#timer)
@@ -56,7 +58,7 @@ export class LogWindow {
     this.#heldBytes = 0
   }
 
-  /** The counts go round at 2^32. */
+  /** Both counters wrap around at 2^32. */
   get #room(): number {
     return WINDOW - ((this.#sent - Atomics.load(this.#taken, 0)) | 0)
   }
@@ -69,12 +71,12 @@ export class LogWindow {
   #hold(line: Line): void {
     this.#held.push(line)
     this.#heldBytes += line.size
-    // Not at every line: the array would be copied each time.
+    // Trimming copies the array, so it is not done for every line.
     if (this.#held.length >= HELD_MAX * 2 || this.#heldBytes >= HELD_BYTES_MAX * 2) this.#trim()
     this.#timer ??= setTimeout(() => this.#look(), LOOK_EVERY_MS).unref()
   }
 
-  /** Keeps the newest. */
+  /** Drops the oldest lines until the buffer is within its limits. */
   #trim(): void {
     let [from, bytes] = [this.#held.length, 0]
     while (from > 0 && this.#held.length - from < HELD_MAX) {
@@ -94,7 +96,7 @@ export class LogWindow {
     if (this.#held.length > 0) this.#timer = setTimeout(() => this.#look(), LOOK_EVERY_MS).unref()
   }
 
-  /** The oldest first, as many as there is room for. */
+  /** Sends as many buffered lines as the window allows, oldest first. */
   #release(): void {
     const room = this.#room
     if (room <= 1) return

@@ -1,7 +1,8 @@
 /**
- * The line of a handler thread or process to the main thread: calls that await an answer, logs, and aborts coming in.
- * One line for life; one attempt at a time is current. An abort may arrive before its task does, since
- * the two travel on different ports: it is kept until that task begins or the main thread says to forget it.
+ * The channel from a handler thread or process to the main thread. It sends calls and log lines, and receives replies
+ * and aborts. One channel serves all attempts of the thread, one at a time. Aborts and tasks travel on different ports,
+ * so an abort can arrive before its task. It is then remembered until the task begins or the main thread sends
+ * `forget`.
  */
 
 import type { AbortReason } from '../src/actors/pool/run-message.ts'
@@ -10,23 +11,23 @@ import { HoldfastError, PermanentError } from '../src/core/errors.ts'
 import type { ErrorMessage, MainMessage, ThreadMessage } from './handler-protocol.ts'
 import { type Line, LogWindow } from './log-window.ts'
 
-/** Unanswered calls of one thread. A handler that never awaits `progress` learns here that it is too fast. */
+/** The limit on unanswered calls per thread. A handler that never awaits its calls gets OVERLOADED beyond it. */
 const CALLS_MAX = 10_000
 
-/** One attempt in this thread: its signal, whether it has ended, and how many messages it sent. */
+/** The state of one attempt in this thread: its signal, whether it has ended, and how many messages it has sent. */
 export class TaskScope {
   readonly task: number
   sent = 0
   isEnded = false
-  /** Sends what is still to be said. */
+  /** Called before the outcome is sent, to flush pending progress. */
   onEnd: () => void = () => undefined
-  /** The same, of its steps. */
+  /** Called before the outcome is sent, to report steps that were never awaited. */
   onStepsEnd: (() => void) | null = null
-  /** Told that the job waits: whatever the handler still does, its attempt is over. */
+  /** Called when the job is suspended. The attempt is then over, whatever the handler still does. */
   onLeave: (reason: HoldfastError) => void = () => undefined
-  /** Told of the abort, before anybody can listen to the signal. */
+  /** Called on abort, before the listeners of the signal. */
   onAbort: () => void = () => undefined
-  /** Waits for the steps that still run; null: the handler has used none. */
+  /** Waits for the steps that are still running. Null if the handler has used no steps. */
   lastWords: (() => Promise<unknown>) | null = null
   #reason: HoldfastError | null = null
   #controller: AbortController | null = null
@@ -35,7 +36,7 @@ export class TaskScope {
     this.task = task
   }
 
-  /** Why the attempt is over; null while it is not. */
+  /** The abort reason, or null if the attempt was not aborted. */
   get reason(): HoldfastError | null {
     return this.#reason
   }
@@ -56,20 +57,20 @@ export class TaskScope {
     if (this.isLeft) this.onLeave(reason)
   }
 
-  /** Its handler was left where it is, and gets no answers any more. */
+  /** True if the job was suspended. The handler's pending calls are then never answered. */
   get isLeft(): boolean {
     return this.#reason?.code === 'SUSPENDED'
   }
 }
 
-/** A line to the main thread: the port of a thread, or the channel of a process. */
+/** A connection to the main thread: the port of a thread, or the IPC channel of a process. */
 export interface MainPort {
   postMessage(message: ThreadMessage): void
   on(event: 'message', listener: (message: MainMessage) => void): unknown
   unref(): void
 }
 
-/** What is said of a call before it is answered. */
+/** An instruction from the main thread about a step call that is still pending. */
 export type StepOrder = Extract<MainMessage, { type: 'step' | 'commit' | 'late' }>
 
 interface Call {
@@ -83,12 +84,12 @@ export class MainChannel {
   readonly #port: MainPort
   readonly #calls = new Map<number, Call>()
   readonly #earlyAborts = new Map<number, AbortReason>()
-  /** Null for a process: its channel is read no faster than the main loop can. */
+  /** Null in a process, where the IPC channel is read only as fast as the main event loop can manage. */
   readonly #window: LogWindow | null
   #current: TaskScope | null = null
   #lastCall = 0
 
-  /** `taken`: where the main thread counts the lines it took; null: their number has no limit. */
+  /** `taken` is the shared counter of consumed log lines. With null, log lines are sent without flow control. */
   constructor(port: MainPort, taken: Int32Array | null = null) {
     this.#port = port
     this.#window = taken === null ? null : new LogWindow(taken, (line) => this.#sendLine(line))
@@ -104,14 +105,14 @@ export class MainChannel {
     return scope
   }
 
-  /** The handler is done: what it still has to say goes before its outcome. */
+  /** Sends the attempt's pending messages when the handler has finished, so that they precede its outcome. */
   conclude(scope: TaskScope): void {
     this.flush()
     scope.onEnd()
     scope.onStepsEnd?.()
   }
 
-  /** Sends the lines that are held. */
+  /** Sends the buffered log lines. */
   flush(): void {
     this.#window?.flush()
   }
@@ -125,7 +126,7 @@ export class MainChannel {
       if (task === scope.task ? scope.isLeft : told !== undefined) this.#calls.delete(id)
   }
 
-  /** `told` hears what is said of the call before it is answered. */
+  /** Sends a request and resolves with its reply. `onOrder` receives the instructions that arrive before the reply. */
   call(scope: TaskScope, build: (call: number) => ThreadMessage, told?: (order: StepOrder) => void): Promise<unknown> {
     const promise = new Promise<unknown>((resolve, reject) => {
       if (scope.isLeft) return
@@ -139,19 +140,19 @@ export class MainChannel {
         this.#calls.set(this.#lastCall, { task: scope.task, told, resolve, reject })
       }
     })
-    // A handler may leave the promise alone; its rejection must not end the thread.
+    // The handler need not await the promise, so a rejection must not end the thread.
     promise.catch(() => undefined)
     return promise
   }
 
-  /** Only the current attempt has lines: those of one that has ended are dropped. */
+  /** Drops the line unless `scope` is the current attempt. */
   log(scope: TaskScope, line: Line): void {
     if (scope !== this.#current) return
     if (this.#window === null) this.#sendLine(line)
     else this.#window.write(line)
   }
 
-  /** Says something that needs no answer. */
+  /** Sends a message that needs no reply. */
   tell(scope: TaskScope, message: ThreadMessage): void {
     if (!scope.isEnded) this.#send(scope, message)
   }

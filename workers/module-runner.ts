@@ -1,6 +1,7 @@
 /**
- * Loads handler modules and runs one attempt at a time, in a thread as in a process. Whatever a handler does short of ending its
- * thread or process comes back as data, never as an exception. Owned by `handler-worker.ts` and `handler-process.ts`.
+ * Loads handler modules and runs one attempt at a time, in a thread or in a process. Every outcome of a handler is
+ * returned as data and never thrown, unless the handler ends the thread or process. `handler-worker.ts` and
+ * `handler-process.ts` each own one runner.
  */
 import { setImmediate } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
@@ -26,7 +27,10 @@ interface LoadedModule extends ModuleSetup {
 const asObject = (value: unknown): object | null =>
   (typeof value === 'object' && value !== null) || typeof value === 'function' ? value : null
 
-/** A CommonJS module arrives as `default`, and one compiled from ES syntax keeps its own `default` inside. */
+/**
+ * Reads an export. A CommonJS module is imported as `default`, and one compiled from ES syntax nests its own `default`
+ * inside.
+ */
 function member(namespace: object, key: string): unknown {
   const own: unknown = Reflect.get(namespace, key)
   if (typeof own === 'function') return own
@@ -34,7 +38,7 @@ function member(namespace: object, key: string): unknown {
   return inner === null ? own : Reflect.get(inner, key)
 }
 
-/** Its `transaction` is also given what `setup()` returned, where the pool of a module usually is. */
+/** The module's `transaction` export also receives the result of `setup()`, which usually holds its connection pool. */
 function openerOf(namespace: object, context: unknown): OpenTransaction | null {
   const open = member(namespace, 'transaction')
   return typeof open === 'function' ? (work) => open(work, context) : null
@@ -59,7 +63,9 @@ async function load(href: string): Promise<object> {
   }
 }
 
-/** Nothing begins once its attempt is over, nor after its deadline, of which the main thread may be too busy to tell. */
+/**
+ * Throws if the attempt was aborted or its deadline has passed. The main thread may be too busy to report the deadline.
+ */
 function requireTime(scope: TaskScope, startBefore: number | null): void {
   // @guard thread-skips-aborted-attempt
   if (scope.reason !== null) throw scope.reason
@@ -68,7 +74,7 @@ function requireTime(scope: TaskScope, startBefore: number | null): void {
   }
 }
 
-/** What is sent of an output: whatever it is, the handler has done its work. */
+/** Prepares the output for sending. An output that cannot be sent does not fail the handler, whose work is done. */
 function readOutput(output: unknown): readonly [output: unknown, failure?: undefined, leftOut?: LeftOut | null] {
   try {
     return [sendable(output, 'output')]
@@ -86,23 +92,23 @@ function readSalvaged(output: unknown): readonly [output: unknown, failure: unde
   }
 }
 
-/** What the handler gives; rejects when it is left where it is. */
+/** Resolves with the handler's output, or rejects when the job is suspended. */
 function outputOf(scope: TaskScope, output: unknown): unknown {
   if (asObject(output) === null) return output
   return new Promise((resolve, reject) => {
     scope.onLeave = reject
-    // A promise that was resolved with another one could not be rejected any more.
+    // `resolve(output)` would lock the promise to `output`, and a suspension could no longer reject it.
     Promise.resolve(output).then(resolve, reject)
   })
 }
 
-/** Tells what a module failed with from what its handler throws. */
+/** Distinguishes a failure to load the module from an error of its handler. */
 class NotLoaded extends Error {}
 
-/** The same for an input that is damaged. */
+/** Distinguishes a corrupt input from an error of the handler. */
 class NotDecoded extends HoldfastError {}
 
-/** Not by the codec, which every thread would have to load. */
+/** Parses JSON directly, so that threads need not load the codec. */
 function inputOf({ input, isEncoded }: RunRequest): unknown {
   if (!isEncoded) return fromCloneable(input)
   try {
@@ -112,7 +118,7 @@ function inputOf({ input, isEncoded }: RunRequest): unknown {
   }
 }
 
-/** The modules of one thread or process. */
+/** Runs attempts with the modules of one thread or process. */
 export class ModuleRunner {
   readonly #modules: readonly string[]
   readonly #link: MainChannel
@@ -144,7 +150,7 @@ export class ModuleRunner {
       this.#link.conclude(scope)
       return [scope.sent, ...outcome]
     } catch (error) {
-      // What its steps still bring is kept, unless they were told to end.
+      // Running steps may finish so that their results are stored, unless the attempt was aborted.
       if (scope.lastWords !== null && scope.reason === null)
         await Promise.allSettled([outputOf(scope, scope.lastWords())])
       this.#link.conclude(scope)
@@ -157,13 +163,16 @@ export class ModuleRunner {
     }
   }
 
-  /** What came in meanwhile is heard before the handler may begin: a `setup()` can block its thread for long. */
+  /**
+   * Loads the module, then checks for an abort that arrived meanwhile. A `setup()` can block its thread for a long
+   * time.
+   */
   async #loadFor(scope: TaskScope, request: RunRequest): Promise<LoadedModule> {
     scope.onAbort = () => this.#link.unbegun(scope)
     const module = await this.#load(request.module).catch((cause: unknown) => {
       throw new NotLoaded('the module did not load', { cause })
     })
-    // The loop looks for messages between the one and the other.
+    // The event loop polls for messages between two immediates.
     await setImmediate()
     await setImmediate()
     requireTime(scope, request.startBefore)
@@ -171,7 +180,10 @@ export class ModuleRunner {
     return module
   }
 
-  /** Node imports a module once: one that has thrown while it loaded does so for as long as this thread or process lives. */
+  /**
+   * Node caches imports, so a module that has thrown while loading keeps throwing for the life of this thread or
+   * process.
+   */
   async #load(position: number): Promise<LoadedModule> {
     const href = this.#modules[position]
     if (href === undefined) throw new HoldfastError('INTERNAL', `no handler module has the position ${position}`)

@@ -1,22 +1,22 @@
 /**
- * Bounds what a handler writes to its standard output and error, which go to those of the main process: one that floods must not fill
- * a disk or hold up the main loop. The same for messages of its own to the main thread, which nobody there wants. Used by
- * `handler-worker.ts` and `handler-process.ts`; what goes around the streams of Node is bounded from outside where it can be, in
+ * Limits what a handler writes to stdout and stderr, which are forwarded to the main process. A flood of output must
+ * not fill a disk or block the main event loop. It also limits the messages that a handler posts to `parentPort`, which
+ * the main thread ignores. Output that bypasses Node's streams is limited, where possible, in
  * `src/actors/pool/output-forwarder.ts`.
  */
 import type { MessagePort } from 'node:worker_threads'
 
-/** For each attempt, both streams together. */
+/** The limit per attempt for both streams together. */
 const BYTES_MAX = 64 * 1024
 const NOTE = `\n[the rest of what this attempt writes is left out: over ${BYTES_MAX} bytes]\n`
 
-/** For each attempt. */
+/** The limit per attempt. */
 const MESSAGES_MAX = 1_000
 
 let bytes = 0
 let messages = 0
 
-/** A new attempt: it may write as much as the one before. */
+/** Resets the limits for a new attempt. */
 export function beginOutput(): void {
   bytes = 0
   messages = 0
@@ -48,7 +48,7 @@ export function capOutput(): void {
   cap(process.stderr)
 }
 
-/** Messages beyond the limit are dropped. */
+/** Makes the port drop messages beyond the limit. */
 export function capMessages(port: MessagePort): void {
   const post = port.postMessage.bind(port) as (...args: unknown[]) => void
   const capped = (...args: unknown[]): void => {

@@ -1,6 +1,7 @@
 /**
- * The thread of a handler process that ends the process when its parent has died, since a handler in an endless loop or a native call
- * hears nothing. Where the process leads a group, what the handler has started goes with it. Started by `handler-process.ts`.
+ * A thread in a handler process that kills the process when its parent has died. The process's main thread cannot
+ * notice that while a handler is in an endless loop or a native call. Where process groups exist, the programs that
+ * handlers started are killed too. `handler-process.ts` starts it.
  */
 import { workerData } from 'node:worker_threads'
 import { endGroup } from './process-group.ts'

@@ -1,13 +1,16 @@
 /**
- * The end of a handler process that takes along what its handlers have started: all of them are in the group that it leads.
- * Used by `handler-process.ts` and `parent-watch.ts`.
+ * Kills a handler process together with the programs that its handlers have started, which all belong to its process
+ * group. `handler-process.ts` and `parent-watch.ts` use it.
  */
 
-// Taken before any handler module is loaded, which may replace it.
+// Captured before any handler module loads, because a module may replace `process.kill`.
 const kill = process.kill.bind(process)
 const { pid } = process
 
-/** Kills the whole group, this process too. False where it leads none, as on Windows; then nothing has happened. */
+/**
+ * Kills the whole group, including this process. Returns false and does nothing if this process leads no group, as on
+ * Windows.
+ */
 export function endGroup(): boolean {
   try {
     return kill(-pid, 'SIGKILL')

@@ -1,6 +1,7 @@
 /**
- * The thread of the SQLite store. It takes all messages that wait, runs them as one group, and answers; neither a slow
- * disk nor a locked file ever stops the main loop. The one file of `workers/` that may import `src/backends/sqlite`.
+ * The thread of the SQLite store. It takes all pending messages, runs them in one transaction and replies, so neither a
+ * slow disk nor a locked file blocks the main event loop. This is the only file in `workers/` that may import
+ * `src/backends/sqlite`.
  */
 import { type MessagePort, parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads'
 import { LeaseStandIn } from '../src/backends/lease/background-renewer.ts'
@@ -11,11 +12,11 @@ import { sharedMonotonic, systemClock, systemTimers } from '../src/core/clock.ts
 import { systemRandom } from '../src/core/random.ts'
 
 /**
- * Messages in one transaction at most. Measured 2026-11-29 with 256 single enqueues in flight on a busy 2-core machine:
- * 1: 390/s, 8: 2.8 k/s, 64: 14 k/s, 256: 15-22 k/s.
+ * The maximum number of messages in one transaction. Measured on 2026-11-29 with 256 single enqueues in flight on a
+ * busy 2-core machine: a limit of 1 gave 390/s, 8 gave 2.8 k/s, 64 gave 14 k/s, and 256 gave 15-22 k/s.
  */
 const GROUP_MAX = 256
-/** How often the file is looked at for commits of others while somebody listens. */
+/** How often the file is polled for commits of other connections while there are listeners. */
 const WATCH_MS = 25
 
 const sleeper = new Int32Array(new SharedArrayBuffer(4))
@@ -60,7 +61,10 @@ class StoreWorker {
     return batch
   }
 
-  /** In order: what came before the end is done before it. After a gap the renewals that were missed come first. */
+  /**
+   * Runs the messages in order, so calls that arrived before `close` still complete. After a stall, overdue lease
+   * renewals run first.
+   */
   private runAll(batch: readonly ToThread[]): void {
     this.standIn.first()
     let calls: NumberedCall[] = []
@@ -101,7 +105,7 @@ class StoreWorker {
 
   private setWatch(isWatching: boolean): void {
     clearInterval(this.watch)
-    // From here on, not from the first tick: a commit in between would be taken for the start and not be told.
+    // The baseline is read now. If it were read at the first tick, a commit in between would never be reported.
     if (isWatching) this.host.look()
     this.watch = isWatching ? setInterval(() => this.host.look(), WATCH_MS).unref() : undefined
   }

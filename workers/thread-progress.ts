@@ -1,7 +1,8 @@
 /**
- * `ctx.progress` of one attempt in a thread: the first value goes to the main thread at once, what follows within an interval as
- * its latest value when that is over, or with the end of the attempt. So a handler that reports without end floods nobody.
- * Log lines are not gathered so, see `log-window.ts`: the last one before a thread dies is the one that is wanted.
+ * Throttles `ctx.progress` for one attempt in a thread, so that frequent reports cannot flood the main thread. The
+ * first value is sent immediately. Of the values within the next interval only the latest is sent, when the interval or
+ * the attempt ends. Log lines are not throttled this way, because the last line before a crash matters most (see
+ * `log-window.ts`).
  */
 import type { HoldfastError } from '../src/core/errors.ts'
 import { sendable } from './clonable.ts'
@@ -24,7 +25,7 @@ export class ThreadProgress {
   }
 
   report(reported: unknown): Promise<void> {
-    // A copy of it as it is now: the handler may go on to change it.
+    // The value is copied now, because the handler may change it later.
     const value = sendable(reported, 'progress')
     if (this.#lost !== null) throw this.#lost
     const waitMs = this.#sentAt + INTERVAL_MS - performance.now()

@@ -1,6 +1,7 @@
 /**
- * The steps of one attempt in a thread: the main thread knows what is stored and says when a function is to be called, this side calls it. What a
- * function throws stays here, so that the handler gets the very same error.
+ * The thread's side of the steps of one attempt. The main thread knows the checkpoints and decides when a step's
+ * function must run, and this side calls it. An error thrown by the function stays here, so that the handler receives
+ * the same error object.
  */
 
 import { AsyncLocalStorage } from 'node:async_hooks'
@@ -28,7 +29,7 @@ interface Asked {
   readonly options?: StepOptions | undefined
 }
 
-/** The step that code runs in. */
+/** Tracks the step that the current code runs in. */
 const inside = new AsyncLocalStorage<StepCallRef>()
 let lastCallId = 0
 
@@ -39,7 +40,7 @@ function inNewCall<T>(name: string, call: () => T): T {
   return inside.run({ id: lastCallId, name }, call)
 }
 
-/** Marks the call of a wait as a step call, which the link drops after the attempt. */
+/** Marks the call of a wait as a step call, which the channel drops after the attempt. */
 const NO_ORDERS = (): void => undefined
 
 export class ThreadSteps implements StepTransport {
@@ -76,7 +77,7 @@ export class ThreadSteps implements StepTransport {
   transaction(name: string, run: (transaction: never) => unknown): Promise<unknown> {
     const { task } = this.#scope
     const commit = async ({ call: step, order }: Extract<StepOrder, { type: 'commit' }>): Promise<void> => {
-      // Only now: it brings the codec and the adapters, which no other thread needs.
+      // Imported lazily, because it loads the codec and the transaction adapters, which most threads do not need.
       const { commitStep } = await import('../src/transactions/step-commit.ts')
       await commitStep({
         order,
@@ -102,7 +103,10 @@ export class ThreadSteps implements StepTransport {
     return this.#wait(name, options, false)
   }
 
-  /** `obey` does what the main thread says, and gives what that is to be told; null: nothing. */
+  /**
+   * Requests a step or a transaction from the main thread. `execute` carries out each instruction that comes back. It
+   * returns a promise for the result to report, or null if there is nothing to report.
+   */
   async #ask(
     { type, name, run, options }: Asked,
     obey: (order: StepOrder) => Promise<unknown> | null,
@@ -117,7 +121,7 @@ export class ThreadSteps implements StepTransport {
       if (work === null) return
       latest = work
       void Promise.allSettled([work]).then(([end]) => {
-        // A try that has timed out must not answer for the next one.
+        // A try that has timed out must not report its result as that of the next try.
         // @guard step-ignores-superseded-try
         if (work !== latest) return
         const isDone = end.status === 'fulfilled'
@@ -137,7 +141,7 @@ export class ThreadSteps implements StepTransport {
     return fromCloneable((answer as { readonly value: unknown }).value)
   }
 
-  /** Begins at once, and is answered when somebody waits for it. */
+  /** Starts the wait immediately, but requests its result only once the handler awaits it. */
   #wait(name: string, options: unknown, isSleep: boolean): Promise<unknown> {
     const { task } = this.#scope
     this.#lastWait += 1
@@ -183,7 +187,7 @@ const namedAs = (name: unknown, options: unknown): Omit<ThreadStep, 'task'> => (
   outer: inside.getStore()?.name ?? null,
 })
 
-/** Its signal is made when it is first asked for. */
+/** The argument of a step's function. Its signal is created on first use. */
 class CalledStep implements StepInfo {
   readonly name: string
   readonly key: string

@@ -1,6 +1,7 @@
 /**
- * What one run knows of the steps of its job: which names have a record, which were used in this run, and the number of the next record. Found by name
- * and never by position, so that code may change while jobs run. Pure; made with the first call of a handler that needs it.
+ * Caches the checkpoints of a job for one run: which names have a checkpoint, which names this run has used, and the
+ * next checkpoint number. Checkpoints are looked up by name and never by position, so handler code may change while
+ * jobs are in progress. The cache does no I/O, and is created by the first step call.
  */
 import { decodeValue, sizeOf } from '../backends/codec.ts'
 import type { Checkpoint, StoredCheckpoint } from '../backends/protocol/index.ts'
@@ -10,9 +11,12 @@ import { headOf, headText, isReceipts, type StepHead } from './checkpoint.ts'
 import { badStep, nameTaken, otherKind } from './errors.ts'
 
 export const RECORDS_MAX = 10_000
-/** All records of a job together, in payloads of the largest size. */
+/** The limit on the total size of a job's checkpoints, as a multiple of the maximum payload size. */
 const PAYLOADS_MAX = 16
-/** Limits for the records that Holdfast adds for itself. With RECORDS_MAX they must stay below 2^14, the largest number that SQLite can store. */
+/**
+ * Limits for the checkpoints that Holdfast adds for itself. Together with RECORDS_MAX they must stay below 2^14, the
+ * largest checkpoint number that the SQLite backend can store.
+ */
 const BOOKKEEPING_RECORDS_MAX = 5_000
 const BOOKKEEPING_BYTES_MAX = 32 * 1024 * 1024
 
@@ -21,14 +25,14 @@ export interface Stored {
   readonly head: StepHead
 }
 
-/** What earlier runs have stored under a name. */
+/** The checkpoints that earlier runs have stored under one name. */
 export interface Known {
   readonly kind: StepKind
-  /** Of a wait; null: it is no wait. */
+  /** The start of a wait. Null for a step or a transaction. */
   readonly begin: Stored | null
-  /** null: the wait is not over. */
+  /** The result. Null for a wait that has not ended. */
   readonly end: Stored | null
-  /** The wait was last recorded as the loser of a race. */
+  /** True if the wait was last recorded as the loser of a race. */
   readonly isLost?: boolean
 }
 
@@ -38,7 +42,7 @@ export class CheckpointCache {
   readonly #payloadBytesMax: number
   readonly #known = new Map<string, Known>()
   readonly #used = new Set<string>()
-  /** Results that this run has not asked for. */
+  /** The number of stored results that this run has not requested yet. */
   #unread = 0
   #last = 0
   #bytes = 0
@@ -49,7 +53,7 @@ export class CheckpointCache {
     this.#payloadBytesMax = payloadBytesMax
   }
 
-  /** The last number that was given. */
+  /** The highest checkpoint number assigned so far. */
   get last(): number {
     return this.#last
   }
@@ -58,15 +62,16 @@ export class CheckpointCache {
     return this.#bytes
   }
 
-  /** True while results are there that the handler may still ask for. */
+  /** True while there are stored results that the handler may still request. */
   get isReplaying(): boolean {
     return this.#unread > 0
   }
 
-  /** Takes in what earlier runs have stored, by rising number. */
+  /** Adds stored checkpoints, which must be in ascending order. */
   read(steps: readonly StoredCheckpoint[]): void {
     for (const step of steps) {
-      // A look for signals may bring what this run has written meanwhile, which has given later numbers since.
+      // A poll for signals may return checkpoints that this run has written itself, after it has assigned later
+      // numbers.
       // @guard step-numbers-never-decrease
       if (step.number <= this.#last) continue
       const head = headOf(step)
@@ -92,7 +97,10 @@ export class CheckpointCache {
     }
   }
 
-  /** Uses a name; null: nothing is stored under it. Throws BAD_STEP when it was used before, or for something else. */
+  /**
+   * Marks a name as used and returns its checkpoints, or null if it has none. Throws BAD_STEP if this run has already
+   * used the name, or if it was stored for a different kind of call.
+   */
   use(name: string, kind: StepKind): Known | null {
     // @guard step-rejects-duplicate-name
     if (this.#used.has(name)) throw nameTaken(name)
@@ -104,12 +112,12 @@ export class CheckpointCache {
     return known
   }
 
-  /** What was called under this name has failed, and nothing was stored. */
+  /** Makes a name available again after its call has failed without storing a checkpoint. */
   free(name: string): void {
     this.#used.delete(name)
   }
 
-  /** The next record. Throws BAD_STEP when the job has too many, or too much in them. */
+  /** Creates the next checkpoint. Throws BAD_STEP if the job would exceed the limit on their number or total size. */
   write(head: StepHead, value: Payload, takes?: number): Checkpoint {
     requireRoom(head.name, this.#bytes + sizeOf(value), this.#payloadBytesMax)
     const number = this.nextNumber(head.name)
@@ -117,7 +125,10 @@ export class CheckpointCache {
     return { number, head: headText(head), value, ...(takes !== undefined && { takes }) }
   }
 
-  /** Returns the next record for Holdfast's own use, or null if there is no room. A job never fails for lack of it. */
+  /**
+   * Creates the next checkpoint for Holdfast's own use, or returns null if there is no room. A job never fails for lack
+   * of it.
+   */
   writeBookkeeping(head: StepHead, value: Payload): Checkpoint | null {
     if (this.bookkeepingFullness >= 1 || this.#records > RECORDS_MAX) return null
     this.#last += 1
@@ -130,7 +141,7 @@ export class CheckpointCache {
     this.#bookkeeping.bytes += sizeOf(value)
   }
 
-  /** From 0 to 1. */
+  /** The used share of the bookkeeping limits, from 0 to 1. */
   get bookkeepingFullness(): number {
     const { records, bytes } = this.#bookkeeping
     return Math.max(records / BOOKKEEPING_RECORDS_MAX, bytes / BOOKKEEPING_BYTES_MAX)
@@ -150,13 +161,13 @@ export class CheckpointCache {
     this.#bytes += sizeOf(value)
   }
 
-  /** How much is used of the limit that is nearer, from 0 to 1. */
+  /** The used share of the count limit or the size limit, whichever is higher, from 0 to 1. */
   get fullness(): number {
     return Math.max(this.#records / RECORDS_MAX, this.#bytes / (PAYLOADS_MAX * this.#payloadBytesMax))
   }
 }
 
-/** Throws BAD_STEP when so many bytes are too much for the records of one job. */
+/** Throws BAD_STEP if `bytes` exceeds the size limit for the checkpoints of one job. */
 export function requireRoom(name: string, bytes: number, payloadBytesMax: number): void {
   if (bytes > PAYLOADS_MAX * payloadBytesMax) throw tooLarge(name, bytes)
 }

@@ -1,6 +1,6 @@
 /**
- * What a record of a step says: its head, which stores keep unread, and how records are read by people. A wait has two: its begin, and its end under
- * the same name. Pure.
+ * Defines the head of a checkpoint, which is JSON that stores treat as opaque, and converts checkpoints to the step
+ * records that users see. A wait has two checkpoints with the same name: its start and its end.
  */
 import { decodeValue } from '../backends/codec.ts'
 import type { StoredCheckpoint } from '../backends/protocol/index.ts'
@@ -14,24 +14,36 @@ export interface StepHead {
   readonly outcome: StepOutcome
   readonly leaseEpoch: number
   readonly durationMs: number | null
-  /** Of one that failed for good. */
+  /** Set for a step that has failed permanently. */
   readonly failure?: Failure
   readonly tries?: number
-  /** Of the begin of a wait: when it is over, in epoch milliseconds of the store, or how long after this record. */
+  /**
+   * Set in the start of a wait. It ends at `until`, in epoch milliseconds on the store's clock, or `spanMs` after this
+   * checkpoint.
+   */
   readonly until?: number
   readonly spanMs?: number
-  /** The signal that it waits for, where that has another name. */
+  /** The name of the awaited signal, if it differs from the name of the wait. */
   readonly signal?: string
-  /** Only in a record that repeats the begin of a wait: true if the wait has lost a race, false if it is awaited again. */
+  /**
+   * Set only in a checkpoint that repeats the start of a wait: true if the wait has lost a race, false if it is awaited
+   * again.
+   */
   readonly lost?: boolean
 }
 
-/** Head of a record that lists jobs enqueued by unfinished steps. No step can have an empty name, so 0.2.0 workers never ask for it. */
+/**
+ * The head of a checkpoint that lists jobs enqueued by unfinished steps. No step can have an empty name, so 0.2.0
+ * workers never ask for it.
+ */
 export const RECEIPTS_HEAD = { name: '', kind: 'step', outcome: 'done', durationMs: 0 } as const
 
 export const isReceipts = ({ name }: StepHead): boolean => name === RECEIPTS_HEAD.name
 
-/** How the message of STEP_FAILED begins; by it the step is found that a job died of. */
+/**
+ * The prefix of a STEP_FAILED message. `explain` matches it against stored failures to find the step that failed a job,
+ * so changing the text would break that for existing jobs.
+ */
 export const failedForGood = (name: string): string => `the step '${name}' failed for good: `
 
 export const headText = (head: StepHead): string => JSON.stringify(head)
@@ -44,11 +56,11 @@ export function headOf({ head }: Pick<StoredCheckpoint, 'head'>): StepHead {
   }
 }
 
-/** When a wait is over that began with this record, by the store's clock. */
+/** Returns the end time, on the store's clock, of the wait that this checkpoint started. */
 export const endOf = ({ at }: Pick<StoredCheckpoint, 'at'>, { until, spanMs }: StepHead): number =>
   until ?? at + (spanMs ?? 0)
 
-/** The records of a job as people read them: of a wait that is over its end alone, with the time that it took. */
+/** Converts checkpoints to step records. A finished wait becomes a single record that includes its duration. */
 export function toRecords(steps: readonly StoredCheckpoint[]): readonly StepRecord[] {
   const begins = new Map<string, number>()
   const records = new Map<string, StepRecord>()
@@ -59,7 +71,7 @@ export function toRecords(steps: readonly StoredCheckpoint[]): readonly StepReco
     const { number } = step
     const at = lost === false ? (begunAt ?? step.at) : step.at
     if (outcome === 'open') begins.set(name, at)
-    // Behind all that was stored before its end.
+    // Deleting first moves the record to the end, after everything that was stored before it.
     records.delete(name)
     const tookMs = durationMs ?? (begunAt === undefined ? null : at - begunAt)
     records.set(name, {

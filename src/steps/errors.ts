@@ -1,4 +1,4 @@
-/** How the use of steps is refused, each in words that say what to do instead. All of these are mistakes in the handler, and no retry helps. */
+/** The BAD_STEP errors. Each reports a mistake in the handler that a retry cannot fix, and says what to do instead. */
 import { HoldfastError } from '../core/errors.ts'
 
 export type StepMistake = 'name' | 'name_taken' | 'nested' | 'kind' | 'too_many' | 'too_large' | 'retry'

@@ -1,6 +1,6 @@
-/** The idempotency key of a step. It is the same in every release: what it does elsewhere was keyed by it. */
+/** The idempotency key of a step. It must never change between releases, because external systems have stored it. */
 import { hash } from 'node:crypto'
 import type { JobId } from '../core/job.ts'
 
-/** SHA-256 of job and name, 43 characters of `A-Z a-z 0-9 - _`. An id has no line break. */
+/** The SHA-256 of the job ID and the step name, as 43 base64url characters. A job ID never contains a line break. */
 export const stepKey = (id: JobId, name: string): string => hash('sha256', `${id}\n${name}`, 'base64url')

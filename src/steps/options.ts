@@ -1,4 +1,4 @@
-/** Reading what a handler says of its steps. */
+/** Validates the names and options of steps, sleeps and signal waits. */
 
 import { types } from 'node:util'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
@@ -11,9 +11,9 @@ import type { StepOptions, WaitForOptions } from '../definitions/step.ts'
 import { badStep } from './errors.ts'
 
 const NAME_BYTES_MAX = 200
-/** A slot and a lease are held between the tries of a step; */
+/** The longest backoff between the tries of a step. It is short because the job keeps its slot and lease meanwhile. */
 export const RETRY_DELAY_MS_MAX = 120_000
-/** … and not while a job waits. */
+/** The longest sleep or wait. A suspended job needs neither a slot nor a lease. */
 const WAIT_MS_MAX = 10 * 366 * 86_400_000
 
 export function parseStepName(name: unknown): string {
@@ -44,11 +44,11 @@ export function parseStepOptions(name: string, options: StepOptions): StepTerms 
   return { retry, timeoutMs: options.timeout === undefined ? null : parseDuration(options.timeout, 'timeout') || null }
 }
 
-/** Before jitter. */
+/** Returns the longest backoff of a policy, before jitter. */
 const longestDelay = ({ kind, attempts, baseMs, capMs }: RetryPolicy): number =>
   kind === 'exponential' ? Math.min(capMs, baseMs * 2 ** Math.max(0, Math.min(attempts - 2, 60))) : baseMs
 
-/** When a wait is over: so long after its begin, or at an instant of the store's clock. */
+/** When a wait ends: a duration after its start, or an instant on the store's clock. */
 export type WaitEnd = { readonly spanMs: number } | { readonly until: number }
 
 function parseWaitEnd(value: unknown, field: string): WaitEnd {

@@ -1,10 +1,10 @@
-/** What a step gave, as it is stored. */
+/** Encodes the result of a step for its checkpoint. */
 import { encodeValue } from '../backends/codec.ts'
 import { isHoldfastError, PermanentError } from '../core/errors.ts'
 import type { Payload } from '../core/job.ts'
 import { unkeptResult } from '../core/steps/misuse.ts'
 
-/** Throws BAD_OUTPUT. */
+/** Throws BAD_OUTPUT if the result is too large or cannot be serialized. */
 export function encodeResult(name: string, value: unknown, bytesMax: number): Payload {
   try {
     return encodeValue(value, 'result', bytesMax)

@@ -1,6 +1,7 @@
 /**
- * The clock of the store beside the monotonic one of this process, which no change of the time of day moves. It was read somewhere between question and
- * answer, which may be far apart, so each way takes the end by which no wait is cut short.
+ * Converts between the store's clock and this process's monotonic clock, which changes to the system time do not
+ * affect. The store read its clock at some point between the request and the reply, and those may be far apart. Each
+ * conversion therefore uses the bound that never cuts a wait short.
  */
 export class StoreTime {
   #nowMs = 0
@@ -13,17 +14,17 @@ export class StoreTime {
     this.#answeredAt = answeredAt
   }
 
-  /** What the store's clock showed then. */
+  /** The store's time at the last read. */
   get seenMs(): number {
     return this.#nowMs
   }
 
-  /** At the latest. */
+  /** Returns the latest monotonic time at which the store's clock can reach `storeMs`. */
   monotonicAt(storeMs: number): number {
     return this.#answeredAt + storeMs - this.#nowMs
   }
 
-  /** At the most. */
+  /** Returns the highest value that the store's clock can show at `monotonicMs`. */
   storeAt(monotonicMs: number): number {
     return this.#nowMs + monotonicMs - this.#askedAt
   }

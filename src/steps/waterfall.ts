@@ -1,13 +1,13 @@
 /**
- * Where steps lie on a line of time, for the terminal and the page alike. Time in which no step ran is folded, so that a week of waiting does not squeeze
- * the work out of the picture. Pure: shares of the width, from 0 to 1.
+ * Lays out steps on a timeline, for both the CLI and the dashboard. Periods in which no step ran are compressed, so
+ * that a week of waiting does not hide the work. Positions are fractions of the total width, from 0 to 1.
  */
 import type { StepKind, StepRecord } from '../definitions/step.ts'
 
-/** How wide a time without work is drawn at most, as a share of all work. */
+/** The maximum width of an idle period, as a fraction of the total working time. */
 const IDLE_SHARE = 0.15
 
-/** In place of a lease: a replay took the record over from its source. */
+/** The `leaseEpoch` of a checkpoint that a replay has copied from its source job. */
 export const TAKEN_OVER = 0
 
 export const isWait = (kind: StepKind): boolean => kind === 'sleep' || kind === 'signal'
@@ -17,11 +17,11 @@ type Timed = Pick<StepRecord, 'kind' | 'at' | 'durationMs' | 'leaseEpoch'>
 export interface StepBar<Step> {
   readonly step: Step
   readonly ms: number
-  /** null: it ran in another job. */
+  /** Null if the step ran in the source job of a replay. */
   readonly place: { readonly from: number; readonly width: number; readonly isFolded: boolean } | null
 }
 
-/** `nowMs`: where those end that are not over. */
+/** Steps and waits that have not finished are drawn up to `nowMs`. */
 export function stepWaterfall<Step extends Timed>(steps: readonly Step[], nowMs: number): readonly StepBar<Step>[] {
   const spans = steps.map((step) => {
     const { at, durationMs, leaseEpoch } = step
@@ -37,7 +37,7 @@ export function stepWaterfall<Step extends Timed>(steps: readonly Step[], nowMs:
   })
 }
 
-/** The place of each begin and end, in milliseconds of the folded line. */
+/** Maps each start and end time to its position on the compressed timeline, in milliseconds. */
 function fold(spans: readonly { readonly start: number; readonly end: number; readonly isWork: boolean }[]) {
   const changes = new Map<number, number>()
   for (const { start, end, isWork } of spans) {
@@ -62,7 +62,7 @@ function fold(spans: readonly { readonly start: number; readonly end: number; re
   return { places, length: Math.max(1, length) }
 }
 
-/** Counts the runs that stored something from 1; what was taken over has 0. */
+/** Numbers the runs that stored checkpoints, starting at 1. Checkpoints copied by a replay get run 0. */
 export function withRuns<Step extends Timed>(steps: readonly Step[]): readonly (Step & { readonly run: number })[] {
   const runs = new Map([[TAKEN_OVER, 0]])
   return steps.map((step) => {
@@ -72,7 +72,7 @@ export function withRuns<Step extends Timed>(steps: readonly Step[]): readonly (
   })
 }
 
-/** How a record stands, in a word or two. */
+/** Returns the status label of a step record. */
 export function outcomeWord({ kind, outcome }: Pick<StepRecord, 'kind' | 'outcome'>, hasJobEnded: boolean): string {
   if (outcome === 'failed') return 'failed'
   if (outcome === 'timed_out') return 'timed out'

@@ -1,9 +1,9 @@
-/** The copy that leaves a thread, as the thread makes it before it sends. */
+/** Tests the copy that a thread makes of a value before sending it to the main thread. */
 import { expect, it } from 'vitest'
 import { fromCloneable } from '#dist/src/core/values/structured-clone.js'
 import { sendable } from '#dist/workers/clonable.js'
 
-/** Two references a level: 2^50 leaves when written out. */
+/** Nests two references per level, which expands to 2^50 leaves. */
 function manyfold(leaf: unknown): unknown {
   let value: unknown = [leaf]
   for (let level = 0; level < 50; level += 1) value = [value, value]
@@ -19,22 +19,22 @@ function problemOf(value: unknown): string {
   throw new Error('it may be sent')
 }
 
-it('a value that refers to its parts many times over is looked through in bounded time', () => {
+it('copies a value with many shared references in bounded time', () => {
   expect(sendable(manyfold(1), 'output')).toBeInstanceOf(Array)
   const million = new Array(1_000_000).fill(1)
   const many = sendable(new Array(10_000).fill(million), 'output') as unknown[]
   expect(many[0]).toEqual(million)
   expect(many[1]).toBe(many[9_999])
-  // Two stand-ins a level, and the way back.
+  // The same with stand-ins at every level, and restored again.
   expect(fromCloneable(sendable(manyfold(Buffer.from('a')), 'output'))).toBeInstanceOf(Array)
 })
 
-it('what cannot leave is found behind many objects', () => {
+it('finds an unsendable value after many other objects', () => {
   const many = Array.from({ length: 20_000 }, () => ({}))
   expect(problemOf([many, many, { last: () => 1 }])).toBe('output[2].last: a function cannot leave the thread')
 })
 
-it('is equal to the value, shares nothing with it that can be changed, and runs no code of it', () => {
+it('returns an equal copy that shares no mutable part with the value, without running its code', () => {
   const bytes = new Uint8Array([1, 2])
   const bare = Object.assign(Object.create(null), { a: 1 })
   const value = { at: new Date(5), bytes, big: 7n, none: undefined, not: Number.NaN, zero: -0, list: [[], null], bare }
@@ -42,7 +42,7 @@ it('is equal to the value, shares nothing with it that can be changed, and runs 
   expect(copy).toEqual({ ...value, bare: { a: 1 } })
   bytes[0] = 9
   expect(copy.bytes[0]).toBe(1)
-  // A part of a large buffer is sent as that part.
+  // Only the viewed part of a large buffer is sent.
   const part = fromCloneable(sendable(Buffer.from('abc'), 'output')) as Buffer
   expect([Buffer.isBuffer(part), part.toString(), part.buffer.byteLength]).toEqual([true, 'abc', 3])
 })
@@ -53,7 +53,7 @@ it('reads each getter once', () => {
   expect([sendable(value, 'output'), reads]).toEqual([{ x: [1] }, 1])
 })
 
-it('names the place of what nobody could keep', () => {
+it('reports the path of a value that cannot be stored', () => {
   const self: { self?: unknown } = {}
   self.self = self
   const hostile = { get trap(): never { throw revoked() } } // biome-ignore format: one line says it

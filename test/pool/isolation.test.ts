@@ -1,6 +1,6 @@
 /**
- * What ends a handler that does not end: threads in loops, waits and native calls, processes in anything. F5, F6, F7, F10; C125, C126, C133.
- * And what the options of `inThread` limit: jobs, idle time, heap, stack, slots.
+ * Tests terminating handlers that do not finish: threads in loops, waits and native calls, and processes in any state.
+ * Also tests the limits that the options of `inThread` set: jobs per thread, idle time, heap, stack and slots.
  */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { closeSync, constants, mkdtempSync, openSync, rmSync, writeFileSync } from 'node:fs'
@@ -22,7 +22,7 @@ import { failure, handlerUrl, output, recorder, TestPool, task } from '../suppor
 const dist = process.env.HOLDFAST_DIST ?? fileURLToPath(new URL('../../dist', import.meta.url))
 let folder: string
 const pools: TestPool[] = []
-/** What handlers have started, should a test fail to end it. */
+/** The PIDs of programs that handlers have started, to clean up after a failed test. */
 const programs: number[] = []
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'holdfast-isolation-'))
@@ -52,7 +52,7 @@ function isRead(fifo: string): boolean {
   }
 }
 
-/** Runs an act that tells by progress that it has begun. */
+/** Runs a behaviour that reports progress when it starts, and resolves at that point. */
 function begun(pool: TestPool, input: object): Promise<{ run: ThreadRun; place: string }> {
   return new Promise((resolve) => {
     const { services } = recorder({
@@ -62,12 +62,12 @@ function begun(pool: TestPool, input: object): Promise<{ run: ThreadRun; place: 
   })
 }
 
-describe.each(KINDS)('F7 a %s', (isolation) => {
+describe.each(KINDS)('a %s', (isolation) => {
   it.each([
     ['a loop', { act: 'loops' }],
     ['a regular expression', { act: 'regex' }],
     ['Atomics.wait', { act: 'atomicsWait' }],
-  ])('in %s is ended within its second, and no slot is lost', async (_name, input) => {
+  ])('in %s is terminated within a second without losing its slot', async (_name, input) => {
     const lost: string[] = []
     const pool = await opened({ isolation }, { lost: new LostSlots(({ jobId }) => lost.push(jobId)), threads: 1 })
     const started = gate()
@@ -86,8 +86,8 @@ describe.each(KINDS)('F7 a %s', (isolation) => {
   })
 })
 
-describe('F7 a thread that cannot be ended', () => {
-  it('gives its slot up after a second: lost until it ends, with a thread in its place', async () => {
+describe('a thread that cannot be terminated', () => {
+  it('is replaced after a second, and its slot counts as lost until it exits', async () => {
     const changes: string[] = []
     const recovered = gate()
     const lost = new LostSlots((slot, change) => {
@@ -112,14 +112,14 @@ describe('F7 a thread that cannot be ended', () => {
     expect(changes.slice(1)).toEqual(['recovered mail/01 thread 0 0'])
   })
 
-  it('is one in a read that nobody answers, too', async () => {
+  it('also loses its slot when it is blocked in a read that never returns', async () => {
     const back = gate()
     const lost = new LostSlots((_slot, change) => {
       if (change === 'recovered') back.open()
     })
     const pool = await opened({}, { lost, threads: 1 })
     let path = ''
-    // Killed after it has opened the file and before it reads, a thread can be ended: then it is tried again.
+    // A thread that is killed between opening the file and reading it does exit, so the test tries again.
     for (let round = 0; round < 3 && lost.count === 0; round += 1) {
       path = join(folder, `fifo${round}`)
       execFileSync('mkfifo', [path])
@@ -127,7 +127,7 @@ describe('F7 a thread that cannot be ended', () => {
       const reading = task({ act: 'readsFifo', path }, { isolation: pool.isolation, onStart: () => started.open() })
       const run = pool.actor.run(reading, recorder().services)
       await within(started.passed, 'the handler begins')
-      // Opening for writing is refused as long as nobody reads.
+      // Opening the FIFO for writing fails until it has a reader.
       await eventually(() => isRead(path), 'the handler reads')
       run.kill()
       await run.outcome
@@ -139,7 +139,7 @@ describe('F7 a thread that cannot be ended', () => {
 })
 
 describe('a process', () => {
-  it('F7 is killed in a native call, with all that its handler has started', async () => {
+  it('is killed during a native call, together with the programs that its handler started', async () => {
     const pool = await opened({ isolation: 'process' })
     const file = join(folder, 'pid')
     const run = pool.run({ act: 'sleeps', seconds: 60, file })
@@ -156,7 +156,7 @@ describe('a process', () => {
       { act: 'fillsArray' },
       'it ran out of memory (SIGABRT); maxHeapMb is 64',
     ],
-  ])('%s is the end of one attempt', async (_name, input, words) => {
+  ])('%s fails only one attempt', async (_name, input, words) => {
     const pool = await opened({ isolation: 'process', maxHeapMb: 64 })
     const beside = await begun(pool, { act: 'looksAtSignalLate' })
     expect(failure(await pool.run(input).outcome)).toEqual({
@@ -168,14 +168,14 @@ describe('a process', () => {
     expect(output(await pool.act('echo', { value: 1 }))).toBe(1)
   })
 
-  it('that a handler cuts off and keeps busy is ended, and its attempt fails', async () => {
+  it('is killed when a handler disconnects it and keeps it busy, and the attempt fails', async () => {
     const pool = await opened({ isolation: 'process' })
     const { kind, message } = failure(await within(pool.act('cutsItselfOff'), 'the attempt ends'))
     expect([kind, message]).toEqual(['crashed', 'the handler process died: it was ended by SIGKILL'])
     expect(output(await pool.act('echo', { value: 1 }))).toBe(1)
   })
 
-  /** Resolves with the outcome of a handler that has started a program, and the program. */
+  /** Runs a handler that starts a program, and resolves with its outcome and the program's PID. */
   async function started(pool: TestPool, how: object = {}): Promise<{ outcome: ThreadOutcome; program: number }> {
     let program = 0
     const { services, seen } = recorder({
@@ -189,14 +189,14 @@ describe('a process', () => {
     return { outcome, program }
   }
 
-  it.each([0, 1])('F10 that exits with %i takes along what its handler has started', async (exitCode) => {
+  it.each([0, 1])('that exits with %i also ends the programs that its handler started', async (exitCode) => {
     const pool = await opened({ isolation: 'process' })
     const { outcome, program } = await started(pool, { exitCode })
     expect(failure(outcome).message).toBe(`the handler process died: it exited with code ${exitCode}`)
     await eventually(() => areGone([program]), 'the program is gone')
   })
 
-  it('F10 keeps what its handler has started through further jobs, and takes it along when the pool stops', async () => {
+  it('keeps the programs that its handler started across jobs, and ends them when the pool stops', async () => {
     const pool = await opened({ isolation: 'process' }, { threads: 1 })
     const { outcome, program } = await started(pool)
     expect(output(await pool.act('thread'))).toBe(output(outcome))
@@ -208,13 +208,13 @@ describe('a process', () => {
   it.each([
     ['has idled', { idleTimeout: 50 }],
     ['has had its number of jobs', { maxJobsPerThread: 1 }],
-  ])('F10 takes along what its handler has started when it %s', async (_when, options) => {
+  ])('ends the programs that its handler started when it %s', async (_when, options) => {
     const pool = await opened({ isolation: 'process', ...options })
     const { program } = await started(pool)
     await eventually(() => areGone([program]), 'the program is gone')
   })
 
-  it('F10 is gone when it has exited, also where a program has its channel and lives on', async () => {
+  it('counts as gone after it exits, even if a surviving program has inherited its channel', async () => {
     const pool = await opened({ isolation: 'process' }, { threads: 1 })
     const { outcome, program } = await started(pool, { isDetached: true, lendsChannel: true, exitCode: 3 })
     expect(failure(outcome).message).toBe('the handler process died: it exited with code 3')
@@ -222,14 +222,14 @@ describe('a process', () => {
     expect(output(await pool.act('echo', { value: 1 }))).toBe(1)
   })
 
-  it('F6 hears of jobs and answers also after a handler has removed all listeners', async () => {
+  it('still receives jobs and replies after a handler has removed all listeners', async () => {
     const pool = await opened({ isolation: 'process' }, { threads: 1 })
     const place = output(await within(pool.act('removesAllListeners'), 'the attempt ends'))
     expect(output(await within(pool.act('thread'), 'the next job runs'))).toBe(place)
     expect(pool.idleCrashes).toEqual([])
   })
 
-  it('F6 that does not take its next job is killed, and then the job begins in a fresh one', async () => {
+  it('is killed if it does not take its next job, which then starts in a fresh process', async () => {
     const late: (() => void)[] = []
     const timers: PoolOptions['timers'] = {
       ...systemTimers,
@@ -250,13 +250,13 @@ describe('a process', () => {
     expect(pidOf(place)).not.toBe(busy)
   })
 
-  it('F5 that ends between two jobs costs the second nothing', async () => {
+  it('that exits between two jobs does not fail the second job', async () => {
     const pool = await opened({ isolation: 'process' }, { threads: 1 })
     const [first, second] = await Promise.all([pool.act('leavesAnExit'), pool.act('thread')])
     expect(output(second)).not.toBe(output(first))
   })
 
-  it('F5 that dies as it starts fails its attempt, and is not replaced for ever', async () => {
+  it('that dies at startup fails its attempt instead of being replaced endlessly', async () => {
     const pool = await opened({ isolation: 'process' }, { threads: 1 })
     process.env.NODE_OPTIONS = `--require ${join(folder, 'missing.cjs')}`
     try {
@@ -269,7 +269,7 @@ describe('a process', () => {
     expect(output(await pool.act('echo', { value: 1 }))).toBe(1)
   })
 
-  it('S17 sees no address of a store, and no flag but its limits', async () => {
+  it('sees no store URL, and no Node flags except its limits', async () => {
     process.env.HOLDFAST_URL = 'memory:'
     try {
       const pool = await opened({ isolation: 'process', maxHeapMb: 64, maxYoungHeapMb: 12, stackMb: 2 })
@@ -282,7 +282,7 @@ describe('a process', () => {
   })
 })
 
-it.each(KINDS)('S17 what a handler in a %s writes is passed on up to a limit, anew for each attempt', (isolation) => {
+it.each(KINDS)('forwards the output of a handler in a %s up to a limit per attempt', (isolation) => {
   const built = (file: string): string => JSON.stringify(pathToFileURL(join(dist, 'src', file)).href)
   const script = join(folder, 'main.mjs')
   writeFileSync(
@@ -309,7 +309,7 @@ it.each(KINDS)('S17 what a handler in a %s writes is passed on up to a limit, an
   expect(stdout.length + stderr.length).toBeLessThan(66 * 1024)
 })
 
-it.each(KINDS)('a %s has source maps when its worker has', async (isolation) => {
+it.each(KINDS)('a %s has source maps enabled if its worker does', async (isolation) => {
   const before = process.sourceMapsEnabled
   process.setSourceMapsEnabled(true)
   try {
@@ -320,7 +320,7 @@ it.each(KINDS)('a %s has source maps when its worker has', async (isolation) => 
   }
 })
 
-it('S17 a thread has the limits that it was given', async () => {
+it('a thread has the configured resource limits', async () => {
   const pool = await opened({ maxHeapMb: 64, maxYoungHeapMb: 12, stackMb: 2 })
   const { threads, flags } = output(await pool.act('limits')) as { threads: object; flags: string[] }
   expect(threads).toMatchObject({ maxOldGenerationSizeMb: 64, maxYoungGenerationSizeMb: 12, stackSizeMb: 2 })
@@ -328,11 +328,11 @@ it('S17 a thread has the limits that it was given', async () => {
 })
 
 describe.each(KINDS)('the %ss of a pool', (isolation) => {
-  it('are replaced after their number of jobs, and never fewer run than there are slots', async () => {
+  it('are replaced after maxJobsPerThread jobs without reducing capacity', async () => {
     const pool = await opened({ isolation, maxJobsPerThread: 3 })
     const jobs = new Map<string, number>()
     for (let round = 0; round < 6; round += 1) {
-      // Both are in their handlers at the same time, or the second would never begin.
+      // Both handlers must be running at the same time, or the second would never start.
       const pair = await Promise.all([begun(pool, { act: 'together' }), begun(pool, { act: 'together' })])
       for (const { run, place } of pair) {
         expect(output(await run.outcome)).toBe(place)
@@ -345,13 +345,13 @@ describe.each(KINDS)('the %ss of a pool', (isolation) => {
     expect(pool.idleCrashes).toEqual([])
   })
 
-  it('one job each is possible', async () => {
+  it('can be limited to one job each', async () => {
     const pool = await opened({ isolation, maxJobsPerThread: 1 })
     const places = await Promise.all(Array.from({ length: 6 }, () => pool.act('thread')))
     expect(new Set(places.map(output)).size).toBe(6)
   })
 
-  it('C133 end when they have idled for their time, all of them, and come back with work', async () => {
+  it('all exit after their idle timeout, and restart when there is work', async () => {
     const pool = await opened({ isolation, idleTimeout: 50 }, { threads: 3 })
     for (let cycle = 0; cycle < 2; cycle += 1) {
       const burst = await Promise.all(Array.from({ length: 6 }, (_, value) => pool.act('echo', { value })))
@@ -361,7 +361,7 @@ describe.each(KINDS)('the %ss of a pool', (isolation) => {
     await pool.actor.stop()
   })
 
-  it('123 become more and fewer while they work', async () => {
+  it('can be resized while they are working', async () => {
     const pool = await opened({ isolation }, { threads: 1 })
     const first = await begun(pool, { act: 'untilToldOrAborted' })
     const second = begun(pool, { act: 'untilToldOrAborted' })
@@ -379,7 +379,7 @@ describe.each(KINDS)('the %ss of a pool', (isolation) => {
     expect(output(await within(third.outcome, 'the third has the slot'))).toBe(3)
   })
 
-  it('C125 one that exits fails now, and the pool is back to its size', async () => {
+  it('fail the attempt immediately when one exits, and are restored to their number', async () => {
     const pool = await opened({ isolation })
     const size = pool.actor.size
     const beside = [pool.act('echo', { value: 1 }), pool.act('echo', { value: 2 })]
@@ -393,7 +393,7 @@ describe.each(KINDS)('the %ss of a pool', (isolation) => {
   })
 })
 
-it('options that are out of their limits are refused by name', async () => {
+it('rejects isolation options that are unknown or out of range', async () => {
   const wrong: [object, string][] = [
     [{ isolation: 'vm' }, 'INVALID_ARGUMENT'],
     [{ maxHeapMb: 7 }, 'INVALID_ARGUMENT'],

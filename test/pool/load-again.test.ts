@@ -1,4 +1,7 @@
-/** A module that does not load in a thread or process that came later: another one is tried, then its jobs wait, uncharged. A4. */
+/**
+ * Tests a module that fails to load in a replacement thread or process. The pool tries another one, and after that the
+ * jobs wait without using attempts.
+ */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -18,7 +21,7 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-/** A module that throws while it loads for as many times as its file says. */
+/** Creates a module that throws while loading, as many times as its counter file says. */
 function moduleThatFails() {
   const count = join(folder, 'count')
   const path = join(folder, 'handler.mjs')
@@ -43,7 +46,7 @@ export default (input) => {
 const task = defineJob<string>('task')
 
 it.each(['thread', 'process'] as const)(
-  'one import that fails after a %s has died costs no job an attempt',
+  'one failed import after a %s has died does not use an attempt of any job',
   async (kind) => {
     const module = moduleThatFails()
     await hf.worker({ handlers: [inThread(task, module.url, { isolation: kind })], concurrency: 1 })
@@ -58,7 +61,7 @@ it.each(['thread', 'process'] as const)(
 )
 
 it.each(['thread', 'process'] as const)(
-  'while no %s can load the module its jobs wait uncharged, others run, and health() says why',
+  'while no %s can load the module, its jobs wait without using attempts, other jobs run, and health() reports why',
   async (kind) => {
     const module = moduleThatFails()
     const other = defineJob<string>('other')

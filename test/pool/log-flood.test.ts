@@ -1,8 +1,11 @@
-/** Threads that say more than anybody can take: what reaches the main thread, and that nothing is lost without a word. */
+/**
+ * Tests threads that log faster than the main thread can consume: which lines arrive, and that dropped lines are
+ * reported.
+ */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { failure, output, type Recorded, recorder, TestPool } from '../support/thread-pool.ts'
 
-/** What a thread may have under way and hold at its end. */
+/** The number of lines that a thread buffers and sends at the end of its attempt. */
 const NEWEST = 1_000
 const LINES = 400_000
 
@@ -22,7 +25,7 @@ const leftOut = (logs: Recorded['logs']): number =>
   logs.reduce((sum, { fields }) => sum + ('left_out' in fields ? (fields.left_out as number) : 0), 0)
 
 describe.each(['logsWithoutPause', 'logsInPortions'])('a handler that %s', (act) => {
-  it('has its newest lines taken in order, and those that were left out counted', async () => {
+  it('delivers its newest lines in order and reports how many were dropped', async () => {
     const { services, seen } = recorder()
     expect(output(await pool.act(act, { lines: LINES }, services))).toBeUndefined()
     const lines = numbers(seen.logs)
@@ -35,7 +38,7 @@ describe.each(['logsWithoutPause', 'logsInPortions'])('a handler that %s', (act)
   })
 })
 
-it('a burst is taken whole while its handler waits', async () => {
+it('delivers a whole burst of lines while the handler waits', async () => {
   let done = (): void => undefined
   const allTaken = new Promise<void>((resolve) => {
     done = resolve
@@ -52,13 +55,13 @@ it('a burst is taken whole while its handler waits', async () => {
   expect(taken).toEqual(Array.from({ length: 1_400 }, (_, line) => ({ line })))
 })
 
-it('a thread that exits has said all that it held', async () => {
+it('flushes the buffered lines when a thread exits', async () => {
   const { services, seen } = recorder()
   expect(failure(await pool.act('logsThenExits', { lines: 1_200 }, services))).toMatchObject({ code: 'PANIC' })
   const said = Array.from({ length: 1_200 }, (_, line) => `line ${line}`)
   expect(seen.logs.map(({ message }) => message)).toEqual([...said, 'last words'])
 })
 
-it('messages of its own to the main thread go through the limit of the thread', async () => {
+it('applies the message limit to what a handler posts to parentPort', async () => {
   expect(output(await pool.act('howItPosts'))).toBe('capped')
 })

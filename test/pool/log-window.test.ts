@@ -1,4 +1,4 @@
-/** The lines of one thread on their way by themselves: what is sent, held and left out, without a thread. */
+/** Tests the flow control for log lines without a thread: which lines are sent, buffered and dropped. */
 import { beforeEach, expect, it } from 'vitest'
 import { type Line, LogWindow } from '#dist/workers/log-window.js'
 import { capMessages } from '#dist/workers/output-cap.js'
@@ -21,7 +21,7 @@ function write(count: number, size = 10): void {
 
 const shown = (lines: readonly Line[]): unknown[] => lines.map(({ fields }) => fields.line ?? fields)
 
-it('sends at once, and no more than the window until some are taken', () => {
+it('sends lines immediately until the window is full, and resumes when some are consumed', () => {
   write(700)
   expect(sent).toHaveLength(WINDOW)
   Atomics.add(taken, 0, 100)
@@ -32,7 +32,7 @@ it('sends at once, and no more than the window until some are taken', () => {
   expect(sent).toHaveLength(701)
 })
 
-it('holds the newest thousand, and says in their place how many were left out', () => {
+it('buffers the newest 1,000 lines and reports how many were dropped', () => {
   write(10_000)
   window.flush()
   const [note, first] = sent.slice(WINDOW)
@@ -40,7 +40,7 @@ it('holds the newest thousand, and says in their place how many were left out', 
   expect([first?.fields.line, sent.at(-1)?.fields.line, sent.length]).toEqual([9_000, 9_999, WINDOW + 1 + 1_000])
 })
 
-it('holds a megabyte at most', () => {
+it('buffers at most one megabyte', () => {
   write(WINDOW)
   write(900, 30_000)
   window.flush()
@@ -48,9 +48,9 @@ it('holds a megabyte at most', () => {
   expect(sent.at(-1)?.fields).toEqual({ line: 899 })
 })
 
-it('goes on when the counts have gone round', () => {
+it('keeps working when the counters wrap around', () => {
   const rounds = 2 ** 31 - 50
-  // As after so many lines, all of them taken.
+  // Simulates that this many lines were sent and consumed.
   Reflect.set(taken, 0, rounds)
   window = new LogWindow(taken, (line) => sent.push(line))
   write(100)
@@ -61,7 +61,7 @@ it('goes on when the counts have gone round', () => {
   expect(sent).toHaveLength(100 + WINDOW)
 })
 
-it('a handler has a thousand messages of its own to the main thread', () => {
+it('limits a handler to 1,000 messages on parentPort', () => {
   const posted: unknown[] = []
   const port = { postMessage: (message: unknown) => void posted.push(message) }
   capMessages(port as never)

@@ -1,5 +1,6 @@
 /**
- * A thread's line to the main thread by itself: aborts that overtake their task, which a whole pool meets only by chance.
+ * Tests `MainChannel` on its own, mainly with aborts that arrive before their task. In a real pool that happens only by
+ * chance.
  */
 import { MessageChannel } from 'node:worker_threads'
 import { afterEach, beforeEach, expect, it } from 'vitest'
@@ -18,7 +19,7 @@ afterEach(() => {
   channel.port2.close()
 })
 
-/** Answers the call of a scope, so that everything posted before has been received once this resolves. */
+/** Completes one round trip, so that all messages posted earlier have been received when it resolves. */
 async function received(): Promise<void> {
   const scope = link.begin(0, null)
   let fence = 0
@@ -32,7 +33,7 @@ async function received(): Promise<void> {
   link.end(scope)
 }
 
-it('keeps an abort that comes before its task, for that task alone', async () => {
+it('remembers an abort that arrives before its task, and applies it only to that task', async () => {
   channel.port2.postMessage({ type: 'abort', task: 5, reason: { code: 'TIMEOUT', message: 'too long' } })
   await received()
   expect(link.begin(4, null).signal.aborted).toBe(false)
@@ -41,7 +42,7 @@ it('keeps an abort that comes before its task, for that task alone', async () =>
   expect(signal.reason).toMatchObject({ name: 'HoldfastError', code: 'TIMEOUT', message: 'too long' })
 })
 
-it('forgets such an abort when told to', async () => {
+it('discards an early abort on a forget message', async () => {
   channel.port2.postMessage({ type: 'abort', task: 5, reason: { code: 'TIMEOUT', message: 'too long' } })
   channel.port2.postMessage({ type: 'forget', task: 5 })
   await received()

@@ -1,4 +1,4 @@
-/** What a host does with a run that it can give to nobody. */
+/** Tests how a module host handles a run when no thread or process can be created. */
 import { expect, test } from 'vitest'
 import { LostSlots } from '#dist/src/actors/pool/lost-slots.js'
 import { ModuleTrouble } from '#dist/src/actors/pool/module-failures.js'
@@ -7,7 +7,7 @@ import type { PoolRun } from '#dist/src/actors/pool/thread-run.js'
 import { systemTimers } from '#dist/src/core/clock.js'
 import { behaviour, recorder, task } from '../support/thread-pool.ts'
 
-/** Makes one thread and then no more. */
+/** A host that can create only one thread. */
 class Exhausted extends ModuleHost {
   readonly sent: PoolRun[] = []
   readonly size = 1
@@ -39,7 +39,7 @@ class Exhausted extends ModuleHost {
   }
 }
 
-test('a run that no thread or process can be made for crashes, and its slot is free again', async () => {
+test('crashes a run for which no thread or process can be created, and frees its slot', async () => {
   const { isolation } = task(null)
   const { services } = recorder()
   const host = new Exhausted({

@@ -1,4 +1,4 @@
-/** Which files a handler module may be: by their ending, by the kind of their package, by how they are named, wherever they lie. */
+/** Tests which files can be handler modules, by file extension, package type, form of the path and location. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
@@ -20,7 +20,7 @@ const TYPED = 'export default (n: number): number => n + 1'
 const COMMON_TYPED = 'module.exports = (n: number): number => n + 1'
 const COMPILED = `Object.defineProperty(exports, '__esModule', { value: true }); exports.default = (n) => n + 1`
 
-/** The kind of the package, the file, its text. */
+/** Each row has the package type, the file name and the source text. */
 const JAVASCRIPT = [
   ...['module', 'commonjs', ''].flatMap((type) => [
     [type, 'es.mjs', ES],
@@ -32,7 +32,7 @@ const JAVASCRIPT = [
   ['commonjs', 'common.js', COMMON],
   ['', 'common.js', COMMON],
 ] as const
-/** What Node itself takes for the other kind. */
+/** Files that Node loads with the other module system. */
 const MISTAKEN = [
   ['module', 'common.js', COMMON, 'ReferenceError'],
   [
@@ -79,22 +79,22 @@ describe.each(['thread', 'process'] as const)('a handler module in a %s', (kind)
     return found
   }
 
-  it('C129 is ES or CommonJS, by whatever ending and in a package of whatever type', async () => {
+  it('can be ESM or CommonJS, with any extension and in a package of any type', async () => {
     expect(await outputs(JAVASCRIPT.map(write))).toEqual(JAVASCRIPT.map(() => 2))
   })
 
-  it.each(MISTAKEN)('C129 in a package of type %s is not %s as %s', async (type, file, text, problem) => {
+  it.each(MISTAKEN)('fails to load in a package of type %s as %s with the source %s', async (type, file, text, problem) => {
     await expect(poolOf([write([type, file, text])]).start()).rejects.toMatchObject({
       code: 'HANDLER_MODULE_INVALID',
       message: expect.stringContaining(`type ${type}/${file}: it does not load: ${problem}`),
     })
   })
 
-  it('C129 is CommonJS compiled from ES syntax, setup() included', async () => {
+  it('can be CommonJS compiled from ES syntax, including setup()', async () => {
     expect(await outputs([handlerUrl('common-js.cjs')])).toEqual(['made by setup'])
   })
 
-  it('C129 is TypeScript where this Node strips types, and is refused by its path where it does not', async () => {
+  it('can be TypeScript if Node strips types, and is otherwise rejected with its path', async () => {
     const modules = TYPESCRIPT.map(write)
     if (Reflect.get(process.features, 'typescript') === 'strip') {
       expect(await outputs(modules)).toEqual(modules.map(() => 2))
@@ -110,7 +110,7 @@ describe.each(['thread', 'process'] as const)('a handler module in a %s', (kind)
     }
   })
 
-  it('is TypeScript of any kind where the project has tsx, also by the name that it has when it is built', async () => {
+  it('can be any TypeScript if the project has tsx, also under the name of its compiled file', async () => {
     const tsx = join(folder, 'type tsx/node_modules/tsx')
     mkdirSync(tsx, { recursive: true })
     writeFileSync(join(tsx, 'package.json'), '{"exports":{"./esm/api":{"import":"./api.mjs","require":"./api.cjs"}}}')
@@ -128,27 +128,27 @@ describe.each(['thread', 'process'] as const)('a handler module in a %s', (kind)
   })
 })
 
-describe('a handler module is named', () => {
+describe('the location of a handler module', () => {
   const url = write(['module', 'es.js', ES])
   const contract = defineJob('test')
 
-  it('C129 by a URL, which a file makes from its own', () => {
+  it('can be a URL relative to the calling file', () => {
     expect(inThread(contract, new URL('./es.js', url)).module.href).toBe(url.href)
     expect(inThread(contract, new URL(url.href)).module.href).toBe(url.href)
   })
 
-  it('C129 by such a URL as text, and by an absolute path, as require.resolve gives it', () => {
+  it('can be a URL string, or an absolute path from require.resolve', () => {
     expect(inThread(contract, url.href).module.href).toBe(url.href)
     expect(inThread(contract, createRequire(url).resolve('./es.js')).module.href).toBe(url.href)
   })
 
   it.each([
-    // Read against the working directory it would be another file than the one that the caller means.
+    // A relative path would resolve against the working directory, which is not what the caller means.
     ['a relative path', './es.js'],
     ['a relative path as a URL', 'file:./es.js'],
     ['the URL of a page', new URL('https://example.org/es.js')],
     ['nothing', undefined],
-  ])('C129 not by %s', (_what, module) => {
+  ])('cannot be %s', (_what, module) => {
     expect(() => inThread(contract, module as never)).toThrow(
       expect.objectContaining({
         code: 'HANDLER_MODULE_INVALID',

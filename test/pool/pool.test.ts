@@ -1,6 +1,4 @@
-/**
- * Handlers in threads and in processes: outcomes, isolation of every way a thread can die, aborts and kills. Each test awaits outcomes.
- */
+/** Tests handlers in threads and processes: outcomes, isolation from every kind of crash, aborts and kills. */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import type { ThreadRun } from '#dist/src/actors/pool/thread-run.js'
 import { failure, output, recorder, TestPool, task } from '../support/thread-pool.ts'
@@ -15,14 +13,14 @@ describe.each(['thread', 'process'] as const)('a %s', (isolation) => {
 
   afterAll(() => pool.actor.stop())
 
-  /** Whatever a test did, both threads must serve on. */
+  /** Both threads must still work after every test. */
   afterEach(async () => {
     const outcomes = await Promise.all(Array.from({ length: 4 }, (_, n) => pool.act('echo', { value: n })))
     expect(outcomes.map(output)).toEqual([0, 1, 2, 3])
   })
 
-  describe('a handler that ends by itself', () => {
-    it('gives its output back, rich values included', async () => {
+  describe('a handler that finishes by itself', () => {
+    it('returns its output, including non-JSON values', async () => {
       expect(output(await pool.act('echo', { value: { a: [1, 'two', null] } }))).toEqual({ a: [1, 'two', null] })
       expect(output(await pool.act('echo'))).toBeUndefined()
       const rich = output(await pool.act('returnsRich'))
@@ -56,13 +54,13 @@ describe.each(['thread', 'process'] as const)('a %s', (isolation) => {
       })
     })
 
-    it('has the context that setup() made, once a thread', async () => {
+    it('gets the context from setup(), which runs once per thread', async () => {
       const outcomes = await Promise.all(Array.from({ length: 20 }, () => pool.act('context')))
       const seen = outcomes.map((outcome) => output(outcome) as { setupThread: number; thread: number; setups: number })
       expect(seen.every((one) => one.setupThread === one.thread && one.setups === 1)).toBe(true)
     })
 
-    it('fails with what it threw, code, name and cause kept', async () => {
+    it('fails with the thrown error, including its code, name and cause', async () => {
       const outcome = await pool.act('throws', { message: 'broken' })
       expect(outcome).toMatchObject({
         kind: 'failed',
@@ -77,7 +75,7 @@ describe.each(['thread', 'process'] as const)('a %s', (isolation) => {
       expect(await pool.act('retryAfter')).toMatchObject({ kind: 'failed', failure: { retryAfterMs: 30_000 } })
     })
 
-    it('gives what can be kept of an output that cannot leave the thread, and says what is missing; the thread lives', async () => {
+    it('returns the serializable part of an output, reports the omitted part, and keeps the thread alive', async () => {
       const before = output(await pool.act('thread'))
       for (const [act, why] of [
         ['returnsFunction', 'output.list[1].callback: a function'],
@@ -98,14 +96,14 @@ describe.each(['thread', 'process'] as const)('a %s', (isolation) => {
       expect(after.map(output)).toContain(before)
     })
 
-    it('is read once, so that a getter which gives something else the next time does no harm', async () => {
+    it('has its output read only once, so a getter that changes its value does no harm', async () => {
       const before = output(await pool.act('thread'))
       expect(output(await pool.act('returnsFlip'))).toEqual({ flips: 'first' })
       const after = await Promise.all([pool.act('thread'), pool.act('thread')])
       expect(after.map(output)).toContain(before)
     })
 
-    it('reads an input that comes as stored text, and fails with BAD_PAYLOAD when that is damaged', async () => {
+    it('parses an input sent as stored text, and fails with BAD_PAYLOAD if the text is corrupt', async () => {
       const run = (text: string) =>
         pool.actor.run(task(text, { isEncoded: true, isolation: pool.isolation }), recorder().services).outcome
       expect(output(await run('{"act":"echo","value":[1]}'))).toEqual([1])
@@ -130,7 +128,7 @@ describe.each(['thread', 'process'] as const)('a %s', (isolation) => {
       ['an unhandled rejection', { act: 'rejects' }, 'nobody caught this'],
     ] as const
 
-    it.each(deaths)('%s crashes that attempt alone', async (_name, input, words) => {
+    it.each(deaths)('%s crashes only that attempt', async (_name, input, words) => {
       const dying = pool.run(input)
       const others = Array.from({ length: 20 }, (_, n) => pool.act('echo', { value: n }))
       const { kind, code, message } = failure(await dying.outcome)
@@ -139,7 +137,7 @@ describe.each(['thread', 'process'] as const)('a %s', (isolation) => {
       expect((await Promise.all(others)).map(output)).toEqual(Array.from({ length: 20 }, (_, n) => n))
     })
 
-    it('does not touch what runs or waits beside it, even when all threads die at once', async () => {
+    it('does not affect other running or queued attempts, even when all threads die at once', async () => {
       const dying = Array.from({ length: 6 }, () => pool.act('exit', { code: 1 }))
       const others = Array.from({ length: 10 }, (_, n) => pool.act('echo', { value: n }))
       const crashes = (await Promise.all(dying)).map(failure)
@@ -147,14 +145,14 @@ describe.each(['thread', 'process'] as const)('a %s', (isolation) => {
       expect((await Promise.all(others)).map(output)).toEqual(Array.from({ length: 10 }, (_, n) => n))
     })
 
-    it('is replaced with no attempt harmed when a left-over timer ends it between attempts', async () => {
+    it('is replaced without failing an attempt when a leftover timer crashes it between attempts', async () => {
       const crash = pool.nextIdleCrash()
       expect(output(await pool.act('leavesTimer'))).toBeUndefined()
       await crash
       expect(String(pool.idleCrashes.at(-1))).toContain('thrown after the end')
     })
 
-    it('out of memory is a crash that says so, and the limit', async () => {
+    it('reports running out of memory as a crash that names the heap limit', async () => {
       const small = new TestPool({}, { isolation, maxHeapMb: 24 })
       await small.actor.start()
       try {
@@ -186,7 +184,7 @@ describe.each(['thread', 'process'] as const)('a %s', (isolation) => {
       })
     })
 
-    it('ends a handler that awaits for ever', async () => {
+    it('ends a handler that awaits forever', async () => {
       const { services, seen } = recorder()
       const waiting = pool.run({ act: 'untilAborted' }, services)
       waiting.kill()
@@ -195,7 +193,7 @@ describe.each(['thread', 'process'] as const)('a %s', (isolation) => {
       expect(seen.logs.length).toBeLessThanOrEqual(1)
     })
 
-    it('takes an attempt that waits for a thread out of the queue without ending a thread', async () => {
+    it('removes a queued attempt without terminating a thread', async () => {
       const busy = [pool.run({ act: 'awaitsForever' }), pool.run({ act: 'awaitsForever' })]
       const { services, seen } = recorder()
       const queued = pool.run({ act: 'progress', value: 'never' }, services)
@@ -209,7 +207,7 @@ describe.each(['thread', 'process'] as const)('a %s', (isolation) => {
   })
 
   describe('abort', () => {
-    it('fires the signal with a HoldfastError of the code', async () => {
+    it('fires the signal with a HoldfastError that has the given code', async () => {
       const run = await new Promise<ThreadRun>((resolve) => {
         const { services } = recorder({ log: () => resolve(started) })
         const started = pool.run({ act: 'untilAborted' }, services)
@@ -223,7 +221,7 @@ describe.each(['thread', 'process'] as const)('a %s', (isolation) => {
       })
     })
 
-    it('shows as aborted when it came before the signal was looked at', async () => {
+    it('is visible on a signal that the handler first reads after the abort', async () => {
       const { services } = recorder({
         progress: async () => running.abort({ code: 'JOB_CANCELLED', message: 'cancelled' }),
       })
@@ -231,7 +229,7 @@ describe.each(['thread', 'process'] as const)('a %s', (isolation) => {
       expect(output(await running.outcome)).toEqual({ aborted: true, code: 'JOB_CANCELLED' })
     })
 
-    it('ends an attempt that waits for a thread at once, and its handler never begins', async () => {
+    it('ends a queued attempt immediately, without starting its handler', async () => {
       const busy = [pool.run({ act: 'awaitsForever' }), pool.run({ act: 'awaitsForever' })]
       const { services, seen } = recorder()
       const queued = pool.run({ act: 'progress', value: 'never' }, services)
@@ -243,12 +241,12 @@ describe.each(['thread', 'process'] as const)('a %s', (isolation) => {
       expect(seen.progress).toEqual([])
     })
 
-    it('reaches an attempt that was sent a moment ago, and no other', async () => {
+    it('reaches an attempt that has just been sent, and no other attempt', async () => {
       const run = pool.run({ act: 'untilAborted' })
       const other = pool.run({ act: 'looksAtSignalLate' })
       run.abort({ code: 'LEASE_LOST', message: 'lost' })
       const outcome = await run.outcome
-      // Whether its handler had begun by then or not.
+      // The handler may or may not have started by then.
       const heard = outcome.kind === 'succeeded' ? outcome.output : failure(outcome)
       expect(heard).toMatchObject({ code: 'LEASE_LOST', message: 'lost' })
       expect(output(await other.outcome)).toEqual({ aborted: false, code: undefined })

@@ -1,5 +1,6 @@
 /**
- * What a handler's `ctx` does in a thread, as the main thread's services see it, and that nothing else gets through.
+ * Tests the `ctx` calls of a handler in a thread as the main thread's services receive them, and that no other messages
+ * get through.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { HoldfastError } from '#dist/src/core/errors.js'
@@ -16,7 +17,7 @@ describe.each(['thread', 'process'] as const)('in a %s', (isolation) => {
   afterAll(() => pool.actor.stop())
 
   describe('the start of a handler', () => {
-    it('is told when asked for, before anything that the handler does', async () => {
+    it('is reported on request, before any call of the handler', async () => {
       const events: string[] = []
       const { services } = recorder({
         async progress() {
@@ -60,7 +61,7 @@ describe.each(['thread', 'process'] as const)('in a %s', (isolation) => {
       })
     })
 
-    it('of a rejected promise that nobody awaits does not end the thread', async () => {
+    it('does not end the thread when its promise rejects and is never awaited', async () => {
       const { services } = recorder({ progress: () => Promise.reject(new HoldfastError('LEASE_LOST', 'gone')) })
       const before = output(await pool.act('thread'))
       expect(output(await pool.act('dropsPromises', {}, services))).toBeUndefined()
@@ -69,7 +70,7 @@ describe.each(['thread', 'process'] as const)('in a %s', (isolation) => {
   })
 
   describe('enqueue', () => {
-    it('C135 by type sends the options as they are', async () => {
+    it('sends the options unchanged for a type name', async () => {
       const { services, seen } = recorder()
       const call = { type: 'child', input: { a: 1 }, options: { priority: 5 } }
       expect(output(await pool.act('enqueue', call, services))).toEqual({ id: 'default/1', deduplicated: false })
@@ -78,7 +79,7 @@ describe.each(['thread', 'process'] as const)('in a %s', (isolation) => {
       ])
     })
 
-    it('by contract checks the input in the thread and sends what the contract sets', async () => {
+    it('validates the input in the thread and sends the settings of a job definition', async () => {
       const { services, seen } = recorder()
       const refused = output(await pool.act('enqueueContract', { input: { n: 'one' } }, services))
       expect(refused).toEqual({
@@ -94,7 +95,7 @@ describe.each(['thread', 'process'] as const)('in a %s', (isolation) => {
     })
   })
 
-  describe('calls that a handler makes last and does not await', () => {
+  describe('unawaited calls at the end of a handler', () => {
     it('reach their services before the outcome is known', async () => {
       const { services, seen } = recorder()
       expect(output(await pool.act('enqueuesLast', {}, services))).toBeUndefined()
@@ -104,7 +105,7 @@ describe.each(['thread', 'process'] as const)('in a %s', (isolation) => {
   })
 
   describe('log', () => {
-    it('C134 of many attempts at once comes whole and in order, and adds no listener to anything', async () => {
+    it('delivers all lines of concurrent attempts in order, without leaking listeners', async () => {
       const warnings: string[] = []
       const onWarning = (warning: Error): void => void warnings.push(warning.name)
       process.on('warning', onWarning)
@@ -119,7 +120,7 @@ describe.each(['thread', 'process'] as const)('in a %s', (isolation) => {
       expect(warnings).toEqual([])
     })
 
-    it('keeps every line in order, also the last ones before the outcome and before a death', async () => {
+    it('keeps every line in order, including the last ones before the outcome or a crash', async () => {
       const { services, seen } = recorder()
       expect(output(await pool.act('logs', { lines: 300 }, services))).toBeUndefined()
       expect(seen.logs).toHaveLength(303)
@@ -136,14 +137,14 @@ describe.each(['thread', 'process'] as const)('in a %s', (isolation) => {
       expect(dying.seen.logs).toEqual([{ level: 'fatal', fields: {}, message: 'last words' }])
     })
 
-    it('below the level that anybody wants does not leave', async () => {
+    it('does not send lines below the lowest enabled level', async () => {
       const { services, seen } = recorder()
       const quiet = task({ act: 'logsEveryLevel' }, { isolation: pool.isolation, logFrom: 3 })
       expect(output(await pool.actor.run(quiet, services).outcome)).toBeUndefined()
       expect(seen.logs.map(({ level }) => level)).toEqual(['warn', 'error', 'fatal'])
     })
 
-    it('of whatever a handler gives costs it nothing, and runs none of its code', async () => {
+    it("accepts any value without failing the handler or running the value's code", async () => {
       const { services, seen } = recorder()
       expect(output(await pool.act('logsHostile', {}, services))).toBe(0)
       expect(seen.logs).toMatchObject([
@@ -152,7 +153,7 @@ describe.each(['thread', 'process'] as const)('in a %s', (isolation) => {
       ])
     })
 
-    it('that throws on the main thread costs the line only', async () => {
+    it('drops only the line when the logger throws on the main thread', async () => {
       const { services } = recorder({
         log: () => {
           throw new Error('disk full')
@@ -163,7 +164,7 @@ describe.each(['thread', 'process'] as const)('in a %s', (isolation) => {
   })
 
   describe('a context whose attempt has ended', () => {
-    it('refuses calls with LEASE_LOST and drops logs', async () => {
+    it('rejects calls with LEASE_LOST and drops log lines', async () => {
       const first = recorder()
       const second = recorder()
       await pool.act('keeps', {}, first.services)
@@ -173,7 +174,7 @@ describe.each(['thread', 'process'] as const)('in a %s', (isolation) => {
   })
 
   describe('an abort', () => {
-    it('of an attempt whose thread is still starting ends it, and its handler never begins', async () => {
+    it('ends an attempt whose thread is still starting, without starting its handler', async () => {
       const killed = pool.run({ act: 'loops' })
       killed.kill()
       await killed.outcome
@@ -186,8 +187,8 @@ describe.each(['thread', 'process'] as const)('in a %s', (isolation) => {
     })
   })
 
-  describe('what a handler posts by other ways', () => {
-    it('is dropped, and the services of its own attempt work on', async () => {
+  describe('a message that a handler posts outside of ctx', () => {
+    it('is dropped, and the services of the attempt keep working', async () => {
       const { services, seen } = recorder()
       expect(output(await pool.act('forges', {}, services))).toBeUndefined()
       expect(seen).toEqual({ progress: ['after the forgeries'], enqueued: [], logs: [] })

@@ -1,5 +1,6 @@
 /**
- * Starting and stopping: modules are proved loadable before any claim, and nothing keeps the process alive afterwards.
+ * Tests starting and stopping the pool. All modules must load before the first claim, and nothing may keep the process
+ * alive after a stop.
  */
 import { spawnSync } from 'node:child_process'
 import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
@@ -45,7 +46,7 @@ describe.each(['thread', 'process'] as const)('the start of a %s', (kind) => {
     ['no-such-file.mjs', 'the file does not exist'],
   ] as const
 
-  it.each(broken)('C128 refuses %s by its path and what is wrong', async (name, problem) => {
+  it.each(broken)('rejects %s with its path and the problem', async (name, problem) => {
     const module = handlerUrl(name)
     const actor = poolOf([handlerUrl('noop.mjs'), module], { isolation: kind })
     const error = await actor.start().then(
@@ -58,7 +59,7 @@ describe.each(['thread', 'process'] as const)('the start of a %s', (kind) => {
     expect(failure(await after.outcome)).toMatchObject({ kind: 'failed', code: 'CLOSED' })
   })
 
-  it('F7 that blocks its loop in setup() hears of an abort before the handler would begin', async () => {
+  it('notices an abort before starting the handler, even if setup() blocked the event loop', async () => {
     const at = (name: string): string => join(folder, name)
     writeFileSync(
       at('blocks.mjs'),
@@ -92,7 +93,7 @@ describe.each(['thread', 'process'] as const)('the start of a %s', (kind) => {
     }
   })
 
-  it('F7 calls no handler after the deadline, though nobody has told of it', async () => {
+  it('does not call the handler after the deadline, even without an abort from the main thread', async () => {
     const pool = new TestPool({ threads: 1 }, { isolation: kind })
     await pool.actor.start()
     const { services, seen } = recorder()
@@ -111,7 +112,7 @@ describe.each(['thread', 'process'] as const)('the start of a %s', (kind) => {
     await pool.actor.stop()
   })
 
-  it('C128 C129 refuses a syntax error and a missing dependency, and loads a path with a space and a hash', async () => {
+  it('rejects a syntax error and a missing dependency, and loads a path with a space and a hash', async () => {
     const write = (name: string, text: string): URL => {
       writeFileSync(join(folder, name), text)
       return pathToFileURL(join(folder, name))
@@ -132,7 +133,7 @@ describe.each(['thread', 'process'] as const)('the start of a %s', (kind) => {
 })
 
 describe('start', () => {
-  it('gives each heap limit its own threads and refuses a module that was not given', async () => {
+  it('gives each heap limit its own threads and rejects an unregistered module', async () => {
     const module = handlerUrl('thread-behaviour.mjs')
     const actor = new PoolActor({
       threads: 1,
@@ -150,7 +151,7 @@ describe('start', () => {
     await actor.stop()
   })
 
-  it('hides the addresses of stores from handlers and shows the rest', async () => {
+  it('hides store URLs from handlers and passes on the other environment variables', async () => {
     const names = { HOLDFAST_URL: 'memory:', DATABASE_URL: 'x', MY_CACHE: 'redis://:secret@host', KEPT_HERE: 'yes' }
     Object.assign(process.env, names)
     const pool = new TestPool()
@@ -166,9 +167,9 @@ describe('start', () => {
   })
 })
 
-describe('a thread that cannot be made any more', () => {
-  it('crashes the attempts that would wait for it, and the process lives', () => {
-    // A copy of the build whose thread file disappears after the start, in a process of its own.
+describe('when no more threads can be created', () => {
+  it('the waiting attempts crash and the process survives', () => {
+    // Runs a copy of the build in a separate process, and deletes its thread file after the start.
     cpSync(dist, join(folder, 'dist'), { recursive: true })
     cpSync(join(root, 'package.json'), join(folder, 'package.json'))
     symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'))
@@ -203,7 +204,7 @@ describe('a thread that cannot be made any more', () => {
 })
 
 describe('stop', () => {
-  it('crashes what runs, gives back what waits, and refuses what comes later', async () => {
+  it('crashes running attempts, releases queued ones and rejects new ones', async () => {
     const pool = new TestPool({ threads: 1 })
     await pool.actor.start()
     const running = pool.run({ act: 'loops' })
@@ -235,7 +236,7 @@ describe('stop', () => {
     ['a stopped pool', 'await actor.stop()', {}],
     ['an idle pool of processes', '', { isolation: 'process' }],
     ['a stopped pool of processes', 'await actor.stop()', { isolation: 'process', idleTimeout: 5_000 }],
-  ] as const)('%s lets the process end, with nothing on stderr', (_name, end, options) => {
+  ] as const)('%s lets the process exit with nothing on stderr', (_name, end, options) => {
     const file = join(folder, 'main.mjs')
     writeFileSync(file, script(end, options))
     const { status, stdout, stderr } = spawnSync(process.execPath, [file], { encoding: 'utf8', timeout: 20_000 })

@@ -1,4 +1,4 @@
-/** The reasons a handler's signal fires with, each a HoldfastError that says which. */
+/** Creates the errors that become the `reason` of a handler's abort signal. */
 import type { ClaimedJob } from '../../backends/protocol/index.ts'
 import { type ErrorCode, HoldfastError } from '../../core/errors.ts'
 
@@ -10,7 +10,10 @@ export const timedOut = ({ id, timeoutMs }: ClaimedJob): HoldfastError =>
     details: { jobId: id, timeoutMs },
   })
 
-/** Which of timeout and deadline comes first, and when; null: the attempt has neither. A timeout of 0 is none. */
+/**
+ * Returns the abort reason and the remaining time of the timeout or the deadline, whichever comes first. Returns null
+ * if the attempt has neither. A timeout of 0 means no timeout.
+ */
 export function limitOf(
   job: ClaimedJob,
   startMs: number,
@@ -25,11 +28,10 @@ export function limitOf(
   return { reason, waitMs: Math.min(deadlineLeftMs, timeoutLeftMs) }
 }
 
-/** For a job that runs here and that somebody has cancelled. */
+/** The abort reason for a running job that has been cancelled. */
 export const cancellationOf = (jobId: string): HoldfastError =>
   abortReason('JOB_CANCELLED', 'cancellation of the job was requested', jobId)
 
-/** The reason a signal fires with. */
 export function abortReason(
   code: Extract<ErrorCode, 'JOB_CANCELLED' | 'SHUTTING_DOWN' | 'LEASE_LOST' | 'SUSPENDED'>,
   message: string,

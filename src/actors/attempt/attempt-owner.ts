@@ -1,4 +1,4 @@
-/** What the `ctx` of a handler asks of the attempt that it belongs to. */
+/** The view of an attempt that a handler's `ctx` and its steps need. `JobActor` implements it. */
 import type { ClaimedJob } from '../../backends/protocol/index.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type { AttemptEnvironment, Leaving } from './attempt.ts'
@@ -9,10 +9,10 @@ export interface AttemptOwner {
   readonly env: AttemptEnvironment
   readonly isOver: boolean
   readonly notes: AttemptUpdates
-  /** Why it was told to end; with LEASE_LOST nothing more can be written for it. null: it was not. */
+  /** Why the attempt was aborted, or null if it was not. After LEASE_LOST, nothing more can be written for the job. */
   readonly abortedBy: HoldfastError | null
   signal(): AbortSignal
-  /** Tells it to end. With `leaving` it is over at once, and its handler is left where it is. */
+  /** Aborts the attempt. With `suspension`, the attempt ends immediately, without waiting for the handler. */
   abort(reason: HoldfastError, leaving?: Leaving): void
 }
 

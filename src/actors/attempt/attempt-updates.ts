@@ -1,8 +1,9 @@
 /**
- * What one attempt says of itself and the store has not taken yet: its latest progress, its last lines, in bounds whatever
- * the handler does, and the records of its steps. Written from time to time by the note writer, and the rest with the settlement.
- * States: `open` (takes and gives), `lost` (the store or the keeper said that the lease is gone: refuses), `ended` (the rest was
- * handed to the settlement: drops).
+ * Buffers the job updates of one attempt until they are stored: the latest progress, the newest log lines and the
+ * checkpoints of steps. Progress and logs use bounded memory whatever the handler does. `UpdateWriter` flushes the
+ * buffer periodically, and the remainder is sent with the ack.
+ *
+ * A buffer starts open. It rejects updates once the lease is lost, and ignores them once the attempt has ended.
  */
 import type { Checkpoint, JobUpdate, LeaseRef, UpdateLine } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
@@ -13,7 +14,10 @@ export interface Enqueued {
   readonly deduplicated: boolean
 }
 
-/** Who waits for the next write. One for all that come until then, so that a handler which never awaits costs one promise a write. */
+/**
+ * A promise for a pending write. All progress reports before a write share one, so a handler that never awaits them
+ * costs only one promise per write.
+ */
 interface Waiting {
   readonly promise: Promise<void>
   resolve(): void
@@ -26,7 +30,7 @@ function newWaiting(): Waiting {
   const promise = new Promise<void>((resolved, rejected) => {
     resolve = resolved
     reject = (error) => {
-      // A handler may leave the promise alone.
+      // The handler need not await the promise, so the rejection must not count as unhandled.
       promise.catch(() => undefined)
       rejected(error)
     }
@@ -34,25 +38,25 @@ function newWaiting(): Waiting {
   return { promise, resolve, reject }
 }
 
-/** A record of a step, and who waits until it is stored. */
+/** A checkpoint that is not stored yet, and the promise that resolves when it is. */
 interface Recorded {
   readonly entry: Checkpoint
   readonly waiting: Waiting
-  /** Somebody cannot go on before. */
+  /** True if the handler cannot continue until the checkpoint is stored. */
   readonly isUrgent: boolean
 }
 
-/** Steps of the attempt that run. */
+/** The steps of the attempt, as seen by the code that ends it. */
 export interface StepsUnderWay {
-  /** Calls `enqueue` unless an earlier call of that step has enqueued a job with this key. */
+  /** Calls `enqueue` unless an earlier call of the step has enqueued a job with this key. */
   enqueueOnce(step: string, key: string, enqueue: () => Promise<Enqueued>): Promise<Enqueued>
-  /** Resolves when they have ended, or their time is up; null: none runs. */
+  /** Resolves when the running steps have finished or their grace period is over. Returns null if none is running. */
   lastWords(): Promise<unknown> | null
-  /** The attempt is over, whether they are or not. */
+  /** Called when the attempt ends, even if steps are still running. */
   left(hasReturned: boolean): void
 }
 
-/** What a write took along. */
+/** The updates that one write contains. */
 interface Taken {
   readonly steps: readonly Recorded[]
   readonly progress: Payload | null
@@ -61,25 +65,25 @@ interface Taken {
 }
 
 const TAKEN = Promise.resolve()
-/** Of steps in one write, about, so that many large ones are written one after the other. */
+/** The approximate limit on checkpoint bytes in one write. Many large checkpoints are split across several writes. */
 export const STEP_BYTES_MAX = 4 * 1024 * 1024
 const NOTHING: Taken = { steps: [], progress: null, lines: [], waiting: null }
 
 export interface UpdateOwner {
   readonly keepLines: number
-  /** Told when there is something to write. */
+  /** Called when the buffer has something to write. */
   changed(notes: AttemptUpdates): void
   ended(notes: AttemptUpdates): void
-  /** False while this attempt may not write yet, because it has just done so. */
+  /** Returns false if this attempt has written too recently to write again. */
   mayWrite(notes: AttemptUpdates): boolean
 }
 
 export class AttemptUpdates {
   readonly lease: LeaseRef
-  /** Monotonic times of the last write, and of the first change since; kept by the writer. */
+  /** The monotonic times of the last write and of the first change after it. The writer maintains both. */
   writtenAt = Number.NEGATIVE_INFINITY
   changedAt = 0
-  /** null: its handler has used none. */
+  /** Null until the handler uses a step. */
   steps: StepsUnderWay | null = null
   private readonly owner: UpdateOwner
   private readonly onLost: (error: HoldfastError) => void
@@ -100,8 +104,9 @@ export class AttemptUpdates {
   }
 
   /**
-   * Resolves when this value, or a later one, is stored; at once when the attempt has written less than an interval ago, since
-   * then it is stored within the interval, or with the end of the attempt. Throws once the lease is known to be gone.
+   * Buffers a progress value and resolves when it, or a later value, is stored. If the attempt wrote less than one
+   * interval ago, it resolves immediately, and the value is stored within the interval or with the ack. Throws if the
+   * lease is known to be lost.
    */
   report(progress: Payload): Promise<void> {
     if (this.lost !== null) throw this.lost
@@ -112,8 +117,9 @@ export class AttemptUpdates {
   }
 
   /**
-   * Resolves when the record is stored, however often that has to be tried; a store that is away fails no step. Rejects when the store will never take
-   * it, and once the lease is gone; never settles once the attempt is over.
+   * Buffers a checkpoint and resolves when it is stored. The write is retried while the store is unavailable, so an
+   * outage does not fail the step. Rejects on a permanent store error or a lost lease. Never settles if the attempt has
+   * already ended.
    */
   record(entry: Checkpoint, isUrgent: boolean): Promise<void> {
     if (this.lost !== null) return Promise.reject(this.lost)
@@ -124,17 +130,19 @@ export class AttemptUpdates {
     return waiting.promise
   }
 
-  /** Somebody waits for the next write. What waits for a store that has just failed goes with the next round. */
+  /**
+   * True if the handler is waiting for the next write. After a failed write, checkpoints wait for the next interval.
+   */
   get isUrgent(): boolean {
     return this.waiting !== null || (!this.hasFailed && this.recorded.some(({ isUrgent }) => isUrgent))
   }
 
-  /** Only the newest lines that the job may keep are held. */
+  /** Buffers a log line. Only the newest `keepLines` lines are retained. */
   log(text: string): void {
     if (this.lost !== null || this.hasEnded) return
     this.lastNumber += 1
     this.lines.push({ number: this.lastNumber, text })
-    // Not at every line: the array would be copied each time.
+    // Trimming copies the array, so it is not done for every line.
     if (this.lines.length >= this.owner.keepLines * 2) this.trim()
     this.owner.changed(this)
   }
@@ -144,7 +152,10 @@ export class AttemptUpdates {
     if (this.lines.length > keepLines) this.lines = this.lines.slice(-keepLines)
   }
 
-  /** What is to be written now; null: nothing. One of `stored`, `refused` or `failed` follows. */
+  /**
+   * Removes and returns the next update to write, or null if there is none. The writer then calls `stored`, `refused`
+   * or `failed`.
+   */
   take(): (LeaseRef & JobUpdate) | null {
     if (this.hasEnded || this.lost !== null) return null
     this.trim()
@@ -177,7 +188,7 @@ export class AttemptUpdates {
     if (this.recorded.length > 0 && !this.hasEnded) this.owner.changed(this)
   }
 
-  /** The lease is gone: nothing is written any more. */
+  /** The store has rejected the write because the lease is lost. All buffered updates are discarded. */
   refused(error: HoldfastError): void {
     // @guard rejected-write-reports-lost-lease
     this.onLost(error)
@@ -192,7 +203,10 @@ export class AttemptUpdates {
     this.lines = []
   }
 
-  /** Nobody knows whether it was written. Those who wait are told; the rest goes with the next write unless `isFinal`. */
+  /**
+   * The write failed and its outcome is unknown. Pending progress promises reject. Unless `isFinal` is set, the updates
+   * are buffered again for the next write.
+   */
   failed(error: HoldfastError, isFinal: boolean): void {
     const { progress, lines, waiting, steps } = this.underWay
     waiting?.reject(error)
@@ -209,11 +223,11 @@ export class AttemptUpdates {
   }
 
   /**
-   * The attempt is over: what the store may not have yet. What is on its way belongs to it: the settlement may arrive first, and
-   * the store knows a line that comes twice.
+   * Closes the buffer and returns the updates to send with the ack. They include the write in flight, because the ack
+   * may reach the store first. The store ignores duplicate log lines.
    */
   end(hasReturned = false): JobUpdate | null {
-    // First, because the steps may add their last records.
+    // This comes first, because the steps may add their last checkpoints.
     this.steps?.left(hasReturned)
     this.hasEnded = true
     this.owner.ended(this)

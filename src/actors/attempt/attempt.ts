@@ -1,6 +1,6 @@
 /**
- * What the attempts of one worker share: its handlers, policies, retention and the ways out of a handler.
- * Plain data and functions, made once by the runtime and read by every job actor.
+ * Defines the environment that all attempts of one worker share, and builds the ack for each way an attempt can end.
+ * The runtime creates the environment once, and every `JobActor` reads it.
  */
 import type { Ack, ClaimedJob, JobUpdate } from '../../backends/protocol/index.ts'
 import { type Budget, decideFailure } from '../../backends/rules.ts'
@@ -36,14 +36,14 @@ export interface AttemptEnvironment {
   readonly timers: Timers
   readonly random: Random
   readonly logger: Logger
-  /** Limited: for what many jobs may give cause to. */
+  /** A rate-limited logger for warnings that many jobs may trigger. */
   readonly warn: Warn
-  /** Where handlers run, whatever the one before has entered. */
+  /** Runs a handler in the worker's async context, so that it does not inherit the context of the previous handler. */
   readonly inContext: InContext
   readonly workerId: string
   readonly handlers: ReadonlyMap<string, Handler<unknown>>
   readonly pool: PoolActor | null
-  /** Where a slot goes whose handler cannot be stopped. */
+  /** Tracks the slots whose handlers cannot be stopped. */
   readonly lost: LostSlots
   readonly killGraceMs: number
   readonly payloadBytesMax: number
@@ -53,13 +53,13 @@ export interface AttemptEnvironment {
   readonly context: unknown
   readonly inspect: Inspect | null
   readonly spans: SpanSwitch
-  /** Stores what handlers say of their jobs: progress, and lines of `logLevel` or above. */
+  /** Stores the progress of jobs, and their log lines of `logLevel` or above. */
   readonly notes: UpdateWriter
   readonly logLevel: LogLevel
-  /** What earlier runs have stored of their steps. */
+  /** Reads the checkpoints that earlier runs have stored. */
   readonly steps: CheckpointReader
   readonly transaction: OpenTransaction | null
-  /** Told of each progress that was accepted. */
+  /** Called for each accepted progress value. */
   readonly onProgress: (job: ClaimedJob, progress: Payload) => void
   readonly enqueue: (
     job: JobContract | string,
@@ -70,23 +70,26 @@ export interface AttemptEnvironment {
   readonly parents: (reader: ParentsReader) => Promise<readonly ParentJob[]>
 }
 
-/** The lowest level of the lines that are stored; null: none is. */
+/** Returns the lowest level of log lines that are stored with a job, or null if logs are not stored. */
 export const storedFrom = ({ notes, logLevel }: AttemptEnvironment): LogLevel | null =>
   notes.keepLines === 0 ? null : logLevel
 
-/** The policy that a job without its own has by precedence: contract, queue, worker; null: the built-in default. */
+/**
+ * Returns the retry policy for a job that has none of its own: that of its job definition, else of its queue, else of
+ * the worker. Null means the built-in default.
+ */
 function inheritedRetry(env: AttemptEnvironment, job: ClaimedJob): RetryOption | null {
   return env.handlers.get(job.type)?.contract.retry ?? env.queueRetry.get(job.queue) ?? env.defaultRetry
 }
 
-/** The budget as far as it can be known before the first failure. */
+/** Returns the job's max attempts, as far as they are known before the first failure has chosen a retry policy. */
 export function expectedAttempts(env: AttemptEnvironment, job: ClaimedJob): number {
   if (job.retry !== null || job.maxAttemptsFixed) return job.maxAttempts
   const inherited = inheritedRetry(env, job)
   return inherited === null || typeof inherited === 'function' ? job.maxAttempts : inherited.attempts
 }
 
-/** A policy function that takes longer has failed: while it is asked, the attempt keeps its slot and its lease. */
+/** The timeout for a retry policy function. The attempt keeps its slot and its lease while the function runs. */
 const POLICY_DEADLINE_MS = 5_000
 
 interface ResolvedPolicy {
@@ -94,7 +97,10 @@ interface ResolvedPolicy {
   readonly policyError?: string
 }
 
-/** The policy for the remaining retries: the job's (its own, or frozen at its first failure), else the inherited one. */
+/**
+ * Returns the policy for the remaining retries. A policy stored with the job wins, whether it was given at enqueue or
+ * chosen at the first failure. Otherwise the inherited policy applies.
+ */
 export async function resolvePolicy(
   env: AttemptEnvironment,
   job: ClaimedJob,
@@ -131,7 +137,7 @@ async function askPolicy(
   return await policy(failure, { jobId, type, queue, lane: queue, attempt, metadata, context: env.context as object })
 }
 
-/** The settlement of an attempt that succeeded; `output` is null when none is kept. */
+/** Builds the ack of a successful attempt. `output` is null if no output is stored. */
 export function ackSuccess(
   { retention }: AttemptEnvironment,
   job: ClaimedJob,
@@ -142,7 +148,7 @@ export function ackSuccess(
   return { kind: 'complete', id, token, durationMs, keepMs, output, keepOutputMs: keepResultMs }
 }
 
-/** The settlement of a job that is given back, uncharged; `durationMs` is null when it was never started. */
+/** Builds the ack that releases a job without using an attempt. `durationMs` is null if the job never started. */
 export function ackRelease(
   { retention }: Pick<AttemptEnvironment, 'retention'>,
   job: ClaimedJob,
@@ -153,7 +159,7 @@ export function ackRelease(
   return { kind: 'release', id, token, durationMs: durationMs ?? 0, keepMs, started: durationMs !== null }
 }
 
-/** How a job goes on whose handler is left where it is: it sleeps, or goes back uncharged. */
+/** How a job continues when its attempt ends without waiting for the handler: it is either released or suspended. */
 export type Leaving =
   | { readonly kind: 'release' }
   | { readonly kind: 'wait'; readonly delayMs: number; readonly awaits: readonly string[]; readonly seen: number }
@@ -164,7 +170,7 @@ export function ackSuspension(env: AttemptEnvironment, job: ClaimedJob, leaving:
   return leaving.kind === 'release' ? released : { ...leaving, id, token, durationMs, keepMs }
 }
 
-/** The last words of the handler go with the end of its attempt, unless nothing of the job is kept. */
+/** Attaches the attempt's remaining updates to its ack, unless the job is finished and will not be retained. */
 export function withUpdate(ack: Ack | null, note: JobUpdate | null): Ack | null {
   const isKept = ack?.keepMs !== 0 || isUnfinished(ack)
   return ack === null || note === null || !isKept ? ack : { ...ack, note }
@@ -172,7 +178,7 @@ export function withUpdate(ack: Ack | null, note: JobUpdate | null): Ack | null 
 
 const isUnfinished = ({ kind }: Ack): boolean => kind === 'retry' || kind === 'release' || kind === 'wait'
 
-/** The settlement of a failed attempt, as the rules decide it. */
+/** Builds the ack of a failed attempt. `decideFailure` chooses between retry, dead letter and cancellation. */
 export async function ackFailure(
   env: AttemptEnvironment,
   job: ClaimedJob,

@@ -1,8 +1,12 @@
 /**
- * One lease: runs the handler once, inline or in a thread, and turns whatever happens into one settlement.
- * States: `held` (granted), `checking` (its input is), `begun` (the handler was called, or is on its way to a thread), `aborting` (its signal
- * fired, the grace is running), `over` (the settlement is decided; what the handler still does changes nothing). What is aborted before
- * its handler begins is over at once, and no handler begins after the attempt's time. It never throws and calls `onOver` exactly once.
+ * Owns the lease of one claimed job. It enforces the timeout and the deadline, handles aborts, and turns the outcome of
+ * the attempt into one ack. `HandlerCall` runs the handler.
+ *
+ * The phases are `claimed` (waiting for a slot), `validating` (the input is being checked) and `running` (the handler
+ * was called, or is on its way to a thread). An abort while running fires the signal and starts the grace period. An
+ * attempt that is aborted earlier ends without calling the handler, and no handler starts after the timeout or
+ * deadline. Once `isOver` is set, nothing that the handler does changes the outcome. The actor never throws, and calls
+ * `onOver` exactly once.
  */
 import type { Ack, ClaimedJob } from '../../backends/protocol/index.ts'
 import type { TimerHandle } from '../../core/clock.ts'
@@ -25,10 +29,10 @@ import { type CallOwner, HandlerCall } from './handler-call.ts'
 import { createLifecycle, type Lifecycle } from './lifecycle.ts'
 import { failureOf } from './user-values.ts'
 
-/** What a thread may take to start and to load its module before the timeout of an attempt counts anyway. */
+/** The time that a thread gets to start and load its module. After that, the timeout of the attempt runs anyway. */
 const THREAD_START_MS = 30_000
 
-/** Called once, with what the store is to be told; null when the lease is lost and nothing may be. */
+/** Called once with the ack for the store, or with null if the lease is lost and no ack may be sent. */
 export type OverListener = (actor: JobActor, ack: Ack | null) => void
 
 export interface JobHooks {
@@ -36,7 +40,10 @@ export interface JobHooks {
   readonly onOver: OverListener
   /** Resolves to the time for which the job must be suspended instead of started, or to 0. Returns null if it needs no check. */
   readonly startDelay: (job: ClaimedJob) => Promise<number> | null
-  /** Told the monotonic time at which the attempt's own time is over, grace included; asked before a handler begins late. */
+  /**
+   * The lease keeper. `limit` sets the monotonic time at which renewals stop, which is the end of the attempt's grace
+   * period. `afterGap` renews the leases if the event loop has stalled.
+   */
   readonly keeper: {
     limit(actor: JobActor, untilMs: number): void
     afterGap(): Promise<void> | null
@@ -49,11 +56,14 @@ export class JobActor implements CallOwner, Member {
   private startedAt: number
   private phase: 'held' | 'checking' | 'begun' = 'held'
   readonly lifecycle: Lifecycle
-  /** Monotonic time before the request that last granted or renewed the lease was sent; kept by the lease keeper. */
+  /** The monotonic time just before the last successful claim or renewal was sent. The lease keeper maintains it. */
   leaseConfirmedAt: number
-  /** Monotonic time beyond which nobody renews, kept by the lease keeper; null: none, and no number is made for most attempts. */
+  /**
+   * The monotonic time after which the lease is not renewed. The lease keeper maintains it. Most attempts have no
+   * limit, and null avoids allocating a number for them.
+   */
   renewUntil: number | null = null
-  /** Where the lease keeper has noted the lease; -1: nowhere. */
+  /** The position of this lease in the lease keeper's table, or -1 if it has none. */
   tableSlot = -1
   place = -1
   isOver = false
@@ -89,13 +99,13 @@ export class JobActor implements CallOwner, Member {
     return this.abortReason
   }
 
-  /** Made when the handler says something. */
+  /** Created on first use, because most handlers report nothing. */
   get notes(): AttemptUpdates {
     this.said ??= this.env.notes.open(this.job.id, this.job.token, (error) => this.abort(error))
     return this.said
   }
 
-  /** How long the handler has run so far, or ran. */
+  /** How long the attempt has been running, or its final duration once it is over. */
   get durationMs(): number {
     return this.ranMs ?? this.elapsed()
   }
@@ -162,7 +172,10 @@ export class JobActor implements CallOwner, Member {
     return this.controller.signal
   }
 
-  /** Fires the signal; with `leaving` the attempt is over, whatever its handler still does. What does not end within the grace is given up (inline) or terminated (thread). */
+  /**
+   * Fires the abort signal. A handler that does not finish within the grace period is abandoned (inline) or terminated
+   * (thread). With `suspension`, the attempt ends immediately, whatever the handler still does.
+   */
   abort(reason: HoldfastError, leaving?: Leaving): void {
     const isFirst = this.abortReason === null
     if (this.isOver || (!isFirst && reason.code !== 'LEASE_LOST' && leaving === undefined)) return
@@ -170,12 +183,12 @@ export class JobActor implements CallOwner, Member {
     if (leaving !== undefined) {
       this.end(ackSuspension(this.env, this.job, leaving, this.elapsed()))
       this.controller?.abort(reason)
-      // One that was told to end before hears no second reason.
+      // A thread accepts only one abort reason, so a thread that was already aborted has to be killed.
       if (isFirst) this.call?.thread?.abort({ code: 'SUSPENDED', message: reason.message })
       else this.call?.thread?.kill()
       return
     }
-    // A job that is held without having been started ends the moment it is.
+    // A job that has not started yet fails as soon as `start` is called.
     if (this.phase === 'held') return
     // @guard aborted-attempt-never-starts
     if (this.phase === 'checking') {
@@ -192,7 +205,10 @@ export class JobActor implements CallOwner, Member {
     this.armTimeout(0)
   }
 
-  /** The timeout runs from the start of the handler; `startMs` is what its thread may take to get there. */
+  /**
+   * Starts the timer for the timeout or deadline. The timeout counts from the start of the handler, and `startMs` is
+   * the extra time that a thread gets to reach it.
+   */
   private armTimeout(startMs: number): void {
     const limit = limitOf(this.job, startMs, this.deadlineInMs)
     if (limit === null || this.isOver || this.abortReason !== null) return
@@ -213,14 +229,14 @@ export class JobActor implements CallOwner, Member {
     if (!this.isOver) this.end(ackSuccess(this.env, this.job, { output, durationMs: this.elapsed() }))
   }
 
-  /** What its steps still bring is kept, unless they were told to end and had their time. */
+  /** Lets running steps finish first, so that their results are stored. An aborted attempt does not wait for them. */
   failed(error: unknown): void {
     const steps = this.abortReason === null ? (this.said?.steps?.lastWords() ?? null) : null
     if (steps !== null) void steps.then(() => this.ended(failureOf(error, this.env.clock)))
     else if (!this.isOver) this.ended(failureOf(error, this.env.clock))
   }
 
-  /** An attempt that did not succeed: why it was stopped, if it was, outweighs what the handler threw. */
+  /** Ends an unsuccessful attempt. If it was aborted, the abort reason takes precedence over the handler's error. */
   ended(failure: Failure, isUnloaded = false): void {
     if (this.isOver) return
     const reason = this.abortReason

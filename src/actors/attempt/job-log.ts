@@ -1,23 +1,23 @@
 /**
- * `ctx.log`: a child of the process's logger that also gives each line from a level on to whoever stores it. The logger is given
- * plain, bounded data: what it does with a value runs no code of the handler's objects. Whatever throws all the same costs the
- * line, not the attempt.
+ * Implements `ctx.log`: a child of the worker's logger that also passes lines from a given level upwards on to be
+ * stored with the job. The logger only receives plain data of bounded size, so it never runs getters or other code of
+ * the logged values. If logging throws anyway, the line is dropped and the attempt continues.
  */
 
 import { LOG_LEVELS, type Logger, type LogLevel } from '../../core/telemetry.ts'
 import { loggedFields, loggedLine, loggedText, loggedValue } from '../../core/values/log-fields.ts'
 import type { JobLogger } from '../../definitions/job-definition.ts'
 
-/** Told of each line that is to be stored, as the handler gave it. */
+/** Called for each line to be stored, with the arguments that the handler passed. */
 export type OnLine = (level: LogLevel, fields: unknown, message: unknown) => void
 
-/** `level`: the lowest that is stored; null: none is. */
+/** `level` is the lowest level to store, or null to store nothing. */
 export function createJobLog(child: Logger, level: LogLevel | null, onLine: OnLine): JobLogger {
   const from = level === null ? LOG_LEVELS.length : LOG_LEVELS.indexOf(level)
   return storing(child, { from, onLine, bindings: {} })
 }
 
-/** The place in `LOG_LEVELS` of the lowest level that the logger or the store wants. */
+/** Returns the index in `LOG_LEVELS` of the lowest level that is either logged or stored. */
 export function lowestWanted(logger: Logger, stored: LogLevel | null): number {
   const end = stored === null ? LOG_LEVELS.length : LOG_LEVELS.indexOf(stored)
   const lowest = LOG_LEVELS.findIndex((level, index) => index >= end || logger.isLevelEnabled(level))
@@ -27,7 +27,7 @@ export function lowestWanted(logger: Logger, stored: LogLevel | null): number {
 interface Storing {
   readonly from: number
   readonly onLine: OnLine
-  /** Of children that the handler makes; plain data. */
+  /** The bindings of child loggers that the handler has created, as plain data. */
   readonly bindings: Readonly<Record<string, unknown>>
 }
 
@@ -43,7 +43,7 @@ function storing(child: Logger, how: Storing): JobLogger {
       },
     ]),
   )
-  // Everything else of the logger is there as before.
+  // The other members of the logger are inherited unchanged.
   return Object.assign(Object.create(child), own, {
     child: (more: unknown, ...rest: []) => {
       const fields = loggedFields(more)
@@ -56,11 +56,11 @@ function costsTheLine(work: () => void): void {
   try {
     work()
   } catch {
-    // A handler must not fail because of what it logs, or where.
+    // Neither a logged value nor the log destination may fail the handler.
   }
 }
 
-/** Arguments behind the message are those of its place-holders. */
+/** Arguments after the message fill its placeholders, such as `%s`. */
 function write(child: Logger, level: LogLevel, [first, second, ...rest]: readonly unknown[]): void {
   if (!child.isLevelEnabled(level)) return
   const log = child[level].bind(child) as (...said: unknown[]) => void

@@ -1,7 +1,7 @@
 /**
- * The machine of one job in flight, in one of two forms that give the same states for every sequence of events (a property
- * test shows it): a step in the derived table, or a real XState actor when somebody inspects. Which one was measured:
- * see `docs/decisions/0002-machine-per-job.md`.
+ * Tracks the state of one job in flight. By default it looks transitions up in a table derived from the job machine.
+ * When an inspector is attached, it runs a real XState actor instead. A property test shows that both give the same
+ * states. `docs/decisions/0002-machine-per-job.md` has the measurements behind this choice.
  */
 import { createActor } from 'xstate'
 import type { Ack } from '../../backends/protocol/index.ts'
@@ -10,12 +10,12 @@ import type { JobState } from '../../core/job.ts'
 import { jobMachine, nextState } from '../../core/job-machine.ts'
 import type { JobEventType, JobInspection } from '../../core/machine-shape.ts'
 
-/** Receives what the Stately inspector's `inspect` callback receives, which may itself be given. */
+/** Receives the same events as the `inspect` callback of the Stately inspector, which can be passed directly. */
 export type Inspect = { receive(event: JobInspection): void }['receive']
 
 export interface Lifecycle {
   readonly state: JobState
-  /** Makes a move; an illegal one is a broken invariant and throws INTERNAL. */
+  /** Applies a transition. An illegal transition is a bug in Holdfast and throws INTERNAL. */
   send(event: JobEventType): JobState
 }
 
@@ -29,7 +29,7 @@ const EVENT_OF = {
   requeue: 'expire',
 } as const satisfies Record<Ack['kind'], JobEventType>
 
-/** The move that a settlement makes. */
+/** Returns the lifecycle event that corresponds to a kind of ack. */
 export const eventOf = (kind: Ack['kind']): JobEventType => EVENT_OF[kind]
 
 function illegal(state: JobState, event: JobEventType, id: string): HoldfastError {

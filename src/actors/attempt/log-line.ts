@@ -1,6 +1,6 @@
 /**
- * One line of a job's log as it is stored: at most 2 kB of JSON, whatever the handler gave. Code of the handler's objects is not
- * run for it; what is too much is left out, and the line says so.
+ * Formats one log line of a job for storage, as at most 2 kB of JSON. It never runs getters or other code of the logged
+ * values. A line that is too long is shortened and marked as `truncated`.
  */
 import { toFailure } from '../../core/failure.ts'
 import type { LogLevel } from '../../core/telemetry.ts'
@@ -16,12 +16,12 @@ export interface LineSource {
   readonly at: number
   readonly level: LogLevel
   readonly attempt: number
-  /** As the handler gave them. */
+  /** `fields` and `message` are the handler's arguments, unchecked. */
   readonly fields: unknown
   readonly message: unknown
 }
 
-/** The text that a store is given. */
+/** Returns the JSON text to store. */
 export function lineText({ at, level, attempt, fields, message }: LineSource): string {
   const head = { at, level, attempt }
   const isError = isErrorValue(fields)
@@ -31,12 +31,12 @@ export function lineText({ at, level, attempt, fields, message }: LineSource): s
   const msg = boundedBytes(whole, MESSAGE_BYTES_MAX)
   const kept = asRecord(toPlain(own, FIELDS, shownError))
   const text = JSON.stringify({ ...head, msg, fields: kept })
-  // A long one is not looked through.
+  // The length is checked first, so that a long message is never scanned.
   const isCut = whole.length > MESSAGE_BYTES_MAX || msg !== whole.toWellFormed()
   return fits(text) && !isCut ? text : shortened({ ...head, msg }, Object.entries(kept))
 }
 
-/** A message that is no text. */
+/** Formats a message that is not a string. */
 function shownValue(value: unknown): string {
   const plain = toPlain(value, FIELDS, shownError)
   return typeof plain === 'object' ? JSON.stringify(plain) : String(plain ?? '')
@@ -44,7 +44,7 @@ function shownValue(value: unknown): string {
 
 const fits = (text: string): boolean => text.length * 3 <= LINE_BYTES_MAX || Buffer.byteLength(text) <= LINE_BYTES_MAX
 
-/** As many fields as there is room for, the first ones first. */
+/** Keeps as many fields as fit, in their original order. */
 function shortened(head: object, entries: readonly (readonly [string, unknown])[]): string {
   const kept: (readonly [string, unknown])[] = []
   const textOf = (): string => JSON.stringify({ ...head, fields: Object.fromEntries(kept), truncated: true })
@@ -53,7 +53,7 @@ function shortened(head: object, entries: readonly (readonly [string, unknown])[
     if (!fits(textOf())) kept.pop()
   }
   const text = textOf()
-  // Control characters take six bytes each in JSON.
+  // The message alone can be too long, because a control character takes six bytes in JSON.
   return fits(text) ? text : JSON.stringify({ ...head, msg: '[too long]', fields: {}, truncated: true })
 }
 

@@ -1,4 +1,4 @@
-/** What is stored of what a handler returned, and how it is told that something of it is not. */
+/** Encodes a handler's output for storage, and warns about the parts that cannot be stored. */
 import { encodeValue } from '../../backends/codec.ts'
 import type { ClaimedJob } from '../../backends/protocol/index.ts'
 import { isHoldfastError } from '../../core/errors.ts'
@@ -11,12 +11,12 @@ import type { AttemptUpdates } from './attempt-updates.ts'
 import { lineText } from './log-line.ts'
 
 export interface KeptOutput {
-  /** null: none is kept. */
+  /** Null if the output cannot be stored at all. */
   readonly payload: Payload | null
   readonly leftOut: LeftOut | null
 }
 
-/** Never throws. `returned`: as it came, from a thread with what was left out there. */
+/** Never throws. For a handler in a thread, `returned.leftOut` describes the parts that the thread could not send. */
 export function keepOutput(env: AttemptEnvironment, job: ClaimedJob, returned: Salvaged): KeptOutput {
   const output = encodeOutput(env, returned)
   const isRetained = retentionIn(env.retention, job.queue).completedMs !== 0 && job.keepResultMs !== 0
@@ -60,7 +60,9 @@ interface Teller {
   readonly notes: AttemptUpdates
 }
 
-/** A line with the job, and a warning in the log, of which there is one a second however many jobs return such things. */
+/**
+ * Adds a warning to the job's log and to the worker's log. The worker's log gets at most one such warning per second.
+ */
 export function tellLeftOut(attempt: Teller, { why, isAll }: LeftOut): void {
   const { env, job } = attempt
   const message = isAll ? 'the output of the handler is not kept' : 'a part of the output of the handler is not kept'

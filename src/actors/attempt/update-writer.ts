@@ -1,6 +1,7 @@
 /**
- * Writes what the attempts of one worker say of themselves: one call for all that have something to say, one call at a time, and
- * no attempt more than once in an interval. So a handler that reports a hundred thousand times costs a few writes.
+ * Writes the buffered updates of all attempts of one worker. It batches them into one store call, keeps one call in
+ * flight at a time, and writes an attempt's progress and logs at most once per interval. A handler that reports
+ * progress 100,000 times therefore causes only a few writes.
  */
 import type { AckResult, JobUpdate, LeaseRef } from '../../backends/protocol/index.ts'
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
@@ -9,9 +10,12 @@ import type { Warn } from '../../core/telemetry.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 import { AttemptUpdates, STEP_BYTES_MAX, type UpdateOwner } from './attempt-updates.ts'
 
-/** Least time between two writes of one attempt, and the longest that one waits unless the store is slow. */
+/**
+ * The minimum time between two writes of one attempt. It is also the longest that an update waits, unless the store is
+ * slow.
+ */
 const INTERVAL_MS = 250
-/** Notes in one call. */
+/** The maximum number of updates in one store call. */
 const NOTES_MAX = 100
 
 export interface UpdateWriterOptions {
@@ -19,7 +23,7 @@ export interface UpdateWriterOptions {
   readonly clock: Clock
   readonly timers: Timers
   readonly warn: Warn
-  /** How many lines a job keeps; 0: none. */
+  /** The number of log lines retained per job. 0 turns stored logs off. */
   readonly keepLines: number
 }
 
@@ -37,7 +41,7 @@ export class UpdateWriter implements UpdateOwner {
     this.keepLines = options.keepLines
   }
 
-  /** `onLost` is told when the store says that the lease is gone. */
+  /** Creates the buffer of one attempt. `onLost` is called if the store reports that the lease is lost. */
   open(id: string, token: string, onLost: (error: HoldfastError) => void): AttemptUpdates {
     return new AttemptUpdates({ id, token }, this, onLost)
   }
@@ -63,7 +67,7 @@ export class UpdateWriter implements UpdateOwner {
     this.options.timers.clear(this.timer)
   }
 
-  /** All that is urgent now goes together. */
+  /** Defers the write by one tick of the event loop, so that urgent updates share a call. */
   private gather(): void {
     if (this.isGathering || this.isWriting) return
     this.isGathering = true
@@ -73,7 +77,7 @@ export class UpdateWriter implements UpdateOwner {
     })
   }
 
-  /** For the one that has waited longest. */
+  /** Sets the timer for the oldest pending update. */
   private arm(): void {
     const [first] = this.changes
     if (this.isArmed || this.isWriting || first === undefined) return
@@ -89,7 +93,10 @@ export class UpdateWriter implements UpdateOwner {
     )
   }
 
-  /** What is not urgent and new waits: most attempts end before it is their turn, and then it costs no call of its own. */
+  /**
+   * A recent update that is not urgent can wait. Most attempts end soon, and then it is sent with the ack at no extra
+   * cost.
+   */
   private isReady(notes: AttemptUpdates, now: number): boolean {
     return notes.isUrgent || now - notes.changedAt >= INTERVAL_MS / 2
   }

@@ -1,4 +1,4 @@
-/** Where values and errors of users come in: what a handler threw as data, and what a schema makes of a value. */
+/** Helpers for values that come from application code: thrown errors, thenables and the results of schemas. */
 
 import type { Clock } from '../../core/clock.ts'
 import { toFailure } from '../../core/failure.ts'
@@ -11,11 +11,11 @@ export const isThenable = (value: unknown): value is PromiseLike<unknown> =>
 
 export type Schema = NonNullable<JobContract['input']>
 
-/** What a handler threw, as data. */
+/** Converts a thrown value to a `Failure`. */
 export const failureOf = (thrown: unknown, clock: Clock): Failure =>
   toFailure(thrown, (delay) => retryDelay(delay, clock))
 
-/** What a schema makes of a value; rejects when the schema throws, or gives an answer that is none. */
+/** Validates a value against a schema. Rejects if the schema throws or returns a malformed result. */
 export async function check(
   schema: Schema,
   value: unknown,

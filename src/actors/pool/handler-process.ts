@@ -1,8 +1,10 @@
 /**
- * One handler process as the main process sees it: a child that leads a group of its own, so that a key pressed in a terminal does not
- * reach it and killing it takes along what its handler has started.
- * States: `starting` and `idle` (no run), `busy` (one run, which it has taken or not yet), `gone` (it has exited, what was left of its group
- * has been killed, and all that it sent has been read). What it sends is not trusted. Owned by `process-host.ts`.
+ * The main process's handle on one handler process. The child leads its own process group, so Ctrl-C in a terminal does
+ * not reach it, and killing it also kills the programs that its handlers started. Its messages are not trusted.
+ * `process-host.ts` owns these handles.
+ *
+ * A process is starting, idle, busy with one run, or gone. It counts as gone once it has exited, the rest of its group
+ * has been killed, and all of its messages have been read.
  */
 import { type ChildProcess, fork } from 'node:child_process'
 import type { Readable } from 'node:stream'
@@ -18,21 +20,21 @@ import { OutputTap } from './output-forwarder.ts'
 import { handlerEnvironment, inheritedFlags } from './thread-environment.ts'
 import { type PoolRun, runMessage } from './thread-run.ts'
 
-/** Windows has no groups of processes, and would open a window. */
+/** Windows has no process groups, and `detached` would open a console window there. */
 const HAS_GROUPS = process.platform !== 'win32'
 /**
- * In each turn of the loop a channel is read until it is empty, or 64 KiB at the least, and the kernel keeps some 200 KiB. So after these
- * all has been read that was sent before them.
+ * Each tick of the event loop reads at least 64 KiB from the channel, or all of it, and the kernel buffers about 200
+ * KiB. After this many ticks, everything that was sent earlier has been read.
  */
 const READ_TURNS = 16
 
 export interface ProcessListener {
   onReply(child: HandlerProcess, run: PoolRun, reply: RunReply): void
-  /** It cannot be reached any more and should end by itself. */
+  /** The IPC channel has closed. The process should now exit by itself. */
   onCut(child: HandlerProcess): void
-  /** `run` is what it was at. */
+  /** The process is gone. `run` is the run that it was working on, if any. */
   onGone(child: HandlerProcess, run: PoolRun | null, error: Failure): void
-  /** It is gone; it worked before, and nothing of `run` has begun in it. */
+  /** A process that used to work is gone before it started `run`, so the run can safely go to another process. */
   onUntaken(child: HandlerProcess, run: PoolRun): void
 }
 
@@ -42,7 +44,7 @@ function nodeOptions({ maxHeapMb, maxYoungHeapMb, stackMb }: Isolation): string[
   return [
     ...inheritedFlags(),
     ...(maxHeapMb === null ? [] : [`--max-old-space-size=${maxHeapMb}`]),
-    // A young generation is three semi-spaces.
+    // V8's young generation consists of three semi-spaces.
     ...(maxYoungHeapMb === null ? [] : [`--max-semi-space-size=${Math.max(1, Math.floor(maxYoungHeapMb / 3))}`]),
     ...(stackMb === null ? [] : [`--stack-size=${stackMb * 1024}`]),
   ]
@@ -50,14 +52,16 @@ function nodeOptions({ maxHeapMb, maxYoungHeapMb, stackMb }: Isolation): string[
 
 export class HandlerProcess {
   jobs = 0
-  /** Settles when nothing more comes from it. */
+  /** Resolves when the process has exited and will send nothing more. */
   readonly gone: Promise<void>
   readonly #child: ChildProcess
   readonly #options: ProcessOptions
   readonly #listener: ProcessListener
   readonly #output: OutputTap
   #run: PoolRun | null = null
-  /** It has loaded a module or taken a job: what it is told from then on it hears at once. */
+  /**
+   * True once the process has loaded a module or taken a job. From then on it should respond to messages immediately.
+   */
   #isUp = false
   #hasTaken = false
   #takeTimer: unknown
@@ -91,7 +95,7 @@ export class HandlerProcess {
           gone()
           return
         }
-        // What it sent may still be on its way. The channel closes behind it, unless a program that has it too lives on.
+        // Messages may still be in transit. The channel closes after them, unless a surviving program has inherited it.
         child.once('disconnect', gone)
         this.#whenRead(() => {
           if (child.connected) child.disconnect()
@@ -112,7 +116,7 @@ export class HandlerProcess {
     return this.#isEnding
   }
 
-  /** Loads the module of this position; a process that dies meanwhile tells it in `gone` and leaves this open. */
+  /** Loads the module with this index. If the process dies meanwhile, the promise never settles and `gone` resolves. */
   load(position: number): Promise<LoadReply> {
     return new Promise((resolve) => {
       this.#onLoaded = resolve
@@ -120,7 +124,7 @@ export class HandlerProcess {
     })
   }
 
-  /** Throws what an input that cannot be sent throws; then the process is as free as it was. */
+  /** Sends a run to the process. Throws if the input cannot be serialized, in which case the process remains free. */
   start(run: PoolRun): void {
     this.#child.send({ type: 'run', message: runMessage(run) } satisfies ProcessMessage, () => undefined)
     this.jobs += 1
@@ -140,7 +144,7 @@ export class HandlerProcess {
     return this.#run === run
   }
 
-  /** Once it has exited there is nothing to do: what was left of its group is killed, and its number may be another's. */
+  /** Does nothing after the process has exited: its group is already killed, and its PID may have been reused. */
   kill(): void {
     this.#isEnding = true
     const { pid } = this.#child
@@ -152,15 +156,16 @@ export class HandlerProcess {
     }
   }
 
-  /** Lets it end by itself: it exits when the channel closes. */
+  /** Closes the IPC channel, which makes the process exit by itself. */
   end(): void {
     this.#isEnding = true
     if (this.#child.connected) this.#child.disconnect()
   }
 
   /**
-   * What the dead leader has left. No new process is given a number that a process or a group still has, and until Node collected the
-   * exit, in this very turn, the dead one had it itself. So the group is its own, or nobody's and an error that says nothing.
+   * Kills what remains of the group after its leader has exited. The PID cannot have been reused: the leader held it
+   * until Node reaped it in this same tick, and the system never reuses the ID of a group that still has members. So
+   * the signal either reaches this group or fails harmlessly.
    */
   #endGroup(): void {
     const { pid } = this.#child
@@ -168,11 +173,14 @@ export class HandlerProcess {
     try {
       process.kill(-pid, 'SIGKILL')
     } catch {
-      // Nothing was left.
+      // The group was already empty.
     }
   }
 
-  /** After a standstill of our own loop the answer lies there unread. */
+  /**
+   * Kills the process if it does not confirm the run in time. The channel is read first, because the confirmation may
+   * be waiting there after a stall of this event loop.
+   */
   #expectTaken(run: PoolRun): void {
     const late = (): void => {
       if (this.#run === run && !this.#hasTaken) this.kill()
@@ -186,7 +194,7 @@ export class HandlerProcess {
   }
 
   #post(message: ProcessMessage): void {
-    // To one that is gone nothing can be said.
+    // Sending to a disconnected process would fail.
     if (this.#child.connected) this.#child.send(message, () => undefined)
   }
 
@@ -222,7 +230,7 @@ export class HandlerProcess {
     else this.#listener.onGone(this, run, this.reason)
   }
 
-  /** Why it is gone. */
+  /** Why the process is gone. */
   get reason(): Failure {
     const { exitCode, signalCode } = this.#child
     if (this.#output.tail.includes('heap out of memory')) {

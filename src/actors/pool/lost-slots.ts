@@ -1,7 +1,8 @@
 /**
- * The slots that were given up with their handler still in them: a thread inside a native call that nothing can interrupt, a process
- * that the system does not end, an inline handler deaf to its signal. Each counts until its handler ends after all.
- * Written by the hosts of modules and by job actors, read by the runtime.
+ * Tracks the slots that were abandoned while their handler was still running: a thread in a native call that cannot be
+ * interrupted, a process that the system does not kill, or an inline handler that ignores its signal. A slot counts as
+ * lost until its handler finishes after all. Module hosts and handler calls add slots, and the runtime reads the
+ * counts.
  */
 
 export interface LostSlot {
@@ -26,7 +27,10 @@ export class LostSlots {
     return this.slots.size
   }
 
-  /** Those that hold a thread or a process, which are the ones that have to be bounded. Asked before every claim. */
+  /**
+   * The number of lost slots that occupy a thread or a process. It must stay bounded, and is checked before every
+   * claim.
+   */
   get heavyCount(): number {
     return this.heavy
   }

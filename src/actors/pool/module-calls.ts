@@ -1,6 +1,7 @@
 /**
- * Answers what a handler's `ctx` asks for from its thread or process. What comes in is not trusted: only what has the shape of
- * a message counts, and whoever receives it has made sure that it is of the run it names. Shared by both hosts of modules.
+ * Dispatches the `ctx` calls that arrive from a handler thread or process. Messages are not trusted: the receiver
+ * checks their shape with `isThreadMessage`, and that they belong to the run that they name. The thread host and the
+ * process host share this code.
  */
 import type { ErrorMessage, MainMessage, ThreadMessage } from '../../../workers/handler-protocol.ts'
 import { isHoldfastError, PermanentError } from '../../core/errors.ts'
@@ -60,7 +61,7 @@ function toErrorMessage(error: unknown): ErrorMessage {
 
 type Post = (message: MainMessage) => void
 
-/** Serves one message of a run in flight; the answer goes out by `post`, which may be to somebody who is gone. */
+/** Serves one message of a run in flight. The reply is sent with `post`, whose recipient may be gone by then. */
 export function serveMessage(run: PoolRun, message: ThreadMessage, post: Post): void {
   if (message.type === 'started') run.parts.task.onStart?.()
   else if (message.type === 'unbegun') run.parts.task.onUnbegun?.()
@@ -77,7 +78,7 @@ function log(run: PoolRun, message: ThreadMessage & { type: 'log' }): void {
   try {
     run.parts.services.log(message.level, message.fields, message.message)
   } catch {
-    // A logger that throws must cost a line, not the process: nothing awaits this call.
+    // Nothing awaits this call, so an error of the logger would crash the process. The line is dropped instead.
   }
 }
 
@@ -107,7 +108,7 @@ function answer(call: number, work: Promise<unknown>, post: Post): void {
       try {
         post({ type: 'reject', call, error: message })
       } catch {
-        // Details that do not clone are left behind.
+        // The details could not be cloned, so the error is sent without them.
         post({ type: 'reject', call, error: { ...message, details: {} } })
       }
     },

@@ -1,7 +1,8 @@
 /**
- * Job types whose handler module did not load in a fresh thread or process either. Nothing of such a type is claimed or started for a
- * while, which doubles with each failure, so that its jobs wait in the store, uncharged, and other types go on. Written by the hosts of
- * modules; read before each claim and by `health()`.
+ * Tracks the job types whose handler module failed to load even in a fresh thread or process. Such a type is neither
+ * claimed nor started during a backoff that doubles with each failure. Its jobs wait in the store without using
+ * attempts, and other types continue. Module hosts record the failures. The dispatcher reads them before each claim,
+ * and `health()` reports them.
  */
 import type { TimerHandle, Timers } from '../../core/clock.ts'
 import type { Failure } from '../../core/job.ts'
@@ -12,7 +13,7 @@ const LONGEST_MS = 30_000
 interface Trouble {
   readonly failure: Failure
   readonly failures: number
-  /** null: it may be tried again. */
+  /** The backoff timer, or null once the type may be tried again. */
   timer: TimerHandle | null
 }
 
@@ -21,7 +22,7 @@ export class ModuleTrouble {
   private readonly timers: Timers
   private readonly onRetry: () => void
 
-  /** `onRetry` is told when a type may be tried again. */
+  /** `onRetry` is called when the backoff of a type ends. */
   constructor(timers: Timers, onRetry: () => void) {
     this.timers = timers
     this.onRetry = onRetry
@@ -29,7 +30,7 @@ export class ModuleTrouble {
 
   failed(type: string, failure: Failure): void {
     const before = this.byType.get(type)
-    // Others of its kind were under way.
+    // Runs that were already in flight do not extend the backoff.
     if (before !== undefined && before.timer !== null) return
     const failures = (before?.failures ?? 0) + 1
     const trouble: Trouble = { failure, failures, timer: null }
@@ -47,23 +48,23 @@ export class ModuleTrouble {
     this.byType.delete(type)
   }
 
-  /** Why nothing of the type may start now; null: it may. */
+  /** Returns the failure that currently blocks the type, or null if its jobs may start. */
   heldFor(type: string): Failure | null {
     const trouble = this.byType.get(type)
     return trouble === undefined || trouble.timer === null ? null : trouble.failure
   }
 
-  /** Those of the types that may start; the same array where all may. */
+  /** Returns the types that may start. If no module has failed, this is the same array. */
   startable(types: readonly string[]): readonly string[] {
     return this.byType.size === 0 ? types : types.filter((type) => this.heldFor(type) === null)
   }
 
-  /** True when none of these may start. */
+  /** Returns true if all of these types are blocked. */
   isAll(types: ReadonlyMap<string, unknown>): boolean {
     return this.byType.size >= types.size && [...types.keys()].every((type) => this.heldFor(type) !== null)
   }
 
-  /** A sentence for each type. */
+  /** One message for each failed type. */
   get problems(): readonly string[] {
     return [...this.byType].map(([type, { failure }]) => `jobs of the type '${type}' wait: ${failure.message}`)
   }

@@ -1,7 +1,7 @@
 /**
- * Runs handler modules of one kind of isolation: a queue before a number of slots, each slot a thread or a process. What a slot
- * is made of is the business of its two hosts, `thread-host.ts` and `process-host.ts`; who waits, who runs, and what becomes of a
- * slot that cannot be freed is decided here. Owned by `pool-actor.ts`.
+ * The base class for running handler modules with one set of isolation options. It queues runs for a fixed number of
+ * slots and handles slots that cannot be freed. The subclasses in `thread-host.ts` and `process-host.ts` implement a
+ * slot as a thread or a process. `pool-actor.ts` owns the hosts.
  */
 import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
@@ -26,26 +26,26 @@ import {
   takenBack,
 } from './thread-run.ts'
 
-/** Threads and processes beyond the warm ones end after this long without work. */
+/** Threads and processes beyond the warm ones exit after being idle for this long. */
 export const IDLE_MS = 30_000
-/** How long `stop` waits for what does not end. */
+/** How long `stop` waits for threads or processes to exit. */
 export const STOP_DEADLINE_MS = 5_000
 
 export interface HostOptions {
   readonly isolation: Isolation
-  /** The modules; runs name them by position. */
+  /** The URLs of the handler modules. Runs refer to them by index. */
   readonly hrefs: readonly string[]
   readonly slots: number
   readonly timers: Timers
   readonly lost: LostSlots
   readonly trouble: ModuleTrouble
-  /** Told when a thread or process died with no attempt in it, such as by a timer that a handler left behind. */
+  /** Called when an idle thread or process dies, for example because of a timer that a handler left behind. */
   readonly onIdleCrash: (error: unknown) => void
 }
 
 export abstract class ModuleHost implements RunOwner {
   protected readonly options: HostOptions
-  /** Those that wait and those that run. */
+  /** All queued and running runs, by number. */
   protected readonly runs = new Map<number, PoolRun>()
   protected slots: number
   private readonly queue: PoolRun[] = []
@@ -57,24 +57,29 @@ export abstract class ModuleHost implements RunOwner {
     this.slots = options.slots
   }
 
-  /** How many threads or processes there are, those that start included, those that were told to end not. */
+  /**
+   * The number of threads or processes, including those that are starting and excluding those that were asked to exit.
+   */
   abstract get size(): number
-  /** Starts the warm ones and loads every module in each, `setup()` included. Throws HANDLER_MODULE_INVALID naming the file. */
+  /**
+   * Loads every module, including its `setup()`, in each warm thread or process. Throws HANDLER_MODULE_INVALID with the
+   * path of the file.
+   */
   abstract load(): Promise<void>
   abstract abort(run: PoolRun): void
-  /** Gives the run to a free thread or process. */
+  /** Sends the run to a free thread or process. */
   protected abstract send(run: PoolRun): void
-  /** Ends the thread or process of a run; the promise settles when it is gone. Null: it had none. */
+  /** Terminates the thread or process of a run and resolves when it is gone. Returns null if the run has none. */
   protected abstract end(run: PoolRun): Promise<void> | null
-  /** Deals with what was sent before an outcome; `sent` is how many messages, null when nobody can say. */
+  /** Handles the messages that a run sent before its outcome. `sent` is their number, or null if that is unknown. */
   protected abstract drain(run: PoolRun, sent: number | null): void
-  /** The thread or process of this run gets no other one: it cannot load a module. */
+  /** Retires the thread or process of this run, because it cannot load a module. */
   protected abstract discard(run: PoolRun): void
   protected abstract resized(): void
-  /** Ends all threads or processes. */
+  /** Terminates all threads or processes. */
   protected abstract endAll(): Promise<void>
 
-  /** Null: the module was not given to this host. */
+  /** Returns null if this host does not know the task's module. */
   run(task: ThreadTask, services: ThreadServices): ThreadRun | null {
     const module = this.options.hrefs.indexOf(task.module.href)
     if (module < 0) return null
@@ -86,14 +91,17 @@ export abstract class ModuleHost implements RunOwner {
     return run
   }
 
-  /** Takes a run that waits out of the queue. */
+  /** Removes a run from the queue. */
   drop(run: PoolRun): void {
     const index = this.queue.indexOf(run)
     if (index >= 0) this.queue.splice(index, 1)
     this.settle(run, takenBack(run), 0)
   }
 
-  /** The slot is free when its thread or process is gone, or does not go: then it is lost, and another takes its place. */
+  /**
+   * Terminates a run. Its slot is freed when its thread or process is gone. If that takes longer than `lostAfterMs`,
+   * the slot counts as lost and a new one replaces it.
+   */
   kill(run: PoolRun): void {
     const gone = this.end(run)
     if (gone === null) {
@@ -120,14 +128,14 @@ export abstract class ModuleHost implements RunOwner {
     this.fill()
   }
 
-  /** What waits was never started and may be given back; what runs crashes. */
+  /** Queued runs fail with SHUTTING_DOWN, so that their jobs can be released. Running ones crash. */
   stop(): Promise<void> {
     const failure = toFailure(new HoldfastError('SHUTTING_DOWN', 'the pool stopped before the attempt was started'))
     for (const run of this.queue.splice(0)) this.settle(run, { kind: 'failed', failure }, 0)
     return this.endAll()
   }
 
-  /** As many stay up without work: one for each core at most. */
+  /** The number of threads or processes that stay alive when idle: at most one per core. */
   protected get warm(): number {
     return Math.min(this.slots, availableParallelism())
   }
@@ -149,7 +157,10 @@ export abstract class ModuleHost implements RunOwner {
     this.over(run, outcome, sent)
   }
 
-  /** Most often another thread or process can load it; when that one fails too, the job goes back and its type has to wait. */
+  /**
+   * Handles a module that did not load. Another thread or process can usually load it, so the run is tried once more.
+   * After a second failure the job is released and its type backs off.
+   */
   private unloaded(run: PoolRun, failure: Failure, sent: number): void {
     this.discard(run)
     const isWanted = run.state === 'sent' && run.abortReason === null
@@ -162,7 +173,7 @@ export abstract class ModuleHost implements RunOwner {
     this.over(run, { kind: 'unloaded', failure }, sent)
   }
 
-  /** Frees the slot first: it gets its next run before anybody looks at the last one. */
+  /** Frees the slot before settling the run, so that the next run starts before this outcome is processed. */
   protected over(run: PoolRun, outcome: ThreadOutcome, sent: number | null): void {
     if (run.state === 'settled') return
     this.running -= 1
@@ -188,7 +199,7 @@ export abstract class ModuleHost implements RunOwner {
     try {
       this.send(run)
     } catch (error) {
-      // Such as a machine that makes no more processes: without an outcome the slot would be taken for ever.
+      // For example, the system may refuse to create more processes. Without an outcome the slot would never be freed.
       this.over(run, crashOf(run, error), null)
     }
   }
@@ -204,7 +215,7 @@ export function moduleInvalid(path: string, problem: string, cause?: unknown): H
   return new HoldfastError('HANDLER_MODULE_INVALID', problem, { cause, details: { path } })
 }
 
-/** The outcome where the input cannot be sent: nothing died, and no other attempt can fare better. */
+/** The outcome for an input that cannot be cloned. It is not a crash, and a retry would fail in the same way. */
 export function unsendableInput(run: PoolRun, message: string): ThreadOutcome {
   const { kind } = run.parts.task.isolation
   return {

@@ -1,11 +1,12 @@
 /**
- * What a handler process writes to its standard output and error goes on to those of this process. It bounds itself; the limit here is for
- * what goes around the streams of its Node, such as programs that a handler starts. The end of its standard error is kept, since that
- * is where a process says why it aborts. Owned by `handler-process.ts`.
+ * Forwards the stdout and stderr of a handler process to those of this process. The handler process limits its own
+ * output, so the limit here covers output that bypasses its Node streams, such as that of programs started by a
+ * handler. The tail of stderr is retained, because a process that aborts prints the reason there. `handler-process.ts`
+ * owns the forwarder.
  */
 import type { Readable } from 'node:stream'
 
-/** For each attempt, both streams together; some of it may be of the attempt before, which is still on its way. */
+/** The limit per attempt for both streams together. Late output of the previous attempt may count against it. */
 const BYTES_MAX = 256 * 1024
 const TAIL_CHARS = 4_096
 
@@ -25,7 +26,7 @@ export class OutputTap {
     return this.#tail
   }
 
-  /** A new attempt: it may write as much as the one before. */
+  /** Resets the limit for a new attempt. */
   begin(): void {
     this.#bytes = 0
   }

@@ -1,6 +1,6 @@
 /**
- * Every thread and process in which handler modules run: one host for each answer to `inThread`'s options, made and loaded before
- * the first claim. Called by the job actors through `run`, by the runtime for the rest.
+ * The pool of all threads and processes that run handler modules. It has one host for each distinct set of `inThread`
+ * options, created and loaded before the first claim. Handler calls use `run`, and the runtime calls the other methods.
  */
 
 import type { Timers } from '../../core/clock.ts'
@@ -19,15 +19,15 @@ import type { ThreadOutcome, ThreadRun, ThreadServices, ThreadTask } from './thr
 const LOAD_DEADLINE_MS = 30_000
 
 export interface PoolOptions {
-  /** Most threads, or processes, of one kind of isolation. */
+  /** The maximum number of threads or processes for each set of isolation options. */
   readonly threads: number
   readonly timers: Timers
   readonly modules: readonly Pick<ThreadHandler, 'module' | 'isolation'>[]
-  /** Told of threads and processes that do not end. */
+  /** Records the threads and processes that cannot be terminated. */
   readonly lost?: LostSlots
-  /** Told when a thread or process died with no attempt in it, such as by a timer that a handler left behind. */
+  /** Called when an idle thread or process dies, for example because of a timer that a handler left behind. */
   readonly onIdleCrash?: (error: unknown) => void
-  /** Told when a type whose module did not load may be tried again. */
+  /** Called when a job type whose module did not load may be tried again. */
   readonly onRetry?: () => void
 }
 
@@ -43,8 +43,8 @@ export class PoolActor {
   }
 
   /**
-   * Starts the warm threads and processes and loads every module in each of them, `setup()` included. Throws
-   * HANDLER_MODULE_INVALID naming the file; then none is left.
+   * Starts the warm threads and processes and loads every module in each of them, including its `setup()`. On failure
+   * it stops them all and throws HANDLER_MODULE_INVALID with the path of the file.
    */
   async start(): Promise<void> {
     const { timers } = this.#options
@@ -60,7 +60,7 @@ export class PoolActor {
     }
   }
 
-  /** How many threads and processes there are. */
+  /** The current number of threads and processes. */
   get size(): number {
     return [...this.#hosts.values()].reduce((sum, host) => sum + host.size, 0)
   }
@@ -71,12 +71,15 @@ export class PoolActor {
     return this.#hosts.get(task.isolation.key)?.run(task, services) ?? this.#refused(task)
   }
 
-  /** As many slots in each kind of isolation; what runs goes on. */
+  /** Sets the number of slots of every host. Running attempts continue. */
   resize(slots: number): void {
     for (const host of this.#hosts.values()) host.resize(slots)
   }
 
-  /** Ends all of them; nothing keeps the process alive afterwards. Attempts that run crash, those that wait fail with SHUTTING_DOWN. */
+  /**
+   * Terminates all threads and processes, so that none keeps this process alive. Running attempts crash, and queued
+   * ones fail with SHUTTING_DOWN.
+   */
   async stop(): Promise<void> {
     this.#state = 'stopped'
     this.trouble.stop()
@@ -111,7 +114,7 @@ export class PoolActor {
   }
 }
 
-/** One that never was in a thread. */
+/** Returns a run that has finished without ever reaching a thread. */
 const endedRun = (outcome: ThreadOutcome): ThreadRun => ({
   outcome: Promise.resolve(outcome),
   abort: () => undefined,

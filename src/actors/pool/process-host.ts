@@ -1,6 +1,6 @@
 /**
- * Handler processes: the slots of a module host, each a child process that runs one attempt after another and that always can be killed.
- * One that dies fails its own attempt; the next attempt gets a fresh one.
+ * A module host whose slots are child processes. Each process runs one attempt at a time and can always be killed. A
+ * process that dies fails only its own attempt, and the next attempt gets a fresh process.
  */
 import type { RunReply } from '../../../workers/handler-protocol.ts'
 import { withDeadline } from '../../core/clock.ts'
@@ -18,12 +18,12 @@ import {
 } from './module-host.ts'
 import { crashOf, type PoolRun } from './thread-run.ts'
 
-/** What a process that was let go of may take to end. */
+/** How long a disconnected process gets to exit before it is killed. */
 const CUT_MS = 1_000
 
 export class ProcessHost extends ModuleHost implements ProcessListener {
   readonly #children = new Set<HandlerProcess>()
-  /** The last one to become free is the first to be used, so that the others reach their time. */
+  /** A stack: the most recently freed process is reused first, so that the others can reach their idle timeout. */
   readonly #idle: HandlerProcess[] = []
   readonly #timers = new Map<HandlerProcess, unknown>()
   #isStopped = false
@@ -74,7 +74,7 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
       this.over(run, unsendableInput(run, toFailure(error).message), 0)
       return
     }
-    // The successor of one that has its last job loads while that job runs.
+    // If this is the process's last job, its replacement loads the module while the job runs.
     if (this.#isWorn(child)) this.#prepare(run)
   }
 
@@ -84,10 +84,10 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
     return child?.gone ?? null
   }
 
-  /** One channel, in order: nothing is ever overtaken by an outcome. */
+  /** A process has one ordered channel, so an outcome never overtakes a message. */
   protected drain(): void {}
 
-  /** It was told to end when it said so. */
+  /** `onReply` has already ended the process. */
   protected discard(): void {}
 
   protected resized(): void {
@@ -130,7 +130,9 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
     } else if (wasIdle && !this.#isStopped) this.options.onIdleCrash(new Error(error.message, { cause: error }))
   }
 
-  /** To a fresh one, so that it is the last time: one that was never heard of fails its attempt. */
+  /**
+   * Resends the run to a fresh process. This happens at most once, because a fresh process that dies fails its attempt.
+   */
   onUntaken(child: HandlerProcess, run: PoolRun): void {
     if (this.#isStopped || run.state !== 'sent') {
       this.onGone(child, run, child.reason)
@@ -183,7 +185,7 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
     this.#arm(child)
   }
 
-  /** One that has not loaded yet is not idle: its time begins later. */
+  /** Starts the idle timeout of a process. Call it only once the process has loaded its modules. */
   #arm(child: HandlerProcess): void {
     const { timers, isolation } = this.options
     const isKept = isolation.idleTimeoutMs === null && this.#children.size <= this.warm
@@ -200,7 +202,7 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
     child.end()
   }
 
-  /** One that does not go by itself once it is cut off, such as one that a handler keeps busy, is made to. */
+  /** Kills a disconnected process that does not exit by itself, for example because a handler keeps it busy. */
   #endForCertain(child: HandlerProcess): void {
     const { timers } = this.options
     const timer = timers.set(() => child.kill(), CUT_MS, true)

@@ -1,8 +1,8 @@
 /**
- * The main thread's ends of the ports of all handler threads: hands aborts out and lets services answer what comes in.
- * What comes in is not trusted: a message of an unknown shape, of a run that is not in flight, or from another port than
- * the run's first one is dropped. Log lines are taken in portions: a thread sends more of them when it is told, some time after they
- * came, how many were taken, so that the loop has time for other things between. Owned by `thread-host.ts`.
+ * The main thread's ends of the ports of all handler threads. It sends aborts and dispatches incoming messages.
+ * Messages are not trusted: one is dropped if its shape is unknown, its run is not in flight, or it arrives on a
+ * different port than the run's first message. Log lines are acknowledged after a delay, which throttles the thread and
+ * leaves the event loop time for other work. `thread-host.ts` owns the channels.
  */
 import { MessagePort, receiveMessageOnPort } from 'node:worker_threads'
 import type { MainMessage } from '../../../workers/handler-protocol.ts'
@@ -10,12 +10,18 @@ import type { TimerHandle, Timers } from '../../core/clock.ts'
 import { isThreadMessage, serveMessage } from './module-calls.ts'
 import type { PoolRun } from './thread-run.ts'
 
-/** A thread that dies while it floods its port is not read to the end; more than the lines that one has under way and holds. */
+/**
+ * The most messages to read from a dead thread, which may have flooded its port. It exceeds the number of log lines
+ * that a thread can have in flight and buffered.
+ */
 const LAST_WORDS_MAX = 2_000
-/** At the window of `workers/log-window.ts` a thread that logs without end takes a sixth of the loop, 10 ms at a time (November 2026). */
+/**
+ * The delay before log lines are acknowledged. With the window of `workers/log-window.ts`, a thread that logs endlessly
+ * takes a sixth of the event loop, 10 ms at a time (November 2026).
+ */
 const TAKEN_AFTER_MS = 50
 
-/** The lines that came from one thread: where they are counted for it, and those that are not counted yet. */
+/** The log lines of one thread: the shared counter of acknowledged lines, and the number not yet acknowledged. */
 interface Lines {
   readonly taken: Int32Array | null
   fresh: number
@@ -38,7 +44,7 @@ export class ThreadChannels {
     return this.#ports.size
   }
 
-  /** Takes what a thread posted to its parent: its port, or something of a handler's that is none of our business. */
+  /** Registers the port that a thread posts to its parent. Other messages come from handler code and are ignored. */
   accept(message: unknown): void {
     if (typeof message !== 'object' || message === null || !('type' in message) || !('port' in message)) return
     const { type, port } = message
@@ -47,7 +53,7 @@ export class ThreadChannels {
     this.#ports.set(port, { taken, fresh: 0 })
     port.on('message', (incoming: unknown) => this.#receive(port, incoming))
     port.on('close', () => this.#ports.delete(port))
-    // Only a task in flight keeps the process alive, and piscina's own port does that.
+    // Only a task in flight should keep the process alive, and piscina's own port takes care of that.
     port.unref()
     for (const run of this.#runs.values()) {
       if (run.abortReason !== null && run.thread.port === null) this.#postAbort(port, run)
@@ -55,7 +61,9 @@ export class ThreadChannels {
     this.#onPort()
   }
 
-  /** To the run's own thread when that is known, else to all: only the one that runs it cares. */
+  /**
+   * Sends the abort to the run's thread, or to all threads if its port is not known yet. The other threads ignore it.
+   */
   abort(run: PoolRun): void {
     for (const port of this.#portsOf(run)) this.#postAbort(port, run)
   }
@@ -65,12 +73,12 @@ export class ThreadChannels {
   }
 
   /**
-   * Handles what the thread sent before its outcome: two ports have no order between them, so an outcome may arrive first.
-   * `sent` is how many messages there are; null when the thread died and cannot say.
+   * Handles the messages that the thread sent before its outcome. They travel on different ports, so the outcome may
+   * arrive first. `sent` is the number of messages, or null if the thread has died.
    */
   drain(run: PoolRun, sent: number | null): void {
     if (run.thread.received !== sent) this.#takeRest(run, sent)
-    // The next attempt in that thread has the whole window.
+    // The next attempt in this thread starts with the whole log window.
     const lines = run.thread.port === null ? undefined : this.#ports.get(run.thread.port)
     if (lines !== undefined && lines.fresh > 0) tellTaken(lines)
   }
@@ -114,7 +122,7 @@ export class ThreadChannels {
     serveMessage(run, message, (answer) => this.#post(port, answer))
   }
 
-  /** Also what is of no run any more: the thread waits for its count. */
+  /** Lines of finished runs count too, because the thread's window reopens only when they are acknowledged. */
   #count(port: MessagePort): void {
     const lines = this.#ports.get(port)
     if (lines === undefined) return

@@ -1,8 +1,10 @@
 /**
- * Handler threads: one piscina, one task a thread at a time, never more tasks than it has threads for, so that a dying thread meets
- * no task but its own. The worker answers with outcomes as data, so a rejection means that the thread died.
- * piscina asks us which thread gets a task, which is how we know whose thread a run is in, and how a thread that has run its number of
- * jobs is kept from getting another while its successor starts beside it.
+ * A module host whose slots are the threads of one piscina pool. Each thread runs one task at a time, and piscina never
+ * gets more tasks than it has threads, so a dying thread affects only its own task. Threads return outcomes as data, so
+ * a rejection means that the thread died.
+ *
+ * A custom load balancer picks the thread for each task. That is how the host knows which thread a run is in, and how
+ * it keeps tasks away from a thread that has reached `maxJobsPerThread` while its replacement starts.
  */
 import { createRequire } from 'node:module'
 import type { Worker } from 'node:worker_threads'
@@ -40,11 +42,11 @@ function limitsOf({ maxHeapMb, maxYoungHeapMb, stackMb }: Isolation): object {
 
 export class ThreadHost extends ModuleHost {
   readonly #piscina: Piscina
-  /** Where piscina looks for what it asks us with. */
+  /** The symbol under which piscina passes a task's own data to the load balancer. */
   readonly #queueOptions: symbol
   readonly #links: ThreadChannels
   readonly #threadsWarm: number
-  /** Jobs given to each thread, where that is limited, and the last run of the threads that get no more. */
+  /** The job count of each thread, tracked only with `maxJobsPerThread`, and the last run of each retiring thread. */
   readonly #jobs = new Map<number, number>()
   readonly #worn = new Map<number, PoolRun>()
   #onPort: () => void = () => undefined
@@ -63,8 +65,8 @@ export class ThreadHost extends ModuleHost {
       minThreads: this.#threadsWarm,
       maxThreads: options.slots,
       concurrentTasksPerWorker: 1,
-      // 'sync' stops the thread's event loop between tasks. No-ops of bare piscina, 64 in flight, 2 threads on 2 cores, in
-      // November 2026: disabled 33 k/s, sync 26 k/s, async 25 k/s.
+      // 'sync' would stop the thread's event loop between tasks. It is also slower: with no-op tasks in bare piscina,
+      // 64 in flight and 2 threads on 2 cores, disabled ran 33 k/s, sync 26 k/s and async 25 k/s (November 2026).
       atomics: 'disabled',
       idleTimeout: isolation.idleTimeoutMs ?? IDLE_MS,
       recordTiming: false,
@@ -74,7 +76,7 @@ export class ThreadHost extends ModuleHost {
       loadBalancer: this.#choose,
       ...limitsOf(isolation),
     })
-    // piscina looks at its options anew each time; those that are up already count as idle ones from here on.
+    // piscina rereads its options each time, so from now on the threads that are already running can time out too.
     if (isolation.idleTimeoutMs !== null) this.#piscina.options.minThreads = 0
     this.#piscina.on('message', (message: unknown) => this.#links.accept(message))
     this.#piscina.on('error', (error: unknown) => {
@@ -88,7 +90,7 @@ export class ThreadHost extends ModuleHost {
   }
 
   async load(): Promise<void> {
-    // Counted as they come: the first threads may have idled out before the last one is there.
+    // Ports are counted as they arrive, because the first threads may time out before the last one has started.
     let seen = this.#links.count
     const ports = new Promise<void>((resolve) => {
       this.#onPort = () => {
@@ -100,7 +102,7 @@ export class ThreadHost extends ModuleHost {
     if (seen < this.#threadsWarm) await ports
   }
 
-  /** What still stands in piscina's queue, while a thread comes up, need not wait for it. */
+  /** A run that is still in piscina's queue while a thread starts ends immediately, without waiting for that thread. */
   abort(run: PoolRun): void {
     if (run.thread.id !== null) {
       this.#links.abort(run)
@@ -122,7 +124,7 @@ export class ThreadHost extends ModuleHost {
         (error: unknown) => this.#onDeath(run, error),
       )
     } catch (error) {
-      // No thread could be made, yet the task stands in piscina's queue: emptied, so that it does nothing once one is.
+      // No thread could be created, but the task remains in piscina's queue. Emptying it makes it a no-op.
       Reflect.set(message, 'length', 0)
       this.#onDeath(run, error)
     }
@@ -135,13 +137,13 @@ export class ThreadHost extends ModuleHost {
     return gone ?? null
   }
 
-  /** Two ports have no order between them: what a thread sent before it ended is handled before its outcome is known. */
+  /** Tasks and service messages use different ports, so the remaining messages are handled before the outcome. */
   protected drain(run: PoolRun, sent: number | null): void {
     this.#links.drain(run, sent)
     if (run.abortReason !== null) this.#links.forget(run)
   }
 
-  /** One that piscina has given its next run already ends with that. */
+  /** If piscina has already given the thread its next run, the thread is left to finish that run. */
   protected discard(run: PoolRun): void {
     const { id } = run.thread
     const thread = id === null ? undefined : this.#threadOf(id)
@@ -166,7 +168,7 @@ export class ThreadHost extends ModuleHost {
     this.#links.close()
   }
 
-  /** All warm threads are idle, so each gets one of the tasks. */
+  /** Sends one load task per warm thread. All of them are idle, so each gets exactly one. */
   async #loadInAll(position: number): Promise<void> {
     const path = this.pathOf(position)
     const replies = await Promise.all(
@@ -185,7 +187,7 @@ export class ThreadHost extends ModuleHost {
     return this.#piscina.threads.find(({ threadId }) => threadId === id)
   }
 
-  /** piscina's question which of its threads gets a task; null: none of them. */
+  /** The load balancer: returns the thread for a task, or null if no thread is free. */
   readonly #choose: Balancer = (task, workers) => {
     const free = workers.find((each) => each.currentUsage === 0 && !each.destroyed && !this.#worn.has(each.id))
     if (free === undefined) return null
@@ -197,7 +199,10 @@ export class ThreadHost extends ModuleHost {
     return free
   }
 
-  /** The last job of a thread makes room for one thread more, which loads while that job runs: capacity never falls. */
+  /**
+   * Counts a job against `maxJobsPerThread`. A thread's last job starts a replacement, which loads while that job runs,
+   * so capacity never drops.
+   */
   #count(threadId: number, run: PoolRun): void {
     const { maxJobs } = this.options.isolation
     if (maxJobs === null) return
@@ -209,7 +214,7 @@ export class ThreadHost extends ModuleHost {
     queueMicrotask(() => this.#piscina.run(run.parts.module).catch(() => undefined))
   }
 
-  /** It gets no more runs, and another one may take its place. */
+  /** Gives the thread no more runs, and raises the thread limit so that a replacement can start. */
   #wearOut(thread: Worker, run: PoolRun): void {
     const { threadId } = thread
     this.#worn.set(threadId, run)
@@ -221,20 +226,25 @@ export class ThreadHost extends ModuleHost {
     })
   }
 
-  /** Only with its last run: piscina may have given it that one before we hear of the run before. */
+  /**
+   * Terminates a retiring thread after its last run. piscina may assign that run before the previous one is reported.
+   */
   #retireWorn(run: PoolRun): void {
     const { id } = run.thread
     if (this.#worn.size === 0 || id === null || this.#worn.get(id) !== run) return
     void this.#threadOf(id)?.terminate()
   }
 
-  /** A run that was killed is over when its thread is gone, not when piscina lets go of it. */
+  /** A killed run ends when its thread has exited, not when piscina rejects its task. */
   #onDeath(run: PoolRun, error: unknown): void {
     if (run.state === 'killed' || run.state === 'lost') return
     this.over(run, inputProblem(run, error) ?? crashOf(run, error), null)
   }
 
-  /** When no thread is left and none can be made, what piscina still holds would wait for ever. */
+  /**
+   * Fails the runs in piscina's queue when no thread is left and none can be created. They would otherwise wait
+   * forever.
+   */
   #rescue(error: unknown): void {
     if (this.#piscina.threads.length > 0) return
     for (const run of [...this.runs.values()]) {
@@ -246,8 +256,8 @@ export class ThreadHost extends ModuleHost {
 }
 
 /**
- * Not imported, so that no bundler takes it in: it starts its threads with a file of its own, which it looks for beside itself.
- * Throws DEPENDENCY_MISSING.
+ * Loads piscina with `require` so that bundlers leave it out: it starts its threads from a file in its own package
+ * folder. Throws DEPENDENCY_MISSING.
  */
 function loadPiscina(): Library {
   try {
@@ -261,7 +271,7 @@ function loadPiscina(): Library {
   }
 }
 
-/** piscina also rejects when the input cannot be sent. */
+/** piscina also rejects a task whose input cannot be cloned. Returns the outcome for that case, and null otherwise. */
 function inputProblem(run: PoolRun, error: unknown): ReturnType<typeof unsendableInput> | null {
   if (!(error instanceof Error) || error.name !== 'DataCloneError') return null
   try {

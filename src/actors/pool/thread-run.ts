@@ -1,8 +1,10 @@
 /**
- * One attempt in a handler thread or process as the main thread sees it, and the vocabulary that the job actor and the pool share.
- * A run is `waiting` for a thread, `sent` to one, perhaps `killed` and `lost` when its thread does not end for all that, and `settled`: once,
- * and nothing reaches its services after.
- * To piscina it is also the signal that ends the task's thread, which spares an AbortController a task.
+ * One attempt in a handler thread or process as the main thread sees it, and the types that `HandlerCall` and the pool
+ * share.
+ *
+ * A run is `waiting` for a thread, then `sent` to one. It may be `killed`, and becomes `lost` if its thread still does
+ * not exit. It is `settled` exactly once, and no message reaches its services after that. A run also acts as the abort
+ * signal that makes piscina terminate its thread, which saves one AbortController per task.
  */
 import type { MessagePort } from 'node:worker_threads'
 import type { MainMessage, StepAnswer, ThreadStep } from '../../../workers/handler-protocol.ts'
@@ -13,54 +15,62 @@ import type { LeftOut } from '../../core/values/serializable-output.ts'
 import type { Isolation } from '../../definitions/isolation.ts'
 import { type AbortReason, encodeRun, type JobInfo, type RunMessage } from './run-message.ts'
 
-/** An attempt to run. `input` is decoded and validated; only what structured cloning keeps may be in it. */
+/** An attempt to run. `input` is decoded and validated, and must survive structured cloning. */
 export interface ThreadTask {
   readonly module: URL
   readonly isolation: Isolation
   readonly input: unknown
-  /** `input` is the stored text instead. */
+  /** True if `input` is the stored JSON text instead. */
   readonly isEncoded?: boolean
   readonly job: JobInfo
-  /** By the clock that all threads share: from then on the handler is not called. */
+  /** The handler is not called at or after this `sharedMonotonic()` time. */
   readonly startBefore: number | null
-  /** Told when the handler begins, which may be long after `run`: a thread has to start and the module to load first. */
+  /**
+   * Called when the handler begins. That may be long after `run`, if a thread has to start and load the module first.
+   */
   readonly onStart: (() => void) | null
-  /** The place in `LOG_LEVELS` of the lowest level of lines that anybody wants. */
+  /** The index in `LOG_LEVELS` of the lowest level that is logged or stored. */
   readonly logFrom: number
-  /** Told, once it is aborted, that the handler will not be called, when its module still loads: the outcome comes after that. */
+  /**
+   * Called if the run is aborted while its module is loading. The handler will not be called, and the outcome follows
+   * later.
+   */
   readonly onUnbegun?: () => void
 }
 
-/** What a handler's `ctx` does in a thread is answered by these on the main thread. */
+/** The main thread's implementation of the `ctx` calls of a handler in a thread. */
 export interface ThreadServices {
   progress(value: unknown): Promise<void>
   /** `options` is a `ThreadEnqueue` of `workers/handler-protocol.ts`. */
   enqueue(type: string, input: unknown, options: unknown): Promise<{ id: string; deduplicated: boolean }>
   publish(stream: string, type: string, value: unknown, options: unknown): Promise<unknown>
-  /** What `ctx.parents()` gives, as it may be sent. */
+  /** Returns the result of `ctx.parents()` in cloneable form. */
   parents(): Promise<unknown>
   log(level: string, fields: object, message: string | undefined): void
   readonly steps: ThreadStepServices
 }
 
 export interface ThreadStepServices {
-  /** `post` says over there when the function of the step is to be called, and when it is late. */
+  /** Runs a step. `post` tells the thread when to call the step's function, and when to abort it. */
   step(call: number, step: ThreadStep, post: (message: MainMessage) => void): Promise<StepAnswer>
   transaction(call: number, step: ThreadStep, post: (message: MainMessage) => void): Promise<StepAnswer>
-  /** Of the record that this transaction is about to write. */
+  /** Returns the number of the checkpoint that this transaction is about to write. */
   number(step: number): Promise<number>
   turned(): void
   unawaited(name: string): void
-  /** Resolves when no step runs any more, or their grace is over. */
+  /** Resolves when the running steps have finished or their grace period is over. */
   lastWords(lost: readonly string[]): Promise<void>
-  /** What that function gave. */
+  /** Reports the result of a step's function. */
   stepped(step: number, value: unknown, failure: Failure | undefined): void
   wait(wait: number, step: ThreadStep, isSleep: boolean, post: (message: MainMessage) => void): void
   awaited(wait: number): Promise<unknown>
   interest(wait: number, interest: Interest, isNew: boolean): void
 }
 
-/** `failed`: the handler ended badly, or could not be started. `crashed`: its thread died under it; the code is PANIC. `unloaded`: its module did not load, twice. */
+/**
+ * `failed`: the handler threw, or could not be started. `crashed`: its thread or process died, and the code is PANIC.
+ * `unloaded`: its module failed to load twice.
+ */
 export type ThreadOutcome =
   | { readonly kind: 'succeeded'; readonly output: unknown; readonly leftOut: LeftOut | null }
   | { readonly kind: 'failed'; readonly failure: Failure }
@@ -71,15 +81,15 @@ export interface ThreadRun {
   /** Never rejects. */
   readonly outcome: Promise<ThreadOutcome>
   /**
-   * Fires `ctx.signal` with a HoldfastError of this code; the first reason stands. A handler that has not begun never does. With SUSPENDED nobody
-   * waits for the handler any more, which may never end: its thread or process is free at once.
+   * Fires `ctx.signal` with a HoldfastError of this code. Only the first reason counts. A handler that has not started
+   * never starts. With SUSPENDED, the thread or process is freed immediately, without waiting for the handler.
    */
   abort(reason: AbortReason): void
-  /** Ends the thread or process; the outcome becomes `crashed` when it is gone, or when it has not ended in a second. */
+  /** Terminates the thread or process. The outcome is `crashed`, once it has exited or after one second at most. */
   kill(): void
 }
 
-/** What a host does for a run: hand on an abort, end its thread or process, drop a run that has none yet. */
+/** The host's operations on a run: forward an abort, terminate its thread or process, or remove it from the queue. */
 export interface RunOwner {
   abort(run: PoolRun): void
   kill(run: PoolRun): void
@@ -99,7 +109,10 @@ export class PoolRun implements ThreadRun {
   readonly parts: RunParts
   state: 'waiting' | 'sent' | 'killed' | 'lost' | 'settled' = 'waiting'
   abortReason: AbortReason | null = null
-  /** The thread it was given to, the port its messages come from, null until the first one, how many came, and whether its module did not load in another one. */
+  /**
+   * `id` is the thread that got the run. `port` is where its messages come from, and is null until the first one.
+   * `received` counts those messages. `isSecond` is true if the module has already failed to load in another thread.
+   */
   thread: { id: number | null; port: MessagePort | null; received: number; isSecond: boolean } = {
     id: null,
     port: null,
@@ -131,7 +144,7 @@ export class PoolRun implements ThreadRun {
     else this.parts.owner.kill(this)
   }
 
-  /** Makes piscina end the thread, or take the task from its queue. */
+  /** Makes piscina terminate the thread, or remove the task from its queue. */
   endTask(): void {
     this.#endThread?.()
   }
@@ -142,7 +155,7 @@ export class PoolRun implements ThreadRun {
     this.#settle(outcome)
   }
 
-  /** piscina's side: it listens for the `abort` that ends the thread. */
+  /** `once`, `off` and `removeListener` let piscina use the run as an abort signal. */
   once(_name: 'abort', listener: () => void): void {
     this.#endThread = listener
   }
@@ -156,7 +169,6 @@ export class PoolRun implements ThreadRun {
   }
 }
 
-/** What is sent to the thread. */
 export function runMessage(run: PoolRun): RunMessage {
   const { number, module, task } = run.parts
   return encodeRun({
@@ -172,12 +184,12 @@ export function runMessage(run: PoolRun): RunMessage {
   })
 }
 
-/** The outcome of a run that was taken back before any thread or process had it. */
+/** Returns the outcome of a run that was withdrawn before it reached a thread or process. */
 export function takenBack(run: PoolRun): ThreadOutcome {
   return run.abortReason === null ? crashOf(run, null) : { kind: 'failed', failure: run.abortReason }
 }
 
-/** piscina says how a thread ended in words only. */
+/** piscina reports the exit code of a thread only in the error message. */
 const EXITED = /^worker exited with code: (-?\d+)$/
 
 function crashMessage(run: PoolRun, error: Failure): string {
@@ -193,7 +205,7 @@ function crashMessage(run: PoolRun, error: Failure): string {
   return `the handler ${kind} died: ${error.message}`
 }
 
-/** The outcome of a run whose thread or process is gone, from the error that told so. */
+/** Returns the outcome of a run whose thread or process has died with `error`. */
 export function crashOf(run: PoolRun, error: unknown): ThreadOutcome {
   const cause = toFailure(error)
   const message = crashMessage(run, cause)

@@ -1,4 +1,7 @@
-/** Reads what earlier runs have stored of their steps: one call for all jobs of a worker that ask in one turn of the loop. */
+/**
+ * Reads the checkpoints of jobs from the store. The reads that a worker's jobs request in one tick of the event loop
+ * share one call.
+ */
 import { refuseWithout } from '../../backends/capabilities.ts'
 import type { JobSteps, LeaseRef, StepQuery } from '../../backends/protocol/index.ts'
 import type { RecordWrite } from '../../backends/transactional.ts'
@@ -7,7 +10,7 @@ import type { BackendActor } from '../kernel/backend-actor.ts'
 import { StepWatch, type StepWatchOptions } from './step-observer.ts'
 
 export interface StepsRead {
-  /** null: the job is not there. */
+  /** Null if the job does not exist. */
   readonly found: JobSteps | null
   readonly nowMs: number
 }
@@ -21,7 +24,7 @@ interface Asked {
 export interface StepReaderOptions extends StepWatchOptions {
   readonly backend: BackendActor
   readonly timers: Timers
-  /** True once the worker claims nothing more: then no step begins either. */
+  /** Returns true once the worker has stopped claiming jobs. No new step starts after that. */
   readonly isStopping: () => boolean
 }
 
@@ -37,19 +40,25 @@ export class CheckpointReader {
     this.isStopping = options.isStopping
   }
 
-  /** Throws UNSUPPORTED where the store has no steps. */
+  /** Throws UNSUPPORTED if the backend does not support steps. */
   requireOffered(): void {
     refuseWithout('steps', this.#options.backend.backend, 'steps')
   }
 
-  /** Throws UNSUPPORTED where the store writes through no transaction of a caller. */
+  /**
+   * Returns the write that stores a checkpoint inside the caller's transaction. Throws UNSUPPORTED if the backend
+   * cannot do that.
+   */
   recordWrite(lease: LeaseRef): RecordWrite {
     const { backend } = this.#options
     refuseWithout('transactionalEnqueue', backend.backend, 'ctx.transaction')
     return backend.transactional().recordWrite(lease)
   }
 
-  /** By a note that says nothing: it takes the lock of the job, so it is answered when a transaction that has written a record is over. */
+  /**
+   * Checks that the lease is still valid by sending an empty job update. The update locks the job, so it returns only
+   * after any open transaction that has written a checkpoint has ended.
+   */
   async isHeld({ id, token }: LeaseRef): Promise<boolean> {
     const notes = [{ id, token, progress: null, lines: [], keepLines: 0 }]
     const { ackResults } = await this.#options.backend.ask('job.update', { notes })

@@ -1,6 +1,7 @@
 /**
- * What one run of a handler remembers of its job: the records of earlier runs, read with the first call that needs them, the signals that nobody has
- * taken, and the store's clock. New records go through the notes of the attempt.
+ * The stored state of a job as one run of its handler sees it: the checkpoints of earlier runs, the unconsumed signals
+ * and the store's clock. They are loaded by the first call that needs them. New checkpoints are written through the
+ * attempt's update buffer.
  */
 import { decodeValue } from '../../backends/codec.ts'
 import type { StoredSignal } from '../../backends/protocol/index.ts'
@@ -14,14 +15,19 @@ import { StoreTime } from '../../steps/store-time.ts'
 import { type AttemptOwner, leaseEpochOf, leaseLost } from '../attempt/attempt-owner.ts'
 import { InOrder } from './ordered-results.ts'
 
-/** Between two tries to read from a store that is away, beside what a call waits itself. */
+/** The pause between two reads while the store is unavailable, in addition to the time that each call waits. */
 const PAUSE_MS = 250
 const WARNED_FROM = 0.8
 
-/** The number of a record that a transaction is to write. No later result is handed over until it is settled. */
+/**
+ * A checkpoint number reserved for a transaction. Results with higher numbers are not delivered until it is settled.
+ */
 export interface Reserved {
   readonly number: number
-  /** The transaction is over for its library. undefined: it has not committed, and the job is still held. */
+  /**
+   * Call this when the database library has ended the transaction. Resolves with the checkpoint, or with undefined if
+   * the transaction did not commit and the lease is still valid.
+   */
   settle(): Promise<Stored | undefined>
 }
 
@@ -29,22 +35,27 @@ export class Checkpoints {
   readonly owner: AttemptOwner
   readonly book: CheckpointCache
   readonly order: InOrder
-  /** Known once something was read. */
+  /** Valid after the first read from the store. */
   readonly time = new StoreTime()
-  /** How many signals the job was ever sent, as far as this run knows. */
+  /** The total number of signals sent to the job, as of the last read. */
   signalled = 0
-  /** Set while a wait is about to end. Steps await it before they take a record number, or a loop of fast steps would starve the wait. */
+  /**
+   * Set while a wait is about to end. Steps await it before they take a checkpoint number. Otherwise a loop of fast
+   * steps would starve the wait.
+   */
   gate: Promise<void> | null = null
   #signals: readonly StoredSignal[] = []
   readonly #taken = new Set<number>()
   #loading: Promise<void> | null = null
-  /** Resolves when it is known of every number so far whether it is stored: notes and transactions may overtake each other. */
+  /**
+   * Resolves when the writes of all numbers so far have settled. Job updates and transactions can finish out of order.
+   */
   #settled: Promise<unknown> = Promise.resolve()
   #unsettled = 0
   readonly #leaseEpoch: number
   #hasWarned = false
 
-  /** `defer` calls when the handler has done what it does at once with the last result. */
+  /** `defer` must run its callback after the handler has reacted to the last result. */
   constructor(owner: AttemptOwner, defer: Timers['defer']) {
     const { payloadBytesMax } = owner.env
     this.owner = owner
@@ -53,25 +64,28 @@ export class Checkpoints {
     this.order = new InOrder(defer)
   }
 
-  /** Throws why nothing more may begin: the attempt is over, or was told to end. */
+  /** Throws if the attempt is over or was aborted. */
   requireHeld(): void {
     const { abortedBy, isOver, job } = this.owner
     if (abortedBy !== null) throw abortedBy
     if (isOver) throw leaseLost(job, 'this attempt is over')
   }
 
-  /** null: there is nothing that had to be read. `isNeeded`: also where no earlier run has left anything. */
+  /**
+   * Loads the stored state once. Returns null if no read is needed, because no earlier run stored anything. `isNeeded`
+   * forces the read anyway.
+   */
   load(isNeeded: boolean): Promise<void> | null {
     if (this.#loading === null && (isNeeded || this.owner.job.resumed === true)) this.#loading = this.look()
     return this.#loading
   }
 
-  /** Reads what is new. */
+  /** Reads the new checkpoints and the current signals. */
   async look(): Promise<void> {
     for (let more = true; more; ) more = await this.#patiently(() => this.#page())
   }
 
-  /** Repeated for as long as the store is away and the attempt goes on. */
+  /** Retries a store call for as long as the store is unavailable and the attempt is active. */
   async #patiently<T>(ask: () => Promise<T>): Promise<T> {
     for (;;) {
       try {
@@ -96,7 +110,7 @@ export class Checkpoints {
     return found.more
   }
 
-  /** The oldest untaken signal of a name that arrived by then, by the store's clock. */
+  /** Returns the oldest unconsumed signal with this name that arrived by `until`, on the store's clock. */
   findSignal(name: string, until = Number.POSITIVE_INFINITY): StoredSignal | null {
     return this.#signals.find((each) => each.name === name && each.at <= until && !this.#taken.has(each.number)) ?? null
   }
@@ -105,7 +119,10 @@ export class Checkpoints {
     this.#taken.add(number)
   }
 
-  /** Calls `decide` once the handler has received every result recorded so far and has reacted to it. Steps wait for `gate` meanwhile. */
+  /**
+   * Calls `decide` once the handler has received every result recorded so far and has reacted to it. Steps wait for
+   * `barrier` meanwhile.
+   */
   async afterResults(decide: () => void): Promise<void> {
     let open = (): void => undefined
     this.gate = new Promise((resolve) => {
@@ -120,7 +137,9 @@ export class Checkpoints {
     open()
   }
 
-  /** Stores a record of this run; resolves with its value, as every later run will get it, when it is the turn of that. */
+  /**
+   * Stores a checkpoint. Resolves in checkpoint order with the decoded value, exactly as later runs will receive it.
+   */
   async record(head: Omit<StepHead, 'leaseEpoch'>, value: Payload, takes?: number): Promise<unknown> {
     const { notes } = this.owner
     const entry = this.book.write(extended(head, { leaseEpoch: this.#leaseEpoch }), value, takes)
@@ -130,7 +149,7 @@ export class Checkpoints {
     return answerOf(head, value)
   }
 
-  /** Settles as the write does, and not before those of lower numbers. */
+  /** Settles like `write`, but not before the writes of lower numbers. */
   #inLine<T>(write: Promise<T>): Promise<T> {
     this.#warnOfLimit()
     const isFirst = this.#unsettled === 0
@@ -175,18 +194,20 @@ export class Checkpoints {
     try {
       const stored = await this.#own(number)
       if (stored !== undefined) return stored
-      // A commit whose reply was lost may still be under way.
+      // A commit whose reply was lost may still be in progress.
       // @guard step-transaction-waits-for-commit
       if (await this.#patiently(() => env.steps.isHeld(job))) return await this.#own(number)
       throw leaseLost(job, 'a transaction of its handler came too late')
     } catch (error) {
-      // Nobody knows whether it has committed, so this run must not try it again. The next one reads it.
+      // It is unknown whether the transaction committed, so this run must not retry it. The next run reads the result.
       if (isHoldfastError(error)) this.owner.abort(error)
       throw error
     }
   }
 
-  /** The next holder of the job may have given the same number. */
+  /**
+   * Reads the checkpoint with this number if this attempt wrote it. A later lease holder may have used the same number.
+   */
   async #own(number: number): Promise<Stored | undefined> {
     const { env, job } = this.owner
     const { found } = await this.#patiently(() => env.steps.read({ id: job.id, after: number - 1 }))
@@ -198,27 +219,27 @@ export class Checkpoints {
     return { step, head }
   }
 
-  /** Stores the begin of a wait with whatever is written next. */
+  /** Stores the start of a wait together with the next write. */
   begin(head: Omit<StepHead, 'leaseEpoch'>): void {
     const { notes } = this.owner
-    // What becomes of it is seen at the end of the wait.
+    // A failure of this write surfaces when the wait ends.
     notes.record(this.book.write(extended(head, { leaseEpoch: this.#leaseEpoch }), ''), false).catch(() => undefined)
   }
 
-  /** Stores a bookkeeping record, if there is room. Nothing waits for the write. */
+  /** Stores a bookkeeping checkpoint if there is room. Nothing waits for the write. */
   note(head: Omit<StepHead, 'leaseEpoch'>, value: Payload): void {
     const entry = this.book.writeBookkeeping(extended(head, { leaseEpoch: this.#leaseEpoch }), value)
     if (entry !== null) this.owner.notes.record(entry, true).catch(() => undefined)
   }
 
-  /** Hands over what an earlier run or a transaction has stored. */
+  /** Delivers, in order, a result that an earlier run or a transaction has stored. */
   async recall({ step, head }: Stored): Promise<unknown> {
     await this.order.turnOf(step.number)
     return answerOf(head, step.value)
   }
 }
 
-/** Throws STEP_FAILED where that is what was stored, the same in every run. */
+/** Decodes a stored result. For a stored failure it throws STEP_FAILED, identically in every run. */
 function answerOf({ name, outcome, failure }: Omit<StepHead, 'leaseEpoch'>, value: Payload): unknown {
   if (outcome !== 'failed') return decodeValue(value)
   const why = failure?.message ?? 'no reason was stored'

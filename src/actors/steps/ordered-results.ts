@@ -1,6 +1,6 @@
 /**
- * Hands results over by their numbers, each in a turn of the loop of its own, so that what a handler does next depends on the order in which they were
- * stored and not on when they were asked for: it takes the same way in every run.
+ * Delivers step results in the order of their checkpoint numbers, one per tick of the event loop. The handler's control
+ * flow then depends only on the stored order and not on timing, so every run takes the same path.
  */
 import type { Timers } from '../../core/clock.ts'
 
@@ -11,7 +11,7 @@ interface Waiting {
 
 export class InOrder {
   readonly #defer: Timers['defer']
-  /** The next one last, once they are sorted. */
+  /** Sorted in descending order, so the next result is the last element. */
   readonly #waiting: Waiting[] = []
   #isSorted = true
   #idle: (() => void)[] = []
@@ -25,7 +25,7 @@ export class InOrder {
     return this.#waiting.length === 0
   }
 
-  /** Resolves when it is the turn of this number. */
+  /** Resolves when the result with this number may be delivered. */
   turnOf(number: number): Promise<void> {
     return new Promise((resolve) => {
       this.#waiting.push({ number, go: resolve })
@@ -34,7 +34,7 @@ export class InOrder {
     })
   }
 
-  /** Resolves a turn later at the earliest, and when nothing is to be handed over. */
+  /** Resolves when no result is left to deliver, after at least one tick. */
   whenEmpty(): Promise<void> {
     return new Promise((resolve) => {
       this.#idle.push(resolve)

@@ -1,4 +1,7 @@
-/** The call of one step that has no result yet: with its signal and timeout, repeated in place where it has a `retry`. */
+/**
+ * Calls the function of a step that has no checkpoint yet. It applies the step's timeout, and retries within the
+ * attempt if the step has a `retry` policy.
+ */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { retryDelayMs } from '../../backends/rules.ts'
 import type { TimerHandle } from '../../core/clock.ts'
@@ -15,7 +18,7 @@ import { failureOf } from '../attempt/user-values.ts'
 
 export type StepFunction = (step: StepInfo) => unknown
 
-/** One call of a step's function. It names its attempt, because a handler may run other jobs. */
+/** One call of a step's function. It records its attempt, because a handler may itself run other jobs. */
 export interface StepScope {
   readonly owner: AttemptOwner
   readonly name: string
@@ -25,7 +28,7 @@ export interface StepScope {
 
 const inside = new AsyncLocalStorage<StepScope>()
 
-/** Throws BAD_STEP inside of another step of the same attempt. */
+/** Throws BAD_STEP if called inside another step of the same attempt. */
 export function requireFlat(owner: AttemptOwner, name: string): void {
   const outer = inside.getStore()
   if (outer?.owner === owner) throw nested(name, outer.name)
@@ -33,7 +36,7 @@ export function requireFlat(owner: AttemptOwner, name: string): void {
 
 export const inScope = <T>(scope: StepScope, call: () => T): T => inside.run(scope, call)
 
-/** Calls as if in the step of that name; null: in none. */
+/** Runs `call` as if inside the named step, or outside any step if `name` is null. */
 export const insideOf = <T>(owner: AttemptOwner, name: string | null, call: () => T): T =>
   name === null ? call() : inScope({ owner, name }, call)
 
@@ -58,19 +61,19 @@ export interface StepCallParts {
   readonly terms: StepTerms
 }
 
-/** How a step ended that is to be stored. */
+/** The outcome of a step, to be stored as its checkpoint. */
 export interface StepEnd {
   readonly value: Payload
-  /** null: it went well. */
+  /** Null if the step succeeded. */
   readonly failure: Failure | null
-  /** Of one that failed: how often it was called. */
+  /** For a failed step, how many times its function was called. */
   readonly tries?: number
 }
 
 export class StepCall {
   readonly #parts: StepCallParts
   readonly #own = new AbortController()
-  /** Ends the pause between two tries. */
+  /** Cuts short the backoff between two tries. */
   #hurry: () => void = () => undefined
 
   constructor(parts: StepCallParts) {
@@ -81,13 +84,13 @@ export class StepCall {
     return this.#parts.terms.timeoutMs !== null
   }
 
-  /** The attempt is over or ends: the function is told, and not called again. */
+  /** Aborts the step's signal and prevents further tries. Called when the attempt ends. */
   stop(reason: HoldfastError): void {
     this.#own.abort(reason)
     this.#hurry()
   }
 
-  /** Throws what the step threw where that is not to be stored. */
+  /** Runs the step to its outcome. Rethrows the function's error if the failure is not to be stored as a checkpoint. */
   async end(): Promise<StepEnd> {
     const { owner, name } = this.#parts
     for (let attempt = 1; ; attempt += 1) {
@@ -111,14 +114,17 @@ export class StepCall {
     return this.#parts.owner.abortedBy ?? (this.#own.signal.aborted ? (this.#own.signal.reason as HoldfastError) : null)
   }
 
-  /** null: the job is to retry, or to end. `never`: the step has failed for good. */
+  /**
+   * Returns the backoff before the next try. Null means that the error goes to the handler without a checkpoint.
+   * 'never' means that the step has failed permanently.
+   */
   #delayBehind(failure: Failure, attempt: number): number | 'never' | null {
     const { owner, terms } = this.#parts
     if (terms.retry === null || this.#stopped !== null || failure.code === 'BAD_STEP') return null
     const isPermanent = failure.permanent === true || failureClass(failure.code) === 'permanent'
     if (isPermanent || attempt >= terms.retry.attempts) return 'never'
     const delayMs = failure.retryAfterMs ?? retryDelayMs(terms.retry, attempt, owner.env.random)
-    // Nobody holds a slot for so long.
+    // A longer backoff would occupy the slot for too long, so the whole job retries instead.
     return delayMs > RETRY_DELAY_MS_MAX ? null : delayMs
   }
 
@@ -143,7 +149,7 @@ export class StepCall {
     return timeoutMs === null ? called : this.#inTime(called, timeoutMs, late)
   }
 
-  /** What a step does that is late is of no interest any more. */
+  /** Rejects when the timeout passes. A result that arrives later is ignored. */
   #inTime(called: Promise<unknown>, timeoutMs: number, late: AbortController): Promise<unknown> {
     const { owner, name } = this.#parts
     const { timers } = owner.env
@@ -160,7 +166,7 @@ export class StepCall {
   }
 }
 
-/** The promise of an async function itself: each further one is a call of the hooks that carry the context. */
+/** Reuses the promise of an async function, because each extra promise triggers the async context hooks. */
 function promiseOf(call: () => unknown): Promise<unknown> {
   try {
     return Promise.resolve(call())
@@ -169,7 +175,7 @@ function promiseOf(call: () => unknown): Promise<unknown> {
   }
 }
 
-/** Its signal is made when it is first asked for. */
+/** The argument of a step's function. Its signal is created on first use. */
 class CalledStep implements StepInfo {
   readonly name: string
   readonly key: string

@@ -1,12 +1,15 @@
-/** Sees each call of a step in one worker, for metrics, traces and `explain`. What is handed over from an earlier run never comes here. */
+/**
+ * Observes every call of a step's function in one worker, for metrics, traces and `explain`. Results restored from
+ * checkpoints do not pass through here.
+ */
 import type { ClaimedJob, Heartbeat } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import type { MeterSwitch } from '../kernel/meter.ts'
 import type { SpanSwitch, StepTry } from '../kernel/spans.ts'
 
-/** A younger step is likely to be over before anybody reads of it. */
+/** Younger steps are left out of heartbeats, because they will probably finish before the heartbeat is read. */
 const TOLD_FROM_MS = 250
-/** Of one beat, which every other worker may read. */
+/** The maximum number of steps in one heartbeat, which every other worker may read. */
 const TOLD_MAX = 50
 
 export interface StepWatchOptions {
@@ -22,7 +25,7 @@ interface Attempt {
 
 export class StepWatch {
   readonly #options: StepWatchOptions
-  /** The oldest first. */
+  /** The running steps, oldest first. */
   readonly #running = new Set<{ readonly of: Attempt; readonly name: string; readonly startedAt: number }>()
 
   constructor(options: StepWatchOptions) {
@@ -42,10 +45,10 @@ export class StepWatch {
     return called
   }
 
-  /** For the beat that the worker sends anyway, so that no step costs a write for saying that it has begun. */
+  /** Lists the running steps for the worker's heartbeat, so that starting a step costs no write of its own. */
   told(): Pick<Heartbeat, 'steps'> {
     const now = this.#options.clock.monotonic()
-    // The function of a step may never end, as in a thread that was stopped.
+    // A step's function may never finish, for example in a thread that was terminated.
     for (const entry of this.#running) if (entry.of.isOver) this.#running.delete(entry)
     const steps = [...this.#running]
       .slice(0, TOLD_MAX)

@@ -1,6 +1,7 @@
 /**
- * Remembers which jobs the unfinished steps of a job have enqueued. An idempotency key is removed with its job, so with a short retention a retried
- * step would enqueue that job again. Receipts are stored with the enqueuing job instead. A step that finishes quickly never writes any.
+ * Remembers which jobs the unfinished steps of a job have enqueued. An idempotency key is removed with its job, so with
+ * a short retention a retried step would enqueue that job again. Receipts are stored with the enqueuing job instead. A
+ * step that finishes quickly never writes any.
  */
 import type { TimerHandle } from '../../core/clock.ts'
 import type { JobId } from '../../core/job.ts'
@@ -8,10 +9,13 @@ import { RECEIPTS_HEAD } from '../../steps/checkpoint.ts'
 import type { Enqueued } from '../attempt/attempt-updates.ts'
 import type { Checkpoints } from './checkpoints.ts'
 
-/** While a step runs, receipts are written in case the process crashes. The interval doubles, so that a long step needs few records. */
+/**
+ * While a step runs, receipts are written in case the process crashes. The interval doubles, so that a long step needs
+ * few checkpoints.
+ */
 const FLUSH_MS_MIN = 100
 const FLUSH_MS_MAX = 5_000
-/** Receipts in one record. */
+/** The maximum number of receipts in one checkpoint. */
 const BATCH_MAX = 1_000
 
 export class StepReceipts {
@@ -49,7 +53,7 @@ export class StepReceipts {
     const keys = this.#unwritten.get(step) ?? []
     keys.push(key)
     this.#unwritten.set(step, keys)
-    // Half of the records are reserved for the ends of attempts, where receipts matter most.
+    // Half of the bookkeeping capacity is reserved for the ends of attempts, where receipts matter most.
     if (this.#timer !== null || book.bookkeepingFullness >= 0.5) return
     this.#timer = owner.env.timers.set(() => this.flush(), this.#flushMs, true)
   }

@@ -1,6 +1,7 @@
 /**
- * The steps, sleeps and waits of one run of a handler. Each call asks what earlier runs have stored, and only without a result does something happen.
- * When all that the handler still waits for are sleeps and signals, the run is put away: its promise stays as it is, and a new run goes on from there.
+ * The steps, sleeps and signal waits of one run of a handler. Each call first looks for a checkpoint from an earlier
+ * run, and does its work only if there is none. When the handler is waiting only for sleeps and signals, the job is
+ * suspended. The handler's promise then never settles, and a later run resumes from the checkpoints.
  */
 
 import type { TimerHandle, Timers } from '../../core/clock.ts'
@@ -21,14 +22,18 @@ import { StepReceipts } from './step-receipts.ts'
 import { type Commit, StepTransaction } from './step-transaction.ts'
 import { isActive, type OpenWait, StepWaits, type WaitUse } from './step-waits.ts'
 
-/** A wait that is over sooner is sat out. */
+/** A wait that ends within this time keeps its worker slot instead of suspending the job. */
 const SAT_OUT_MS = 1_000
 /**
- * A wait that was there before the last result may have lost a race against a promise that Holdfast cannot see, and the handler busy with something that is no step: the run is put away
- * for it when nothing was heard of the handler for so long.
+ * A wait that was awaited before the last result may have lost a race against a promise that Holdfast cannot see, and
+ * the handler may be busy outside any step. Such a wait suspends the job only after the handler has been inactive for
+ * this long.
  */
 const QUIET_MS = 10_000
-/** How long a failed handler's steps may keep running when no timeout bounds them. A step may depend on the one that failed and never finish. */
+/**
+ * How long a failed handler's steps may keep running when no timeout bounds them. A step may depend on the one that
+ * failed and never finish.
+ */
 const DRAIN_MS = 600_000
 
 interface Wait {
@@ -47,15 +52,15 @@ export class StepRun implements StepsUnderWay {
   readonly #receipts: StepReceipts
   readonly #waits: StepWaits
   readonly #running = new Map<string, StepCall | StepTransaction>()
-  /** Calls that the handler has no answer to. */
+  /** The number of calls that have not returned to the handler yet. */
   #unanswered = 0
-  /** Answers that it was given, and when it had the last one or made its last call. */
+  /** The number of calls that have returned, and the time of the handler's last call or result. */
   #answered = 0
   #heardAt = 0
   #isLooking = false
   #hasChanged = false
   #quiet: TimerHandle = null
-  /** Who waits until no step runs. */
+  /** Callbacks that wait until no step is running. */
   #idle: (() => void)[] = []
   /** The handler has thrown. Running steps may finish, but nothing new starts and the job is not suspended. */
   #hasFailed = false
@@ -123,7 +128,10 @@ export class StepRun implements StepsUnderWay {
     })
   }
 
-  /** What is stored under the name, which is used from now on. Waits until all results that are asked for were handed over. */
+  /**
+   * Marks the name as used and returns its checkpoints, or null if it has none. A new call first waits until all
+   * requested results have been delivered.
+   */
   async #use(name: string, kind: StepKind, isLoadNeeded: boolean): Promise<Known | null> {
     const { book, order } = this.#memory
     this.#owner.env.steps.requireOffered()
@@ -134,7 +142,8 @@ export class StepRun implements StepsUnderWay {
     const known = book.use(name, kind)
     if (known !== null && known.end !== null) return known
     try {
-      // A wait of an earlier run opens at once, so that its loss is recorded. It cannot end before the results are handed over.
+      // A wait of an earlier run opens immediately, so that a lost race is recorded. It cannot end before the pending
+      // results are delivered.
       if (known === null && (book.isReplaying || !order.isEmpty)) await order.whenEmpty()
       await this.#requireGoing()
     } catch (error) {
@@ -144,14 +153,19 @@ export class StepRun implements StepsUnderWay {
     return known
   }
 
-  /** On SQLite a transaction takes its record number when it starts, so a wait that is over must end before that. */
+  /**
+   * On SQLite a transaction takes its checkpoint number when it starts, so a wait that is over must end before that.
+   */
   async #yieldToWaits(): Promise<void> {
     await this.#memory.order.whenEmpty()
     await this.#memory.gate
     await this.#requireGoing()
   }
 
-  /** Throws why nothing more may begin. A worker that stops takes no handler by surprise: the job is given back, and the handler left where it is. */
+  /**
+   * Throws if the attempt is over or was aborted. If the worker is stopping, the handler gets no error: the job is
+   * released, and the call never returns.
+   */
   async #requireGoing(): Promise<void> {
     const { abortedBy, isOver, env } = this.#owner
     if (this.#hasFailed) await forever()
@@ -211,7 +225,7 @@ export class StepRun implements StepsUnderWay {
     })
   }
 
-  /** When it is over; stored with the first run that gets here. */
+  /** Returns when the wait ends. The first run that reaches the wait stores its start. */
   #begin({ name, kind, over, signal }: Wait, known: Known | null): Pick<OpenWait, 'endsAt' | 'until'> {
     const at = (until: number) => ({ endsAt: this.#memory.time.monotonicAt(until), until })
     // @guard step-wait-keeps-its-start
@@ -229,14 +243,17 @@ export class StepRun implements StepsUnderWay {
       const { abortedBy, isOver } = this.#owner
       if (this.#hasFailed || abortedBy !== null || isOver || steps.isStopping()) await this.#requireGoing()
       const isTimedOut = kind === 'signal' && signal?.name !== open.signal
-      // Its begin was stored with some later write, so that the times of the two records do not tell.
+      // The start was stored with some later write, so the duration cannot be derived from the times of the two
+      // checkpoints.
       const durationMs = open.isResumed ? null : Math.round(clock.monotonic() - startedAt)
       const head = { name, kind, outcome: isTimedOut ? 'timed_out' : 'done', durationMs } as const
       return this.#memory.record(head, signal?.value ?? '', signal?.number)
     })
   }
 
-  /** Counts a call until it is answered. What is left of a handler that was put away waits for ever. */
+  /**
+   * Counts a call as pending until it returns. After a suspension or release, the handler's pending calls never return.
+   */
   async #answer(call: () => Promise<unknown>): Promise<unknown> {
     this.#unanswered += 1
     this.#heard()
@@ -259,7 +276,7 @@ export class StepRun implements StepsUnderWay {
     this.#heardAt = this.#owner.env.clock.monotonic()
   }
 
-  /** Checks whether only waits are left, after a turn of the handler's event loop in which nothing has changed. */
+  /** Suspends the job if only waits are left, after a tick of the handler's event loop in which nothing has changed. */
   #look(): void {
     this.#hasChanged = true
     if (this.#isLooking || this.#waits.size === 0) return
@@ -298,7 +315,7 @@ export class StepRun implements StepsUnderWay {
     this.#quiet = timers.set(() => this.#putAway(), ms, true)
   }
 
-  /** The worker stops: no step begins any more, and the job goes back as soon as none runs. */
+  /** Releases the job as soon as no step is running. Called instead of starting a step while the worker is stopping. */
   async #giveBack(): Promise<never> {
     if (this.#running.size > 0) {
       await new Promise<void>((resolve) => {

@@ -1,4 +1,7 @@
-/** The half of `ctx.transaction` on the main thread: gives the record its number, and asks the store what has become of it, whatever the library says. */
+/**
+ * The main thread's part of `ctx.transaction`. It assigns the checkpoint number, and afterwards asks the store whether
+ * the transaction committed, whatever the database library reported.
+ */
 
 import type { RecordWrite } from '../../backends/transactional.ts'
 import type { HoldfastError } from '../../core/errors.ts'
@@ -10,7 +13,7 @@ import type { CommitOrder } from '../../transactions/step-commit.ts'
 import { leaseEpochOf } from '../attempt/attempt-owner.ts'
 import type { Checkpoints, Reserved } from './checkpoints.ts'
 
-/** Runs the transaction, here or in a thread. */
+/** Runs the transaction, inline or in a thread. */
 export type Commit = (order: CommitOrder, askNumber: () => Promise<number>) => Promise<unknown>
 
 export class StepTransaction {
@@ -28,10 +31,13 @@ export class StepTransaction {
     this.#stopped = reason
   }
 
-  /** Resolves when it has committed and all records before it are stored; throws when it has not. */
+  /**
+   * Resolves when the transaction has committed and all earlier checkpoints are stored. Throws if it did not commit.
+   */
   async end(write: RecordWrite, commit: Commit): Promise<Stored> {
     const { book, owner } = this.#memory
-    // A synchronous transaction in a thread cannot ask. SQLite has one writer, so that nothing would be stored before it anyway.
+    // A synchronous transaction in a thread cannot request a number later. SQLite has a single writer, so no other
+    // checkpoint could be stored first anyway.
     const number = write.dialect === 'sqlite' ? this.#number() : null
     const limits = { bytes: book.bytes, payloadBytesMax: owner.env.payloadBytesMax }
     const order = { name: this.#name, leaseEpoch: leaseEpochOf(owner.job), write, number, ...limits }
@@ -43,7 +49,7 @@ export class StepTransaction {
     if (stored !== undefined) return stored
     if (failed === null)
       throw refuse(`'${this.#name}' was not committed: call \`work\`, wait for it, commit, and let its errors pass`)
-    // The store has just said that the job is held.
+    // The store has just confirmed the lease, so the transaction must have run against a different database.
     if (this.#reserved !== null && toFailure(failed.error).code === 'LEASE_LOST')
       throw misuse('transaction', this.#name, refuse('its database is not that of the store'))
     throw failed.error

@@ -1,48 +1,49 @@
 /**
- * The open sleeps and signal waits of one run. A wait can end only while the handler awaits it, so the loser of a race takes no signal and no
- * wake-up. It stays open and can end when the handler awaits it again. `step-run.ts` suspends the job when only waits are left.
+ * The open sleeps and signal waits of one run. A wait can end only while the handler awaits it, so the loser of a race
+ * consumes no signal and no wake-up. It stays open and can end when the handler awaits it again. `step-run.ts` suspends
+ * the job when only waits are left.
  */
 import type { StoredSignal } from '../../backends/protocol/index.ts'
 import type { TimerHandle } from '../../core/clock.ts'
 import type { Interest } from '../../core/steps/awaited.ts'
 import type { Checkpoints } from './checkpoints.ts'
 
-/** How often a run that goes on looks for signals. */
+/** How often a run that is not suspended polls for signals. */
 const LOOK_MS = 1_000
 /** The name of the signal that `retryNow` sends. */
 const WAKE = ''
 
-/** How the handler uses a wait. Tracked from the call on, before the wait is open. */
+/** How the handler uses a wait. It is tracked from the moment of the call, before the wait is open. */
 export interface WaitUse {
   interest: Interest
-  /** How many results the handler had been given when it last began to wait for this one. */
+  /** How many results the handler had received when it last started to await this wait. */
   awaitedAt: number
-  /** It was awaited again after losing a race. */
+  /** True if the wait was awaited again after losing a race. */
   isReused: boolean
 }
 
 export interface OpenWait {
   readonly name: string
-  /** null: it is a sleep. */
+  /** The name of the awaited signal, or null for a sleep. */
   readonly signal: string | null
-  /** By the monotonic clock. */
+  /** The end time on the monotonic clock. */
   readonly endsAt: number
-  /** By the clock of the store; null: not known before its beginning is stored. */
+  /** The end time on the store's clock. Null if that is unknown until the start of the wait is stored. */
   readonly until: number | null
-  /** An earlier run began it. */
+  /** True if an earlier run started the wait. */
   readonly isResumed: boolean
   readonly use: WaitUse
-  /** Its latest record says that it lost a race. */
+  /** True if the wait's latest checkpoint says that it lost a race. */
   isStoredAsLost: boolean
 }
 
-/** Stores the end of a wait. `signal` is null if its time is up, and has an empty name for a wake-up. */
+/** Stores the end of a wait. `signal` is null if the wait timed out, and has an empty name for a wake-up. */
 type Finish = (signal: StoredSignal | null) => Promise<unknown>
 
 interface Entry {
   readonly end: (signal: StoredSignal | null) => void
   readonly timer: TimerHandle
-  /** Its time is up, and the signals that arrived in time have been read. */
+  /** True once the wait has expired and the signals that arrived in time have been read. */
   isDue: boolean
 }
 
@@ -71,7 +72,7 @@ export class StepWaits {
     return [...this.#open.keys()]
   }
 
-  /** Opens a wait and resolves with the result of `finish`. `finish` must take its record number synchronously. */
+  /** Opens a wait and resolves with the result of `finish`. `finish` must take its checkpoint number synchronously. */
   open(wait: OpenWait, finish: Finish): Promise<unknown> {
     const { timers, clock } = this.#memory.owner.env
     const leftMs = wait.endsAt - clock.monotonic()
@@ -97,7 +98,10 @@ export class StepWaits {
     this.#onChange()
   }
 
-  /** A signal that arrived in time still counts, for this wait or for one that races against it. */
+  /**
+   * Reads the signals first, because one that arrived in time still counts, for this wait or for one that races against
+   * it.
+   */
   async #expire(wait: OpenWait): Promise<void> {
     const isContested = wait.use.interest === 'racing' && this.#awaitsSignal
     if (wait.signal !== null || isContested) await this.#read()
@@ -107,7 +111,7 @@ export class StepWaits {
   }
 
   async #read(): Promise<void> {
-    // If the attempt is over, or the store will not answer, the next call reports it.
+    // If the attempt is over or the store fails permanently, the next call reports the error.
     await this.#memory.look().catch(() => undefined)
     // Thousands of waits may expire together, and each of them reads. Only a new signal can end the others.
     if (this.#memory.signalled === this.#signalsChecked) return
@@ -120,7 +124,7 @@ export class StepWaits {
     return this.#endTime(wait) !== null || (isWoken && isActive(wait))
   }
 
-  /** When the wait was over by the clock of the store, or null if it cannot end now. */
+  /** Returns the time at which the wait was over, on the store's clock, or null if it cannot end now. */
   #endTime(wait: OpenWait): number | null {
     if (!isActive(wait)) return null
     return this.#find(wait)?.at ?? (this.#open.get(wait)?.isDue === true ? this.#untilOf(wait) : null)
@@ -156,7 +160,7 @@ export class StepWaits {
     }
   }
 
-  /** The wait that a wake-up ends. */
+  /** Returns the wait that a wake-up ends. */
   #firstToExpire(): OpenWait | undefined {
     let first: OpenWait | undefined
     for (const wait of this.#open.keys())
@@ -169,7 +173,7 @@ export class StepWaits {
     this.#open.get(wait)?.end(signal)
   }
 
-  /** An attempt that is told to end ends its waits; one that is over leaves them as they are. */
+  /** Ends the open waits when the attempt is aborted. If the attempt is already over, they stay open. */
   #listen(): void {
     if (this.#isListening) return
     this.#isListening = true
@@ -187,7 +191,10 @@ export class StepWaits {
     return until ?? this.#memory.time.storeAt(endsAt)
   }
 
-  /** Records which waits have lost a race, for `explain`. A reused wait may lose in every round of a loop, so its losses are recorded only when the run ends. */
+  /**
+   * Records which waits have lost a race, for `explain`. A reused wait may lose in every round of a loop, so its losses
+   * are recorded only when the run ends.
+   */
   storeLosses(isRunOver: boolean): void {
     const now = this.#memory.owner.env.clock.monotonic()
     for (const wait of this.#open.keys()) {
@@ -195,14 +202,14 @@ export class StepWaits {
       const lost = use.interest === 'lost'
       if (use.interest === 'none' || lost === wait.isStoredAsLost || (lost && use.isReused && !isRunOver)) continue
       wait.isStoredAsLost = lost
-      // It repeats the begin of the wait, which is how a 0.2.0 worker reads it.
+      // The checkpoint repeats the start of the wait, so that a 0.2.0 worker reads it as a start.
       const over = until === null ? { spanMs: Math.ceil(endsAt - now) } : { until }
       const kind = signal === null ? ({ kind: 'sleep' } as const) : ({ kind: 'signal', signal } as const)
       this.#memory.note({ name, ...kind, outcome: 'open', durationMs: null, ...over, lost }, '')
     }
   }
 
-  /** The run is over: nobody is told any more. */
+  /** Discards the open waits when the run is over. Their promises never settle. */
   clear(): void {
     const { timers } = this.#memory.owner.env
     timers.clear(this.#looking)

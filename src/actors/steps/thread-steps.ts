@@ -1,4 +1,7 @@
-/** The steps of a handler in a thread or process, by the same book as an inline one: a step calls its function over there. */
+/**
+ * The main thread's side of the steps of a handler in a thread or process. It uses the same `StepRun` as an inline
+ * handler, but the step functions are called in the thread.
+ */
 import type { MainMessage, StepAnswer, StepCallRef, ThreadStep } from '../../../workers/handler-protocol.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { Failure } from '../../core/job.ts'
@@ -13,7 +16,7 @@ import type { Commit } from './step-transaction.ts'
 
 type Post = (message: MainMessage) => void
 
-/** What a function over there threw, as far as it was told. */
+/** Stands in for an error that a step's function threw in the thread. */
 class ThrownThere extends Error {
   readonly code: string
   readonly permanent: boolean
@@ -32,7 +35,7 @@ class ThrownThere extends Error {
 interface Running {
   readonly resolve: (value: unknown) => void
   readonly reject: (error: ThrownThere) => void
-  /** Of a transaction. */
+  /** Set only for a transaction. */
   readonly askNumber?: () => Promise<number>
 }
 
@@ -47,10 +50,11 @@ export class ThreadSteps {
 
   constructor(owner: AttemptOwner) {
     this.#owner = owner
-    // The turn that counts is that of the loop over there: else a later result would overtake one that the handler is about to ask for.
+    // Results are paced by the thread's event loop, not by this one. Otherwise a later result could overtake one that
+    // the handler is about to request.
     this.#run = new StepRun(owner, (next) => {
       this.#afterTurn = next
-      // Behind the last result, which is still on its way to the port.
+      // Deferred so that the request follows the last result, which has not been posted yet.
       owner.env.timers.defer(this.#askTurn)
     })
   }
@@ -95,7 +99,7 @@ export class ThreadSteps {
     return inScope(scope, work)
   }
 
-  /** Whether a step is awaited is known only over there. */
+  /** Only the thread knows whether a step was awaited. */
   unawaited(name: string): void {
     this.#run.unawaited.add(name)
   }

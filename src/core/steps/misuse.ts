@@ -1,10 +1,16 @@
-/** Wrong calls of steps, refused in the same words on the main thread and in others. No retry helps. */
+/**
+ * Errors for invalid step calls, shared by the main thread and handler threads so that both report the same text. A
+ * retry cannot fix them.
+ */
 import { HoldfastError, invalidArgument, isHoldfastError, PermanentError } from '../errors.ts'
 import { toFailure } from '../failure.ts'
 
 export type StepCallName = 'step' | 'transaction' | 'sleep' | 'waitFor' | 'race'
 
-/** A refusal whose code is worth a retry elsewhere: here it names the call, and uncaught it ends the job. */
+/**
+ * Prefixes the error with the `ctx` call and marks it permanent. If uncaught, it fails the job even if its code is
+ * normally retryable.
+ */
 export function misuse(call: StepCallName, name: unknown, { code, message, details }: HoldfastError): HoldfastError {
   const isNamed = typeof name === 'string'
   const error = new HoldfastError(code, `ctx.${call}(${isNamed ? `'${name}'` : '…'}): ${message}`, {
@@ -13,7 +19,7 @@ export function misuse(call: StepCallName, name: unknown, { code, message, detai
   return Object.assign(error, { permanent: true })
 }
 
-/** What `check` refuses is a misuse of that call. */
+/** Runs `check` and reports its validation errors as a misuse of the call. */
 export function checked<T>(call: StepCallName, name: unknown, check: () => T): T {
   try {
     return check()
@@ -29,7 +35,7 @@ export function requireFunction(call: StepCallName, name: unknown, run: unknown)
 
 export function unkeptResult(name: string, cause: unknown): PermanentError {
   const { message } = toFailure(cause)
-  // The class in which `pg` answers.
+  // `Result` is the class that `pg` returns from a query.
   const advice = message.includes('an instance of Result ') ? '; of a query return its `.rows`' : ''
   return new PermanentError(`the result of step '${name}' cannot be kept: ${message}${advice}`, {
     code: 'BAD_OUTPUT',

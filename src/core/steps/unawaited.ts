@@ -1,4 +1,7 @@
-/** Finds a forgotten `await`: the calls of one run that nobody has waited for. The loser of a race was waited for. */
+/**
+ * Detects a forgotten `await` by tracking the calls of one run that the handler has never awaited. The loser of a race
+ * counts as awaited.
+ */
 import { Awaited } from './awaited.ts'
 
 const NAMES_MAX = 10
@@ -12,14 +15,14 @@ export class Unawaited {
     return [...this.#calls].slice(0, NAMES_MAX).map(({ name }) => name)
   }
 
-  /** Gives what takes it off the list. */
+  /** Tracks a call and returns a function that stops tracking it. */
   add(name: unknown): () => void {
     const call = { name: typeof name === 'string' ? name : typeof name }
     this.#calls.add(call)
     return () => void this.#calls.delete(call)
   }
 
-  /** Of a step that went well nothing is lost, awaited or not. */
+  /** Tracks a step until it is awaited or succeeds. A successful step loses nothing by not being awaited. */
   step<T>(name: unknown, answer: Promise<T>): Promise<T> {
     const forget = this.add(name)
     answer.then(forget, () => undefined)
