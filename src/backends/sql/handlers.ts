@@ -1,5 +1,6 @@
 /**
- * The messages of the protocol as plans, the same for both dialects but for claiming, publishing and health, which each brings itself.
+ * Maps each protocol message to the plan that handles it. SQLite and PostgreSQL share these plans, except for claiming,
+ * publishing and health checks, which each dialect implements itself.
  */
 
 import type { Clock } from '../../core/clock.ts'
@@ -29,11 +30,14 @@ import { lookAtTopics } from './topics/topic.ts'
 export type PlannedType = Exclude<MessageType, 'store.health'>
 export type Planned = { readonly [T in PlannedType]: (request: Request<T>) => Plan<Reply<T>> }
 
-/** What a dialect does in its own way. */
+/** The operations that each dialect implements itself. */
 export interface Dialect {
   ackAndClaim(request: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>>
   publish(request: Request<'stream.publish'>): Plan<Reply<'stream.publish'>>
-  /** Until the transaction ends nobody claims or ends a job; whoever does then sees what it did. null: every message runs by itself as it is. */
+  /**
+   * Blocks other connections from claiming or finishing jobs until the transaction ends, so that they see its changes
+   * afterwards. Null if the dialect already runs one writer at a time.
+   */
   readonly fence: (() => Plan<unknown>) | null
   readonly clock: Pick<Clock, 'monotonic'>
 }
@@ -94,10 +98,10 @@ const READS: ReadonlySet<MessageType> = new Set<MessageType>([
   'stream.read',
 ])
 
-/** True when the message writes nothing, so it need not wait for writers. */
+/** Returns true if the message writes nothing and therefore does not have to wait for writers. */
 export function isRead<T extends MessageType>(type: T, request: Request<T>): boolean {
   if (READS.has(type)) return true
-  // An idle system looks for expired leases and queue policies all the time.
+  // An idle system constantly polls for expired leases and queue policies, so these polls count as reads.
   if ('decisions' in request) return request.decisions.length === 0
   return 'changes' in request && request.changes.length === 0
 }

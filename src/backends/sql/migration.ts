@@ -1,6 +1,7 @@
 /**
- * Migrations of SQL stores: numbered files, append-only, and a ledger in the store that keeps the checksum of each that was applied. A
- * changed checksum is STORE_CORRUPT, one from a later release that is marked `--! breaking` is STORE_SCHEMA_TOO_NEW.
+ * Migrations of the SQL stores. They are numbered, append-only files, and a ledger table stores the checksum of each
+ * applied one. A checksum mismatch is STORE_CORRUPT. An unknown migration that a later release marked `--! breaking` is
+ * STORE_SCHEMA_TOO_NEW.
  */
 import { createHash } from 'node:crypto'
 import { HoldfastError } from '../../core/errors.ts'
@@ -11,23 +12,23 @@ export interface Migration {
   readonly name: string
   readonly text: string
   readonly checksum: string
-  /** An earlier release must not write to a store that has it. */
+  /** Earlier releases must not write to a store that has this migration. */
   readonly isBreaking: boolean
 }
 
-/** What the store knows of one that was applied. */
+/** The ledger entry of an applied migration. */
 export type LedgerRow = Omit<Migration, 'text'>
 
-/** As errors name the store. */
+/** Identifies the store in error messages. */
 export interface StoreLabel {
-  /** Such as `the SQLite store jobs.db`. */
+  /** For example, `the SQLite store jobs.db`. */
   readonly store: string
   readonly details: Readonly<Record<string, unknown>>
 }
 
 const FILE = /^migration\/(\d{4})-([a-z0-9-]+)\.sql$/
 
-/** The migrations among the texts of a store, in order. */
+/** Returns the migrations among a backend's SQL files, ordered by version. */
 export function migrationsIn(texts: Texts): readonly Migration[] {
   return Object.keys(texts)
     .sort()
@@ -42,11 +43,14 @@ export function migrationOf(version: number, name: string, text: string): Migrat
   return { version, name, text, checksum, isBreaking: /^--! breaking\b/m.test(text) }
 }
 
-/** As messages name it. */
+/** Returns the name of a migration as messages show it, such as `0001-jobs`. */
 export const titleOf = ({ version, name }: Pick<Migration, 'version' | 'name'>): string =>
   `${String(version).padStart(4, '0')}-${name}`
 
-/** Those that were not applied. Throws when the store was changed by other hands or by a release that this one must not follow. */
+/**
+ * Returns the migrations that have not been applied. Throws if a checksum in the ledger does not match, or if a later
+ * release applied a breaking migration.
+ */
 export function missingMigrations(
   migrations: readonly Migration[],
   ledger: readonly LedgerRow[],
@@ -69,7 +73,7 @@ export function missingMigrations(
   return migrations.filter(({ version }) => !applied.has(version))
 }
 
-/** The last version among them; 0: none. */
+/** Returns the highest version in the lists, or 0 if they are empty. */
 export function lastVersion(...lists: readonly (readonly Pick<Migration, 'version'>[])[]): number {
   return Math.max(0, ...lists.flat().map(({ version }) => version))
 }

@@ -1,36 +1,39 @@
 /**
- * How an operation speaks to a database without knowing which: it is a generator that yields steps, each a statement by
- * name and the rows it is to work on, and is handed what came of it. SQLite runs a step row by row inside a transaction,
- * PostgreSQL as one statement for all rows, atomic by itself; the operation is the same.
+ * Plans make an operation independent of the database. A plan is a generator that yields steps and receives their
+ * results. Each step names a statement and the rows of parameters to run it with. SQLite runs a step row by row inside
+ * a transaction. PostgreSQL runs it as one atomic statement for all rows.
  */
 import { HoldfastError } from '../../core/errors.ts'
 import type { StatementName } from './statement-name.ts'
 
-/** A plan inside a plan, all or nothing: what it reads under a lock stays so until it has written. */
+/** A nested plan that runs in one transaction. Rows that it locks do not change until it has finished. */
 export interface AtomicStep {
   readonly kind: 'atomic'
-  /** Makes the plan anew: a transaction that met a conflict is run again from the start. */
+  /** Creates the plan. It is a factory because a transaction that hits a conflict is run again from the start. */
   readonly plan: () => Plan<unknown>
-  /** Claims jobs, as a statement does that is marked so. */
+  /** True if the plan claims jobs. The runner then treats it like a statement that is marked as claiming. */
   readonly isClaiming: boolean
 }
 
-/** What one row of a step gives to its statement, by name. The namespace and the store's time come from the runner. */
+/** The named parameters of one row of a step. The runner adds the namespace and the store's time. */
 export type Row = Readonly<Record<string, unknown>>
 
-/** `write` is answered with what was written for which row, `change` with how much, `read` with what was selected for all rows. */
+/**
+ * One statement to run. `write` returns whether each row was written, `change` returns the number of changed rows, and
+ * `read` returns the selected rows.
+ */
 export interface Step {
   readonly kind: 'write' | 'change' | 'read'
   readonly name: StatementName
   readonly rows: readonly Row[]
-  /** What is said once for all rows. */
+  /** Parameters that are the same for all rows. */
   readonly args?: Row
 }
 
 export interface Written {
-  /** For each row of the step: whether the statement wrote. */
+  /** For each row of the step, whether the statement wrote it. */
   readonly written: readonly boolean[]
-  /** The store's time when it wrote; 0 when it wrote nothing, or where nobody asks for it. */
+  /** The store's time of the write. It is 0 if nothing was written or the statement does not report the time. */
   readonly now: number
 }
 
@@ -47,7 +50,7 @@ export function* write(name: StatementName, rows: readonly Row[]): Plan<Written>
   throw misread(name)
 }
 
-/** How many rows of the table the statement changed. */
+/** Runs a statement and returns the number of table rows that it changed. */
 export function* change(name: StatementName, rows: readonly Row[]): Plan<number> {
   if (rows.length === 0) return 0
   const result = yield { kind: 'change', name, rows }
@@ -55,7 +58,7 @@ export function* change(name: StatementName, rows: readonly Row[]): Plan<number>
   throw misread(name)
 }
 
-/** `Selected` names what the statement selects; a test compares the columns of both dialects with it. */
+/** Runs a query. `Selected` describes its columns, and a test checks that both dialects select the same ones. */
 export function* read<Selected extends object>(
   name: StatementName,
   rows: readonly Row[],
@@ -70,17 +73,17 @@ export function* read<Selected extends object>(
 const misread = (name: StatementName): HoldfastError =>
   new HoldfastError('INTERNAL', `${name} was answered as another kind of step`)
 
-/** Runs a plan as one transaction, unless one is open already. */
+/** Runs a plan in a transaction. If a transaction is already open, the plan joins it. */
 export function* atomically<T>(plan: () => Plan<T>, isClaiming = false): Plan<T> {
   const result = yield { kind: 'atomic', plan, isClaiming }
   if (typeof result === 'object' && 'value' in result) return result.value as T
   throw new HoldfastError('INTERNAL', 'a plan was answered as another kind of step')
 }
 
-/** Those items whose row was not written. */
+/** Returns the items whose row was not written. */
 export function missed<T>(items: readonly T[], { written }: Written): readonly T[] {
   return items.filter((_, index) => written[index] !== true)
 }
 
-/** One row for each id. */
+/** Returns one parameter row per id. */
 export const byId = (ids: readonly string[]): readonly Row[] => ids.map((id) => ({ id }))

@@ -1,6 +1,6 @@
 /**
- * The statements that both dialects have, one file of that name in `sqlite/statement/` and in `postgres/statement/`.
- * A name that is not in the list does not compile; a test compares the list with both folders.
+ * The statements that both dialects implement. Each has a `.sql` file of that name under `sqlite/` and under
+ * `postgres/`. A plan that uses an unlisted name does not compile, and a test compares the lists with the files.
  */
 export const SHARED_STATEMENTS = [
   'archive_find',
@@ -155,7 +155,10 @@ export const SHARED_STATEMENTS = [
   'worker_list',
 ] as const
 
-/** Claiming and publishing are where the dialects differ: SQLite goes row by row, PostgreSQL does all in one statement; and a plain enqueue. */
+/**
+ * The dialects differ mainly in claiming, publishing and the fast path of enqueue: SQLite works row by row, while
+ * PostgreSQL uses a single statement.
+ */
 export const SQLITE_STATEMENTS = [
   'due_next',
   'event_add',

@@ -1,6 +1,6 @@
 /**
- * The SQLite store behind the backend interface, on the main thread: posts each message to the thread of the store and
- * waits. A thread that dies takes the calls in flight with it, outcome unknown; the next call starts another.
+ * The main-thread side of the SQLite backend. It posts each message to the store thread and waits for the reply. If the
+ * thread dies, the calls in flight fail with an unknown outcome, and the next call starts a new thread.
  */
 import { sharedMonotonic, systemClock } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
@@ -46,7 +46,7 @@ export const SQLITE_CAPABILITIES: Capabilities = Object.freeze({
   rateLimits: true,
 })
 
-/** What is left of them without a file. */
+/** The capabilities of an in-memory database. */
 const SQLITE_MEMORY_CAPABILITIES: Capabilities = Object.freeze({
   ...SQLITE_CAPABILITIES,
   durableJobs: false,
@@ -87,7 +87,7 @@ export class SqliteBackend implements Backend {
     this.longReads = isMemory ? null : new LongReads({ path, namespace })
   }
 
-  /** Opens the file, creating and migrating it where needed. Rejects with one error naming the path. */
+  /** Opens the file, creating and migrating it if necessary. Rejects with an error that names the path. */
   static async open(options: SqliteBackendOptions): Promise<SqliteBackend> {
     const backend = new SqliteBackend(options)
     await backend.running().opened
@@ -96,16 +96,18 @@ export class SqliteBackend implements Backend {
 
   async call<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
     if (this.isClosed) throw new HoldfastError('CLOSED', 'the store was closed', { details: { outcome: 'refused' } })
-    // The system's clock is read by the thread when it runs the message, which may be after a wait for the file.
+    // The thread reads the system clock itself when it runs the message, which may be after it has waited for the lock.
     const nowMs = this.options.clock === systemClock ? null : this.options.clock.now()
     const reply = (await this.send({ type, request, nowMs } as Call)) as Reply<T>
     this.hintAfter(type, request, reply)
-    // Nobody else says so in this process.
+    // The file watcher only reports commits of other connections, so notify the listeners in this process here.
     if (this.ends.isAwaited) this.ends.tell(streamsWritten(type, request))
     return reply
   }
 
-  /** What the second thread fails at, the first one answers, or says why nobody can. */
+  /**
+   * If a long read fails in the reader thread, the store thread retries it and returns the result or the real error.
+   */
   private send(call: Call): Promise<Reply<MessageType>> {
     const read = this.longReads?.take(call) ?? null
     if (read === null) return this.running().call(call)
@@ -164,7 +166,9 @@ export class SqliteBackend implements Backend {
     return { ...subscription, hearsCancels: true }
   }
 
-  /** What this client itself ends it knows; here it is about others who write to the file. */
+  /**
+   * Listens for jobs that other connections finish. The client already knows about the jobs that it finishes itself.
+   */
   awaitEnds(queue: string, listener: () => void): () => void {
     let remove = (): void => {}
     this.watchFor(() => {
@@ -177,7 +181,7 @@ export class SqliteBackend implements Backend {
     return this.listeners.size > 0 || this.ends.isAwaited
   }
 
-  /** The file is looked at while anybody listens. */
+  /** Applies a change to the listeners. The thread polls the file only while there is at least one listener. */
   private watchFor(change: () => void): void {
     const before = this.isWatching
     change()
@@ -185,15 +189,15 @@ export class SqliteBackend implements Backend {
   }
 
   keepLeases(terms: LeaseTerms): LeaseKeeping | null {
-    // The thread renews by the system's clock, and would shorten leases of another one.
+    // The thread renews leases by the system clock, which would shorten leases that are based on another clock.
     const isPossible = this.capabilities.leaseKeeper === 'thread' && this.options.clock === systemClock
     return isPossible ? this.boards.open(terms) : null
   }
 
-  /** Finishes what was sent, writes the log back, ends the thread. */
+  /** Finishes the calls in flight, checkpoints the WAL and stops the threads. */
   async close(): Promise<void> {
     this.isClosed = true
-    // The last connection removes the log, which one that only reads cannot.
+    // Close the reader first. The last connection deletes the WAL file, and a read-only connection cannot do that.
     await this.longReads?.close()
     await this.thread?.close()
   }

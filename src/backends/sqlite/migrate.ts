@@ -1,6 +1,6 @@
 /**
- * Brings the tables of a file up to date, by the migrations in `migration/` and the ledger in the file. All runs in one transaction
- * under the write lock, so first starts may race.
+ * Applies the migrations in `migration/` that the file's ledger does not list. They run in one transaction under the
+ * write lock, so several processes can safely start at the same time.
  */
 import type Database from 'better-sqlite3'
 import { HoldfastError } from '../../core/errors.ts'
@@ -21,7 +21,7 @@ interface LedgerRecord {
   readonly breaking: number
 }
 
-/** The migrations of this release, in order. */
+/** Returns the migrations of this release, in order. */
 export const readMigrations = (): readonly Migration[] => migrationsIn(TEXTS)
 
 export const LEDGER = `CREATE TABLE IF NOT EXISTS holdfast_migration (
@@ -47,11 +47,11 @@ export interface Migrating {
   readonly path: string
   readonly isReadonly: boolean
   readonly nowMs: number
-  /** Runs under the write lock, all or nothing. */
+  /** Runs `run` in a write transaction. */
   write(run: () => void): void
 }
 
-/** Applies what is missing and returns the version of the file. */
+/** Applies the missing migrations and returns the file's schema version. */
 export function migrate(target: Migrating, migrations: readonly Migration[] = readMigrations()): number {
   const { database, path } = target
   const before = readLedger(database)
@@ -64,7 +64,7 @@ export function migrate(target: Migrating, migrations: readonly Migration[] = re
   return lastVersion(migrations, before)
 }
 
-/** What `migrate` would apply. Throws as it does. */
+/** Returns the migrations that `migrate` would apply. Throws the same ledger errors. */
 export function missingIn(
   database: Database.Database,
   path: string,
@@ -76,7 +76,7 @@ export function missingIn(
 function apply({ database, path, nowMs }: Migrating, migrations: readonly Migration[]): void {
   database.exec(LEDGER)
   const add = database.prepare('INSERT INTO holdfast_migration VALUES (?, ?, ?, ?, ?)')
-  // Another process may have been first while this one waited for the lock.
+  // Check again: another process may have migrated the file while this one waited for the lock.
   for (const { version, name, text, checksum, isBreaking } of missingIn(database, path, migrations)) {
     database.exec(text)
     add.run(version, name, checksum, isBreaking ? 1 : 0, nowMs)

@@ -1,4 +1,4 @@
-/** What a start would change in a file, without changing it: for those who want to see the SQL first. */
+/** A dry run of the migrations: returns the SQL that opening the file would execute, without changing the file. */
 import { existsSync } from 'node:fs'
 import { lastVersion, type Migration } from '../sql/migration.ts'
 import { MEMORY_PATH } from './connection/connection.ts'
@@ -7,13 +7,13 @@ import { storeError } from './connection/errors.ts'
 import { LEDGER, missingIn, readMigrations } from './migrate.ts'
 
 export interface MigrationPlan {
-  /** Before anything is done. */
+  /** The schema version before the migrations. */
   readonly version: number
   readonly missing: readonly Migration[]
   readonly sql: string
 }
 
-/** A file that is not there yet is made by all of them. Throws a HoldfastError. */
+/** A file that does not exist yet needs all migrations. Throws a HoldfastError if the file cannot be read. */
 export function planMigration(path: string): MigrationPlan {
   const missing = path === MEMORY_PATH || !existsSync(path) ? readMigrations() : missingInFile(path)
   const isMissing = (version: number): boolean => missing.some((each) => each.version === version)

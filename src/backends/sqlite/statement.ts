@@ -1,8 +1,11 @@
 /**
- * The statements of the store: the `.sql` files in the feature folders, parsed once when this file loads, prepared per connection at first use.
- * A file may hold several, one after the other for the same row; the last tells whether the row was written, or what was found. Its headers:
- * `--! bind: a, b` binds by position, which costs half; `--! when: a b` runs a statement only for rows where these are set;
- * `--! arrays` gives rows as arrays, which costs less than half. `:ns` and `:now` are given to every statement.
+ * Runs plans against SQLite. The `.sql` files in the feature folders are parsed when this module loads, and prepared
+ * per connection on first use. A file may contain several statements, which run in order for each row. The last one
+ * determines the result. Every statement can use `:ns` and `:now`, and may have these headers:
+ *
+ * - `--! bind: a, b` binds parameters by position, which costs half as much as binding by name.
+ * - `--! when: a b` runs the statement only for rows in which these parameters are neither null nor 0.
+ * - `--! arrays` returns rows as arrays, which costs less than half as much as objects.
  */
 import type Database from 'better-sqlite3'
 import type { AtomicStep, Plan, Row, Step, StepResult } from '../sql/plan.ts'
@@ -23,8 +26,8 @@ const header = (text: string, name: string): string | null =>
   new RegExp(`^--! ${name}:?(.*)$`, 'm').exec(text)?.[1]?.trim() ?? null
 
 /**
- * SQLite plans a statement anew after each time that its limit was bound, to look at the number: 12 against 0.7 µs for an empty `ready_list`
- * (SQLite 3.53, December 2026). It does not look into an expression.
+ * Turns a bound LIMIT into an expression. SQLite replans a statement each time a plain LIMIT parameter is bound, but
+ * does not inspect expressions. An empty `ready_list` takes 0.7 µs instead of 12 µs (SQLite 3.53, December 2026).
  */
 const plannedOnce = (text: string): string => text.replace(/\bLIMIT (:limit|\?)/g, 'LIMIT $1 + 0')
 
@@ -51,16 +54,16 @@ interface Prepared {
   readonly isReading: boolean
 }
 
-/** What every statement is given beside its row. */
+/** The parameters that every statement receives in addition to its row. */
 export interface Scope {
   readonly ns: number
   readonly now: number
 }
 
-/** What takes jobs out of the hot table. */
+/** The statements that remove jobs from the hot table. */
 const ENDING: ReadonlySet<StatementName> = new Set(['job_delete', 'job_finish'])
 
-/** Runs plans on one connection, inside the transaction that is open. */
+/** Runs plans on one connection, inside the open transaction. */
 export class Statements {
   private readonly database: Database.Database
   private readonly prepared = new Map<StatementName, readonly Prepared[]>()
@@ -80,7 +83,7 @@ export class Statements {
     const { kind, name, rows } = step
     if (name === 'stream_moves') this.database.exec(feedTriggers(scope.ns, rows[0]?.has_moves === 1))
     const isFed = ENDING.has(name) && this.isFed(scope)
-    // Only job_finish tells of it.
+    // Only `job_finish` writes feed events. Reporting nothing as written makes the caller fall back to it.
     if (isFed && name === 'job_delete') return { written: rows.map(() => false), now: 0 }
     const parts = isFed ? [...this.prepare('job_feed'), ...this.prepare(name)] : this.prepare(name)
     if (kind === 'read') {
@@ -92,7 +95,7 @@ export class Statements {
     return changes.reduce((total, count) => total + count, 0)
   }
 
-  /** Asked once for all jobs that a step ends: another process may have turned it on since the last transaction. */
+  /** Checked once per step, because another process may have enabled the feed since the last transaction. */
   private isFed({ ns }: Scope): boolean {
     return this.prepare('feed_find')[0]?.statement.get([ns]) !== undefined
   }
@@ -110,7 +113,7 @@ export class Statements {
   }
 }
 
-/** For each row what the last statement that it wanted has changed. Hot: a loop and no closures. */
+/** Returns, per row, the change count of the last statement that ran. This is a hot path, so it avoids closures. */
 function changesOf(parts: readonly Prepared[], rows: readonly Row[], scope: Scope): number[] {
   const changes: number[] = []
   for (const row of rows) {

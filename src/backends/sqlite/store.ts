@@ -1,6 +1,6 @@
 /**
- * The protocol on one connection, synchronous, for one namespace of the file. `handle` expects a transaction around it;
- * `call` puts one around a single message, `group-commit.ts` one around many.
+ * Implements the backend protocol synchronously on one connection, for one namespace. `handle` must run inside a
+ * transaction. `call` opens one for a single message, and `group-commit.ts` opens one for many.
  */
 import type { Clock } from '../../core/clock.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
@@ -21,9 +21,9 @@ export class SqliteStore {
   readonly connection: Connection
   private readonly ns: number
   private readonly clock: Clock
-  /** Why nothing is done any more. */
+  /** Once set, every call fails with this error. */
   private refusal: HoldfastError | null = null
-  /** The store's time of the message at hand. */
+  /** The store's time for the current message. */
   private now = 0
   private readonly plans = plansOf({
     ackAndClaim: turnAt(() => this.now),
@@ -43,7 +43,7 @@ export class SqliteStore {
     }
   }
 
-  /** Runs one message inside a transaction that is open. */
+  /** Runs one message inside the open transaction. */
   handle<T extends MessageType>(type: T, request: Request<T>, nowMs?: number | null): Reply<T>
   handle(type: MessageType, request: unknown, nowMs: number | null = null): unknown {
     this.now = Math.floor(nowMs ?? this.clock.now())
@@ -53,7 +53,7 @@ export class SqliteStore {
     return this.run(this.planOf(type, request))
   }
 
-  /** A later release may have migrated the file meanwhile, so that this one must not write to it any more. */
+  /** Stops all further calls if a later release has applied a breaking migration since the file was opened. */
   private followLedger(): void {
     const { database, path } = this.connection
     try {
@@ -74,7 +74,7 @@ export class SqliteStore {
     return this.connection.sql.run(plan, { ns, now })
   }
 
-  /** Runs one message in a transaction of its own. */
+  /** Runs one message in its own transaction. */
   call<T extends MessageType>(type: T, request: Request<T>, nowMs: number | null = null): Reply<T> {
     const run = (): Reply<T> => this.handle(type, request, nowMs)
     return isRead(type, request) ? this.connection.read(run) : this.connection.write(run)
@@ -87,7 +87,7 @@ export class SqliteStore {
       connection.read(() => connection.sql.run(read<{ ns: number }>('namespace_find', [{ name }]), scope)[0]?.ns)
     const known = find()
     if (known !== undefined) return known
-    // Nothing was ever written under it, and with no writes nothing will be.
+    // The namespace has no data and this connection cannot create it, so use an id that matches no row.
     if (connection.isReadonly) return -1
     connection.write(() => connection.sql.run(change('namespace_add', [{ name }]), scope))
     const made = find()
@@ -109,7 +109,7 @@ export class SqliteStore {
         bytes: pragma('page_count') * pageBytes,
         logBytes: logBytes(connection),
         freeBytes: pragma('freelist_count') * pageBytes,
-        // A file that may not be written was refused when it was opened.
+        // No rights can be missing, because opening an unwritable file would have failed.
         ...(rights ? { missingRights: '' } : {}),
       },
     }

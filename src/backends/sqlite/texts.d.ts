@@ -1,2 +1,2 @@
-/** What `scripts/texts.mjs` makes of the `.sql` files of this folder: a module of their texts by path, such as `statement/job_add.sql`. */
+/** The module that `scripts/texts.mjs` generates from this folder's `.sql` files: their contents by relative path. */
 export declare const TEXTS: Readonly<Record<string, string>>

@@ -1,7 +1,7 @@
 /**
- * Enqueues and publishes through a connection of the caller's to the same file, inside the transaction that is open on it: the plan of an
- * ordinary enqueue, its statements handed to the caller's library one by one. How durable the commit is, and how long it waits
- * for the lock, is up to that connection.
+ * Enqueues and publishes inside a transaction on the caller's own connection to the same file. It runs the ordinary
+ * plans and hands each statement to the caller's database library. That connection's settings determine how durable the
+ * commit is and how long it waits for the lock.
  */
 import { statSync } from 'node:fs'
 import { resolve } from 'node:path'
@@ -34,7 +34,7 @@ export interface SqliteTransactionalOptions {
   readonly clock: Clock
 }
 
-/** What every library gives for a row that was written; not all of them tell how many there were. */
+/** Not every library reports the number of changed rows, but all of them return the rows of a RETURNING clause. */
 const WRITTEN = '\nRETURNING 1 AS written'
 const MAIN_FILE = "SELECT file FROM pragma_database_list WHERE name = 'main'"
 
@@ -73,7 +73,7 @@ export class SqliteTransactional implements TransactionalEnqueue {
     return { dialect: this.dialect, statements: partsOf('step_write').map(positional), values }
   }
 
-  /** Throws where nothing can be written. */
+  /** Throws if the store is read-only or the transaction is on a different file. */
   private *scope(): TransactionSteps<Scope> {
     const { path } = this
     if (this.options.readonly) {
@@ -82,7 +82,7 @@ export class SqliteTransactional implements TransactionalEnqueue {
     }
     // @guard sqlite-transaction-checks-database
     this.requireSameFile(firstValue(yield { text: MAIN_FILE, values: [] }))
-    // Read in the transaction, since a namespace that is added in one that is rolled back is gone again.
+    // The namespace id is not cached, because the transaction that created the namespace may be rolled back.
     return { ns: yield* this.namespace(), now: Math.floor(this.options.clock.now()) }
   }
 
@@ -113,7 +113,7 @@ function isSameFile(one: string, other: string): boolean {
   return a !== undefined && b !== undefined && a.dev === b.dev && a.ino === b.ino
 }
 
-/** Runs a plan through the transaction of the caller, row by row. */
+/** Runs a plan in the caller's transaction, row by row. */
 function* through<T>(plan: Plan<T>, scope: Scope): TransactionSteps<T> {
   let turn = plan.next()
   while (turn.done !== true) turn = plan.next(yield* runStep(turn.value, scope))
@@ -140,7 +140,7 @@ function* run(name: StatementName, row: Row, ending = ''): TransactionSteps<Tran
   return rows
 }
 
-/** With `?` alone, which is what every library hands on, and without comments, whose text is none of its business. */
+/** Converts named parameters to `?`, which every library supports. Strips comments, which a library might misparse. */
 function positional({ text, bind }: Part): { readonly text: string; readonly names: readonly string[] } {
   const bare = text.replaceAll(/^--.*\n/gm, '')
   if (bind !== null) return { text: bare, names: bind }

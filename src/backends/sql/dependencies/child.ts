@@ -1,6 +1,7 @@
 /**
- * Jobs that wait for others. What such a child waits for stands in its own row, so that nothing else has to be swept when it ends; whoever tells it
- * of a parent locks that row, reads, decides and writes.
+ * Notifies children, the jobs that wait for other jobs. A child's list of unfinished parents is stored in the child's
+ * own row, so nothing else needs cleaning up when the child finishes. A notification locks that row, reads it, decides
+ * the outcome and writes it back.
  */
 import type { JobDefinition, JobId } from '../../../core/job.ts'
 import {
@@ -19,13 +20,13 @@ import { atomically, byId, change, type Plan, type Row, read } from '../plan.ts'
 import { end } from './parent.ts'
 import { type ChildRow, type Waits, waitsIn } from './release.ts'
 
-/** Until the next question, or look, after so many. */
+/** Returns the exponential backoff before the next dependency poll, after `count` earlier polls. */
 export const pauseAfter = (count: number): number =>
   Math.min(LOOK_AGAIN.firstMs * 2 ** Math.min(count, 30), LOOK_AGAIN.longestMs)
 
 export const isWaiting = ({ after }: JobDefinition): boolean => after !== undefined && after.parents.length > 0
 
-/** Of a job that was just stored. */
+/** Returns the parameters of `child_hold` for a job that was just inserted. */
 export function holdRow({ id, queue, after, runAt, delayMs }: JobDefinition): Row {
   const waits: Waits = {
     parents: after?.parents ?? [],
@@ -40,7 +41,7 @@ export const openParentsIn = (text: string | null, id: JobId): readonly JobId[] 
 export const tell = ({ news, lostAfterMs }: Request<'dependency.notify'>): Plan<Reply<'dependency.notify'>> =>
   atomically(() => tellAll(news, lostAfterMs))
 
-/** Children are locked in the order of their ids, so that two who tell wait for one another in one order. */
+/** Children are locked in id order, so that concurrent notifications cannot deadlock. */
 function* tellAll(news: readonly ParentNotification[], lostAfterMs: number): Plan<Reply<'dependency.notify'>> {
   const ids = [...new Set(news.map(({ child }) => child))].sort()
   const rows = yield* read<ChildRow>('child_find', byId(ids))
@@ -60,12 +61,12 @@ function* tellAll(news: readonly ParentNotification[], lostAfterMs: number): Pla
   return { outcomes, ...endedParentsField(endedParents) }
 }
 
-/** Absent where there are none. */
+/** Returns the `endedParents` field of a reply, which is omitted if the list is empty. */
 export const endedParentsField = (
   endedParents: readonly EndedParent[],
 ): { readonly endedParents?: readonly EndedParent[] } => (endedParents.length === 0 ? {} : { endedParents })
 
-/** A waiting job that hears of its parents, one after the other. */
+/** A waiting job to which parent notifications are applied one at a time. */
 class Child {
   readonly row: ChildRow
   waits: Waits

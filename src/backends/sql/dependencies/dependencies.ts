@@ -1,4 +1,7 @@
-/** Between jobs and those that wait for them: notes under a parent, and what is left to be told, asked and forgotten. */
+/**
+ * Registers children under their parents, and lists the dependency work that is due: pending notifications, children
+ * that should poll their parents, and parents whose retention has expired.
+ */
 import { isTerminal, type JobId } from '../../../core/job.ts'
 import { CHILDREN_MAX, type Link, type ParentStatus, type Reply, type Request } from '../../protocol/index.ts'
 import { LOOKS_MAX, restless } from '../jobs/control.ts'
@@ -24,7 +27,7 @@ export function* make({ links }: Request<'dependency.create'>): Plan<Reply<'depe
   for (let count = 0; count < LOOKS_MAX; count += 1) {
     const { rows, busy } = yield* atomically(() => note(links, ids))
     if (busy.length === 0) return { parents: links.map(({ parent }) => standingOf(rows.get(parent))) }
-    // Each is waited for with nothing else in hand, so that nobody waits in a circle.
+    // Wait for each locked parent while holding no other lock, which rules out a deadlock.
     for (const id of busy) yield* write('parent_mark', [{ id, waits: 1 }])
   }
   throw restless(ids.length, 'waited for')
@@ -32,7 +35,7 @@ export function* make({ links }: Request<'dependency.create'>): Plan<Reply<'depe
 
 interface Noted {
   readonly rows: ReadonlyMap<JobId, StandingRow>
-  /** Somebody else changes these; nothing was noted. */
+  /** Parents that another transaction is changing. If there are any, no dependency was registered. */
   readonly busy: readonly JobId[]
 }
 
@@ -55,7 +58,7 @@ function* note(links: readonly Link[], ids: readonly JobId[]): Plan<Noted> {
 
 export const markRow = (id: JobId): Row => ({ id, waits: 0 })
 
-/** Whoever makes a note is told how the parent stands, and has heard that news. */
+/** The reply gives the caller the parent's current status, so the child counts as already notified of that status. */
 function linkRows({ parent, child }: Link, row: StandingRow | undefined): readonly Row[] {
   if (row === undefined) return []
   const news = row.made_good_by === null ? ENDED : MADE_GOOD
@@ -85,7 +88,7 @@ export const due = ({
     yield* settleTold([...new Set(told.map(({ parent }) => parent))].sort())
     const unused = yield* withoutNewChildren(forget, finishedChildren)
     yield* change('parent_forget', byId([...new Set(unused)].sort()))
-    // Who has only something to say.
+    // The caller only reports results and does not want more work.
     if (limit === 0) return { ended: [], questions: [], leaving: [] }
     return { ended: yield* ended(limit), questions: yield* questions(limit), leaving: yield* leaving(limit) }
   })
@@ -142,7 +145,7 @@ function* leaving(limit: number): Plan<Reply<'dependency.due'>['leaving']> {
   return rows.map(({ id, ended_ago_ms: endedAgoMs }) => ({ parent: id, endedAgoMs, children: children.get(id) ?? [] }))
 }
 
-/** Whether `dependency.due` has anything to name. */
+/** Returns true if `dependency.due` would return any work. */
 export function* areDependenciesDue(): Plan<boolean> {
   return (yield* read('dependency_due', [{}])).length > 0
 }

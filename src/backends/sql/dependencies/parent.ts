@@ -1,6 +1,6 @@
 /**
- * The end of a job, whoever else it concerns. A job with children noted under it, and a replay that ends well, are passed over by the statement that
- * ends all others; they end in a transaction that also notes who is to be told.
+ * Finishes jobs, including those that other jobs depend on. The first statement skips jobs with registered children and
+ * replays that complete. Those jobs are finished in a transaction that also records which children to notify.
  */
 import type { JobId, TerminalState } from '../../../core/job.ts'
 import { CHILDREN_MAX, type EndedParent, type Link } from '../../protocol/index.ts'
@@ -9,7 +9,10 @@ import { type Ending, endRow } from '../jobs/finish.ts'
 import { atomically, byId, change, missed, type Plan, type Row, read, type Written, write } from '../plan.ts'
 import { lighten, settleTold } from './release.ts'
 
-/** What children hear of a parent: that it has ended, and after a bad end, that a replay has made it good. */
+/**
+ * The notification levels in the `news` and `told` columns: the parent has finished, or it failed and a replay has
+ * since resolved it.
+ */
 export const ENDED = 1
 export const MADE_GOOD = 2
 
@@ -58,7 +61,7 @@ interface LinkedEnd {
 
 function* endLinked(endings: readonly Ending[], rows: ReadonlyMap<JobId, LinkedRow>): Plan<LinkedEnd> {
   const isParent = ({ id }: Ending): boolean => rows.get(id)?.is_parent === 1
-  // Its record stays until its children have ended, unless somebody removes it.
+  // A parent's record is pinned until its children have finished, unless the parent is being removed.
   const isHeld = (ending: Ending): boolean => isParent(ending) && ending.isRemoval !== true
   const outcome = yield* write(
     'job_finish',
@@ -77,11 +80,14 @@ function* endLinked(endings: readonly Ending[], rows: ReadonlyMap<JobId, LinkedR
   return { done, endedParents: [...heard.released, ...(yield* withChildren([...ended, ...mended]))] }
 }
 
-/** Children that hear of the end of their parents in the same step, about: the others are told by messages. */
+/**
+ * Roughly how many children are notified in the transaction that completes their parents. The others are notified by
+ * `dependency.notify` messages.
+ */
 const AT_ONCE = 500
 
 interface Heard {
-  /** Parents with nobody left to be told. */
+  /** The parents whose children have all been notified. */
   readonly over: ReadonlySet<JobId>
   readonly released: readonly EndedParent[]
 }
@@ -105,10 +111,13 @@ function* release(parents: readonly JobId[]): Plan<Heard> {
 
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
-/** Whoever writes several links does so in one order. */
+/** Every transaction writes dependency rows in this order, which prevents deadlocks. */
 export const inOrder = (a: Link, b: Link): number => compare(a.parent, b.parent) || compare(a.child, b.child)
 
-/** Until when its record and output would be kept if nobody waited for it, and which comes first. */
+/**
+ * Returns the parameters of `parent_finish`: how long the record and the output would be retained if the job had no
+ * children, and the shorter of the two times.
+ */
 function parentRow({ id, to, isRemoval, output, ...ending }: Ending): Row {
   const keepMs = isRemoval === true ? null : ending.keepMs
   const keepOutputMs = output === null ? null : ending.keepOutputMs
@@ -124,7 +133,7 @@ function parentRow({ id, to, isRemoval, output, ...ending }: Ending): Row {
   }
 }
 
-/** A replay of a replay makes good what both come from. */
+/** A completed replay resolves its whole chain of sources. This is the longest chain that is followed. */
 const REPLAYS_MAX = 100
 
 function* makeGood(replay: Replay): Plan<readonly ParentRow[]> {
@@ -147,7 +156,7 @@ interface LinkRow {
   readonly child: JobId
 }
 
-/** Those with children that have not heard the news. */
+/** Returns the parents that have pending notifications, each with the children to notify. */
 export function* withChildren(parents: readonly ParentRow[]): Plan<readonly EndedParent[]> {
   const links = yield* read<LinkRow>(
     'dependency_pending',
@@ -160,7 +169,7 @@ export function* withChildren(parents: readonly ParentRow[]): Plan<readonly Ende
   })
 }
 
-/** By parent. */
+/** Groups children by parent. */
 export function childrenIn(links: readonly LinkRow[]): ReadonlyMap<JobId, readonly JobId[]> {
   const children = new Map<JobId, JobId[]>()
   for (const { parent, child } of links) {

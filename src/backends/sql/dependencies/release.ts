@@ -1,16 +1,16 @@
-/** What a job waits for, and how it is released in the step in which the last of them completes. */
+/** The stored dependencies of a child, and its release in the transaction that completes its last parent. */
 import type { JobId, ParentPolicy } from '../../../core/job.ts'
 import type { Link } from '../../protocol/index.ts'
 import { readObject, writeObject } from '../jobs/row.ts'
 import { byId, change, type Plan, read } from '../plan.ts'
 
-/** What the row of a child says. */
+/** The JSON in a child's `waits` column. */
 export interface Waits {
   readonly parents: readonly JobId[]
   readonly onFailure: ParentPolicy
-  /** From its release; null: it runs at a given time. */
+  /** The delay, counted from the child's release. Null if the job runs at a fixed time. */
   readonly delayMs: number | null
-  /** Since when a parent of it is not there. */
+  /** The time at which a parent was first reported missing. */
   readonly unknownSince?: number
 }
 
@@ -25,7 +25,9 @@ export interface ChildRow {
   readonly now: number
 }
 
-/** As if each child were told that its parent has completed; gives those that wait for nobody any more. */
+/**
+ * Removes completed parents from their children's lists. Releases and returns the children that have no parents left.
+ */
 export function* lighten(links: readonly Link[]): Plan<readonly JobId[]> {
   const parentsOf = new Map<JobId, Set<JobId>>()
   for (const { child, parent } of links) parentsOf.set(child, (parentsOf.get(child) ?? new Set()).add(parent))
@@ -51,7 +53,10 @@ export function* lighten(links: readonly Link[]): Plan<readonly JobId[]> {
   return free.map(({ id }) => id)
 }
 
-/** Of these parents what is told no more: all of their children have heard. */
+/**
+ * Clears the pending flag of each parent whose children are all notified. Deletes its dependency rows if the job is
+ * gone.
+ */
 export function* settleTold(parents: readonly JobId[]): Plan<void> {
   yield* change('parent_notified', byId(parents))
   yield* change('parent_drop', byId(parents))

@@ -1,6 +1,6 @@
 /**
- * Applies settlements, each guarded by its whole lease token: one step for all of a kind, then a look at those that did not
- * apply to tell why. A job that is settled twice in one call is settled in the order of the call.
+ * Applies acks, each guarded by its full lease token. Acks of the same kind are written in one step. The jobs whose ack
+ * did not apply are then read to find the reason. Two acks for the same job are applied in the order given.
  */
 
 import type { Ack, AckResult, EndedParent } from '../../protocol/index.ts'
@@ -20,13 +20,13 @@ export interface AppliedAcks {
   readonly endedParents: readonly EndedParent[]
 }
 
-/** What a step has applied. */
+/** The result of writing a group of acks. */
 interface Applied {
   readonly written: readonly boolean[]
   readonly endedParents?: readonly EndedParent[]
 }
 
-/** `ifExpired`: only where the lease has run out; of the reaper. */
+/** The reaper passes `ifExpired`, which applies an ack only if the job's lease has expired. */
 export function* applyAcks(acks: readonly Ack[], ifExpired = false): Plan<AppliedAcks> {
   const ackResults = new Map<Ack, AckResult>()
   const parents: EndedParent[] = []
@@ -44,13 +44,14 @@ export function* applyAcks(acks: readonly Ack[], ifExpired = false): Plan<Applie
 }
 
 /**
- * The attempt says with its end how far it came, or what it did. An older value may still be on its way, and must not come in between; nor may anybody
- * take the job between its records and its end.
+ * Returns true if the ack carries progress or checkpoints, which must be written in the same transaction as the ack.
+ * Otherwise an older progress value that is still in flight could land between the two writes, or another worker could
+ * claim the job between them.
  */
 export const hasProgressOrSteps = ({ note }: Ack): boolean =>
   note !== undefined && (note.progress !== null || note.steps !== undefined)
 
-/** Of `group` all tell their progress, or none. */
+/** `hasProgressOrSteps` is either true for every ack in `group` or for none. */
 function* applyWithNotes(group: readonly Ack[], ifExpired: boolean): Plan<Applied> {
   const plan = function* (): Plan<Applied> {
     yield* storeFinalUpdates(group)
@@ -59,7 +60,7 @@ function* applyWithNotes(group: readonly Ack[], ifExpired: boolean): Plan<Applie
   return yield* group.some(hasProgressOrSteps) ? atomically(plan) : plan()
 }
 
-/** By kind, in the order in which the kinds first come; one by one when a job occurs twice. */
+/** Groups acks by kind, in order of first appearance. If a job occurs twice, each ack gets its own group. */
 function groupsOf(acks: readonly Ack[]): readonly (readonly Ack[])[] {
   if (acks.length < 2) return acks.length === 0 ? [] : [acks]
   if (new Set(acks.map(({ id }) => id)).size < acks.length) return acks.map((one) => [one])
@@ -76,7 +77,7 @@ function groupsOf(acks: readonly Ack[]): readonly (readonly Ack[])[] {
 const ofKind = <K extends Ack['kind']>(group: readonly Ack[], kind: K): readonly Kind<K>[] =>
   group.filter((ack): ack is Kind<K> => ack.kind === kind)
 
-/** All of `group` are of one kind. */
+/** All acks in `group` have the same kind. */
 function* apply(group: readonly Ack[], ifExpired: boolean): Plan<Applied> {
   const kind = group[0]?.kind ?? 'complete'
   switch (kind) {
@@ -99,7 +100,7 @@ function* apply(group: readonly Ack[], ifExpired: boolean): Plan<Applied> {
   }
 }
 
-/** Of a job that may have been tried so often, only the first and the newest attempts stay on record. */
+/** Trims the history of jobs that may have many attempts, so that only the first and the newest attempts remain. */
 function* trim(group: readonly Ack[]): Plan<void> {
   const mayBeMany = group.filter(
     (one) =>
@@ -113,11 +114,14 @@ function* trim(group: readonly Ack[]): Plan<void> {
 
 interface Explaining {
   readonly ifExpired: boolean
-  /** Takes those that end now. */
+  /** Collects the parents that finish during this call. */
   readonly parents: EndedParent[]
 }
 
-/** Why these did not apply. A retry, release or requeue of a job whose cancellation was requested becomes its cancellation. */
+/**
+ * Finds out why these acks did not apply. If a job's cancellation was requested, its retry, release or requeue cancels
+ * it instead.
+ */
 function* explain(rest: readonly Ack[], { ifExpired, parents }: Explaining): Plan<ReadonlyMap<Ack, AckResult>> {
   const ackResults = new Map<Ack, AckResult>()
   const found = yield* read<FoundRow>('job_find', byId(rest.map(({ id }) => id)))
@@ -140,7 +144,7 @@ function* explain(rest: readonly Ack[], { ifExpired, parents }: Explaining): Pla
 
 const isAfter = ({ kind, id }: Ack, { state }: FoundRow): boolean => STATES_AFTER[kind].includes(readState(state, id))
 
-/** Most jobs of a fast queue that keeps nothing end in the first step. */
+/** Completes jobs. In a queue that retains nothing, the first statement deletes most of them. */
 function* complete(acks: readonly Complete[]): Plan<Applied> {
   const unkept = acks.filter(({ keepMs }) => keepMs === 0)
   const deleted = yield* write('job_delete', unkept.map(deletionOf))

@@ -1,4 +1,4 @@
-/** What operators and clients do to jobs from outside: cancel and promote. */
+/** Cancels and promotes jobs on behalf of a client or operator. */
 import { HoldfastError } from '../../../core/errors.ts'
 import { type Failure, isTerminal, type JobId } from '../../../core/job.ts'
 import type { CancelOutcome, EndedParent, PromoteOutcome, Reply, Request } from '../../protocol/index.ts'
@@ -10,7 +10,7 @@ import { ENDING, type Ending } from './finish.ts'
 import type { FoundRow } from './row.ts'
 import { readState } from './row.ts'
 
-/** A job that changes between the look and the act is looked at again; it cannot change in every round. */
+/** How often an operation starts over because a job changed between the read and the write. */
 export const LOOKS_MAX = 10
 
 export function* cancel({ ids, force, keepMs, dead }: Request<'job.cancel'>): Plan<Reply<'job.cancel'>> {
@@ -27,7 +27,7 @@ export function* cancel({ ids, force, keepMs, dead }: Request<'job.cancel'>): Pl
   return {
     outcomes: ids.map((id) => {
       const outcome = outcomes.get(id) ?? 'not_found'
-      // The second of the same id finds what the first has done.
+      // A duplicate id gets the outcome that a second call would get.
       if (isRepeated && outcome === 'cancelled' && seen.has(id)) return keepMs === 0 ? 'not_found' : 'already_terminal'
       seen.add(id)
       return outcome
@@ -36,7 +36,7 @@ export function* cancel({ ids, force, keepMs, dead }: Request<'job.cancel'>): Pl
   }
 }
 
-/** Some may have been, which the same call sent again is told. */
+/** The outcome is unknown because some of the jobs may have been changed. Repeating the call reports which. */
 export const restless = (count: number, what: 'cancelled' | 'removed' | 'waited for'): HoldfastError =>
   new HoldfastError('STORE_BUSY', `${count} jobs changed whenever they were to be ${what}`, {
     details: { outcome: 'unknown' },
@@ -45,13 +45,13 @@ export const restless = (count: number, what: 'cancelled' | 'removed' | 'waited 
 interface CancelHow {
   readonly force: boolean
   readonly keepMs: number | null
-  /** Absent: it is cancelled. */
+  /** If set, the job is dead-lettered with this failure instead of being cancelled. */
   readonly dead: Failure | undefined
-  /** Takes those that end now. */
+  /** Collects the parents that finish during this call. */
   readonly parents: EndedParent[]
 }
 
-/** Answers for those that were as they were seen. */
+/** Returns outcomes only for the jobs that did not change between the read and the write. */
 function* cancelOnce(ids: readonly JobId[], how: CancelHow): Plan<ReadonlyMap<JobId, CancelOutcome>> {
   const outcomes = new Map<JobId, CancelOutcome>()
   const found = yield* read<FoundRow>('job_find', byId(ids))
@@ -96,7 +96,7 @@ export function* promote({ ids }: Request<'job.promote'>): Plan<Reply<'job.promo
   })
   const left = missed(distinct, outcome)
   const known = new Set((yield* read<FoundRow>('job_find', byId(left))).map(({ id }) => id))
-  // The second of the same id finds it promoted.
+  // A duplicate id finds the job already promoted.
   const fresh = new Set(distinct.filter((id) => !left.includes(id)))
   const outcomes = ids.map((id): PromoteOutcome => {
     if (fresh.delete(id)) return 'promoted'

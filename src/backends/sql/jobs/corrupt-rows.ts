@@ -1,4 +1,4 @@
-/** A job whose row cannot be read becomes a dead letter, so that it cannot hold up its queue for ever. */
+/** Dead-letters a job whose row cannot be decoded, so that it does not block its queue forever. */
 import type { JobId } from '../../../core/job.ts'
 import { end } from '../dependencies/parent.ts'
 import type { Plan } from '../plan.ts'

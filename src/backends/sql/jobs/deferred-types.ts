@@ -1,11 +1,12 @@
 /**
- * How the tables keep a job that claims passed over since they were for workers with other handlers: parked as one whose key is full, under a
- * label of its type in place of the key. Keys hold no control characters, so no label is a key, and all labels come before all keys.
+ * Labels for deferred jobs: jobs that a claim skipped because its worker has no handler for their type. Such a job is
+ * parked like a job whose concurrency key is at its limit, with a label for its type in place of the key. Keys never
+ * contain control characters, so a label cannot equal a key, and all labels sort before all keys.
  */
 
 const MARK = '\u0001'
 
-/** After all labels, before all keys. */
+/** Sorts after every label and before every key. */
 export const BEHIND_LABELS = '\u0002'
 
 export const labelOf = (type: string): string => MARK + type

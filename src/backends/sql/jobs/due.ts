@@ -1,4 +1,4 @@
-/** What the store's time does to waiting jobs: those that are due become ready, those past their deadline are dead letters. */
+/** Time-based transitions: due jobs become ready, and jobs that are past their deadline are dead-lettered. */
 import type { JobId } from '../../../core/job.ts'
 import type { KeepDead } from '../../protocol/index.ts'
 import { DEADLINE_FAILURE } from '../../rules.ts'
@@ -7,10 +7,10 @@ import { end } from '../dependencies/parent.ts'
 import { change, type Plan, read } from '../plan.ts'
 import { ENDING, type Ending } from './finish.ts'
 
-/** More of one queue than any claim moves at once; the next claim goes on. */
+/** The most jobs per queue that one claim promotes or dead-letters. The next claim handles the rest. */
 export const MOVED_PER_CLAIM_MAX = 10_000
 
-/** Moves what is due into the ready order, up to `limit` of each queue; returns how many. */
+/** Makes up to `limit` due jobs per queue ready, and returns how many it promoted. */
 export function promoteDue(queues: readonly string[], limit: number): Plan<number> {
   return change(
     'due_promote',
@@ -20,12 +20,12 @@ export function promoteDue(queues: readonly string[], limit: number): Plan<numbe
 
 export interface Burial {
   readonly queues: readonly string[]
-  /** Of each queue. */
+  /** The maximum number of jobs per queue. */
   readonly limit: number
   readonly keepDead: KeepDead
 }
 
-/** Dead-letters what waited past its deadline. The token stays: a settlement sent again is still recognised. */
+/** Dead-letters jobs that waited past their deadline. The token is kept, so a resent ack is still recognised. */
 export function* deadLetterExpired({ queues, limit, keepDead }: Burial): Plan<readonly JobId[]> {
   const rows = yield* read<{ id: string; state: string; token: string | null }>(
     'deadline_passed',

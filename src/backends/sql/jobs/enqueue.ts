@@ -1,4 +1,4 @@
-/** Accepts jobs. An id or key that is known, live or archived, is answered with the job that has it. */
+/** Enqueues jobs. If a live or archived job already has the id or idempotency key, the result names that job. */
 import type { JobDefinition } from '../../../core/job.ts'
 import { type EnqueueResult, JOB_FIELD_LIST, type Reply, type Request } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
@@ -10,13 +10,13 @@ import { continueSources } from '../steps/checkpoints.ts'
 import { ENDING, endRow } from './finish.ts'
 import { corrupt, readState } from './row.ts'
 
-/** A key cannot change hands in every try. */
+/** How often an enqueue is retried because the job that had its idempotency key disappeared. */
 const TRIES_MAX = 10
 
-/** `isAdmitted`: whatever the queues count, as in a transaction of the caller's. */
+/** `isAdmitted` bypasses the enqueue rate limit. An enqueue inside the caller's transaction sets it. */
 export function* enqueue({ jobs, resend }: Request<'job.enqueue'>, isAdmitted = false): Plan<Reply<'job.enqueue'>> {
   const how = { isAnySent: resend !== false, isAdmitted, triesLeft: TRIES_MAX }
-  // The same id twice in one call: the second is told what became of the first.
+  // If an id occurs twice, the jobs are enqueued one by one, so that the second result reflects the first.
   if (new Set(jobs.map(({ id }) => id)).size === jobs.length) return { results: yield* enqueueAll(jobs, how) }
   const results: EnqueueResult[] = []
   for (const job of jobs) results.push(...(yield* enqueueAll([job], how)))
@@ -46,7 +46,9 @@ function* enqueueAll(jobs: readonly JobDefinition[], how: How): Plan<readonly En
   return jobs.map((job) => results.get(job) ?? unanswered(job))
 }
 
-/** Whoever had the key has ended between two steps, and its record has gone with the key, which is free then. */
+/**
+ * Retries jobs whose idempotency key became free: the job that had the key finished and was deleted between two steps.
+ */
 function* afterVanished(jobs: readonly JobDefinition[], how: How): Plan<Results> {
   const results = new Map<JobDefinition, EnqueueResult>()
   const keyed = jobs.filter(({ idempotencyKey }) => idempotencyKey !== null)
@@ -59,7 +61,10 @@ function* afterVanished(jobs: readonly JobDefinition[], how: How): Plan<Results>
   return results
 }
 
-/** Writes what is new. `left`: known already, of a queue that counts what it accepts, or misplaced. */
+/**
+ * Inserts new jobs. `left` in the result lists the others: duplicates, jobs for a queue with an enqueue rate limit, and
+ * misplaced jobs (a topic job for a plain queue, or the reverse).
+ */
 function store(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<Stored> {
   return jobs.some(isLinked) ? atomically(() => storeLinked(jobs, isAdmitted)) : storeAll(jobs, isAdmitted)
 }
@@ -67,7 +72,10 @@ function store(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<Stored
 const isLinked = ({ after, children, steps }: JobDefinition): boolean =>
   after !== undefined || children !== undefined || steps !== undefined
 
-/** Those that wait for others, or that others will wait for, or that have done something already, are never seen without that. */
+/**
+ * Inserts jobs together with their dependencies and copied checkpoints. It runs in a transaction, so a job is never
+ * visible without them.
+ */
 function* storeLinked(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<Stored> {
   const stored = yield* storeAll(jobs, isAdmitted)
   const created = jobs.filter((job) => stored.created.has(job))
@@ -110,7 +118,7 @@ function* storeBy(
   return { created: new Map(written.map((job) => [job, createdAs(job, outcome.now)])), left: missed(jobs, outcome) }
 }
 
-/** The answer for one that was written at this time of the store. */
+/** Returns the enqueue result for a job that was inserted at store time `now`. */
 export function createdAs(job: JobDefinition, now: number): EnqueueResult {
   if (isWaiting(job)) return { outcome: 'created', id: job.id, state: 'waiting' }
   return { outcome: 'created', id: job.id, state: runAtOf(job, now) > now ? 'scheduled' : 'queued' }
@@ -133,14 +141,14 @@ export function enqueueRow(job: JobDefinition, isAdmitted: boolean): Row {
   return row
 }
 
-/** What `topic_enqueue` is given. A replay stands where its `source` stood. */
+/** Returns the parameters of `topic_enqueue`. A replay takes the position of its `source` in the partition. */
 function topicRow(job: JobDefinition, isAdmitted: boolean): Row {
   const { keyHash, replayOf, queue } = job
   const source = replayOf !== null && queueOf(replayOf) === queue ? replayOf : null
   return { ...enqueueRow(job, isAdmitted), key_hash: keyHash, source }
 }
 
-/** Those that were sent before and have ended since. */
+/** Finds the jobs that an earlier send of this request created and that have finished since. */
 function* findEnded(jobs: readonly JobDefinition[]): Plan<Results> {
   const ended = yield* read<{ id: string; state: string }>('archive_find', byId(jobs.map(({ id }) => id)))
   const states = new Map(ended.map(({ id, state }) => [id, readState(state, id)]))
@@ -153,8 +161,9 @@ function* findEnded(jobs: readonly JobDefinition[]): Plan<Results> {
 }
 
 /**
- * One that ended only while this sending waited for its row has left the hot table by then: what was just written is a copy, which
- * nobody has seen yet since the transaction is open, and is taken back.
+ * Deletes duplicates that a resent enqueue has just created. The original job may finish and leave the hot table while
+ * the insert waits for its row lock. The insert then succeeds and creates a copy. The transaction is still open, so no
+ * other connection has seen the copy.
  */
 function* withdrawCopies(created: readonly JobDefinition[]): Plan<Results> {
   const copies = yield* findEnded(created)
@@ -164,7 +173,7 @@ function* withdrawCopies(created: readonly JobDefinition[]): Plan<Results> {
   )
   // @guard sql-enqueue-withdraws-duplicate
   yield* write('job_finish', rows)
-  // SQLite has one writer, and so no copies.
+  // PostgreSQL only. SQLite has a single writer, so it never creates copies.
   yield* change('feed_withdraw', byId([...copies.keys()].map(({ id }) => id)))
   yield* change('child_drop', byId([...copies.keys()].filter(isWaiting).map(({ id }) => id)))
   return copies
@@ -174,13 +183,15 @@ interface KeyRow {
   readonly lane: string
   readonly key: string
   readonly id: string
-  /** null: the job was deleted by hand. */
+  /** Null if the job was deleted manually. */
   readonly state: string | null
   readonly is_topic: number
 }
 type HeldKeyRow = KeyRow & { readonly state: string }
 
-/** The same id counts before the same key: it is this very enqueue, sent again. */
+/**
+ * Finds existing jobs by id or idempotency key. An id match takes precedence: it means that this enqueue was resent.
+ */
 function* findKnown(jobs: readonly JobDefinition[]): Plan<Results> {
   const results = new Map<JobDefinition, EnqueueResult>()
   const same = yield* read<{ id: string; state: string }>('job_find', byId(jobs.map(({ id }) => id)))
@@ -195,7 +206,7 @@ function* findKnown(jobs: readonly JobDefinition[]): Plan<Results> {
     keyed.map(({ queue, idempotencyKey: key }) => ({ queue, key })),
   )
   const first = found.filter((row): row is HeldKeyRow => row.state !== null)
-  // What has vanished is tried again, and the key is free then. On SQLite it goes with the row.
+  // Free the keys of deleted jobs, so that the retry can use them. On SQLite the key is deleted with the job's row.
   yield* change(
     'key_free',
     found.filter(({ state }) => state === null).map(({ lane, key, id }) => ({ queue: lane, key, id })),
@@ -203,7 +214,7 @@ function* findKnown(jobs: readonly JobDefinition[]): Plan<Results> {
   const holders = new Map(first.map((row) => [nameOf(row.lane, row.key), row]))
   for (const job of keyed) {
     const holder = holders.get(nameOf(job.queue, job.idempotencyKey))
-    // A job in the wrong place is told so, whatever its key.
+    // A misplaced job is reported as misplaced, even if its key is taken.
     if (holder === undefined || (holder.is_topic === 1) !== isForTopic(job)) continue
     results.set(job, { outcome: 'deduplicated', id: holder.id, state: readState(holder.state, holder.id) })
   }

@@ -1,6 +1,7 @@
 /**
- * The end of a job: out of the hot table and into the archive, or nowhere when it is not to be kept, with its attempt on
- * record. Guarded by the state and the whole token that the caller expects; not written when the row is not so any more.
+ * Describes how a job finishes. The `job_finish` statement records the attempt and moves the job from the hot table to
+ * the archive, or deletes it if it is not retained. It writes nothing unless the row still has the expected state and
+ * the full expected token.
  */
 import type { AttemptOutcome, Failure, JobId, Payload, TerminalState } from '../../../core/job.ts'
 import type { Row } from '../plan.ts'
@@ -8,31 +9,31 @@ import { writeObject } from './row.ts'
 
 export interface Ending {
   readonly id: JobId
-  /** What the row must be for this to happen. */
+  /** The state that the job must be in. Its token must equal `token`, too. */
   readonly from: string
   readonly token: string | null
   readonly to: TerminalState
   readonly keepMs: number | null
-  /** The record of the attempt that this ends; null: it succeeded, or none was running. */
+  /** The attempt to record. Null if the attempt succeeded or the job was not running. */
   readonly attempt: { readonly outcome: AttemptOutcome; readonly failure: Failure } | null
   readonly durationMs: number | null
-  /** Becomes the last failure of the job. */
+  /** Replaces the job's last failure. */
   readonly failure: Failure | null
-  /** Becomes the last failure of the job when it has none. */
+  /** Becomes the job's last failure, unless it already has one. */
   readonly failureIfNone: Failure | null
   readonly crashes: number | null
   readonly dlqCode: string | null
   readonly output: Payload | null
   readonly keepOutputMs: number | null
-  /** False: whoever held the job may not settle it any more. */
+  /** False clears the token, so that the worker that had the lease can no longer acknowledge the job. */
   readonly keepsToken: boolean
-  /** True: only if its lease has run out. */
+  /** If true, the job finishes only if its lease has expired. */
   readonly ifExpired: boolean
-  /** Somebody takes it away, whoever waits for it. */
+  /** The job is being removed, so it is deleted even if children wait for it. */
   readonly isRemoval?: true
 }
 
-/** What most endings leave out. */
+/** Default values for an `Ending`. */
 export const ENDING = {
   attempt: null,
   durationMs: null,
@@ -50,7 +51,10 @@ export const ENDING = {
 export const retainedOutput = (ending: Pick<Ending, 'output' | 'keepMs' | 'keepOutputMs'>): Payload | null =>
   ending.keepMs === 0 || ending.keepOutputMs === 0 ? null : ending.output
 
-/** What `job_finish` is given for an ending. `isLinked`: also of a job whose end concerns others, see `parent.ts`. */
+/**
+ * Returns the parameters of `job_finish`. Without `hasDependents`, the statement skips jobs whose outcome affects other
+ * jobs (see `parent.ts`).
+ */
 export function endRow({ attempt, ...ending }: Ending, isLinked = false): Row {
   const isKept = ending.keepMs === null || ending.keepMs > 0
   return {

@@ -1,4 +1,4 @@
-/** Leases after the grant: renewed, and reaped once they ran out. */
+/** Renews leases and reaps expired ones. */
 import type { ExpiredLease, Reply, Request } from '../../protocol/index.ts'
 import { endedParentsField } from '../dependencies/child.ts'
 import { areDependenciesDue } from '../dependencies/dependencies.ts'
@@ -11,7 +11,7 @@ export function* renew({ leases, leaseMs }: Request<'lease.renew'>): Plan<Reply<
     'lease_renew',
     leases.map(({ id, token }) => ({ id, token, lease_ms: leaseMs })),
   )
-  // Two jobs may have been granted under the same token.
+  // Two jobs may have the same token, so the map key includes the job id.
   const renewed = new Map(rows.map((row) => [leaseName(row), row]))
   const known = yield* knownIds(leases.filter((lease) => !renewed.has(leaseName(lease))).map(({ id }) => id))
   const outcomes = leases.map((lease) => {
@@ -22,7 +22,10 @@ export function* renew({ leases, leaseMs }: Request<'lease.renew'>): Plan<Reply<
   return { outcomes }
 }
 
-/** A lease that was renewed or settled since it was seen as expired is left alone; after a reaped one its token proves nothing. */
+/**
+ * Applies the reaper's decisions and lists expired leases. A lease that was renewed or acknowledged since the reaper
+ * saw it is skipped. Reaping clears the token, so a late ack from the old worker is rejected.
+ */
 export function* reap({ decisions, limit }: Request<'lease.reap'>): Plan<Reply<'lease.reap'>> {
   const { ackResults, endedParents } = yield* applyAcks(decisions, true)
   const tokens = decisions
@@ -31,7 +34,7 @@ export function* reap({ decisions, limit }: Request<'lease.reap'>): Plan<Reply<'
   const forgotten = yield* write('lease_forget', tokens)
   yield* change('archive_forget', missed(tokens, forgotten))
   const rows = yield* read<ExpiredRow>('lease_expired', [{ limit }])
-  // Whoever reaps has no token of its own to repeat with: what is not held any more is lost, in whatever state it is.
+  // The reaper has no token of its own to resend. A job that is no longer leased counts as lost, whatever its state.
   return {
     ackResults: ackResults.map((ackResult) => (ackResult === 'alreadyApplied' ? 'leaseLost' : ackResult)),
     expired: rows.map(readExpired),

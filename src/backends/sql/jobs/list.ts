@@ -1,6 +1,6 @@
 /**
- * Pages of jobs, the newest first. What no index finds is looked for a few thousand numbers at a time, so that a page can end when its time is over
- * and says how far it looked.
+ * Lists jobs in pages, newest first. A query that no index covers scans a few thousand sequence numbers at a time, so
+ * that it can stop when its time budget is used up and report how far it got.
  */
 import type { Clock } from '../../../core/clock.ts'
 import { isTerminal, JOB_STATES, type JobState, TERMINAL_STATES } from '../../../core/job.ts'
@@ -9,10 +9,10 @@ import { sequenceBefore } from '../../shared/cursor.ts'
 import { type Plan, type Row, read } from '../plan.ts'
 import { type JobRow, readJob, writeObject } from './row.ts'
 
-/** Numbers of the first look. The next one is wider where few of them were jobs, or narrower. */
+/** The size of the first scan window, in sequence numbers. The window grows if it held few jobs and shrinks if many. */
 const REACH = 5_000
 const LOOKED = { few: 10_000, many: 40_000 } as const
-/** So many jobs are found by the indexes of their states sooner than among all others. */
+/** Up to this many live jobs, the state indexes are faster than a table scan. */
 const FEW = 5_000
 
 export function* list(query: Request<'job.list'>, clock: Pick<Clock, 'monotonic'>): Plan<Reply<'job.list'>> {
@@ -21,7 +21,7 @@ export function* list(query: Request<'job.list'>, clock: Pick<Clock, 'monotonic'
   const sieve = yield* sieveOf(query)
   if (query.budgetMs !== undefined && isSlow(sieve))
     return yield* listWithin(sieve, { before, endsAt: clock.monotonic() + query.budgetMs, clock })
-  // One more than asked for tells whether there is a next page.
+  // The extra row shows whether there is a next page.
   const rows = yield* rowsOf(sieve, { before, floor: 0, limit: query.limit + 1 })
   const page = rows.slice(0, query.limit)
   return { jobs: page.map(readListed), cursor: rows.length > query.limit ? cursorBehind(page) : null }
@@ -34,15 +34,15 @@ const cursorBehind = (page: readonly JobRow[]): string | null => {
 
 interface Sieve {
   readonly query: ListQuery
-  /** States of live jobs that are asked for; null: all. */
+  /** The requested live states. Null means all of them. */
   readonly live: readonly JobState[] | null
   readonly ended: readonly JobState[]
-  /** The numbers of the live jobs that may be meant; null: they are too many. */
+  /** The sequence numbers of the live jobs that may match. Null if there are too many to list. */
   readonly few: readonly number[] | null
 }
 
 const LIVE_STATES = JOB_STATES.filter((state) => !isTerminal(state))
-/** The names of all queues lie between these. */
+/** Every queue name sorts between these two values. */
 const ALL_QUEUES = { first: '', last: '~' } as const
 
 function* sieveOf(query: ListQuery): Plan<Sieve> {
@@ -57,12 +57,12 @@ function* sieveOf(query: ListQuery): Plan<Sieve> {
   return { query, live, ended, few: JSON.parse(found?.seqs ?? 'null') as readonly number[] | null }
 }
 
-/** True when many jobs may have to be looked at for one that fits. */
+/** Returns true if the query may have to scan many jobs per match. */
 function isSlow({ query: { type, queue }, live, few }: Sieve): boolean {
   return type !== null || (few === null && (queue !== null || live !== null))
 }
 
-/** False when it is not slow whatever the store holds. */
+/** Returns false if the query is fast regardless of what the store contains. */
 export function maySearch({ type, queue, states }: ListQuery): boolean {
   return type !== null || (states?.some((state) => !isTerminal(state) && state !== 'running') ?? queue !== null)
 }
@@ -86,7 +86,7 @@ function* listWithin(sieve: Sieve, { before: first, endsAt, clock }: Limits): Pl
     const jobs = yield* countBetween(sieve, before, end)
     looked += jobs
     before = end
-    // A look that grew across a gap would take in all that lies behind it.
+    // Jump over a gap. A window that kept growing across it would take in all older jobs at once.
     if (jobs === 0) before = yield* behindNext(sieve, before)
     else if (jobs < LOOKED.few) reach *= 4
     else if (jobs > LOOKED.many) reach = Math.ceil(reach / 2)
@@ -94,10 +94,10 @@ function* listWithin(sieve: Sieve, { before: first, endsAt, clock }: Limits): Pl
   return { jobs: rows.map(readListed), cursor: before <= 1 ? null : String(before), looked }
 }
 
-/** Whether it goes through all ended jobs, by no index. */
+/** Returns true if the query scans the whole archive without an index. */
 const readsEvery = ({ query, ended }: Sieve): boolean => query.queue === null && ended.includes('completed')
 
-/** One more than the number of the next job that would be looked at. */
+/** Returns the sequence number of the next job that the scan would reach, plus one. */
 function* behindNext(sieve: Sieve, before: number): Plan<number> {
   const bounds = { before, floor: 0, limit: 1 }
   const query = { ...sieve.query, type: null }
@@ -120,13 +120,16 @@ const between = (seqs: readonly number[], { before, floor }: Omit<Bounds, 'limit
   seqs.filter((seq) => seq < before && seq >= floor)
 
 interface Bounds {
-  /** Numbers below this, down to `floor`. */
+  /** The exclusive upper bound of the sequence numbers. `floor` is the inclusive lower bound. */
   readonly before: number
   readonly floor: number
   readonly limit: number
 }
 
-/** The newest of them, up to `limit`. What is live is read first: a job that ends in between is then seen twice, not missed. */
+/**
+ * Returns the newest matching jobs, up to `limit`. Live jobs are read first, so a job that finishes between the two
+ * reads is seen twice instead of being missed.
+ */
 function* rowsOf(sieve: Sieve, bounds: Bounds): Plan<readonly JobRow[]> {
   const live = yield* liveRows(sieve, bounds)
   const archived = yield* archivedRows(sieve, bounds)
@@ -141,7 +144,7 @@ function* liveRows({ query: { queue, type }, live, few }: Sieve, bounds: Bounds)
   return seqs.length === 0 ? [] : yield* read<JobRow>('job_list_few', [{ ...row, seqs: JSON.stringify(seqs) }])
 }
 
-/** Takes the index that fits the question; ended jobs may be millions. */
+/** Picks the index that fits the query, because the archive may contain millions of jobs. */
 function* archivedRows({ query: { queue, type }, ended }: Sieve, bounds: Bounds): Plan<readonly JobRow[]> {
   const row = { ...bounds, type }
   if (queue !== null)
@@ -150,7 +153,7 @@ function* archivedRows({ query: { queue, type }, ended }: Sieve, bounds: Bounds)
       ended.map((state) => ({ ...row, queue, state })),
     )
   if (ended.length === TERMINAL_STATES.length) return yield* read<JobRow>('archive_list', [{ ...row, state: null }])
-  // Most of the archive has completed, so from the newest on; the others have an index of their own.
+  // Most archived jobs are completed, so a scan from the newest finds them quickly. The other states have an index.
   const rowsIn = (isCompleted: boolean): readonly Row[] =>
     ended.filter((state) => (state === 'completed') === isCompleted).map((state) => ({ ...row, state }))
   return [
@@ -159,7 +162,10 @@ function* archivedRows({ query: { queue, type }, ended }: Sieve, bounds: Bounds)
   ]
 }
 
-/** One damaged record must not hide all others: it is listed by what can be read of it, with the damage as its failure. */
+/**
+ * Decodes a listed job. A corrupt row must not fail the whole page, so it is listed with its readable fields and with
+ * the decoding error as its failure.
+ */
 function readListed(row: JobRow): StoredJob {
   try {
     return readJob(row)

@@ -1,4 +1,4 @@
-/** Reads: single jobs, lists and attempts. Nothing here writes, so none of it needs the write lock. */
+/** Reads jobs, their states, queue positions and attempt history. None of these plans needs the write lock. */
 
 import type { AttemptRecord, JobId } from '../../../core/job.ts'
 import { CHILDREN_MAX, CHILDREN_SEEN, type Reply, type Request, type StoredJob } from '../../protocol/index.ts'
@@ -33,7 +33,7 @@ function* childrenOf(id: JobId, after: JobId | undefined): Plan<NonNullable<Stor
   return { count: row?.children ?? 0, ids: links.map(({ child }) => child) }
 }
 
-/** Only the head of the queue is looked at: what is not in it has `limit` jobs or more ahead. */
+/** Returns queue positions. Only the front of the queue is read, so a job with `limit` or more ahead gets null. */
 export function* ahead({ ids, limit }: Request<'job.position'>): Plan<Reply<'job.position'>> {
   const rows = yield* read<{ id: string; ahead: number }>(
     'job_position',
@@ -60,7 +60,7 @@ interface LastAttemptRow extends Omit<AttemptRow, 'outcome' | 'failure' | 'start
   readonly started_at: number | null
   readonly updated_at: number
   readonly finished_at: number | null
-  /** null: none. */
+  /** How many attempts were trimmed from the history. Null if none. */
   readonly left_out: number | null
 }
 

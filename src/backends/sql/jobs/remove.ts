@@ -1,6 +1,6 @@
 /**
- * Jobs that are to go before their time: one that waits is cancelled and kept for no time, the record of one that has ended is deleted.
- * What runs stays.
+ * Removes and purges jobs. A job that has not started is cancelled with zero retention, and a finished job is deleted
+ * from the archive. Running jobs are never removed.
  */
 import { isTerminal, type JobId, type JobState, TERMINAL_STATES } from '../../../core/job.ts'
 import type { RemoveOutcome, Reply, Request } from '../../protocol/index.ts'
@@ -23,7 +23,7 @@ export function* remove({ ids }: Request<'job.remove'>): Plan<Reply<'job.remove'
     open = open.filter((id) => !outcomes.has(id))
   }
   if (open.length > 0) throw restless(open.length, 'removed')
-  // The second of the same id finds that the first is gone.
+  // A duplicate id finds the job already removed.
   const isGone = new Set<JobId>()
   return {
     outcomes: ids.map((id) => {
@@ -36,7 +36,10 @@ export function* remove({ ids }: Request<'job.remove'>): Plan<Reply<'job.remove'
 
 type Found = Pick<FoundRow, 'id' | 'state' | 'token'>
 
-/** Those that were still as they were seen. Most that wait have left nothing beside their row. */
+/**
+ * Removes the jobs that have not changed since they were read, and returns their ids. Most pending jobs have no rows in
+ * other tables, so the cheap `job_delete` is tried first.
+ */
 function* removeFound(found: readonly Found[]): Plan<readonly JobId[]> {
   const ended = found.filter(({ id, state }) => isTerminal(readState(state, id)))
   const waiting = found.filter((row) => !ended.includes(row) && row.state !== 'running')
@@ -56,12 +59,15 @@ function* removeFound(found: readonly Found[]): Plan<readonly JobId[]> {
 interface ScannedRow extends Found {
   readonly seq: number
   readonly lane: string
-  /** Since it ended, or was enqueued. */
+  /** The time since the job finished or, for a live job, since it was enqueued. */
   readonly age_ms: number
   readonly enqueued_ms: number
 }
 
-/** All that is live is one order, each state of ended jobs another: what ends meanwhile comes up again there. */
+/**
+ * Returns the scans of a purge: one for all live jobs, then one per terminal state. A job that finishes during the
+ * first scan is found again by a later one.
+ */
 const ordersOf = (states: readonly JobState[]): readonly JobState[] => [
   ...states.filter((state) => !isTerminal(state)).slice(0, 1),
   ...TERMINAL_STATES.filter((state) => states.includes(state)),

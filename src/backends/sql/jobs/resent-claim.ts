@@ -1,9 +1,9 @@
-/** What an earlier sending of a claim was given: its answer was lost, its leases are not. */
+/** Recovers the result of a resent claim. The reply to the first send was lost, but its leases are in the store. */
 import type { Claim, ClaimedJob } from '../../protocol/index.ts'
 import { type Plan, read } from '../plan.ts'
 import { readClaimed, type TimedRow } from './row.ts'
 
-/** In the order in which they were granted. */
+/** Returns the jobs that are leased under the claim's nonce, in the order in which they were claimed. */
 export function* alreadyClaimedBy({ workerId, nonce }: Claim): Plan<ClaimedJob[]> {
   const mark = `:${workerId}:${nonce}.`
   const jobs: ClaimedJob[] = []

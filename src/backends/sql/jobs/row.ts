@@ -1,6 +1,6 @@
 /**
- * Rows of the tables, and what the protocol makes of them. A column that does not hold what Holdfast writes there is
- * STORE_CORRUPT naming job and column; never a guess.
+ * Row types of the job tables, and their conversion to protocol types. A column with a value that Holdfast would not
+ * have written causes a STORE_CORRUPT error that names the job and the column.
  */
 
 import { HoldfastError } from '../../../core/errors.ts'
@@ -10,7 +10,9 @@ import type { ClaimedJob, StoredJob } from '../../protocol/index.ts'
 import { partitionIn } from '../topics/partition-queue.ts'
 import { isLabel } from './deferred-types.ts'
 
-/** The columns of `ready_list`, and the first ones of `lease_held`, `job_claim` and `job_ack_and_claim`, in their order. */
+/**
+ * The columns of `ready_list`, in order. `lease_held`, `job_claim` and `job_ack_and_claim` start with the same ones.
+ */
 export type ClaimRow = readonly [
   seq: number,
   id: string,
@@ -31,11 +33,11 @@ export type ClaimRow = readonly [
   leaseEpoch: number,
   token: string | null,
   runAt: number,
-  /** There is something of it beside its row. */
+  /** 1 if the job has rows in other tables, such as attempts, logs or checkpoints. */
   recorded: number,
 ]
 
-/** The columns of `lease_held`, and of the jobs that `job_claim` and `job_ack_and_claim` grant: those of a claim, and the store's time. */
+/** A job row of `lease_held`, `job_claim` or `job_ack_and_claim`: the claim columns followed by the store's time. */
 export type TimedRow = readonly [...ClaimRow, now: number]
 
 export interface JobRow {
@@ -73,7 +75,7 @@ export interface JobRow {
   readonly dlq_code: string | null
   readonly progress: unknown
   readonly output: unknown
-  /** null: of an ordinary queue. */
+  /** The job's partition queue. Null unless the job belongs to a topic. */
   readonly line: number | null
   readonly key_hash: number | null
 }
@@ -92,7 +94,7 @@ export interface AttemptRow {
 const OUTCOMES: readonly string[] = ['failed', 'crashed', 'cancelled', 'released'] satisfies AttemptOutcome[]
 const STATES: readonly string[] = JOB_STATES
 
-/** Reads a column of JSON text that must be an object or null. */
+/** Parses a JSON column that must contain an object or be null. */
 export function readObject<T extends object>(text: string | null, id: string, column: string): T | null {
   if (text === null) return null
   let value: unknown
@@ -110,7 +112,7 @@ export function readState(text: string, id: string): JobState {
   return text as JobState
 }
 
-/** How a dialect that reads a value as one text marks bytes, in hexadecimal; no JSON begins so. */
+/** The prefix of hex-encoded bytes, for a dialect that transfers values as text. No JSON text starts with it. */
 export const BYTES_MARK = '\\x'
 
 export function readPayload(value: unknown, id: string, column: string): Payload {
@@ -127,14 +129,14 @@ const readPayloadOrNull = (value: unknown, id: string, column: string): Payload 
 
 export const writeObject = (value: object | null): string | null => (value === null ? null : JSON.stringify(value))
 
-/** The lease that a claimed row has, or is about to be given. */
+/** The lease that a claimed row has or is about to get. */
 export interface Granted {
   readonly token: string
   readonly attempt: number
   readonly now: number
 }
 
-/** Throws when the row is damaged, so decode before the lease is written. */
+/** Throws if the row is corrupt, so call it before writing the lease. */
 export function readClaimed(row: ClaimRow | TimedRow, { token, attempt, now }: Granted): ClaimedJob {
   const [, id, type, queue, payload, , maxAttempts, fixed, crashes, maxCrashes, retry, timeoutMs, deadlineAt] = row
   const job = {
@@ -180,7 +182,7 @@ export function readJob(row: JobRow): StoredJob {
     maxCrashes: row.max_crashes,
     retry: readObject<RetryPolicy>(row.retry, id, 'retry'),
     idempotencyKey: row.idempotency_key,
-    // An earlier release keeps the label of a job that it ended.
+    // Release 0.1.0 archived deferred jobs with their type label in this column.
     concurrencyKey: row.concurrency_key !== null && isLabel(row.concurrency_key) ? null : row.concurrency_key,
     metadata: readObject<Record<string, unknown>>(row.metadata, id, 'metadata'),
     traceId: row.trace_id,
@@ -216,7 +218,7 @@ export function readAttempt(row: AttemptRow, id: string): AttemptRecord {
   }
 }
 
-/** Something in the tables that Holdfast did not write so. */
+/** Creates the error for stored data that Holdfast would not have written. */
 export function corrupt(what: string, details: Readonly<Record<string, unknown>>, cause?: unknown): HoldfastError {
   return new HoldfastError('STORE_CORRUPT', `the store holds a damaged ${what}`, {
     details: { ...details, outcome: 'refused' },
@@ -224,7 +226,7 @@ export function corrupt(what: string, details: Readonly<Record<string, unknown>>
   })
 }
 
-/** What `job_find` gives of a job. */
+/** A row of `job_find`. */
 export interface FoundRow {
   readonly id: string
   readonly state: string
@@ -232,7 +234,9 @@ export interface FoundRow {
   readonly cancel_requested: number
 }
 
-/** A value as one text: JSON as it is, bytes in hexadecimal behind a mark, nothing as an empty row of bytes. */
+/**
+ * Encodes a value as text. JSON is unchanged, bytes become `BYTES_MARK` plus hex, and '' becomes `BYTES_MARK` alone.
+ */
 export function valueText(value: Payload): string {
   if (typeof value === 'string') return value === '' ? BYTES_MARK : value
   return BYTES_MARK + Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString('hex')

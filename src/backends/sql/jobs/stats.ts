@@ -1,4 +1,4 @@
-/** How many jobs the queues have in each state, and how long the oldest that is ready has been so. */
+/** Queue statistics: the number of jobs in each state, and how long the oldest ready job has been waiting. */
 import { JOB_STATES, type JobState } from '../../../core/job.ts'
 import type { DueCounts, QueueStats, Reply, Request } from '../../protocol/index.ts'
 import { dueField } from '../../shared/due-counts.ts'
@@ -27,9 +27,9 @@ export function* stats({ queues, atMost }: Request<'queue.stats'>): Plan<Reply<'
     if (due > 0) dueIn.set(queue, { scheduled: 0, retry_wait: 0, ...dueIn.get(queue), [state]: due })
     if (oldest_ms !== null) oldestFor.set(queue, Math.max(oldest_ms, oldestFor.get(queue) ?? oldest_ms))
   }
-  // Those that are set aside are counted apart, so that there may be more than either count went to.
+  // Parked jobs are counted separately from the other queued jobs, so the sum may exceed the cap.
   for (const count of counts.values()) count.queued = Math.min(count.queued, most)
-  // What is ready in a topic are its heads, which are not counted by time.
+  // In a topic only the partition heads can start, and `stats_count` does not report their age.
   for (const [queue, { queued }] of counts) {
     if ((queued === 0 && !dueIn.has(queue)) || oldestFor.has(queue)) continue
     const ages = (yield* allHeads(queue)).filter(canStart).map(({ now, run_at }) => now - run_at)
@@ -50,7 +50,7 @@ interface CountRow {
   readonly due: number
 }
 
-/** Several rows may be of one state. What has to be counted one by one is counted up to `most` in each. */
+/** One state may have several rows. Counts that need a scan stop at `most` per row. */
 export const countRows = (queues: readonly string[] | null, most: number): Plan<readonly CountRow[]> =>
   read<CountRow>('stats_count', [
     { wanted: queues === null ? null : JSON.stringify([...new Set(queues)]), limit: most },

@@ -1,6 +1,7 @@
 /**
- * What running jobs say of themselves: progress in the row of the job, lines in a table of their own, so that the hot row stays
- * small. `recorded` of a job says that there is something of it beside its row. Lines have numbers, so that a note may come twice.
+ * Stores updates from running jobs and reads their logs. Progress is stored in the job's row. Log lines have their own
+ * table, which keeps the hot row small. The job's `recorded` column is set once it has rows in other tables. Log lines
+ * are numbered, so resending an update is idempotent.
  */
 import type { Ack, AckResult, JobUpdate, LeaseRef, Reply, Request, StoredLine } from '../../protocol/index.ts'
 import { atomically, byId, change, missed, type Plan, type Row, read, write } from '../plan.ts'
@@ -11,7 +12,7 @@ type LeasedNote = LeaseRef & JobUpdate
 
 export function* note({ notes }: Request<'job.update'>): Plan<Reply<'job.update'>> {
   const hasSteps = notes.some(({ steps }) => steps !== undefined)
-  // Nobody may take the job between its note and the records of its steps.
+  // The transaction prevents another worker from claiming the job between the lease check and the checkpoint writes.
   const applied = yield* hasSteps ? atomically(() => store(notes)) : store(notes)
   const without = notes.filter((_, index) => applied[index] !== true)
   const known = yield* knownIds(without.map(({ id }) => id))
@@ -29,15 +30,15 @@ export function* knownIds(ids: readonly string[]): Plan<ReadonlySet<string>> {
 
 export const leaseName = ({ id, token }: LeaseRef): string => `${id} ${token}`
 
-/** What attempts that end now had not told yet. */
+/** Stores the unsent progress, log lines and checkpoints that the acks carry. */
 export function* storeFinalUpdates(acks: readonly Ack[]): Plan<void> {
   if (!acks.some(({ note: last }) => last !== undefined)) return
   yield* store(acks.flatMap(({ id, token, note: last }) => (last === undefined ? [] : [{ id, token, ...last }])))
 }
 
-/** Which of them were of a lease that holds its job. */
+/** Stores updates and returns, for each, whether its lease was still valid. */
 function* store(notes: readonly LeasedNote[]): Plan<readonly boolean[]> {
-  // A statement for many rows changes each job once.
+  // A multi-row statement can change each job only once.
   if (new Set(notes.map(leaseName)).size < notes.length) {
     const each: boolean[] = []
     for (const one of notes) each.push(...(yield* store([one])))
@@ -51,7 +52,7 @@ function* store(notes: readonly LeasedNote[]): Plan<readonly boolean[]> {
   return outcome.written
 }
 
-/** Old lines make room for the new ones. */
+/** Returns the parameters of `job_update`. `room` is the number of old log lines that remain. */
 function noteRow({ id, token, progress, lines, keepLines, steps }: LeasedNote): Row {
   return {
     id,

@@ -1,4 +1,4 @@
-/** Which queues may have become ready by a message, so that whoever waits can be told; null stands for some queue. */
+/** Determines which queues may have ready jobs after a message, so that idle workers wake up. Null means any queue. */
 
 import type { MessageType, Reply, Request, WithEndedParents } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
@@ -16,7 +16,7 @@ export function hintsOf<T extends MessageType>(
     : [...released, ...filledQueues(type, request, reply)]
 }
 
-/** Of children that were released as their parents completed. */
+/** Returns the queues of the children that were released when their parents completed. */
 const queuesReleased = ({ endedParents = [] }: WithEndedParents): readonly string[] => [
   ...new Set(endedParents.flatMap(({ released = [] }) => released.map(queueOf))),
 ]
@@ -56,7 +56,7 @@ function enqueuedQueues({ jobs }: Request<'job.enqueue'>, { results }: Reply<'jo
   return [...queues]
 }
 
-/** Where schedules have put jobs. */
+/** Returns the queues into which schedules enqueued jobs. */
 function firedQueues(
   { changes }: Request<'schedule.change'>,
   { outcomes }: Reply<'schedule.change'>,

@@ -1,4 +1,7 @@
-/** Accepts jobs of queues that count what they accept, entry by entry in the order of the call, inside a transaction that has the count. */
+/**
+ * Enqueues jobs into queues with an enqueue rate limit. Jobs are admitted in request order, in a transaction that locks
+ * the limiter's row (`GateRow`).
+ */
 import type { JobDefinition } from '../../../core/job.ts'
 import type { EnqueueResult } from '../../protocol/index.ts'
 import { nextTokenInMs, taken, tokensAt } from '../../shared/limits.ts'
@@ -14,7 +17,7 @@ export interface Stored {
 
 export const isForTopic = ({ keyHash }: JobDefinition): boolean => keyHash !== undefined
 
-/** How jobs are written, and how those are answered that were there before. */
+/** The functions of `enqueue.ts` that insert new jobs and look up existing ones. */
 interface Ways {
   store(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<Stored>
   findKnown(jobs: readonly JobDefinition[]): Plan<Results>
@@ -38,7 +41,7 @@ export function admit(jobs: readonly JobDefinition[], ways: Ways): Plan<Results>
   })
 }
 
-/** What has the key of an earlier one is known by then, and not counted. */
+/** A job with the same idempotency key as an earlier job is deduplicated and does not use a token. */
 function* admitTo(
   gate: GateRow | undefined,
   all: readonly JobDefinition[],
@@ -51,7 +54,8 @@ function* admitTo(
     if (isForTopic(job) !== isTopic) results.set(job, { outcome: 'misplaced', id: job.id, isTopic })
   if (jobs.length === 0) return results
   if (gate === undefined) {
-    // Nothing counts here, so a job of the very id was in the way: this enqueue, sent before, which has run and gone since.
+    // The queue has no rate limit, so the insert must have conflicted on the id. An earlier send of this request
+    // created the job, which has since run and been deleted.
     const gone = isAnySent ? jobs.filter(({ idempotencyKey }) => idempotencyKey === null) : []
     for (const job of gone) results.set(job, { outcome: 'created', id: job.id, state: 'queued' })
     return results

@@ -1,11 +1,14 @@
 /**
- * A claim on a queue under limits, inside a transaction that holds the queue's policy: one after the other, so that what is counted is still so
- * when the grant is written. What runs is counted from the leases. A job whose key is at its limit is parked when a claim meets it, and
- * met again only under its key, when that has a free place. A job that the claim may not have, since its worker has no handler for the type, is
- * parked under its type, and met again only by claims for that.
+ * Claims jobs from a queue that has limits. The transaction locks the queue's policy row, so claims run one at a time
+ * and the counts are still correct when the leases are written. Running jobs are counted from their leases.
  *
- * Cost, with n jobs granted, R running and P parked jobs, K of their keys: O(R) to count, min(K, KEYS_MAX) look-ups by key, O(n) to grant,
- * and at most LOOKED_MAX jobs parked, each once for each time its key fills up again: a flood of one key is moved aside once.
+ * A claim parks each job whose concurrency key is at its limit. Later claims look up parked jobs by key, and only when
+ * the key has a free slot. A claim also parks each job whose type its worker cannot handle, under a label for that
+ * type. Only claims for the type read those jobs again.
+ *
+ * Cost, for n claimed jobs, R running jobs and K keys with parked jobs: O(R) to count, min(K, KEYS_MAX) lookups by key,
+ * O(n) to lease, and at most SCANNED_MAX jobs parked. A job is parked at most once each time its key fills up, so a
+ * flood of jobs with one key is skipped only once.
  */
 import type { JobId } from '../../../core/job.ts'
 import type { Claim, ClaimedJob, Throttle } from '../../protocol/index.ts'
@@ -16,12 +19,12 @@ import { change, type Plan, read } from '../plan.ts'
 import { holdersOf, isAnyParked } from './policy.ts'
 import { bucketOf, type GateRow, gateRateOf, limitsOf, type QueueRow } from './policy-row.ts'
 
-/** Keys with parked jobs that one claim looks at; the next one goes on behind them. */
+/** The most keys with parked jobs that one claim checks. The next claim continues after the last one. */
 const KEYS_MAX = 250
-/** Jobs that one claim parks. */
+/** The most ready jobs that one claim scans, and therefore parks. */
 const LOOKED_MAX = 1_000
 const BATCH = 100
-/** Parked jobs that one claim reads. */
+/** The most parked jobs that one claim reads. */
 const ASIDE_MAX = 5_000
 
 export interface Candidate {
@@ -31,10 +34,10 @@ export interface Candidate {
   readonly key: string | null
   readonly priority: number
   readonly run_at: number
-  /** Of its payload as it is stored. */
+  /** The size of the stored payload. */
   readonly bytes: number
   readonly isParked: boolean
-  /** Its key or label, while it is parked. */
+  /** The key or type label under which the job is parked. */
   readonly place?: string
 }
 
@@ -42,9 +45,9 @@ export interface QueueClaim {
   readonly claim: Claim
   readonly queue: string
   readonly wanted: number
-  /** Of the first job that is granted. */
+  /** The position of the first claimed job within the whole claim. It becomes part of the lease token. */
   readonly ordinal: number
-  /** Of the whole claim. */
+  /** The payload bytes of the whole claim, across its queues. */
   readonly load: Load
 }
 
@@ -52,15 +55,18 @@ export interface QueueClaimResult {
   readonly jobs: readonly ClaimedJob[]
   readonly more: boolean
   readonly throttle: Throttle | null
-  /** False: it only has jobs for other workers set aside. */
+  /** False if the queue has no limits and only has jobs deferred for other workers. */
   readonly isLimited: boolean
-  /** Jobs for other workers were set aside now. */
+  /** True if this claim deferred jobs for other workers. */
   readonly isForOthers: boolean
 }
 
 const NOTHING: QueueClaimResult = { jobs: [], more: false, throttle: null, isLimited: false, isForOthers: false }
 
-/** The first claim that meets jobs for other workers in a queue: from then on claims look at what is set aside there. */
+/**
+ * Handles the first claim that finds job types for other workers in a queue. It marks the queue, so that later claims
+ * also check its parked jobs.
+ */
 export function* claimMixed(
   queueClaim: QueueClaim,
   grant: (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>,
@@ -69,14 +75,14 @@ export function* claimMixed(
   return yield* claimLimited(queueClaim, grant)
 }
 
-/** `grant` gives leases to what was picked, in that order. */
+/** `lease` writes the leases for the picked jobs, in the order given. */
 export function* claimLimited(
   queueClaim: QueueClaim,
   grant: (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>,
 ): Plan<QueueClaimResult> {
   const { queue, wanted } = queueClaim
   const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
-  // Somebody paused it, or took its limits away: the next claim sees it as it is.
+  // The queue was paused or its limits were removed in the meantime. The next claim sees the new policy.
   if (row === undefined || row.paused === 1 || row.limited === 0) return { ...NOTHING, more: row?.paused !== 1 }
   const limits = limitsOf(row, undefined)
   const { inFlight, keys } = yield* holdersOf(queue)
@@ -103,7 +109,7 @@ export function* claimLimited(
   return { jobs, more: mayGiveMore(allowance, outcome), throttle, isLimited, isForOthers: picking.isForOthers }
 }
 
-/** Lets go of what an unlimited queue with nothing parked does not need. */
+/** Deletes the policy and throttle rows of a queue that has no limits and no parked jobs. */
 function* tidy(queue: string): Plan<void> {
   yield* change('queue_drop', [{ queue }])
   const gates = yield* read<GateRow>('gate_list', [{}])
@@ -111,19 +117,19 @@ function* tidy(queue: string): Plan<void> {
     yield* change('throttle_drop', [{ queue }])
 }
 
-/** Chooses what a claim gets, in the order in which jobs run, and parks what it must pass over. */
+/** Picks the jobs for a claim in run order, and parks the jobs that it has to skip. */
 class Picking {
   readonly picked: Candidate[] = []
   private readonly queue: string
-  /** null: it may have all. */
+  /** The job types that the worker handles. Null means all types. */
   private readonly types: ReadonlySet<string> | null
   private readonly keys: Map<string, number>
   private readonly max: number
   private readonly load: Load
-  /** There might be more than was read of what is parked. */
+  /** True if there may be more parked jobs than were read. */
   isCut = false
   isForOthers = false
-  /** Jobs waited for their keys when the claim began. */
+  /** True if jobs were parked under a concurrency key when the claim began. */
   hadKeys = false
   private aside: Candidate[] = []
   private readyPicked = 0
@@ -137,7 +143,7 @@ class Picking {
     this.max = max
   }
 
-  /** Returns the key behind which the next claim goes on. */
+  /** Picks up to `allowed` jobs, and returns the key after which the next claim continues. */
   *pick(allowed: number, after: string): Plan<string> {
     const places = yield* this.parkedPlaces(after)
     const isCut = places.length >= KEYS_MAX
@@ -156,7 +162,7 @@ class Picking {
     return isCut ? (places.at(-1) ?? '') : ''
   }
 
-  /** Keys and labels of parked jobs. */
+  /** Returns the keys and labels that have parked jobs, starting after `after` and wrapping around. */
   private *parkedPlaces(after: string): Plan<readonly string[]> {
     const find = (from: string, limit: number): Plan<readonly { readonly key: string }[]> =>
       read<{ key: string }>('parked_keys', [{ queue: this.queue, after: from, limit }])
@@ -166,7 +172,10 @@ class Picking {
     return [...keys, ...before]
   }
 
-  /** Without the labels of what the claim may not have. Where not all places were seen, its own are looked up without. */
+  /**
+   * Drops the labels of types that the worker cannot handle. If the list was truncated, all of the worker's labels are
+   * included, because any of them may have jobs.
+   */
   private openPlaces(places: readonly string[], isCut: boolean): readonly string[] {
     if (this.types === null) return places
     const own = [...this.types].map(labelOf)
@@ -174,7 +183,7 @@ class Picking {
     return [...places.filter((place) => !isLabel(place)), ...own.filter((label) => isCut || seen.has(label))]
   }
 
-  /** As many of each key as it has free places. */
+  /** Reads as many parked jobs per key as the key has free slots. */
   private *readAside(places: readonly string[], allowed: number): Plan<void> {
     const most = Math.max(1, Math.floor(ASIDE_MAX / Math.max(1, places.length)))
     const rows = places.flatMap((key) => {
@@ -184,7 +193,7 @@ class Picking {
     })
     const found = yield* read<Omit<Candidate, 'isParked'>>('parked_first', rows)
     this.aside = found.map((row) => ({ ...row, isParked: true })).sort(byReadiness)
-    // Of a type there may be more than was read; no limit is to blame for what is left of it.
+    // A type may have more jobs than were read. Those remaining jobs must not be reported as throttled by a limit.
     const ofTypes = found.filter(({ place = '' }) => isLabel(place))
     this.isCut ||= ofTypes.length >= Math.min(allowed, most)
   }
@@ -195,7 +204,7 @@ class Picking {
     return rows.map((each) => ({ ...each, isParked: false }))
   }
 
-  /** What is ready up to the last one that was picked, or all of it. */
+  /** Merges ready and parked jobs in run order, until the claim is full or `ready` is exhausted. */
   private merge(ready: readonly Candidate[], allowed: number): void {
     for (const candidate of ready) {
       this.takeAside(allowed, candidate)
@@ -213,7 +222,7 @@ class Picking {
     return this.picked.length < allowed && !this.load.isFull
   }
 
-  /** Takes those that come before another one; null: all of them. */
+  /** Takes the parked jobs that run before `before`, or all of them if it is null. */
   private takeAside(allowed: number, before: Candidate | null): void {
     while (this.hasRoom(allowed)) {
       const [first] = this.aside
@@ -227,13 +236,13 @@ class Picking {
     return key === null ? 0 : (this.keys.get(key) ?? 0)
   }
 
-  /** Picks it, or has it parked where the next one that may have it looks. */
+  /** Picks the job, or parks it where a claim that can run it will find it. */
   private take({ seq, type, key, place, ...candidate }: Candidate): void {
     const isStrange = this.types !== null && !this.types.has(type)
     if (isStrange || (key !== null && this.held(key) >= this.max)) {
       const label = isStrange ? labelOf(type) : null
       if (place === (label ?? key)) return
-      // Behind one that leaves its place may be others that were not read.
+      // The job moves to another key or label. Its old one may have more jobs that were not read.
       this.isCut ||= place !== undefined
       this.isForOthers ||= isStrange
       this.toPark.push({ seq, label })

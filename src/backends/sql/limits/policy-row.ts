@@ -1,4 +1,7 @@
-/** The rows in which policies are kept, and what they say. */
+/**
+ * Row types for queue policies, and their conversion. A `QueueRow` holds the pause and the claim limits. A `GateRow`
+ * (named after its table) holds the enqueue rate limit and, for a topic, the partition count.
+ */
 
 import type { QueueLimits, QueuePolicy, RateLimit } from '../../protocol/index.ts'
 import { type Bucket, NO_LIMITS } from '../../shared/limits.ts'
@@ -16,11 +19,11 @@ export interface QueueRow {
   readonly max_per_key: number | null
   readonly limited: number
   readonly parked_after: string
-  /** null: it is not paused, or was by an earlier release. */
+  /** Null if the queue is not paused or was paused by release 0.1.0. */
   readonly pause_since: number | null
   readonly pause_by: string | null
   readonly pause_reason: string | null
-  /** Only in lists: the row stands for a topic, and the policy of its queue has another one. */
+  /** Only in `queue_list`: 1 if the row is a placeholder for a topic. The topic's policy, if any, is a separate row. */
   readonly is_topic?: number
   readonly now: number
 }
@@ -31,9 +34,9 @@ export interface GateRow {
   readonly rate_per_ms: number
   readonly rate_debt: number
   readonly rate_at: number
-  /** null: an ordinary queue. */
+  /** Null unless the queue is a topic. */
   readonly partitions: number | null
-  /** null: nothing is left of another number. */
+  /** The previous partition count. Null once the old partitions have drained. */
   readonly partitions_before: number | null
   readonly first_line: number | null
   readonly now: number
@@ -44,11 +47,11 @@ export const bucketOf = (row: Pick<GateRow, 'rate_debt' | 'rate_at'>): Bucket =>
   at: row.rate_at,
 })
 
-/** null: a topic that takes all. */
+/** Returns the enqueue rate limit, or null for a topic that has none. */
 export const gateRateOf = ({ rate_limit: limit, rate_per_ms: perMs }: GateRow): RateLimit | null =>
   limit === 0 ? null : { limit, perMs, burst: limit }
 
-/** What `gate_set` is given, and `topic_rate` of a topic. */
+/** Returns the parameters of `gate_set`, or of `topic_rate` for a topic. */
 export function gateRow(queue: string, rate: RateLimit | null, bucket: Bucket): Row {
   const { limit, perMs } = rate ?? { limit: 0, perMs: 1 }
   return { queue, rate_limit: limit, rate_per_ms: perMs, rate_debt: bucket.debt, rate_at: bucket.at }
@@ -62,13 +65,13 @@ export function limitsOf(row: QueueRow | undefined, gate: GateRow | undefined): 
   return { maxInFlight: row.max_in_flight, rate, maxPerKey: row.max_per_key, enqueueRate }
 }
 
-/** Who paused the queue; null: nobody has, or nobody knows. */
+/** Returns who paused the queue, why and when. Returns null if it is not paused or these details were not stored. */
 export function pauseOf(row: QueueRow | undefined): NonNullable<QueuePolicy['pause']> | null {
   if (row === undefined || row.paused === 0 || row.pause_since === null) return null
   return { by: row.pause_by, reason: row.pause_reason, since: row.pause_since }
 }
 
-/** What `queue_set` is given. */
+/** Returns the parameters of `queue_set`. */
 export function queueRow({ queue, paused, pause, maxInFlight, rate, maxPerKey }: QueuePolicy, bucket: Bucket): Row {
   return {
     queue,

@@ -1,6 +1,6 @@
 /**
- * Policies of queues, set and read. A change is made behind a fence: no claim that began before it ends after it, so that nothing of a queue
- * is claimed once its pause was answered, and what runs under a limit is all that runs.
+ * Sets and reads queue policies. A change is made behind a fence, which waits for all claims in progress. As a result,
+ * no job is claimed after a pause has returned, and a new limit counts every running job.
  */
 
 import type { PolicyChange, QueuePolicy, QueueUsage, Reply, Request, ThrottleCount } from '../../protocol/index.ts'
@@ -54,7 +54,7 @@ function policiesOf(rows: readonly QueueRow[], gates: readonly GateRow[]): reado
 
 const NOW = 0
 
-/** Of a queue that is paused again the words are new and the time is not. */
+/** Pausing a queue that is already paused replaces `by` and `reason`, but keeps the original time. */
 function pauseAfter(row: QueueRow | undefined, { paused, pause }: PolicyChange): Pick<QueuePolicy, 'pause'> {
   const before = pauseOf(row)
   if (paused === undefined) return before === null ? {} : { pause: before }
@@ -85,7 +85,7 @@ function* changeQueue(wanted: PolicyChange): Plan<void> {
   if (!isLimited(after) && !hasParked && isLimited(before)) yield* change('throttle_drop', [{ queue }])
 }
 
-/** `after`: only those whose key comes after it. */
+/** Returns true if the queue has parked jobs under a key that sorts after `after`. */
 export function* isAnyParked(queue: string, after = ''): Plan<boolean> {
   return (yield* read('parked_keys', [{ queue, after, limit: 1 }])).length > 0
 }
@@ -95,7 +95,7 @@ interface HolderRow {
   readonly jobs: number
 }
 
-/** How many jobs of a queue run, and how many with each key. */
+/** Counts the running jobs of a queue, in total and per concurrency key. */
 export function* holdersOf(queue: string): Plan<{ readonly inFlight: number; readonly keys: Map<string, number> }> {
   const rows = yield* read<HolderRow>('holder_count', [{ queue }])
   const keys = new Map<string, number>()

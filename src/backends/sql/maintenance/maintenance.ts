@@ -1,4 +1,7 @@
-/** The upkeep of the store: what retention gives up, what time does to waiting jobs, and jobs of types that no live worker knows. */
+/**
+ * Store maintenance: applies retention, promotes due jobs, enforces deadlines, and dead-letters jobs whose type no live
+ * worker handles.
+ */
 import type { JobId } from '../../../core/job.ts'
 import { ASIDE_TYPES_MAX, type QueueType, type Reply, type Request, type TypeRoll } from '../../protocol/index.ts'
 import { unknownTypeFailure } from '../../rules.ts'
@@ -14,7 +17,7 @@ import type { TopicLines } from '../topics/partition-queue.ts'
 import { listTopics, moveLate, readyHeads } from '../topics/topic.ts'
 import type { Trim } from './retention-by-count.ts'
 
-/** Each kind of work is done up to `limit`, so one call never holds the tables for long. */
+/** Each kind of work is capped at `limit` rows, so that one call never holds locks for long. */
 export function* maintain(request: Request<'store.maintain'>, trim: Trim): Plan<Reply<'store.maintain'>> {
   const { limit, keepCounts } = request
   if (request.goesOn !== true) trim.forget()
@@ -54,7 +57,7 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim): Plan<
   }
 }
 
-/** Types whose jobs are parked under their label. Only queues where claims look at what is set aside have any. */
+/** Lists the types that have deferred jobs. Only queues that are marked `limited` can have any. */
 function* typesAside(queues: readonly QueueRow[]): Plan<readonly QueueType[]> {
   const aside: QueueType[] = []
   for (const { lane: queue, limited } of queues) {
@@ -66,7 +69,10 @@ function* typesAside(queues: readonly QueueRow[]): Plan<readonly QueueType[]> {
   return aside
 }
 
-/** A head stays where it is, whoever passes over it, so those that have been ready for so long are asked about. */
+/**
+ * A claim that skips a partition head does not park it. The type of a head that has been ready this long is therefore
+ * reported as possibly unhandled.
+ */
 const HEAD_WAITS_MS = 10_000
 
 function* typesOfHeads(topics: readonly TopicLines[]): Plan<readonly QueueType[]> {
@@ -85,7 +91,10 @@ interface UnknownRow {
   readonly said_at: number
 }
 
-/** Takes note of what is said of the types; gives the jobs that have waited for one of them for too long and are dead letters now. */
+/**
+ * Records which job types have no worker. Dead-letters the jobs that have waited too long for one, and returns their
+ * ids.
+ */
 function* deadLetterUnknown(request: Request<'store.maintain'>, roll: TypeRoll, now: number): Plan<readonly JobId[]> {
   yield* change(
     'type_drop',

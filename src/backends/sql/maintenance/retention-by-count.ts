@@ -1,28 +1,29 @@
 /**
- * Retention by count. To find what is too many takes a walk past all that stay: the latest ones, and on PostgreSQL those of other states. So the
- * calls of one maintenance go on where the last one ended.
+ * Retention by count. Finding the surplus means scanning past all jobs that are retained: the newest ones and, on
+ * PostgreSQL, those in other states. To scan only once, each call of a maintenance run resumes where the last one
+ * stopped.
  */
 import { TERMINAL_STATES } from '../../../core/job.ts'
 import type { KeepCounts } from '../../protocol/index.ts'
 import { countsIn } from '../../shared/retention.ts'
 import { type Plan, type Row, read } from '../plan.ts'
 
-/** Of `seq`. */
+/** A range of `seq` values. */
 interface Range {
   readonly after: number
   readonly last: number
 }
 
 export class Trim {
-  /** What calls that reached their limit have left, by queue, state and count. */
+  /** The ranges that remain from calls that hit their limit, keyed by queue, state and count. */
   readonly #left = new Map<string, Range>()
 
-  /** Another maintenance begins. */
+  /** Discards the remaining ranges at the start of a maintenance run. */
   forget(): void {
     this.#left.clear()
   }
 
-  /** Removes what is too many of its queue and state, those that came first; up to `limit` of all. */
+  /** Deletes the oldest surplus jobs of each queue and state, up to `limit` in total. */
   *run(counts: KeepCounts, limit: number): Plan<number> {
     let trimmed = 0
     for (const { lane: queue } of yield* read<{ lane: string }>('archive_queues', [{}])) {

@@ -1,10 +1,13 @@
-/** What ended in buckets of time, as workers count it: one row for each type of jobs in a queue and bucket, added to by their beats. */
+/**
+ * Time series of finished jobs. There is one row per queue, job type and time bucket, and each worker adds its counts
+ * with its heartbeat.
+ */
 import { addNumbers } from '../../../core/series.ts'
 import { type Reply, type Request, SERIES_BUCKETS, type SeriesBucket, type SeriesPoint } from '../../protocol/index.ts'
 import { corrupt } from '../jobs/row.ts'
 import { change, type Plan, read } from '../plan.ts'
 
-/** Each point goes into one bucket of each kind; buckets whose time is over go as it does. */
+/** Adds each point to the current bucket of every resolution, and deletes expired buckets. */
 export function* addSeries(points: readonly SeriesPoint[]): Plan<void> {
   const sums = summed(points)
   const rows = SERIES_BUCKETS.flatMap(({ everyMs, keepMs }) =>
@@ -17,7 +20,7 @@ export function* addSeries(points: readonly SeriesPoint[]): Plan<void> {
   yield* change('series_add', rows)
 }
 
-/** One for each type of a queue: a statement can write a row once. */
+/** Sums the points per queue and job type, because one statement can write a row only once. */
 function summed(points: readonly SeriesPoint[]): readonly SeriesPoint[] {
   const sums = new Map<string, SeriesPoint & { readonly numbers: number[] }>()
   for (const { queue, type, numbers } of points) {
@@ -30,7 +33,7 @@ function summed(points: readonly SeriesPoint[]): readonly SeriesPoint[] {
 }
 
 interface SeriesRow {
-  /** The row before the first has no bucket: it tells the store's time. */
+  /** Null if there are no buckets. The row then only carries the store's time. */
   readonly at: number | null
   readonly lane: string
   readonly type: string
@@ -56,7 +59,7 @@ function readNumbers(text: string, at: number): readonly number[] {
     const numbers: unknown = JSON.parse(text)
     if (Array.isArray(numbers)) return numbers as readonly number[]
   } catch {
-    // Told below.
+    // Reported as corrupt below.
   }
   throw corrupt('bucket of a series', { at, column: 'numbers' })
 }

@@ -1,4 +1,4 @@
-/** Who works on the store: one row a worker, written anew with each of its beats. */
+/** The worker registry: one row per worker, rewritten on each heartbeat. */
 import type { Reply, Request } from '../../protocol/index.ts'
 import { readWorker, writeWorker } from '../../shared/worker-record.ts'
 import { byId, change, type Plan, read } from '../plan.ts'
@@ -22,7 +22,7 @@ export function* beat({
 }
 
 interface WorkerRow {
-  /** The row before the first has no worker: it tells the store's time. */
+  /** Null if there are no workers. The row then only carries the store's time. */
   readonly id: string | null
   readonly info: string | null
   readonly beat_at: number

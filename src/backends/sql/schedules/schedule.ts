@@ -1,6 +1,7 @@
 /**
- * Schedules: records that are kept unread. One is replaced only for who has seen the latest, in one transaction with the jobs that this
- * enqueues. The records are held first, in the order of their ids, then keys and gates as by every enqueue, so that no two wait for one another.
+ * Stores schedules as opaque records. A record is replaced only if the caller has its latest revision, in the same
+ * transaction as the jobs that the change enqueues. To prevent deadlocks, schedules are locked first, in id order,
+ * followed by idempotency keys and rate limiters in the same order as in any enqueue.
  */
 import type { JobDefinition } from '../../../core/job.ts'
 import type {
@@ -28,7 +29,7 @@ export function* changeSchedules({ changes }: Request<'schedule.change'>): Plan<
 
 const REFUSED: readonly ScheduleOutcome[] = ['refused']
 
-/** Runs in a transaction. null: a queue does not take all the jobs, and nothing was written. */
+/** Must run in a transaction. Returns null, with nothing written, if a queue rejects any of the jobs. */
 function* apply(changes: readonly ScheduleChange[]): Plan<readonly ScheduleOutcome[] | null> {
   const held = yield* read<{ id: string; revision: string }>('schedule_lock', byId(changes.map(({ id }) => id)))
   const revisions = new Map(held.map(({ id, revision }) => [id, revision]))
@@ -47,7 +48,7 @@ function* apply(changes: readonly ScheduleChange[]): Plan<readonly ScheduleOutco
   return changes.map((one) => (written.has(one) || isDone(one) ? 'applied' : 'conflict'))
 }
 
-/** Those that were written: somebody else may have added the same one meanwhile. */
+/** Returns the changes that were written. An insert is skipped if another process added the same schedule first. */
 function* writeAll(changes: readonly ScheduleChange[]): Plan<readonly ScheduleChange[]> {
   const rowsOf = (some: readonly ScheduleChange[]): readonly Row[] =>
     some.flatMap(({ id, to }) => (to === null ? [] : [rowOf(id, to)]))
@@ -66,7 +67,7 @@ function* areTaken(jobs: readonly JobDefinition[]): Plan<boolean> {
   return results.every(({ outcome }) => outcome === 'created' || outcome === 'deduplicated')
 }
 
-/** The first row has none of the columns of a schedule where none was found. */
+/** If no schedule matches, there is one row whose schedule columns are null. */
 interface PageRow extends NextLookRow {
   readonly id: string | null
   readonly revision: string
@@ -74,13 +75,13 @@ interface PageRow extends NextLookRow {
   readonly body: unknown
 }
 
-/** When the first schedule of all has to be looked at, and the store's time. */
+/** The earliest next check time of all schedules, and the store's time. */
 export interface NextLookRow {
   readonly now: number
   readonly next_at: number | null
 }
 
-/** null: no schedule has to be looked at. */
+/** Returns the milliseconds until the next schedule check, or null if no schedule needs one. */
 export const nextLookIn = (row: NextLookRow | undefined): number | null =>
   row === undefined || row.next_at === null ? null : Math.max(0, row.next_at - row.now)
 

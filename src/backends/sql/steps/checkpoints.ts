@@ -1,6 +1,6 @@
 /**
- * What the runs of jobs have done, and the signals that they were sent, in tables of their own beside the job. Of the signals the job itself has a
- * count, so that one which comes while it is put away is seen.
+ * Stores the step checkpoints of jobs and the signals sent to them, each in its own table. The job's row counts its
+ * signals, so a signal that arrives while the job is being suspended is not missed.
  */
 import type { JobDefinition, JobId } from '../../../core/job.ts'
 import {
@@ -18,7 +18,7 @@ import {
 import { type FoundRow, readObject, readPayload } from '../jobs/row.ts'
 import { atomically, byId, change, type Plan, type Row, read, write } from '../plan.ts'
 
-/** In the transaction of the note that has found the job held. */
+/** Must run in the transaction of the job update that verified the lease. */
 export function* addSteps(notes: readonly (LeaseRef & JobUpdate)[]): Plan<void> {
   const rows = notes.flatMap(({ id, token, steps = [] }) =>
     steps.map(({ number, head, value, takes = null }): Row => ({ id, token, number, head, value, takes })),
@@ -50,13 +50,13 @@ interface StepJobRow {
 }
 
 interface StepRow {
-  /** The place of the query that it answers. */
+  /** The index of the query that this row answers. */
   readonly query: number
   readonly number: number
   readonly at: number
   readonly head: string
   readonly value: unknown
-  /** Of all that there are. */
+  /** The number of the job's last checkpoint, which may be on a later page. */
   readonly last: number
 }
 
@@ -68,13 +68,19 @@ interface SignalRow {
   readonly value: unknown
 }
 
-/** Of the records of one job in a reply, and of all; about, since each job gets one at least. */
+/**
+ * Size limits for the checkpoints of one job and for a whole reply. They are soft: each job gets at least one
+ * checkpoint.
+ */
 const PAGE_BYTES = 512 * 1024
 const REPLY_BYTES = 16 * PAGE_BYTES
 
-/** Three statements however many jobs are asked for: on PostgreSQL each is a round trip, and many that slept wake at once. */
+/**
+ * Uses three statements for any number of jobs. On PostgreSQL each is a round trip, and many suspended jobs may resume
+ * at once.
+ */
 export function* steps({ queries }: Request<'job.steps'>): Plan<Reply<'job.steps'>> {
-  // The count comes first: a signal that is read beside it wakes the job once more at worst.
+  // Read the signal count first. A signal that arrives after it causes at worst one extra wake-up.
   const found = yield* read<StepJobRow>('step_job', byId(queries.map(({ id }) => id)))
   const known = new Map(found.map((job) => [job.id, job]))
   const bytes = Math.min(PAGE_BYTES, Math.ceil(REPLY_BYTES / queries.length))
@@ -119,7 +125,7 @@ function stepsOf(
   }
 }
 
-/** A job that stays as it is until the transaction ends. */
+/** A job row that is locked until the transaction ends. */
 interface LockedRow {
   readonly seq: number
   readonly id: string
@@ -157,7 +163,9 @@ function* signalFinished(id: JobId, key: string): Plan<SignalOutcome> {
   return outcomeWhenFinished(replays, keys.includes(key))
 }
 
-/** Those that sleep get a signal without a name, which ends a wait of theirs; in the transaction that makes them due. */
+/**
+ * Sends suspended jobs an unnamed signal, which ends their current wait. Runs in the transaction that promotes them.
+ */
 export function* wake(ids: readonly JobId[]): Plan<void> {
   const jobs = yield* read<LockedRow>('signal_lock', byId(ids))
   const sleepers = jobs.filter(({ state, awaits }) => state === 'scheduled' && awaits !== null)

@@ -1,4 +1,4 @@
-/** Groups of a stream: where each is in the partitions, what changes that, and pruning, which waits for them. */
+/** Consumer groups: reading and changing their positions, and pruning events, which depends on those positions. */
 
 import { FEED, type GroupChange, type Reply, type Request, type StreamGroup } from '../../protocol/index.ts'
 import { changeGroup, positionOf, type StoredPosition } from '../../shared/group-changes.ts'
@@ -28,7 +28,7 @@ interface FoundGroup {
   shownAt(now: number): StreamGroup
 }
 
-/** By name. */
+/** Returns the groups of these streams, ordered by name within each stream. */
 export function* groupsOf(streamIds: readonly number[]): Plan<readonly FoundGroup[]> {
   const groups: (FoundGroup & { readonly positions: StoredPosition[] })[] = []
   const wanted = streamIds.map((stream_id) => ({ stream_id }))
@@ -63,8 +63,8 @@ export function* changeGroups(request: GroupRequest): Plan<GroupReply> {
 }
 
 /**
- * What consumers do all the time, to acknowledge and to renew, takes one statement and no lock that lasts, which a process that stands still would keep.
- * False: something stands against it, or it is more than that.
+ * The fast path for acks and lease renewals, which consumers send constantly. It is a single statement, so a stalled
+ * process cannot keep a lock. Returns false if a change was rejected or the request contains other kinds of changes.
  */
 function* areKept(changes: readonly GroupChange[], group: Row): Plan<boolean> {
   const rows = keepingRows(changes)?.map((row) => ({ ...group, ...row }))
@@ -74,14 +74,17 @@ function* areKept(changes: readonly GroupChange[], group: Row): Plan<boolean> {
 interface KeepingRow {
   readonly partition: number
   readonly epoch: number | null
-  /** null: nothing is acknowledged. */
+  /** The offset to acknowledge, or null. */
   readonly place: number | null
-  /** null: nothing is renewed. */
+  /** The consumer whose lease to renew, or null. */
   readonly holder: string | null
   readonly lease_ms: number | null
 }
 
-/** One for each partition, in their order; undefined: the changes are others, or depend on each other. */
+/**
+ * Returns one row per partition, in partition order. Returns undefined if the changes do not fit the fast path or
+ * depend on each other.
+ */
 function keepingRows(changes: readonly GroupChange[]): readonly KeepingRow[] | undefined {
   const rows = new Map<number, KeepingRow>()
   for (const change of changes) {
@@ -100,7 +103,9 @@ function keepingRows(changes: readonly GroupChange[]): readonly KeepingRow[] | u
   return [...rows.values()].sort((a, b) => a.partition - b.partition)
 }
 
-/** Runs in a transaction: whoever else moves a group or prunes waits for the stream, and whoever acknowledges for the group. */
+/**
+ * Must run in a transaction. The stream lock blocks other group changes and pruning, and the group lock blocks acks.
+ */
 function* changeHeld({ stream, group: name, changes }: GroupRequest): Plan<GroupReply> {
   const [held] = yield* read<StreamRow>('stream_lock', [{ stream }])
   if (held === undefined) return { outcomes: changes.map(() => 'unknown'), positions: [] }
@@ -129,14 +134,14 @@ export function* prune(request: Request<'stream.prune'>): Plan<Reply<'stream.pru
   return yield* atomically(() => pruneHeld(request))
 }
 
-/** Tells whether there is more to be removed. */
+/** Prunes the job event feed. Returns true if more events remain to be pruned. */
 export function* pruneFeed(): Plan<boolean> {
   const [feed] = yield* read<StreamRow>('stream_find', [{ stream: FEED }])
   if (feed === undefined) return false
   return (yield* prune(feedPruning({ ageMs: feed.keep_ms, events: feed.keep_events }))).more
 }
 
-/** Runs in a transaction, so that no group moves back meanwhile to what goes. */
+/** Must run in a transaction, so that no group can seek back to events that are being deleted. */
 function* pruneHeld(request: Request<'stream.prune'>): Plan<Reply<'stream.prune'>> {
   const pruning = new Pruning(request)
   const [held] = yield* read<StreamRow>('stream_lock', [{ stream: request.stream }])
@@ -158,7 +163,10 @@ function* pruneHeld(request: Request<'stream.prune'>): Plan<Reply<'stream.prune'
   return pruning.reply
 }
 
-/** By partition. Where as many as may go are old enough, what is behind them is not looked at: there is more then. */
+/**
+ * Returns, per partition, the first offset that is too recent to prune. Only the oldest `limit + 1` events are read. If
+ * all of them are old enough, the result reports that there is more to prune.
+ */
 function* firstYoung(
   parts: readonly PartRow[],
   { olderThanMs, limit }: Request<'stream.prune'>,

@@ -1,4 +1,4 @@
-/** Streams and their partitions as rows: where each begins and ends, and how what waits for an offset is given one. */
+/** Row types for streams and their partitions, and the assignment of offsets to events that do not have one yet. */
 import { type Plan, read } from '../plan.ts'
 
 export interface StreamRow {
@@ -12,16 +12,16 @@ export interface StreamRow {
 
 export interface PartRow {
   readonly stream_id: number
-  /** Its number among those of all streams. */
+  /** The partition's id, unique across all streams. */
   readonly part: number
   readonly partition: number
   readonly first: number
   readonly last: number
-  /** 1: transactions of callers have published to it, and nobody has given offsets to that. */
+  /** 1 if the partition has events without an offset, which were published inside a caller's transaction. */
   readonly waiting: number
 }
 
-/** In their order. */
+/** Returns the partitions of these streams, in order. */
 export const listParts = (streamIds: readonly number[]): Plan<readonly PartRow[]> =>
   read<PartRow>(
     'part_list',
@@ -29,8 +29,8 @@ export const listParts = (streamIds: readonly number[]): Plan<readonly PartRow[]
   )
 
 /**
- * The same after all that is there to be seen has its offset. Not in a transaction that locks something else: whoever publishes would wait for all of it,
- * or in a circle.
+ * Like `listParts`, but first assigns offsets to all committed events. Do not call it in a transaction that holds other
+ * locks: publishers would wait for the whole transaction, or deadlock with it.
  */
 export function* placedParts(streamIds: readonly number[]): Plan<readonly PartRow[]> {
   const parts = yield* listParts(streamIds)
@@ -40,7 +40,9 @@ export function* placedParts(streamIds: readonly number[]): Plan<readonly PartRo
   return yield* listParts(streamIds)
 }
 
-/** Gives offsets to all that was committed in these partitions before this was called. On SQLite nothing ever waits for one. */
+/**
+ * Assigns offsets to all events committed to these partitions before the call. On SQLite every event already has one.
+ */
 export function* assignOffsets(parts: readonly number[]): Plan<void> {
   let left = parts
   while (left.length > 0) {

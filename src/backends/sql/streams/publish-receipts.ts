@@ -1,8 +1,11 @@
-/** What is kept of a publish, so that it is known when it is sent again: the first offset in each partition, from which all others follow. */
+/**
+ * Publish receipts, which make a resent publish idempotent. A receipt stores the first offset in each partition. The
+ * other offsets follow from it.
+ */
 import type { NewEvent } from '../../protocol/index.ts'
 import { corrupt } from '../jobs/row.ts'
 
-/** By partition. */
+/** The first offset of a publish, by partition. */
 export type Firsts = ReadonlyMap<number, number>
 
 export function firstsIn(text: string, stream: string): Firsts {
@@ -13,7 +16,7 @@ export function firstsIn(text: string, stream: string): Firsts {
   }
 }
 
-/** In the order of the events: those of a partition have one after the other. */
+/** Returns the offset of each event. Events in the same partition have consecutive offsets. */
 export function offsetsFrom(firsts: Firsts, events: readonly Pick<NewEvent, 'partition'>[]): readonly number[] {
   const next = new Map(firsts)
   return events.map(({ partition }) => {

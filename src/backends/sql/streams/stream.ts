@@ -1,4 +1,4 @@
-/** Streams: made, shown and read. Offsets are given where events are published, which is the one thing that each dialect does in its own way. */
+/** Creates, describes and reads streams. Publishing, which assigns offsets, is implemented by each dialect. */
 import type { EventRead, EventsRead, Reply, Request, StoredEvent, Stream, StreamChange } from '../../protocol/index.ts'
 import { readPayload } from '../jobs/row.ts'
 import { atomically, change, type Plan, read } from '../plan.ts'
@@ -16,7 +16,7 @@ export function* lookAtStreams(
   const wanted = names === null ? [{}] : names.map((stream) => ({ stream }))
   const rows = yield* read<StreamRow>(names === null ? 'stream_list' : 'stream_find', wanted)
   const ids = [...new Set(rows.map(({ stream_id }) => stream_id))]
-  // Before the ends of the partitions, so that nothing is acknowledged beyond them.
+  // Read the groups before the partitions, so that no acknowledged offset appears to be past the end of its partition.
   const groups = yield* groupsOf(ids)
   const parts = yield* placedParts(ids)
   const streams = rows.map(({ stream_id, stream, keep_ms, keep_events, now }): Stream => {
@@ -42,8 +42,9 @@ function* apply({ stream, partitions, keep }: StreamChange): Plan<void> {
 }
 
 /**
- * Behind the fence: whoever was about to end jobs has done so before, and whoever ends one after it knows. Moves are written by triggers, which
- * come and go outside of it: they wait for the table of jobs, whose writers may be waiting for the fence.
+ * Turns the job event feed on or off. The switch happens behind the fence, so each job either finishes before it or
+ * sees the new setting. Other state changes ("moves") are written by triggers. Triggers are created and dropped outside
+ * the fence, because that waits for the job table, whose writers may be waiting for the fence.
  */
 function* feed({ stream, isFed = false, hasMoves }: StreamChange, fence: (() => Plan<unknown>) | null): Plan<void> {
   const [stored] = yield* read<{ has_moves: number }>('feed_find', [{}])
@@ -58,7 +59,7 @@ function* feed({ stream, isFed = false, hasMoves }: StreamChange, fence: (() => 
   if (wantsMoves && !hadMoves) yield* change('stream_moves', [{ stream, has_moves: 1 }])
 }
 
-/** The columns of `event_list`. The first row of each read has no event, and the bounds of the partition. */
+/** The columns of `event_list`. The first row of each read has no event and carries the partition's bounds. */
 type EventRow = readonly [
   i: number,
   place: number | null,

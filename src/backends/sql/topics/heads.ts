@@ -1,6 +1,6 @@
 /**
- * Claims the heads of a topic, inside a transaction that holds its gate and the policy of its queue. Of each line at most its head can start, and a
- * limit that holds it back holds back the line.
+ * Claims jobs from a topic, in a transaction that locks the topic's row and its queue policy. Only the head of each
+ * partition queue can start, so a limit that blocks the head blocks the whole partition.
  */
 
 import type { Claim, ClaimedJob, Throttle } from '../../protocol/index.ts'
@@ -36,7 +36,7 @@ export interface HeadClaimResult {
   readonly throttle: Throttle | null
 }
 
-/** The partitions of a queue that the claim asks for; null: it does not take the queue for a topic. */
+/** Returns the partitions that the claim requests, or null if the claim does not treat the queue as a topic. */
 export const partitionsOf = ({ partitions }: Claim, queue: string): readonly number[] | null =>
   partitions !== undefined && Object.hasOwn(partitions, queue) ? (partitions[queue] ?? null) : null
 
@@ -49,7 +49,7 @@ export const headsIn = (queue: string, lines: readonly number[]): Plan<readonly 
 const NOTHING: HeadClaimResult = { jobs: [], more: false, throttle: null }
 const NOBODY = { inFlight: 0, keys: new Map<string, number>() }
 
-/** `grant` gives leases to what was picked, in that order. */
+/** `lease` writes the leases for the picked jobs, in the order given. */
 export function* claimHeads(
   queueClaim: QueueClaim,
   grant: (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>,
@@ -94,7 +94,7 @@ export function* claimHeads(
   return { jobs, more, throttle: reason && { queue, reason, inMs } }
 }
 
-/** The heads of these partitions that may start. Who finds nothing left of the number before ends the change. */
+/** Returns the heads of these partitions that may start. Completes a repartition if the old partitions have drained. */
 function* lookAt(topic: TopicLines, wanted: readonly number[]): Plan<readonly HeadRow[]> {
   const { queue, partitions, before, firstLine } = topic
   if (before === null) return yield* headsIn(queue, linesOf(topic, wanted))

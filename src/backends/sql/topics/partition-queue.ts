@@ -1,6 +1,6 @@
 /**
- * The lines in which the jobs of a topic stand: one for each partition, and others for each number of partitions that the topic has had, so that
- * nothing moves when that changes. Pure.
+ * Pure functions for numbering partition queues, which the tables call lines (column `line`). Each partition has one
+ * line. A repartition starts a new range of lines, so existing jobs do not have to move.
  */
 import { PARTITIONS_MAX, partitionsBefore } from '../../../partitions/partition.ts'
 import type { GateRow } from '../limits/policy-row.ts'
@@ -8,14 +8,14 @@ import type { GateRow } from '../limits/policy-row.ts'
 export interface TopicLines {
   readonly queue: string
   readonly partitions: number
-  /** The number before, as long as something may be left of it. */
+  /** The previous partition count, while the old partitions may still have jobs. */
   readonly before: number | null
   readonly firstLine: number
   /** The store's time. */
   readonly now: number
 }
 
-/** null: it is no topic. */
+/** Returns null if the queue is not a topic. */
 export function linesIn(gate: GateRow | undefined): TopicLines | null {
   if (gate === undefined || gate.partitions === null) return null
   const { lane: queue, partitions, partitions_before: before, first_line, now } = gate
@@ -24,19 +24,22 @@ export function linesIn(gate: GateRow | undefined): TopicLines | null {
 
 export const partitionIn = (line: number): number => line % PARTITIONS_MAX
 
-/** The lines after the next change of the number. */
+/** Returns the first line that the next repartition will use. */
 export const nextLines = ({ firstLine }: TopicLines): number => firstLine + PARTITIONS_MAX
 
 export const isOld = ({ firstLine }: TopicLines, line: number): boolean => line < firstLine
 
-/** Of a number before the last, or of the last though nothing was left of it: a transaction was open for that long. */
+/**
+ * Returns true for a line that has already been retired. A job lands there only if the transaction that enqueued it
+ * stayed open while the old partitions drained.
+ */
 export const isLate = ({ firstLine, before }: TopicLines, line: number): boolean =>
   line < (before === null ? firstLine : firstLine - PARTITIONS_MAX)
 
 export const linesOf = ({ partitions, firstLine }: TopicLines, wanted: readonly number[]): readonly number[] =>
   wanted.filter((partition) => partition < partitions).map((partition) => firstLine + partition)
 
-/** Those of the number before, and those of now. */
+/** Returns the lines of the previous partition count, followed by the current ones. */
 export function allLines(topic: TopicLines): readonly number[] {
   const old = countTo(topic.before ?? 0).map((partition) => topic.firstLine - PARTITIONS_MAX + partition)
   return [...old, ...linesOf(topic, countTo(topic.partitions))]
@@ -50,8 +53,9 @@ interface Head {
 }
 
 /**
- * The heads of all lines that may start while the number of partitions changes: a new line waits until those that can have its keys are empty, and
- * what a transaction puts late into an old one, for what has been started in the new.
+ * Returns the heads that may start during a repartition. A new partition waits until every old partition that can
+ * contain its keys is empty. A job that a transaction commits late into an old partition waits for the jobs that have
+ * already started in the new ones.
  */
 export function openHeads<H extends Head>(topic: TopicLines, heads: readonly H[]): readonly H[] {
   const { partitions: count, before } = topic

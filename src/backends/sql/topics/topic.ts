@@ -1,4 +1,4 @@
-/** Topics: registered, given another number of partitions, shown, and what upkeep and counts ask of them. */
+/** Registers, repartitions and describes topics, and provides the topic queries that maintenance and statistics use. */
 import { isTerminal } from '../../../core/job.ts'
 import type { PartitionLine, Reply, Request, Topic, TopicChange } from '../../protocol/index.ts'
 import { readState } from '../jobs/row.ts'
@@ -47,7 +47,7 @@ interface LineRow {
 }
 
 const countLines = (queue: string): Plan<readonly LineRow[]> => read<LineRow>('line_list', [{ queue }])
-/** Those that have a job. */
+/** Returns the partition queues that contain at least one job. */
 const linesOf = (queue: string) => read<Pick<LineRow, 'line'>>('line_numbers', [{ queue }])
 
 function* show(topic: TopicLines, isWanted: boolean): Plan<Topic> {
@@ -81,18 +81,21 @@ function lineOf(head: HeadRow, line: Pick<PartitionLine, 'isOld' | 'depth'>): Pa
   }
 }
 
-/** The head of each partition of a topic that has jobs. */
+/** Returns the head of each non-empty partition of a topic. */
 export function* allHeads(queue: string): Plan<readonly HeadRow[]> {
   const lines = (yield* linesOf(queue)).map(({ line }) => line)
   return yield* headsIn(queue, lines)
 }
 
-/** The heads of a topic that are ready. */
+/** Returns the partition heads of a topic that are ready to run. */
 export function* readyHeads(queue: string): Plan<readonly HeadRow[]> {
   return (yield* allHeads(queue)).filter(({ state }) => state === 'queued')
 }
 
-/** Jobs that a transaction had put into lines that are over when it ended go to those of now. On SQLite nobody else writes meanwhile. */
+/**
+ * Moves jobs that a long transaction committed into retired partition queues to the current ones. This cannot happen on
+ * SQLite, which has a single writer.
+ */
 export function* moveLate(topic: TopicLines): Plan<void> {
   const late = (yield* linesOf(topic.queue)).filter(({ line }) => isLate(topic, line))
   yield* change(

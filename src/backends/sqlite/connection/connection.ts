@@ -1,6 +1,6 @@
 /**
- * One connection to the file: opened with the settings that durability needs, transactions under the write lock, and the
- * wait for it, jittered and bounded. Synchronous: it lives in the thread of the store.
+ * One connection to the database file. It applies the durability settings, runs transactions, and waits for the write
+ * lock with jitter and a timeout. All calls are synchronous, because the connection lives in the store thread.
  */
 import { statSync } from 'node:fs'
 import { resolve } from 'node:path'
@@ -17,41 +17,43 @@ import { checkPath } from './open-checks.ts'
 export const MEMORY_PATH = ':memory:'
 
 export interface ConnectionOptions {
-  /** A path, or `:memory:`. */
+  /** A file path, or `:memory:`. */
   readonly path: string
   readonly readonly?: boolean
-  /** False: the file must be there. */
+  /** If false, the file must already exist. */
   readonly create?: boolean
-  /** How long opening and each try of a call wait for the lock before STORE_BUSY. */
+  /** How long opening the file, and each try of a call, waits for the lock before it fails with STORE_BUSY. */
   readonly busyDeadlineMs?: number
 }
 
-/** What the thread gives the store beside the file. */
+/** The clock, random source and sleep function that the thread injects into the store. */
 export interface Surroundings {
   readonly clock: Clock
   readonly random: Random
-  /** Blocks the thread. */
+  /** Sleeps by blocking the thread. */
   pause(durationMs: number): void
 }
 
-/** Far below the deadline of a call (10 s), so that a few tries fit into it and the caller learns that nothing was done. */
+/** Well below the 10 s timeout of a call, so that several tries fit and the caller learns that nothing was written. */
 const BUSY_DEADLINE_MS = { open: 5_000, begin: 1_500 }
 /**
- * SQLite itself does not wait, we do: its wait has no jitter, and a process that exits while a driver call is about to
- * fail with SQLITE_BUSY is aborted (better-sqlite3 12.11 builds its error with ToLocalChecked, which a thread that is
- * being stopped cannot do; seen 2026-11-29). Between two tries the thread waits where it can be stopped.
+ * SQLite's busy timeout is disabled, and Holdfast retries instead, for two reasons. SQLite's wait has no jitter. Also,
+ * a process aborts if it exits while a driver call is about to fail with SQLITE_BUSY: better-sqlite3 12.11 builds the
+ * error with ToLocalChecked, which fails in a terminating thread (seen 2026-11-29). Between our own tries, the thread
+ * sleeps at a point where it can be terminated safely.
  */
 const BUSY_TIMEOUT_MS = 0
-/** The longest pause between two tries, doubling from the first to the last. */
+/** The upper bound of the random pause between two tries doubles from the minimum to the maximum. */
 const PAUSE_MS_MIN = 1
 const PAUSE_MS_MAX = 10
 /**
- * Pages in the log before they are written back. A log that still grows makes each commit wait for the file system's own
- * journal: 350 against 200 µs an insert here. Measured 2026-11-29, 1,000 against 4,000 pages, medians of two rounds: one
- * awaited enqueue 2.7 k against 1.6 k/s, process at 100 slots 40 k against 32 k/s, with history 18 k against 15 k/s.
+ * The WAL size, in pages, that triggers a checkpoint. While the WAL file is still growing, each commit also waits for
+ * the file system's journal: 350 µs instead of 200 µs per insert. Measured on 2026-11-29 with 1,000 and 4,000 pages
+ * (medians of two rounds): awaited enqueues 2.7 k/s and 1.6 k/s, processing with 100 slots 40 k/s and 32 k/s,
+ * processing with history 18 k/s and 15 k/s.
  */
 const CHECKPOINT_PAGES = 1_000
-/** The log is cut back to this once no reader needs more of it. */
+/** The WAL is truncated to this size once no reader needs the rest. */
 const LOG_BYTES_MAX = 48 * 1024 * 1024
 
 export class Connection {
@@ -61,7 +63,7 @@ export class Connection {
   readonly database: Database.Database
   readonly sql: Statements
   readonly versions: { readonly sqlite: string; readonly schema: number }
-  /** Which file this is; null: none. The path may come to name another one. */
+  /** The device and inode of the file, or null in memory. It detects that the path now refers to a different file. */
   private readonly identity: string | null
   private isSpoilt = false
   private readonly surroundings: Surroundings
@@ -71,7 +73,7 @@ export class Connection {
 
   constructor(options: ConnectionOptions, surroundings: Surroundings) {
     this.isMemory = options.path === MEMORY_PATH
-    // An absolute path is never taken for a URI.
+    // SQLite never interprets an absolute path as a URI.
     this.path = this.isMemory ? MEMORY_PATH : resolve(options.path)
     this.isReadonly = options.readonly === true
     this.surroundings = surroundings
@@ -82,7 +84,8 @@ export class Connection {
     const opening = { readonly: this.isReadonly, fileMustExist: !this.isMemory, timeout: BUSY_TIMEOUT_MS }
     this.database = this.attempt('open', () => new driver(this.path, opening))
     try {
-      // To prepare anything is to read the schema, so even this may meet another process that starts.
+      // Preparing any statement reads the schema, so even this query can be blocked by another process that is
+      // starting.
       const version = this.attempt('open', () => this.database.prepare('SELECT sqlite_version()').pluck().get())
       const sqlite = String(version)
       checkSqliteVersion(sqlite)
@@ -103,10 +106,11 @@ export class Connection {
     database.pragma('temp_store = MEMORY')
     database.pragma('trusted_schema = OFF')
     if (this.isReadonly) return
-    // The two checks, of `state`, are for others who write to the file: ours are constants. Each run of a statement would build a table of the states,
-    // a tenth of what a job costs. One statement for many jobs is no way out: with the statistics of a short queue it would read all of a long one.
+    // The two CHECK constraints on `state` protect against other writers, while Holdfast only writes constants. Each
+    // execution would build a table of the states, which is a tenth of the cost of a job. One statement for many jobs
+    // would not help: planned with the statistics of a short queue, it would scan all of a long one.
     database.pragma('ignore_check_constraints = ON')
-    // Only takes effect before the first page is written.
+    // This setting only takes effect before the first page is written.
     if (database.pragma('page_count', { simple: true }) === 0) database.pragma('auto_vacuum = INCREMENTAL')
     const mode = database.pragma('journal_mode = WAL', { simple: true })
     if (mode !== (this.isMemory ? 'memory' : 'wal')) {
@@ -118,9 +122,9 @@ export class Connection {
         },
       )
     }
-    // The driver's default of NORMAL would lose acknowledged commits in a power cut.
+    // With the driver's default, NORMAL, a power failure could lose acknowledged commits.
     database.pragma('synchronous = FULL')
-    // On macOS a sync leaves data in the cache of the disk unless this is asked for; elsewhere it changes nothing.
+    // Without this, fsync on macOS leaves data in the disk's cache. It has no effect on other systems.
     database.pragma('fullfsync = ON')
     database.pragma(`wal_autocheckpoint = ${CHECKPOINT_PAGES}`)
     database.pragma(`journal_size_limit = ${LOG_BYTES_MAX}`)
@@ -132,31 +136,34 @@ export class Connection {
     return this.attempt('open', () => migrate({ database, path, isReadonly, nowMs: surroundings.clock.now(), write }))
   }
 
-  /** Runs `run` under the write lock, all or nothing. Throws a HoldfastError that says whether anything may be done. */
+  /**
+   * Runs `run` in a write transaction. Throws a HoldfastError whose outcome says whether anything may have been
+   * written.
+   */
   write<T>(run: () => T): T {
     this.requireSameFile()
     this.attempt('begin', () => this.begin.write.run())
     return this.finish(run)
   }
 
-  /** Runs `run` on one unchanging view of the file. */
+  /** Runs `run` on a consistent snapshot of the database. */
   read<T>(run: () => T): T {
     this.requireSameFile()
-    // The first look at the file may find it locked for a moment; reading again does no harm.
+    // The first read may find the file locked briefly. Repeating a read is safe.
     return this.attempt('begin', () => {
       this.begin.read.run()
       return this.finish(run)
     })
   }
 
-  /** False: whatever is asked of this connection can only fail or be lost; the file has to be opened anew. */
+  /** False if calls on this connection can only fail or be lost. The file must then be reopened. */
   get isUsable(): boolean {
     return !this.isSpoilt && !this.database.inTransaction
   }
 
-  /** What is written to a file that was deleted or replaced under an open connection is seen by nobody, ever. */
+  /** Throws if the file was deleted or replaced, because no other connection would ever see writes to the old file. */
   private requireSameFile(): void {
-    // Not known yet while the file is opened.
+    // `identity` is still undefined while the constructor runs.
     if (this.identity === undefined || this.identity === null || identityOf(this.path) === this.identity) return
     this.isSpoilt = true
     const problem = `the file of the SQLite store ${this.path} was deleted, moved or replaced while it was open`
@@ -180,17 +187,17 @@ export class Connection {
     return value
   }
 
-  /** SQLite itself rolls back on some errors, a full disk among them. */
+  /** SQLite has already rolled back after some errors, such as a full disk. */
   private rollBack(): void {
     if (!this.database.inTransaction) return
     try {
       this.end.rollback.run()
     } catch {
-      // The connection is of no more use; the error that led here is the one to report.
+      // The connection is now unusable. The caller reports the original error.
     }
   }
 
-  /** Repeats `run` while another connection is in its way, until the deadline. */
+  /** Retries `run` while another connection holds the lock, until the deadline. */
   private attempt<T>(stage: 'open' | 'begin', run: () => T): T {
     const { clock, random, pause } = this.surroundings
     const startedAt = clock.monotonic()
@@ -205,31 +212,34 @@ export class Connection {
     }
   }
 
-  /** Changes when another connection has committed. */
+  /** Returns a value that changes whenever another connection commits. */
   dataVersion(): unknown {
     return this.database.pragma('data_version', { simple: true })
   }
 
-  /** Upkeep that belongs to no transaction; whatever is in its way now is left for the next time. Tells how large a log is that stays. */
+  /**
+   * Runs the maintenance that cannot be part of a transaction. Work that fails is left for the next run. Returns the
+   * size of the WAL if it is still over the limit, otherwise null.
+   */
   housekeep(): number | null {
     try {
       this.database.pragma('optimize')
       this.database.pragma(`incremental_vacuum(${VACUUM_PAGES_MAX})`)
-      // A reader that stayed for long lets the log grow; after it has gone, an idle store would never cut it back.
+      // A long-running reader makes the WAL grow. An idle store would never truncate it after that reader is gone.
       if (logBytes(this) > LOG_BYTES_MAX) this.database.pragma('wal_checkpoint(TRUNCATE)')
     } catch {
-      // A lock or a full disk: the calls that follow meet it too and say so.
+      // The file is locked or the disk is full. The following calls hit the same problem and report it.
     }
     const left = logBytes(this)
     return left > LOG_BYTES_MAX ? left : null
   }
 
-  /** Writes the log back into the file, as far as others let it, and ends. */
+  /** Checkpoints the WAL as far as other connections allow, and closes the connection. */
   close(): void {
     try {
       if (!this.isReadonly && !this.isSpoilt && this.database.open) this.database.pragma('wal_checkpoint(TRUNCATE)')
     } catch {
-      // The log stays beside the file; the next who opens it carries on from there.
+      // The WAL file remains, and the next connection recovers from it.
     } finally {
       this.database.close()
     }
@@ -241,10 +251,10 @@ function identityOf(path: string): string {
   return stats === undefined ? 'none' : `${stats.dev}:${stats.ino}`
 }
 
-/** Free pages given back to the file system at a time: 4 MiB. */
+/** The most free pages that one maintenance run returns to the file system (4 MiB). */
 const VACUUM_PAGES_MAX = 1_024
 
-/** The size of the log beside the file. */
+/** Returns the size of the WAL file. */
 export function logBytes({ isMemory, path }: Connection): number {
   return isMemory ? 0 : (statSync(`${path}-wal`, { throwIfNoEntry: false })?.size ?? 0)
 }

@@ -1,6 +1,7 @@
 /**
- * Loads better-sqlite3. Missing, of another version, not built or built for another Node are one error, DEPENDENCY_MISSING, which says what to
- * do on this Node: version 13 brings its binaries and needs Node 22, version 12 is compiled at install on Node 20.
+ * Loads better-sqlite3. If the package is missing, has an unsupported version, is not built or was built for another
+ * Node version, the error is DEPENDENCY_MISSING with the fix for this Node version. Version 13 ships prebuilt binaries
+ * and needs Node 22. On Node 20, version 12 is compiled during installation.
  */
 import { existsSync } from 'node:fs'
 import { createRequire } from 'node:module'
@@ -20,27 +21,31 @@ import {
 export type Driver = typeof Database
 
 const NAME = 'better-sqlite3'
-/** Below this SQLite can lose a reset of the log: https://www.sqlite.org/releaselog/3_51_3.html */
+/** Older versions of SQLite have a WAL-reset bug that can lose data: https://www.sqlite.org/releaselog/3_51_3.html */
 const SQLITE_VERSION_MIN = '3.51.3'
-/** From here on version 13 runs; before it, loading it ends the whole process with a segmentation fault, which nothing can catch. */
+/**
+ * The first Node version that runs version 13. On older ones, loading it kills the process with a segmentation fault.
+ */
 const NODE_WITH_BINARIES = 22
 
-/** What the advice depends on. */
+/** The facts about this machine that determine the installation advice. */
 export interface Machine {
   readonly nodeVersion: string
   readonly manager: PackageManager
-  /** True when nothing can be compiled here. */
+  /** True if native packages cannot be compiled on this machine. */
   readonly lacksCompiler: boolean
 }
 
-/** One of each is needed to compile a native package. */
+/** Compiling a native package needs one tool from each group. */
 const TOOLS = [
   ['make', 'gmake'],
   ['c++', 'g++', 'clang++'],
   ['python3', 'python'],
 ] as const
 
-/** Whether a tool that node-gyp needs is in no folder of `path`. On Windows it finds its tools elsewhere, so there nothing is said. */
+/**
+ * Returns true if a tool that node-gyp needs is not on `path`. Always false on Windows, where node-gyp looks elsewhere.
+ */
 export function lacksCompiler(path = process.env.PATH ?? '', platform: string = process.platform): boolean {
   if (platform === 'win32') return false
   const folders = path.split(delimiter).filter((folder) => folder !== '')
@@ -48,7 +53,7 @@ export function lacksCompiler(path = process.env.PATH ?? '', platform: string = 
   return TOOLS.some((names) => !names.some(isThere))
 }
 
-/** Looked at only when there is something to tell. */
+/** The getters run only when an error message is built. */
 const THIS_MACHINE: Machine = {
   nodeVersion: process.version,
   get manager() {
@@ -61,7 +66,7 @@ const THIS_MACHINE: Machine = {
 
 const majorOf = (version: string): number => Number.parseInt(version.replace(/^v/, ''), 10)
 
-/** The version that is there but does not load; null: none is there, or it has to be another one anyway. */
+/** The major version that is installed but fails to load. Null if none is installed or the version is unsupported. */
 type Unloadable = number | null
 
 function adviceOn({ nodeVersion, manager, lacksCompiler }: Machine, unloadable: Unloadable): string {
@@ -92,14 +97,14 @@ function checkDriverVersion(version: string, machine: Machine): void {
     throw missing(`version ${version} is installed, which crashes Node ${node}`, machine, null)
 }
 
-/** Throws DEPENDENCY_MISSING when the SQLite inside the driver is too old. */
+/** Throws DEPENDENCY_MISSING if the driver's bundled SQLite is too old. */
 export function checkSqliteVersion(version: string): void {
   const order = version.localeCompare(SQLITE_VERSION_MIN, 'en', { numeric: true })
   if (order >= 0) return
   throw missing(`it brings SQLite ${version}; ${SQLITE_VERSION_MIN} or later is needed`, THIS_MACHINE, null)
 }
 
-/** What the loader of native code says, for a reader who does not know it. */
+/** Explains an error of the native module loader in plain words. */
 function loadProblem(cause: unknown): string {
   const text = cause instanceof Error ? cause.message : String(cause)
   if (/NODE_MODULE_VERSION/.test(text)) return 'it is installed, but was built for another version of Node'
@@ -109,8 +114,8 @@ function loadProblem(cause: unknown): string {
 }
 
 /**
- * Reads the version first, then loads the package and its native part, which it loads itself only when a database is opened. `load` stands in for
- * `require` in tests.
+ * Checks the package version, then loads the package. It opens a database to load the native addon, which the package
+ * loads lazily. Tests pass `load` in place of `require`.
  */
 export function loadDriver(load: (name: string) => unknown = createRequire(HERE), machine = THIS_MACHINE): Driver {
   let manifest: unknown

@@ -1,11 +1,11 @@
 /**
- * Turns what SQLite and the file system say into HoldfastError, with `details.outcome` telling whether anything may have
- * been written. Nothing of a driver leaves this folder but as the `cause`. Also carries errors across the thread.
+ * Converts SQLite and file system errors to HoldfastError. `details.outcome` says whether anything may have been
+ * written, and the driver's error is exposed only as the `cause`. Also serializes errors for transfer between threads.
  */
 import { type ErrorCode, HoldfastError, isHoldfastError } from '../../../core/errors.ts'
 import type { FailedCallOutcome } from '../../backend.ts'
 
-/** Where the error came up: only a failed COMMIT leaves the outcome open. */
+/** The stage at which an error occurred. Only a failed COMMIT has an unknown outcome. */
 export type Stage = 'open' | 'begin' | 'run' | 'commit'
 
 const codeOf = (error: unknown): string =>
@@ -13,7 +13,7 @@ const codeOf = (error: unknown): string =>
 
 const textOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))
 
-/** True when another connection holds the lock that was asked for. */
+/** Returns true if another connection holds the requested lock. */
 export function isBusy(error: unknown): boolean {
   const code = codeOf(error)
   return code === 'STORE_BUSY' || code.startsWith('SQLITE_BUSY') || code.startsWith('SQLITE_LOCKED')
@@ -21,7 +21,10 @@ export function isBusy(error: unknown): boolean {
 
 const LOCKED = "stayed locked by another program, or a transaction that stays open; 'lsof' shows who has the file open"
 
-/** SQLite's code or errno, longest prefix first, to ours. https://www.sqlite.org/rescode.html */
+/**
+ * Maps SQLite result codes and errno names to error codes. The first matching prefix wins. See
+ * https://www.sqlite.org/rescode.html
+ */
 const RULES: readonly (readonly [prefix: string, code: ErrorCode, says: string])[] = [
   ['SQLITE_BUSY', 'STORE_BUSY', LOCKED],
   ['SQLITE_LOCKED', 'STORE_BUSY', LOCKED],
@@ -45,13 +48,13 @@ const RULES: readonly (readonly [prefix: string, code: ErrorCode, says: string])
 ]
 
 function outcomeOf(code: ErrorCode, driverCode: string, stage: Stage): FailedCallOutcome {
-  // A commit that ran into an I/O error may or may not be in the log; a full disk or a lock is rolled back.
+  // A commit that hit an I/O error may or may not be in the WAL. After a full disk or a busy lock it is rolled back.
   if (stage === 'commit' && code !== 'STORE_FULL' && code !== 'STORE_BUSY') return 'unknown'
   if (code === 'STORE_BUSY' || code === 'STORE_FULL') return 'notDone'
   return driverCode.startsWith('SQLITE_IOERR') || code === 'STORE_UNAVAILABLE' ? 'notDone' : 'refused'
 }
 
-/** The error for `error`, which came up at `stage` of work on the file at `path`. */
+/** Converts an error that occurred at `stage` while using the file at `path`. */
 export function storeError(error: unknown, path: string, stage: Stage): HoldfastError {
   if (isHoldfastError(error)) return withOutcome(error, 'refused')
   const driverCode = codeOf(error)
@@ -75,7 +78,7 @@ function withOutcome(error: HoldfastError, outcome: FailedCallOutcome): Holdfast
   return new HoldfastError(error.code, error.message, { details: { ...error.details, outcome }, cause: error.cause })
 }
 
-/** An error as plain data, for the way between threads. */
+/** An error as plain data that can be posted between threads. */
 export interface WireError {
   readonly code: ErrorCode
   readonly message: string

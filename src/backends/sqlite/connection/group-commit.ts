@@ -1,6 +1,6 @@
 /**
- * Runs the messages that wait in one transaction and answers them after its commit. A message that fails never fails its
- * neighbours: then all is rolled back and each is run by itself. Called by the thread of the store, and by tests.
+ * Group commit: runs all pending messages in one transaction and replies after it commits. A failing message never
+ * fails the others. The transaction is rolled back, and each message is then run separately.
  */
 import type { HoldfastError } from '../../../core/errors.ts'
 import type { MessageType, Reply, Request } from '../../protocol/index.ts'
@@ -26,7 +26,7 @@ export function runGroup(store: SqliteStore, calls: readonly Call[]): readonly A
     )
   } catch (thrown) {
     const error = storeError(thrown, store.connection.path, 'run')
-    // Without the lock nothing can run, and what may have been committed must not run again.
+    // Do not retry separately if the lock is unavailable, or if the transaction may have been committed.
     const isForAll = error.code === 'STORE_BUSY' || error.details.outcome === 'unknown'
     return calls.map((call) => (isForAll ? { error } : runSingly(store, call)))
   }

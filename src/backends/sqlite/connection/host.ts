@@ -1,7 +1,7 @@
 /**
- * The inside of the store's thread without the thread: opens the store, runs batches of messages, watches for commits of
- * other connections. After a commit whose outcome is not known, or once the path names another file, the connection is
- * thrown away and opened afresh, since its view of the file can no longer be trusted.
+ * The logic of the store thread, separate from the thread itself. It opens the store, runs batches of messages and
+ * watches for commits of other connections. It reopens the connection after a commit with an unknown outcome, or when
+ * the path refers to a different file, because the connection's view of the file can no longer be trusted.
  */
 
 import type { Reply, Request } from '../../protocol/index.ts'
@@ -21,7 +21,7 @@ export class StoreHost {
   private seenVersion: unknown = null
   private isLogPinned = false
 
-  /** Throws when the store cannot be opened. */
+  /** Throws if the store cannot be opened. */
   constructor(options: SqliteStoreOptions, surroundings: Surroundings, post: (message: FromThread) => void) {
     this.options = options
     this.surroundings = surroundings
@@ -29,7 +29,7 @@ export class StoreHost {
     this.store = new SqliteStore(options, surroundings)
   }
 
-  /** Runs calls that arrived together; all are answered. */
+  /** Runs calls that arrived together, and posts a reply or an error for each. */
   run(calls: readonly NumberedCall[]): void {
     let store: SqliteStore
     try {
@@ -52,7 +52,7 @@ export class StoreHost {
     else if (calls.some(({ type }) => type === 'store.maintain')) this.housekeep(store)
   }
 
-  /** Says it once when the log begins to stay, and once when it is well again. */
+  /** Posts one message when the WAL can no longer be truncated, and one when it can be again. */
   private housekeep(store: SqliteStore): void {
     const bytes = store.connection.housekeep()
     if ((bytes !== null) === this.isLogPinned) return
@@ -65,17 +65,19 @@ export class StoreHost {
     try {
       store.close()
     } catch {
-      // What could be told has been told with the failed call.
+      // The failed call has already reported the problem.
     }
   }
 
-  /** For the leases of a main loop that cannot ask. Throws while there is no store; the next call opens it. */
+  /**
+   * Renews leases while the main thread is blocked. Throws if the store is closed. The next regular call reopens it.
+   */
   renew<Type extends 'lease.renew' | 'stream.group'>(type: Type, request: Request<Type>): Reply<Type> {
     if (this.store === null) throw new Error('the store is not open')
     return this.store.call(type, request)
   }
 
-  /** Says so when another connection has committed since the last look. */
+  /** Posts `changed` if another connection has committed since the last poll. */
   look(): void {
     if (this.store === null) return
     const version = this.versionOf(this.store)
@@ -85,7 +87,7 @@ export class StoreHost {
     if (isNews) this.post({ kind: 'changed' })
   }
 
-  /** null: it cannot be read now. This is for hints only, so whoever has work to do will hear why. */
+  /** Returns null if the version cannot be read. It is only used for wake-up hints, and real calls report the error. */
   private versionOf(store: SqliteStore): unknown {
     try {
       return store.connection.dataVersion()

@@ -1,6 +1,7 @@
 /**
- * Counts and searches of a large file run in a second thread, on a connection that only reads, so that no claim or enqueue waits for them. It is
- * started by the first of them: a small store, and one that nobody looks at, has none.
+ * Runs counts and searches of a large file in a second thread with a read-only connection, so that they do not delay
+ * claims and enqueues. The thread starts with the first such read. A small store, or one that is never queried, does
+ * not start it.
  */
 import { statSync } from 'node:fs'
 import { resolve } from 'node:path'
@@ -11,9 +12,11 @@ import type { SqliteStoreOptions } from '../store.ts'
 import type { Call } from './group-commit.ts'
 import { StoreThread } from './thread.ts'
 
-/** A smaller file has about 100,000 jobs at most, which are counted in 10 ms. */
+/** A smaller file has at most about 100,000 jobs, which take 10 ms to count. */
 const LARGE_BYTES = 32 * 1024 * 1024
-/** Bounds of a count: what takes no time to speak of, and what takes less than the start of a thread. */
+/**
+ * Thresholds for a count's `atMost`. A short count is negligible, and a medium one is faster than starting a thread.
+ */
 const AT_MOST = { short: 1_000, middling: 10_000 } as const
 
 type Length = 'short' | 'middling' | 'long'
@@ -28,7 +31,7 @@ function lengthOf({ type, request }: Call): Length {
     case 'topic.describe':
       return request.changes.length === 0 && request.lines === null ? 'middling' : 'short'
     case 'store.series':
-      // Minutes are kept for hours, the others for days.
+      // One-minute buckets are retained for hours, and larger buckets for days.
       return request.everyMs > 60_000 ? 'middling' : 'short'
     default:
       return 'short'
@@ -38,14 +41,14 @@ function lengthOf({ type, request }: Call): Length {
 export class LongReads {
   private readonly store: SqliteStoreOptions
   private thread: StoreThread | null = null
-  /** A client that only looks has nothing that could not wait a little. */
+  /** True once the client has written. A client that only reads has no urgent calls that a medium read could delay. */
   private isWriter = false
 
   constructor({ path, namespace }: SqliteStoreOptions) {
     this.store = { path: resolve(path), namespace, readonly: true }
   }
 
-  /** Is shown every call. null: it is for the thread of the store. */
+  /** Must be called for every call. Returns null if the store thread should run it. */
   take(call: Call): Promise<Reply<MessageType>> | null {
     this.isWriter ||= !isRead(call.type, call.request)
     const length = lengthOf(call)
@@ -57,7 +60,7 @@ export class LongReads {
     try {
       return statSync(this.store.path).size >= LARGE_BYTES
     } catch {
-      return false // The thread of the store says what is wrong with the file.
+      return false // The store thread reports what is wrong with the file.
     }
   }
 
@@ -75,7 +78,7 @@ export class LongReads {
     return thread
   }
 
-  /** Finishes what was sent. */
+  /** Finishes the calls in flight and stops the thread. */
   async close(): Promise<void> {
     await this.thread?.close()
   }

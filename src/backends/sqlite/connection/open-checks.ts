@@ -1,6 +1,6 @@
 /**
- * What is looked at before a file is opened, so that a bad path or file is one clear error and leaves nothing behind: the folder, the
- * kind and the rights of the file, its first bytes.
+ * Checks the folder, the file type, the permissions and the file header before the database is opened. A bad path or
+ * file then produces one clear error and leaves no files behind.
  */
 import { accessSync, closeSync, constants, openSync, readSync, type Stats, statfsSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
@@ -25,11 +25,11 @@ function statOrNull(path: string): Stats | null {
 
 export interface PathWish {
   readonly isReadonly: boolean
-  /** False: a file that is not there is an error. */
+  /** If false, a missing file is an error. */
   readonly mayCreate: boolean
 }
 
-/** Throws unless the path can hold a store; creates the file, for its owner alone, when all else is in order. */
+/** Throws unless the path can hold a store. If all checks pass, creates a missing file with mode 0600. */
 export function checkPath(path: string, { isReadonly, mayCreate }: PathWish): void {
   const folder = dirname(path)
   const folderStats = statOrNull(folder)
@@ -38,7 +38,7 @@ export function checkPath(path: string, { isReadonly, mayCreate }: PathWish): vo
   refuseNetwork(path, folder)
   const stats = statOrNull(path)
   if (stats === null && (isReadonly || !mayCreate)) throw refuse('STORE_UNAVAILABLE', path, 'does not exist')
-  // The log is a file beside the store. What nobody may write is taken at its word, by root too.
+  // SQLite creates the WAL file in the same folder. A folder without any write permission is rejected even for root.
   if (!isReadonly && (folderStats.mode & 0o222) === 0)
     throw refuse('STORE_READONLY', path, `cannot be written: nobody may write in the folder ${folder}`)
   if (stats === null) create(path)
@@ -52,18 +52,20 @@ function checkFile(path: string, stats: Stats, isReadonly: boolean): void {
     throw refuse('STORE_READONLY', path, 'may not be read by anybody')
   if (!isReadonly && (stats.mode & 0o222) === 0) throw refuse('STORE_READONLY', path, 'may not be written by anybody')
   checkAccess(path, isReadonly)
-  // To close a file ends all locks that the process has on it, those of its other connections too, and another program may then delete the log
-  // that they write to. So what is made of whole pages is left for SQLite to judge. https://www.sqlite.org/howtocorrupt.html, 2.2
+  // Closing a file releases all of the process's locks on it, including those of its other connections. Another program
+  // could then delete the WAL that they write to. A file that consists of whole pages is therefore not opened here, and
+  // SQLite validates it. See section 2.2 of https://www.sqlite.org/howtocorrupt.html
   if (stats.size % PAGE_BYTES_MIN === 0) return
   if (readHeader(path) !== HEADER) throw refuse('STORE_CORRUPT', path, 'is not a SQLite database')
 }
 
-/** SQLite would open for reading, in silence, what it may not write. */
+/** Without this check, SQLite would silently open an unwritable file as read-only. */
 function checkAccess(path: string, isReadonly: boolean): void {
   try {
     accessSync(path, isReadonly ? constants.R_OK : constants.R_OK | constants.W_OK)
   } catch (error) {
-    // That was asked for the real user; after `seteuid` the process acts as another.
+    // `access` checks the real user. After `seteuid` the process acts as a different user, so the result does not
+    // apply.
     if (process.getuid?.() === process.geteuid?.()) throw storeError(error, path, 'open')
   }
 }
@@ -91,7 +93,7 @@ function create(path: string): void {
   }
 }
 
-/** NFS, SMB, CIFS, SMB2: their locks do not hold what SQLite needs. https://www.sqlite.org/wal.html, "same host" */
+/** NFS, SMB, CIFS and SMB2, whose locks are not reliable enough. See "same host" in https://www.sqlite.org/wal.html */
 const NETWORK_FILE_SYSTEMS: ReadonlySet<number> = new Set([0x6969, 0x517b, 0xff534d42, 0xfe534d42])
 
 function refuseNetwork(path: string, folder: string): void {
@@ -99,7 +101,7 @@ function refuseNetwork(path: string, folder: string): void {
   try {
     type = statfsSync(folder).type
   } catch {
-    return // Where the kind cannot be told, SQLite's own checks remain.
+    return // The file system type is unknown, so rely on SQLite's own checks.
   }
   if (NETWORK_FILE_SYSTEMS.has(type)) {
     throw refuse('STORE_UNAVAILABLE', path, 'is on a network file system, where SQLite cannot be shared safely')

@@ -1,2 +1,2 @@
--- What the transaction writes from here on can be taken back by savepoint_undo.
+-- Sets the point to which savepoint_undo rolls the transaction back.
 SAVEPOINT holdfast_savepoint

@@ -1,21 +1,24 @@
-/** What crosses between the backend on the main thread and the thread of its store: plain data, both ways. */
+/** The messages between the backend on the main thread and the store thread. All of them are plain data. */
 import type { LeaseTableMessage, ToStandIn } from '../../lease/lease-thread-messages.ts'
 import type { MessageType, Reply } from '../../protocol/index.ts'
 import type { SqliteStoreOptions } from '../store.ts'
 import type { WireError } from './errors.ts'
 import type { Call } from './group-commit.ts'
 
-/** Handed to the thread when it starts. */
+/** The data that the thread receives when it starts. */
 export interface ThreadData {
   readonly store: SqliteStoreOptions
-  /** Leases to renew while the main loop cannot, and what its clock showed when the one of all threads showed nothing. */
+  /**
+   * The leases to renew while the main thread is blocked. `originMs` is the offset between the monotonic clock that all
+   * threads share and the client's clock.
+   */
   readonly boards: readonly LeaseTableMessage[]
   readonly originMs: number
 }
 
 export type ToThread =
   | (Call & { readonly kind: 'call'; readonly id: number })
-  /** Whether somebody wants to hear of commits by other connections. */
+  /** Starts or stops polling for commits of other connections. */
   | { readonly kind: 'watch'; readonly isWatching: boolean }
   | ToStandIn
   | { readonly kind: 'close' }
@@ -26,5 +29,7 @@ export type FromThread =
   | { readonly kind: 'reply'; readonly id: number; readonly reply: Reply<MessageType> }
   | { readonly kind: 'error'; readonly id: number; readonly error: WireError }
   | { readonly kind: 'changed' }
-  /** Somebody keeps the log from being cut back: how large it is; null: no longer so. */
+  /**
+   * A reader prevents the WAL from being truncated. `bytes` is the size of the WAL, or null once the problem is over.
+   */
   | { readonly kind: 'logPinned'; readonly bytes: number | null }

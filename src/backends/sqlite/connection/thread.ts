@@ -1,6 +1,6 @@
 /**
- * The main-thread end of one store thread: numbers the calls, keeps those that wait for an answer, and rejects them all
- * when the thread dies. The process is kept alive only while calls wait. Owned by `SqliteBackend`.
+ * The main thread's handle on one store thread. It numbers the calls, tracks the pending ones, and rejects them all if
+ * the thread dies. The thread keeps the process alive only while calls are pending.
  */
 import { Worker } from 'node:worker_threads'
 import { HoldfastError } from '../../../core/errors.ts'
@@ -19,14 +19,14 @@ interface Pending {
 export interface ThreadEvents {
   /** Another connection has committed. */
   changed(): void
-  /** The log cannot be cut back and has this size. */
+  /** The WAL cannot be truncated and has grown to this size. */
   logPinned(bytes: number): void
-  /** The thread is gone, whatever the reason; no more calls can be sent. */
+  /** The thread has exited or failed, and accepts no more calls. */
   ended(): void
 }
 
 export class StoreThread {
-  /** Settles once the store is open, or could not be opened. */
+  /** Resolves when the store is open, and rejects if it cannot be opened. */
   readonly opened: Promise<void>
   private readonly worker: Worker
   private readonly path: string
@@ -36,7 +36,7 @@ export class StoreThread {
   private readonly exited: Promise<void>
   private lastId = 0
   private isClosing = false
-  /** What calls that still wait are told when the thread ends. */
+  /** The error with which pending calls are rejected when the thread ends. */
   private endError: HoldfastError | null = null
 
   constructor(data: ThreadData, events: ThreadEvents) {
@@ -46,7 +46,7 @@ export class StoreThread {
     this.opened = new Promise((resolve, reject) => {
       opening = { resolve, reject }
     })
-    this.opened.catch(() => {}) // Those who wait for it are told; nobody may be waiting.
+    this.opened.catch(() => {}) // Prevents an unhandled rejection if no caller awaits `opened`.
     this.opening = opening
     this.worker = new Worker(workerFile(), {
       ...threadOptions(),
@@ -72,7 +72,7 @@ export class StoreThread {
     })
   }
 
-  /** Throws before anything is sent when a value cannot cross to a thread. */
+  /** Throws, without sending anything, if the message contains a value that cannot be cloned. */
   private send(message: ToThread): void {
     try {
       this.post(message)
@@ -87,12 +87,12 @@ export class StoreThread {
     this.post({ kind: 'watch', isWatching })
   }
 
-  /** Tells of leases to renew while the main loop cannot. */
+  /** Updates the leases that the thread renews while the main thread is blocked. */
   tell(message: ToStandIn): void {
     this.post(message)
   }
 
-  /** Ends the thread once all that was sent is done. */
+  /** Stops the thread after it has finished all calls sent so far. */
   close(): Promise<void> {
     this.isClosing = true
     this.worker.ref()

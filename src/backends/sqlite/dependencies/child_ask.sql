@@ -1,4 +1,4 @@
--- Whose next question is due. An earlier release may have ended some.
+-- Lists the children that are due to poll their parents. Release 0.1.0 may have finished a child and left its row.
 SELECT id, waits, asked, EXISTS (
   SELECT 1 FROM holdfast_job AS job WHERE job.ns = :ns AND job.id = child.id AND job.state = 'waiting'
 ) AS is_waiting

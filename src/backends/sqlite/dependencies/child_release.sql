@@ -1,4 +1,4 @@
--- One that nobody waits for ends like any other job.
+-- Releases a child. Unless it is also a parent, `linked` is cleared, so that it finishes like any other job.
 DELETE FROM holdfast_child WHERE ns = :ns AND id = :id;
 
 UPDATE holdfast_job SET

@@ -1,4 +1,4 @@
--- How jobs stand, for those that wait for them. `is_noted`: its end, or its record, is known to concern others.
+-- Returns the status of a parent. `is_noted` is 1 if the live job or its archived record is registered as a parent.
 SELECT job.id, job.state, job.replay_of, parent.id IS NOT NULL AS is_noted, NULL AS made_good_by
 FROM holdfast_job AS job LEFT JOIN holdfast_parent AS parent ON parent.ns = :ns AND parent.id = :id
 WHERE job.ns = :ns AND job.id = :id

@@ -1,4 +1,4 @@
--- After its end: who is to be told, and until when its record and output would be kept.
+-- Records that a parent has finished, whether it has children to notify, and when its record and output would expire.
 INSERT INTO holdfast_parent (ns, id, lane, state, seq, news, telling, ended_at, keep_until, output_until, look_at)
 SELECT :ns, :id, :queue, :state, (SELECT seq FROM holdfast_archive AS archive WHERE archive.ns = :ns AND archive.id = :id), 1,
   EXISTS (SELECT 1 FROM holdfast_link AS link WHERE link.ns = :ns AND link.parent = :id), :now, :now + :keep_ms, :now + :keep_output_ms,

@@ -1,4 +1,5 @@
--- The record of one that has ended before: retention does not meet it any more. Where an earlier release has ended it, nobody was told.
+-- Pins the record of a parent that has already finished, so that retention skips it. If release 0.1.0 finished the
+-- parent, its children were not notified, and their notifications become pending.
 INSERT INTO holdfast_parent (ns, id, lane, state, seq, news, telling, ended_at, keep_until, output_until, look_at)
 SELECT ns, id, lane, state, seq, 1 + (made_good_by IS NOT NULL), EXISTS (SELECT 1 FROM holdfast_link AS link WHERE link.ns = :ns AND link.parent = :id AND told = 0),
   finished_at, keep_until, output_until, min(coalesce(keep_until, output_until), coalesce(output_until, keep_until))

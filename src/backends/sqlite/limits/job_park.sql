@@ -1,4 +1,4 @@
--- Under its key, or under another `label` in place of that.
+-- Parks a job under its concurrency key, or under the type `label`. While it has a label, `own_key` stores the key.
 UPDATE holdfast_job SET
   parked = 1, concurrency_key = coalesce(:label, CASE WHEN concurrency_key < char(2) THEN own_key ELSE concurrency_key END),
   own_key = CASE WHEN :label IS NOT NULL THEN CASE WHEN concurrency_key < char(2) THEN own_key ELSE concurrency_key END END

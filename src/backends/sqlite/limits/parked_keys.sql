@@ -1,4 +1,4 @@
--- One look-up a key, however many jobs it has.
+-- Lists the keys that have parked jobs with one index lookup per key, however many jobs it has.
 WITH RECURSIVE keys (key, n) AS (
   SELECT * FROM (
     SELECT concurrency_key, 1 FROM holdfast_job INDEXED BY holdfast_job_parked

@@ -1,4 +1,4 @@
--- Parked jobs of a key, or label, that have been ready since `before` or longer.
+-- Lists the jobs parked under a key or label that have been ready since `before` or earlier.
 SELECT id, token FROM holdfast_job INDEXED BY holdfast_job_parked
 WHERE ns = :ns AND lane = :queue AND concurrency_key = :key AND state = 'queued' AND parked = 1 AND updated_at <= :before
 LIMIT :limit

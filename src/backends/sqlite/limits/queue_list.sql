@@ -1,4 +1,4 @@
--- Topics too, whose rows of their own say nothing else, so that nobody has to ask whether there are any.
+-- Lists the queue policies, plus a placeholder row per topic. This saves callers a query to see if there are topics.
 SELECT lane, paused, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited, parked_after,
   pause_since, pause_by, pause_reason, 0 AS is_topic, :now AS now
 FROM holdfast_lane WHERE ns = :ns

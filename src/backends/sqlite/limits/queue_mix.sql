@@ -1,3 +1,3 @@
--- Claims on the queue must look at what is set aside.
+-- Marks the queue as `limited`, so that claims also check its parked jobs.
 INSERT INTO holdfast_lane (ns, lane, paused, limited) VALUES (:ns, :queue, 0, 1)
 ON CONFLICT (ns, lane) DO UPDATE SET limited = 1

@@ -1,4 +1,4 @@
--- One look-up a queue, however many jobs wait in it.
+-- Lists the queues that have waiting jobs with a deadline, with one index lookup per queue.
 WITH RECURSIVE lanes (lane) AS (
   SELECT * FROM (
     SELECT lane FROM holdfast_job INDEXED BY holdfast_job_deadline

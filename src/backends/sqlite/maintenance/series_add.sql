@@ -1,4 +1,5 @@
--- With the first row of each kind of bucket those go whose time is over: more than one beat brings, so none are left behind.
+-- The first row of each resolution also deletes expired buckets. It deletes more rows than one heartbeat adds, so they
+-- do not accumulate.
 --! when: keep_ms
 DELETE FROM holdfast_series WHERE ns = :ns AND every_ms = :every_ms AND (at, lane, type) IN (
   SELECT at, lane, type FROM holdfast_series WHERE ns = :ns AND every_ms = :every_ms AND at < :now - :keep_ms ORDER BY at LIMIT 1000

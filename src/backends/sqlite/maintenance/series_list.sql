@@ -1,4 +1,4 @@
--- The row before the first has no bucket: it tells the store's time.
+-- The LEFT JOIN returns one row with the store's time even if there are no buckets.
 SELECT at, lane, type, numbers, now FROM (SELECT :now AS now) LEFT JOIN (
   SELECT at, lane, type, numbers FROM holdfast_series WHERE ns = :ns AND every_ms = :every_ms AND at >= :since
   ORDER BY at, lane, type

@@ -1,4 +1,4 @@
--- The note before has looked that the job is held, in the same transaction.
+-- `job_update` has already verified the lease in the same transaction.
 --! when: takes
 UPDATE holdfast_job_signal SET name = NULL, value = NULL
 WHERE job_seq = (SELECT seq FROM holdfast_job WHERE ns = :ns AND id = :id AND state = 'running' AND token = :token) AND number = :takes;

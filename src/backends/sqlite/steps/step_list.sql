@@ -1,4 +1,4 @@
--- Nothing crosses a network here, so that a page has no end by its bytes.
+-- Pages are not limited by size here, because the rows do not cross a network.
 SELECT :query AS query, seq & 16383 AS number, at, head, value,
   (SELECT max(seq) & 16383 FROM holdfast_job_step WHERE seq > :seq << 14 AND seq < (:seq + 1) << 14) AS last
 FROM holdfast_job_step

@@ -1,4 +1,4 @@
--- The last statements in a transaction of the caller's, which has the write lock from here on.
+-- These are the last statements of a caller's transaction, which holds the write lock from here on.
 UPDATE holdfast_job SET recorded = 1
 WHERE ns = (SELECT ns FROM holdfast_namespace WHERE name = :namespace) AND id = :id AND state = 'running' AND token = :token
 RETURNING 1 AS written;

@@ -1,6 +1,6 @@
 /**
- * The triggers that write to the feed each change of state that ends no job. They are there only while a namespace asks for that, so nobody else
- * pays for them; and they hold for every connection, also that of a caller's transaction.
+ * The triggers that write non-terminal state changes to the job event feed. They exist only while a namespace requests
+ * these events, so other namespaces pay nothing. They fire on every connection, including a caller's transaction.
  */
 
 const PART = `(
@@ -13,7 +13,10 @@ const VALUE = `json_object(
 const APPEND = `UPDATE holdfast_part SET last = last + 1 WHERE part = ${PART};
 INSERT INTO holdfast_event (seq, at, type, key, payload)
 SELECT (part << 40) | last, NEW.updated_at, NEW.state, NEW.id, ${VALUE} FROM holdfast_part WHERE part = ${PART};`
-/** One that waits for others is stored as any job and then held, in one transaction: it never was in its first state. */
+/**
+ * A job with parents is inserted like any other and set to `waiting` in the same transaction. Its first state was never
+ * visible, so this statement overwrites that event.
+ */
 const CORRECT = `UPDATE holdfast_event SET type = NEW.state, payload = ${VALUE} WHERE seq = (
   SELECT seq FROM holdfast_event WHERE seq > ${PART} << 40 AND seq < (${PART} + 1) << 40 AND key = NEW.id ORDER BY seq DESC LIMIT 1
 );`
@@ -24,7 +27,7 @@ const TRIGGERS = [
   { name: 'hold', after: 'UPDATE OF state', when: "NEW.state = 'waiting'", body: CORRECT },
 ] as const
 
-/** The statements that make or drop those of a namespace. */
+/** Returns the statements that create or drop the triggers of a namespace. */
 export function feedTriggers(ns: number, isOn: boolean): string {
   return TRIGGERS.map(({ name, after, when, body }) => {
     const trigger = `holdfast_feed_${name}_${ns}`

@@ -1,4 +1,4 @@
--- Before job_finish, for the same row and only where that ends the job: what becomes of it is the next event of its partition.
+-- Appends a job's outcome to the feed. It runs just before `job_finish`, with the same parameters and conditions.
 UPDATE holdfast_part SET last = last + 1 WHERE (stream_id, partition) = (
   SELECT stream.stream_id, job.seq % stream.partitions
   FROM holdfast_job AS job JOIN holdfast_stream AS stream ON stream.ns = job.ns AND stream.stream = '$jobs'
@@ -6,7 +6,7 @@ UPDATE holdfast_part SET last = last + 1 WHERE (stream_id, partition) = (
     AND (:linked = 1 OR (job.linked IS NULL AND (job.replay_of IS NULL OR :to <> 'completed')))
 );
 
--- A patch leaves out what is null.
+-- `json_patch` omits `code` if it is null.
 INSERT INTO holdfast_event (seq, at, type, key, payload)
 SELECT (part.part << 40) | part.last, :now, :to, job.id, json_patch(
   json_object('id', job.id, 'lane', job.lane, 'type', job.type, 'state', :to, 'attempt', job.attempts, 'at', CAST(:now AS INTEGER)),

@@ -1,2 +1,2 @@
--- The oldest event that is kept from now on.
+-- Sets the offset of the oldest retained event.
 UPDATE holdfast_part SET first = :first WHERE part = :part

@@ -1,4 +1,4 @@
-/** Publishing on SQLite: under the write lock the next offsets of a partition are its own, also in a transaction of the caller's. */
+/** Publishing on SQLite. The write lock makes it safe to assign offsets immediately, even in a caller's transaction. */
 import type { NewEvent, Reply, Request } from '../../protocol/index.ts'
 import { SENT_MS } from '../../rules.ts'
 import { change, type Plan, read } from '../../sql/plan.ts'
@@ -16,7 +16,7 @@ export function* publish({ stream, nonce, resend, events }: Request<'stream.publ
   return { offsets: offsetsFrom(firsts, events) }
 }
 
-/** Events for partitions that are there. */
+/** Appends events. Their partitions must exist. */
 export function* append(stream_id: number, events: readonly NewEvent[]): Plan<Firsts> {
   const firsts = new Map<number, number>()
   for (const [partition, some] of byPartition(events)) {

@@ -1,2 +1,2 @@
--- `feed-triggers.ts` makes or drops the triggers with it.
+-- When this statement runs, `statement.ts` also creates or drops the triggers of `feed-triggers.ts`.
 UPDATE holdfast_stream SET has_moves = :has_moves WHERE ns = :ns AND stream = :stream

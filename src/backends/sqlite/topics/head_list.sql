@@ -1,4 +1,5 @@
--- Hot: bound by position. Of a line: who was started, else the first by place.
+-- Returns the head of a partition queue: the job that has already started, otherwise the first by `place`. Hot path, so
+-- parameters are bound by position.
 --! bind: now, ns, ns, queue, line, ns, queue, line
 SELECT line, seq, id, type, own_key AS key, priority, run_at, octet_length(payload) AS bytes, state, token, created_at, updated_at,
   worker_id, lease_epoch, ? AS now

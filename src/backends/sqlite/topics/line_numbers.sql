@@ -1,4 +1,4 @@
--- The lines that have a job. One look-up a line, however many stand in it.
+-- Lists the non-empty partition queues with one index lookup each, however many jobs they have.
 WITH RECURSIVE lines (line) AS (
   SELECT min(line) FROM holdfast_job INDEXED BY holdfast_job_line WHERE ns = :ns AND lane = :queue AND line IS NOT NULL
   UNION ALL

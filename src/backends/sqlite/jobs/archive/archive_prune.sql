@@ -14,7 +14,7 @@ DELETE FROM holdfast_job_log WHERE job_seq IN (
   WHERE recorded = 1
 );
 
--- With a limit of 0 nothing is looked up: a store without steps and signals pays for neither.
+-- The limit is 0 if the table is empty, so a store without steps or signals skips these lookups.
 DELETE FROM holdfast_job_step WHERE seq IN (
   SELECT step.seq FROM (
     SELECT seq, recorded FROM holdfast_archive INDEXED BY holdfast_archive_keep

@@ -1,4 +1,4 @@
--- One look-up a queue, however many jobs ended in it.
+-- Lists the queues in the archive with one index lookup per queue, however many jobs it has.
 WITH RECURSIVE lanes (lane) AS (
   SELECT * FROM (
     SELECT lane FROM holdfast_archive INDEXED BY holdfast_archive_lane WHERE ns = :ns ORDER BY lane LIMIT 1

@@ -1,4 +1,4 @@
--- Those that others wait for stay, and are looked at next.
+-- Pinned parents are not deleted. They are marked as expired and become due for a retention check.
 UPDATE holdfast_parent SET keep_until = :now, look_at = :now WHERE ns = :ns AND id IN (
   SELECT id FROM holdfast_parent INDEXED BY holdfast_parent_record
   WHERE ns = :ns AND lane = :queue AND state = :state AND (keep_until IS NULL OR keep_until > :now) AND seq <= :last
@@ -23,7 +23,7 @@ DELETE FROM holdfast_job_log WHERE job_seq IN (
   ORDER BY seq LIMIT :limit
 );
 
--- With a limit of 0 nothing is looked up: a store without steps and signals pays for neither.
+-- The limit is 0 if the table is empty, so a store without steps or signals skips these lookups.
 DELETE FROM holdfast_job_step WHERE seq IN (
   SELECT step.seq FROM (
     SELECT seq FROM holdfast_archive INDEXED BY holdfast_archive_lane

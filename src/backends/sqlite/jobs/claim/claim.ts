@@ -1,6 +1,6 @@
 /**
- * The turn on SQLite: settles what ended, then grants what the queues have ready, row by row under the write lock. A queue is
- * first brought up to the store's time: what is due becomes ready, what is past its deadline goes to the dead letters.
+ * Ack-and-claim on SQLite: applies the acks, then leases ready jobs row by row under the write lock. Before claiming
+ * from a queue, it promotes the queue's due jobs and dead-letters those that are past their deadline.
  */
 import { isHoldfastError } from '../../../../core/errors.ts'
 import type { JobId } from '../../../../core/job.ts'
@@ -17,11 +17,14 @@ import { type Candidate, claimLimited, claimMixed, type QueueClaim } from '../..
 import { change, type Plan, type Row, read, write } from '../../../sql/plan.ts'
 import { claimHeads, partitionsOf } from '../../../sql/topics/heads.ts'
 
-/** A claim on more queues ends when it is full, and passes over the empty ones once the first have not filled it. */
+/**
+ * A claim on more than FEW_QUEUES queues stops as soon as it is full. If the first FIRST_QUEUES queues do not fill it,
+ * it looks up which queues have jobs and skips the others.
+ */
 const FEW_QUEUES = 32
 const FIRST_QUEUES = 4
 
-/** `now`: the store's time of the message at hand. */
+/** `now` returns the store's time for the current message. */
 export function turnAt(now: () => number): (request: Request<'job.ackAndClaim'>) => Plan<Reply<'job.ackAndClaim'>> {
   return function* turn({ acks, claims, resend }) {
     const { ackResults, endedParents } = yield* applyAcks(acks)
@@ -85,7 +88,10 @@ function* grant(claim: Claim, { now, resend }: { now: number; resend: boolean })
   }
 }
 
-/** With the topics of the claim. null: the namespace has jobs in so many queues that to find them costs more than it saves. */
+/**
+ * Returns the queues that have jobs, plus the claim's topics. Returns null if so many queues in the namespace have jobs
+ * that listing them costs more than it saves.
+ */
 function* occupiedQueues({ queues, partitions = {} }: Claim): Plan<ReadonlySet<string> | null> {
   const limit = 4 * queues.length
   const rows = yield* read<{ lane: string }>('occupied_queues', [{ limit }])
@@ -105,8 +111,8 @@ interface QueueReady {
 }
 
 /**
- * Adds to `jobs` until `limit`; false: it has met jobs for other workers. A damaged row is put aside before it is leased, so that it cannot
- * hold up its queue for ever.
+ * Adds ready jobs to `jobs`, up to `limit`. Returns false if it finds job types that the worker cannot handle. A
+ * corrupt row is dead-lettered instead of leased, so that it does not block its queue forever.
  */
 function* claimReady({ claim, queue, now, limit, load }: QueueReady, jobs: ClaimedJob[]): Plan<boolean> {
   const { types } = claim
@@ -123,7 +129,7 @@ function* claimReady({ claim, queue, now, limit, load }: QueueReady, jobs: Claim
 
 const sizeOf = (payload: unknown): number => (payload as { readonly length?: number }).length ?? 0
 
-/** What was picked under the limits of a queue. */
+/** Leases the jobs that a limited claim or a topic claim picked. */
 function* leasePicked(picked: readonly Candidate[], { claim, ordinal }: QueueClaim, now: number): Plan<ClaimedJob[]> {
   const seqs = (candidates: readonly Candidate[]): readonly Row[] => candidates.map(({ seq }) => ({ seq }))
   yield* change('job_unpark', seqs(picked.filter(({ isParked }) => isParked)))
@@ -132,7 +138,7 @@ function* leasePicked(picked: readonly Candidate[], { claim, ordinal }: QueueCla
   return jobs
 }
 
-/** Adds the jobs of these rows, from `ordinal` on. */
+/** Leases the jobs in these rows and appends them to `jobs`. Their tokens are numbered from `ordinal`. */
 function* lease(
   rows: readonly ClaimRow[],
   { claim, now, ordinal = 0 }: { claim: Claim; now: number; ordinal?: number },
@@ -154,7 +160,7 @@ function* lease(
   yield* write('lease_grant', leases)
 }
 
-/** The job, or what is wrong with its row. */
+/** Returns the job, or an error message if its row is corrupt. */
 function decode(row: ClaimRow, granted: Granted): ClaimedJob | string {
   try {
     return readClaimed(row, granted)

@@ -1,4 +1,5 @@
--- Queues in which a claim has something to do, some more than once. One look-up a queue, however many jobs wait in it.
+-- Lists the queues in which a claim has work, possibly with duplicates. Each index needs one lookup per queue, however
+-- many jobs the queue has.
 WITH RECURSIVE ready (lane) AS (
   SELECT ''
   UNION ALL

@@ -1,6 +1,6 @@
 --! bind: seq
 --! arrays
--- Read by position in `row.ts`, as `ready_list`.
+-- Selects the same columns as `ready_list`. `row.ts` reads them by position.
 SELECT seq, id, type, lane, payload, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes, retry, timeout_ms,
   deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at, recorded
 FROM holdfast_job WHERE seq = ?

@@ -1,4 +1,4 @@
--- `linked`: whoever ends it looks after those that wait for it, or for the job that it replays.
+-- `:linked` is 1 if the caller handles the job's children and the job that it replays. Otherwise such jobs are skipped.
 --! when: outcome kept
 INSERT INTO holdfast_attempt (
   job_seq, lease_epoch, attempt, outcome, worker_id, started_at, finished_at, duration_ms, failure

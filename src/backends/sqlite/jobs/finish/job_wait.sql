@@ -1,4 +1,5 @@
--- Nobody would wake it for a signal that came since the run looked.
+-- Suspends a job. If a signal has arrived since the attempt read its signals, nothing would wake the job later, so it
+-- is queued immediately.
 UPDATE holdfast_job SET
   state = iif(:is_awaiting AND coalesce(signals, 0) > :seen, 'queued', 'scheduled'),
   run_at = :now + iif(:is_awaiting AND coalesce(signals, 0) > :seen, 0, :delay_ms),

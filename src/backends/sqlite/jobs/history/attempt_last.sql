@@ -1,4 +1,4 @@
--- The attempt that runs, or that completed the job, is read off the job itself.
+-- The running attempt, or the attempt that completed the job, is stored in the job's own row.
 SELECT id, state, attempts AS attempt, worker_id, lease_epoch, started_at, updated_at, NULL AS finished_at, NULL AS duration_ms,
   left_out
 FROM holdfast_job WHERE ns = :ns AND id = :id

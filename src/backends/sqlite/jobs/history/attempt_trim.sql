@@ -1,4 +1,5 @@
--- Takes away those between the `first` and the `newest`: one each time, or all that an earlier release has left.
+-- Deletes the attempts between the `first` and the `newest` ones. That is usually one row, but release 0.1.0 may have
+-- stored many.
 DELETE FROM holdfast_attempt
 WHERE job_seq = (SELECT seq FROM holdfast_job WHERE ns = :ns AND id = :id)
   AND lease_epoch > (

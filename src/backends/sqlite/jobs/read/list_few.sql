@@ -1,5 +1,6 @@
--- The numbers of the live jobs in `states` and in the queues from `first` to `last`, as a JSON list, by the indexes of these states. null: as many
--- as the limit wait. Of running jobs there are never many.
+-- Uses the state indexes to find the live jobs in `states` and in the queues from `first` to `last`. Returns their
+-- sequence numbers as a JSON array, or null if `limit` or more jobs are waiting. Running jobs are always few, so they
+-- do not count towards the limit.
 WITH wanted (state) AS (SELECT value FROM json_each(:states)),
 found (seq) AS MATERIALIZED (
   SELECT seq FROM wanted CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_ready

@@ -1,4 +1,5 @@
--- How many jobs a list looks at between two numbers: each part as the statement that lists it finds them.
+-- Counts the jobs that a list query scans between two sequence numbers. Each subquery uses the same access path as the
+-- corresponding list statement.
 SELECT (
   SELECT count(*) FROM holdfast_job NOT INDEXED WHERE :live = 1 AND seq < :before AND seq >= :floor AND ns = :ns
 ) + (

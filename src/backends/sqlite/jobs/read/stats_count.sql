@@ -1,7 +1,11 @@
--- Of `wanted` (a JSON list) or of all: from queue to queue in each index, and there no further than the limit. Of running jobs there are never many. Several
--- rows may be of one state. The jobs of a topic are parked without a key: most of them are not ready. The oldest job that is ready is the first of some
--- priority. Behind a hundred of these it is looked for among the rest. What may be millions is counted without a subquery where there is no limit: a third less.
--- `due` counts the delayed jobs whose time has come. In a topic they have no age here, because only a head can start.
+-- Counts jobs per queue and state, for the queues in the JSON array `wanted` or for all. One state may have several
+-- rows. The query skips from queue to queue in each index and counts up to the limit. Running jobs are always few, so
+-- they are counted in full. Without a limit, the states that can have millions of jobs are counted without a subquery,
+-- which takes a third less time.
+--
+-- The oldest ready job is the first job of some priority. The 100 highest priorities are looked up one by one, and the
+-- rest are scanned. Topic jobs are parked without a key, and most of them are not ready. `due` counts the delayed jobs
+-- whose time has come. In a topic they have no age here, because only a head can start.
 WITH RECURSIVE ready (lane) AS (
   SELECT value FROM json_each(:wanted)
   UNION ALL

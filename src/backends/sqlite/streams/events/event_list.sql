@@ -1,5 +1,5 @@
--- The first row has no event: it tells where the partition begins and ends. With a number of bytes the event with which they are full is the last.
--- To find that one takes half the time of a read, so it is looked for only where all come to more.
+-- The first row has no event and carries the partition's bounds. If `bytes` is set, the last event returned is the one
+-- that reaches that total. Finding it takes half the time of a read, so this is done only if the page is too large.
 --! arrays
 WITH part AS MATERIALIZED (
   SELECT part.part << 40 AS base, part.first, part.last, (part.part << 40) | min(max(:after, part.first - 1), part.last) AS seq

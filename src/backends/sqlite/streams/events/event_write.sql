@@ -1,5 +1,5 @@
--- In a transaction of the caller's, which has the write lock from here on. Each part gives rows, of a single column: libraries expect
--- that, and plug-ins of some rename columns.
+-- Runs in a caller's transaction, which holds the write lock from here on. Each statement returns rows with a single
+-- column, because libraries expect rows and some of their plugins rename columns.
 UPDATE holdfast_part SET last = last + 1 WHERE (stream_id, partition) = (
   SELECT stream_id, :hash % partitions FROM holdfast_stream WHERE ns = :ns AND stream = :stream
 ) RETURNING 1 AS written;
