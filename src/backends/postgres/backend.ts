@@ -1,6 +1,6 @@
 /**
- * The PostgreSQL store behind the backend interface: opens the link, brings the tables up to date, runs each message as a plan, and
- * tells idle workers of new jobs. Nothing here needs a restart after an outage.
+ * The PostgreSQL backend. It connects, runs migrations, executes each message as a plan, and notifies idle workers of
+ * new jobs. It recovers from an outage without a restart.
  */
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type {
@@ -39,7 +39,7 @@ import { Statements } from './statement.ts'
 import { publishing } from './streams/publish.ts'
 import { markOf, PostgresTransactional } from './transactional.ts'
 
-/** What every PostgreSQL offers; how durable it is depends on the server. */
+/** The backend's capabilities. `durability` is adjusted to the server's settings when the store is opened. */
 export const POSTGRES_CAPABILITIES: Capabilities = Object.freeze({
   durableJobs: true,
   durability: 'power',
@@ -86,7 +86,7 @@ export class PostgresBackend implements Backend {
   private readonly plans: Planned
   private readonly limited = new LimitedQueues()
   private isClosed = false
-  /** Why nothing is done any more. */
+  /** Set once the schema is too new for this release. Every later call throws it. */
   private refusal: HoldfastError | null = null
 
   private constructor(parts: Parts) {
@@ -101,7 +101,10 @@ export class PostgresBackend implements Backend {
     })
   }
 
-  /** Rejects with STORE_UNAVAILABLE, STORE_DENIED, UNSUPPORTED or STORE_SCHEMA_TOO_NEW, naming the server, never its password. */
+  /**
+   * Rejects with STORE_UNAVAILABLE, STORE_DENIED, UNSUPPORTED or STORE_SCHEMA_TOO_NEW. Errors never include the
+   * password.
+   */
   static open(options: PostgresBackendOptions): Promise<PostgresBackend> {
     return openedInTime(options, (rest) => PostgresBackend.openOnce(rest))
   }
@@ -175,12 +178,12 @@ export class PostgresBackend implements Backend {
   private async maintain(request: Request<'store.maintain'>): Promise<Reply<'store.maintain'>> {
     await this.followLedger()
     const reply = await this.answer('store.maintain', request)
-    // Once a maintenance, not once a batch of it.
+    // Table maintenance runs once, after the last batch.
     if (reply.more) return reply
     return { ...reply, pruned: reply.pruned + (await this.parts.maintenance.run()) }
   }
 
-  /** A later release may have migrated the tables meanwhile. */
+  /** Checks whether a newer release has migrated the schema since the store was opened. */
   private async followLedger(): Promise<void> {
     try {
       await checkLedger(this.parts.link, this.parts.options)
@@ -223,7 +226,7 @@ export class PostgresBackend implements Backend {
   }
 }
 
-/** Whether somebody who runs one of the jobs has to hear of it. */
+/** Whether a cancellation affects a running job, whose worker must be notified. */
 function stopsOwners({ force }: Request<'job.cancel'>, { outcomes }: Reply<'job.cancel'>): boolean {
   return outcomes.some((outcome) => outcome === 'requested' || (force && outcome === 'cancelled'))
 }
@@ -231,7 +234,7 @@ function stopsOwners({ force }: Request<'job.cancel'>, { outcomes }: Reply<'job.
 const topicsOf = ({ claims }: Request<'job.ackAndClaim'>): readonly string[] =>
   claims.flatMap(({ partitions }) => (partitions === undefined ? [] : Object.keys(partitions)))
 
-/** The queues of claims that left work behind which others may take. */
+/** Returns the queues in which a claim left ready jobs that other workers can take. */
 function queuesLeft(request: object, reply: object): readonly string[] {
   if (!('claims' in request && 'claimResults' in reply)) return []
   const { claims } = request as Request<'job.ackAndClaim'>
@@ -240,7 +243,7 @@ function queuesLeft(request: object, reply: object): readonly string[] {
   return claims.flatMap((claim, index) => (claimResults[index]?.more === true ? othersOf(claim) : []))
 }
 
-/** The queues where claims met jobs for workers with other handlers. */
+/** Returns the queues in which a claim found jobs that only other workers have handlers for. */
 const queuesForOthers = (reply: object): readonly string[] =>
   'claimResults' in reply
     ? (reply as Reply<'job.ackAndClaim'>).claimResults.flatMap(({ forOthers = [] }) => forOthers)
@@ -260,6 +263,6 @@ async function namespaceOf(runner: Runner, name: string): Promise<number> {
   if (known !== undefined) return known
   await runner.run(() => change('namespace_add', [{ name }]))
   const made = await find()
-  if (made === undefined) throw new HoldfastError('INTERNAL', `the namespace ${name} was not kept`)
+  if (made === undefined) throw new HoldfastError('INTERNAL', `the namespace ${name} was not found after creating it`)
   return made
 }

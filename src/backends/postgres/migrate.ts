@@ -1,6 +1,7 @@
 /**
- * Brings the tables of a schema up to date, by the migrations in `migration/` and the ledger in the schema. All runs in one transaction
- * under a lock of the schema's own, so first starts may race. A schema that is up to date needs no right but to read the ledger.
+ * Applies the migrations in `migration/` and records them in the ledger, which is the schema's `migration` table. They
+ * run in one transaction under a per-schema advisory lock, so processes can start concurrently. If the schema is up to
+ * date, the only privilege needed is to read the ledger.
  */
 import { createHash } from 'node:crypto'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
@@ -24,14 +25,14 @@ export const readMigrations = (): readonly Migration[] => migrationsIn(TEXTS)
 
 export interface MigrateOptions extends LinkOptions {
   readonly location: PostgresLocation
-  /** Gets the rights that a worker or a producer needs. */
+  /** A role to grant the privileges that workers and producers need. */
   readonly role?: string | undefined
-  /** How long it may take once the server is reached. Default: as long as opening. */
+  /** The timeout for migrating, once connected. Defaults to the timeout for opening the store. */
   readonly timeoutMs?: number
   readonly migrations?: readonly Migration[]
 }
 
-/** `applied`: what this call did, in order. */
+/** `applied` lists the migrations that this call ran, in order. */
 export interface Migrated {
   readonly version: number
   readonly applied: readonly Migration[]
@@ -39,7 +40,7 @@ export interface Migrated {
 
 const GIVE_UP_MS = 1000
 
-/** Nothing that is done here is done often. */
+/** Migration statements run rarely, so they are not prepared. */
 const once = (name: string, text: string): Prepared => ({ name, text, isOnce: true })
 
 interface Target {
@@ -50,8 +51,9 @@ interface Target {
 }
 
 /**
- * Over a link that is open, and another one with time enough where there is something to do. Rejects with UNSUPPORTED where it may not,
- * STORE_SCHEMA_TOO_NEW, STORE_CORRUPT, or STORE_BUSY when others did not end in time.
+ * Reads the ledger, and applies any missing migrations over a separate connection with longer timeouts. Rejects with
+ * UNSUPPORTED if migrating is not permitted, STORE_SCHEMA_TOO_NEW, STORE_CORRUPT, or STORE_BUSY if other sessions hold
+ * locks for too long.
  */
 export async function migrate(link: PostgresDatabase, options: MigrateOptions): Promise<Migrated> {
   const { location, timeoutMs = options.openDeadlineMs } = options
@@ -63,7 +65,7 @@ export async function migrate(link: PostgresDatabase, options: MigrateOptions): 
   if (missing.length > 0 && !location.isMigrating) throw notMigrated(target, { ledger, why: 'migrate=off' })
   const limits = { statementMs: timeoutMs, lockMs: timeoutMs, idleMs: timeoutMs, repeatMs: timeoutMs }
   const single = location.kind === 'url' ? { ...location, connections: 1 } : location
-  // The server gives up first. What there is to warn of, the link that is open has warned of.
+  // The server must time out before the client does. Warnings are dropped, because the first connection reported them.
   const more = { warn: () => {}, limits: { ...limits, answerMs: timeoutMs + GIVE_UP_MS } }
   const worker = await openLink(single, { ...options, ...more })
   try {
@@ -78,14 +80,17 @@ export async function migrate(link: PostgresDatabase, options: MigrateOptions): 
   }
 }
 
-/** Throws STORE_SCHEMA_TOO_NEW once a later release has changed the tables so that this one must not write to them any more. */
+/** Throws STORE_SCHEMA_TOO_NEW if a newer release has applied a breaking migration. */
 export async function checkLedger(link: PostgresDatabase, options: MigrateOptions): Promise<void> {
   const target = targetOf(link, options)
   const ledger = await readLedger((statement, values) => link.query(statement, values), target)
   missingMigrations(target.migrations, ledger, target.named)
 }
 
-/** The SQL that `migrate` would run, for those who run it by hand; with no role, the rights that one needs are told in comments. */
+/**
+ * Returns the SQL that `migrate` would run, for applying it manually. Without a role, the grants are included as
+ * comments.
+ */
 export async function planMigration(
   link: PostgresDatabase,
   options: MigrateOptions,
@@ -110,7 +115,7 @@ export async function planMigration(
 function adviceOn(schema: string): string {
   const lines = claimResults(schema, 'NAME').split('\n')
   return [
-    '-- A role that only runs jobs needs no more than this (--role NAME puts it in):',
+    '-- A role that only runs jobs needs these grants (pass --role NAME to include them):',
     ...lines.map((line) => `-- ${line}`),
   ].join('\n')
 }
@@ -138,15 +143,15 @@ function notMigrated(
 async function apply(query: Link['query'], target: Target, timeoutMs: number): Promise<readonly Migration[]> {
   const { schema, migrations, role, named } = target
   const run = (name: string, text: string) => query(once(name, text), [])
-  // A pooler, the role or the database may have other settings.
+  // Override any timeouts set by a pooler, the role or the database.
   const timeouts = ['statement_timeout', 'lock_timeout', 'idle_in_transaction_session_timeout']
   await run('timeouts', timeouts.map((name) => `SET LOCAL ${name} = ${Math.ceil(timeoutMs)};`).join(' '))
   await run('lock', lockText(target))
   const { hasSchema, hasLedger } = await look(query, target)
-  // Not `IF NOT EXISTS`: that asks for the right to create it even where it is there.
+  // `IF NOT EXISTS` would require the CREATE privilege even if the object exists.
   if (!hasSchema) await run('schema', createSchema(schema))
   if (!hasLedger) await run('ledger', createLedger(schema))
-  // Another process may have been first while this one waited for the lock.
+  // Another process may have migrated while this one waited for the lock.
   const missing = missingMigrations(migrations, await readLedger(query, target), named)
   for (const migration of missing) {
     await run(migration.name, textOf(migration, schema))
@@ -156,7 +161,7 @@ async function apply(query: Link['query'], target: Target, timeoutMs: number): P
   return missing
 }
 
-/** One for each schema of a database. */
+/** Builds the SQL that takes the schema's advisory lock. */
 function lockText({ schema }: Target): string {
   const key = createHash('sha1').update(`holdfast migration ${schema}`).digest().readBigInt64BE()
   return `SELECT pg_advisory_xact_lock(${key});`
@@ -167,7 +172,7 @@ interface Found {
   readonly hasLedger: boolean
 }
 
-/** From catalogs that everybody may read. */
+/** Checks whether the schema and ledger exist, using only public catalogs. */
 async function look(query: Link['query'], { schema }: Target): Promise<Found> {
   const text = `SELECT EXISTS (SELECT FROM pg_catalog.pg_namespace WHERE nspname = $1) AS "hasSchema",
   EXISTS (SELECT FROM pg_catalog.pg_class AS c JOIN pg_catalog.pg_namespace AS n ON n.oid = c.relnamespace
@@ -175,7 +180,7 @@ async function look(query: Link['query'], { schema }: Target): Promise<Found> {
   return (await query(once('look', text), [schema])).rows[0] as Found
 }
 
-/** The location with the schema that has the tables, where an earlier one may have them. */
+/** Returns the location, switched to `earlierSchema` if the tables already exist there. */
 export async function whereTablesAre<T extends PostgresLocation>(link: PostgresDatabase, location: T): Promise<T> {
   const { earlierSchema } = location
   if (earlierSchema === undefined) return location

@@ -1,4 +1,7 @@
-/** The text of what a migration does beside its own: the schema, the ledger and its rows, and the rights of a role. Pure. */
+/**
+ * Builds the SQL that surrounds migrations: creating the schema and ledger, recording a migration, and granting
+ * privileges.
+ */
 import type { Migration } from '../sql/migration.ts'
 import { inSchema, quoted } from './statement.ts'
 
@@ -19,7 +22,7 @@ export function createLedger(schema: string): string {
 export const ledgerOf = (schema: string): string =>
   `SELECT version, name, checksum, breaking AS "isBreaking" FROM ${quoted(schema)}.migration ORDER BY version`
 
-/** The migration itself, in the schema of the store. */
+/** Returns the migration's SQL for the store's schema. */
 export const textOf = ({ text }: Migration, schema: string): string => inSchema(text, schema).trim()
 
 export function recordOf({ version, name, checksum, isBreaking }: Migration, schema: string): string {
@@ -27,7 +30,10 @@ export function recordOf({ version, name, checksum, isBreaking }: Migration, sch
   return `INSERT INTO ${quoted(schema)}.migration (version, name, checksum, breaking) VALUES (${values});`
 }
 
-/** For a role that runs or enqueues jobs and changes no table; what later migrations of the same owner add is included. */
+/**
+ * Builds the grants for a role that runs or enqueues jobs but does not migrate. They also cover tables that the same
+ * owner creates later.
+ */
 export function claimResults(schema: string, role: string): string {
   const [where, who] = [quoted(schema), quoted(role)]
   const rights = 'SELECT, INSERT, UPDATE, DELETE'

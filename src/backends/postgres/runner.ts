@@ -1,4 +1,4 @@
-/** Runs plans on a link: each step is one statement that commits by itself, unless the plan is run as one transaction. */
+/** Executes plans. Each step is one statement in autocommit mode, unless the plan runs as a transaction. */
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { AtomicStep, Plan, Row, Step, StepResult, Written } from '../sql/plan.ts'
 import type { Answer, Link } from './connection/database.ts'
@@ -6,7 +6,7 @@ import { hasOurPlans } from './connection/own-pool.ts'
 import { inClaimOrder } from './jobs/claim/lock-order.ts'
 import { type Statements, valuesFor } from './statement.ts'
 
-/** A count holds no lock on a row, so it may take as long as outside a transaction. */
+/** A count takes no row locks, so it gets the same timeout as a statement outside a transaction. */
 const FOR_COUNTS = { name: 'count', text: 'SET LOCAL jit = off; SET LOCAL statement_timeout TO DEFAULT', isOnce: true }
 
 export class Runner {
@@ -20,13 +20,16 @@ export class Runner {
     this.ns = ns
   }
 
-  /** `plan` makes the plan anew: a transaction that met a conflict is run again from the start. */
+  /** `plan` is a factory, because a transaction restarts from the beginning after a conflict. */
   run<T>(plan: () => Plan<T>, isAtomic = false): Promise<T> {
     if (!isAtomic) return this.followAlone(plan())
     return this.link.transaction((query) => this.follow(plan(), query))
   }
 
-  /** On a connection without our settings the server would compile a count of a large table, which takes it a second each time. */
+  /**
+   * Runs a counting plan with JIT off. On a connection without Holdfast's settings, compiling a count of a large table
+   * takes about a second each time.
+   */
   runCount<T>(plan: () => Plan<T>): Promise<T> {
     const { isPooled, planCacheMode } = this.link.facts
     if (!isPooled && hasOurPlans(planCacheMode)) return this.run(plan)
@@ -51,7 +54,9 @@ export class Runner {
     return turn.value
   }
 
-  /** Each step has its own commit: once one has written, what fails later leaves something done. */
+  /**
+   * Runs each step in its own commit. If a step fails after an earlier one wrote, the outcome is reported as unknown.
+   */
   private async followAlone<T>(plan: Plan<T>): Promise<T> {
     let hasWritten = false
     const alone: Link['query'] = async (statement, ...rest) => {
@@ -89,7 +94,7 @@ function asPartly({ code, message, details, cause }: HoldfastError): HoldfastErr
   return new HoldfastError(code, message, { details: { ...details, outcome: 'unknown' }, cause })
 }
 
-/** The answer numbers the rows as they were `sent`. The result follows the order of the step's own rows. */
+/** Maps the positions in the result, which refer to `sent`, back to the order of the step's rows. */
 function writtenOf({ name, rows }: Step, sent: readonly Row[], { rows: places }: Answer): Written {
   const written = rows.map(() => false)
   let now = 0

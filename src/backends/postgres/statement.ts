@@ -1,8 +1,13 @@
 /**
- * The statements of the store: the `.sql` files in the feature folders, parsed once when this file loads, with what they include put in and the
- * schema of the store in place of `holdfast`. `$1` is the namespace; then come the values of `--! args: name type, …` and the
- * columns of `--! rows: name type, …`, which are sent as arrays and unnested. `--! arrays` gives rows as arrays. A statement
- * of a `write` step selects the place of each row that was written, from 1, and the store's time.
+ * Loads the `.sql` files in the feature folders. They are parsed once, includes are expanded, and the `holdfast` schema
+ * is replaced with the store's schema.
+ *
+ * - `$1` is the namespace.
+ * - `--! args: name type, …` declares the scalar parameters that follow it.
+ * - `--! rows: name type, …` declares the batch columns that come last. Each is sent as an array and unnested.
+ * - `--! arrays` returns rows as arrays instead of objects.
+ *
+ * The statement of a `write` step returns the 1-based position of each written row, and the store's time.
  */
 import type { Payload } from '../../core/job.ts'
 import { valueText } from '../sql/jobs/row.ts'
@@ -28,7 +33,7 @@ const read = (path: string): string => textAt(TEXTS, `${path}.sql`).trim()
 
 const INCLUDE = /^--@include (\w+)(,?)$/gm
 const COMMENT = /^--.*\n/gm
-/** Names of the schema in the files; elsewhere the word does not occur. */
+/** Matches the schema qualifier. The files must not contain this text anywhere else. */
 const SCHEMA = /\bholdfast\./g
 
 const withIncludes = (text: string): string =>
@@ -65,10 +70,10 @@ const files = new Map<StatementName, Omit<Statement, 'name'>>(
   }),
 )
 
-/** A name in double quotes. */
+/** Quotes a SQL identifier. */
 export const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`
 
-/** The text of a file with the schema of a store in place. */
+/** Replaces the `holdfast` schema in SQL text with the store's schema. */
 export const inSchema = (text: string, schema: string): string => text.replace(SCHEMA, `${quoted(schema)}.`)
 
 export class Statements {
@@ -83,7 +88,7 @@ export class Statements {
     let statement = this.made.get(name)
     if (statement === undefined) {
       const file = files.get(name)
-      if (file === undefined) throw new Error(`${name} is no statement of PostgreSQL`)
+      if (file === undefined) throw new Error(`${name} is not a PostgreSQL statement`)
       statement = { ...file, name, text: inSchema(file.text, this.schema) }
       this.made.set(name, statement)
     }
@@ -97,17 +102,17 @@ function encode(value: unknown, type: string): unknown {
   return type === 'bigint' && typeof value === 'number' ? Math.round(value) : value
 }
 
-/** Nothing at all is what the server puts in by itself, up to the longest column, and does not have to read first. */
+/** An all-NULL column is sent as an empty array. `unnest` pads it with NULLs, which saves the server parsing them. */
 const column = (values: readonly unknown[]): string =>
   values.every((value) => value === null) ? '{}' : arrayLiteral(values)
 
-/** What is bound to the parameters of a statement. */
+/** Builds the parameter values for a statement. */
 export function valuesFor(
   statement: Statement,
   ns: number,
   { rows, args }: { readonly rows: readonly Row[]; readonly args?: Row },
 ): unknown[] {
-  // A command of the server's own takes no values.
+  // Utility commands such as LOCK and SAVEPOINT take no parameters.
   if (!statement.text.includes('$')) return []
   const said = args ?? rows[0] ?? {}
   const values: unknown[] = [ns]

@@ -1,2 +1,5 @@
-/** What `scripts/texts.mjs` makes of the `.sql` files of this folder: a module of their texts by path, such as `statement/job_add.sql`. */
+/**
+ * The contents of this folder's `.sql` files by path, such as `jobs/enqueue/job_add.sql`. `scripts/texts.mjs` generates
+ * the module.
+ */
 export declare const TEXTS: Readonly<Record<string, string>>

@@ -1,7 +1,7 @@
 /**
- * Enqueues and publishes through a connection of the caller's, inside the transaction that is open on it: the plan of an ordinary enqueue, its
- * statements handed to the caller's library one by one. Libraries differ in how they send arrays, numbers and JSON and in how they
- * name and decode columns, so every parameter goes as text with a cast, and what is read comes as text.
+ * Enqueues jobs and publishes events inside the application's open transaction. It runs the ordinary plans, and hands
+ * each statement to the application's database library. Libraries differ in how they encode parameters and decode
+ * columns, so every parameter is sent as text with a cast, and results are read as text.
  */
 
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
@@ -28,20 +28,20 @@ import { inSchema, type Statement, type Statements, valuesFor } from './statemen
 
 export interface PostgresTransactionalOptions {
   readonly statements: Statements
-  /** Of the namespace, found in no other store. */
+  /** The UUID that identifies this namespace across all stores. */
   readonly mark: string
-  /** Of the store, for errors. */
+  /** The server's name in messages. */
   readonly server: string
-  /** Wakes an idle worker, here or elsewhere. */
+  /** Wakes an idle worker in this process or another. */
   readonly tell: (queue: string) => void
-  /** Wakes who waits for events, here or elsewhere. */
+  /** Wakes waiting consumers in this process or another. */
   readonly tellPublished: (hint: string) => void
 }
 
 export class PostgresTransactional implements TransactionalEnqueue {
   readonly dialect = 'postgres'
   private readonly options: PostgresTransactionalOptions
-  /** By the name of the statement, which is always of the same kind. */
+  /** SQL text by statement name. A statement always has the same step kind, so its name is a sufficient key. */
   private readonly texts = new Map<string, string>()
   private readonly tellers = new Map<string, () => void>()
 
@@ -52,7 +52,7 @@ export class PostgresTransactional implements TransactionalEnqueue {
   *enqueue(job: JobDefinition): TransactionSteps<EnqueueResult> {
     const { results } = yield* this.follow(enqueue({ jobs: [job], resend: false }, true))
     const [result] = results
-    if (result === undefined) throw new HoldfastError('INTERNAL', 'an enqueue was left unanswered')
+    if (result === undefined) throw new HoldfastError('INTERNAL', 'the enqueue returned no result')
     return result
   }
 
@@ -81,8 +81,9 @@ export class PostgresTransactional implements TransactionalEnqueue {
   }
 
   /**
-   * Not by a NOTIFY inside the transaction: the commits of all who do so wait for one lock of the whole server, and such a transaction
-   * cannot be prepared. Where nobody says that it has ended, a poll finds the job.
+   * Arranges to wake a worker after the transaction ends. NOTIFY inside the transaction would serialize commits on a
+   * server-wide lock and would prevent PREPARE TRANSACTION. If the library cannot report the end of the transaction,
+   * workers find the job by polling.
    */
   written({ queue }: JobDefinition, result: EnqueueResult, onEnd: ((listener: () => void) => void) | null): void {
     if (result.outcome !== 'created' || result.state !== 'queued') return
@@ -93,7 +94,7 @@ export class PostgresTransactional implements TransactionalEnqueue {
     onEnd?.(this.tellerOf(streamHint(stream), this.options.tellPublished))
   }
 
-  /** The same one for each job of a queue, so that a transaction of many tells it once. */
+  /** Returns the same callback for all jobs of a queue, so that a transaction with many jobs notifies once. */
   private tellerOf(name: string, tell: (name: string) => void): () => void {
     const known = this.tellers.get(name)
     if (known !== undefined) return known
@@ -140,7 +141,7 @@ export class PostgresTransactional implements TransactionalEnqueue {
       const problem = refusal.replace('SERVER', server)
       return invalidArgument('transaction', problem, { outcome: 'refused', sqlState: code })
     }
-    // Whatever ends the transaction undoes what was done in it.
+    // The `transaction` stage applies, because an error before COMMIT rolls the work back.
     if (!SQL_STATE.test(code)) return verdictOf(cause, server, 'transaction').error
     return verdictOf(Object.assign(new Error(message), { code, severity: 'ERROR' }), server, 'transaction').error
   }
@@ -151,9 +152,9 @@ const isOneWithoutKey = ({ name, rows }: Step): boolean =>
 
 const EVENTS_AT_ONCE = { count: 1_000, size: 4_194_304 }
 const SQL_STATE = /^[0-9A-Z]{5}$/
-const ELSEWHERE = 'its database is not that of the store, at SERVER'
+const ELSEWHERE = 'it is on a different database than the store at SERVER'
 
-/** By SQLSTATE: what is wrong with the transaction and not with the store. */
+/** SQLSTATEs that indicate a problem with the application's transaction rather than with the store. */
 const REFUSALS: Readonly<Record<string, string>> = {
   '25P01': 'no transaction is open on it; run BEGIN first',
   '25P02': 'it has failed and can only be rolled back',
@@ -168,15 +169,18 @@ const REFUSALS: Readonly<Record<string, string>> = {
 const NAMESPACE = '(SELECT ns FROM holdfast.namespace WHERE mark = $1::text::uuid)'
 const MARK = 'SELECT mark::text FROM holdfast.namespace WHERE ns = $1'
 
-/** What only this namespace of this store has. */
+/** Reads the UUID that identifies this namespace across all stores. */
 export async function markOf(link: Link, schema: string, ns: number): Promise<string> {
   const { rows } = await link.query({ name: 'namespace_mark', text: inSchema(MARK, schema) }, [ns], 'array')
   const [row] = rows as readonly (readonly string[])[]
-  if (row?.[0] === undefined) throw new HoldfastError('INTERNAL', 'the namespace of the store is gone')
+  if (row?.[0] === undefined) throw new HoldfastError('INTERNAL', 'the namespace no longer exists in the store')
   return row[0]
 }
 
-/** Every parameter as text; the first is the mark, which only the database of the store leads to a namespace. */
+/**
+ * Casts every parameter from text. `$1` becomes a lookup by the namespace's UUID, which finds nothing in the wrong
+ * database.
+ */
 function castToText(text: string, namespace: string): string {
   return text.replaceAll(/\$(\d+)/g, (parameter) => (parameter === '$1' ? namespace : `${parameter}::text`))
 }
@@ -187,7 +191,9 @@ const toText = (value: unknown): TransactionValue => (value === null || value ==
 
 const readRow = (rows: TransactionRows): Row => JSON.parse(String(firstValue(rows)))
 
-/** The place of a row that was written and the time of the store, by position; some libraries give them as text. */
+/**
+ * Reads each result row as the position of a written row and the store's time. Some libraries return them as strings.
+ */
 function writtenOf({ rows }: Step, answers: TransactionRows): StepResult {
   const written = rows.map(() => false)
   let now = 0

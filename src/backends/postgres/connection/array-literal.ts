@@ -1,11 +1,11 @@
 /**
- * A column of values as the text of a PostgreSQL array. The driver's own way quotes and searches every element and takes about twice the
- * time for the columns of a batch (2026-11-30).
+ * Encodes a column of values as a PostgreSQL array literal. The driver's encoder quotes and scans every element, and
+ * takes about twice as long for the columns of a batch (measured 2026-11-30).
  */
 
-/** Text needs its quotes and backslashes escaped. */
+/** Characters that must be escaped inside a quoted array element. */
 const SPECIAL = /["\\]/g
-/** Of the escapes of JSON, the array syntax has only those of quote and backslash. */
+/** Matches a JSON escape that array syntax lacks, which is any escape other than quote and backslash. */
 const JSON_ESCAPE = /(?:^|[^\\])(?:\\\\)*\\[^"\\]/
 
 /** https://www.postgresql.org/docs/current/arrays.html#ARRAYS-IO */
@@ -17,7 +17,7 @@ export function arrayLiteral(values: readonly unknown[]): string {
   return `{${values.map(item).join(',')}}`
 }
 
-/** Means the same in JSON; a word for nothing has no case in an array. */
+/** Whether the value's JSON is also a valid array element. Lowercase `null` is, because NULL is case-insensitive. */
 function isJson(value: unknown): boolean {
   if (typeof value === 'number') return Number.isFinite(value)
   return typeof value === 'string' || typeof value === 'boolean' || value === null || value === undefined

@@ -1,6 +1,6 @@
 /**
- * A caller's own pool in the place of a URL. Its connections are borrowed for one statement or transaction at a time and given back;
- * it is never ended, and nothing is set on its connections that would outlast a statement.
+ * Supports passing an application's `pg` pool instead of a URL. Holdfast borrows a connection for one statement or
+ * transaction at a time. It never ends the pool and never changes a connection's session settings.
  */
 import type { Pool, PoolClient } from 'pg'
 import { invalidArgument } from '../../../core/errors.ts'
@@ -15,7 +15,7 @@ import type { Wiring } from './wiring.ts'
 
 const OPTIONS = new Set(['schema', 'pooler', 'listen', 'notify', 'migrate'])
 
-/** Told apart by shape, since it may come from another copy of pg. */
+/** Checks the shape instead of using `instanceof`, because the pool may come from another copy of pg. */
 export function isPostgresPool(value: unknown): value is Pool {
   if (typeof value !== 'object' || value === null) return false
   const { connect, query, totalCount, idleCount, options } = value as Readonly<Record<string, unknown>>
@@ -26,7 +26,7 @@ export function isPostgresPool(value: unknown): value is Pool {
 /** Throws INVALID_ARGUMENT or INVALID_URL. */
 export function locationOfPool(pool: Pool, options: PoolOptions = {}): PoolLocation {
   for (const name of Object.keys(options))
-    if (!OPTIONS.has(name)) throw invalidArgument(name, `no such option; known are ${[...OPTIONS].sort().join(', ')}`)
+    if (!OPTIONS.has(name)) throw invalidArgument(name, `unknown option; valid options are ${[...OPTIONS].sort().join(', ')}`)
   const { schema = DEFAULT_SCHEMA, pooler, listen, notify = true, migrate = true } = options
   const problem = schemaProblem(schema)
   if (problem !== null) throw invalidArgument('schema', problem)
@@ -46,14 +46,14 @@ export function locationOfPool(pool: Pool, options: PoolOptions = {}): PoolLocat
   }
 }
 
-/** As messages name it. A connection string is not read: it may be anything that the driver takes. */
+/** Describes the server for messages. A connection string is not parsed, because the driver accepts many formats. */
 function serverOfPool({ options }: Pool): string {
   const { host, port, database } = options
   if (typeof host !== 'string' || host === '') return 'the given pool'
   return `${addressOf({ host, port: Number(port ?? DEFAULT_PORT) })}${database === undefined ? '' : `, database ${database}`}`
 }
 
-/** What the files of a URL would say; a pool has it in its own options. */
+/** A pool has its TLS certificates in its own options, so there are no files to read. */
 const NO_FILES = { rootFile: undefined, certificateFile: undefined, keyFile: undefined }
 
 export interface PoolTarget {
@@ -62,8 +62,8 @@ export interface PoolTarget {
 }
 
 /**
- * Where the pool's connections go, in plain data, so that another thread can go there too. null: a function is in it, or something
- * that only the driver understands.
+ * Returns the pool's connection settings as plain data, so that another thread can connect to the same server. Returns
+ * null if the settings depend on a function or on something that only the driver can interpret.
  */
 export function targetOfPool({ options }: Pool): PoolTarget | null {
   const { connectionString, host, port, user, password, database, ssl, stream, Client, application_name } = options
@@ -75,7 +75,7 @@ export function targetOfPool({ options }: Pool): PoolTarget | null {
     // As in the driver, the connection string overrides the pool's own fields.
     return found && { ...found, target: { ...startup, ...found.target } }
   }
-  // Then the driver would ask the environment how to encrypt.
+  // In these cases the driver would take the setting from the environment.
   if (ssl === undefined && process.env.PGSSLMODE !== undefined) return null
   if (host === undefined && process.env.PGHOST !== undefined) return null
   const tls = typeof ssl === 'object' ? { ...ssl, ...(ssl.key === undefined ? {} : { key: ssl.key }) } : (ssl ?? false)
@@ -89,7 +89,10 @@ export function targetOfPool({ options }: Pool): PoolTarget | null {
   return { target, tls }
 }
 
-/** The password as the pool has it now, which may be a token of minutes. undefined: none is in its options, or it stands in their URL. */
+/**
+ * Returns a function that reads the pool's current password, which may be a short-lived token. Returns undefined if the
+ * pool has no password option or uses a connection string.
+ */
 export function loginOfPool({ options }: Pool): ReadLogin | undefined {
   if (options.connectionString !== undefined || options.password === undefined) return undefined
   return async () => ({ username: options.user, password: await passwordIn(options.password) })
@@ -105,7 +108,7 @@ function targetOfUrl(url: string): PoolTarget | null {
 
 type ErrorListener = (error: Error) => void
 
-/** One listener on each pool for all stores over it: Node takes the eleventh for a leak. */
+/** Shares one error listener per pool among all stores, because Node warns of a leak above ten listeners. */
 class IdleErrors {
   private static readonly byPool = new WeakMap<Pool, IdleErrors>()
   private readonly pool: Pool
@@ -157,7 +160,7 @@ export class CallerPool implements ClientSource {
     return this.borrowing.take()
   }
 
-  /** Where the next connection goes is the pool's business. */
+  /** The application's pool chooses its own server. */
   passOn(): void {}
 
   async close(): Promise<void> {

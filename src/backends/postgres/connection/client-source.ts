@@ -1,6 +1,6 @@
 /**
- * Where connections come from: a pool of our own, or the caller's. Both hand out one connection to one borrower at a time, each with
- * a listener for errors, without which the loss of a connection would end the process.
+ * A source of connections: Holdfast's own pool or the application's. Each borrowed connection gets an error listener,
+ * because an unhandled connection error would crash the process.
  */
 import type { Pool, PoolClient } from 'pg'
 import type { Deadlines } from '../../../core/time/deadlines.ts'
@@ -8,29 +8,29 @@ import { closed, noConnection } from './errors.ts'
 import type { Wiring } from './wiring.ts'
 
 export interface ClientSource {
-  /** As messages name the server. */
+  /** The server's name in messages. */
   readonly server: string
-  /** A pooler refused connections with settings of ours; they are made without. */
+  /** Whether a pooler rejected Holdfast's startup settings. Connections are then opened without them. */
   readonly isRefusingSettings: boolean
-  /** Connections were made with settings of ours; whether the server has them is another matter. */
+  /** Whether Holdfast sends its session settings. A pooler may still ignore them. */
   readonly hasSettings: boolean
-  /** Rejects with what the driver said, or a HoldfastError. */
+  /** Rejects with the driver's error or a HoldfastError. */
   connect(): Promise<PoolClient>
-  /** The server of this connection takes no writes: the next connection is made to another one, if there is one. */
+  /** Called when this connection's server is read-only. New connections go to the next server, if there is one. */
   passOn(client: PoolClient): void
   close(): Promise<void>
 }
 
-/** The pool listens to a connection only while nobody has borrowed it. */
+/** The pool handles a connection's errors only while it is idle, so a borrowed connection needs this listener. */
 const ignoreLoss = (): void => {}
 
-/** Gives a connection back to its pool as it was. The pool listens again before we stop to. */
+/** Returns a connection to its pool. The pool adds its error listener before ours is removed, so there is no gap. */
 export function release(client: PoolClient, isDiscarded = false): void {
   client.release(isDiscarded)
   client.removeListener('error', ignoreLoss)
 }
 
-/** A pool as it is borrowed from. */
+/** Borrows connections from a pool, with a timeout. */
 export class Borrowing {
   private readonly pool: Pool
   private readonly server: string
@@ -45,7 +45,7 @@ export class Borrowing {
     this.deadlines = deadlines
   }
 
-  /** A connection that comes too late goes back to the pool. */
+  /** A connection that arrives after the timeout is returned to the pool. */
   take(): Promise<PoolClient> {
     return new Promise((resolve, reject) => {
       const end = (error: Error): void => {
@@ -63,7 +63,7 @@ export class Borrowing {
     })
   }
 
-  /** Nobody waits any longer. */
+  /** Rejects all pending requests for a connection. */
   close(): void {
     for (const end of [...this.waiting]) end(closed(this.server))
   }

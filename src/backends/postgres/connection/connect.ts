@@ -1,4 +1,4 @@
-/** Opens the link of a PostgreSQL store: retries until a primary is there, then checks that it may keep jobs; and whatever is opened over it. */
+/** Connects to PostgreSQL. Retries until a primary is available, then checks that the server is supported. */
 import { systemTimers, type Timers, withDeadline } from '../../../core/clock.ts'
 import { HoldfastError, isHoldfastError } from '../../../core/errors.ts'
 import { Deadlines } from '../../../core/time/deadlines.ts'
@@ -17,7 +17,7 @@ const OPEN_BACK_OFF = { baseMs: 50, maxMs: 500 }
 export interface LinkOptions extends BackendOptions {
   readonly timers?: Timers
   readonly limits?: Partial<Limits>
-  /** How long the caller waits for all tries, of which `openDeadlineMs` is what is left. */
+  /** The caller's total timeout across all retries. `openDeadlineMs` is the part that remains. */
   readonly wholeDeadlineMs?: number
 }
 
@@ -55,8 +55,8 @@ export async function linkOver(
 }
 
 /**
- * Opens again, in what is left of the time, when a connection was lost on the way: a server that is restarted, or an operator, may end
- * any of them, and nothing that is done while a store is opened is harmed by being done twice.
+ * Calls `open`, and retries until the deadline if a connection is lost. A server restart or an operator can end a
+ * connection at any time. Retrying is safe because every step of opening a store is idempotent.
  */
 export async function openedInTime<O extends LinkOptions, T>(options: O, open: (options: O) => Promise<T>): Promise<T> {
   const { clock, random, timers = systemTimers, openDeadlineMs, wholeDeadlineMs = openDeadlineMs } = options

@@ -1,7 +1,7 @@
 /**
- * The way from the operations of the store to the server. A statement goes out alone on a borrowed connection and commits by itself; what
- * fails says whether it may have been done. Conflicts with others are repeated here, nothing else is. When the server is another one than
- * before, the listeners are told, and nothing is claimed until they have done their work.
+ * Sends statements and transactions to the server. A single statement runs on a borrowed connection in autocommit mode.
+ * Every error reports whether the statement may have been applied. Only conflicts, such as deadlocks and lock timeouts,
+ * are retried here. After a failover or restart, the change listeners run, and claims wait until they finish.
  */
 import type { PoolClient } from 'pg'
 import { delay } from '../../../core/clock.ts'
@@ -19,9 +19,9 @@ import { backOffMs, beginning, type Wiring } from './wiring.ts'
 
 export type { Prepared } from './exchange.ts'
 
-/** `count`: rows that the statement changed or found. */
+/** A query result. `count` is the number of rows changed or returned. */
 export interface Answer {
-  /** Objects, or arrays in the order of the columns when asked for. */
+  /** Objects, or arrays in column order if the row mode is `array`. */
   readonly rows: readonly unknown[]
   readonly count: number
 }
@@ -29,28 +29,30 @@ export interface Answer {
 export type RowMode = 'object' | 'array'
 
 export interface LinkFacts extends ServerFacts {
-  /** As messages name it. */
+  /** The server's name in messages. */
   readonly server: string
-  /** Connections have no settings and no prepared statements of ours: they lead through a pooler. */
+  /** Whether connections go through a transaction pooler, which rules out session settings and prepared statements. */
   readonly isPooled: boolean
-  /** How often something was done again after a conflict with others. */
+  /** The number of retries after a conflict. */
   readonly repeats: number
-  /** How often the server was found to be another one, or restarted. */
+  /** The number of failovers and restarts detected. */
   readonly changes: number
 }
 
-/** What the operations of the store see of the server. */
 export interface TransactionOptions {
-  /** Default true. */
+  /** Whether to retry the transaction after a conflict. Default true. */
   readonly isRepeated?: boolean
-  /** It claims jobs, so it waits where statements that claim do. Default false. */
+  /** Whether the transaction claims jobs. See `Prepared.isClaiming`. Default false. */
   readonly isClaiming?: boolean
 }
 
 export interface Link {
   /** Rejects with a HoldfastError. */
   query(statement: Prepared, values: readonly unknown[], mode?: RowMode): Promise<Answer>
-  /** `run` is called again from the start after a conflict, unless told otherwise. Its `query` must not be used after it has ended. */
+  /**
+   * Runs `run` in a transaction, and calls it again after a conflict unless `isRepeated` is false. Its `query` argument
+   * must not be used after the transaction ends.
+   */
   transaction<T>(run: (query: Link['query']) => Promise<T>, options?: TransactionOptions): Promise<T>
   readonly facts: LinkFacts
   onChange(listener: ChangeListener): () => void
@@ -62,13 +64,13 @@ export interface LinkOptions {
   readonly wiring: Wiring
   readonly deadlines: Deadlines
   readonly settings: SettingsCheck
-  /** Known to be behind a pooler. */
+  /** Whether connections are known to go through a transaction pooler. */
   readonly isPooled: boolean
 }
 
 const REPEATS_MAX = 8
 const REPEAT_BACK_OFF = { baseMs: 10, maxMs: 500 }
-/** How long closing waits for what is under way. */
+/** How long `close` waits for statements in flight. */
 const CLOSE_WAIT_MS = 1000
 
 export class PostgresDatabase implements Link {
@@ -116,12 +118,12 @@ export class PostgresDatabase implements Link {
     return this.changes.add(listener)
   }
 
-  /** Makes sure that there is a server that can be used. Rejects with a HoldfastError. */
+  /** Checks that a usable server is reachable. Rejects with a HoldfastError. */
   async connect(): Promise<void> {
     this.giveBack(await this.borrow(false), false)
   }
 
-  /** A connection that nobody had borrowed was lost; only what the server said of a crash matters. */
+  /** Handles the loss of an idle connection, which matters only if the error indicates a server crash. */
   idleLost(error: Error): void {
     if (verdictOf(error, this.source.server, 'connect').isCrash) this.watch.suspectCrash()
   }
@@ -168,7 +170,7 @@ export class PostgresDatabase implements Link {
     const { clock } = this.wiring
     const sentAt = clock.monotonic()
     try {
-      // The driver gives a list of results for several statements.
+      // For text with several statements, the driver returns an array of results, so `rows` is undefined.
       const { rows = [], rowCount } = await this.exchange.send(client, query, stage)
       return { rows, count: rowCount ?? 0 }
     } finally {
@@ -201,7 +203,8 @@ export class PostgresDatabase implements Link {
         return result
       } catch (thrown) {
         isOver = true
-        // Whatever `run` made of it: a conflict is answered by doing it all again, and a lost connection is not to be used again.
+        // `run` may have caught or wrapped the failure. A conflict must still be retried, and a lost connection must
+        // still be discarded.
         const cause = failure ?? thrown
         await this.rollBack(client, cause)
         throw failure !== undefined && (failure.verdict.isConflict || thrown === failure) ? failure : thrown
@@ -224,7 +227,7 @@ export class PostgresDatabase implements Link {
     }
   }
 
-  /** Gives the connection back when `work` has ended, unless that has been done already. */
+  /** Runs `work`, then releases the connection if it is still borrowed. */
   private async finishing<T>(client: PoolClient, work: () => Promise<T>): Promise<T> {
     try {
       const result = await work()
@@ -249,7 +252,7 @@ export class PostgresDatabase implements Link {
     this.onReturn()
   }
 
-  /** Repeats what had a conflict with others, for a while. Rejects with a HoldfastError. */
+  /** Retries `work` after a conflict, up to the retry count and time limit. Rejects with a HoldfastError. */
   private async repeating<T>(work: () => Promise<T>, repeatsMax = REPEATS_MAX): Promise<T> {
     const { clock, random, timers, limits } = this.wiring
     const startedAt = clock.monotonic()
@@ -269,25 +272,28 @@ export class PostgresDatabase implements Link {
     }
   }
 
-  /** From now on there are neither names of statements nor settings that last. */
+  /** Switches to transaction pooler mode: no more named prepared statements or session settings. */
   private goPooled(said: string): void {
     if (this.isPooled) return
     this.isPooled = true
     const { server } = this.source
-    const message = `PostgreSQL at ${server} is behind a transaction pooler: no prepared statements from now on; say so with 'pooler=transaction' (${said})`
+    const message = `PostgreSQL at ${server} is behind a transaction pooler: prepared statements are now disabled; set 'pooler=transaction' to avoid this warning (${said})`
     this.wiring.warn({ code: 'POOLER', server }, message)
   }
 
-  /** A pooler took the settings and did nothing with them. Which kind it is cannot be seen, and to set them would reach others behind some. */
+  /**
+   * Warns once that a pooler accepted the startup settings but ignored them. Holdfast cannot detect the pooler's mode,
+   * and does not fall back to SET because a transaction pooler would leak the settings to other clients.
+   */
   private tellIgnored(): void {
     if (this.isIgnoringTold) return
     this.isIgnoringTold = true
     const { server } = this.source
-    const message = `PostgreSQL at ${server} is behind a pooler that ignores the settings of a connection: statements have no time limit and slow plans; say 'pooler=session' if it keeps a connection for each client, else 'pooler=transaction'`
+    const message = `PostgreSQL at ${server} is behind a pooler that ignores startup settings, so statements have no timeout and may get slow plans; set 'pooler=session' or 'pooler=transaction' to match its mode`
     this.wiring.warn({ code: 'POOLER', server }, message)
   }
 
-  /** A connection to a primary that is known. Rejects with a HoldfastError. */
+  /** Borrows a connection to a verified primary. Rejects with a HoldfastError. */
   private async borrow(isClaiming: boolean): Promise<PoolClient> {
     for (;;) {
       if (this.isClosed) throw closed(this.source.server)
@@ -299,7 +305,7 @@ export class PostgresDatabase implements Link {
       if (!this.watch.isKnown(client, this.isPooled)) await this.introduce(client)
       if (!this.isPooled && this.plans.isOld(client)) await this.replan(client)
       if (!isClaiming || this.changes.isSettled) return client
-      // Those who deal with a change need connections themselves.
+      // Release the connection while waiting, because the change listeners need connections too.
       this.giveBack(client, false)
       await this.changes.settled()
     }
@@ -317,13 +323,16 @@ export class PostgresDatabase implements Link {
     }
   }
 
-  /** Forgets the plans of all statements that were prepared on it, but not the statements. */
+  /** Discards the connection's cached plans. Its prepared statements remain. */
   private async replan(client: PoolClient): Promise<void> {
     await this.preparing(client, () => this.exchange.command(client, 'DISCARD PLANS', 'transaction'))
     this.plans.renewed(client)
   }
 
-  /** Before anything of the caller's is sent. Rejects with a HoldfastError. */
+  /**
+   * Runs setup work before the caller's statement is sent, and discards the connection if the work fails. Rejects with
+   * a HoldfastError.
+   */
   private async preparing<T>(client: PoolClient, work: () => Promise<T>): Promise<T> {
     try {
       return await work()
@@ -336,7 +345,7 @@ export class PostgresDatabase implements Link {
 
   private async introduce(client: PoolClient): Promise<void> {
     const role = await this.preparing(client, () => this.watch.meet(client))
-    if (this.source.isRefusingSettings) this.goPooled('it refuses settings in the first packet')
+    if (this.source.isRefusingSettings) this.goPooled('it rejects startup settings')
     if (this.source.hasSettings && !hasOurPlans(this.watch.facts.planCacheMode)) this.tellIgnored()
     if (role === 'primary') {
       this.plans.renewed(client)

@@ -1,11 +1,11 @@
 /**
- * What the driver makes of the columns of a reply: numbers, booleans, bytes and text, the same on every connection, whatever parsers
- * the application has set for itself. JSON stays text, which the codec reads.
+ * Decodes result columns into numbers, booleans, bytes and text, regardless of any type parsers that the application
+ * has installed. JSON stays text, because the codec parses it.
  */
 import { type CustomTypesConfig, types } from 'pg'
 
 const BYTEA = 17
-/** int8[], which the driver gives as text. */
+/** The OID of int8[], whose elements the driver returns as strings. */
 const INT8_ARRAY = 1016
 
 const asText = (text: string): string => text
@@ -13,7 +13,10 @@ const byDriver = types.getTypeParser as (oid: number) => (text: string) => unkno
 const numbers = (value: unknown): unknown =>
   Array.isArray(value) ? value.map((each) => (each === null ? null : Number(each))) : value
 
-/** By the OID of the type; what is not here stays text. A float8 holds microseconds exactly for the next two centuries. */
+/**
+ * Parsers by type OID. Other types stay text. A float8 represents epoch microseconds exactly for the next two
+ * centuries.
+ */
 const PARSERS: Readonly<Record<number, (text: string) => unknown>> = {
   16: (text) => text === 't',
   [BYTEA]: (text) => (text.startsWith('\\x') ? Buffer.from(text.slice(2), 'hex') : byDriver(BYTEA)(text)),
@@ -29,7 +32,7 @@ const PARSERS: Readonly<Record<number, (text: string) => unknown>> = {
   [INT8_ARRAY]: (text) => numbers(byDriver(INT8_ARRAY)(text)),
 }
 
-/** Given with every query. */
+/** Passed as `types` with every query. */
 export const COLUMN_TYPES: CustomTypesConfig = {
   getTypeParser: (oid: number): never => (PARSERS[oid] ?? asText) as never,
 }

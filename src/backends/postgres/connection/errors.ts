@@ -1,27 +1,31 @@
 /**
- * Turns what a PostgreSQL server, a pooler, the driver or the network says into HoldfastError. `details.outcome` tells whether anything
- * may have been done, `details.sqlState` the server's code, `details.server` the address; no value, detail line or password is kept.
+ * Converts errors from the server, a pooler, the driver or the network into HoldfastError. `details.outcome` says
+ * whether the operation may have been applied, `details.sqlState` is the server's code, and `details.server` is its
+ * address. The result never includes values, the server's detail line or passwords.
  */
 import { type ErrorCode, HoldfastError, isHoldfastError } from '../../../core/errors.ts'
 import type { FailedCallOutcome } from '../../backend.ts'
 import { type CertificateProblem, certificateProblem } from '../../shared/certificate.ts'
 
 /**
- * Where the error came up. `connect`: nothing was sent. `statement`: it commits by itself. `transaction`: before the COMMIT, so that
- * whatever ends it undoes it. `commit`: the COMMIT itself.
+ * When the error occurred.
+ * - `connect`: before anything was sent.
+ * - `statement`: during a statement in autocommit mode.
+ * - `transaction`: before COMMIT, so the work is rolled back.
+ * - `commit`: during COMMIT.
  */
 export type Stage = 'connect' | 'statement' | 'transaction' | 'commit'
 
-/** What is to be done about it. */
+/** An error and how to handle it. */
 export interface Verdict {
   readonly error: HoldfastError
-  /** The connection is of no further use, or leads to the wrong server. */
+  /** The connection is unusable or leads to the wrong server, and must be discarded. */
   readonly isDiscarded: boolean
-  /** Nothing was done, and the same thing may be done at once: a conflict with others that passes. */
+  /** The error is a transient conflict. Nothing was applied, so an immediate retry is safe. */
   readonly isConflict: boolean
-  /** Names of prepared statements do not last here: a pooler gives each transaction another connection. */
+  /** Named prepared statements do not work, because a pooler gives each transaction a different connection. */
   readonly isUnnamedOnly: boolean
-  /** The server crashed and came back: commits that it had not flushed may be gone. */
+  /** The server may have crashed and lost commits that it had not flushed. */
   readonly isCrash: boolean
 }
 
@@ -29,9 +33,14 @@ type Kind = 'definite' | 'conflict' | 'cut' | 'elsewhere'
 
 interface StateRule {
   readonly code: ErrorCode
-  /** `definite`: rolled back; `conflict`: also worth a repetition; `cut`: the connection ends with it; `elsewhere`: look for another server. */
+  /**
+   * - `definite`: the statement was rolled back.
+   * - `conflict`: it was rolled back and is worth retrying.
+   * - `cut`: the connection was closed.
+   * - `elsewhere`: another server should be tried.
+   */
   readonly kind: Kind
-  /** What it means, and what to do. */
+  /** The part of the message that follows "PostgreSQL at SERVER": the problem and its fix. */
   readonly advice: string
 }
 
@@ -40,93 +49,104 @@ const rule = (code: ErrorCode, kind: Kind, advice: string): StateRule => ({ code
 const NOT_MIGRATED = rule(
   'UNSUPPORTED',
   'definite',
-  "does not have the tables of this release in the schema of this store; run 'holdfast migrate' as a role that may create them",
+  "does not have this release's tables in the store's schema; run 'holdfast migrate' as a role that may create them",
 )
 const DENIED =
-  "lets no connection in; check user, password and pg_hba.conf, and whether it wants TLS ('sslmode=verify-full')"
-const CONFLICT = 'could not do it because of what others are doing at the same time'
+  "rejected the connection; check the user, password and pg_hba.conf, and whether the server requires TLS ('sslmode=verify-full')"
+const CONFLICT = 'aborted the statement because of a conflict with another transaction'
 
-/** By SQLSTATE, else by its first two characters. https://www.postgresql.org/docs/current/errcodes-appendix.html */
+/**
+ * Rules by SQLSTATE, with its two-character class as the fallback.
+ * https://www.postgresql.org/docs/current/errcodes-appendix.html
+ */
 const STATES: Readonly<Record<string, StateRule>> = {
-  '08': rule('STORE_UNAVAILABLE', 'cut', 'ended the connection'),
+  '08': rule('STORE_UNAVAILABLE', 'cut', 'closed the connection'),
   '25006': rule(
     'STORE_UNAVAILABLE',
     'elsewhere',
-    'takes no writes: it is a standby, or default_transaction_read_only is on',
+    'is read-only: it is a standby, or default_transaction_read_only is on',
   ),
-  '25P03': rule('STORE_UNAVAILABLE', 'cut', 'ended a transaction that stood still for too long'),
-  '26000': rule('STORE_BUSY', 'conflict', 'does not know a prepared statement that it was given'),
+  '25P03': rule('STORE_UNAVAILABLE', 'cut', 'terminated a transaction that was idle for too long'),
+  '26000': rule('STORE_BUSY', 'conflict', 'could not find a prepared statement'),
   '28': rule('STORE_DENIED', 'definite', DENIED),
   '3D000': rule('INVALID_URL', 'definite', 'has no such database'),
   '3F000': NOT_MIGRATED,
   '40001': rule('STORE_BUSY', 'conflict', CONFLICT),
   '40P01': rule('STORE_BUSY', 'conflict', CONFLICT),
-  '40003': rule('STORE_UNAVAILABLE', 'cut', 'does not know whether the statement was done'),
+  '40003': rule('STORE_UNAVAILABLE', 'cut', 'could not determine whether the statement completed'),
   '42501': rule(
     'STORE_DENIED',
     'definite',
-    "does not permit this to the role; 'holdfast migrate --dry-run --role NAME' shows the grants",
+    "denied permission to the role; 'holdfast migrate --dry-run --role NAME' shows the grants",
   ),
   '42703': NOT_MIGRATED,
   '42P01': NOT_MIGRATED,
-  '42P05': rule('STORE_BUSY', 'conflict', 'was given a prepared statement under a name that is taken'),
-  '53100': rule('STORE_FULL', 'definite', 'has no disk space left; make room'),
+  '42P05': rule('STORE_BUSY', 'conflict', 'already has a prepared statement with this name'),
+  '53100': rule('STORE_FULL', 'definite', 'has no disk space left; free some space'),
   '53200': rule('STORE_UNAVAILABLE', 'definite', 'ran out of memory'),
-  '53300': rule('STORE_UNAVAILABLE', 'elsewhere', 'has no connection left; raise max_connections or take a pooler'),
-  '53': rule('STORE_UNAVAILABLE', 'definite', 'ran out of something that its settings limit'),
+  '53300': rule('STORE_UNAVAILABLE', 'elsewhere', 'has too many connections; raise max_connections or use a pooler'),
+  '53': rule('STORE_UNAVAILABLE', 'definite', 'reached a configured resource limit'),
   '55P03': rule(
     'STORE_BUSY',
     'conflict',
-    'did not get a lock in time; look in pg_stat_activity for a session that stays in a transaction, or changes these tables',
+    'timed out waiting for a lock; check pg_stat_activity for a session that is idle in a transaction or is altering these tables',
   ),
   '55006': rule('STORE_BUSY', 'conflict', CONFLICT),
-  '57014': rule('STORE_BUSY', 'conflict', 'took too long and was stopped by statement_timeout, or was cancelled'),
-  '57P03': rule('STORE_UNAVAILABLE', 'elsewhere', 'is starting up or shutting down; it answers when that is done'),
-  '57': rule('STORE_UNAVAILABLE', 'cut', 'ended the connection: it was stopped, restarted, or an operator ended it'),
+  '57014': rule('STORE_BUSY', 'conflict', 'cancelled the statement because of statement_timeout or a cancel request'),
+  '57P03': rule('STORE_UNAVAILABLE', 'elsewhere', 'is starting up or shutting down; try again shortly'),
+  '57': rule('STORE_UNAVAILABLE', 'cut', 'closed the connection because of a shutdown, a restart or an administrator command'),
   '58': rule('STORE_UNAVAILABLE', 'definite', 'cannot read or write its files; check its disk and its log'),
-  XX001: rule('STORE_CORRUPT', 'definite', 'holds damaged data; check its disk and its log'),
-  XX002: rule('STORE_CORRUPT', 'definite', 'has a damaged index; REINDEX it, and check its disk and its log'),
+  XX001: rule('STORE_CORRUPT', 'definite', 'has corrupt data; check its disk and its log'),
+  XX002: rule('STORE_CORRUPT', 'definite', 'has a corrupt index; REINDEX it, and check its disk and its log'),
 }
 
-const STALE_PLAN = rule('STORE_BUSY', 'conflict', 'had planned a statement for tables that have changed since')
-/** Two claims saw another head each, since one of the jobs was committed late; who looks again sees the one that was started. */
+const STALE_PLAN = rule('STORE_BUSY', 'conflict', 'has a cached plan for tables that have since changed')
+/**
+ * The unique index that allows one started job per partition. Two claims violate it if a late commit made them see
+ * different heads. On retry, the losing claim sees the started job.
+ */
 const STARTED = 'job_started'
-const HEAD_TAKEN = rule('STORE_BUSY', 'conflict', 'has started another job of a partition meanwhile')
+const HEAD_TAKEN = rule('STORE_BUSY', 'conflict', 'already has a started job in this topic partition')
 const FAILED = rule('INTERNAL', 'definite', 'could not run the statement')
 
-/** Poolers of hosts (Supavisor, the proxy of Neon) have one code for all that they say themselves, so what is meant follows from the words. */
+/**
+ * Hosted poolers (Supavisor, Neon's proxy) use one code for all their errors, so the message text is matched instead.
+ */
 const POOLER_CODE = 'XX000'
 const POOLER: readonly (readonly [words: RegExp, meaning: StateRule])[] = [
   [
     /not (?:be )?found|not specified|not allowed|allow_?list|is required|invalid format/i,
-    rule('STORE_DENIED', 'definite', 'is behind a pooler that lets no connection in; check host, user and project'),
+    rule('STORE_DENIED', 'definite', 'is behind a pooler that rejected the connection; check the host, user and project'),
   ],
   [
     /\bmax\b|check ?out|compute node|permit|circuit breaker|too many/i,
-    rule('STORE_UNAVAILABLE', 'elsewhere', 'is behind a pooler that has no connection to give right now'),
+    rule('STORE_UNAVAILABLE', 'elsewhere', 'is behind a pooler that has no connection available'),
   ],
 ]
-/** What else they say may come in the middle of a statement. */
+/** Any other pooler error may have interrupted a statement. */
 const POOLER_CUT = rule('STORE_UNAVAILABLE', 'cut', 'is behind a pooler that lost the connection')
 
 const CRASHES: ReadonlySet<string> = new Set(['57P02', '57P03'])
-/** A statement is not known by its name, or the name has been taken by somebody else's. */
+/** Codes for a prepared statement name that is unknown or already used by another client. */
 const NAME_LOST: ReadonlySet<string> = new Set(['26000', '42P05'])
-/** Codes with which a server may also PANIC or end the connection in the middle of a commit. */
+/** Error classes with which the server may also PANIC or close the connection during a commit. */
 const MAY_END = /^(?:53|58|XX)/
-/** These quote what was sent: it may be a payload. */
+/** Messages of this class quote the input, which may be a payload. */
 const QUOTES_VALUES = /^22/
 
-/** What is read of a driver's error; told apart by shape, since a caller's pool may come from another copy of the driver. */
+/**
+ * The fields used from a driver error. It is detected by shape, because the application's pool may come from another
+ * copy of pg.
+ */
 interface ServerError extends Error {
   readonly code: string
   readonly severity: string
   readonly routine?: string
-  /** The index that refused a row. */
+  /** The violated constraint or unique index. */
   readonly constraint?: string
 }
 
-/** Node's codes, such as EPIPE, can look like an SQLSTATE; a severity has only what the server said. */
+/** Node codes such as EPIPE look like a SQLSTATE, but only server errors have a `severity`. */
 function isServerError(error: unknown): error is ServerError {
   if (!(error instanceof Error) || !('code' in error) || !('severity' in error)) return false
   return typeof error.code === 'string' && /^[0-9A-Z]{5}$/.test(error.code)
@@ -134,32 +154,35 @@ function isServerError(error: unknown): error is ServerError {
 
 const known = (error: unknown): Error => (error instanceof Error ? error : new Error(String(error)))
 
-/** SQLSTATE of an error of the server, also of one that was made into a HoldfastError. */
+/** Returns the SQLSTATE of a server error, even if it was converted to a HoldfastError. */
 export function sqlStateOf(error: unknown): string | undefined {
   if (isServerError(error)) return error.code
   if (!isHoldfastError(error)) return undefined
   return typeof error.details.sqlState === 'string' ? error.details.sqlState : undefined
 }
 
-/** The driver's error carries rows, parameters and the connection; none of them must reach a log. */
+/**
+ * Copies only the name and message. The driver's error references rows, parameters and the connection, which must not
+ * be logged.
+ */
 function bare(error: Error): Error {
   const cause = new Error(saidBy(error))
   cause.name = error.name
   return cause
 }
 
-/** Node gives no message when several addresses of one name failed, only a code. */
+/** Returns a message that is safe to log. When all addresses of a host fail, Node's error has only a code. */
 function saidBy(error: Error): string {
   const code = 'code' in error ? String(error.code) : ''
-  if (isServerError(error) && QUOTES_VALUES.test(code)) return `${error.routine ?? 'a value was refused'}`
+  if (isServerError(error) && QUOTES_VALUES.test(code)) return `${error.routine ?? 'a value was rejected'}`
   return error.message || code || error.name
 }
 
-/** PostgreSQL always names the routine of its own that failed; a pooler has none to name. */
+/** PostgreSQL's errors always name the failing routine. A pooler's errors do not. */
 const isOfPooler = ({ code, routine }: ServerError): boolean => code === POOLER_CODE && routine === undefined
 
 function ruleOf(error: ServerError): StateRule {
-  // A plan that was kept from before a migration; a new connection makes a new one.
+  // The cached plan predates a migration. A new connection plans the statement again.
   if (error.code === '0A000' && error.routine === 'RevalidateCachedQuery') return STALE_PLAN
   // @guard postgres-detects-partition-conflict
   if (error.constraint === STARTED) return HEAD_TAKEN
@@ -196,10 +219,10 @@ function fromServer(error: ServerError, server: string, stage: Stage): Verdict {
   }
 }
 
-/** What the driver says without having sent anything. */
+/** Driver errors that are raised before anything is sent. */
 const NOT_SENT = /not queryable|Cannot use a pool after|timeout exceeded when trying to connect/
 
-/** Whatever a try to connect, a statement or a COMMIT rejects with. */
+/** Classifies any error from a connection attempt, a statement or a COMMIT. */
 export function verdictOf(thrown: unknown, server: string, stage: Stage): Verdict {
   const plain = { isDiscarded: true, isConflict: false, isUnnamedOnly: false, isCrash: false }
   if (isHoldfastError(thrown)) return { ...plain, error: thrown }
@@ -212,18 +235,18 @@ export function verdictOf(thrown: unknown, server: string, stage: Stage): Verdic
 }
 
 function connectionLost(server: string, error: Error, outcome: FailedCallOutcome): HoldfastError {
-  const what = outcome === 'unknown' ? 'was lost while a statement was under way' : 'was lost before anything was done'
+  const what = outcome === 'unknown' ? 'was lost while a statement was in flight' : 'was lost before anything was committed'
   return new HoldfastError('STORE_UNAVAILABLE', `PostgreSQL at ${server}: the connection ${what} (${saidBy(error)})`, {
     details: { outcome, server },
     cause: bare(error),
   })
 }
 
-/** Whatever was to be sent was not sent, so it may be repeated. */
+/** Builds the error for a failed connection attempt. Nothing was sent, so the operation was not applied. */
 function cannotConnect(server: string, error: Error): HoldfastError {
   if (error.message.includes('after calling end on the pool')) return closed(server)
   if (/client password must be|server requires a password/i.test(error.message))
-    return new HoldfastError('STORE_DENIED', `PostgreSQL at ${server} wants a password; give it in the URL`, {
+    return new HoldfastError('STORE_DENIED', `PostgreSQL at ${server} requires a password; add it to the URL`, {
       details: { outcome: 'refused', server },
     })
   const { code, advice } = tlsProblem(error)
@@ -234,22 +257,22 @@ function cannotConnect(server: string, error: Error): HoldfastError {
 }
 
 const CERTIFICATE_ADVICE: Readonly<Record<CertificateProblem, string>> = {
-  name: '; its certificate is for another name: use that one as host, or sslmode=verify-ca',
-  date: '; its certificate is out of date: renew it, or check the clock of this machine',
+  name: '; its certificate is for another host name: connect to that host, or set sslmode=verify-ca',
+  date: '; its certificate is expired or not yet valid: renew it, or check the system clock',
   authority:
-    '; who signed its certificate is not known here: name a file with the certificate of that authority by sslrootcert=FILE',
+    '; its certificate is signed by an unknown authority: pass the CA certificate with sslrootcert=FILE',
 }
 
-/** A certificate that is not believed stays so; everything else may pass. */
+/** Certificate errors and missing TLS support are permanent. Other connection errors may be transient. */
 function tlsProblem(error: Error): { readonly code: ErrorCode; readonly advice: string } {
   const problem = certificateProblem(error)
   if (problem !== null) return { code: 'STORE_DENIED', advice: CERTIFICATE_ADVICE[problem] }
   if (error.message.includes('does not support SSL'))
-    return { code: 'STORE_DENIED', advice: '; it has no TLS: set sslmode=disable, or ssl = on at the server' }
+    return { code: 'STORE_DENIED', advice: '; it does not support TLS: set sslmode=disable, or set ssl = on in the server configuration' }
   return { code: 'STORE_UNAVAILABLE', advice: '' }
 }
 
-/** Of a statement that was not answered; whether it may have been done follows from where it was. */
+/** The error for a statement that got no reply. The stage determines whether it may have been applied. */
 export function timedOut(server: string, timeoutMs: number, stage: Stage): HoldfastError {
   const isOpen = stage === 'statement' || stage === 'commit'
   const message = `PostgreSQL at ${server} did not answer within ${Math.round(timeoutMs)} ms; the connection was dropped`
@@ -260,17 +283,17 @@ export function timedOut(server: string, timeoutMs: number, stage: Stage): Holdf
 }
 
 export function noConnection(server: string, waitMs: number): HoldfastError {
-  const message = `PostgreSQL at ${server}: no connection was free, or could be made, within ${Math.round(waitMs)} ms`
+  const message = `PostgreSQL at ${server}: could not get a connection within ${Math.round(waitMs)} ms`
   return new HoldfastError('STORE_UNAVAILABLE', message, { details: { outcome: 'notDone', server } })
 }
 
-/** A standby answers reads alone; a store needs the primary. */
+/** The error for a connection to a standby, which is read-only. */
 export function isStandby(server: string): HoldfastError {
-  const message = `PostgreSQL at ${server} is a standby, not a primary; the connection was dropped to look for the primary again`
+  const message = `PostgreSQL at ${server} is a standby, not a primary; the connection was dropped so that the next attempt can find the primary`
   return new HoldfastError('STORE_UNAVAILABLE', message, { details: { outcome: 'notDone', server } })
 }
 
-/** COMMIT answered that it rolled back, as it does for a transaction in which something had failed. */
+/** The error for a COMMIT that returned ROLLBACK, which happens if a statement in the transaction had failed. */
 export function rolledBack(server: string): HoldfastError {
   const message = `PostgreSQL at ${server} rolled the transaction back instead of committing it`
   return new HoldfastError('INTERNAL', message, { details: { outcome: 'notDone', server } })
@@ -282,12 +305,12 @@ export function closed(server: string): HoldfastError {
   })
 }
 
-/** The server is reachable but can never serve as it is. */
+/** The error for a server that is reachable but does not meet Holdfast's requirements. */
 export function unsupported(code: string, message: string, server: string): HoldfastError {
   return new HoldfastError('UNSUPPORTED', message, { details: { outcome: 'refused', code, server } })
 }
 
-/** True when waiting cannot help: the credentials, the version or the settings are wrong. */
+/** Whether retrying cannot help, because the credentials, version or settings are wrong. */
 export function isFinal(error: unknown): error is HoldfastError {
   return isHoldfastError(error) && !error.retryable
 }
@@ -300,7 +323,7 @@ export function optionsRejected(error: unknown, server: string): HoldfastError |
   return new HoldfastError('INVALID_URL', message, { details: { outcome: 'refused', server, sqlState: error.code } })
 }
 
-/** A pooler, or a server too old for them, refuses settings in the first packet: 08P01, 0A000, 42704, 22023. */
+/** Whether a pooler, or a server that is too old, rejected the settings in the startup packet. */
 export function isStartupRefused(error: unknown): boolean {
   if (!isServerError(error)) return false
   if (error.code === '08P01') return /startup parameter/i.test(error.message)

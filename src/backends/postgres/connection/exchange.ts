@@ -1,4 +1,4 @@
-/** One statement on one borrowed connection, with a deadline of its own, and the verdict on what came of it. */
+/** Sends one statement on a borrowed connection, applies a timeout and classifies any error. */
 import { createHash } from 'node:crypto'
 import type { PoolClient, QueryArrayConfig, QueryConfig, QueryResult } from 'pg'
 import type { Timers } from '../../../core/clock.ts'
@@ -6,22 +6,25 @@ import type { Deadlines } from '../../../core/time/deadlines.ts'
 import { COLUMN_TYPES } from './decode.ts'
 import { type Stage, timedOut, type Verdict, verdictOf } from './errors.ts'
 
-/** A statement of the store, which is sent again and again. */
+/** A statement to send. It is prepared on the server unless `isOnce` is set. */
 export interface Prepared {
   readonly name: string
   readonly text: string
   /**
-   * Claims jobs: it is sent only when all who must know have dealt with a change of the server, so that what is held is renewed before
-   * more is taken.
+   * Whether the statement claims jobs. After a failover or restart, it waits for the change listeners, so that existing
+   * leases are renewed before more jobs are claimed.
    */
   readonly isClaiming?: boolean
-  /** Writes, so that what fails after it in the same operation leaves something done. */
+  /** Whether the statement writes. If a later statement of the operation fails, the operation is partly applied. */
   readonly isWriting?: boolean
-  /** Sent once, so it is not prepared; without values it may be several statements, whose rows are not given. */
+  /**
+   * Whether the statement is sent without being prepared. If it has no parameters, the text may contain several
+   * statements, and no rows are returned for them.
+   */
   readonly isOnce?: boolean
 }
 
-/** Why something failed and what is to be done, on its way from where it failed to where that is decided. */
+/** Carries a classified error up to the code that decides whether to retry or discard the connection. */
 export class Failed extends Error {
   readonly verdict: Verdict
 
@@ -39,10 +42,12 @@ export interface ExchangeOptions {
 }
 
 const names = new Map<string, string>()
-/** More statements than a store has; what an application makes of its own must not fill the memory. */
+/**
+ * Bounds the cache of names in case an application generates many different texts. A store has far fewer statements.
+ */
 const NAMES_MAX = 1000
 
-/** The same text has the same name everywhere, and another text another one, whatever release it comes from. */
+/** Derives the name from the text, so that different releases never use one name for different statements. */
 export function preparedName({ text }: Prepared): string {
   let name = names.get(text)
   if (name === undefined) {
@@ -59,7 +64,7 @@ export class Exchange {
     this.options = options
   }
 
-  /** Rejects with Failed. */
+  /** Rejects with StatementFailure. */
   send(client: PoolClient, query: QueryConfig | QueryArrayConfig, stage: Stage): Promise<QueryResult> {
     const { server, answerMs, deadlines, timers } = this.options
     return new Promise((resolve, reject) => {
@@ -71,7 +76,8 @@ export class Exchange {
       const expire = (): void => {
         if (!isSettled) fail(timedOut(server, answerMs, stage))
       }
-      // A process that was held up finds the timer due before it reads the answer that came in time: read first.
+      // After an event loop stall, the timer fires before a reply that arrived in time is read. Deferring lets I/O run
+      // first.
       const deadline = deadlines.add(answerMs, () => timers.defer(expire))
       const done = (error: Error, result: QueryResult): void => {
         deadlines.delete(deadline)
@@ -80,12 +86,12 @@ export class Exchange {
         if (error) fail(error)
         else resolve(result)
       }
-      // Given a callback it returns nothing.
+      // With a callback, `query` does not return a promise.
       void client.query({ ...query, types: COLUMN_TYPES }, done)
     })
   }
 
-  /** Text of our own, without values. */
+  /** Sends fixed SQL without parameters. */
   command(client: PoolClient, text: string, stage: Stage): Promise<QueryResult> {
     return this.send(client, { text }, stage)
   }

@@ -1,13 +1,16 @@
 /**
- * Parameters that hosts and other clients write into the URLs of PostgreSQL, in our own terms: a URL is handed out for Prisma, psql or a
- * framework, and the same text is to open a store. What concerns only those clients is left out.
+ * Translates the URL parameters that hosting providers and other clients use. A URL written for Prisma, psql or a
+ * framework should open a store unchanged. Parameters that apply only to those clients are ignored.
  */
 import { refuseUrl } from '../../shared/url-parts.ts'
 import type { Endpoint } from './location.ts'
 
-/** They speak of connections that other clients make, or of what ours do anyway: calls have deadlines, text is UTF-8. */
+/**
+ * Ignored parameters. They configure other clients, or behaviour that is fixed here: calls have timeouts and text is
+ * UTF-8.
+ */
 const OF_OTHERS: ReadonlySet<string> = new Set([
-  // Ours binds no channel, and neither does the driver of most applications: what `require` adds is libpq's.
+  // Holdfast does not use channel binding, nor does the driver in most applications. `require` is meant for libpq.
   'channel_binding',
   'client_encoding',
   'connect_timeout',
@@ -29,7 +32,7 @@ const OF_OTHERS: ReadonlySet<string> = new Set([
   'workaround',
 ])
 
-/** As the drivers of Node read `ssl`. */
+/** Maps `ssl`, as Node drivers interpret it, to `sslmode`. */
 const SSL: Readonly<Record<string, string>> = {
   true: 'verify-full',
   1: 'verify-full',
@@ -38,7 +41,7 @@ const SSL: Readonly<Record<string, string>> = {
   'no-verify': 'no-verify',
 }
 
-/** Words in `options` by which the proxies of Neon and Supabase route a connection. */
+/** Entries in `options` that the proxies of Neon and Supabase use to route a connection. */
 const ROUTING = /(?:^|\s)(?:endpoint|project|reference)=[\w-]+(?=\s|$)/g
 
 /** The part of `options` that also applies to another host of the same database. */
@@ -51,13 +54,15 @@ const SUPAVISOR_TRANSACTION_PORT = 6543
 
 export type PoolerMode = 'transaction' | 'session'
 
-/** The pooler that an address names. Supavisor says nothing of the settings that it passes over. */
+/** Infers the pooler mode from the address. Supavisor ignores startup settings without reporting it. */
 export function poolerAt({ host, port }: Endpoint): PoolerMode | undefined {
   if (!SUPAVISOR.test(host)) return undefined
   return port === SUPAVISOR_TRANSACTION_PORT ? 'transaction' : 'session'
 }
 
-/** A parameter as ours, by name and value; null: nothing that concerns us; undefined: not one of these. */
+/**
+ * Translates a parameter to Holdfast's name and value. Returns null if it is ignored, and undefined if it is unknown.
+ */
 export function ofHost(name: string, value: string): readonly [string, string] | null | undefined {
   if (OF_OTHERS.has(name)) return null
   switch (name) {

@@ -1,19 +1,22 @@
 /**
- * Where a PostgreSQL store is and how it is used, as a URL or a caller's own pool tells it, in the form that connections are made
- * from. The text that messages name a server by is made here, and never holds a secret.
+ * The address and settings of a PostgreSQL store, parsed from a URL or taken from the application's pool. This module
+ * also formats the server's name for messages, which never includes a secret.
  */
 import type { Pool } from 'pg'
 
 export interface Endpoint {
-  /** A name, an address, or the folder of a Unix socket. */
+  /** A host name, an IP address, or the directory of a Unix socket. */
   readonly host: string
   readonly port: number
 }
 
-/** As libpq has it: `require` encrypts and believes any certificate, `verify-ca` checks who signed it, `verify-full` also for whom. */
+/**
+ * As in libpq: `require` encrypts but accepts any certificate, `verify-ca` also checks the issuer, and `verify-full`
+ * also checks the host name.
+ */
 export type SslMode = 'disable' | 'require' | 'verify-ca' | 'verify-full'
 
-/** TLS, with the paths of files that are read when the store is opened. */
+/** TLS settings. The files are read when the store is opened. */
 export interface Tls {
   readonly mode: SslMode
   readonly rootFile: string | undefined
@@ -21,51 +24,51 @@ export interface Tls {
   readonly keyFile: string | undefined
 }
 
-/** What a connection is made from. */
+/** The settings needed to open a connection. */
 export interface Target {
-  /** At least one; the first that is a primary is used. */
+  /** One or more servers. The first primary is used. */
   readonly endpoints: readonly Endpoint[]
   readonly database: string | undefined
   readonly user: string | undefined
-  /** A function is asked for each connection. */
+  /** If this is a function, it is called for each new connection. */
   readonly password: string | (() => Promise<string>) | undefined
   readonly tls: Tls
   readonly applicationName: string
   /** The libpq `options` startup parameter, such as `-c search_path=app`. It is sent on every connection. */
   readonly options?: string
-  /** Behind a pooler that keeps one connection for each client and passes over the settings in its first packet: they are sent after it. */
+  /** Whether a session pooler is in use. It ignores startup settings, so they are sent with SET after connecting. */
   readonly isSessionPooled?: boolean
 }
 
-/** How the store is used, whatever it is reached by. */
+/** Settings that apply to both URLs and pools. */
 export interface StoreSettings {
-  /** The schema of the tables. */
+  /** The schema that contains the tables. */
   readonly schema: string
-  /** Where the tables may be already: then they stay there. */
+  /** A schema where an earlier release may have created the tables. If they exist there, it is used instead. */
   readonly earlierSchema?: string
-  /** Whether opening may create or change tables. */
+  /** Whether opening the store may run migrations. */
   readonly isMigrating: boolean
-  /** Whether this process tells others of new jobs. */
+  /** Whether this process notifies other processes of new jobs. */
   readonly isNotifying: boolean
 }
 
 export interface UrlLocation extends StoreSettings {
   readonly kind: 'url'
   readonly target: Target
-  /** Behind a pooler that gives each transaction another connection; else it is found out. */
+  /** Whether a transaction pooler is configured. If false, one may still be detected later. */
   readonly isPooled: boolean
-  /** Connections for everything but LISTEN. */
+  /** The pool size, not counting the LISTEN connection. */
   readonly connections: number
-  /** Where the one connection for LISTEN goes: null for nowhere, undefined for the same server. */
+  /** The target of the LISTEN connection. null disables it, and undefined uses the same server. */
   readonly listen: Target | null | undefined
 }
 
 export interface PoolLocation extends StoreSettings {
   readonly kind: 'pool'
-  /** The caller's: used, and never ended. */
+  /** The application's pool. Holdfast never ends it. */
   readonly pool: Pool
   readonly isPooled: boolean
-  /** Null for nowhere, undefined for where the pool connects to. */
+  /** The target of the LISTEN connection. null disables it, and undefined uses the pool's server. */
   readonly listen: Target | null | undefined
 }
 
@@ -74,14 +77,17 @@ export type PostgresLocation = UrlLocation | PoolLocation
 export const DEFAULT_SCHEMA = 'holdfast'
 export const DEFAULT_PORT = 5432
 
-/** PostgreSQL cuts longer names without a word. */
+/** PostgreSQL silently truncates names longer than 63 bytes. */
 const SCHEMA = /^[A-Za-z_][A-Za-z0-9_-]{0,62}$/
 
-/** What is wrong with the name of a schema, or null. It is quoted wherever it is used; the strictness is for people. */
+/**
+ * Returns why a schema name is invalid, or null. The name is always quoted in SQL, so the rules exist only to avoid
+ * confusing names.
+ */
 export function schemaProblem(schema: unknown): string | null {
   if (typeof schema !== 'string' || !SCHEMA.test(schema))
-    return "expected 1 to 63 letters, digits, '_' or '-', the first one a letter or '_'"
-  return /^pg_|^information_schema$/i.test(schema) ? `'${schema}' belongs to PostgreSQL` : null
+    return "expected 1 to 63 letters, digits, '_' or '-', starting with a letter or '_'"
+  return /^pg_|^information_schema$/i.test(schema) ? `'${schema}' is reserved by PostgreSQL` : null
 }
 
 export const isSocket = ({ host }: Endpoint): boolean => host.startsWith('/')
@@ -93,7 +99,7 @@ export function addressOf(endpoint: Endpoint): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`
 }
 
-/** As messages name the server. */
+/** Formats the server's name for messages. */
 export function serverOf({ endpoints, database }: Target): string {
   return `${endpoints.map(addressOf).join(', ')}${database === undefined ? '' : `, database ${database}`}`
 }

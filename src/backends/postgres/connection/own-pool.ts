@@ -1,6 +1,7 @@
 /**
- * The pool of a store that was opened by its URL: a few connections, each to the first of the given servers that is a primary, with
- * settings that hold whatever the role or the database says. A pooler refuses such settings; from then on there are none.
+ * The connection pool of a store opened by URL. It connects to the first listed server that is a primary, and sends
+ * startup settings that override the defaults of the role and database. If a pooler rejects the settings, later
+ * connections omit them.
  */
 import { Client, type ClientConfig, Pool, type PoolClient } from 'pg'
 import type { Timers } from '../../../core/clock.ts'
@@ -12,13 +13,15 @@ import type { DriverTls } from './tls.ts'
 import type { Limits, Wiring } from './wiring.ts'
 
 const KEEP_ALIVE_MS = 10_000
-/** How long a connection may take to say goodbye; one whose other side is gone would keep the process alive. */
+/** How long a connection may take to close gracefully. A socket whose peer is gone would keep the process alive. */
 const GOODBYE_MS = 500
 
 /**
- * To plan the hot statements costs 1 to 3 ms, more than to run them, so a plan is kept (see `plan-age.ts` for how long).
- * Just-in-time compilation costs more than any of the statements, to read a whole table is right only while that is small, and what has an
- * index in its order is not to be sorted, however few rows the planner expects.
+ * Planner settings.
+ * - Planning a hot statement takes 1 to 3 ms, longer than running it, so plans are cached (see `plan-age.ts`).
+ * - JIT compilation takes longer than any of the statements.
+ * - A sequential scan is a good plan only while the table is small.
+ * - An index that provides the order must be used, however few rows the planner expects.
  */
 const PLAN_CACHE_MODE = 'force_generic_plan'
 const PLANNING = { plan_cache_mode: PLAN_CACHE_MODE, jit: 'off', enable_seqscan: 'off', enable_sort: 'off' }
@@ -28,11 +31,11 @@ export interface OwnPoolOptions {
   readonly target: Target
   readonly tls: DriverTls
   readonly connections: number
-  /** Known to be behind a pooler. */
+  /** Whether to omit session settings, because a transaction pooler is configured. */
   readonly isPlain: boolean
 }
 
-/** What a connection is made with. */
+/** Builds the driver's configuration for one connection. */
 export function clientConfig(target: Target, endpoint: Endpoint, tls: DriverTls): ClientConfig {
   const { user, password, database, applicationName, options } = target
   return {
@@ -41,7 +44,7 @@ export function clientConfig(target: Target, endpoint: Endpoint, tls: DriverTls)
     ...(user === undefined ? {} : { user }),
     ...(password === undefined ? {} : { password }),
     ...(database === undefined ? {} : { database }),
-    // A copy: the driver changes what it is given.
+    // The driver mutates this object, so it gets a copy.
     ssl: typeof tls === 'object' ? { ...tls } : tls,
     application_name: applicationName,
     ...(options === undefined ? {} : { options }),
@@ -56,19 +59,19 @@ const timeouts = ({ statementMs, lockMs, idleMs }: Limits) => ({
   idle_in_transaction_session_timeout: idleMs,
 })
 
-/** Settings in the first packet of a connection of its own. They follow the URL's `options`, so they win a conflict. */
+/** Builds the settings for the startup packet. They follow the URL's `options`, so they take precedence. */
 export function sessionSettings(limits: Limits, urlOptions?: string): ClientConfig {
   const options = Object.entries(OPTIONS).map(([name, value]) => `-c ${name}=${value.replace(' ', '\\ ')}`)
   return { ...timeouts(limits), options: [...(urlOptions === undefined ? [] : [urlOptions]), ...options].join(' ') }
 }
 
-/** The same as a command. */
+/** The same settings as SET commands, for session poolers. */
 const settingCommand = (limits: Limits): string =>
   Object.entries({ ...timeouts(limits), ...OPTIONS })
     .map(([name, value]) => `SET ${name} = '${value}'`)
     .join('; ')
 
-/** Whether a connection has the settings that it was made with. */
+/** Whether Holdfast's planner settings took effect on a connection. */
 export const hasOurPlans = (planCacheMode: string): boolean => planCacheMode === PLAN_CACHE_MODE
 
 export class OwnPool implements ClientSource {
@@ -79,10 +82,10 @@ export class OwnPool implements ClientSource {
   private readonly borrowing: Borrowing
   private readonly timers: Timers
   private readonly clients = new Set<PoolClient>()
-  /** Those that were sent their settings after the first packet. */
+  /** Connections that have already received the SET commands. */
   private readonly set = new WeakSet<PoolClient>()
   private isPlain: boolean
-  /** Of the endpoints, the one that is connected to. */
+  /** The index of the current endpoint. */
   private at = 0
 
   constructor(options: OwnPoolOptions, wiring: Wiring, deadlines: Deadlines) {
@@ -117,7 +120,6 @@ export class OwnPool implements ClientSource {
     return !this.isPlain
   }
 
-  /** Of a connection that nobody has borrowed. */
   onIdleError(listener: (error: Error) => void): void {
     this.pool.on('error', listener)
   }
@@ -173,7 +175,7 @@ export class OwnPool implements ClientSource {
     )
   }
 
-  /** Another borrower may have moved on already. */
+  /** Advances to the next endpoint, unless a concurrent caller already has. */
   private moveFrom(at: number): void {
     if (at === this.at) this.at = (at + 1) % this.options.target.endpoints.length
   }

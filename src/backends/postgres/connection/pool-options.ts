@@ -1,15 +1,20 @@
-/** How a store on a caller's own pool is used: what a URL says in its parameters. Free of the driver's types, since it is public. */
+/**
+ * Options for a store on the application's pool. The type is public, so this file does not import the driver's types.
+ */
 
-/** What a URL says in its parameters, beside a pool. */
+/** Options for connecting with a `pg` pool. They correspond to the URL parameters of the same names. */
 export interface PoolOptions {
-  /** The schema of the tables. Default `holdfast`. */
+  /** The schema that contains Holdfast's tables. Default `holdfast`. */
   readonly schema?: string
-  /** The pool goes to a pooler that gives each transaction another connection. */
+  /** Set this if the pool connects through a transaction pooler, such as PgBouncer in transaction mode. */
   readonly pooler?: 'transaction'
-  /** A URL for the one connection that hears of new jobs; false for none. Default: a connection of its own to where the pool goes. */
+  /**
+   * A URL for the LISTEN connection that receives notifications of new jobs, or `false` to rely on polling. By default,
+   * Holdfast opens one extra connection with the pool's settings.
+   */
   readonly listen?: string | false
-  /** False: others are not told of new jobs. */
+  /** Set to `false` to stop notifying other processes of new jobs. Default `true`. */
   readonly notify?: boolean
-  /** False: tables are neither made nor changed. */
+  /** Set to `false` to prevent Holdfast from creating or changing tables. Default `true`. */
   readonly migrate?: boolean
 }

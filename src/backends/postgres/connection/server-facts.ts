@@ -1,4 +1,6 @@
-/** What a server tells about itself: read on each connection before anything else is sent on it, with no right but to connect. */
+/**
+ * Reads a server's version, identity and settings. This is the first query on each connection and needs no privileges.
+ */
 import type { Capabilities } from '../../capabilities.ts'
 import { unsupported } from './errors.ts'
 
@@ -10,14 +12,14 @@ export interface ServerFacts {
   readonly isFullPageWrites: boolean
   readonly hasSynchronousStandbys: boolean
   readonly defaultIsolation: string
-  /** `plan_cache_mode`, which connections of ours set. */
+  /** `plan_cache_mode`, which shows whether Holdfast's session settings took effect. */
   readonly planCacheMode: string
 }
 
 export interface ServerReport {
   readonly versionNumber: number
   readonly isStandby: boolean
-  /** Another text: another server, another start, or another history of writes than before. */
+  /** Changes after a failover, a restart or a timeline switch. */
   readonly identity: string
   readonly facts: ServerFacts
 }
@@ -37,8 +39,8 @@ const SETTINGS = `current_setting('server_version') AS version,
   extract(epoch FROM pg_postmaster_start_time())::text AS started_at`
 
 /**
- * A crash of one process restarts all others but not the postmaster, and may lose commits that were not flushed; from 15 on it
- * resets the statistics, which tells it apart.
+ * When one server process crashes, all except the postmaster restart, and unflushed commits may be lost. The start time
+ * does not change, but PostgreSQL 15 and later reset their statistics, which reveals the crash.
  */
 export const REPORT = `SELECT ${SETTINGS},
   (SELECT system_identifier::text FROM pg_catalog.pg_control_system()) AS system_id,
@@ -46,10 +48,10 @@ export const REPORT = `SELECT ${SETTINGS},
   CASE WHEN current_setting('server_version_num')::int4 >= 150000
     THEN (SELECT stats_reset::text FROM pg_catalog.pg_stat_bgwriter) END AS statistics_since`
 
-/** Of a service that hides its files; a failover there is seen by the start of the other server. */
+/** The fallback for managed services that restrict these functions. A failover still changes the start time. */
 export const SHORT_REPORT = `SELECT ${SETTINGS}, '' AS system_id, '' AS timeline, '' AS statistics_since`
 
-/** The two columns that are no text are decoded by the driver as `decode.ts` says. */
+/** Parses a row of `REPORT` or `SHORT_REPORT`. Non-text columns are already decoded by `decode.ts`. */
 export function readReport(row: unknown): ServerReport {
   const fields = (typeof row === 'object' && row !== null ? row : {}) as Readonly<Record<string, unknown>>
   const text = (name: string): string => String(fields[name] ?? '')
@@ -70,7 +72,9 @@ export function readReport(row: unknown): ServerReport {
   }
 }
 
-/** UNSUPPORTED is the code, since the server lacks what the store needs and neither retrying nor other arguments can help. */
+/**
+ * Throws UNSUPPORTED if the server is too old or has the wrong encoding. Neither a retry nor other arguments can help.
+ */
 export function checkServer({ versionNumber, facts }: ServerReport, server: string): void {
   if (!(versionNumber >= OLDEST_VERSION)) {
     const message = `PostgreSQL at ${server} has version ${facts.version || 'unknown'}; Holdfast needs 13 or later`
@@ -82,14 +86,14 @@ export function checkServer({ versionNumber, facts }: ServerReport, server: stri
   }
 }
 
-/** Settings of synchronous_commit that wait for a standby to have written the commit down. */
+/** Values of `synchronous_commit` that wait for a standby to flush the commit. */
 const REPLICATING: ReadonlySet<string> = new Set(['on', 'remote_apply'])
 
-/** What an acknowledged commit survives on this server. */
+/** Returns the durability level of an acknowledged commit on this server. */
 export function durabilityOf(facts: ServerFacts): Capabilities['durability'] {
   if (facts.synchronousCommit === 'off') return 'everysec'
   if (!facts.isFsync) return 'process'
   if (facts.hasSynchronousStandbys && REPLICATING.has(facts.synchronousCommit)) return 'replicated'
-  // Without whole pages in the log a power cut may tear one; what was flushed is there, but perhaps not readable.
+  // Without full-page writes, a power failure can tear a page and make flushed data unreadable.
   return facts.isFullPageWrites ? 'power' : 'always'
 }

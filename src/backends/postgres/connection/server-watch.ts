@@ -1,6 +1,7 @@
 /**
- * Knows which server the connections lead to. A connection that is new is asked before anything else is sent on it; behind a pooler an
- * old one too, now and then. Another server than before, or the same one after a crash, is a change: the listeners are told at once.
+ * Detects failovers and crashes. Each new connection is asked for the server's identity before it is used. Behind a
+ * pooler, existing connections are rechecked periodically. If the identity changes or the server crashed, the change
+ * listeners are notified immediately.
  */
 import type { PoolClient, QueryResult } from 'pg'
 import type { Clock } from '../../../core/clock.ts'
@@ -10,9 +11,9 @@ import { type Exchange, Failed } from './exchange.ts'
 import { checkServer, REPORT, readReport, type ServerFacts, type ServerReport, SHORT_REPORT } from './server-facts.ts'
 import type { SettingsCheck } from './settings-check.ts'
 
-/** A pooler may lead an old connection to another server without a word. */
+/** The recheck interval behind a pooler, which can silently route an existing connection to another server. */
 const POOLED_REPORT_MS = 1000
-/** What a service answers that hides its files. */
+/** SQLSTATEs with which managed services reject the full report. */
 const NO_FULL_REPORT: ReadonlySet<unknown> = new Set(['0A000', '42501', '42883', '42P01', '55000'])
 
 const NOTHING_KNOWN: ServerFacts = {
@@ -51,29 +52,31 @@ export class ServerWatch {
     return this.report?.facts ?? NOTHING_KNOWN
   }
 
-  /** How many changes there were. */
+  /** The number of failovers and restarts detected. */
   get changeCount(): number {
     return this.seen
   }
 
-  /** The server said that it crashed: commits that it had not flushed may be gone, though it is still the same. */
+  /** Records that the server reported a crash. Its identity may be unchanged, but unflushed commits may be lost. */
   suspectCrash(): void {
     this.isCrashSuspected = true
   }
 
-  /** Whether something may be sent on it at once. */
+  /** Whether the connection can be used without checking the server's identity first. */
   isKnown(client: PoolClient, isPooled: boolean): boolean {
     if (this.report === undefined || this.isCrashSuspected || this.reports.get(client) !== this.report) return false
     return !isPooled || this.options.clock.monotonic() - this.reportedAt < POOLED_REPORT_MS
   }
 
-  /** It led to the server before this one, and may still do so. */
+  /** Whether the connection was opened before the last change, and may still lead to the previous server. */
   isOutdated(client: PoolClient): boolean {
     const report = this.reports.get(client)
     return report !== undefined && report !== this.report
   }
 
-  /** Asks who is there. Rejects with Failed, or UNSUPPORTED for a server that cannot serve. */
+  /**
+   * Identifies the connection's server. Rejects with StatementFailure, or with UNSUPPORTED for an unsupported server.
+   */
   async meet(client: PoolClient): Promise<'primary' | 'standby'> {
     const report = readReport((await this.ask(client)).rows[0])
     checkServer(report, this.options.server)

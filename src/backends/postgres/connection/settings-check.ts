@@ -1,4 +1,7 @@
-/** Warns of settings of a server that may lose jobs or slow the store down: each once, and again after it was good. */
+/**
+ * Warns about server settings that can lose jobs or slow the store. A warning repeats only if its problem was fixed and
+ * returns.
+ */
 import type { Warn } from '../../../core/telemetry.ts'
 import type { ServerFacts } from './server-facts.ts'
 
@@ -17,7 +20,7 @@ export class SettingsCheck {
     this.warn = warn
   }
 
-  /** Of the server as it is now; tells only what is new. */
+  /** Warns about problems that the previous check did not find. */
   check(facts: ServerFacts): void {
     const problems = problemsOf(facts)
     const before = this.known
@@ -32,20 +35,20 @@ function problemsOf(facts: ServerFacts): readonly Problem[] {
   const problems: Problem[] = []
   if (!facts.isFsync) {
     const message =
-      "does not flush to its disk: a crash of the machine may destroy the whole database; set 'fsync = on'"
+      "does not flush writes to disk: a machine crash may corrupt the whole database; set 'fsync = on'"
     problems.push({ code: 'NO_FSYNC', message })
   }
   if (facts.synchronousCommit === 'off') {
     const message =
-      "answers before it has flushed: a crash of the server loses the jobs of its last second; set 'synchronous_commit = on' for this role or database"
+      "acknowledges commits before flushing them: a server crash can lose the last second of jobs; set 'synchronous_commit = on' for this role or database"
     problems.push({ code: 'ASYNCHRONOUS_COMMIT', message })
   }
   if (facts.isFsync && !facts.isFullPageWrites) {
-    const message = "may be left with torn pages by a power cut; set 'full_page_writes = on'"
+    const message = "may be left with torn pages after a power failure; set 'full_page_writes = on'"
     problems.push({ code: 'NO_FULL_PAGE_WRITES', message })
   }
   if (facts.defaultIsolation !== 'read committed') {
-    const message = `runs single statements at isolation '${facts.defaultIsolation}', where they fail and are repeated under load; set 'default_transaction_isolation = read committed' for this role`
+    const message = `runs single statements at isolation '${facts.defaultIsolation}', which causes conflicts and retries under load; set 'default_transaction_isolation = read committed' for this role`
     problems.push({ code: 'ISOLATION', message })
   }
   return problems

@@ -1,4 +1,4 @@
-/** What the stores of this process have in common that were given the same pool: it is made for the first of them and left by the last. */
+/** Reference-counted resources, shared by all stores in this process that use the same pool. */
 import type { Pool } from 'pg'
 
 interface Entry<T> {
@@ -8,7 +8,7 @@ interface Entry<T> {
 
 export interface Share<T> {
   readonly value: T
-  /** True for the last one: whatever was shared is its to end. */
+  /** Returns true for the last user, which must then close the resource. */
   leave(): boolean
 }
 

@@ -1,10 +1,10 @@
-/** Reads the files that a URL names for TLS, and makes of them what the driver takes. */
+/** Reads the TLS files named in a URL and builds the driver's `ssl` option. */
 import { readFile } from 'node:fs/promises'
 import type { ClientConfig } from 'pg'
 import { HoldfastError } from '../../../core/errors.ts'
 import type { Tls } from './location.ts'
 
-/** `false` and not undefined where there is none: the driver would ask the environment. */
+/** `false` disables TLS. With undefined, the driver would read the setting from the environment. */
 export type DriverTls = Exclude<ClientConfig['ssl'], undefined>
 
 export async function driverTls({ mode, rootFile, certificateFile, keyFile }: Tls): Promise<DriverTls> {
@@ -27,7 +27,7 @@ async function read(parameter: string, path: string | undefined): Promise<Buffer
   try {
     return await readFile(path)
   } catch (cause) {
-    const message = `url: the file of parameter ${parameter} cannot be read`
+    const message = `url: cannot read the file given in parameter ${parameter}`
     throw new HoldfastError('INVALID_URL', message, { details: { field: 'url' }, cause })
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Reads the URLs of the PostgreSQL store: `postgres://` or `postgresql://USER:PASSWORD@HOST:PORT,HOST:PORT/DATABASE?PARAMETERS`.
- * Throws INVALID_URL; the URL itself is never repeated in the message, since it may hold a password.
+ * Parses PostgreSQL URLs: `postgres[ql]://USER:PASSWORD@HOST:PORT,HOST:PORT/DATABASE?PARAMETERS`.
+ * Throws INVALID_URL. Messages never include the URL, because it may contain a password.
  */
 import { decodeUrlPart, refuseUrl, splitUrl } from '../../shared/url-parts.ts'
 import { ofHost, type PoolerMode, poolerAt, withoutRouting } from './host-parameter.ts'
@@ -20,10 +20,10 @@ const SCHEME = /^postgres(?:ql)?:\/\//i
 const CONNECTIONS = 4
 const CONNECTIONS_MAX = 100
 const APPLICATION_NAME_BYTES_MAX = 63
-/** `prisma init` writes it into every URL, and means the tables of the application. */
+/** `prisma init` adds `schema=public` to every URL. It refers to the application's tables, not Holdfast's. */
 const PRISMA_SCHEMA = 'public'
 
-/** Of a connection, and so also known in the URL for LISTEN. */
+/** Connection parameters, which the `listen` URL accepts too. */
 const TARGET_PARAMETERS = [
   'application_name',
   'host',
@@ -66,7 +66,7 @@ export function parsePostgresUrl(url: string): UrlLocation {
 const poolerOf = ({ endpoints: [first] }: Target): PoolerMode | undefined =>
   first === undefined ? undefined : poolerAt(first)
 
-/** The URL of a connection alone, without settings of the store. */
+/** Parses a URL that has only connection parameters and no store settings. */
 export function parseTarget(url: string): Target {
   if (!SCHEME.test(url)) throw refuseUrl('expected postgres:// or postgresql://')
   return parse(url, TARGET_PARAMETERS).target
@@ -83,7 +83,7 @@ function parse(url: string, known: readonly string[]): { readonly target: Target
   if (applicationName === '' || Buffer.byteLength(applicationName) > APPLICATION_NAME_BYTES_MAX)
     throw refuseUrl(`application_name must have 1 to ${APPLICATION_NAME_BYTES_MAX} bytes`)
   const database = decodeUrlPart(path, 'the database')
-  if (path.includes('/')) throw refuseUrl("the database is one word after the host; write a '/' in it %2F")
+  if (path.includes('/')) throw refuseUrl("the database name contains '/'; encode it as %2F")
   const options = parameters.get('options') ?? ''
   refuseNul({ database, applicationName, options })
   const target = {
@@ -97,7 +97,7 @@ function parse(url: string, known: readonly string[]): { readonly target: Target
   return { target, parameters }
 }
 
-/** NUL would end the word in the first packet, and what follows it would be read as another one. */
+/** NUL terminates a value in the startup packet, so the rest would be read as another parameter. */
 function refuseNul(parts: Readonly<Record<string, string | undefined>>): void {
   for (const [name, text] of Object.entries(parts))
     if (text?.includes('\0')) throw refuseUrl(`${name} has a NUL character`)
@@ -124,14 +124,14 @@ function readQuery(query: string, known: readonly string[]): Parameters {
       if (translated !== null && known.includes(translated[0])) ours.set(...translated)
       continue
     }
-    // What does not look like parameters may be the rest of a password.
+    // A malformed name may be part of an unescaped password, so it must not appear in the message.
     if (!known.includes(name) && (!/^\w{1,40}$/.test(name) || query.includes('@')))
-      throw refuseUrl("after '?' come parameters; in user or password write %3F for '?'")
-    if (!known.includes(name)) throw refuseUrl(`unknown parameter '${name}'; known are ${[...known].sort().join(', ')}`)
+      throw refuseUrl("invalid parameters after '?'; encode a '?' in the user or password as %3F")
+    if (!known.includes(name)) throw refuseUrl(`unknown parameter '${name}'; valid parameters are ${[...known].sort().join(', ')}`)
     if (parameters.has(name)) throw refuseUrl(`parameter '${name}' is given twice`)
     parameters.set(name, value)
   }
-  // What is said in our own terms counts.
+  // Holdfast's own parameters override translated ones.
   return new Map([...ours, ...parameters])
 }
 
@@ -154,7 +154,7 @@ function readConnections(text: string | undefined): number {
   return connections
 }
 
-/** What the URL for LISTEN leaves out is as in the first one. */
+/** Parses the `listen` parameter. Settings that it omits are inherited from the main URL. */
 function readListen(text: string | undefined, first: Target): Target | null | undefined {
   const { user, password, database, tls } = first
   if (text === undefined) return undefined
@@ -173,7 +173,10 @@ function readListen(text: string | undefined, first: Target): Target | null | un
   }
 }
 
-/** Hosts stand where a URL has them; a Unix socket may also be given by `host`, as libpq and cloud providers write it. */
+/**
+ * Reads the hosts from the URL's authority or from the `host` parameter, which libpq and cloud providers use for Unix
+ * sockets.
+ */
 function readEndpoints(hosts: string, parameters: Parameters): readonly Endpoint[] {
   const host = parameters.get('host')
   const port = readPort(parameters.get('port')) ?? DEFAULT_PORT
@@ -213,10 +216,10 @@ function readTls(parameters: Parameters, endpoints: readonly Endpoint[]): Tls {
   const root = path('sslrootcert')
   const certificateFile = path('sslcert')
   const keyFile = path('sslkey')
-  if ((certificateFile === undefined) !== (keyFile === undefined)) throw refuseUrl('sslcert and sslkey need each other')
-  if (mode !== 'disable' && endpoints.some(isSocket)) throw refuseUrl('a Unix socket has no TLS: leave sslmode out')
+  if ((certificateFile === undefined) !== (keyFile === undefined)) throw refuseUrl('sslcert and sslkey must be set together')
+  if (mode !== 'disable' && endpoints.some(isSocket)) throw refuseUrl('a Unix socket does not support TLS; remove sslmode')
   const rootFile = root === 'system' ? undefined : root
-  // As libpq does: whoever names the signers wants them checked.
+  // As in libpq, a root certificate upgrades `require` to `verify-ca`.
   return { mode: mode === 'require' && rootFile !== undefined ? 'verify-ca' : mode, rootFile, certificateFile, keyFile }
 }
 
@@ -233,7 +236,7 @@ function readSslMode(text: string | undefined): SslMode {
       return 'require'
     case 'allow':
     case 'prefer':
-      throw refuseUrl(`sslmode=${text} would go on without TLS when it fails; choose disable, require or verify-full`)
+      throw refuseUrl(`sslmode=${text} would fall back to an unencrypted connection; choose disable, require or verify-full`)
     default:
       throw refuseUrl('sslmode must be disable, require, verify-ca or verify-full')
   }

@@ -1,22 +1,30 @@
-/** What everything that talks to one store shares: time, chance, deadlines, and a way to warn. */
+/**
+ * The dependencies shared by a store's connection code: clock, timers, randomness, timeouts and the warning callback.
+ */
 import type { Clock, Timers } from '../../../core/clock.ts'
 import type { Random } from '../../../core/random.ts'
 import type { Warn } from '../../../core/telemetry.ts'
 
 export interface Limits {
-  /** Longest wait for a connection, made anew or given back by others. */
+  /** The longest wait for a new or pooled connection. */
   readonly connectMs: number
-  /** `statement_timeout`, `lock_timeout` and `idle_in_transaction_session_timeout` of connections of our own, and of every transaction. */
+  /**
+   * `statement_timeout`, `lock_timeout` and `idle_in_transaction_session_timeout`. They are set on Holdfast's own
+   * connections and in every transaction.
+   */
   readonly statementMs: number
   readonly lockMs: number
   readonly idleMs: number
-  /** Longest wait for an answer; longer than `statementMs`, so that the server gives up first and says that nothing was done. */
+  /**
+   * The longest wait for a reply. It exceeds `statementMs`, so that the server times out first and the outcome is
+   * known.
+   */
   readonly answerMs: number
-  /** No statement is repeated after a conflict later than this after its first try. */
+  /** How long after its first try a statement may still be retried after a conflict. */
   readonly repeatMs: number
 }
 
-/** Together less than a call of the engine may take. */
+/** Together, these stay below the engine's timeout for a store call. */
 export const LIMITS: Limits = {
   connectMs: 3000,
   statementMs: 4000,
@@ -27,8 +35,9 @@ export const LIMITS: Limits = {
 }
 
 /**
- * Connections of a caller's pool or behind a pooler have none of our settings. Without them the transaction of a process that stands still
- * would hold its locks for as long as that lasts, and a limited queue with them.
+ * Builds the SQL that begins a transaction. It sets the timeouts, because connections from the application's pool or
+ * through a pooler lack them. Otherwise a stalled process could hold its locks indefinitely and block a queue that has
+ * limits.
  */
 export const beginning = ({ statementMs, lockMs, idleMs }: Limits): string =>
   [
@@ -46,7 +55,7 @@ export interface Wiring {
   readonly limits: Limits
 }
 
-/** Full jitter: anything up to a bound that doubles with each failure. */
+/** Exponential backoff with full jitter. */
 export function backOffMs(failures: number, random: Random, { baseMs, maxMs }: BackOff): number {
   return random.next() * Math.min(maxMs, baseMs * 2 ** Math.min(failures, 10))
 }

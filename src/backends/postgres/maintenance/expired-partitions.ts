@@ -1,7 +1,11 @@
 /**
- * Removes the partitions of the archive whose day is over, without anybody having to wait for it. Records with a key go first, a batch at a
- * time with their keys and counts, as many as fit into the time of a run; then the rest is counted under a lock that lets everybody read, and
- * the table dropped. Where there is too much even to be counted, all records go in batches. What is left goes on in the next run.
+ * Drops expired daily partitions of the archive without blocking workers.
+ *
+ * 1. Records with an idempotency key are deleted in batches, along with their keys and counts.
+ * 2. The remaining records are counted under a lock that allows reads, and the table is dropped.
+ * 3. If the count times out, all records are deleted in batches instead.
+ *
+ * Each run has a time limit, and the next run continues where it stopped.
  */
 import type { Clock } from '../../../core/clock.ts'
 import { type HoldfastError, isHoldfastError } from '../../../core/errors.ts'
@@ -11,32 +15,32 @@ import { sqlStateOf } from '../connection/errors.ts'
 import { inSchema } from '../statement.ts'
 
 export interface OldDaysTerms {
-  /** Records that go in one statement. */
+  /** The number of records deleted per statement. */
   readonly batch: number
-  /** What all batches of one run may take. */
+  /** The time limit for all batches of one run. */
   readonly spendMs: number
-  /** What the count may take: less than others wait for a lock, so that those who write to the day meanwhile do not fail. */
+  /** The timeout for the count. It is shorter than `lock_timeout`, so that blocked writers do not fail. */
   readonly countMs: number
 }
 
 const TERMS: OldDaysTerms = { batch: 2_000, spendMs: 1_000, countMs: 1_500 }
-/** Records that are looked at for each that may go: few may have a key. */
+/** The number of records scanned per record of a batch, because few records may have a key. */
 const LOOKS_EACH = 10
-/** Where so many still take too long, the server has other troubles. */
+/** The smallest batch. If this many records still time out, the batch size is not the cause. */
 const BATCH_MIN = 50
-/** So many runs without any progress are told. */
+/** A warning is logged after this many runs without progress. */
 const IDLE_RUNS_MAX = 10
 
 const once = (text: string): Prepared => ({ name: 'old-days', text, isOnce: true })
 
-/** Whoever waits for the lock of a table makes all others wait behind. */
+/** A session that waits for a table lock blocks all sessions behind it, so the wait must be short. */
 const PATIENCE = "SET LOCAL lock_timeout = '100ms'"
 /**
- * No reader waits behind who waits for the lock of the count, and that one holds nothing. A vacuum of the server's own, which all these
- * dead rows bring about, gives way to who has waited for a second, and to nobody before.
+ * Waiting for the count's lock blocks no readers and holds no other locks, so it can take longer. The deletes trigger
+ * autovacuum, which yields only to a session that has waited for one second.
  */
 const PATIENCE_TO_COUNT = "SET LOCAL lock_timeout = '1500ms'"
-/** Each batch is found by the index of the ids, whatever the planner believes. */
+/** Forces each batch to use the id index, regardless of the planner's estimates. */
 const BY_INDEX = 'SET LOCAL enable_seqscan = off; SET LOCAL enable_sort = off'
 
 export interface OldDaysParts {
@@ -46,16 +50,16 @@ export interface OldDaysParts {
   readonly warn: Warn
 }
 
-/** What is known of a day from one run to the next. */
+/** The progress on one partition, carried between runs. */
 interface Day {
   readonly day: number
-  /** The last id that was looked at: nobody walks twice over what is dead, and not yet vacuumed. */
+  /** The last id scanned. Resuming here avoids rescanning dead rows that have not been vacuumed. */
   after: string
-  /** All were looked at. */
+  /** Whether the scan has reached the end of the partition. */
   isWalked: boolean
-  /** Nothing that is new is found any more, but what others had locked. */
+  /** Whether this is the first scan. Later scans only find rows that other sessions had locked. */
   isFirstWalk: boolean
-  /** Too many to be counted: those without a key go in batches too. */
+  /** Whether the count timed out, so that records without a key are deleted in batches too. */
   isWhole: boolean
   batch: number
   idleRuns: number
@@ -72,8 +76,8 @@ export class OldDays {
   }
 
   /**
-   * `days`: all that are over. Returns how many records went. Whoever does not own the tables removes what has a key, so that an owner who
-   * comes once a day has only to drop.
+   * Processes the expired `days` and returns the number of records removed. A role that does not own the tables deletes
+   * only records with keys, so an owner that runs once a day only has to drop the table.
    */
   async run(days: readonly number[], isOwner: boolean): Promise<number> {
     for (const day of this.known.keys()) if (!days.includes(day)) this.known.delete(day)
@@ -107,7 +111,7 @@ export class OldDays {
         return gone + dropped
       }
       why = dropped
-      // In the way of the drop alone, it is tried again as it is; else there are records left to be removed.
+      // If a lock blocked the drop, only the drop is retried. If keys remain or the count timed out, the scan restarts.
       if (why === null || isTooLong(why)) Object.assign(day, { after: '', isWalked: false, isFirstWalk: false })
       if (why !== null && isTooLong(why)) day.isWhole = true
     }
@@ -117,7 +121,7 @@ export class OldDays {
     return gone
   }
 
-  /** Batch by batch, at least one, until all were looked at or the time is up. */
+  /** Deletes at least one batch, and continues until the scan is complete or the time is up. */
   private async walk(day: Day, until: number): Promise<{ gone: number; problem: HoldfastError | null }> {
     let gone = 0
     while (!day.isWalked) {
@@ -135,7 +139,10 @@ export class OldDays {
     return { gone, problem: null }
   }
 
-  /** Records, keys and counts go together. They are reached through the archive: that is what others have the right to. */
+  /**
+   * Deletes records with their keys and counts in one statement. It goes through `archive`, because other roles have
+   * privileges only on the parent table.
+   */
   private removeBatch({ day, after, batch, isWhole }: Day): Promise<{ gone: number; last: string | null }> {
     const text = `WITH seen AS MATERIALIZED (
       SELECT walk.place, walk.id FROM (
@@ -168,12 +175,14 @@ export class OldDays {
   }
 
   /**
-   * Returns how many went with the table; null: there are some with a key. Nobody changes the day while it is counted, and everybody
-   * reads it. The drop takes the archive, then the day, as all others do; who is in its way, such as a long transaction, stops it.
+   * Drops the partition and returns its number of records, or returns null if some records still have keys. The count
+   * blocks writes but not reads. The drop locks `archive` before the partition, like every other statement, and fails
+   * if another session, such as a long transaction, holds a conflicting lock.
    */
   private drop({ day, isWhole }: Day): Promise<number | null> {
     const table = `holdfast.archive_d${day}`
-    // All were removed: their dead rows would be read with the table, but those that the index has marked are passed over.
+    // After all records were deleted, a sequential scan would read their dead rows. An index scan skips those marked
+    // dead.
     const [plan, where] = isWhole ? [BY_INDEX, "WHERE id > ''"] : ['SET LOCAL enable_seqscan = on', '']
     const count = `WITH found AS MATERIALIZED (
       SELECT ns, lane, state, count(*) AS jobs, count(idempotency_key) AS keyed FROM ${table} ${where} GROUP BY ns, lane, state
@@ -196,7 +205,7 @@ export class OldDays {
     })
   }
 
-  /** Not repeated at once: others would wait each time. */
+  /** Does not retry after a conflict, because each try blocks other sessions. */
   private transaction<T>(run: (query: Link['query']) => Promise<T>): Promise<T> {
     return this.parts.link.transaction(run, { isRepeated: false })
   }
@@ -216,13 +225,13 @@ export class OldDays {
 
   private tell({ day }: Day, why: HoldfastError | null): void {
     const { server } = this.parts.link.facts
-    const reason = why?.message ?? 'somebody keeps records of it locked'
-    const what = `keeps archive_d${day}, whose day is over: ${IDLE_RUNS_MAX} runs of upkeep could remove nothing of it`
-    const message = `PostgreSQL at ${server} ${what}; look for sessions that stay in a transaction (${reason})`
+    const reason = why?.message ?? 'another session has locked some of its rows'
+    const what = `still has the expired partition archive_d${day}: ${IDLE_RUNS_MAX} maintenance runs made no progress`
+    const message = `PostgreSQL at ${server} ${what}; check for long-running transactions (${reason})`
     this.parts.warn({ code: 'OLD_DAY', server }, message)
   }
 }
 
-/** The server or we gave up on it, as opposed to somebody who was in the way. */
+/** Whether the statement timed out on the server or the client, as opposed to failing to get a lock. */
 const isTooLong = (error: HoldfastError): boolean =>
   sqlStateOf(error) === '57014' || error.details.timeoutMs !== undefined

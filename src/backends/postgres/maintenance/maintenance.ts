@@ -1,7 +1,8 @@
 /**
- * What the tables need from time to time beside the messages: a partition of the archive for each day to come, those whose day
- * is over emptied and dropped, counters folded, stray log lines swept. Whoever does not own the tables neither makes nor drops partitions: without one
- * of its own a record goes to `archive_rest`, where it goes row by row. Nothing here is ever waited for, and what fails is tried the next time.
+ * Periodic table maintenance: creates upcoming daily partitions of the archive, drops expired ones, compacts counters
+ * and deletes orphaned log lines. Only the tables' owner creates and drops partitions. A record without a daily
+ * partition goes to `archive_rest` and is deleted row by row. Job processing does not wait for this work, and a failed
+ * step is retried in the next run.
  */
 import { isHoldfastError } from '../../../core/errors.ts'
 import type { Link, Prepared } from '../connection/database.ts'
@@ -9,13 +10,16 @@ import { inSchema, quoted } from '../statement.ts'
 import { OldDays, type OldDaysParts } from './expired-partitions.ts'
 import { isLarge, REST_LOOK, type RestLook, Undated } from './undated-partition.ts'
 
-/** Days ahead that have a partition: more than the seven that completed jobs are kept by default. */
+/** How many days ahead to create partitions. It exceeds the default retention of seven days for completed jobs. */
 const DAYS_AHEAD = 9
-/** Those that the records of today need, where each new one makes everybody wait. */
+/**
+ * The minimum for today's records. It applies while `archive_rest` is large, when creating a partition blocks other
+ * sessions.
+ */
 const DAYS_NEEDED = 7
-/** Longer retention is kept in `archive_rest`. */
+/** Records with a longer retention stay in `archive_rest`. */
 const DAYS_AHEAD_MAX = 400
-/** Whoever waits for the lock of a table makes all others wait behind. */
+/** A session that waits for a table lock blocks all sessions behind it, so the wait must be short. */
 const LOCK = once("SET LOCAL lock_timeout = '100ms'")
 
 const LOOK = `SELECT floor(extract(epoch FROM clock_timestamp()) / 86400)::integer AS today,
@@ -34,7 +38,10 @@ const FOLD = `WITH old AS (DELETE FROM holdfast.counter RETURNING ns, lane, stat
 INSERT INTO holdfast.counter (ns, lane, state, jobs)
 SELECT ns, lane, state, sum(jobs) FROM old GROUP BY ns, lane, state HAVING sum(jobs) <> 0`
 
-/** Lines that were added while their job ended in the very same moment: they belong to nothing any more. Those of live jobs are few. */
+/**
+ * Deletes log lines that were inserted just as their job finished. The scan is cheap, because unfinished jobs have few
+ * lines.
+ */
 const SWEEP = `DELETE FROM holdfast.job_log AS log
 WHERE NOT EXISTS (SELECT FROM holdfast.job AS job WHERE job.seq = ANY (ARRAY[log.job_seq]))`
 
@@ -62,7 +69,7 @@ export class Maintenance {
     this.undated = new Undated(parts.link, parts.schema, parts.clock)
   }
 
-  /** Returns how many records of days that are over went. */
+  /** Returns the number of records removed from expired partitions. */
   async run(): Promise<number> {
     await this.tried(this.link.query(this.statement(FOLD), []))
     await this.tried(this.link.query(this.statement(SWEEP), []))
@@ -79,7 +86,7 @@ export class Maintenance {
     )
   }
 
-  /** Makes the partitions that the records of today may need. */
+  /** Creates the partitions that jobs finishing today may need. */
   async prepare(): Promise<void> {
     const look = await this.look()
     if (look?.is_owner !== true) return
@@ -98,7 +105,7 @@ export class Maintenance {
     const ahead = isLarge(look) ? DAYS_NEEDED : DAYS_AHEAD
     const known = new Set(days)
     const wanted = Array.from({ length: ahead + 1 }, (_, index) => today + index)
-    // Somebody keeps for longer: what is there already stays where it is, what comes after it gets a day of its own.
+    // A longer retention is in use. Existing records stay in `archive_rest`, and the following days get partitions.
     if (last_rest !== null && last_rest > today + DAYS_AHEAD && last_rest < today + DAYS_AHEAD_MAX)
       wanted.push(last_rest + 1, last_rest + 2)
     for (const day of wanted) if (!known.has(day)) await this.tried(this.make(day))
@@ -116,7 +123,7 @@ export class Maintenance {
     return once(inSchema(text, this.schema))
   }
 
-  /** null: it did not work out now. */
+  /** Returns null if the work fails with a HoldfastError. */
   private async tried<T>(work: Promise<T>): Promise<T | null> {
     try {
       return await work

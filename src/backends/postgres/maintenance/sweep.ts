@@ -1,37 +1,38 @@
 /**
- * Rids the hot table of dead rows that cannot be vacuumed. A snapshot that another session holds for long keeps every row that died
- * since, and each claim walks over all of them. What lives is little, so it is put into the emptied table: a TRUNCATE asks no snapshot.
- * Done only after a slow claim, when the table is far larger than what lives in it and nobody is at work on it for longer than a moment.
+ * Removes dead rows from the `job` table when vacuum cannot. A long-lived snapshot in another session retains every row
+ * deleted since, and each claim has to skip them all. TRUNCATE ignores snapshots, so the few live rows are copied out,
+ * the table is truncated, and the rows are reinserted. This happens only after a slow claim, if the table is far larger
+ * than its live rows and can be locked quickly.
  */
 import type { Clock } from '../../../core/clock.ts'
 import { isHoldfastError } from '../../../core/errors.ts'
 import type { Link, Prepared } from '../connection/database.ts'
 import { inSchema } from '../statement.ts'
 
-/** A claim that took as long is looked into. Without dead rows it takes one or two milliseconds. */
+/** A claim this slow triggers a check. Without dead rows, a claim takes 1 to 2 ms. */
 const SLOW_MS = 10
-/** Between two looks, and after one that found nothing to do or somebody in the way. */
+/** The delay before the next check: `AGAIN_MS` after a sweep, and `REST_MS` after a check that did not sweep. */
 const AGAIN_MS = 1_000
 const REST_MS = 10_000
-/** What a table may take up without being looked into: about 12,000 dead rows. */
+/** Smaller tables are never swept. This is about 12,000 dead rows. */
 const BYTES_MIN = 4 * 1024 * 1024
-/** So many times what lives in it. */
+/** The minimum ratio of table size to live data. */
 const TIMES_MIN = 4
-/** More than this is not moved while everybody waits. */
+/** The most live data to copy while the table is locked. */
 const LIVE_ROWS_MAX = 20_000
 const LIVE_BYTES_MAX = 16 * 1024 * 1024
 
 const once = (text: string): Prepared => ({ name: 'sweep', text, isOnce: true })
 
-/** Others wait behind whoever waits for a table. */
+/** A session that waits for a table lock blocks all sessions behind it, so the wait must be short. */
 const PATIENCE = once("SET LOCAL lock_timeout = '100ms'")
-/** To read all of a table is right here. */
+/** The sweep reads the whole table, so a sequential scan is the right plan. */
 const PLAN = once('SET LOCAL enable_seqscan = on')
 
 const LOOK = `SELECT pg_relation_size(oid) AS size, has_table_privilege(oid, 'TRUNCATE') AS is_permitted
 FROM pg_catalog.pg_class WHERE oid = 'holdfast.job'::regclass`
 const LOCK = 'LOCK TABLE holdfast.job IN ACCESS EXCLUSIVE MODE'
-/** Sizes as they are stored, without reading what is stored apart. */
+/** Measures stored sizes without reading TOASTed values. */
 const MEASURE = `SELECT pg_relation_size('holdfast.job'::regclass) AS size, count(*) AS live, coalesce(sum(
   200 + coalesce(pg_column_size(payload), 0) + coalesce(pg_column_size(payload_bytes), 0) + coalesce(pg_column_size(progress), 0)
   + coalesce(pg_column_size(progress_bytes), 0) + coalesce(pg_column_size(metadata), 0)
@@ -59,7 +60,7 @@ export class Sweep {
     this.clock = clock
   }
 
-  /** A claim took so long. Nobody waits for what follows. */
+  /** Records a claim's duration. A slow claim starts a sweep in the background. */
   claimTook(durationMs: number): void {
     if (durationMs < SLOW_MS) return
     const now = this.clock.monotonic()
@@ -69,13 +70,13 @@ export class Sweep {
       (hasSwept) => {
         if (hasSwept) this.restUntil = now + AGAIN_MS
       },
-      () => {}, // It is tried again after the rest.
+      () => {}, // A later slow claim retries after REST_MS.
     )
   }
 
-  /** Whether it was worth it and was done; if not, nothing has changed. */
+  /** Returns whether the table was swept. If not, nothing has changed. */
   async run(): Promise<boolean> {
-    // Whoever reads with an older snapshot would find the table empty.
+    // TRUNCATE is not MVCC-safe: a transaction with an older snapshot would see an empty table.
     if (this.link.facts.defaultIsolation !== 'read committed') return false
     try {
       const { rows } = await this.link.query(this.statement(LOOK), [])
@@ -90,7 +91,7 @@ export class Sweep {
 
   private async renew(query: Link['query']): Promise<boolean> {
     for (const setting of [PATIENCE, PLAN]) await query(setting, [])
-    // Once before anybody has to wait, and once when nobody can change it any more.
+    // Measure before locking to avoid blocking needlessly, and again under the lock, when the result cannot change.
     if (!isWorthIt(await this.measure(query))) return false
     await query(this.statement(LOCK), [])
     if (!isWorthIt(await this.measure(query))) return false

@@ -1,34 +1,37 @@
 /**
- * The partition for records that belong to no day: those that are kept for ever, or for less than two days. Where they are in `archive_rest`, as
- * an earlier release has left them, the server reads all of them under a lock that holds up every job whenever a partition is made. So a large
- * `archive_rest` is read once, before, with nobody waiting, and then its records move over in batches.
+ * Manages `archive_undated`, the partition for records that are retained forever or for less than two days. Earlier
+ * releases stored them in `archive_rest`, which PostgreSQL scans under an exclusive lock whenever a partition is
+ * created. A large `archive_rest` is therefore validated once without blocking, and its records are then moved in
+ * batches.
  */
 import type { Clock } from '../../../core/clock.ts'
 import type { Link, Prepared } from '../connection/database.ts'
 import { inSchema } from '../statement.ts'
 
-/** What is looked at before anything is done. */
+/** The state of the partitions, read at the start of a run. */
 export interface RestLook {
   readonly has_undated: boolean
-  /** Whether `archive_rest` is known to hold nothing that belongs here; null: nobody has asked the server to see. */
+  /**
+   * Whether the constraint that excludes undated records from `archive_rest` is validated. null if it does not exist.
+   */
   readonly is_checked: boolean | null
   readonly rest_bytes: number
 }
 
-/** Columns of the look, where `archive` is the table in pg_class. */
+/** The select list for `RestState`. `archive` is the archive table's row in pg_class. */
 export const REST_LOOK = `EXISTS (SELECT FROM pg_catalog.pg_inherits AS part JOIN pg_catalog.pg_class AS own ON own.oid = part.inhrelid
     WHERE part.inhparent = archive.oid AND own.relname = 'archive_undated') AS has_undated,
   (SELECT checked.convalidated FROM pg_catalog.pg_constraint AS checked
     WHERE checked.conrelid = 'holdfast.archive_rest'::regclass AND checked.conname = 'archive_rest_dated') AS is_checked,
   pg_relation_size('holdfast.archive_rest') AS rest_bytes`
 
-/** The server reads so much in a few milliseconds. */
+/** The server scans a table of this size in a few milliseconds. */
 const SMALL_BYTES = 8 * 1024 * 1024
 const BATCH = 1_000
-/** What all batches of one run may take. */
+/** The time limit for all batches of one run. */
 const SPEND_MS = 1_000
 
-/** Whoever waits for the lock of a table makes all others wait behind. */
+/** A session that waits for a table lock blocks all sessions behind it, so the wait must be short. */
 const PATIENCE = "SET LOCAL lock_timeout = '100ms'"
 
 const once = (text: string): Prepared => ({ name: 'undated', text, isOnce: true })
@@ -48,12 +51,12 @@ export class Undated {
     this.clock = clock
   }
 
-  /** Makes the partition where that takes no time. */
+  /** Creates the partition if that does not require a long scan. */
   async prepare(look: RestLook): Promise<void> {
     if (!look.has_undated && (!isLarge(look) || look.is_checked === true)) await this.make()
   }
 
-  /** One step on the way, or as many batches as fit into a run. */
+  /** Creates the partition if it is missing. Otherwise, moves as many batches as fit in one run. */
   async run(look: RestLook): Promise<void> {
     if (look.has_undated) {
       if (isLarge(look)) await this.move()
@@ -63,7 +66,7 @@ export class Undated {
     await this.make()
   }
 
-  /** Nobody writes such records to `archive_rest` before the partition is there, so what was checked stays so until then. */
+  /** No undated records are written until the partition exists, so the validated constraint still holds here. */
   private make(): Promise<void> {
     return this.alter([
       'CREATE TABLE IF NOT EXISTS holdfast.archive_undated PARTITION OF holdfast.archive FOR VALUES FROM (-1) TO (0)',
@@ -73,8 +76,8 @@ export class Undated {
   }
 
   /**
-   * Everybody reads and writes meanwhile. The server goes on and commits, also when this process has not waited for the answer: then the
-   * next run finds it done.
+   * Validates the constraint without blocking reads or writes. If the client times out, the server still finishes and
+   * commits, and the next run finds the constraint validated.
    */
   private async check(isNew: boolean): Promise<void> {
     const table = 'ALTER TABLE holdfast.archive_rest'
@@ -100,7 +103,7 @@ export class Undated {
     } while (this.clock.monotonic() < until)
   }
 
-  /** Returns the last id; null: there was none. What others have locked is met again the next time round. */
+  /** Returns the last id moved, or null if there was none. Locked rows are skipped until the next pass. */
   private moveBatch(): Promise<string | null> {
     const text = `WITH seen AS MATERIALIZED (
       SELECT old.ctid AS place, old.id FROM holdfast.archive AS old WHERE old.expiry_day = 0 AND old.id > $1::text

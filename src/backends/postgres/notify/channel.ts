@@ -1,17 +1,22 @@
 /**
- * The channel of a namespace and what is said on it: marks of queues that have something ready, or nothing for some queue; and, behind
- * signs, marks of queues in which somebody waits for ends, or in which jobs have ended. Pure.
+ * Encodes and decodes a namespace's NOTIFY channel and payloads. Queues are identified by marks, which are short hashes
+ * of their names.
+ *
+ * - `MARK,MARK`: these queues may have ready jobs. An empty list means any queue.
+ * - `+MARKS;-MARKS`: a client awaits results in these queues (`+`), or jobs have finished in them (`-`).
+ * - `!`: a running job may have been cancelled.
+ * - `?NONCE`: a probe that tests whether LISTEN works.
  */
 import { createHash } from 'node:crypto'
 
 const MARK_CHARS = 8
-/** A payload of 8,000 bytes fails the whole transaction; this many marks are far below. */
+/** Keeps payloads far below 8,000 bytes, the size at which NOTIFY fails the transaction. */
 const MARKS_MAX = 100
 const PROBE = '?'
-/** Says that some running job may have been cancelled. */
+/** Announces that a running job may have been cancelled. */
 export const CANCELLED = '!'
 
-/** PostgreSQL cuts names of more than 63 bytes without a word, so whatever the schema and the namespace are called is hashed. */
+/** Hashes the schema and namespace, because PostgreSQL silently truncates channel names longer than 63 bytes. */
 export function channelOf(schema: string, namespace: string): string {
   return `holdfast_${hash(`${schema}\0${namespace}`, 32)}`
 }
@@ -22,20 +27,19 @@ function hash(text: string, chars: number): string {
   return createHash('sha1').update(text).digest('hex').slice(0, chars)
 }
 
-/** Says that jobs may be ready in these queues; null stands for some queue. */
+/** Encodes that these queues may have ready jobs. null means any queue. */
 export function payloadOf(queues: ReadonlySet<string | null>): string {
   const marks = [...queues].flatMap((queue) => (queue === null ? [] : [markOf(queue)]))
   return marks.length < queues.size || marks.length > MARKS_MAX ? '' : marks.join(',')
 }
 
-/** Says nothing but that it was heard. */
 export const probeOf = (nonce: string): string => PROBE + nonce
 
-/** Signs of the words about ends. */
+/** The prefixes for "results are awaited" and "jobs have finished". */
 export const WAITING = '+'
 export const ENDED = '-'
 
-/** Words are marks behind their signs. */
+/** Encodes a set of marks, each prefixed with `WAITING` or `ENDED`. */
 export function endsPayloadOf(words: ReadonlySet<string | null>): string {
   const all = [...words].flatMap((word) => word ?? [])
   const parts = [WAITING, ENDED].flatMap((sign) => {
@@ -45,17 +49,17 @@ export function endsPayloadOf(words: ReadonlySet<string | null>): string {
   return parts.join(';')
 }
 
-/** null: of some queue. */
+/** null means any queue. */
 export type Marks = readonly string[] | null
 
-/** What was said: `probe` with its nonce, that something was cancelled, ends, or the marks of queues; null for some queue. */
+/** A decoded payload. */
 export type Said =
   | { readonly kind: 'cancelled' }
   | { readonly kind: 'probe'; readonly nonce: string }
   | { readonly kind: 'ready'; readonly marks: Marks }
   | { readonly kind: 'ends'; readonly waiting: Marks; readonly ended: Marks }
 
-/** Anybody may say anything on a channel; what is not understood is a hint about some queue. */
+/** Decodes a payload. Any session can notify the channel, so an unknown payload is treated as a hint for any queue. */
 export function saidBy(payload: string): Said {
   if (payload.startsWith(PROBE)) return { kind: 'probe', nonce: payload.slice(PROBE.length) }
   if (payload === CANCELLED) return { kind: 'cancelled' }

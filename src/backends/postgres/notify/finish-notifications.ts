@@ -1,7 +1,7 @@
 /**
- * Hints that jobs have ended, told only while somebody waits for results: who waits says so on the channel of the namespace, and again
- * while it lasts; who ends jobs remembers that for a while. So ending a job costs nothing more while nobody waits, and a lost word
- * costs the time of a poll.
+ * Notifies other processes of finished jobs, but only while a client is waiting for results. A waiting client announces
+ * itself on the namespace's channel periodically, and workers remember that for a limited time. Finishing a job
+ * therefore costs nothing extra when no client waits. A lost notification delays the result until the next poll.
  */
 import type { Clock, TimerHandle, Timers } from '../../../core/clock.ts'
 import { EndListeners } from '../../shared/finish-listeners.ts'
@@ -9,24 +9,24 @@ import { ENDED, type Marks, markOf, WAITING } from './channel.ts'
 
 const SAY_AGAIN_MS = 10_000
 const REMEMBERED_MS = 30_000
-/** Queues remembered; with more it is as if somebody waited in every queue. */
+/** The most queues to track. Above this, every queue is treated as awaited. */
 const QUEUES_MAX = 1_000
 const ANY = '*'
 
 export interface EndsOptions {
   readonly clock: Clock
   readonly timers: Timers
-  /** Says words on the channel; null: this process tells nobody. */
+  /** Sends prefixed marks on the channel, or null if notifications are disabled. */
   readonly notifier: { tell(word: string): void; close(): void } | null
-  /** Makes sure that the channel is heard; null: this process cannot hear it. */
+  /** Starts listening on the channel, or null if this process cannot listen. */
   readonly listen: (() => void) | null
-  /** Whether all is heard that is said now, so that who waits is known. */
+  /** Whether the listener is working, so that this process learns which queues are awaited. */
   readonly isHearing: () => boolean
 }
 
 export class Ends {
   private readonly options: EndsOptions
-  /** By the marks of queues. */
+  /** Keyed by queue mark. */
   private readonly listeners = new EndListeners()
   private readonly waitedUntil = new Map<string, number>()
   private timer: TimerHandle = null
@@ -47,12 +47,12 @@ export class Ends {
     return stop
   }
 
-  /** Whether anybody may want to hear of ends. */
+  /** Whether any client may be waiting for results. */
   get isAwaited(): boolean {
     return this.waitedUntil.size > 0
   }
 
-  /** Jobs of these queues have ended here; null: of some queues. */
+  /** Announces that jobs in these queues finished in this process. null means any queue. */
   ended(queues: ReadonlySet<string> | null): void {
     const { notifier, clock } = this.options
     if (notifier === null) return
@@ -63,7 +63,10 @@ export class Ends {
     for (const mark of marks) if (isAny || this.waitedUntil.has(mark)) notifier.tell(ENDED + mark)
   }
 
-  /** Events were published here. Who only publishes hears nothing, and then it is said whether anybody waits or not, as new jobs are. */
+  /**
+   * Announces that this process published events. A process that is not listening cannot know whether consumers are
+   * waiting, so it always notifies.
+   */
   published(hint: string): void {
     if (this.options.isHearing()) this.ended(new Set([hint]))
     else this.options.notifier?.tell(ENDED + markOf(hint))

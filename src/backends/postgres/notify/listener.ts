@@ -1,8 +1,10 @@
 /**
- * Hears of new jobs over one connection of its own, and makes the next one when that is lost. Nothing is believed of it until it has heard
- * a word that was said over another connection: through a transaction pooler LISTEN seems to work and nothing ever comes.
+ * Receives notifications on a dedicated connection, and reconnects when it is lost. The connection counts as reliable
+ * only after it receives a probe sent from another connection. Behind a transaction pooler, LISTEN succeeds but
+ * delivers nothing.
  *
- * States: idle → connecting → listening → (heard the word) reliable → (lost) pausing → connecting …; closed from any of them.
+ * States: idle → connecting → listening → (probe received) reliable → (lost) backing off → connecting. Any state can
+ * move to closed.
  */
 import type { Notification } from 'pg'
 import { type TimerHandle, withDeadline } from '../../../core/clock.ts'
@@ -12,14 +14,14 @@ import { quoted } from '../statement.ts'
 import { type Marks, probeOf, saidBy } from './channel.ts'
 
 const BACK_OFF = { baseMs: 50, maxMs: 2000 }
-/** A connection that hears nothing, however often it is made, is not worth more than this. */
+/** The backoff after a probe was not received. Reconnecting is unlikely to help, so it is long. */
 const DEAF_BACK_OFF = { baseMs: 10_000, maxMs: 120_000 }
-/** A connection over which nothing comes back is dead, whatever the socket says. */
+/** The health check interval. A dead connection can still look open at the socket level. */
 const ALIVE_EVERY_MS = 10_000
-/** A connection that lived this long was a good one: the next failure is the first of a new row. */
+/** A connection that lasts this long resets the backoff. */
 const STEADY_MS = 1000
 
-/** What is used of a client of the driver. */
+/** The subset of the driver's client that the listener uses. */
 export interface ListeningClient {
   connect(): Promise<unknown>
   query(text: string, values?: unknown[]): Promise<{ readonly rowCount: number | null }>
@@ -33,15 +35,15 @@ export interface ListenerOptions {
   readonly server: string
   readonly channel: string
   readonly wiring: Wiring
-  /** Makes a connection, not yet open; another server at each attempt where there are several. */
+  /** Creates an unconnected client. With several servers, each attempt uses the next one. */
   makeClient(attempt: number): ListeningClient
-  /** Says a word on the channel over another connection. */
+  /** Sends a notification on the channel from another connection. */
   say(payload: string): Promise<unknown>
-  /** Jobs may be ready in the queues with these marks; null: in some queue. */
+  /** Called when the queues with these marks may have ready jobs. null means any queue. */
   onHint(marks: readonly string[] | null): void
-  /** Some running job may have been cancelled. */
+  /** Called when a running job may have been cancelled. */
   onCancelled(): void
-  /** Somebody waits for ends, or jobs have ended. */
+  /** Called when a client starts waiting for results, or jobs have finished. */
   onEnds?(said: { readonly waiting: Marks; readonly ended: Marks }): void
   readonly aliveEveryMs?: number
 }
@@ -60,12 +62,12 @@ export class Listener {
     this.options = options
   }
 
-  /** Whether what is said on the channel now is heard. */
+  /** Whether notifications are currently being received. */
   get isReliable(): boolean {
     return this.isHearing
   }
 
-  /** Does nothing when it has been started or closed. */
+  /** Does nothing if the listener is already started or closed. */
   start(): void {
     if (this.isClosed) return
     this.life ??= this.live()
@@ -95,7 +97,7 @@ export class Listener {
     }
   }
 
-  /** One connection from its first packet to its end. */
+  /** Runs one connection until it is lost or fails the probe. */
   private async liveOnce(attempt: number): Promise<'lost' | 'deaf'> {
     const { wiring, makeClient, onHint, onCancelled } = this.options
     const client = makeClient(attempt)
@@ -103,7 +105,7 @@ export class Listener {
     const ended = new Promise<void>((resolve) => {
       client.once('end', () => resolve())
     })
-    // What is wrong is told by whatever waits for the connection.
+    // Errors surface through the pending operation or the `end` event.
     client.on('error', () => {})
     client.on('notification', ({ channel, payload = '' }) => {
       if (channel === this.options.channel) this.hear(payload)
@@ -111,7 +113,7 @@ export class Listener {
     try {
       await this.inTime(client.connect(), wiring.limits.connectMs)
       await this.inTime(client.query(`LISTEN ${quoted(this.options.channel)}`), wiring.limits.answerMs)
-      // Whatever was said while nobody listened.
+      // Notifications may have been missed while disconnected, so wake all subscribers.
       onHint(null)
       onCancelled()
       this.options.onEnds?.({ waiting: [], ended: null })
@@ -140,7 +142,7 @@ export class Listener {
     else this.options.onHint(said.marks)
   }
 
-  /** Rejects when the word could not even be said, or the connection was lost meanwhile. */
+  /** Sends a probe and returns whether it arrived. Rejects if sending fails or the connection is lost. */
   private async hearsOthers(ended: Promise<void>): Promise<boolean> {
     const { say, wiring } = this.options
     const word = nonce(wiring.random)
@@ -152,7 +154,7 @@ export class Listener {
     const lost = ended.then((): never => {
       throw new Error('lost')
     })
-    // The deadline ends with the connection, or it would keep a process alive that has closed its store.
+    // The timeout must end with the connection, or it would keep the process alive after the store is closed.
     const hearing = this.inTime(Promise.race([heard, lost]), wiring.limits.answerMs).catch(() => false)
     await Promise.race([say(probeOf(word)), lost])
     return Promise.race([lost, hearing])
@@ -162,11 +164,14 @@ export class Listener {
     if (this.isWarned || this.isClosed) return
     this.isWarned = true
     const { server } = this.options
-    const message = `PostgreSQL at ${server}: LISTEN hears nothing, as behind a transaction pooler, so idle workers poll; give a direct URL by 'listen=URL', or 'listen=off'`
+    const message = `PostgreSQL at ${server}: LISTEN receives no notifications, probably because of a transaction pooler, so idle workers poll; set 'listen=URL' to a direct URL, or set 'listen=off'`
     this.options.wiring.warn({ code: 'LISTEN', server }, message)
   }
 
-  /** Asks again and again whether it still listens. Returns when the connection has ended; rejects when it is dead or deaf. */
+  /**
+   * Checks periodically that the session is still listening. Returns when the connection ends, and rejects if a check
+   * fails.
+   */
   private async whileAlive(client: ListeningClient, ended: Promise<void>): Promise<void> {
     const { channel, wiring, aliveEveryMs = ALIVE_EVERY_MS } = this.options
     let isWatched = true
@@ -181,7 +186,7 @@ export class Listener {
         await this.pause(aliveEveryMs)
         if (hasEnded || this.isClosed) return
         const { rowCount } = await this.inTime(client.query(text, [channel]), wiring.limits.answerMs)
-        if (rowCount !== 1) throw new Error('it does not listen any more')
+        if (rowCount !== 1) throw new Error('the session is no longer listening')
       }
     } finally {
       isWatched = false
@@ -192,7 +197,7 @@ export class Listener {
     return withDeadline(work, timeoutMs, this.options.wiring.timers, () => new Error('late'))
   }
 
-  /** Ends early when woken. */
+  /** Sleeps for `waitMs`, or until `wake` is called. */
   private async pause(waitMs: number): Promise<void> {
     const { timers } = this.options.wiring
     let timer: TimerHandle = null

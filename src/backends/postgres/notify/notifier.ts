@@ -1,7 +1,7 @@
 /**
- * Tells other processes of new jobs, after their commit and by a statement of its own. A notification takes a lock of the whole database
- * at its commit, so at most one goes out in 10 ms, for all queues that became ready meanwhile; the first after a pause goes at once.
- * A lost one costs latency only: a poll stands behind it.
+ * Notifies other processes of new jobs, in a separate statement after the jobs are committed. NOTIFY takes a
+ * database-wide lock at commit, so notifications are merged and sent at most once per 10 ms. The first one after an
+ * idle period is sent immediately. A lost notification only adds latency, because workers also poll.
  */
 import type { Clock, TimerHandle, Timers } from '../../../core/clock.ts'
 import type { Link, Prepared } from '../connection/database.ts'
@@ -10,8 +10,8 @@ import { CANCELLED, payloadOf } from './channel.ts'
 const EVERY_MS = 10
 
 /**
- * Takes the channel and the payload. Alone it writes nothing to the log, so its commit waits for no disk (500 of them: 3 flushes in all,
- * 2026-11-30). In a transaction of the caller's it is said when that commits, and not at all when it does not.
+ * Takes the channel and the payload. On its own, NOTIFY writes no WAL, so its commit does not wait for the disk (500
+ * notifications caused 3 flushes, measured 2026-11-30). Inside a transaction, it is delivered only on commit.
  */
 export const NOTIFY: Prepared = { name: 'notify', text: 'SELECT pg_notify($1, $2)' }
 
@@ -20,7 +20,7 @@ export interface NotifierOptions {
   readonly channel: string
   readonly clock: Clock
   readonly timers: Timers
-  /** What is said for all that was told; as a rule that queues may be ready. */
+  /** Encodes the pending entries. The default announces queues that may have ready jobs. */
   readonly payloadOf?: (told: ReadonlySet<string | null>) => string
 }
 
@@ -38,14 +38,14 @@ export class Notifier {
     this.options = options
   }
 
-  /** Jobs may be ready in this queue; null stands for some queue. */
+  /** Announces that the queue may have ready jobs. null means any queue. */
   tell(queue: string | null): void {
     if (this.isClosed) return
     this.queues.add(queue)
     this.next()
   }
 
-  /** A running job was asked to stop, or taken from its owner. */
+  /** Announces that a running job was asked to stop, or was cancelled by force. */
   tellCancelled(): void {
     if (this.isClosed) return
     this.isCancelDue = true
@@ -59,7 +59,10 @@ export class Notifier {
     this.options.timers.clear(this.timer)
   }
 
-  /** Sends now, or when it is time; what is under way is waited for, so that a slow server is not told the more. */
+  /**
+   * Sends now, or when the interval has passed. Only one notification is in flight, so a slow server gets no extra
+   * load.
+   */
   private next(): void {
     if (this.isArmed || this.isSending) return
     if (this.queues.size === 0 && !this.isCancelDue) return
@@ -83,7 +86,7 @@ export class Notifier {
     else this.queues.clear()
     this.sentAt = clock.monotonic()
     this.isSending = true
-    // The poll of whoever is idle finds the work.
+    // Errors are ignored, because idle workers find the jobs by polling.
     const sent = link.query(NOTIFY, [channel, payload]).catch(() => {})
     void sent.then(() => {
       this.isSending = false

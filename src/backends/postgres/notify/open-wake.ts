@@ -1,4 +1,4 @@
-/** Puts together what tells and hears of new jobs, as the location of a store says. */
+/** Creates the notifier and listener that a store's settings call for. */
 import { Client, type Pool } from 'pg'
 import { type LinkOptions, wiringOf } from '../connection/connect.ts'
 import type { PostgresDatabase } from '../connection/database.ts'
@@ -17,7 +17,7 @@ export interface OpenWakeOptions extends LinkOptions {
   readonly location: PostgresLocation
 }
 
-/** The connection for LISTEN is made when the first worker subscribes. */
+/** The LISTEN connection is opened when the first worker subscribes. */
 export async function openWake(link: PostgresDatabase, options: OpenWakeOptions): Promise<{ wake: Wake; ends: Ends }> {
   const { location, namespace } = options
   const wiring = wiringOf(options)
@@ -59,10 +59,12 @@ interface Source {
   makeClient(attempt: number): ListeningClient
 }
 
-/** One for each pool. It is there while anybody listens. */
+/** One LISTEN connection per pool, open while any store is listening. */
 const connections = new WeakMap<Pool, SharedConnection>()
 
-/** Null: nowhere. Behind a pooler only where a direct URL is given. */
+/**
+ * Returns where to listen, or null if listening is disabled. Behind a transaction pooler, listening needs a direct URL.
+ */
 async function listeningTo(
   location: PostgresLocation,
   { link, wiring, channel }: { readonly link: PostgresDatabase; readonly wiring: Wiring; readonly channel: string },
@@ -72,7 +74,7 @@ async function listeningTo(
   if (listen !== undefined) return listeningAt(listen, wiring)
   if (location.isPooled || link.facts.isPooled) return null
   if (location.kind === 'url') return listeningAt(location.target, wiring)
-  // What the pool would make; its options hold a password that a copy would not have.
+  // Pass the pool's options object itself, because a copy would lose its non-enumerable password.
   const { pool } = location
   const connection = connections.get(pool) ?? new SharedConnection(() => new Client(pool.options))
   connections.set(pool, connection)

@@ -1,13 +1,14 @@
 /**
- * One connection for all stores over a pool that listen, each to its own channel. To each of them it looks like a client of its own; who leaves
- * while something is unanswered has found it dead, and ends it for all, who then come to the next one.
+ * Shares one LISTEN connection among all stores that use the same pool. Each store has its own channel and sees what
+ * looks like its own client. If a store leaves with a query unanswered, the connection is presumed dead and is
+ * destroyed, and the other stores reconnect.
  */
 import { EventEmitter } from 'node:events'
 import type { Client } from 'pg'
 import { quoted } from '../statement.ts'
 import type { ListeningClient } from './listener.ts'
 
-/** A connection while it lasts. */
+/** One physical connection and the stores that use it. */
 class Line {
   readonly client: Client
   readonly members = new Set<SharedClient>()
@@ -19,7 +20,7 @@ class Line {
     this.connected = client.connect()
   }
 
-  /** One after the other: the driver wants it so. */
+  /** Runs queries one at a time, as the driver requires. */
   query(text: string, values?: unknown[]): Promise<{ readonly rowCount: number | null }> {
     const answer = this.last.then(() => this.client.query(text, values))
     this.last = answer.catch(() => {})
@@ -50,7 +51,7 @@ export class SharedConnection {
     }
     client.on('error', () => {})
     client.once('end', ended)
-    // Who waits for it is told.
+    // The error itself reaches callers through `connect`.
     line.connected.catch(ended)
     client.on('notification', (message) => {
       for (const member of line.members) member.emit('notification', message)

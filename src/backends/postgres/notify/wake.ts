@@ -1,29 +1,29 @@
 /**
- * Wakes idle workers of this process and of others. A job for which this process has an idle worker is told to nobody else; a claim that
- * left work behind tells the others that there is more. Everything here is a hint: a poll stands behind it.
+ * Wakes idle workers in this process and in others. If this process has an idle worker for a job, other processes are
+ * not notified. A claim that leaves ready jobs behind notifies them. All wake-ups are hints, because workers also poll.
  */
 import type { Clock } from '../../../core/clock.ts'
 import type { CancelListener, HintListener, HintSubscription } from '../../backend.ts'
 import { markOf } from './channel.ts'
 
-/** How often workers that are busy pass on that there is more. */
+/** The minimum interval between a busy worker's notifications that a queue has more jobs. */
 const PASS_ON_MS = 50
 
 interface Subscriber {
-  /** By the marks that others give them. */
+  /** Queue names by mark. */
   readonly queues: ReadonlyMap<string, string>
   readonly listener: HintListener
   readonly onCancel: CancelListener | undefined
   isWanted: boolean
-  /** Something was said while it was busy, perhaps after its last look. */
+  /** Whether a hint arrived while the worker was busy, possibly after its last claim. */
   hasMissed: boolean
 }
 
 export interface WakeOptions {
   readonly clock: Clock
-  /** Tells other processes; null: they are not told. */
+  /** Notifies other processes, or null if notifications are disabled. */
   readonly notifier: { tell(queue: string | null): void; tellCancelled(): void; close(): void } | null
-  /** Hears other processes; null: they are not heard. */
+  /** Receives notifications from other processes, or null if listening is disabled. */
   readonly listener: { readonly isReliable: boolean; start(): void; close(): Promise<void> } | null
 }
 
@@ -31,7 +31,10 @@ export class Wake {
   private readonly options: WakeOptions
   private readonly subscribers = new Set<Subscriber>()
   private readonly passedAt = new Map<string, number>()
-  /** Queues whose partitions the workers share: one alone takes a job there, and nobody here knows which, so all are told. */
+  /**
+   * Known topics. Only one worker is assigned each partition, and this class does not know which, so it wakes all
+   * workers.
+   */
   private readonly topics = new Set<string>()
 
   constructor(options: WakeOptions) {
@@ -51,7 +54,7 @@ export class Wake {
         subscriber.hasMissed = false
         listener(null)
       },
-      // Who does not tell does not know that others do.
+      // A process with notifications disabled cannot assume that other processes send them.
       get isReliable() {
         return options.listener?.isReliable === true && options.notifier !== null
       },
@@ -62,7 +65,7 @@ export class Wake {
     }
   }
 
-  /** Jobs of this process became ready; null stands for some queue. */
+  /** Announces that this process made jobs ready in the queue. null means any queue. */
   ready(queue: string | null): void {
     const mark = queue === null ? null : markOf(queue)
     const isForOne = queue === null ? this.topics.size > 0 : this.topics.has(queue)
@@ -76,18 +79,21 @@ export class Wake {
     this.options.notifier?.tell(queue)
   }
 
-  /** A worker of this process claims from these topics. */
+  /** Registers topics that a worker in this process claims from. */
   shares(topics: readonly string[]): void {
     for (const topic of topics) this.topics.add(topic)
   }
 
-  /** A claim of this process met jobs for workers with other handlers: the one that was woken for them may have been the wrong one. */
+  /**
+   * Called when a claim found job types that its worker cannot handle. The wrong worker may have been woken, so all
+   * are.
+   */
   passedOver(queue: string): void {
     this.wakeAll([markOf(queue)])
     this.options.notifier?.tell(queue)
   }
 
-  /** A claim of this process left work behind, which others may take. */
+  /** Called when a claim left ready jobs that other workers can take. */
   left(queue: string): void {
     const now = this.options.clock.monotonic()
     if (now - (this.passedAt.get(queue) ?? Number.NEGATIVE_INFINITY) < PASS_ON_MS) return
@@ -95,7 +101,7 @@ export class Wake {
     this.options.notifier?.tell(queue)
   }
 
-  /** This process cancelled what runs somewhere. */
+  /** Called when this process cancelled a running job. */
   cancelled(): void {
     this.options.notifier?.tellCancelled()
   }
@@ -104,7 +110,7 @@ export class Wake {
     for (const { onCancel } of this.subscribers) onCancel?.()
   }
 
-  /** Other processes said so; their marks stand for queues. */
+  /** Handles a notification from another process. */
   heard(marks: readonly string[] | null): void {
     this.wakeAll(marks)
   }

@@ -1,6 +1,6 @@
 /**
- * Publishing on PostgreSQL: one statement takes the offsets from the counters of the partitions and writes the events. Whoever sends them again first
- * waits for the try before, which may still be at work.
+ * Publishes events. One statement reserves offsets from the partition counters and inserts the events. A resend first
+ * waits for the previous try, which may still be running.
  */
 import type { Clock } from '../../../core/clock.ts'
 import type { NewEvent, Reply, Request } from '../../protocol/index.ts'
@@ -12,7 +12,7 @@ import { firstsIn, offsetsFrom } from '../../sql/streams/publish-receipts.ts'
 type Publish = Request<'stream.publish'>
 type Published = Reply<'stream.publish'>
 
-/** Between two looks for what need not be known any more. */
+/** The interval between deletions of expired deduplication records. */
 const TRIM_MS = 10_000
 const TRIM_MAX = 10_000
 
@@ -43,7 +43,7 @@ interface TakenRow {
   readonly part: number
   readonly partition: number
   readonly is_waiting: boolean
-  /** null: nothing was written. */
+  /** The partition's last offset before this publish, or null if nothing was written. */
   readonly before: number | null
 }
 
@@ -53,7 +53,7 @@ function* publishNow({ stream, nonce, events }: Publish): Plan<Published> {
   const waiting = taken.flatMap(({ part, is_waiting }) => (is_waiting ? [part] : []))
   if (waiting.length > 0) {
     yield* assignOffsets(waiting)
-    // What has come since then was not there before this.
+    // Force the write. Any events that became pending since are concurrent with this call, so they can follow it.
     taken = yield* read<TakenRow>('event_publish', rows, { stream, nonce, force: 1 })
   }
   if (taken.length === 0) return { offsets: null }
@@ -61,7 +61,7 @@ function* publishNow({ stream, nonce, events }: Publish): Plan<Published> {
   return { offsets: offsetsFrom(firsts, events) }
 }
 
-/** Each with its number among those of its partition. */
+/** Numbers each event within its partition, starting at 1. */
 function rowsOf(events: readonly NewEvent[]) {
   const counts = new Map<number, number>()
   return events.map(({ partition, type, key, payload, trace = null }) => {

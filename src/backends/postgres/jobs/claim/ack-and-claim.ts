@@ -1,4 +1,7 @@
-/** The turn of a worker: what its queues have ready, and the heads of its topics. Where no topic is used, that is a turn of queues and nothing more. */
+/**
+ * Adds topics to ack-and-claim: claims the head of each topic partition as well as jobs from ordinary queues. A request
+ * without topics goes straight to `claim.ts`.
+ */
 
 import type { Claim, ClaimedJob, ClaimResult, Reply, Request, Throttle } from '../../../protocol/index.ts'
 import { Load } from '../../../shared/claim-bytes.ts'
@@ -13,7 +16,7 @@ export const turn = (request: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAn
     : turnQueues(request)
 
 function* ackAndClaimWithTopics({ acks, claims, resend }: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> {
-  // The ends are committed by then, so that the next of each line is its head.
+  // The acks commit before topics are claimed, so the next job of each partition is already its head.
   const queues = claims.map((claim) => (isTopicFirst(claim) ? { ...claim, limit: 0 } : claim))
   const { claimResults, ...settled } = yield* turnQueues({ acks, claims: queues, resend })
   const all: ClaimResult[] = []
@@ -25,7 +28,7 @@ function* ackAndClaimWithTopics({ acks, claims, resend }: Request<'job.ackAndCla
   return { ...settled, claimResults: all }
 }
 
-/** Its other queues are served behind it. */
+/** Whether the claim lists a topic first and also has ordinary queues, which are then served after the topics. */
 function isTopicFirst(claim: Claim): boolean {
   const [isFirst, ...others] = claim.queues.map((queue) => partitionsOf(claim, queue) !== null)
   return isFirst === true && others.includes(false)
@@ -37,12 +40,12 @@ function* withHeads(claim: Claim, first: ClaimResult): Plan<ClaimResult> {
   const load = new Load(claim.bytes)
   for (const { payload } of jobs) load.add(payload.length)
   let { more } = first
-  // What other queues give behind them is counted from 0.
+  // Ordinals must be unique within the claim, and ordinary queues that are served afterwards start at 0.
   const firstOrdinal = isTopicFirst(claim) ? claim.limit : 0
   for (const queue of claim.queues) {
     if (partitionsOf(claim, queue) === null) continue
     const wanted = load.isFull ? 0 : claim.limit - jobs.length
-    // Without room all there is to know is whether there is more.
+    // With no capacity left, the only purpose of continuing is to find out whether more jobs are ready.
     if (wanted === 0 && more) break
     const given = yield* claimTopic({ claim, queue, wanted, ordinal: firstOrdinal + jobs.length, load })
     jobs.push(...given.jobs)

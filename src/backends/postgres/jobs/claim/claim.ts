@@ -1,6 +1,7 @@
 /**
- * The turn on PostgreSQL: one statement ends what completed and grants what is ready. What ended otherwise is settled before, and
- * where a job is due or past its deadline, the queues are brought up to the store's time before anything of them is granted.
+ * Ack-and-claim for ordinary queues. One statement finishes the completed jobs and claims ready ones. Other acks are
+ * applied before it. If a scheduled job is due or a deadline has passed, the statement claims nothing. Due jobs are
+ * then promoted, expired jobs are dead-lettered, and the claim is repeated.
  */
 
 import { isHoldfastError } from '../../../../core/errors.ts'
@@ -29,7 +30,7 @@ import type { QueueRow } from '../../../sql/limits/policy-row.ts'
 import { atomically, change, type Plan, type Row, read } from '../../../sql/plan.ts'
 import { inClaimOrder } from './lock-order.ts'
 
-/** What a row of `job_claim` or `job_ack_and_claim` is. */
+/** The kinds of row that `job_claim` and `job_ack_and_claim` return. */
 const ENDED = 0
 const GRANTED = 1
 const SEEN = 2
@@ -72,14 +73,14 @@ function* turnAtOnce(
     const ack = completes[Number(place) - 1]
     if (ack !== undefined) ackResults.set(ack, 'applied')
   }
-  // Those that did not end are told why.
+  // The general path handles the acks that the statement skipped, and reports why if one cannot be applied.
   const missing = completes.filter((ack) => !ackResults.has(ack))
   const explained = yield* applyAcks(missing)
   missing.forEach((ack, index) => {
     ackResults.set(ack, explained.ackResults[index] ?? 'leaseLost')
   })
   const first = yield* readClaimResult(rows)
-  // Jobs that waited for these came too late for the statement above.
+  // Children released by these acks became ready after the statement above had claimed.
   const hasReleased = explained.endedParents.some(({ released }) => released !== undefined)
   const isAnew = first.isBlocked || (hasReleased && first.grant.jobs.length === 0)
   const granted = isAnew ? yield* grant(claim, []) : yield* claimRest(claim, first)
@@ -99,7 +100,7 @@ const completionRow = ({ id, token, keepMs, durationMs, output, keepOutputMs }: 
   keep_output_ms: keepOutputMs,
 })
 
-/** `ordinal`: of the first job that is granted. */
+/** `ordinal` is the position within the claim of the first job that this statement claims. */
 const claimArgs = (
   { queues, workerId, nonce, leaseMs, types, bytes }: Claim,
   limit: number,
@@ -117,7 +118,10 @@ const claimArgs = (
   bytes: bytes ?? null,
 })
 
-/** With what an earlier sending of the claim was `held`, nothing more is granted. */
+/**
+ * Runs one claim. `leased` lists the jobs that an earlier send of the same claim leased. If there are any, no more are
+ * claimed.
+ */
 export function* grant(claim: Claim, held: readonly ClaimedJob[]): Plan<ClaimResult> {
   const limit = held.length > 0 ? 0 : claim.limit
   const first = yield* claimOnce(claimArgs(claim, limit, false))
@@ -125,21 +129,22 @@ export function* grant(claim: Claim, held: readonly ClaimedJob[]): Plan<ClaimRes
     const granted = yield* claimRest({ ...claim, limit }, first)
     return { ...granted, jobs: [...held, ...granted.jobs] }
   }
-  // A paused queue stays as it is.
+  // Paused queues are skipped: nothing in them is promoted or expired.
   const rows = yield* read<QueueRow>('queue_list', [{}])
   const policies = new Map(rows.flatMap((row) => (row.is_topic === 1 ? [] : [[row.lane, row]])))
   const queues = claim.queues.filter((queue) => policies.get(queue)?.paused !== 1)
   yield* promoteDue(queues, MOVED_PER_CLAIM_MAX)
   const burial = { queues, limit: MOVED_PER_CLAIM_MAX, keepDead: claim }
   const deadlined: JobId[] = [...(yield* deadLetterExpired(burial))]
-  // Forced: others may hold what is due, and more may have become due since.
+  // Force the claim, because other sessions may have locked due jobs, and more may have become due since.
   const second = yield* claimRest({ ...claim, limit }, yield* claimOnce(claimArgs(claim, limit, true)))
   return { ...second, jobs: [...held, ...second.jobs], deadlined }
 }
 
 /**
- * The statement has served the queues before the first that is claimed apart, or has jobs for other workers. From there on each such queue takes a
- * transaction and all plain ones between two of them one statement, so that none is served before its turn.
+ * Continues a claim after its first statement. That statement stops at the first queue that needs a separate claim,
+ * because it has limits or parked jobs, or has job types that this worker cannot handle. Each such queue gets its own
+ * transaction, and each run of ordinary queues between them gets one statement. This preserves the claim's queue order.
  */
 function* claimRest(claim: Claim, first: Seen): Plan<ClaimResult> {
   if (first.mixed === null && first.apart.length + first.limited.length === 0) return first.grant
@@ -169,7 +174,8 @@ function* claimRest(claim: Claim, first: Seen): Plan<ClaimResult> {
   take(first)
   for (let queue = queues[at]; queue !== undefined && !load.isFull; queue = queues[at]) {
     const wanted = claim.limit - jobs.length
-    // Without room all there is to know is whether there is more. What is set aside where no limit is any more is still tidied.
+    // With no capacity left, skip the queue if more work is already known to exist. A queue that has parked jobs but no
+    // longer has a limit is still visited, so that those jobs are unparked.
     if (wanted === 0 && more && (limited.has(queue) || !apart.has(queue))) at += 1
     else if (queue === mixed || apart.has(queue)) {
       const queueClaim = { claim, queue, wanted, ordinal: jobs.length, load }
@@ -194,7 +200,7 @@ function* claimRest(claim: Claim, first: Seen): Plan<ClaimResult> {
   }
 }
 
-/** What was picked under the limits of a queue. */
+/** Leases the jobs that were selected under a queue's limits. */
 export function* grantPicked(
   picked: readonly Candidate[],
   { claim, ordinal }: QueueClaim,
@@ -204,15 +210,15 @@ export function* grantPicked(
   return (yield* readClaimResult(yield* read<AckAndClaimRow>('job_grant', [row]))).grant.jobs
 }
 
-/** Until the transaction ends nobody claims; whoever claims then sees what it did. */
+/** Blocks all claims until the transaction ends, so that later claims see its changes. */
 export const fence = (): Plan<number> => change('queue_fence', [{}])
 
 interface Seen {
   readonly isBlocked: boolean
-  /** A queue where jobs for other workers were met; null: none. */
+  /** The first queue with job types that this worker cannot handle, or null. */
   readonly mixed: string | null
   readonly limited: readonly string[]
-  /** Queues where jobs wait under limits or are set aside. */
+  /** Queues that need a separate claim, because they have ready jobs under a limit or have parked jobs. */
   readonly apart: readonly string[]
   readonly grant: ClaimResult
 }
@@ -223,7 +229,7 @@ function* claimOnce(args: Row): Plan<Seen> {
   return yield* readClaimResult(yield* read<AckAndClaimRow>('job_claim', [args]))
 }
 
-/** A damaged row is put aside, so that it cannot hold up its queue for ever. */
+/** Decodes the rows of a claim. A corrupt job is dead-lettered, so that it cannot block its queue. */
 export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<Seen> {
   const jobs: { readonly ordinal: number; readonly job: ClaimedJob }[] = []
   let isBlocked = false

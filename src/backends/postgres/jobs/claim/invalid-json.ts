@@ -1,15 +1,16 @@
 /**
- * A value that is written as JSON and is none, which only damage outside can make: PostgreSQL refuses it in a JSON column and with it
- * all that came along. It is kept as bytes then, so that its neighbours are accepted and its own reader finds the damage.
+ * Handles a payload that should be JSON but is not, which only external corruption can cause. PostgreSQL rejects the
+ * whole batch in that case. The payload is stored as bytes instead, so that the other jobs are accepted and the error
+ * surfaces when this job is read.
  */
 import type { Payload } from '../../../../core/job.ts'
 import type { Request } from '../../../protocol/index.ts'
 import { sqlStateOf } from '../../connection/errors.ts'
 
-/** invalid_text_representation */
+/** 22P02 is invalid_text_representation. */
 export const isUnreadable = (error: unknown): boolean => sqlStateOf(error) === '22P02'
 
-/** The same jobs with what is no JSON as bytes; null: all of it is JSON, so that is not what was wrong. */
+/** Returns the request with its invalid JSON payloads converted to bytes, or null if all payloads are valid. */
 export function asBytes({ jobs, ...rest }: Request<'job.enqueue'>): Request<'job.enqueue'> | null {
   const kept = jobs.map((job) => (isJson(job.payload) ? job : { ...job, payload: Buffer.from(String(job.payload)) }))
   return kept.every((job, index) => job === jobs[index]) ? null : { ...rest, jobs: kept }

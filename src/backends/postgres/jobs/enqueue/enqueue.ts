@@ -1,6 +1,7 @@
 /**
- * Runs an enqueue. The usual batch, never sent before, without keys and alike but for ids and payloads, takes a statement of its own:
- * 5.8 µs of the server a job in place of 9.3 (1,000 a call). What that cannot do goes the way of all others.
+ * Runs an enqueue. A batch has a fast path if it is sent for the first time, has no keys, and its jobs differ only in
+ * id and payload. That takes 5.8 µs of server time per job instead of 9.3 µs, at 1,000 jobs per call. Other batches use
+ * the shared plan.
  */
 import { HoldfastError } from '../../../../core/errors.ts'
 import type { JobDefinition } from '../../../../core/job.ts'
@@ -23,14 +24,17 @@ export async function runEnqueue(runner: Runner, request: Enqueue): Promise<Enqu
     return added ?? (await runAny(runner, request))
   } catch (error) {
     if (isUnreadable(error)) return runAny(runner, request)
-    // Nothing of it was written. An id was there, so it has been sent before, whatever the request says.
+    // Nothing was written. An id already exists, so this is a resend even though the request says otherwise.
     // @guard postgres-batch-deduplicates-id
     if (sqlStateOf(error) === UNIQUE_VIOLATION) return runAny(runner, { ...request, resend: true })
     throw error
   }
 }
 
-/** Only what was sent before can have left a copy behind, and only then is it worth a transaction to take that back. */
+/**
+ * Runs the shared plan. Only a resend can insert a duplicate that must be rolled back, so only a resend uses a
+ * transaction.
+ */
 async function runAny(runner: Runner, request: Enqueue): Promise<Enqueued> {
   const isAtomic = request.resend !== false
   try {
@@ -42,7 +46,7 @@ async function runAny(runner: Runner, request: Enqueue): Promise<Enqueued> {
   }
 }
 
-/** Null: the queue counts what it accepts, and nothing was written. */
+/** The fast path. Returns null, having written nothing, if the queue has an enqueue rate limit. */
 function* addAlike(jobs: readonly JobDefinition[]): Plan<Enqueued | null> {
   const [first] = jobs
   if (first === undefined) return { results: [] }

@@ -1,4 +1,7 @@
-/** The thread that renews the leases of a store: one for each URL that was opened, and one for all stores over the same pool and schema. */
+/**
+ * Opens the thread that renews a store's leases. A store opened by URL gets its own thread. Stores with the same pool
+ * and schema share one.
+ */
 import { systemClock, systemTimers } from '../../../../core/clock.ts'
 import type { BackendOptions, LeaseKeeping } from '../../../backend.ts'
 import type { LeaseTerms } from '../../../lease/lease-policy.ts'
@@ -15,7 +18,7 @@ export interface Leases {
 
 const threads = new SharedByPool<LeaseThread | null>()
 
-/** `ns`: the number of the namespace. null: no thread can do it. */
+/** `ns` is the namespace's number. Returns null if a thread cannot be used. */
 export function openLeases(
   location: PostgresLocation,
   { ns, isPooled }: { readonly ns: number; readonly isPooled: boolean },
@@ -24,7 +27,7 @@ export function openLeases(
   const login = location.kind === 'pool' ? loginOfPool(location.pool) : undefined
   const make = (): LeaseThread | null =>
     openLeaseThread(placeOf(location, isPooled), { ...options, timers: systemTimers, login })
-  // The thread goes by the clock of who made it.
+  // The thread uses its creator's clock, so it is shared only among stores on the system clock.
   const isShared = location.kind === 'pool' && options.clock === systemClock
   const { value: thread, leave } = isShared
     ? threads.join(location.pool, location.schema, make)

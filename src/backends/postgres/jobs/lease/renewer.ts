@@ -1,4 +1,4 @@
-/** Renews leases of a PostgreSQL store on one connection of its own: what the lease keeper's thread needs of the store. */
+/** Renews leases from the lease keeper thread, over a dedicated connection. */
 import { Deadlines } from '../../../../core/time/deadlines.ts'
 import { RENEWER_OPEN_MS, type Renewer, type RenewerOptions } from '../../../lease/renewer.ts'
 import { renew } from '../../../sql/jobs/lease.ts'
@@ -11,11 +11,11 @@ import { type DriverTls, driverTls } from '../../connection/tls.ts'
 import { Runner } from '../../runner.ts'
 import { Statements } from '../../statement.ts'
 
-/** Plain data. */
+/** Connection settings as plain data, which can be sent to the thread. */
 export interface PostgresPlace {
   readonly kind: 'postgres'
   readonly target: Target
-  /** As a caller's pool has it; null: as the target says. */
+  /** The TLS settings of the application's pool, or null to use those of `target`. */
   readonly tls: DriverTls | null
   readonly isPooled: boolean
   readonly schema: string
@@ -29,14 +29,14 @@ export async function openPostgresRenewer(place: PostgresPlace, options: Renewer
     ...(login === undefined ? {} : { password: async () => (await login()).password ?? '' }),
     applicationName: `${place.target.applicationName} leases`,
   }
-  // What the server's settings promise, the main thread has said.
+  // Warnings are dropped, because the main thread has already reported the server's settings.
   const wiring = wiringOf({ ...options, namespace: '', warn: () => {}, openDeadlineMs: RENEWER_OPEN_MS })
   const deadlines = new Deadlines(wiring.clock, wiring.timers)
   const tls = place.tls ?? (await driverTls(target.tls))
   const source = new OwnPool({ target, tls, connections: 1, isPlain: isPooled }, wiring, deadlines)
   const link = await linkOver({ source, wiring, deadlines, isPooled }, RENEWER_OPEN_MS)
   const statements = new Statements(schema)
-  // The scope is the number of a namespace.
+  // `scope` is the namespace's number.
   const runnerOf = (ns: number): Runner => new Runner(link, statements, ns)
   return {
     renew: (request, scope) => runnerOf(scope).run(() => renew(request)),
@@ -45,7 +45,7 @@ export async function openPostgresRenewer(place: PostgresPlace, options: Renewer
   }
 }
 
-/** null: what leads to the server cannot be said in plain data, or is the caller's pool alone to know. */
+/** Returns null if the pool's connection settings cannot be expressed as plain data. */
 export function placeOf(location: PostgresLocation, isPooled: boolean): PostgresPlace | null {
   const { schema } = location
   if (location.kind === 'url') return { kind: 'postgres', target: location.target, tls: null, isPooled, schema }
