@@ -1,2 +1,2 @@
--- What the transaction writes from here on can be taken back by savepoint_undo.
+-- Sets the savepoint that savepoint_undo rolls back to.
 SAVEPOINT holdfast_savepoint

@@ -1,4 +1,5 @@
--- Whose next question is due. An earlier release may have ended some.
+-- Locks the children that are due to poll their parents. `is_waiting` is 0 for a stale row, which 0.1.0 left behind if
+-- it finished the job.
 --! args: limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (

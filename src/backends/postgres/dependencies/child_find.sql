@@ -1,4 +1,4 @@
--- Locked one after the other in the order of the call.
+-- Locks the children in input order and returns the parents they wait for.
 --! rows: id text
 SELECT job.id, job.state, job.token, child.waits::text, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
 FROM unnest($2::text[]) WITH ORDINALITY AS input (id, i)

@@ -1,4 +1,4 @@
--- A job that was just stored, and waits for others. An earlier release may have ended it before, and left its row here.
+-- Blocks newly inserted jobs until their parents finish. Overwrites any stale `child` row that 0.1.0 left for the id.
 --! rows: id text, queue text, in_ms bigint, waits json
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 held AS (

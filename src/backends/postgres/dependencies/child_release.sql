@@ -1,4 +1,5 @@
--- One that nobody waits for ends like any other job.
+-- Releases waiting children. `linked` is cleared unless the job is also a parent, so that it can finish on the fast
+-- path.
 --! rows: id text, delay_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 gone AS (

@@ -1,4 +1,4 @@
--- Whether there is anything to be told, asked or looked at.
+-- Returns a row if there are children to notify, children due to poll, or parents due for a retention check.
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 SELECT 1 AS due FROM clock
 WHERE EXISTS (SELECT FROM holdfast.parent WHERE ns = $1 AND telling)

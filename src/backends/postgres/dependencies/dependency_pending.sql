@@ -1,4 +1,4 @@
--- Children that have not heard the news.
+-- Lists the children that have not been notified of the parent's latest outcome.
 --! rows: id text, news integer, limit bigint
 SELECT found.* FROM unnest($2::text[], $3::integer[], $4::bigint[]) AS input (id, news, "limit") CROSS JOIN LATERAL (
   SELECT link.parent, link.child FROM holdfast.link AS link WHERE link.told < input.news

@@ -1,4 +1,5 @@
--- How jobs stand, for those that wait for them. `is_noted`: its end, or its record, is known to concern others.
+-- Returns the state of parent jobs. `is_noted` is 1 if an unfinished job is registered as a parent, or if a finished
+-- job's outcome is recorded in `parent`.
 --! rows: id text
 SELECT found.id, found.state, found.replay_of, found.made_good_by,
   (CASE WHEN found.is_live THEN parent.id ELSE parent.state END IS NOT NULL)::integer AS is_noted

@@ -1,4 +1,4 @@
--- The notes under one whose record is gone, once all of its children know.
+-- Deletes the dependency rows of a parent whose job no longer exists, once all its children have been notified.
 --! rows: id text
 WITH dropped AS (
   DELETE FROM holdfast.parent AS parent USING unnest($2::text[]) WITH ORDINALITY AS input (id, i)

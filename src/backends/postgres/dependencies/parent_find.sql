@@ -1,4 +1,4 @@
--- Live jobs whose end concerns others.
+-- Finds unfinished jobs whose outcome affects other jobs, because they have dependencies or are replays.
 --! rows: id text
 SELECT job.id, job.replay_of, EXISTS (
   SELECT FROM holdfast.parent AS parent WHERE true

@@ -1,4 +1,4 @@
--- After its end: who is to be told, and until when its record and output would be kept.
+-- Records a finished parent's outcome, whether it has children to notify, and when its record and output would expire.
 --! rows: id text, queue text, state text, keep_ms bigint, keep_output_ms bigint, leave_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 INSERT INTO holdfast.parent (ns, id, lane, state, seq, news, telling, ended_at, keep_until, output_until, look_at)

@@ -1,4 +1,4 @@
--- No child is noted under it any more, and retention applies to it.
+-- Deletes a parent's dependency rows and restores normal retention for its archive record.
 --! rows: id text
 WITH forgotten AS (
   DELETE FROM holdfast.parent AS parent USING unnest($2::text[]) WITH ORDINALITY AS input (id, i)

@@ -1,4 +1,5 @@
--- From now on its end looks further. Who marks several waits for none of them, as long as `waits` is 0: a turn may end the same in another order.
+-- Marks jobs as parents, so that finishing them notifies their children. If `waits` is 0, locked jobs are skipped. This
+-- avoids a deadlock with an ack that locks the same jobs in another order.
 --! args: waits integer
 --! rows: id text
 WITH free AS MATERIALIZED (

@@ -1,4 +1,5 @@
--- All of its children know. Cast, so that the planner does not take the index of all whose children are to be told.
+-- Clears the pending flag of parents whose children have all been notified. The cast stops the planner from scanning
+-- the index of all pending parents.
 --! rows: id text
 UPDATE holdfast.parent AS parent SET telling = false FROM unnest($2::text[]) WITH ORDINALITY AS input (id, i)
 WHERE parent.telling::integer = 1 AND (

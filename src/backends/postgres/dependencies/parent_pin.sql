@@ -1,5 +1,5 @@
--- The record of one that has ended before: retention does not meet it any more, whatever day it belonged to. Where an earlier release has ended it,
--- nobody was told.
+-- Pins the archive record of an already finished parent, so that retention and partition drops skip it. It may have
+-- children to notify, because 0.1.0 finished jobs without notifying any.
 --! rows: id text
 WITH old AS MATERIALIZED (
   SELECT archive.*, input.i FROM unnest($2::text[]) WITH ORDINALITY AS input (id, i) JOIN holdfast.archive AS archive ON true
@@ -21,6 +21,6 @@ FROM old AS input
 ON CONFLICT (id, ns) DO UPDATE SET
   lane = excluded.lane, state = excluded.state, seq = excluded.seq, news = excluded.news, telling = excluded.telling,
   ended_at = excluded.ended_at, keep_until = excluded.keep_until, output_until = excluded.output_until, look_at = excluded.look_at
--- Somebody else may have pinned it meanwhile, and its record says nothing of time any more.
+-- If another session pinned the record first, its retention times are already cleared and must not be copied.
 WHERE parent.state IS NULL
 RETURNING 1

@@ -1,5 +1,5 @@
--- A replay of it has ended well: children that know of a bad end are to be told anew. `|| ''` keeps the planner from an index by which it would read all
--- that ended badly.
+-- Records that a replay resolved a failed parent, so that its children are notified again. `|| ''` stops the planner
+-- from scanning the index of all unsuccessful jobs.
 --! rows: id text, by text
 WITH mended AS (
   UPDATE holdfast.archive AS archive SET made_good_by = input.by FROM unnest($2::text[], $3::text[]) AS input (id, by)

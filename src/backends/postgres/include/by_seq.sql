@@ -1,2 +1,2 @@
--- As in by_id: each by its primary key, and by no index that begins with the namespace.
+-- Forces one primary key lookup per job (see by_id). `+ 0` rules out indexes that start with the namespace.
 AND job.seq = ANY (ARRAY[input.seq]) AND job.ns + 0 = $1

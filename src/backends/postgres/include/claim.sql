@@ -1,6 +1,6 @@
--- What a claim does, after `clock` and `fence`: looks whether chores come first, picks, locks, grants. The limit holds under any plan, since
--- what is picked is materialised. Grants go by primary key alone (by_seq), whatever the planner believes of the table: `|| ''` keeps it from
--- an index by which it would read all that is ready.
+-- The body of a claim, included after `clock` and `fence`. It checks whether due or expired jobs must be handled first,
+-- then selects, locks and leases ready jobs. `picked` is materialized so that the limit holds under any plan. The
+-- update goes by primary key (by_seq), and `|| ''` stops the planner from scanning the index of all ready jobs.
 policy AS MATERIALIZED (
   SELECT policy.lane, policy.paused, limits.exist AS has_limits, NOT policy.paused AND (
     NOT limits.exist OR (
@@ -22,7 +22,8 @@ open AS MATERIALIZED (
   SELECT input.lane, input.i FROM unnest($2::text[]) WITH ORDINALITY AS input (lane, i)
   WHERE input.lane NOT IN (SELECT policy.lane FROM policy WHERE policy.paused)
 ),
--- Where jobs wait under limits or are set aside, the queue is claimed apart (`limited.ts`). Those behind the first such queue wait for their turn.
+-- A queue with parked jobs, or with ready jobs under a limit, needs a separate claim (`claimLimited`). To preserve the
+-- queue order, this statement skips the first such queue and all queues after it.
 lane AS MATERIALIZED (
   SELECT open.lane FROM open
   WHERE open.lane NOT IN (SELECT policy.lane FROM policy) AND (open.i > (

@@ -1,5 +1,6 @@
--- What follows `ended` (the rows of jobs that were taken out, and how they ended): their record, count and key. What else there is of a
--- job that is `recorded` is read from its tables by their indexes: what traces.sql deletes in the same statement is still seen here.
+-- Archives the jobs in `ended` (the deleted job rows with their outcomes), updates the counters and frees unretained
+-- keys. It copies the attempts and logs of `recorded` jobs by index. traces.sql deletes those rows in the same
+-- statement, but they are still visible here.
 kept AS (
   INSERT INTO holdfast.archive (
     seq, created_at, updated_at, run_at, lease_epoch, finished_at, deadline_at, timeout_ms, keep_result_ms, started_at,
@@ -12,7 +13,8 @@ kept AS (
     seq, created_at, now, run_at, lease_epoch, now, deadline_at, timeout_ms, keep_result_ms, started_at,
     now + keep_ms, CASE WHEN output IS NOT NULL THEN now + keep_output_ms END,
     CASE WHEN outcome IS NULL THEN duration_ms END,
-    -- Less than two days are kept to the millisecond, more to the day. What belongs to no day has a partition of its own, once an owner has made it.
+    -- Retention under two days is exact to the millisecond. Longer retention is rounded to the day. Undated records go
+    -- to `archive_undated` once the table owner has created it.
     CASE WHEN keep_ms >= 172800000 THEN (now + keep_ms) / 86400000
       ELSE (SELECT CASE WHEN to_regclass('holdfast.archive_undated') IS NULL THEN 0 ELSE -1 END) END,
     ns, priority, attempts, max_attempts, coalesce(new_crashes, crashes), max_crashes, max_attempts_fixed, cancel_requested,

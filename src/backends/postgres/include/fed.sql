@@ -1,4 +1,4 @@
--- As from a transaction of a caller's: no counter is locked, and whoever reads next gives the offsets.
+-- Writes a feed event for each finished job. No partition counter is locked: the next reader assigns the offsets.
 fed AS (
   INSERT INTO holdfast.event_waiting (at, part, type, key, payload)
   SELECT ended.now, part.part, ended."to", ended.id, json_strip_nulls(json_build_object(

@@ -1,4 +1,5 @@
--- No queue has this name: it locks no row, but makes the statement one that `queue_fence` waits for and that waits for it, before it looks.
+-- Takes a table lock that conflicts with `queue_fence`, so that neither overlaps the other. No queue has an empty name,
+-- so no row is locked.
 fence AS MATERIALIZED (
   SELECT 1 FROM holdfast.lane AS policy WHERE policy.ns = $1 AND policy.lane = '' FOR KEY SHARE
 )

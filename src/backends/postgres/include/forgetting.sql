@@ -1,4 +1,4 @@
--- Those that are gone from the archive count no more, and their keys are free.
+-- Decrements the counters and frees the idempotency keys of the archive records in `gone`.
 counted AS (
   INSERT INTO holdfast.counter (ns, lane, state, jobs) SELECT ns, lane, state, -count(*) FROM gone GROUP BY 1, 2, 3
 ),

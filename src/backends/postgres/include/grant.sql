@@ -1,5 +1,8 @@
--- The granted jobs, then what the claim saw in the columns of a job: whether chores come first, whether more is ready, when the
--- next is due; the queues that have limits, and those that are claimed apart; and a queue where jobs are ready for other workers, which are granted nothing.
+-- Returns the claimed jobs, followed by one summary row that reuses their columns for:
+-- - the queues that have limits, and the queues that need a separate claim
+-- - the first queue with job types that this worker cannot handle
+-- - whether due or expired jobs blocked the claim
+-- - whether more jobs are ready, and when the next job is due
 --@include granted_jobs
 UNION ALL
 SELECT 2, NULL, NULL,
@@ -10,7 +13,7 @@ SELECT 2, NULL, NULL,
       SELECT 1 FROM lane CROSS JOIN LATERAL (
         SELECT job.seq FROM holdfast.job AS job WHERE job.ns = $1 AND job.lane = lane.lane AND job.state = 'queued'
           AND NOT job.parked
--- From the end, where the first one is an answer.
+-- Scan from the end of the queue, where the first row is likely to be unclaimed.
         ORDER BY job.priority, job.run_at DESC, job.seq DESC LIMIT (SELECT count(*) + 1 FROM granted)
       ) AS ready
       WHERE ready.seq NOT IN (SELECT seq FROM granted)

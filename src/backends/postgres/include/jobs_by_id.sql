@@ -1,4 +1,4 @@
--- The live jobs with the ids in `$2`, each looked up by its own.
+-- The unfinished jobs whose ids are in `$2`, with one index lookup each.
 (
   SELECT job.* FROM unnest($2::text[]) WITH ORDINALITY AS input (id, i) JOIN holdfast.job AS job ON true
 --@include by_id

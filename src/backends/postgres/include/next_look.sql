@@ -1,4 +1,4 @@
--- When the first schedule of all has to be looked at; null: none has.
+-- The earliest time at which any schedule must be checked, or NULL if there is none.
 (
   SELECT first.look_at FROM holdfast.schedule AS first
   WHERE first.ns = $1 AND first.look_at IS NOT NULL ORDER BY first.look_at LIMIT 1

@@ -1,6 +1,8 @@
--- Jobs that are ready, of `given` queues or of all: from queue to queue in each index, and there no further than the limit. The jobs of a topic are parked
--- without a key: most of them are not ready. What is counted has an order, so that no other index looks as good. The oldest job is the first of some
--- priority; behind a hundred of these it is looked for among the rest.
+-- Counts the queued jobs of the `given` queues, or of all queues, and finds the oldest.
+-- - It skips from queue to queue in each index, and counts only up to the limit.
+-- - Topic jobs are parked without a key. They have no age here, because most of them cannot start yet.
+-- - Each count has an ORDER BY so that the planner picks the intended index.
+-- - The oldest job is the first job of some priority. After 100 priorities, the remaining jobs are scanned instead.
 ready (lane) AS (
   (
     SELECT lane FROM given
@@ -36,13 +38,13 @@ level (lane, priority, number) AS (
   ) AS next
   WHERE level.number <= 100
 ),
--- Queue by queue, a page of the table that has not been vacuumed is read once for each queue that it has a job of. So where the limits of all queues
--- come to ten jobs a page, all are counted in one pass, in no order (`|| ''`).
+-- Counting per queue reads an unvacuumed page once for each queue with a job on it. If the combined limits reach ten
+-- jobs per page, all queues are counted in one unordered pass (`|| ''`) instead.
 way AS MATERIALIZED (
   SELECT $2::text IS NULL AND count(lane) * $3::bigint::numeric >= greatest(100000, 10 * pg_relation_size('holdfast.job'::regclass) / 8192) AS is_one_pass
   FROM ready
 ),
--- Apart, so that the server starts no parallel workers for it where it is not read.
+-- A separate CTE, so that the server starts no parallel workers for it when it is unused.
 one_pass AS MATERIALIZED (
   SELECT job.lane || '' AS lane, count(*) AS jobs FROM holdfast.job AS job
   WHERE $2::text IS NULL AND job.ns = $1 AND job.state = 'queued' AND NOT job.parked GROUP BY 1

@@ -1,2 +1,2 @@
--- Each record is looked up by its id, as in by_id: `+ 0` keeps the planner from an index that begins with the namespace.
+-- Forces one index lookup per archive id (see by_id). `+ 0` rules out indexes that start with the namespace.
 AND archive.ns + 0 = $1 AND archive.id = ANY (ARRAY[input.id])

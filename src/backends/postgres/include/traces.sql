@@ -1,4 +1,4 @@
--- What is kept of live jobs beside their rows goes when they end. Found as in by_seq.
+-- Deletes the attempt and log rows of the finished jobs, by index (see by_seq).
 past AS (
   DELETE FROM holdfast.attempt AS attempt USING ended WHERE ended.recorded AND attempt.job_seq = ANY (ARRAY[ended.seq])
 ),

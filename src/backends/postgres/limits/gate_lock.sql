@@ -1,4 +1,4 @@
--- One enqueue after the other, until the transaction ends. The time is read when the lock is held.
+-- Locks the enqueue rate limiters, which serializes enqueues until commit. The time is read after the lock is acquired.
 --! rows: queue text
 SELECT lane, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_line,
   floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now

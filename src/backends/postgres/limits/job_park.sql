@@ -1,4 +1,4 @@
--- Under its key, or under another `label` in place of that. Found by primary key, as in a claim.
+-- Parks jobs under their concurrency key, or under `label` if one is given.
 --! rows: seq bigint, label text
 UPDATE holdfast.job AS job SET
   parked = true, concurrency_key = coalesce(input.label, CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END),

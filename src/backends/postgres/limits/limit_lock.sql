@@ -1,4 +1,4 @@
--- One claim after the other, until the transaction ends. The time is read when the lock is held.
+-- Locks the queues' policies, which serializes their claims until commit. The time is read after the lock is acquired.
 --! rows: queue text
 SELECT lane, paused::integer, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited::integer,
   parked_after, pause_since, pause_by, pause_reason, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now

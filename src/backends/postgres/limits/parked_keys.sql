@@ -1,4 +1,4 @@
--- One look-up a key, however many jobs it has.
+-- Lists the keys of parked jobs, with one index lookup per key.
 --! args: queue text, after text, limit bigint
 WITH RECURSIVE keys AS (
   (

@@ -1,4 +1,4 @@
--- Parked jobs of a key, or label, that have been ready since `before` or longer.
+-- Lists the jobs parked under a key or label that became ready at or before `before`.
 --! args: queue text, key text, before bigint, limit bigint
 SELECT id, token FROM holdfast.job
 WHERE ns = $1 AND lane = $2::text AND concurrency_key = $3::text AND state = 'queued' AND parked AND updated_at <= $4::bigint

@@ -1,2 +1,2 @@
--- Waits for the claims under way and lets no other begin until the policy is committed: whoever claims later sees it.
+-- Waits for claims in flight and blocks new ones until commit, so that every later claim sees the new policy.
 LOCK TABLE holdfast.lane IN EXCLUSIVE MODE

@@ -1,4 +1,4 @@
--- Topics too, whose rows of their own say nothing else, so that nobody has to ask whether there are any.
+-- Lists queue policies. It adds a placeholder row for each topic, which saves the caller a second query.
 SELECT lane, paused, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited, parked_after,
   pause_since, pause_by, pause_reason, is_topic,
   floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now

@@ -1,4 +1,4 @@
--- Claims on the queue must look at what is set aside. Locks the row, so that nobody lets go of it before something is.
+-- Flags queues so that claims check their parked jobs. The row lock keeps the flag set until the jobs have been parked.
 --! rows: queue text
 INSERT INTO holdfast.lane (ns, lane, paused, limited)
 SELECT $1, lane, false, true FROM unnest($2::text[]) AS input (lane) ORDER BY lane

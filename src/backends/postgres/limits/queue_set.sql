@@ -1,4 +1,4 @@
--- `pause_since` 0: since now.
+-- Stores queue policies. A `pause_since` of 0 means now.
 --! rows: queue text, paused integer, max_in_flight bigint, rate_limit bigint, rate_per_ms bigint, rate_burst bigint, rate_debt bigint, rate_at bigint, max_per_key bigint, limited integer, pause_since bigint, pause_by text, pause_reason text
 INSERT INTO holdfast.lane (
   ns, lane, paused, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited,

@@ -1,4 +1,4 @@
--- One look-up a queue, however many jobs wait in it.
+-- Lists the queues with jobs that have deadlines and are not running, with one index lookup per queue.
 WITH RECURSIVE lanes AS (
   (SELECT lane FROM holdfast.job WHERE ns = $1 AND deadline_at IS NOT NULL AND state <> 'running' ORDER BY lane LIMIT 1)
   UNION ALL

@@ -1,4 +1,4 @@
--- Written by primary key alone, as in a claim.
+-- Promotes due jobs to `queued`. As in a claim, the update goes by primary key.
 --! rows: queue text, limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 due AS MATERIALIZED (

@@ -1,4 +1,4 @@
--- One look-up a queue, however many jobs wait in it.
+-- Lists the queues that have delayed jobs, with one index lookup per queue.
 WITH RECURSIVE lanes AS (
   (SELECT lane FROM holdfast.job WHERE ns = $1 AND state IN ('scheduled', 'retry_wait') ORDER BY lane LIMIT 1)
   UNION ALL

@@ -1,5 +1,5 @@
--- With the first row of each kind of bucket those go whose time is over: more than one beat brings, so none are left behind.
--- Rows that another beat has in hand are skipped.
+-- Adds metrics to their time buckets. The first row of each bucket size sets `keep_ms` and deletes expired buckets. It
+-- can delete more rows than a heartbeat adds, so no backlog forms. Rows locked by another heartbeat are skipped.
 --! rows: every_ms bigint, keep_ms bigint, queue text, type text, numbers text
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (

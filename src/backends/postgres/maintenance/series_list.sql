@@ -1,4 +1,4 @@
--- The row before the first has no bucket: it tells the store's time.
+-- Lists metric buckets. If there are none, it returns one row with only the store's time.
 --! args: every_ms bigint, since bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 SELECT kept.at, kept.lane, kept.type, array_to_json(kept.numbers)::text AS numbers, clock.now

@@ -1,4 +1,4 @@
--- Those to be forgotten are skipped where another beat has them in hand.
+-- Records heartbeats and deletes expired workers. Rows locked by another heartbeat are skipped.
 --! rows: id text, info text, forget_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (SELECT * FROM unnest($2::text[], $3::text[], $4::bigint[]) AS row (id, info, forget_ms)),

@@ -1,4 +1,4 @@
--- Sorted, so that two who add the same ones wait for one another in one order.
+-- Inserts in id order, so that concurrent calls cannot deadlock.
 --! rows: id text, revision text, look_at bigint, body value
 WITH input AS MATERIALIZED (
   SELECT * FROM unnest($2::text[], $3::text[], $4::bigint[], $5::text[]) WITH ORDINALITY AS input (id, revision, look_at, body, i)

@@ -1,4 +1,4 @@
--- All that a change is about, in one order, before any of it is written.
+-- Locks all schedules of a change before any is written. The id order prevents deadlocks.
 --! rows: id text
 SELECT schedule.id, schedule.revision
 FROM unnest($2::text[]) WITH ORDINALITY AS input (id, i) JOIN holdfast.schedule AS schedule ON

@@ -1,4 +1,4 @@
--- Those that `schedule_lock` holds.
+-- Deletes schedules that `schedule_lock` has locked.
 --! rows: id text
 DELETE FROM holdfast.schedule AS schedule USING unnest($2::text[]) WITH ORDINALITY AS input (id, i)
 WHERE

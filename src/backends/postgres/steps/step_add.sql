@@ -1,4 +1,4 @@
--- The note before has looked that the job is held, and holds its row until this is committed too.
+-- Stores step checkpoints. The preceding `job_update` has verified the lease, and locks the job's row until commit.
 --! rows: id text, token text, number integer, head text, value value, takes integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 held AS MATERIALIZED (

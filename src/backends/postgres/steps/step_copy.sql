@@ -1,4 +1,4 @@
--- In the transaction that stores the job.
+-- Copies checkpoints to a new job, in the transaction that inserts it.
 --! rows: id text, number integer, head text, value value
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 marked AS (

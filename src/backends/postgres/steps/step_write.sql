@@ -1,5 +1,6 @@
--- The last statement in a transaction of the caller's. Whoever takes the job away waits for this lock, and then sees the record; FOR KEY SHARE
--- would let them pass. The row is changed only once, so that transactions of one job in REPEATABLE READ are no conflict for each other.
+-- Writes a checkpoint as the last statement of the application's transaction. A session that takes over the job waits
+-- for this lock and then sees the checkpoint. FOR KEY SHARE would not block it. The job's row is updated only once, so
+-- that the job's transactions do not conflict under REPEATABLE READ.
 --! args: id text, token text, number integer, head text, value value
 WITH held AS MATERIALIZED (
   SELECT job.seq, job.recorded FROM holdfast.job AS job

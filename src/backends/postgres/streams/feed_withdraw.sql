@@ -1,4 +1,4 @@
--- Takes back what this very transaction has told the feed of jobs that nobody will ever see.
+-- Deletes the feed events that this transaction wrote for jobs that will never become visible.
 --! rows: id text
 DELETE FROM holdfast.event_waiting AS waiting
 WHERE waiting.key = ANY ($2::text[]) AND waiting.xmin = pg_current_xact_id()::xid AND waiting.part = ANY (ARRAY(

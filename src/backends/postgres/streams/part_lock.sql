@@ -1,4 +1,4 @@
--- Nobody publishes to these partitions until the transaction ends.
+-- Locks partitions, which blocks publishing to them until the transaction ends.
 --! args: stream text
 --! rows: partition integer
 SELECT part.stream_id, part.partition

@@ -1,4 +1,4 @@
--- Looked for first, since each try uses up a number.
+-- Creates streams. It checks for an existing stream first, because a conflicting insert would use up a sequence value.
 --! rows: stream text, partitions integer, keep_ms bigint, keep_events bigint
 WITH added AS (
   INSERT INTO holdfast.stream (ns, stream, partitions, keep_ms, keep_events)

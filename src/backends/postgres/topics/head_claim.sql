@@ -1,12 +1,12 @@
--- Grants heads of a topic. Where its queue has limits, or its number of partitions changes, it grants nothing and says so: then claims come one after
--- the other, see `heads.ts`. Read by position in `claim.ts`, as `job_claim`.
+-- Claims the heads of a topic's partitions. If the topic has limits or is being repartitioned, it claims nothing and
+-- reports that, and `heads.ts` claims under a lock instead. The columns match `job_claim` and are read by position.
 --! arrays
 --! args: queue text, partitions integer[], limit bigint, worker_id text, nonce text, lease_ms bigint, ordinal bigint, types text[], bytes bigint
 WITH clock AS MATERIALIZED (
   SELECT us / 1000 AS now, us AS now_us
   FROM (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000000)::bigint AS us) AS tick
 ),
--- As in every claim: `queue_fence` waits for it.
+-- Makes `queue_fence` wait for this claim (see include/fence.sql).
 fence AS MATERIALIZED (
   SELECT 1 FROM holdfast.lane AS policy WHERE policy.ns = $1 AND policy.lane = '' FOR KEY SHARE
 ),

@@ -1,4 +1,4 @@
--- Of a line: who was started, else the first by place.
+-- Returns each partition's head: its started job, or else its first job by position.
 --! rows: queue text, line integer
 SELECT head.*, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
 FROM unnest($2::text[], $3::integer[]) AS input (lane, line) CROSS JOIN LATERAL (

@@ -1,4 +1,4 @@
--- The lines that have a job. One look-up a line, however many stand in it.
+-- Lists the partition queues that have jobs, with one index lookup each.
 --! args: queue text
 WITH RECURSIVE lines (line) AS (
   (SELECT line FROM holdfast.job WHERE ns = $1 AND lane = $2::text AND line IS NOT NULL ORDER BY line LIMIT 1)

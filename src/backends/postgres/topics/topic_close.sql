@@ -1,4 +1,5 @@
--- Its bucket is empty until the end of time; an earlier release may have opened it.
+-- Closes a topic to ordinary enqueues with a rate limiter that never refills. 0.1.0 may have overwritten the row, so an
+-- existing one is reset.
 --! rows: queue text
 INSERT INTO holdfast.gate (ns, lane, rate_limit, rate_per_ms, rate_debt, rate_at, topic)
 SELECT $1, input.lane, 1, 3600000, 3600000, 8640000000000000, true FROM unnest($2::text[]) AS input (lane)

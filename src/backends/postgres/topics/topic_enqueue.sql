@@ -1,5 +1,6 @@
--- Jobs of topics, as in job_enqueue. A replay stands where its `source` stood, also in the line of a number of partitions before while that is not
--- empty, and before all that waits if the source is not kept.
+-- Inserts topic jobs (see job_enqueue). A replay takes the position of its `source`. After repartitioning, it also goes
+-- to the source's old partition queue, unless that is empty. If the source is not retained, the replay goes before all
+-- waiting jobs.
 --! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint, timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json, metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text, admitted integer, key_hash bigint, source text
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (
@@ -13,7 +14,7 @@ input AS MATERIALIZED (
     retry, metadata, trace_id, replay_of, keep_result_ms, payload, concurrency_key, admitted, key_hash, source, i
   )
   JOIN holdfast.topic AS topic ON topic.ns = $1 AND topic.lane = input.lane
-  -- One that counts what it accepts takes only what was admitted.
+  -- A topic with an enqueue rate limit accepts only admitted jobs.
   WHERE input.admitted <> 0 OR topic.rate_limit = 0
 ),
 taken AS (

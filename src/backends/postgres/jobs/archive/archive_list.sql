@@ -1,4 +1,4 @@
--- From queue to queue in the index, the newest of each, in place of sorting all that is kept.
+-- Skips from queue to queue in the index and merges the newest records of each, which avoids sorting the whole archive.
 --! args: before bigint, type text, limit bigint, state text, floor bigint
 WITH RECURSIVE lanes AS (
   (SELECT lane FROM holdfast.archive WHERE ns = $1 ORDER BY lane LIMIT 1)

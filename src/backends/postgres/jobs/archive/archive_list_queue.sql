@@ -1,5 +1,5 @@
--- Jobs that did not succeed are looked for among the records of their queue or among those of their state, whichever are fewer by the counters.
--- `|| ''` keeps the planner from the other index.
+-- Lists a queue's archived jobs. For a state other than `completed`, it scans the queue index or the state index,
+-- whichever has fewer records according to the counters. `|| ''` rules out the other index.
 --! rows: before bigint, type text, limit bigint, queue text, state text, floor bigint
 WITH kept AS MATERIALIZED (SELECT lane, state, sum(jobs) AS jobs FROM holdfast.counter WHERE ns = $1 GROUP BY lane, state)
 SELECT page.* FROM unnest($2::bigint[], $3::text[], $4::bigint[], $5::text[], $6::text[], $7::bigint[])

@@ -1,5 +1,5 @@
--- Only of what goes row by row; the days with a partition of their own go with it. Without one for what belongs to no day the server would look for it
--- in archive_rest.
+-- Deletes expired records from `archive_undated` and `archive_rest`. Daily partitions are dropped whole instead. The
+-- `to_regclass` check avoids a scan of `archive_rest` when `archive_undated` does not exist.
 --! args: limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 undated AS (

@@ -1,2 +1,2 @@
--- By the counters, which are few.
+-- Lists the queues that have archived jobs, using the small counter table.
 SELECT lane FROM holdfast.counter WHERE ns = $1 GROUP BY lane HAVING sum(jobs) > 0 ORDER BY lane

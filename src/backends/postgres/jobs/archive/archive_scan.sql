@@ -1,5 +1,5 @@
--- So that a look has an end where hardly anything fits, it takes what an index has in order: of a queue the records of all states, since most
--- have completed, and of another state those of all queues.
+-- Reads one page in index order, which bounds the work even if few records match the caller's filter. For `completed`,
+-- it reads all states of the queue, since most records are completed. For any other state, it reads all queues.
 --! args: queue text, state text, after bigint, limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 looked AS (

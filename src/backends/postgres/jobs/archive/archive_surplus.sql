@@ -1,4 +1,4 @@
--- The latest record that is one too many. The counters tell at once that there is none.
+-- Finds the newest record that exceeds the retention count. The counters avoid the scan if there is no surplus.
 --! args: queue text, state text, count bigint
 SELECT kept.seq FROM holdfast.archive AS kept
 WHERE kept.ns = $1 AND kept.lane = $2::text AND kept.state = $3::text

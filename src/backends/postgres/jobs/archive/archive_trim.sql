@@ -1,6 +1,7 @@
--- Of two at the same time each removes only what is older than all that stay.
+-- Deletes surplus records up to `last`. Concurrent runs are safe, because each deletes only records older than all
+-- retained ones.
 --! args: queue text, state text, last bigint, limit bigint, after bigint
--- Those that others wait for stay, and are looked at next.
+-- Pinned parents are not deleted here. They are marked as due for their next retention check.
 WITH parent AS (
   UPDATE holdfast.parent AS parent SET keep_until = clock.now, look_at = clock.now
   FROM (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now) AS clock CROSS JOIN LATERAL (

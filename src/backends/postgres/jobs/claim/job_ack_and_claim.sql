@@ -1,6 +1,7 @@
--- Ends jobs that completed and grants what is ready, in one statement and one commit. Jobs with attempts or lines on record, those
--- whose end concerns others, and all where a feed hears of each, are left to job_finish: what these need would cost every turn, though few do. Read by position in `claim.ts`.
--- Found by id: `|| ''` keeps the planner from an index by which it would read all jobs in that state for each row.
+-- Finishes completed jobs and claims ready ones in a single statement and commit. `claim.ts` reads the result by
+-- position. Some jobs are left to job_finish, because handling them here would slow every call: jobs with stored
+-- attempts or logs, jobs with dependencies, replays, and all jobs if the feed is enabled.
+-- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! arrays
 --! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint, types text[], bytes bigint
 --! rows: id text, token text, keep_ms bigint, duration_ms float, output value, keep_output_ms bigint
@@ -20,15 +21,15 @@ ended AS (
     AND NOT job.recorded
     AND job.linked IS NULL AND job.replay_of IS NULL AND NOT EXISTS (SELECT FROM feed)
 --@include by_id
--- What each reader of these rows asks first stands first: a row is taken apart up to the column that is wanted.
+-- The most used columns come first, because PostgreSQL decodes a row only up to the column it needs.
   RETURNING input.keep_ms, input.i, job.*, clock.now, 'completed'::text AS "to", NULL::text AS outcome,
     NULL::text AS attempt_failure, input.duration_ms, NULL::text AS failure, NULL::text AS failure_if_none,
     NULL::integer AS new_crashes, NULL::text AS dlq_code, input.output, input.keep_output_ms, 1 AS keeps_token, NULL::json AS steps
 ),
 --@include ending,
 --@include claim
--- One row names the places of all that ended. This branch comes first so that the jobs are deleted before the claim runs: the delete
--- may wait for a lock, and must not hold the claim's locks meanwhile (see `lock-order.ts`).
+-- One row lists the input positions of the finished jobs. This branch comes first so that the delete runs before the
+-- claim: the delete may wait for a lock, and must not hold the claim's locks meanwhile (see `lock-order.ts`).
 SELECT 0, NULL, NULL, string_agg(ended.i::text, '/'), NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL,
   NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL
 FROM ended

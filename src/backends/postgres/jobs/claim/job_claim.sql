@@ -1,5 +1,5 @@
--- Grants what is ready. With a job due or past its deadline it grants nothing and says so, unless forced: those come first.
--- Read by position in `claim.ts`.
+-- Claims ready jobs. If a job is due or past its deadline, it claims nothing and reports that, unless `force` is set.
+-- `claim.ts` reads the result by position.
 --! arrays
 --! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint, types text[], bytes bigint
 WITH clock AS MATERIALIZED (

@@ -1,4 +1,5 @@
--- Grants jobs that were picked under the limits of their queue. Read by position in `claim.ts`, as `job_claim`.
+-- Leases the jobs that were selected under their queue's limits. The columns match `job_claim` and are read by
+-- position.
 --! arrays
 --! args: seqs bigint[], ordinal bigint, worker_id text, nonce text, lease_ms bigint
 WITH clock AS MATERIALIZED (

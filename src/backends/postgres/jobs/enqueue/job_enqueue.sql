@@ -1,5 +1,5 @@
--- A key is taken first: whoever has it already keeps it, and the job is not written. Sorted, so that two calls with the same
--- keys wait for one another in one order. The state is asked for since the index has not got it: else all of that could be read for the rest.
+-- Inserts jobs. Idempotency keys are inserted first, and a job whose key is taken is skipped. Keys are sorted so that
+-- concurrent calls cannot deadlock. `job.state <> ''` rules out an index-only scan, which might read the whole index.
 --! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint, timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json, metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text, admitted integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (
@@ -12,7 +12,7 @@ input AS MATERIALIZED (
     id, lane, key, type, priority, run_at, delay_ms, deadline_at, timeout_ms, max_attempts, max_attempts_fixed, max_crashes,
     retry, metadata, trace_id, replay_of, keep_result_ms, payload, concurrency_key, admitted, i
   )
-  -- A queue that counts what it accepts takes only what was admitted, and a topic nothing.
+  -- A queue with an enqueue rate limit accepts only admitted jobs. Topics use topic_enqueue instead.
   WHERE NOT EXISTS (
     SELECT 1 FROM holdfast.gate AS gate
     WHERE gate.ns = $1 AND gate.lane = input.lane AND (input.admitted = 0 OR gate.topic)

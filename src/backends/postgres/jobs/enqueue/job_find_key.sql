@@ -1,4 +1,4 @@
--- No state: somebody deleted the job by hand.
+-- Finds the job that owns each idempotency key. `state` is NULL if the job was deleted manually.
 --! rows: queue text, key text
 SELECT key.lane, key.key, key.id, coalesce(
   (SELECT job.state FROM holdfast.job AS job WHERE job.ns = $1 AND job.id = key.id),

@@ -1,5 +1,5 @@
--- `job_enqueue` for one job without a key, in a transaction of the caller's. Nothing can be prepared there, and that one takes longer to plan than
--- this one to plan and run.
+-- A simpler `job_enqueue` for one job without a key, used in the application's transaction. Statements cannot be
+-- prepared there, and planning `job_enqueue` takes longer than planning and running this.
 --! args: id text, queue text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint, timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json, metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text
 INSERT INTO holdfast.job (
   ns, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, max_attempts, max_attempts_fixed,

@@ -1,4 +1,5 @@
--- A job that ends without a trace; one with attempts or a key on record leaves more behind, others may wait for its end, and a feed hears of each, see job_finish.
+-- Finishes a job that is not retained by deleting its row. job_finish is needed instead if the job has stored attempts,
+-- an idempotency key or dependencies, if it is a replay, or if the feed is enabled.
 --! rows: id text, from text, token text
 WITH
 --@include fence,

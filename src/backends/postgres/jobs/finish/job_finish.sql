@@ -1,5 +1,5 @@
--- Takes the job out of the hot table, and puts it with its attempts into the archive unless it is not to be kept.
--- `linked`: whoever ends it looks after those that wait for it, or for the job that it replays.
+-- Deletes jobs from the `job` table and archives them with their attempts, unless their retention is zero. `linked` = 1
+-- means that the caller notifies the job's children, or those of the job it replays.
 --! rows: id text, from text, token text, to text, keep_ms bigint, outcome text, attempt_failure json, duration_ms float, failure json, failure_if_none json, crashes integer, dlq_code text, output value, keep_output_ms bigint, keeps_token integer, if_expired integer, linked integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 --@include fence,

@@ -1,4 +1,4 @@
--- Found by id: `|| ''` keeps the planner from an index by which it would read all jobs in that state for each row.
+-- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 UPDATE holdfast.job AS job SET state = 'queued', run_at = clock.now, updated_at = clock.now

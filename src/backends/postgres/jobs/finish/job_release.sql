@@ -1,4 +1,5 @@
--- Found by id: `|| ''` keeps the planner from an index by which it would read all jobs in that state for each row.
+-- Returns running jobs to the queue without using an attempt.
+-- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text, token text, started integer, duration_ms float, if_expired integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 ended AS (

@@ -1,4 +1,5 @@
--- Found by id: `|| ''` keeps the planner from an index by which it would read all jobs in that state for each row.
+-- Schedules a retry and records the failed attempt.
+-- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text, token text, outcome text, delay_ms bigint, duration_ms float, failure json, crashes integer, retry json, max_attempts integer, if_expired integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 ended AS (

@@ -1,5 +1,6 @@
--- Nobody would wake it for a signal that came since the run looked: those are counted in the row itself, since a statement that has waited for
--- the row still sees other tables as they were before.
+-- Suspends running jobs. A job is queued again at once if a signal arrived after it last checked, because nothing else
+-- would wake it. The signal count is in the job's row, because a statement that waited for the row lock still sees
+-- other tables as of its original snapshot.
 --! rows: id text, token text, delay_ms bigint, awaits text, is_awaiting integer, seen integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 UPDATE holdfast.job AS job SET

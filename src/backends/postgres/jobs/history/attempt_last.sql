@@ -1,4 +1,4 @@
--- The attempt that runs, or that completed the job, is read off the job itself.
+-- Reads the running or completing attempt, which is stored in the job's own row.
 --! rows: id text
 SELECT id, state, attempts AS attempt, worker_id, lease_epoch, started_at, updated_at, NULL::bigint AS finished_at,
   NULL::float8 AS duration_ms, left_out

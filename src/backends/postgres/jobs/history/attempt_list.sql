@@ -1,5 +1,6 @@
--- The history of an ended job is taken apart with its escapes escaped: the server looks into every text on the way, and there is no NUL character or half a
--- surrogate pair that it could make of one. `\\b` stands for a backslash, `\\u` for what begins any other character.
+-- Lists the attempts of jobs. An archived history is escaped again before it is parsed, because the server decodes
+-- every string and rejects NUL characters and lone surrogates. `\\b` represents a backslash, and `\\u` the start of a
+-- Unicode escape.
 --! rows: id text
 SELECT job.id, attempt.attempt, attempt.outcome, attempt.worker_id, attempt.lease_epoch, attempt.started_at,
   attempt.finished_at, attempt.duration_ms, attempt.failure::text

@@ -1,5 +1,5 @@
--- Takes away those between the `first` and the `newest`: one each time, or all that an earlier release has left. A job that somebody else works
--- on keeps them until its next attempt.
+-- Deletes the attempts between the `first` and the `newest` ones. That is usually one, but an earlier release may have
+-- stored more. A locked job is skipped until its next attempt.
 --! args: first bigint, newest bigint
 --! rows: id text
 WITH held AS MATERIALIZED (

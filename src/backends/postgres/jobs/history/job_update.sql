@@ -1,5 +1,5 @@
--- Progress, and room for the lines that follow. A number that is stored already is not counted twice.
--- Found by id: `|| ''` keeps the planner from an index by which it would read all jobs in that state for each row.
+-- Stores progress, and deletes the oldest log lines to make room for new ones. Resent lines are not counted twice.
+-- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text, token text, progress value, has_lines integer, first_number integer, room integer
 WITH noted AS (
   UPDATE holdfast.job AS job SET

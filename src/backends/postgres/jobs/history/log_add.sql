@@ -1,5 +1,5 @@
--- The row of the job is held, or its end could overlook what is added meanwhile. A line whose number is not above the last one of the
--- lease is known already, or was left out.
+-- Appends log lines. It locks the job's row so that a concurrent finish cannot miss them. A line whose number is not
+-- above the lease's last line is skipped, because it is already stored or was trimmed.
 --! rows: id text, token text, number integer, line text
 INSERT INTO holdfast.job_log (job_seq, lease_epoch, number, line)
 SELECT job.seq, job.lease_epoch, input.number, input.line

@@ -1,4 +1,4 @@
--- After a reaped lease its token proves nothing any more.
+-- Clears the token of a reaped lease, so that a late ack is not mistaken for one that was already applied.
 --! rows: id text, token text
 UPDATE holdfast.job AS job SET token = NULL
 FROM unnest($2::text[], $3::text[]) WITH ORDINALITY AS input (id, token, i)

@@ -1,4 +1,5 @@
--- Read by position in `row.ts`, with `run_at` as if it were granted now.
+-- Lists a worker's leased jobs, with `run_at` shifted as if they were claimed now. `row.ts` reads the columns by
+-- position.
 --! arrays
 --! args: worker_id text
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)

@@ -1,4 +1,4 @@
--- As `job_list`, among the numbers of `seqs`, a JSON list.
+-- Like `job_list`, but restricted to the JSON array `seqs`.
 --! args: seqs text, type text, queue text, states text, limit bigint
 SELECT seq, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts, max_attempts,
   max_attempts_fixed::integer, crashes, max_crashes, retry::text, idempotency_key, CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END AS concurrency_key,

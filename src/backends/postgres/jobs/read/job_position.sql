@@ -1,4 +1,5 @@
--- Found by id: `|| ''` keeps the planner from an index by which it would read all jobs in that state for each row.
+-- Counts the jobs before each given job in its queue, up to the limit.
+-- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text, limit bigint
 SELECT job.id, (
   SELECT count(*) FROM (

@@ -1,5 +1,6 @@
--- The numbers of the live jobs in `states` and in the queues from `first` to `last`, as a JSON list, by the indexes of these states. null: as many
--- as the limit wait. Of running jobs there are never many. Each part has an order, so that no other index looks as good.
+-- Returns a JSON array with the `seq` of each unfinished job in `states` and in the queues from `first` to `last`.
+-- Returns NULL if the limit is reached. Running jobs are always few, so they are not limited. Each branch has an ORDER
+-- BY so that the planner picks that state's index.
 --! args: states text, first text, last text, limit bigint
 WITH found AS MATERIALIZED (
   (

@@ -1,4 +1,4 @@
--- How many jobs a list looks at between two numbers: each part as the statement that lists it finds them.
+-- Counts the rows that a listing would scan between two `seq` values. Each part uses the same index as the listing.
 --! args: live integer, every integer, states text, queue text, before bigint, floor bigint
 WITH RECURSIVE lanes AS (
   (SELECT lane FROM holdfast.archive WHERE ns = $1 ORDER BY lane LIMIT 1)

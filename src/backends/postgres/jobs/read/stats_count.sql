@@ -1,5 +1,6 @@
--- Of `wanted` (a JSON list) or of all. Several rows may be of one state. Of running jobs there are never many, and of the archive there are counters.
--- `due` counts the delayed jobs whose time has come. In a topic they have no age here, because only a head can start.
+-- Counts jobs by queue and state, for the queues in `wanted` (a JSON array) or for all queues. A state may span several
+-- rows. Running jobs are always few, and archived jobs are read from the counters.
+-- `due` counts delayed jobs whose time has come. In a topic they have no age here, because only a head can start.
 --! args: wanted text, limit bigint
 WITH RECURSIVE clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 given AS MATERIALIZED (SELECT value COLLATE "C" AS lane FROM json_array_elements_text($2::text::json) AS each (value)),

@@ -1,5 +1,5 @@
--- The first row of each read has no event: it tells where the partition begins and ends, and its number where something waits for an offset.
--- With a number of bytes the event with which they are full is the last.
+-- Reads events. Each read starts with a header row that has the partition's first and last offsets, and its id if any
+-- events still need offsets. With a byte limit, the event that reaches the limit is the last one returned.
 --! arrays
 --! rows: i integer, stream text, partition integer, after bigint, limit bigint, bytes bigint
 WITH part AS MATERIALIZED (

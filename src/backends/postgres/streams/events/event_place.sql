@@ -1,5 +1,5 @@
--- Gives the next offsets to what transactions of callers have published, and tells where there is more. Whoever was first is waited for; what it has
--- taken is not there any more, and the counter is the one that it has left.
+-- Assigns offsets to events published in application transactions, and returns the partitions that may have more.
+-- Concurrent calls wait for the partition lock, and then see only the remaining events and the updated counter.
 --! rows: part integer
 WITH held AS MATERIALIZED (
   SELECT part.part, part.last FROM (SELECT * FROM unnest($2::integer[]) AS input (part) ORDER BY part) AS input

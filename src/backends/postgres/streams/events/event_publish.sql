@@ -1,5 +1,6 @@
--- Tells the last offset before those that were given in each partition. Nothing is written where one of them is not there, nor, unless it is forced,
--- where something waits for an offset that was committed before. The counters are locked in one order, and the time is read after that.
+-- Publishes events and returns each partition's previous last offset. It writes nothing if a partition does not exist.
+-- Unless forced, it also writes nothing if earlier committed events still need offsets. Counters are locked in a fixed
+-- order, and the time is read afterwards.
 --! args: stream text, nonce text, force integer
 --! rows: partition integer, nth integer, type text, key text, payload value, trace text
 WITH input AS MATERIALIZED (

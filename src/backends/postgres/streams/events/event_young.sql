@@ -1,4 +1,4 @@
--- The first event that is too young to go, among the oldest ones.
+-- Scans a partition's oldest events for the first one that has not expired.
 --! rows: part integer, first bigint, limit bigint, older_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 SELECT part.part, young.place

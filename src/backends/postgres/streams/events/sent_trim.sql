@@ -1,4 +1,4 @@
--- What others trim is skipped.
+-- Deletes expired deduplication records, skipping those that another session has locked.
 --! args: keep_ms bigint, limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 DELETE FROM holdfast.sent AS sent WHERE sent.ctid = ANY (ARRAY(

@@ -1,4 +1,4 @@
--- Acknowledges, or renews, or both. Whoever has no epoch speaks for a partition that nobody holds.
+-- Acknowledges an offset, renews a lease, or both. Without an epoch, it applies only to a partition that is not leased.
 --! rows: stream text, name text, partition integer, epoch bigint, place bigint, holder text, lease_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 wanted AS MATERIALIZED (

@@ -1,4 +1,4 @@
--- Nobody acknowledges anything for the group until the transaction ends.
+-- Locks a consumer group, which blocks its acknowledgements until the transaction ends.
 --! rows: stream_id integer, name text
 SELECT place.stream_id, place.name, place.partition, place.place, place.epoch, place.holder, place.held_until, place.crash_record
 FROM unnest($2::integer[], $3::text[]) AS input (stream_id, name)
