@@ -1,4 +1,4 @@
-/** Array parameters mean to the server what they meant here, and columns come back as what they were. */
+/** Tests that array parameters and result columns survive a round trip through the server. */
 import fc from 'fast-check'
 import type { Client } from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -17,7 +17,7 @@ afterAll(async () => {
   await server.stop()
 })
 
-/** The elements as the server sees them, one a row. */
+/** Returns the elements as the server parsed them. */
 async function elements(type: string, values: readonly unknown[]): Promise<unknown[]> {
   const query = {
     text: `SELECT each FROM unnest($1::${type}[]) AS each`,
@@ -48,12 +48,12 @@ const TEXT = [
   '{"a":"b\\n"}',
 ]
 
-test('text of every kind', async () => {
+test('encodes text with special characters', async () => {
   expect(await elements('text', [...TEXT, null, undefined])).toEqual([...TEXT, null, null])
   for (const each of TEXT) expect(await elements('text', [each])).toEqual([each])
 })
 
-test('any text', async () => {
+test('encodes arbitrary text', async () => {
   const text = fc.string({ unit: 'grapheme' }).filter((each) => !each.includes('\0') && each.isWellFormed())
   await fc.assert(
     fc.asyncProperty(fc.array(fc.option(text), { maxLength: 8 }), async (values) => {
@@ -63,7 +63,7 @@ test('any text', async () => {
   )
 })
 
-test('numbers and truth', async () => {
+test('encodes numbers and booleans', async () => {
   expect(await elements('int8', [1, -5, 2 ** 53 - 1, null, 7n])).toEqual([1, -5, 2 ** 53 - 1, null, 7])
   expect(await elements('float8', [1.5, 1e300, NaN, Infinity, 1_733_000_000_123_456])).toEqual([
     1.5,
@@ -75,11 +75,11 @@ test('numbers and truth', async () => {
   expect(await elements('bool', [true, false, null])).toEqual([true, false, null])
 })
 
-test('nothing at all', async () => {
+test('encodes an empty array', async () => {
   expect(await elements('int4', [])).toEqual([])
 })
 
-test('columns are numbers, bytes, truth and text, whatever the application set for itself', async () => {
+test('decodes columns as numbers, bytes, booleans and text, regardless of application parsers', async () => {
   const text = `SELECT 1::int8 AS big, 2::int2 AS small, 1.5::float4 AS real, '{"a" : 1}'::jsonb AS json, '{1,null}'::int8[] AS bigs,
     '{a,NULL}'::text[] AS texts, true AS truth, '\\x00ff'::bytea AS bytes, 1.50::numeric AS exact, 'a'::name AS name`
   const { rows } = await client.query({ text, types: COLUMN_TYPES })
@@ -99,7 +99,7 @@ test('columns are numbers, bytes, truth and text, whatever the application set f
   ])
 })
 
-test('bytes of a server that escapes them in the old way', async () => {
+test('decodes bytea in the escape output format', async () => {
   const { rows } = await client
     .query({ text: `SET bytea_output = 'escape'` })
     .then(() => client.query({ text: `SELECT '\\x00ff41'::bytea AS bytes`, types: COLUMN_TYPES }))

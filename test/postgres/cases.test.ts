@@ -1,4 +1,4 @@
-/** What users of job systems on PostgreSQL hit, by the number of the case. */
+/** Regression tests for problems that users of other PostgreSQL job queues have reported. */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { defineJob, type Holdfast, handle, isHoldfastError } from 'holdfast'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
@@ -32,8 +32,8 @@ const query = <Row>(text: string): Promise<Row[]> => server.query<Row>(text, [],
 const done = (hf: Holdfast, count: number): Promise<true> =>
   lookFor('all is done', async () => (await hf.stats()).counts.completed === count || undefined)
 
-describe('C050 first starts', () => {
-  it('of twenty processes at once in an empty database: all start, one made the tables, and every job runs once', async () => {
+describe('concurrent first starts', () => {
+  it('twenty processes start on an empty database, migrate once, and run every job once', async () => {
     await firstStarts(stage, url, 20)
     const applied = await query<{ times: number }>(
       'SELECT version, count(*)::integer AS times FROM holdfast.migration GROUP BY 1',
@@ -42,7 +42,7 @@ describe('C050 first starts', () => {
   }, 60_000)
 })
 
-it('attempts that an earlier release has kept by the thousand go with the next one, and are counted', async () => {
+it('trims and counts thousands of attempts stored by an earlier release when the next attempt ends', async () => {
   const store = await openBackend(url, 'test')
   const { id } = await put(store)
   const job = await claimOne(store)
@@ -54,7 +54,7 @@ it('attempts that an earlier release has kept by the thousand go with the next o
   await store.close()
 })
 
-it('the key of a job that somebody deleted by hand is free', async () => {
+it('frees the idempotency key of a manually deleted job', async () => {
   const hf = await stage.client(url)
   const options = { idempotencyKey: 'k' }
   const first = await hf.enqueue(task, 1, options)
@@ -68,8 +68,8 @@ it('the key of a job that somebody deleted by hand is free', async () => {
   expect((await hf.enqueue(task, 4, options)).deduplicated).toBe(false)
 })
 
-describe('settings of a database', () => {
-  it('that make a backslash special change no value', async () => {
+describe('database settings', () => {
+  it('standard_conforming_strings = off does not change values', async () => {
     await server.query(`ALTER DATABASE ${database} SET standard_conforming_strings = off`)
     const hf = await stage.client(url)
     const value = { at: new Date(1_700_000_000_000), bytes: Buffer.from([0, 92, 120, 255]), text: '\\x41' }
@@ -85,12 +85,12 @@ describe('settings of a database', () => {
   })
 })
 
-describe('C050 a worker of the release before, beside a migration', () => {
+describe('a running worker when a newer release migrates', () => {
   const record = (version: number, isBreaking: boolean) =>
     query(`INSERT INTO holdfast.migration (version, name, checksum, breaking, applied_at)
       VALUES (${version}, 'later', 'x', ${isBreaking}, now())`)
 
-  it('that adds to the tables goes on; by one that breaks with it, it is stopped with a clear message', async () => {
+  it('continues after an additive migration, and stops with a clear error after a breaking one', async () => {
     const hf = await stage.client(url)
     const worker = await hf.worker({ handlers: [handle(task, () => 1)], poll: 50 })
     const errors = eventsOf(worker, 'error')
@@ -119,13 +119,13 @@ describe('C050 a worker of the release before, beside a migration', () => {
   })
 })
 
-describe('C047 the connection that listens', () => {
+describe('the LISTEN connection', () => {
   const LISTENERS =
     "SELECT pid FROM pg_stat_activity WHERE query ~ '^LISTEN|pg_listening_channels' AND datname = current_database()"
   const listeners = async (): Promise<number> =>
     (await query<{ pid: number }>(`${LISTENERS} AND pid <> pg_backend_pid()`)).length
 
-  it('is killed and refused for a while: jobs run by the poll, and when it may it is back and wakes again', async () => {
+  it('falls back to polling while it is unavailable, and reconnects afterwards', async () => {
     const proxy = await stage.proxy(server)
     const ear = server.urlOf({ database, port: proxy.port })
     const hf = await stage.client(server.urlOf({ database, parameters: { listen: ear } }))
@@ -148,8 +148,8 @@ describe('C047 the connection that listens', () => {
   })
 })
 
-describe('C054 upkeep, operators and workers at the same rows', () => {
-  it('no deadlock reaches anybody, and what was repeated for one is counted', async () => {
+describe('maintenance, operators and workers on the same rows', () => {
+  it('no deadlock reaches a caller, and retries are counted', async () => {
     const hf = await stage.client(url, { keepCompleted: 1, keepCancelled: 1 })
     const workers = await Promise.all([1, 2, 3, 4].map(() => stage.client(url, { keepCompleted: 1, keepCancelled: 1 })))
     const errors: unknown[] = []
@@ -209,7 +209,7 @@ describe('C054 upkeep, operators and workers at the same rows', () => {
   }, 60_000)
 })
 
-/** What was there may have gone, or may not be repeated from the state in which it is. */
+/** Ignores errors for a job that was deleted meanwhile, or that cannot be replayed from its current state. */
 function ignoreMissing(error: unknown): void {
   if (!isHoldfastError(error) || (error.category !== 'caller' && error.category !== 'conflict')) throw error
 }
@@ -218,8 +218,8 @@ async function miscountsOf(): Promise<readonly string[]> {
   return miscounts(server, { database })
 }
 
-describe('C056 what a notification carries', () => {
-  it('is short and comes seldom, whatever the payload, the name of the queue and the size of the batch', async () => {
+describe('notifications', () => {
+  it('stay small and infrequent for any payload, queue name and batch size', async () => {
     const hf = await stage.client(url)
     const queue = 'l'.repeat(128)
     const heard: string[] = []
@@ -232,14 +232,14 @@ describe('C056 what a notification carries', () => {
     expect(heard.length).toBe(1)
     await hf.enqueueMany(Array.from({ length: 5_000 }, (_, input) => ({ job: task, input, options: { queue } })))
     await ear.query('SELECT 1')
-    // One for each call of a thousand at most.
+    // At most one notification per call of 1,000 jobs.
     expect(heard.length).toBeLessThanOrEqual(1 + 5)
     expect(Math.max(...heard.map((payload) => payload.length))).toBeLessThan(200)
   }, 60_000)
 })
 
-describe('C065 many queues and slots without work', () => {
-  it('are one poll: less than five queries a second for forty queues with ten slots each', async () => {
+describe('many idle queues and slots', () => {
+  it('share one poll: under five queries per second for forty queues with ten slots each', async () => {
     const proxy = await stage.proxy(server)
     const hf = await stage.client(server.urlOf({ database, port: proxy.port, parameters: { listen: 'off' } }))
     const queues = Array.from({ length: 40 }, (_, n) => `lane-${n}`)
@@ -253,8 +253,8 @@ describe('C065 many queues and slots without work', () => {
   }, 30_000)
 })
 
-describe('C066 notify=off', () => {
-  it('no commit tells anybody anything, and jobs are found by the poll', async () => {
+describe('notify=off', () => {
+  it('sends no notifications, and workers find jobs by polling', async () => {
     const quiet = server.urlOf({ database, parameters: { notify: 'off' } })
     const [producer, consumer] = [await stage.client(quiet), await stage.client(quiet)]
     const heard: unknown[] = []
@@ -273,8 +273,8 @@ describe('C066 notify=off', () => {
   })
 })
 
-describe('C063 retention', () => {
-  it('ended jobs cost a claim nothing, and what is too old goes in bounded batches', async () => {
+describe('retention', () => {
+  it('finished jobs do not slow claims, and expired jobs are deleted in bounded batches', async () => {
     const hf = await stage.client(url, { keepCompleted: 1 })
     await hf.enqueueMany(Array.from({ length: 10_000 }, (_, input) => ({ job: task, input })))
     const worker = await hf.worker({ handlers: [handle(task, () => 1)], concurrency: 100, poll: 50 })

@@ -1,4 +1,4 @@
-/** A statement goes by the time of the server at which it runs, not by that at which the transaction around it began. */
+/** Tests that statements use the current server time rather than the start time of their transaction. */
 import type { Client } from 'pg'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { inSchema, Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
@@ -41,7 +41,7 @@ const LIMITS = { max_attempts: 3, max_attempts_fixed: 0, max_crashes: 3 }
 const job = (id: string): Row => ({ id, queue: 'a', type: 't', priority: 0, delay_ms: 0, payload: '{}', ...LIMITS })
 const claim = { queues: ['a'], limit: 2, worker_id: 'w', nonce: 'n', lease_ms: 1000, force: 0, ordinal: 0 }
 
-it('in a transaction that has been open for a minute', async () => {
+it('uses the current time in a transaction that has been open for a minute', async () => {
   clock.freeze(START_MS)
   await client.query('BEGIN')
   await client.query('SELECT 1')

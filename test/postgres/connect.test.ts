@@ -1,4 +1,4 @@
-/** Opening a link: which server is taken of several, whom it believes, and how it ends when there is none to be had. */
+/** Tests connecting: choosing among several servers, verifying TLS, and failing when no server is usable. */
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { connect, defineJob, handle } from 'holdfast'
@@ -24,7 +24,7 @@ afterEach(async () => {
   await Promise.all(servers.splice(0).map((server) => server.stop()))
 })
 
-/** As one that follows a primary is, until it is promoted. */
+/** Restarts the server as a standby, which it remains until it is promoted. */
 async function becomeStandby(server: PostgresServer): Promise<void> {
   await server.shutDown()
   await writeFile(join(server.folder, 'data', 'standby.signal'), '')
@@ -34,8 +34,8 @@ async function becomeStandby(server: PostgresServer): Promise<void> {
 const portOf = async (link: PostgresDatabase): Promise<unknown> =>
   (await link.query(statement('SELECT current_setting($1)', { isClaiming: true }), ['port'], 'array')).rows[0]
 
-describe('of several servers', () => {
-  it('the first primary is taken, and after a failover the other one', async () => {
+describe('with several servers', () => {
+  it('uses the first primary, and switches after a failover', async () => {
     const [first, second] = await Promise.all([start(), start()])
     const dead = await freePort()
     await becomeStandby(first)
@@ -54,7 +54,7 @@ describe('of several servers', () => {
     expect(told).toBe(1)
   })
 
-  it('a standby alone is no server to be had', async () => {
+  it('fails if the only server is a standby', async () => {
     const server = await start()
     await becomeStandby(server)
     const failure = await failureOf(open(server.url, { openDeadlineMs: 500 }))
@@ -62,7 +62,7 @@ describe('of several servers', () => {
     expect(failure.message).toContain('is a standby')
   })
 
-  it('a primary that became a standby is left', async () => {
+  it('leaves a primary that became a standby', async () => {
     const [first, second] = await Promise.all([start(), start()])
     const link = await open(`postgres://holdfast@127.0.0.1:${first.port},127.0.0.1:${second.port}/postgres`)
     expect(await portOf(link)).toEqual([String(first.port)])
@@ -71,8 +71,8 @@ describe('of several servers', () => {
   })
 })
 
-describe('a connection that is lost while a store is opened', () => {
-  /** Opens a store and loses the connection at that request, if it comes to it; resolves with how many there were. */
+describe('losing a connection while opening a store', () => {
+  /** Opens a store and cuts the connection at request number `last`. Resolves with the number of requests seen. */
   async function openedThrough(proxy: FaultProxy, url: string, last: number): Promise<number> {
     let seen = 0
     const when = (): boolean => {
@@ -85,7 +85,7 @@ describe('a connection that is lost while a store is opened', () => {
     return seen
   }
 
-  it('is opened again, at whatever request it is lost, while its tables are made and when they are there', async () => {
+  it('retries after a loss at any request, both during and after migration', async () => {
     const server = await start()
     const proxy = await FaultProxy.start({ upstream: server.port })
     try {
@@ -103,8 +103,8 @@ describe('a connection that is lost while a store is opened', () => {
   })
 })
 
-describe('a server that cannot be had', () => {
-  it('is waited for, until the time is up', async () => {
+describe('an unusable server', () => {
+  it('is retried until the timeout', async () => {
     const port = await freePort()
     const failure = await failureOf(open(`postgres://h4x:s3cr3t@127.0.0.1:${port}/db`, { openDeadlineMs: 300 }))
     expect(failure).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'notDone' })
@@ -112,7 +112,7 @@ describe('a server that cannot be had', () => {
     expect(failure.message).not.toContain('s3cr3t')
   })
 
-  it('is taken when it comes in time', async () => {
+  it('is used if it comes up before the timeout', async () => {
     const server = await start()
     await server.shutDown()
     const opening = open(server.url)
@@ -120,7 +120,7 @@ describe('a server that cannot be had', () => {
     expect(await portOf(await opening)).toEqual([String(server.port)])
   })
 
-  it('by its password is no matter of time', async () => {
+  it('fails without retrying if the password or database is wrong', async () => {
     const server = await start({ password: 's3cr3t' })
     const refused = { code: 'STORE_DENIED', outcome: 'refused' }
     expect(await failureOf(open(server.urlOf({ password: 'sesame' })))).toMatchObject({ ...refused, sqlState: '28P01' })
@@ -134,7 +134,7 @@ describe('a server that cannot be had', () => {
     expect(await portOf(await open(server.url))).toEqual([String(server.port)])
   })
 
-  it('by its encoding is refused', async () => {
+  it('is rejected if its encoding is not UTF8', async () => {
     const server = await start()
     await server.query("CREATE DATABASE latin ENCODING 'SQL_ASCII' TEMPLATE template0 LC_COLLATE 'C' LC_CTYPE 'C'")
     const failure = await failureOf(open(server.urlOf({ database: 'latin' })))
@@ -153,12 +153,12 @@ describe('TLS', () => {
   const isEncrypted = async (link: PostgresDatabase): Promise<unknown> =>
     (await link.query(statement('SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()'), [], 'array')).rows[0]
 
-  it.each(['require', 'verify-ca', 'verify-full'])('with sslmode=%s', async (sslmode) => {
+  it.each(['require', 'verify-ca', 'verify-full'])('encrypts the connection with sslmode=%s', async (sslmode) => {
     const link = await opening({ sslmode, ...(sslmode === 'require' ? {} : { sslrootcert: server.certificatePath }) })
     expect(await isEncrypted(link)).toEqual([true])
   })
 
-  it("a password of a caller's pool that changes is read for each connection, that of the thread for leases included", async () => {
+  it("reads a pool's rotating password for each connection, including the lease thread's", async () => {
     await server.query("CREATE ROLE app SUPERUSER LOGIN PASSWORD 'token-1'")
     let token = 'token-1'
     const ssl = { rejectUnauthorized: false }
@@ -180,39 +180,39 @@ describe('TLS', () => {
     }
   })
 
-  it('that is missing is refused by the server', async () => {
+  it('reports that the server requires TLS', async () => {
     const failure = await failureOf(opening({}))
     expect(failure).toMatchObject({ code: 'STORE_DENIED', outcome: 'refused', sqlState: '28000' })
     expect(failure.message).toContain('sslmode=verify-full')
   })
 
-  it('by somebody unknown is not believed', async () => {
+  it('rejects a certificate from an unknown authority', async () => {
     for (const sslmode of ['verify-ca', 'verify-full'])
       expect(await failureOf(opening({ sslmode }))).toMatchObject({ code: 'STORE_DENIED', outcome: 'refused' })
   })
 
-  it('by another name is believed only where the name does not matter', async () => {
+  it('accepts a certificate for another host with verify-ca but not with verify-full', async () => {
     const query = `sslrootcert=${encodeURIComponent(server.certificatePath)}`
     const url = `postgres://holdfast:s3cr3t@127.0.0.1:${server.port}/postgres?${query}`
     expect(await isEncrypted(await open(`${url}&sslmode=verify-ca`))).toEqual([true])
     expect(await failureOf(open(`${url}&sslmode=verify-full`))).toMatchObject({ code: 'STORE_DENIED' })
   })
 
-  it('with a file that is not there is an error of the URL', async () => {
+  it('throws INVALID_URL if a certificate file is missing', async () => {
     const failure = await failureOf(opening({ sslmode: 'verify-full', sslrootcert: '/nowhere' }))
     expect(failure).toMatchObject({ code: 'INVALID_URL' })
     expect(failure.message).toContain('sslrootcert')
   })
 
-  it('is refused where the server has none', async () => {
+  it('fails if the server does not support TLS', async () => {
     const plain = await start()
     const failure = await failureOf(open(plain.urlOf({ parameters: { sslmode: 'require' } })))
     expect(failure).toMatchObject({ code: 'STORE_DENIED', outcome: 'refused' })
   })
 })
 
-describe('the settings of a server', () => {
-  it('that may lose jobs are warned of once, and told in the facts', async () => {
+describe('server settings', () => {
+  it('that can lose jobs are warned about once and reported in the facts', async () => {
     const server = await start({ settings: { fsync: 'off', synchronous_commit: 'off' } })
     const warnings: Warning[] = []
     const link = await open(server.url, {}, warnings)

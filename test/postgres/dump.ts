@@ -1,4 +1,4 @@
-/** The tables of a PostgreSQL store, read past it, for a recount of all that is in them. */
+/** Reads a PostgreSQL store's tables directly, so that tests can check them for consistency. */
 import type { Client, ClientConfig } from 'pg'
 import { recount, type Tables } from '../sql/recount.ts'
 import type { PostgresServer } from '../support/postgres-server.ts'
@@ -16,7 +16,7 @@ const QUERIES: Readonly<Record<keyof Tables, string>> = {
   counters: 'SELECT ns, lane, state, sum(jobs)::float8 AS jobs FROM holdfast.counter GROUP BY ns, lane, state',
 }
 
-/** At one moment: several statements of one transaction. */
+/** Reads all tables from one snapshot. */
 export async function dumpTables(client: Client): Promise<Tables> {
   const tables: Record<string, unknown> = {}
   await client.query('BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY')
@@ -25,7 +25,7 @@ export async function dumpTables(client: Client): Promise<Tables> {
   return tables as unknown as Tables
 }
 
-/** What a recount of all tables finds wrong; empty: nothing. */
+/** Returns the inconsistencies among the tables, or an empty list. */
 export async function miscounts(server: PostgresServer, config: ClientConfig = {}): Promise<readonly string[]> {
   const client = await server.connect(config)
   try {

@@ -1,4 +1,4 @@
-/** An enqueue that is sent again while its job is just ending waits for that, and leaves no second job behind. */
+/** Tests that resending an enqueue does not create a duplicate, even while the original job is finishing. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import { Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
@@ -22,7 +22,7 @@ afterAll(async () => {
   await server.stop()
 })
 
-it.each([null, 'k'])('with the key %s', async (idempotencyKey) => {
+it.each([null, 'k'])('a resend during a concurrent finish creates no duplicate (idempotency key: %s)', async (idempotencyKey) => {
   const queue = `lane-${idempotencyKey}`
   const feed = { stream: '$jobs', partitions: 1, keep: null, isFed: true, hasMoves: true }
   await backend.call('stream.describe', { changes: [feed], names: [] })
@@ -51,7 +51,7 @@ it.each([null, 'k'])('with the key %s', async (idempotencyKey) => {
 const isWaiting = async (): Promise<boolean> =>
   (await server.query("SELECT 1 FROM pg_stat_activity WHERE wait_event_type = 'Lock'")).length > 0
 
-it('a batch that was never sent before is written in its order; one of an id that is known after all is told so, and the rest is written', async () => {
+it('inserts a new batch in order, and inserts only the new jobs of a batch with existing ids', async () => {
   const queue = 'batch'
   const jobs = Array.from({ length: 50 }, (_, n) =>
     job(String(n), { id: `${queue}/${n}`, queue, delayMs: n % 7 === 0 ? 60_000 : 0 }),

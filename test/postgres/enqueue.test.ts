@@ -1,6 +1,6 @@
 /**
- * The usual batch, alike but for ids and payloads, has a statement of its own: what it stores, answers and refuses is what the general
- * one does. The seed is printed by fast-check when a case fails.
+ * Tests that the enqueue fast path, for jobs that differ only in id and payload, behaves like the general statement.
+ * fast-check prints the seed when a case fails.
  */
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, it } from 'vitest'
@@ -25,11 +25,11 @@ afterAll(async () => {
 const enqueue = async (jobs: readonly JobDefinition[], resend = false) =>
   (await backend.call('job.enqueue', { jobs, resend })).results
 
-/** What is stored of a job, without what differs by when and under which name it was stored. */
+/** Returns a stored job without its id and creation time, so that jobs can be compared. */
 async function picture(id: string): Promise<object> {
   const { id: _, createdAt, updatedAt, runAt, ...rest } = await stored(backend, id)
   expect(updatedAt).toBe(createdAt)
-  // The delay, or an instant that was given.
+  // A delay is compared as a duration, and an explicit `runAt` as a timestamp.
   return { ...rest, runAt: Math.abs(runAt - createdAt) < 1_000_000 ? runAt - createdAt : runAt }
 }
 
@@ -53,14 +53,14 @@ const payload = fc.oneof(
   fc.constantFrom('', '"\\\\x41"', '{"a":"{},\\"\\\\ "}', 'null'),
 )
 
-it('stores and answers as the general statement does', async () => {
+it('stores the same jobs and returns the same results as the general statement', async () => {
   await fc.assert(
     fc.asyncProperty(shared, fc.array(payload, { minLength: 1, maxLength: 5 }), async (same, payloads) => {
       const jobsOf = () => payloads.map((each) => definition({ ...same, id: `${same.queue}/${ulid()}`, payload: each }))
       const alike = jobsOf()
       const [other, general] = [definition({ queue: 'other', type: 'other' }), jobsOf()]
       const answers = await enqueue(alike)
-      // One that differs makes all of them go the general way.
+      // One differing job sends the whole batch through the general statement.
       const expected = (await enqueue([other, ...general])).slice(1)
       expect(answers.map(({ id }) => id)).toEqual(alike.map(({ id }) => id))
       const pictures = (results: typeof answers) => results.map(({ id: _, ...rest }) => rest)
@@ -88,7 +88,7 @@ it.each<Partial<JobDefinition>>([
   { retry: { kind: 'fixed', attempts: 2, delayMs: 3 } as never },
   { traceId: 't' },
   { replayOf: 'default/x' },
-])('of two jobs that differ in one thing each keeps its own: %j', async (difference) => {
+])("stores each job's own value when a batch differs in one field: %j", async (difference) => {
   const queue = difference.queue ?? 'default'
   const [plain, own] = [definition(), definition({ id: `${queue}/${ulid()}`, ...difference })]
   for (const jobs of [[plain, own], [own, definition()].toReversed()]) await enqueue(jobs.map((job) => ({ ...job })))
@@ -97,7 +97,7 @@ it.each<Partial<JobDefinition>>([
     expect((await stored(backend, plain.id))[field as 'type']).not.toEqual(value)
 })
 
-it('keeps the order of the batch', async () => {
+it('preserves the order of the batch', async () => {
   const jobs = Array.from({ length: 200 }, () => definition({ queue: 'order', id: `order/${ulid()}` }))
   await enqueue(jobs)
   const order: string[] = []
@@ -112,7 +112,7 @@ it('keeps the order of the batch', async () => {
   expect(order).toEqual(jobs.map(({ id }) => id))
 })
 
-it('of a batch with an id that is there, live or ended, nothing is stored twice, whatever the request says', async () => {
+it('does not duplicate an existing unfinished or finished job', async () => {
   const [live, done] = [definition({ queue: 'again' }), definition({ queue: 'ended' })]
   await enqueue([live])
   await enqueue([done])
@@ -130,7 +130,7 @@ it('of a batch with an id that is there, live or ended, nothing is stored twice,
   expect(jobs.map((job) => job.id).toSorted()).toEqual([live, ...fresh].map((job) => job.id).toSorted())
 })
 
-it('a value that is written as JSON and is none is kept as bytes, and its neighbours are accepted', async () => {
+it('stores an invalid JSON payload as bytes and accepts the rest of the batch', async () => {
   const jobs = [definition(), definition({ payload: '{"n":' }), definition()]
   expect((await enqueue(jobs)).map(({ outcome }) => outcome)).toEqual(['created', 'created', 'created'])
   expect(Buffer.from((await stored(backend, jobs[1]?.id ?? '')).payload as Uint8Array).toString()).toBe('{"n":')

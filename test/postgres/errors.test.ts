@@ -1,4 +1,6 @@
-/** What errors of the server, the driver and the network are taken for: code, outcome, and what becomes of the connection. */
+/**
+ * Tests how server, driver and network errors are classified: code, outcome, and whether the connection is discarded.
+ */
 import { describe, expect, test } from 'vitest'
 import {
   isStartupRefused,
@@ -22,7 +24,7 @@ function seen(error: unknown, stage: Stage): string {
   return [verdict.error.code, verdict.error.details.outcome, ...after].join(' ')
 }
 
-describe('of the server', () => {
+describe('server errors', () => {
   test.each([
     ['40001', 'STORE_BUSY notDone again'],
     ['40P01', 'STORE_BUSY notDone again'],
@@ -50,13 +52,13 @@ describe('of the server', () => {
     ['25P02', 'INTERNAL refused'],
     ['42601', 'INTERNAL refused'],
     ['0A000', 'INTERNAL refused'],
-  ])('%s is the same wherever it comes up: %s', (code, expected) => {
+  ])('%s is classified the same at every stage: %s', (code, expected) => {
     for (const stage of ['connect', 'statement', 'transaction', 'commit'] as const)
       expect(seen(serverError(code), stage)).toBe(expected)
   })
 
   test.each(['08006', '08P01', '57P01', '57P02', '57P04', '57P05', '25P03', '40003'])(
-    '%s ends the connection: before the COMMIT nothing was done, else nobody knows',
+    '%s closes the connection, with outcome notDone before COMMIT and unknown otherwise',
     (code) => {
       for (const severity of ['ERROR', 'FATAL']) {
         for (const stage of ['connect', 'transaction'] as const)
@@ -67,7 +69,7 @@ describe('of the server', () => {
     },
   )
 
-  test('a panic in the middle of a commit leaves it open whether that was done', () => {
+  test('a PANIC during a commit has an unknown outcome', () => {
     expect(seen(serverError('53100', { severity: 'PANIC' }), 'statement')).toBe('STORE_FULL unknown discarded')
     expect(seen(serverError('58030', { severity: 'PANIK' }), 'commit')).toBe('STORE_UNAVAILABLE unknown discarded')
     const internal = { severity: 'FATAL', routine: 'elog_finish' }
@@ -76,7 +78,7 @@ describe('of the server', () => {
   })
 
   test.each([
-    // Supavisor, earlier and later releases.
+    // Messages from old and new versions of Supavisor.
     ['Max client connections reached', 'STORE_UNAVAILABLE notDone discarded'],
     [
       '(EMAXCLIENTSESSION) max clients reached in session mode - max clients are limited to pool_size: 15',
@@ -89,7 +91,7 @@ describe('of the server', () => {
     ],
     ['DbHandler exited. Check logs for more information.', 'STORE_UNAVAILABLE unknown discarded'],
     ['Tenant or user not found', 'STORE_DENIED refused discarded'],
-    // The proxy of Neon.
+    // Messages from Neon's proxy.
     ["Couldn't connect to compute node", 'STORE_UNAVAILABLE notDone discarded'],
     [
       'Failed to acquire permit to connect to the database. Too many database connection attempts are currently ongoing.',
@@ -97,31 +99,31 @@ describe('of the server', () => {
     ],
     ['Endpoint ID is not specified.', 'STORE_DENIED refused discarded'],
     ['Something that nobody has met yet', 'STORE_UNAVAILABLE unknown discarded'],
-  ])('a pooler says XX000 for everything: %s', (message, expected) => {
+  ])("classifies a pooler's XX000 error by its message: %s", (message, expected) => {
     const said = (severity: string): Error => Object.assign(serverError('XX000', { severity }), { message })
     expect(seen(said('FATAL'), 'statement')).toBe(expected)
     expect(seen(said('FATAL'), 'connect')).toBe(expected.replace('unknown', 'notDone'))
   })
 
-  test('an internal error of PostgreSQL itself is no matter of time', () => {
+  test('does not retry an internal PostgreSQL error', () => {
     const error = serverError('XX000', { routine: 'elog_finish' })
     for (const stage of ['connect', 'statement', 'transaction', 'commit'] as const)
       expect(seen(error, stage)).toBe('INTERNAL refused')
   })
 
-  test('a plan of before a migration is made anew on another connection', () => {
+  test('retries a stale cached plan on a new connection', () => {
     const error = serverError('0A000', { routine: 'RevalidateCachedQuery' })
     expect(seen(error, 'statement')).toBe('STORE_BUSY notDone again discarded')
   })
 
-  test('a crash is told apart, and a lost name too', () => {
+  test('detects a crash and a lost prepared statement', () => {
     for (const code of ['57P02', '57P03']) expect(verdictOf(serverError(code), SERVER, 'connect').isCrash).toBe(true)
     expect(verdictOf(serverError('57P01'), SERVER, 'connect').isCrash).toBe(false)
     for (const code of ['26000', '42P05'])
       expect(verdictOf(serverError(code), SERVER, 'statement').isUnnamedOnly).toBe(true)
   })
 
-  test('keeps nothing of what was sent', () => {
+  test('does not leak parameter values into the error', () => {
     const secret = 's3cr3t'
     const more = { detail: `Key (a)=(${secret})`, hint: secret, where: secret, internalQuery: secret }
     const errors = [
@@ -139,7 +141,7 @@ describe('of the server', () => {
   })
 })
 
-describe('of the driver and the network', () => {
+describe('driver and network errors', () => {
   test.each([
     ['Connection terminated unexpectedly', undefined, 'unknown'],
     ['read ECONNRESET', 'ECONNRESET', 'unknown'],
@@ -154,7 +156,7 @@ describe('of the driver and the network', () => {
     expect(seen(error, 'connect')).toBe('STORE_UNAVAILABLE notDone discarded')
   })
 
-  test('a missing password and a certificate that is not trusted are no matter of time', () => {
+  test('does not retry a missing password or an untrusted certificate', () => {
     const final = [
       driverError('SASL: SCRAM-SERVER-FIRST-MESSAGE: client password must be a string'),
       driverError('self-signed certificate', 'DEPTH_ZERO_SELF_SIGNED_CERT'),
@@ -164,23 +166,23 @@ describe('of the driver and the network', () => {
     for (const error of final) expect(seen(error, 'connect')).toBe('STORE_DENIED refused discarded')
   })
 
-  test('no answer in time leaves it open only where something may have been committed', () => {
+  test('a timeout has an unknown outcome only if a commit was possible', () => {
     expect(seen(timedOut(SERVER, 5, 'statement'), 'statement')).toBe('STORE_TIMEOUT unknown discarded')
     expect(seen(timedOut(SERVER, 5, 'commit'), 'commit')).toBe('STORE_TIMEOUT unknown discarded')
     expect(seen(timedOut(SERVER, 5, 'transaction'), 'transaction')).toBe('STORE_UNAVAILABLE notDone discarded')
   })
 
-  test('many failed addresses are told by their code, since they have no message', () => {
+  test('reports the code of an AggregateError, which has no message', () => {
     const error = Object.assign(new AggregateError([], ''), { code: 'ECONNREFUSED' })
     expect(verdictOf(error, SERVER, 'connect').error.message).toContain('ECONNREFUSED')
   })
 
-  test('what is no error at all is told too', () => {
+  test('classifies a thrown value that is not an Error', () => {
     expect(seen('a word', 'statement')).toBe('STORE_UNAVAILABLE unknown discarded')
   })
 })
 
-test('settings in the first packet are refused by poolers in several ways, and by nobody else', () => {
+test('recognises the codes with which poolers reject startup settings, and no others', () => {
   expect(isStartupRefused(Object.assign(serverError('08P01'), { message: 'unsupported startup parameter: jit' }))).toBe(
     true,
   )

@@ -1,4 +1,6 @@
-/** F37: a server without disk. Nothing is half written, nothing accepted is lost, and work resumes by itself when there is room. */
+/**
+ * Tests a server with a full disk. No write is partial, no accepted job is lost, and work resumes once space is freed.
+ */
 import { randomBytes } from 'node:crypto'
 import { defineJob, handle } from 'holdfast'
 import { afterEach, expect, it } from 'vitest'
@@ -12,7 +14,7 @@ const stage = new PostgresStage()
 afterEach(() => stage.clear())
 
 const task = defineJob<unknown>('task', { maxCrashes: 100 })
-/** Kept as it is: nothing can be packed. */
+/** Random data, so that the server cannot compress it. */
 const payload = (): string => randomBytes(20_000).toString('hex')
 const QUICK = { lease: 2_000, reap: 200, poll: 100 } as const
 
@@ -24,7 +26,7 @@ async function onFullDisk() {
   return { disk, server, hf }
 }
 
-it('F37 the tables cannot grow: enqueues fail as not done, outcomes wait and are not lost, and it goes on by itself', async () => {
+it('when tables cannot grow, enqueues fail as notDone, acks are retried, and work resumes afterwards', async () => {
   const { disk, server, hf } = await onFullDisk()
   const release = gate()
   const ran: string[] = []
@@ -69,7 +71,7 @@ it('F37 the tables cannot grow: enqueues fail as not done, outcomes wait and are
   await lookFor('a new one runs', async () => ((await hf.get(late.id))?.state === 'completed' ? true : undefined))
 }, 60_000)
 
-it('F37 the log of writes cannot grow: the server ends itself, and after its restart every accepted job is done', async () => {
+it('when the WAL cannot grow, the server stops, and every accepted job completes after its restart', async () => {
   const { disk, server, hf } = await onFullDisk()
   await hf.pause('default')
   const accepted: string[] = []
@@ -103,7 +105,7 @@ it('F37 the log of writes cannot grow: the server ends itself, and after its res
   expect(await miscounts(server)).toEqual([])
 }, 60_000)
 
-it('F37 a stream cannot grow: what is refused takes no offset, and what is there can be read', async () => {
+it('when a stream cannot grow, a rejected event uses no offset, and stored events stay readable', async () => {
   const { disk, hf } = await onFullDisk()
   const stream = hf.stream('orders')
   const offsets: number[] = []

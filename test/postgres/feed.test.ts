@@ -1,4 +1,7 @@
-/** The feed of PostgreSQL begins at one point in time: whoever is ending a job has done so before `stream.describe` answers, and whoever ends one after that writes it. */
+/**
+ * Tests that the job event feed is enabled atomically. A finish in flight commits before `stream.describe` returns, and
+ * every later finish writes an event.
+ */
 import { randomBytes } from 'node:crypto'
 import { connect } from 'holdfast'
 import { afterAll, beforeAll, expect, it } from 'vitest'
@@ -24,7 +27,7 @@ const isWaiting = async (): Promise<boolean> =>
   Number((await server.query('SELECT count(*) AS n FROM pg_locks WHERE NOT granted'))[0]?.n) > 0
 
 it.each(['job_ack_and_claim', 'job_delete', 'job_finish'] as const)(
-  'a %s under way ends before the feed is on',
+  'enabling the feed waits for a %s in flight',
   async (name) => {
     const namespace = `feed-${randomBytes(6).toString('hex')}`
     const [raw, other] = [await openBackend(server.url, namespace), await server.connect()]
@@ -62,7 +65,7 @@ it.each(['job_ack_and_claim', 'job_delete', 'job_finish'] as const)(
   },
 )
 
-it('all changes begin behind an open transaction, also for a role that owns nothing, in its namespace alone; and leave no trigger behind', async () => {
+it('a non-owner role can enable all changes for one namespace after an open transaction, and disabling them drops the triggers', async () => {
   const [other, client] = [await connect(server.url, { namespace: 'other' }), await server.connect()]
   await client.query(`CREATE ROLE app LOGIN; ${claimResults('holdfast', 'app')}`)
   const url = new URL(`${server.url}?migrate=off`)
@@ -71,7 +74,7 @@ it('all changes begin behind an open transaction, also for a role that owns noth
   await other.enqueueTx(client, 'task', 1)
   const connecting = connect(url.href, { feed: { changes: 'all' } })
   await eventually(isWaiting, 'the feed to wait')
-  // It gives way to who came behind it, and tries again.
+  // The pending trigger creation yields to this enqueue and then retries.
   await other.enqueue('task', 2)
   await client.query('COMMIT')
   const hf = await connecting

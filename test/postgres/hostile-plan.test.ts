@@ -1,4 +1,4 @@
-/** F40: a claim grants what was asked for, no more and the right ones, whatever plan the server is made to take. */
+/** Tests that a claim returns exactly the right jobs under any query plan that the server is forced to use. */
 import type { Client } from 'pg'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
@@ -9,7 +9,7 @@ import { openBackend } from './support.ts'
 
 const JOBS = 2_000
 const LIMIT = 3
-/** Each alone, then all of them. */
+/** Planner methods to disable, one at a time and then together. */
 const WAYS = [
   'hashjoin',
   'mergejoin',
@@ -69,7 +69,7 @@ async function grantedWithout(ways: readonly string[]): Promise<readonly unknown
 const CASES = [[], ...WAYS.map((way) => [way]), WAYS.filter((way) => way !== 'nestloop'), WAYS]
 
 it.each(CASES.map((ways) => ({ ways, without: ways.join(', ') || 'nothing' })))(
-  'without $without',
+  'claims the right jobs with $without disabled',
   async ({ ways }) => {
     expect([...(await grantedWithout(ways))].sort()).toEqual(['mail/0', 'mail/2', 'mail/700'])
   },

@@ -1,4 +1,7 @@
-/** The thread that renews leases of a PostgreSQL store: its connection, its end, and pools whose options cannot cross to it. */
+/**
+ * Tests the lease keeper thread on PostgreSQL: its connection, its shutdown, and pools whose options cannot be sent to
+ * it.
+ */
 import { randomBytes } from 'node:crypto'
 import { Socket } from 'node:net'
 import { connect, type Holdfast } from 'holdfast'
@@ -44,11 +47,11 @@ function stage(): KeeperStage {
 
 const OWN = "FROM pg_stat_activity WHERE application_name = 'holdfast leases'"
 
-it('F5 the thread is terminated: it is replaced, and meanwhile the main loop renews', async () => {
+it('replaces a terminated thread, and renews on the main loop meanwhile', async () => {
   await threadDies(stage())
 })
 
-it('F17 the connection of the thread is cut while the main loop is blocked: it renews over the next one', async () => {
+it('the thread reconnects and renews if its connection is cut while the main loop is blocked', async () => {
   await connectionIsCut(stage(), async () => {
     const cut = await server.query(`SELECT pg_terminate_backend(pid) ${OWN}`)
     expect(cut.length).toBeGreaterThan(0)
@@ -64,7 +67,7 @@ it('the thread has one connection, and none once the client is closed', async ()
   expect(await server.query(`SELECT pid ${OWN}`)).toEqual([])
 })
 
-it('a pooler that is full refuses to connect: opening waits, and so does the thread, which then starts by itself', async () => {
+it('both the store and the thread retry connecting while a pooler is full', async () => {
   const pooler = await FullPooler.start(server.port, 3)
   closers.push(() => pooler.close())
   const { username, password, pathname } = new URL(server.url)
@@ -75,7 +78,7 @@ it('a pooler that is full refuses to connect: opening waits, and so does the thr
   expect(pooler.left).toBe(0)
 })
 
-it("a caller's pool in plain data has its thread; one with a function in it is renewed on the main loop, and it is said", async () => {
+it('uses the thread for a pool with plain options, and warns and uses the main loop if they contain a function', async () => {
   const warned: string[] = []
   const logger = pino(
     { level: 'warn' },
@@ -99,7 +102,7 @@ it("a caller's pool in plain data has its thread; one with a function in it is r
   expect(warned).toEqual(['LEASE_KEEPER'])
 })
 
-it('all namespaces over one pool have one thread and one connection for their leases, and one to listen', async () => {
+it('all namespaces on one pool share one thread, one lease connection and one LISTEN connection', async () => {
   const pool = new Pool({ connectionString: server.url, max: 2, application_name: 'shared' })
   closers.push(() => pool.end())
   const clients: Holdfast[] = []
@@ -116,7 +119,7 @@ it('all namespaces over one pool have one thread and one connection for their le
   expect([await count('shared'), pool.listenerCount('error')]).toEqual([pool.totalCount, 0])
 })
 
-it('where a pool goes is read with its key and password, which the driver hides', async () => {
+it("reads a pool's TLS key and password, which the driver hides", async () => {
   const ssl = { ca: 'ca', key: 'key', cert: 'cert' }
   const pool = new Pool({ host: 'h', port: 7, user: 'u', password: 's3cr3t', database: 'd', ssl })
   expect(structuredClone(targetOfPool(pool))).toMatchObject({

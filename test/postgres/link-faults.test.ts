@@ -1,4 +1,7 @@
-/** What a link makes of a server that fails: what is said of the outcome is true, and nothing needs a restart of the process. */
+/**
+ * Tests the database layer under network and server faults. Reported outcomes must be accurate, and it must recover
+ * without a restart.
+ */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { PostgresDatabase } from '#dist/src/backends/postgres/connection/database.js'
 import { eventually } from '../support/event.ts'
@@ -28,7 +31,7 @@ const has = (text: string) => (request: Buffer) => request.includes(text)
 const openProxied = (limits = {}): Promise<PostgresDatabase> =>
   open(`${server.urlOf({ port: proxy.port })}?connections=1`, { limits })
 
-/** Pids of the connections of links. */
+/** Returns the server pids of Holdfast's connections. */
 async function backends(): Promise<number[]> {
   const rows = await server.query<{ pid: number }>(
     "SELECT pid FROM pg_stat_activity WHERE application_name = 'holdfast'",
@@ -36,8 +39,8 @@ async function backends(): Promise<number[]> {
   return rows.map(({ pid }) => pid)
 }
 
-describe('the network', () => {
-  it('cuts the reply of a statement: nobody knows, and it was done', async () => {
+describe('network faults', () => {
+  it("reports unknown if a statement's reply is lost", async () => {
     const link = await openProxied()
     proxy.set({ mode: 'cutReply', when: has('INSERT'), times: 1 })
     expect(await failureOf(link.query(ADD, [1]))).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'unknown' })
@@ -45,14 +48,14 @@ describe('the network', () => {
     expect((await link.query(ADD, [2])).count).toBe(1)
   })
 
-  it('cuts the reply of a COMMIT: nobody knows, and it was done', async () => {
+  it('reports unknown if the reply to COMMIT is lost', async () => {
     const link = await openProxied()
     proxy.set({ mode: 'cutReply', when: has('COMMIT\0'), times: 1 })
     expect(await failureOf(link.transaction((query) => query(ADD, [1])))).toMatchObject({ outcome: 'unknown' })
     expect(await count()).toBe(1)
   })
 
-  it('cuts a reply before the COMMIT: nothing was done', async () => {
+  it('reports notDone if a reply is lost before COMMIT', async () => {
     const link = await openProxied()
     proxy.set({ mode: 'cutReply', when: has('INSERT'), times: 1 })
     expect(await failureOf(link.transaction((query) => query(ADD, [1])))).toMatchObject({
@@ -62,7 +65,7 @@ describe('the network', () => {
     expect(await count()).toBe(0)
   })
 
-  it('swallows everything: the call ends at its deadline, and the connection with it', async () => {
+  it('times out and discards the connection if all packets are dropped', async () => {
     const link = await openProxied({ answerMs: 100, connectMs: 100 })
     await link.query(ADD, [1])
     const [pid] = await backends()
@@ -74,7 +77,7 @@ describe('the network', () => {
     expect(await count()).toBe(1)
   })
 
-  it('swallows everything before the COMMIT: nothing was done', async () => {
+  it('reports notDone if all packets are dropped before COMMIT', async () => {
     const link = await openProxied({ answerMs: 100 })
     const failing = link.transaction(async (query) => {
       await query(ADD, [1])
@@ -85,7 +88,7 @@ describe('the network', () => {
     expect(await count()).toBe(0)
   })
 
-  it('refuses connections: nothing was done, and later it is', async () => {
+  it('reports notDone while connections are refused, and recovers', async () => {
     const link = await openProxied()
     proxy.set('refuse')
     proxy.reset()
@@ -96,7 +99,7 @@ describe('the network', () => {
     expect(await count()).toBe(before + 1)
   })
 
-  it('is away while the link is closed: that does not wait for it', async () => {
+  it('closes without waiting for an unreachable server', async () => {
     const link = await openProxied({ answerMs: 60_000 })
     proxy.set('blackhole')
     const lost = failureOf(link.query(ADD, [1]))
@@ -109,8 +112,8 @@ describe('the network', () => {
   })
 })
 
-describe('the server', () => {
-  it('ends idle connections: the next call does not notice', async () => {
+describe('server faults', () => {
+  it('recovers when idle connections are terminated', async () => {
     const link = await open(server.url)
     for (let round = 0; round < 5; round += 1) {
       await server.query("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'holdfast'")
@@ -128,7 +131,7 @@ describe('the server', () => {
     expect(link.facts.changes).toBe(0)
   })
 
-  it('ends a connection at work: nobody knows', async () => {
+  it('reports unknown if a connection is terminated during a statement', async () => {
     const link = await open(server.url)
     const ended = failureOf(link.query(SLOW, []))
     const pid = await lookFor('the statement', async () => {
@@ -141,7 +144,7 @@ describe('the server', () => {
     expect(await ended).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'unknown', sqlState: '57P01' })
   })
 
-  it('has no connection left: nothing was done, and later it is', async () => {
+  it('reports notDone while the server has too many connections, and recovers', async () => {
     const link = await open(server.url)
     const [pid] = await backends()
     const greedy = []
@@ -162,7 +165,7 @@ describe('the server', () => {
     expect((await link.query(ADD, [1])).count).toBe(1)
   })
 
-  it('restarts: whoever must know is told before anything is claimed', async () => {
+  it('runs the change listeners before any claim after a restart', async () => {
     const link = await open(server.url)
     await link.query(CLAIM, [])
     const order: string[] = []
@@ -186,7 +189,7 @@ describe('the server', () => {
     expect(link.facts.changes).toBe(1)
   })
 
-  it('is killed and comes back: the same', async () => {
+  it('notifies the change listeners after the server is killed and restarted', async () => {
     const link = await open(server.url)
     let told = 0
     link.onChange(async () => {
@@ -206,7 +209,7 @@ describe('the server', () => {
     expect(told).toBe(1)
   })
 
-  it('loses one process and ends all others: the same, though it was never away', async () => {
+  it('notifies the change listeners after one server process crashes', async () => {
     const link = await open(server.url)
     let told = 0
     link.onChange(async () => {
@@ -229,7 +232,7 @@ describe('the server', () => {
     expect(told).toBe(1)
   })
 
-  it('freezes: calls end at their deadline, and go on when it thaws', async () => {
+  it('times out while the server is frozen, and recovers', async () => {
     const link = await open(server.url, { limits: { answerMs: 100, connectMs: 100 } })
     await server.pause()
     try {

@@ -1,4 +1,4 @@
-/** What a link makes of a server that works: statements, transactions, conflicts, and what it refuses. */
+/** Tests the database layer against a healthy server: statements, transactions, conflicts and errors. */
 import { Pool } from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { locationOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
@@ -27,21 +27,21 @@ beforeEach(async () => {
 })
 
 describe('a statement', () => {
-  it('commits by itself, and gives its rows as objects or as arrays', async () => {
+  it('autocommits and returns rows as objects or arrays', async () => {
     const link = await open(url)
     expect(await link.query(ADD, [1])).toEqual({ rows: [], count: 1 })
     expect(await link.query(COUNT, [])).toEqual({ rows: [{ n: 1 }], count: 1 })
     expect(await link.query(COUNT, [], 'array')).toEqual({ rows: [[1]], count: 1 })
   })
 
-  it('is prepared once for a connection, under a name that is its own', async () => {
+  it('is prepared once per connection, under a name derived from its text', async () => {
     const link = await open(`${url}?connections=1`)
     for (let time = 0; time < 3; time += 1) await link.query(ADD, [time])
     const known = statement("SELECT name FROM pg_prepared_statements WHERE statement LIKE 'INSERT%'")
     expect((await link.query(known, [])).rows).toEqual([{ name: expect.stringMatching(/^holdfast_[0-9a-f]{20}$/) }])
   })
 
-  it('goes out with settings that hold whatever the database says', async () => {
+  it("runs with Holdfast's session settings, whatever the database's defaults are", async () => {
     await server.query(`ALTER DATABASE ${database} SET default_transaction_isolation = 'serializable'`)
     await server.query(`ALTER DATABASE ${database} SET statement_timeout = 1`)
     const link = await open(url)
@@ -64,7 +64,7 @@ describe('a statement', () => {
     ['SELECT * FROM missing.t', 'UNSUPPORTED', 'refused', '42P01', /holdfast migrate/],
     ['SELEC', 'INTERNAL', 'refused', '42601', /syntax error/],
     ["SELECT 'sesame'::int", 'INTERNAL', 'refused', '22P02', /^((?!sesame).)*$/],
-  ])('%s is refused', async (text, code, outcome, sqlState, message) => {
+  ])('%s is rejected', async (text, code, outcome, sqlState, message) => {
     const link = await open(url)
     expect(await failureOf(link.query(statement(text), []))).toMatchObject({
       code,
@@ -75,7 +75,7 @@ describe('a statement', () => {
     expect(await count(link)).toEqual([[0]])
   })
 
-  it('that a role may not do is denied, naming what it may not touch', async () => {
+  it('fails with STORE_DENIED and names the table if the role lacks a privilege', async () => {
     await server.query(`CREATE ROLE app LOGIN`)
     const link = await open(server.urlOf({ database, user: 'app' }))
     expect(await failureOf(link.query(ADD, [1]))).toMatchObject({
@@ -85,7 +85,7 @@ describe('a statement', () => {
     })
   })
 
-  it('is repeated after a lock was not free in time, and then done', async () => {
+  it('is retried after a lock timeout', async () => {
     const link = await open(url, { limits: { lockMs: 50 } })
     const rival = await server.connect({ database })
     await rival.query('BEGIN; LOCK TABLE t')
@@ -97,7 +97,7 @@ describe('a statement', () => {
     await rival.end()
   })
 
-  it('is given up as busy, not done, when the lock stays', async () => {
+  it('fails with STORE_BUSY and notDone if the lock is never released', async () => {
     const link = await open(url, { limits: { lockMs: 20, repeatMs: 200 } })
     const rival = await server.connect({ database })
     await rival.query('BEGIN; LOCK TABLE t')
@@ -111,7 +111,7 @@ describe('a statement', () => {
     await rival.end()
   })
 
-  it('that takes too long is stopped by the server, and not done', async () => {
+  it('is cancelled by the server and reported as notDone if it runs too long', async () => {
     const link = await open(url, { limits: { statementMs: 50, repeatMs: 150 } })
     const slow = statement('INSERT INTO t SELECT 1 FROM pg_sleep(60)')
     expect(await failureOf(link.query(slow, []))).toMatchObject({
@@ -123,7 +123,7 @@ describe('a statement', () => {
     expect(await count(link)).toEqual([[0]])
   })
 
-  it('whose plan is of before a migration is planned again', async () => {
+  it('is replanned if its cached plan predates a migration', async () => {
     const link = await open(`${url}?connections=1`)
     const all = statement('SELECT * FROM t')
     await link.query(ADD, [1])
@@ -133,7 +133,7 @@ describe('a statement', () => {
     expect(link.facts.repeats).toBe(1)
   })
 
-  it('that a role may only read with is refused for now, since another server may take it', async () => {
+  it('fails with STORE_UNAVAILABLE on a read-only server, and succeeds once it is writable', async () => {
     await server.query(`ALTER DATABASE ${database} SET default_transaction_read_only = on`)
     const link = await open(url)
     expect(await failureOf(link.query(ADD, [1]))).toMatchObject({
@@ -166,7 +166,7 @@ describe('a transaction', () => {
     expect(await count(link)).toEqual([[2]])
   })
 
-  it('in which a statement failed is not taken for done, though nobody minded', async () => {
+  it('fails if a statement failed, even if the callback caught the error', async () => {
     const link = await open(url)
     const swallowing = link.transaction(async (query) => {
       await query(ADD, [1])
@@ -176,7 +176,7 @@ describe('a transaction', () => {
     expect(await count(link)).toEqual([[0]])
   })
 
-  it('that was rolled back by its own hand is not taken for done', async () => {
+  it('fails if the callback rolled it back and a later statement failed', async () => {
     const link = await open(url)
     const undone = link.transaction(async (query) => {
       await query(ADD, [1])
@@ -188,12 +188,12 @@ describe('a transaction', () => {
     expect(await count(link)).toEqual([[0]])
   })
 
-  it('whose COMMIT was answered as a ROLLBACK was not done', async () => {
+  it('reports notDone if COMMIT returns ROLLBACK', async () => {
     const pool = new Pool({ connectionString: url, max: 1 })
     pool.on('connect', (client) => {
       const send = client.query.bind(client) as (...query: readonly unknown[]) => unknown
       const query = (config: { readonly text: string }, ...rest: readonly unknown[]): unknown => {
-        // What stands between may spoil a transaction without a word.
+        // Simulates a wrapper or proxy that silently aborts the transaction.
         if (config.text === 'COMMIT') send('SELECT 1 / 0', () => {})
         return send(config, ...rest)
       }
@@ -207,7 +207,7 @@ describe('a transaction', () => {
     await pool.end()
   })
 
-  it("that is opened and closed again and again leaves nothing on the clients of a caller's pool", async () => {
+  it("leaves no listeners on an application's pool after repeated opens and closes", async () => {
     const pool = new Pool({ connectionString: url, max: 1 })
     const heard = async (): Promise<readonly number[]> => {
       const client = await pool.connect()
@@ -226,7 +226,7 @@ describe('a transaction', () => {
     await pool.end()
   })
 
-  it.each(['a pool', 'a pooler'])('has its limits on a connection of %s too, and leaves none behind', async (of) => {
+  it.each(['a pool', 'a pooler'])('sets its timeouts on a connection from %s, and restores them afterwards', async (of) => {
     const pool = new Pool({ connectionString: url, max: 1 })
     const limits = { statementMs: 4001, lockMs: 2001, idleMs: 5001 }
     const location = locationOfPool(pool, of === 'a pooler' ? { pooler: 'transaction' } : {})
@@ -241,7 +241,7 @@ describe('a transaction', () => {
     await pool.end()
   })
 
-  it('of a process that stands still is ended by the server, which gives its locks to others', async () => {
+  it('is terminated by the server if the process stalls, which releases its locks', async () => {
     const pool = new Pool({ connectionString: url, max: 1 })
     const link = await open(locationOfPool(pool), { limits: { idleMs: 300 } })
     const frozen = gate()
@@ -259,7 +259,7 @@ describe('a transaction', () => {
     await pool.end()
   })
 
-  it('is run again from its start after a deadlock', async () => {
+  it('restarts from the beginning after a deadlock', async () => {
     await server.query('CREATE TABLE a AS SELECT 0 AS n; CREATE TABLE b AS SELECT 0 AS n', [], { database })
     const link = await open(url, { limits: { lockMs: 10_000, answerMs: 10_000, statementMs: 10_000 } })
     const raise = (table: string) => statement(`UPDATE ${table} SET n = n + 1`)
@@ -280,7 +280,7 @@ describe('a transaction', () => {
     expect((await link.query(statement('SELECT a.n AS a, b.n AS b FROM a, b'), [])).rows).toEqual([{ a: 2, b: 2 }])
   })
 
-  it('lends its connection to nobody after its end', async () => {
+  it('rejects queries after it has ended', async () => {
     const link = await open(url)
     let kept: typeof link.query | undefined
     await link.transaction(async (query) => {
@@ -291,8 +291,8 @@ describe('a transaction', () => {
   })
 })
 
-describe("a caller's pool", () => {
-  it('is used with nothing set on its connections, and not ended', async () => {
+describe("an application's pool", () => {
+  it('is not ended, and its session settings are not changed', async () => {
     const pool = new Pool({ connectionString: url, max: 1 })
     const warnings: Warning[] = []
     const link = await open(locationOfPool(pool), {}, warnings)
@@ -307,7 +307,7 @@ describe("a caller's pool", () => {
     await pool.end()
   })
 
-  it('that is all lent out is waited for, but not for ever', async () => {
+  it('times out if all its connections are in use', async () => {
     const pool = new Pool({ connectionString: url, max: 1 })
     const link = await open(locationOfPool(pool), { limits: { connectMs: 50 } })
     const client = await pool.connect()
@@ -317,7 +317,7 @@ describe("a caller's pool", () => {
     await pool.end()
   })
 
-  it('that was ended is closed for the store too', async () => {
+  it('fails with CLOSED after the application ends it', async () => {
     const pool = new Pool({ connectionString: url })
     const link = await open(locationOfPool(pool))
     await pool.end()

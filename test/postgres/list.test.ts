@@ -1,4 +1,4 @@
-/** A page of jobs that hardly fit anything ends when its time is over, and tells how many jobs were looked at, live and ended. */
+/** Tests listings with selective filters. A page ends at its time limit and reports how many jobs it scanned. */
 import { Client } from 'pg'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
@@ -22,7 +22,7 @@ beforeAll(async () => {
   ids = jobs.map(({ id }) => id)
   for (let from = 0; from < COUNT; from += 1_000)
     await backend.call('job.enqueue', { jobs: jobs.slice(from, from + 1_000) })
-  // The older half is on record.
+  // Cancel the older half, which moves it to the archive.
   for (let from = 0; from < COUNT / 2; from += 1_000)
     await backend.call('job.cancel', { ids: ids.slice(from, from + 1_000), force: false, keepMs: null })
 })
@@ -47,7 +47,7 @@ async function found(query: Partial<ListQuery>): Promise<{ readonly ids: readonl
 
 const rare = (...indexes: readonly number[]) => indexes.map((index) => ids[index])
 
-test('each job that the query may mean is looked at once', async () => {
+test('scans each candidate job once', async () => {
   expect(await found({ type: 'rare' })).toEqual({ ids: rare(5_998, 2_000, 1), looked: COUNT })
   expect(await found({ type: 'rare', states: ['cancelled'] })).toEqual({ ids: rare(2_000, 1), looked: COUNT / 2 })
   expect(await found({ type: 'rare', states: ['completed'] })).toEqual({ ids: [], looked: COUNT / 2 })
@@ -57,17 +57,17 @@ test('each job that the query may mean is looked at once', async () => {
   })
 })
 
-test('jobs that run are found without a look at those that wait', async () => {
+test('finds running jobs without scanning queued jobs', async () => {
   const running = (await claim(backend, { queues: ['lane0'], limit: 3 })).map(({ id }) => id)
   expect(await found({ states: ['running'] })).toEqual({ ids: running.toReversed(), looked: 3 })
 })
 
-test('a queue or state without a job is answered without a look at the others', async () => {
+test('scans nothing for an empty queue or state', async () => {
   expect(await found({ queue: 'none' })).toEqual({ ids: [], looked: 0 })
   expect(await found({ states: ['waiting'] })).toEqual({ ids: [], looked: 0 })
 })
 
-test('counts are the same queue by queue and in one pass', async () => {
+test('counts are the same per queue and in one pass', async () => {
   const counts = async (atMost: number) =>
     (await backend.call('queue.stats', { queues: null, atMost })).queues.map(
       ({ counts }) => counts.queued + counts.running,
@@ -75,7 +75,7 @@ test('counts are the same queue by queue and in one pass', async () => {
   for (const atMost of [COUNT, 100_000]) expect(await counts(atMost)).toEqual([COUNT / 4, COUNT / 4])
 })
 
-test('a connection without our settings is told not to compile a count', async () => {
+test("disables JIT for a count on a connection without Holdfast's settings", async () => {
   const pooled = await openBackend(server.urlOf({ parameters: { pooler: 'transaction' } }), 'list')
   const sent = vi.spyOn(Client.prototype, 'query')
   const { queues } = await pooled.call('queue.stats', { queues: ['lane1'] })

@@ -1,4 +1,4 @@
-/** Hints between processes: heard at once, not believed where nothing comes, and back by themselves after any loss. */
+/** Tests notifications between processes: delivery, detecting a LISTEN that receives nothing, and reconnecting. */
 import { Client, Pool } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { HintSubscription } from '#dist/src/backends/backend.js'
@@ -56,7 +56,7 @@ function listenTo(wake: Wake, ...queues: string[]): Ear {
   return { heard, subscription }
 }
 
-/** Once it relies on what it hears. */
+/** Waits until the subscription is reliable, then clears the hints received so far. */
 async function reliable({ heard, subscription }: Ear): Promise<void> {
   await eventually(() => subscription.isReliable, 'a listener that hears')
   heard.length = 0
@@ -67,7 +67,7 @@ const LISTENING =
 const viaProxy = (parameters = {}): string => server.urlOf({ port: proxy.port, parameters })
 
 describe('a process', () => {
-  it('hears of jobs of another one, in its queues', async () => {
+  it("is notified of another process's jobs in its queues", async () => {
     const [one, other] = [await openAt(server.url), await openAt(server.url)]
     const ear = listenTo(other, 'a', 'b')
     await reliable(ear)
@@ -80,7 +80,7 @@ describe('a process', () => {
     expect(ear.heard).toEqual(['a', null])
   })
 
-  it('hears nothing of another namespace or schema', async () => {
+  it('is not notified of jobs in another namespace or schema', async () => {
     const ear = listenTo(await openAt(server.url), 'a')
     await reliable(ear)
     for (const wake of [
@@ -96,7 +96,7 @@ describe('a process', () => {
     expect(ear.heard).toEqual(['a'])
   })
 
-  it('has no connection for it until somebody waits, and one then', async () => {
+  it('opens one LISTEN connection, and only after the first subscription', async () => {
     const wake = await openAt(server.url)
     expect((await server.query(LISTENING)).length).toBe(0)
     for (const queue of ['a', 'b', 'c']) await reliable(listenTo(wake, queue))
@@ -105,7 +105,7 @@ describe('a process', () => {
     await lookFor('its end', async () => ((await server.query(LISTENING)).length === 0 ? true : undefined))
   })
 
-  it('notifies less often than jobs come', async () => {
+  it('merges notifications for many jobs', async () => {
     const wake = await openAt(server.url)
     const ear = listenTo(await openAt(server.url), 'a')
     await reliable(ear)
@@ -114,7 +114,7 @@ describe('a process', () => {
     expect(ear.heard.length).toBe(2)
   })
 
-  it("takes the caller's pool for what it says, and a connection of its own to hear", async () => {
+  it("notifies through the application's pool and listens on its own connection", async () => {
     const pool = new Pool({ connectionString: server.url, max: 1 })
     const wake = await openAt(locationOfPool(pool))
     const ear = listenTo(wake, 'a')
@@ -126,7 +126,7 @@ describe('a process', () => {
     await pool.end()
   })
 
-  it('hears in all its stores over one pool by one connection, whoever of them leaves and whenever it is cut', async () => {
+  it('shares one LISTEN connection per pool, which survives stores closing and reconnects', async () => {
     const pool = new Pool({ connectionString: server.url, max: 1 })
     const names = ['a', 'b', 'b', 'c']
     const stores: Wake[] = []
@@ -153,7 +153,7 @@ describe('a process', () => {
     await pool.end()
   })
 
-  it('C066 that was told not to, neither tells nor hears', async () => {
+  it('does not listen with notify=off or listen=off', async () => {
     for (const parameters of [{ notify: 'off' }, { listen: 'off' }]) {
       const ear = listenTo(await openAt(server.urlOf({ parameters })), 'a')
       expect(ear.subscription.isReliable).toBe(false)
@@ -163,7 +163,7 @@ describe('a process', () => {
 })
 
 describe('a listener', () => {
-  it('is back after its connection was ended, and says that something may have come meanwhile', async () => {
+  it('reconnects after being terminated and wakes all subscribers', async () => {
     const ear = listenTo(await openAt(server.url), 'a')
     for (let round = 0; round < 3; round += 1) {
       await reliable(ear)
@@ -172,7 +172,7 @@ describe('a listener', () => {
     }
   })
 
-  it('F39 is back after a time without connections', async () => {
+  it('reconnects after connections were refused for a while', async () => {
     const listen = viaProxy()
     const ear = listenTo(await openAt(server.urlOf({ parameters: { listen } })), 'a')
     await reliable(ear)
@@ -188,14 +188,14 @@ describe('a listener', () => {
     expect(ear.heard).toEqual(['a'])
   })
 
-  it('is back after a restart of the server', async () => {
+  it('reconnects after a server restart', async () => {
     const ear = listenTo(await openAt(server.url), 'a')
     await reliable(ear)
     await server.restart()
     await reliable(ear)
   })
 
-  it('that hears nothing more, though its socket stands, is replaced', async () => {
+  it('replaces a connection that is open but unresponsive', async () => {
     const link = await open(server.url)
     const channel = channelOf('holdfast', 'alive')
     const listener = new Listener({
@@ -218,7 +218,7 @@ describe('a listener', () => {
     expect(listener.isReliable).toBe(false)
   })
 
-  it('that is closed while it waits for its own word leaves no timer', async () => {
+  it('leaves no timer if it is closed while waiting for its probe', async () => {
     const standing = new Set<TimerHandle>()
     const timers: Timers = {
       ...systemTimers,
@@ -249,7 +249,7 @@ describe('a listener', () => {
     expect(standing.size).toBe(0)
   })
 
-  it('behind a transaction pooler is not believed, and that is warned of once', async () => {
+  it('stays unreliable behind a transaction pooler, and warns once', async () => {
     const pooler = await TransactionPooler.start({ upstream: server.port, connections: 2 })
     const warnings: Warning[] = []
     const parameters = { listen: server.urlOf({ port: pooler.port }) }
@@ -262,7 +262,7 @@ describe('a listener', () => {
     await pooler.close()
   })
 
-  it('behind a pooler that is known is not made, but one at a direct URL is', async () => {
+  it('is not started behind a known pooler unless a direct URL is given', async () => {
     const pooler = await TransactionPooler.start({ upstream: server.port, connections: 2 })
     const at = (parameters = {}) => openAt(server.urlOf({ port: pooler.port, parameters }))
     const deaf = listenTo(await at(), 'a')

@@ -1,4 +1,7 @@
-/** Tables come to be once whoever starts, by whom may make them, and nobody writes to tables that are not his release's. */
+/**
+ * Tests migrations: they run once, only with the right privileges, and a release never writes to an incompatible
+ * schema.
+ */
 import { connect } from 'holdfast'
 import { Pool } from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
@@ -56,7 +59,7 @@ async function schemas(): Promise<unknown[]> {
 }
 
 describe('a schema', () => {
-  it("named public, as Prisma's URLs have it, is left to the application, unless the tables are there already", async () => {
+  it('schema=public from a Prisma URL is ignored unless the tables are already there', async () => {
     const url = urlOf({ schema: 'public' })
     const jobs = () => query("SELECT schemaname FROM pg_tables WHERE tablename = 'job'")
     await (await connect(url)).close()
@@ -67,7 +70,7 @@ describe('a schema', () => {
     expect(await jobs()).toEqual([{ schemaname: 'public' }])
   })
 
-  it('is made with its ledger, and then brought up to date by what is missing', async () => {
+  it('is created with its ledger, and later gets only the missing migrations', async () => {
     expect(await run(urlOf(), [FIRST])).toMatchObject({ version: 1, applied: [FIRST] })
     expect(await run(urlOf(), [FIRST])).toMatchObject({ version: 1, applied: [] })
     expect(await run(urlOf(), BOTH)).toMatchObject({ version: 2, applied: [SECOND] })
@@ -80,27 +83,27 @@ describe('a schema', () => {
     )
   })
 
-  it('of another name is another store, whatever the name', async () => {
+  it('can have any valid name, and each is a separate store', async () => {
     for (const schema of ['Jobs-2', '_x', 'select']) await run(urlOf({ schema }), BOTH)
     expect(await query('SELECT * FROM "Jobs-2".one')).toEqual([{ n: 1, more: 2 }])
     expect((await schemas()).sort()).toEqual(['Jobs-2', '_x', 'select'])
   })
 
-  it('is made once, though twenty start at once', async () => {
+  it('is migrated once when twenty clients start concurrently', async () => {
     const all = await Promise.all(Array.from({ length: 20 }, () => run(urlOf({ connections: '1' }), BOTH)))
     expect(all.flatMap(versionsOf)).toEqual([1, 2])
     expect(all.every(({ version }) => version === 2)).toBe(true)
     expect(await ones()).toEqual([{ n: 1, more: 2 }])
   })
 
-  it('is left as it was when a migration fails', async () => {
+  it('is unchanged after a migration fails', async () => {
     const broken = migrationOf(2, 'broken', 'CREATE TABLE holdfast.half (n int); SELECT 1/0;')
     expect(await failureOf(run(urlOf(), [FIRST, broken]))).toMatchObject({ outcome: 'refused', sqlState: '22012' })
     expect(await schemas()).toEqual([])
     expect(versionsOf(await run(urlOf(), BOTH))).toEqual([1, 2])
   })
 
-  it('gets the time that it needs, whatever the role and the link allow a statement', async () => {
+  it('is migrated with the migration timeout, which overrides statement_timeout', async () => {
     await query(`ALTER DATABASE ${database} SET statement_timeout = 200`)
     const slow = migrationOf(1, 'slow', 'SELECT pg_sleep(0.5);')
     const pool = new Pool({ connectionString: urlOf(), statement_timeout: 200 })
@@ -108,7 +111,7 @@ describe('a schema', () => {
     await pool.end()
   })
 
-  it('is made behind a pooler too', async () => {
+  it('can be migrated through a pooler', async () => {
     const pooler = await TransactionPooler.start({ upstream: server.port, connections: 2 })
     const url = server.urlOf({ database, port: pooler.port, parameters: { pooler: 'transaction' } })
     const all = await Promise.all(Array.from({ length: 4 }, () => run(url, BOTH)))
@@ -116,7 +119,7 @@ describe('a schema', () => {
     await pooler.close()
   })
 
-  it('is waited for while another one migrates, but not for ever', async () => {
+  it('is waited for while another session migrates it, up to the timeout', async () => {
     const rival = await server.connect({ database })
     const { sql } = await planMigration(await open(urlOf()), {
       ...optionsOf(),
@@ -140,7 +143,7 @@ describe('a schema', () => {
 })
 
 describe('a ledger', () => {
-  it('of a later release is followed, unless that broke with this one', async () => {
+  it('from a newer release is accepted unless it has a breaking migration', async () => {
     await run(urlOf(), BOTH)
     expect(await run(urlOf(), [FIRST])).toMatchObject({ version: 2, applied: [] })
     await run(urlOf(), [...BOTH, BREAKING])
@@ -152,13 +155,13 @@ describe('a ledger', () => {
     expect(await run(urlOf(), [...BOTH, BREAKING])).toMatchObject({ version: 3 })
   })
 
-  it('of other migrations under the same number is not believed', async () => {
+  it('with a different checksum for a version fails with STORE_CORRUPT', async () => {
     await run(urlOf(), [migrationOf(1, 'one', `${FIRST.text}-- changed`)])
     expect(await failureOf(run(urlOf(), BOTH))).toMatchObject({ code: 'STORE_CORRUPT', outcome: 'refused' })
   })
 })
 
-describe('who may not', () => {
+describe('permissions', () => {
   const refused = (have: number, need: number, why: RegExp | string) => ({
     code: 'UNSUPPORTED',
     outcome: 'refused',
@@ -174,7 +177,7 @@ describe('who may not', () => {
     await query(`CREATE ROLE ${user} LOGIN`)
   })
 
-  it('because the URL says so, is told what to run', async () => {
+  it('with migrate=off, the error names the command to run', async () => {
     const off = urlOf({ migrate: 'off' })
     expect(await failureOf(run(off, BOTH))).toMatchObject(refused(0, 2, 'migrate=off'))
     expect(await schemas()).toEqual([])
@@ -184,7 +187,7 @@ describe('who may not', () => {
     expect(await run(off, BOTH)).toMatchObject({ version: 2, applied: [] })
   })
 
-  it('because the role has no right to, is told the same', async () => {
+  it('without the privilege to migrate, the error names the command to run', async () => {
     expect(await failureOf(run(urlOf({}, user), BOTH))).toMatchObject(refused(0, 2, 'this role'))
     await run(urlOf(), [FIRST], { role: user })
     expect(await failureOf(run(urlOf({}, user), BOTH))).toMatchObject(refused(1, 2, 'this role'))
@@ -192,13 +195,13 @@ describe('who may not', () => {
     expect(await run(urlOf({}, user), BOTH)).toMatchObject({ version: 2, applied: [] })
   })
 
-  it('needs to read the ledger alone where all is done', async () => {
+  it('an up-to-date schema needs only read access to the ledger', async () => {
     await run(urlOf(), BOTH)
     await query(`GRANT USAGE ON SCHEMA holdfast TO ${user}; GRANT SELECT ON holdfast.migration TO ${user}`)
     expect(await run(urlOf({}, user), BOTH)).toMatchObject({ version: 2, applied: [] })
   })
 
-  it('C052 gets by --role what it takes to run jobs, in later tables too, and no more', async () => {
+  it('--role grants exactly what running jobs needs, including on later tables', async () => {
     await run(urlOf(), [FIRST], { role: user })
     await run(urlOf(), [...BOTH, BREAKING])
     const link = await open(urlOf({}, user))
@@ -220,18 +223,18 @@ describe('who may not', () => {
       expect(await failureOf(link.query(statement(text), []))).toMatchObject({ code: 'STORE_DENIED' })
   })
 
-  it('exist is told by its name', async () => {
+  it('the error for an unknown role names it', async () => {
     const failure = await failureOf(run(urlOf(), BOTH, { role: 'no"body' }))
     expect(failure).toMatchObject({ code: 'INVALID_ARGUMENT', message: expect.stringContaining('no"body') })
     expect(await schemas()).toEqual([])
   })
 })
 
-describe('the plan', () => {
+describe('the dry run', () => {
   const planOf = async (role?: string) =>
     planMigration(await open(urlOf()), { ...optionsOf(), location: parsePostgresUrl(urlOf()), migrations: BOTH, role })
 
-  it('changes nothing, and does by hand what a start would do', async () => {
+  it('changes nothing, and its SQL has the same effect as migrating', async () => {
     const plan = await planOf()
     expect(plan).toMatchObject({ version: 0, applied: BOTH })
     expect(plan.sql).toContain('-- GRANT USAGE ON SCHEMA "holdfast" TO "NAME";')
@@ -241,7 +244,7 @@ describe('the plan', () => {
     expect(await planOf()).toMatchObject({ version: 2, applied: [], sql: expect.not.stringContaining('BEGIN') })
   })
 
-  it('has the rights of the role that it is given', async () => {
+  it('includes the grants for the given role', async () => {
     await query(`CREATE ROLE r_${database} LOGIN`)
     await run(urlOf(), [FIRST])
     const { sql } = await planOf(`r_${database}`)
@@ -251,7 +254,7 @@ describe('the plan', () => {
   })
 })
 
-it('the migrations of this release are numbered upwards, none twice, and can be applied', async () => {
+it("this release's migrations have unique ascending versions and can be applied", async () => {
   const migrations = readMigrations()
   const versions = migrations.map(({ version }) => version)
   expect(versions).toEqual([...new Set(versions)].sort((a, b) => a - b))

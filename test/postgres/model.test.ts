@@ -1,4 +1,6 @@
-/** The PostgreSQL store against the memory store: the same commands give the same replies and leave the same jobs. */
+/**
+ * Compares PostgreSQL with the memory backend. The same commands must return the same replies and leave the same jobs.
+ */
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
@@ -10,7 +12,9 @@ import { openBackend } from './support.ts'
 
 const START_MS = 1_800_000_000_000
 
-/** Emptied between runs: plans are made once for a connection, and take longer than the statements. */
+/**
+ * Tables to empty between runs. The connection is reused, because planning takes longer than running the statements.
+ */
 const TABLES = [
   'job',
   'archive',
@@ -39,7 +43,7 @@ let backend: PostgresBackend
 beforeAll(async () => {
   clock = await ServerClock.make()
   clock.freeze(START_MS)
-  // What survives a crash is not asked here.
+  // This test does not cover durability.
   server = await PostgresServer.start({ env: clock.env, settings: { fsync: 'off' } })
   backend = await openBackend(`${server.url}?connections=1&listen=off`, 'model')
 })
@@ -50,7 +54,7 @@ afterAll(async () => {
 })
 
 test(
-  `the same replies as the memory store, seed ${MODEL_OPTIONS.seed}`,
+  `returns the same replies as the memory store, seed ${MODEL_OPTIONS.seed}`,
   async () => {
     const states = new Set<string>()
     await fc.assert(

@@ -1,4 +1,4 @@
-/** What a running job says of itself comes over several connections: an older value never takes the place of the last one. */
+/** Tests that a job update arriving late on another connection never overwrites the final value. */
 import { randomBytes } from 'node:crypto'
 import type { Client } from 'pg'
 import { afterAll, beforeAll, expect, it } from 'vitest'
@@ -26,11 +26,11 @@ const waiting = (count: number) =>
   }, `${count} wait for the job`)
 
 it.each([true, false])(
-  'a value that is late does not replace the one that the end brought: with a claim %s',
+  'a late progress update does not overwrite the value sent with the ack (with a claim: %s)',
   async (isClaiming) => {
     const namespace = `note-${randomBytes(6).toString('hex')}`
     const backend = await openBackend(server.url, namespace)
-    // One client may send both over one connection, and then neither is late.
+    // A second client is needed, because one client could send both in order on the same connection.
     const elsewhere = await openBackend(server.url, namespace)
     const { id } = await put(backend)
     const [job] = await claim(backend)

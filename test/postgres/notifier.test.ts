@@ -1,4 +1,4 @@
-/** What is said on the channel of a namespace, how often, and who of this process is woken by it. */
+/** Tests notification payloads, their rate limit, and which local workers they wake. */
 import { beforeEach, describe, expect, it } from 'vitest'
 import { channelOf, markOf, payloadOf, probeOf, saidBy } from '#dist/src/backends/postgres/notify/channel.js'
 import { Notifier } from '#dist/src/backends/postgres/notify/notifier.js'
@@ -6,7 +6,7 @@ import { Wake } from '#dist/src/backends/postgres/notify/wake.js'
 import { type VirtualProcess, World } from '../simulation/virtual-time.ts'
 
 describe('a channel', () => {
-  it('is of one schema and namespace, and short whatever they are called', () => {
+  it('has a short name that is unique to its schema and namespace', () => {
     const long = 'n'.repeat(128)
     const names = [
       channelOf('a', 'b'),
@@ -19,7 +19,7 @@ describe('a channel', () => {
     for (const name of names) expect(name).toMatch(/^holdfast_[0-9a-f]{32}$/)
   })
 
-  it('carries marks of queues, and nothing when that is too many or unknown', () => {
+  it('carries queue marks, or an empty payload for too many or unknown queues', () => {
     expect(saidBy(payloadOf(new Set(['a', 'b'])))).toEqual({ kind: 'ready', marks: [markOf('a'), markOf('b')] })
     const many = new Set(Array.from({ length: 5000 }, (_, index) => `lane-${index}`))
     for (const queues of [new Set([null]), new Set(['a', null]), many]) {
@@ -30,7 +30,7 @@ describe('a channel', () => {
     expect(payloadOf(full).length).toBeLessThan(1000)
   })
 
-  it('carries what others say there too, which is a hint about some queue', () => {
+  it('treats an unknown payload as a hint for any queue', () => {
     for (const text of ['hello', 'a,b', ',', '{"x":1}']) expect(saidBy(text)).toEqual({ kind: 'ready', marks: null })
     expect(saidBy(probeOf('xyz'))).toEqual({ kind: 'probe', nonce: 'xyz' })
   })
@@ -60,7 +60,7 @@ describe('notifications', () => {
   })
   const times = () => sent.map(({ at }) => at)
 
-  it('go at once after a pause, and once in ten milliseconds otherwise', async () => {
+  it('are sent immediately after an idle period, and otherwise at most every 10 ms', async () => {
     for (let ms = 0; ms < 100; ms += 1) {
       notifier.tell('a')
       await world.run(start + ms + 1)
@@ -72,20 +72,20 @@ describe('notifications', () => {
     expect(sent.at(-1)).toEqual({ at: 1000, values: ['c', markOf('b')] })
   })
 
-  it('are for all queues of their time, each once', async () => {
+  it('merge the pending queues without duplicates', async () => {
     for (const queue of ['a', 'b', 'c', 'b']) notifier.tell(queue)
     await world.run(start + 100)
     expect(sent.map(({ values }) => values[1])).toEqual([markOf('a'), `${markOf('b')},${markOf('c')}`])
   })
 
-  it('of cancellations, many at once, are one of their own', async () => {
+  it('for cancellations are merged and sent separately', async () => {
     for (let count = 0; count < 50; count += 1) notifier.tellCancelled()
     notifier.tell('a')
     await world.run(start + 100)
     expect(sent.map(({ values }) => saidBy(String(values[1])).kind)).toEqual(['cancelled', 'cancelled', 'ready'])
   })
 
-  it('wait for the one that is under way, and go on after one that failed', async () => {
+  it('wait for the one in flight, and continue after a failure', async () => {
     let fail = (_: Error): void => {}
     answer = () =>
       new Promise((_, reject) => {
@@ -100,7 +100,7 @@ describe('notifications', () => {
     expect(times()).toEqual([0, 500])
   })
 
-  it('end when closed', async () => {
+  it('stop when the notifier is closed', async () => {
     notifier.tell('a')
     notifier.tell('b')
     notifier.close()
@@ -110,7 +110,7 @@ describe('notifications', () => {
   })
 })
 
-describe('whoever waits in this process', () => {
+describe('waking local workers', () => {
   let told: (string | null)[]
   let woken: string[]
   let wake: Wake
@@ -131,7 +131,7 @@ describe('whoever waits in this process', () => {
     wake = new Wake({ clock: { now: () => now, monotonic: () => now }, notifier, listener })
   })
 
-  it('is woken alone, and others are told only when nobody is idle', () => {
+  it('wakes one idle worker, and notifies other processes only if none is idle', () => {
     worker('a', 'x').want(true)
     worker('b', 'x', 'y').want(true)
     wake.ready('x')
@@ -144,7 +144,7 @@ describe('whoever waits in this process', () => {
     expect([woken.at(-1), told]).toEqual(['a:*', ['z']])
   })
 
-  it('is told of a topic together with all others, since one of them alone takes the job', () => {
+  it('wakes all workers for a topic, since only one of them can take the job', () => {
     for (const name of ['a', 'b']) worker(name, 'x', 'y').want(true)
     wake.shares(['x'])
     wake.ready('x')
@@ -153,7 +153,7 @@ describe('whoever waits in this process', () => {
     expect([woken.slice(2), told]).toEqual([['a:y'], ['x']])
   })
 
-  it('hears what others say of its queues, and looks again when it missed it while busy', () => {
+  it('wakes idle workers on a notification, and busy workers once they become idle', () => {
     const idle = worker('idle', 'x', 'y')
     const busy = worker('busy', 'x')
     idle.want(true)
@@ -173,7 +173,7 @@ describe('whoever waits in this process', () => {
     expect(woken.length).toBe(5)
   })
 
-  it('hears that something running was cancelled, busy or idle', () => {
+  it('delivers cancellations to busy and idle workers', () => {
     let heard = 0
     const subscription = wake.subscribe(
       ['x'],
@@ -191,13 +191,13 @@ describe('whoever waits in this process', () => {
     expect(heard).toBe(1)
   })
 
-  it('passes on what it leaves behind, not too often', () => {
+  it('rate-limits notifications about jobs that a claim left behind', () => {
     for (now = 0; now < 200; now += 10) wake.left('x')
     wake.left('y')
     expect(told).toEqual(['x', 'x', 'x', 'x', 'y'])
   })
 
-  it('relies on hints only where they are both said and heard', () => {
+  it('reports hints as reliable only if it both sends and receives them', () => {
     const clock = { now: () => 0, monotonic: () => 0 }
     expect(worker('a', 'x').isReliable).toBe(true)
     for (const options of [

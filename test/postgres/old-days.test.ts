@@ -1,4 +1,7 @@
-/** A day of the archive that is over goes bit by bit, and nobody waits for it; record, key and count are always of one mind. */
+/**
+ * Tests that expired archive partitions are removed gradually without blocking, and that records, keys and counts stay
+ * consistent.
+ */
 import type { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
@@ -34,7 +37,7 @@ afterEach(async () => {
   await Promise.all([store.close(), admin.end()])
 })
 
-/** Those with a key are `mail/k1`, `mail/k2` and so on, with the keys `k1`, `k2`. */
+/** Fills the partition. Keyed records have the ids `mail/k1`, `mail/k2` and so on, and the keys `k1`, `k2`. */
 async function fill(keyed: number, unkeyed: number): Promise<void> {
   await admin.query(`INSERT INTO holdfast.archive (seq, created_at, updated_at, run_at, lease_epoch, finished_at, keep_until, expiry_day,
       ns, priority, attempts, max_attempts, crashes, max_crashes, max_attempts_fixed, cancel_requested, id, lane, state, type, idempotency_key)
@@ -45,7 +48,7 @@ async function fill(keyed: number, unkeyed: number): Promise<void> {
     INSERT INTO holdfast.counter VALUES (1, 'mail', 'completed', ${keyed + unkeyed})`)
 }
 
-/** By a clock that moves on by a millisecond with each look at it: `spendMs` is so many batches. */
+/** The clock advances 1 ms per read, so `spendMs` is a number of batches. */
 async function oldDays(terms: Partial<OldDaysTerms> = {}, user?: string) {
   const link = await open(user === undefined ? server.url : server.urlOf({ user }))
   let now = 0
@@ -74,7 +77,7 @@ async function untilGone(run: () => Promise<number>): Promise<number> {
   throw new Error('the day is still there')
 }
 
-it('goes in batches, as many as fit into a run; what went has freed its keys and what is left has not', async () => {
+it('deletes as many batches as fit in a run, and frees only the keys of deleted records', async () => {
   await fill(KEYED, UNKEYED)
   const { run } = await oldDays({ batch: 1_000, spendMs: 10 })
   const went = await run()
@@ -96,7 +99,7 @@ it('goes in batches, as many as fit into a run; what went has freed its keys and
   expect(await miscounts(server)).toEqual([])
 }, 60_000)
 
-it('a session that has read the day and stays in its transaction neither stops what has a key nor waits; when it ends, the day goes', async () => {
+it('an open reading transaction is not blocked, and delays the drop but not the deletion of keyed records', async () => {
   await fill(KEYED, UNKEYED)
   const reader = await server.connect({ lock_timeout: 50 })
   await reader.query('BEGIN; SELECT FROM holdfast.archive LIMIT 1')
@@ -117,13 +120,13 @@ it('a session that has read the day and stays in its transaction neither stops w
   expect([await completed(), await miscounts(server)]).toEqual([0, []])
 }, 60_000)
 
-it('is counted while others read it, and by one at a time', async () => {
+it('counts a partition without blocking readers, and in one session at a time', async () => {
   await fill(0, UNKEYED)
   const { run } = await oldDays()
-  // In the way of the drop alone: there is nothing with a key.
+  // This reader blocks only the drop, because no record has a key.
   await admin.query(`BEGIN; SELECT FROM ${TABLE} LIMIT 1`)
   expect(await run()).toBe(0)
-  // The count waits with what it has locked.
+  // This makes the count wait while it holds its table lock.
   await admin.query('ROLLBACK; BEGIN; LOCK TABLE holdfast.counter IN EXCLUSIVE MODE')
   const reader = await server.connect({ lock_timeout: 1 })
   let isOver = false
@@ -132,7 +135,7 @@ it('is counted while others read it, and by one at a time', async () => {
   })
   while (!isOver) expect((await reader.query(`SELECT FROM ${TABLE} LIMIT 1`)).rowCount).toBe(1)
   expect(await counting).toBe(0)
-  // Another upkeep that counts.
+  // This simulates another maintenance run that is counting.
   await admin.query(`ROLLBACK; BEGIN; LOCK TABLE ${TABLE} IN SHARE ROW EXCLUSIVE MODE`)
   expect(await run()).toBe(0)
   await admin.query('ROLLBACK')
@@ -140,7 +143,7 @@ it('is counted while others read it, and by one at a time', async () => {
   await reader.end()
 })
 
-it('a record that somebody has locked is passed over, keeps its key, and goes later', async () => {
+it('skips a locked record, leaves its key, and deletes it later', async () => {
   await fill(50, 50)
   await admin.query(`BEGIN; SELECT FROM ${TABLE} WHERE id = 'mail/k7' FOR UPDATE`)
   const { run } = await oldDays()
@@ -151,7 +154,7 @@ it('a record that somebody has locked is passed over, keeps its key, and goes la
   expect([await keys(), await completed()]).toEqual([0, 0])
 })
 
-it('of which there is too much to be counted goes in batches, whatever has a key', async () => {
+it('deletes all records in batches if the count times out', async () => {
   await fill(1_000, KEYED)
   const { run } = await oldDays({ countMs: 1 })
   for (let runs = 0; runs < 5 && (await isThere()) && (await records()) > 0; runs += 1) {
@@ -163,7 +166,7 @@ it('of which there is too much to be counted goes in batches, whatever has a key
   expect([await keys(), await completed(), await miscounts(server)]).toEqual([0, 0, []])
 }, 60_000)
 
-it('by a role that does not own the tables: what has a key goes, by its rights on the archive alone', async () => {
+it('a non-owner role deletes keyed records with privileges on the parent table only', async () => {
   await fill(500, 100)
   await admin.query('CREATE ROLE app LOGIN; GRANT USAGE ON SCHEMA holdfast TO app')
   await admin.query('GRANT SELECT, INSERT, UPDATE, DELETE ON holdfast.archive, holdfast.key, holdfast.counter TO app')
@@ -173,7 +176,7 @@ it('by a role that does not own the tables: what has a key goes, by its rights o
   expect([await keys(), await records(), await isThere()]).toEqual([0, 100, true])
 })
 
-it('that could not be removed in ten runs is told once', async () => {
+it('warns once after ten runs without progress', async () => {
   await fill(20, 20)
   const reader = await server.connect()
   await reader.query(`BEGIN; SELECT FROM ${TABLE} LIMIT 1`)
@@ -182,13 +185,13 @@ it('that could not be removed in ten runs is told once', async () => {
   expect(warnings).toEqual([])
   for (let runs = 0; runs < 11; runs += 1) await run()
   expect(warnings).toEqual([
-    { code: 'OLD_DAY', message: expect.stringMatching(/archive_d100.*10 runs.*in a transaction/) },
+    { code: 'OLD_DAY', message: expect.stringMatching(/archive_d100.*10 maintenance runs.*long-running transactions/) },
   ])
   await reader.end()
   await untilGone(run)
 }, 60_000)
 
-it('upkeep runs once a maintenance, not with each of its batches', async () => {
+it('runs table maintenance once, after the last batch', async () => {
   await fill(0, 10)
   await admin.query('UPDATE holdfast.archive SET keep_until = 1, expiry_day = 0')
   const { more } = await store.call('store.maintain', { limit: 5, keepDeadMs: null })
@@ -197,10 +200,10 @@ it('upkeep runs once a maintenance, not with each of its batches', async () => {
   expect([await isThere(), await completed()]).toEqual([false, 0])
 })
 
-it('a large archive of an earlier release is read once, with nobody waiting, before records that belong to no day have a place of their own', async () => {
+it('validates a large archive from an earlier release without blocking before it creates archive_undated', async () => {
   const [RECORDS, wide] = [12_000, 'w'.repeat(900)]
   await fill(0, RECORDS)
-  // As the release before has left it: all of them in the partition for what has none.
+  // Recreate the layout of 0.1.0, with all undated records in the default partition.
   await admin.query(`DROP TABLE holdfast.archive_undated;
     UPDATE holdfast.archive SET expiry_day = 0, keep_until = NULL, payload = '1', metadata = '{"text":"${wide}"}'; DROP TABLE ${TABLE}`)
   const rows = (table: string) => number(`SELECT count(*) FROM holdfast.${table}`)
@@ -209,14 +212,14 @@ it('a large archive of an earlier release is read once, with nobody waiting, bef
   expect(await isMade()).toBe(0)
   await admin.query("ALTER SYSTEM SET log_min_messages = 'debug1'")
   await admin.query('SELECT pg_reload_conf()')
-  // A reader who stays stops it, and is not stopped.
+  // An open reading transaction blocks the change, but is not blocked itself.
   await admin.query('BEGIN; SELECT FROM holdfast.archive_rest LIMIT 1')
   await store.call('store.maintain', { limit: 1, keepDeadMs: null })
   await admin.query('ROLLBACK')
   expect(await isMade()).toBe(0)
   await store.call('store.maintain', { limit: 1, keepDeadMs: null })
   expect(await isMade()).toBe(1)
-  // The server says so where it has not read the table again, under the lock.
+  // The server logs this when it skips scanning the table under the lock.
   expect(await server.log()).toContain('partition "archive_rest" is implied by existing constraints')
   await admin.query('ALTER SYSTEM RESET log_min_messages')
   await admin.query('SELECT pg_reload_conf()')

@@ -1,4 +1,4 @@
-/** Opens links to a PostgreSQL server for a test, and makes statements for them. */
+/** Test helpers that connect to a PostgreSQL server and build statements. */
 import { afterEach } from 'vitest'
 import { type LinkOptions, openLink } from '#dist/src/backends/postgres/connection/connect.js'
 import type { PostgresDatabase, Prepared } from '#dist/src/backends/postgres/connection/database.js'
@@ -18,13 +18,13 @@ afterEach(async () => {
   opened.clear()
 })
 
-/** What the engine hands to a store. */
+/** Builds the options that the engine passes to a backend. */
 export function optionsOf(options: Partial<LinkOptions> = {}, warnings: Warning[] = []): LinkOptions {
   const warn: LinkOptions['warn'] = ({ code }, message) => warnings.push({ code, message })
   return { ...storeOptions('test', { warn }), ...options }
 }
 
-/** Closed after the test. */
+/** Opens a database, which is closed after the test. */
 export async function open(
   where: string | PostgresLocation,
   options: Partial<LinkOptions> = {},

@@ -1,4 +1,4 @@
-/** When the plans of a connection are made anew: after some time, and after something was slow, but not all the time. */
+/** Tests when cached plans are discarded: periodically and after a slow statement, with a minimum interval. */
 import type { PoolClient } from 'pg'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { PlanAge } from '#dist/src/backends/postgres/connection/plan-age.js'
@@ -13,7 +13,7 @@ beforeAll(async () => {
 })
 afterAll(() => server.stop())
 
-it('plans are old after ten seconds, or when something was slow since', () => {
+it('plans become stale after ten seconds or after a slow statement', () => {
   let now = 0
   const plans = new PlanAge({ monotonic: () => now })
   const [one, other] = [{}, {}] as PoolClient[]
@@ -42,12 +42,12 @@ it('plans are old after ten seconds, or when something was slow since', () => {
 
 const discards = async (): Promise<number> => (await server.log()).split('statement: DISCARD PLANS').length - 1
 
-/** A link whose time stands still unless the test moves it. */
+/** Opens a database whose clock moves only when the test advances it. */
 async function openTimed(limits: Partial<Limits> = {}) {
   const clock = { ms: 0, now: () => Date.now(), monotonic: () => clock.ms }
   const link = await open(`${server.url}?connections=2`, { clock, limits })
   const both = (text: string) => Promise.allSettled([1, 2].map(() => link.query(statement(text), [])))
-  /** Both connections at work at once, and `ms` pass meanwhile. */
+  /** Runs the statement on both connections at once, and advances the clock by `ms` meanwhile. */
   const passWhile = async (text: string, ms: number): Promise<void> => {
     const work = both(text)
     await lookFor('both at work', async () => {
@@ -62,7 +62,7 @@ async function openTimed(limits: Partial<Limits> = {}) {
   return { both, passWhile }
 }
 
-it('after a slow statement the next one is planned anew on each connection, once', async () => {
+it("discards each connection's plans once after a slow statement", async () => {
   const before = await discards()
   const { both, passWhile } = await openTimed()
   await both('SELECT 1')
@@ -74,7 +74,7 @@ it('after a slow statement the next one is planned anew on each connection, once
   expect(await discards()).toBe(before + 2)
 })
 
-it('after one that was stopped for its slowness too', async () => {
+it('discards plans after a statement times out', async () => {
   const before = await discards()
   const { both, passWhile } = await openTimed({ statementMs: 300, repeatMs: 0 })
   await passWhile('SELECT pg_sleep(60)', 300)

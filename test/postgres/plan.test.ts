@@ -1,4 +1,4 @@
-/** The hot statements do what they should and no more work than it takes, whatever the planner believes of the tables. */
+/** Tests that hot statements read only the rows they need, regardless of table statistics. */
 import type { Client } from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { sessionSettings } from '#dist/src/backends/postgres/connection/own-pool.js'
@@ -29,25 +29,25 @@ beforeEach(async () => {
 
 const statements = new Statements('holdfast')
 const numbers = Array.from({ length: BATCH }, (_, index) => index)
-/** Those that run first, so that half of them are cancelled by nobody and still there. */
+/** A running job. */
 const held = (index: number) => ({ id: `a/${index + 1}`, token: `t${index + 1}`, duration_ms: 1, if_expired: 0 })
 const settled = { delay_ms: 1, failure: '{}', crashes: 0, retry: '{}', max_attempts: 9, outcome: 'failed', started: 1 }
-/** Every other one leaves no record, but its key. */
+/** Every second job has zero retention, so its key must be freed. */
 const ended = (index: number) => ({ keep_ms: index % 2 === 0 ? null : 0, ...END })
 const END = { output: '1', keep_output_ms: null, from: 'running', to: 'dlq', keeps_token: 0 }
 const BUDGET = { max_attempts: 7, max_attempts_fixed: 0, max_crashes: 3 }
 const PLAIN = { type: 't', priority: 0, delay_ms: 0, payload: '1', admitted: 1, ...BUDGET }
 const keyed = (index: number) => ({ id: `b/${index}`, queue: 'b', key: `k${index}`, ...PLAIN })
-/** A record. */
+/** An archived job. */
 const over = (index: number) => ({ id: `c/${index + 1}` })
-/** Live, or a record. */
+/** Alternates between running and archived jobs. */
 const found = (index: number) => (index % 2 === 0 ? held(index) : over(index))
 const due = (index: number) => ({ id: `a/${JOBS - index}` })
-/** One that waits for the record of the same number. */
+/** A child that waits for the archived job with the same number. */
 const waiting = (index: number) => ({ id: `d/${index + 1}` })
 const claim = { queues: ['a', 'b'], limit: BATCH, worker_id: 'w', nonce: 'n', lease_ms: 1000, force: 1, ordinal: 0 }
 
-/** What each is given. */
+/** Each hot statement with its input rows and arguments. */
 const HOT: readonly (readonly [StatementName, rows: (index: number) => object, args: object | undefined])[] = [
   ['job_claim', () => ({}), claim],
   ['job_ack_and_claim', (index) => ({ ...held(index), ...ended(index) }), claim],
@@ -183,14 +183,14 @@ function execute(name: StatementName, [rows, args]: readonly [(index: number) =>
 async function prepare(client: Client): Promise<void> {
   for (const [name, rows, args] of HOT) {
     await client.query(`PREPARE ${name} AS ${statements.get(name).text}`)
-    // The plan is made here, where nothing is there yet.
+    // Execute once, so that the plan is made while the tables are empty.
     await client.query(execute(name, [rows, args]))
   }
 }
 
 /**
- * Running jobs first, then those that wait, and at last some that are to run at another time; of each an attempt and a line, of most a key.
- * One in a hundred of those that wait is set aside for its concurrency key.
+ * Inserts running, queued and scheduled jobs, in that order. Each has an attempt and a log line, and most have a key.
+ * One in a hundred queued jobs is parked under its concurrency key.
  */
 const fill = (jobs = JOBS, running = RUNNING) =>
   admin.query(`INSERT INTO holdfast.job (created_at, updated_at, run_at, ns, priority, max_attempts, max_crashes,
@@ -207,7 +207,7 @@ const fill = (jobs = JOBS, running = RUNNING) =>
     INSERT INTO holdfast.job_log (job_seq, lease_epoch, number, line) SELECT seq, -1, 1, '{}' FROM holdfast.job WHERE lane = 'a';
     INSERT INTO holdfast.key (ns, lane, key, id) SELECT 1, lane, idempotency_key, id FROM holdfast.job WHERE lane = 'a' AND idempotency_key IS NOT NULL`)
 
-/** As many records as jobs: every third one in the dead letter queue, each with a key. */
+/** Inserts as many archived jobs as unfinished ones. Each has a key, and every third is dead-lettered. */
 const fillArchive = () =>
   admin.query(`INSERT INTO holdfast.archive (seq, created_at, updated_at, run_at, lease_epoch, finished_at, keep_until, output_until,
       expiry_day, ns, priority, attempts, max_attempts, crashes, max_crashes, max_attempts_fixed, cancel_requested, id, lane, state,
@@ -218,24 +218,24 @@ const fillArchive = () =>
     INSERT INTO holdfast.key (ns, lane, key, id) SELECT 1, lane, idempotency_key, id FROM holdfast.archive;
     INSERT INTO holdfast.counter (ns, lane, state, jobs) SELECT 1, lane, state, count(*) FROM holdfast.archive GROUP BY 2, 3`)
 
-/** More than a good plan may read, in one topic. */
+/** Inserts more topic jobs than a good plan may read. */
 const fillTopic = () =>
   admin.query(`INSERT INTO holdfast.topic VALUES (1, 'o', ${BATCH}, NULL, 0, 0, 1, 0, 0);
     INSERT INTO holdfast.job (created_at, updated_at, run_at, ns, priority, max_attempts, max_crashes, max_attempts_fixed, id, lane, state,
       type, payload, parked, line, key_hash)
     SELECT 1, 1, 1, 1, 0, 7, 3, false, 'o/' || i, 'o', 'queued', 't', '{}', true, i % ${BATCH}, i FROM generate_series(1, ${2 * BATCH * BATCH}) AS i`)
 
-/** Of all but the first few it is not the time yet. */
+/** Inserts schedules, of which only the first few are due. */
 const fillSchedules = () =>
   admin.query(`INSERT INTO holdfast.schedule (ns, id, revision, look_at, body)
     SELECT 1, 's/' || i, 'r', CASE WHEN i <= ${2 * BATCH} THEN i ELSE 9e15 END, '{}' FROM generate_series(1, ${2 * BATCH * BATCH}) AS i`)
 
-/** Buckets of a few rows each. */
+/** Inserts metric buckets. */
 const fillSeries = () =>
   admin.query(`INSERT INTO holdfast.series (ns, every_ms, at, lane, type, numbers)
     SELECT 1, 1, i, 'a', 't', '{1}' FROM generate_series(1, ${JOBS}) AS i`)
 
-/** Jobs that wait for the first records, and many parents whose records are gone. */
+/** Inserts children of the first archived jobs, and many parents whose records no longer exist. */
 const fillLinks = () =>
   admin.query(`INSERT INTO holdfast.job (created_at, updated_at, run_at, ns, priority, max_attempts, max_crashes, max_attempts_fixed, id, lane, state,
       type, payload, linked)
@@ -248,7 +248,10 @@ const fillLinks = () =>
     SELECT 1, 'c/' || i, 'c', CASE WHEN i % 3 = 0 THEN 'dlq' ELSE 'completed' END, -i, 1, true, i FROM generate_series(1, ${2 * BATCH}) AS i;
     INSERT INTO holdfast.parent (ns, id, lane, state, news, look_at) SELECT 1, 'x/' || i, 'x', 'dlq', 1, 9e15 FROM generate_series(1, ${JOBS}) AS i`)
 
-/** Streams with a partition, many events and some that wait for an offset; one with many partitions; groups of each. */
+/**
+ * Inserts single-partition streams with many events, some still without offsets, one stream with many partitions, and
+ * consumer groups for each.
+ */
 const fillStreams = () =>
   admin.query(`INSERT INTO holdfast.stream (ns, stream, partitions) SELECT 1, 's' || i, 1 FROM generate_series(0, ${BATCH - 1}) AS i;
     INSERT INTO holdfast.stream (ns, stream, partitions) VALUES (1, 'wide', ${BATCH});
@@ -273,7 +276,7 @@ interface PlanNode {
   readonly Plans?: readonly PlanNode[]
 }
 
-/** Rows that went through the busiest step. */
+/** Returns the number of rows that the busiest plan node processed. */
 function mostRows(node: PlanNode): number {
   const removed = (node['Rows Removed by Filter'] ?? 0) + (node['Rows Removed by Join Filter'] ?? 0)
   const own = (node['Actual Rows'] + removed) * node['Actual Loops']
@@ -287,7 +290,7 @@ async function explain(client: Client, text: string): Promise<number> {
   return mostRows(rows[0]['QUERY PLAN'][0].Plan)
 }
 
-/** What a vacuum writes down of a table whose rows were dead but for so many, in pages that it could not give back. */
+/** Fakes the statistics after a vacuum that left only `rows` live rows and could not release any pages. */
 const vacuumedWith = (rows: number) =>
   admin.query(`UPDATE pg_class SET reltuples = ${rows}, relpages = pg_relation_size(oid) / 8192
     WHERE relnamespace = 'holdfast'::regnamespace AND relkind IN ('r', 'i')`)
@@ -296,7 +299,7 @@ const VACUUMED = { 'vacuumed with one row left': 1, 'vacuumed with 5 rows left':
 describe.each(['never analysed', 'analysed while empty', 'analysed', ...Object.keys(VACUUMED)])(
   'with tables %s',
   (state) => {
-    it('the hot statements read what they were asked for and little more', async () => {
+    it('the hot statements read little more than the rows they need', async () => {
       const client = await server.connect(sessionSettings(LIMITS))
       if (state === 'analysed while empty') await admin.query('VACUUM ANALYZE')
       await prepare(client)
@@ -313,14 +316,15 @@ describe.each(['never analysed', 'analysed while empty', 'analysed', ...Object.k
       await client.query('DISCARD PLANS')
       const worked: [string, number][] = []
       for (const [name, rows, args] of HOT) worked.push([name, await explain(client, execute(name, [rows, args]))])
-      // Each row may be compared with each other one of the batch, but not with what else is in the table; and each has something to do.
+      // Each statement must do some work. It may compare the batch's rows with each other, but not with the rest of the
+      // table.
       expect(worked.filter(([, count]) => count === 0 || count > BATCH * BATCH)).toEqual([])
       await client.end()
     })
   },
 )
 
-it('a claim holds as soon as there is work, though its plan was made before', async () => {
+it('a claim planned on empty tables stays efficient after they fill', async () => {
   const client = await server.connect(sessionSettings(LIMITS))
   await prepare(client)
   await fill()
@@ -342,7 +346,7 @@ const SWITCHES = [
   'seqscan',
 ]
 it.each([...SWITCHES.map((each) => [each]), ['hashjoin', 'mergejoin', 'material', 'indexscan', 'sort']])(
-  'the limit holds without %s',
+  'a claim respects its limit with %s disabled',
   async (...off) => {
     const options = ['plan_cache_mode=force_generic_plan', 'jit=off', ...off.map((each) => `enable_${each}=off`)]
     const client = await server.connect({ options: options.map((each) => `-c ${each}`).join(' ') })

@@ -1,4 +1,7 @@
-/** A policy of PostgreSQL is one point in time for all claimers: those under way end before it, later ones see it, limited ones queue up. */
+/**
+ * Tests that a policy change is atomic for all workers: claims in flight finish first, later claims see it, and limited
+ * claims are serialized.
+ */
 import { randomBytes } from 'node:crypto'
 import type { Client } from 'pg'
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest'
@@ -39,11 +42,11 @@ function run(name: StatementName, row: Row): Promise<{ rows: unknown[] }> {
   return other.query(statement.text, valuesFor(statement, ns, { rows: [row] }))
 }
 
-/** True once somebody waits for a lock that another holds. */
+/** Whether any session is waiting for a lock. */
 const isWaiting = async (): Promise<boolean> =>
   Number((await server.query('SELECT count(*) AS n FROM pg_locks WHERE NOT granted'))[0]?.n) > 0
 
-it.each([{ paused: true }, { maxInFlight: 1 }])('a claim under way ends before %o is answered', async (change) => {
+it.each([{ paused: true }, { maxInFlight: 1 }])('setting %o waits for a claim in flight', async (change) => {
   await put(backend, { queue: 'a' })
   await put(backend, { queue: 'a' })
   await other.query('BEGIN')
@@ -62,7 +65,7 @@ it.each([{ paused: true }, { maxInFlight: 1 }])('a claim under way ends before %
   expect(await claimed).toEqual([])
 })
 
-it('claims under limits come one after the other, and each counts what the one before was given', async () => {
+it('serializes claims under a limit, so that each counts the jobs of the previous one', async () => {
   await backend.call('queue.policy', { changes: [{ queue: 'a', maxInFlight: 3 }] })
   await backend.call('job.enqueue', { jobs: Array.from({ length: 9 }, () => definition({ queue: 'a' })) })
   await other.query('BEGIN')
@@ -78,7 +81,7 @@ it('claims under limits come one after the other, and each counts what the one b
   expect((await claims).flat()).toHaveLength(2)
 })
 
-it('many connections never exceed the limits of a queue, beside one without', async () => {
+it("concurrent connections never exceed a queue's limits while also claiming from an unlimited queue", async () => {
   const backends = await Promise.all(
     Array.from({ length: 6 }, () => openBackend(`${server.url}?connections=2`, 'many')),
   )
@@ -104,7 +107,7 @@ it('many connections never exceed the limits of a queue, beside one without', as
   await Promise.all(backends.map((each) => each.close()))
 })
 
-it('a queue with a limit costs the 199 beside it no statement, and is served in its turn', async () => {
+it('one limited queue adds no statements for 199 other queues, and is served in order', async () => {
   const queues = Array.from({ length: 200 }, (_, index) => `l${index}`)
   await backend.call('queue.policy', { changes: [{ queue: 'l100', maxInFlight: 1 }], usage: [] })
   const served = async (filled: readonly string[], limit: number) => {

@@ -1,4 +1,4 @@
-/** Behind a pooler that gives each transaction another connection: nothing of a session is relied on, and that is found out. */
+/** Tests that poolers are detected, and that no session state is relied on behind a transaction pooler. */
 import { Pool } from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { locationOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
@@ -22,7 +22,7 @@ const ADD = statement('INSERT INTO t VALUES ($1)')
 const startPooler = (upstream = server.port): Promise<TransactionPooler> =>
   TransactionPooler.start({ upstream, connections: 3 })
 
-/** 200 statements of three texts by ten callers, each told to be done once. */
+/** Runs 200 statements with three texts from ten callers, and checks that each was applied once. */
 async function fill(link: PostgresDatabase): Promise<void> {
   const texts = [0, 1, 2].map((more) => statement(`INSERT INTO t SELECT $1::int4 + ${more}`))
   const callers = Array.from({ length: 10 }, async (_, caller) => {
@@ -36,10 +36,10 @@ async function fill(link: PostgresDatabase): Promise<void> {
   expect(await server.query('SELECT count(*)::int4 AS n FROM t')).toEqual([{ n: 202 }])
 }
 
-describe('a pooler that passes over settings without a word', () => {
+describe('a pooler that silently ignores startup settings', () => {
   const settings = statement("SELECT current_setting('statement_timeout'), current_setting('enable_seqscan')")
 
-  it('is warned of once, or is sent them where it is known to keep a connection for each client', async () => {
+  it('causes one warning, or receives the settings by SET with pooler=session', async () => {
     const pooler = await startSessionPooler(server.port)
     const warnings: Warning[] = []
     const unknown = await open(server.urlOf({ port: pooler.port }), {}, warnings)
@@ -54,7 +54,7 @@ describe('a pooler that passes over settings without a word', () => {
     await pooler.close()
   })
 
-  it('is known by its address at Supabase, and so is the kind', () => {
+  it('is detected, with its mode, from a Supabase address', () => {
     const at = (port: number) =>
       parsePostgresUrl(`postgres://postgres.ref:p@aws-0-eu-west-1.pooler.supabase.com:${port}/postgres`)
     expect(at(5432)).toMatchObject({ isPooled: false, target: { isSessionPooled: true } })
@@ -64,7 +64,7 @@ describe('a pooler that passes over settings without a word', () => {
 })
 
 describe('a transaction pooler', () => {
-  it('that refuses settings is found out by that', async () => {
+  it('is detected when it rejects the startup settings', async () => {
     const pooler = await startPooler()
     const warnings: Warning[] = []
     const link = await open(server.urlOf({ port: pooler.port }), {}, warnings)
@@ -76,7 +76,7 @@ describe('a transaction pooler', () => {
     await pooler.close()
   })
 
-  it('that is not seen at once is found out by the first statement that has lost its name', async () => {
+  it('is detected when a prepared statement is lost', async () => {
     const pooler = await startPooler()
     const warnings: Warning[] = []
     const pool = new Pool({ connectionString: server.urlOf({ port: pooler.port }) })
@@ -91,7 +91,7 @@ describe('a transaction pooler', () => {
     await pooler.close()
   })
 
-  it('that was told of is not warned of', async () => {
+  it('causes no warning with pooler=transaction', async () => {
     const pooler = await startPooler()
     const warnings: Warning[] = []
     const parameters = { pooler: 'transaction' }
@@ -103,7 +103,7 @@ describe('a transaction pooler', () => {
     await pooler.close()
   })
 
-  it('that leads to another server without a word is noticed within a second or so', async () => {
+  it('that silently switches servers is noticed within about a second', async () => {
     const other = await PostgresServer.start()
     const proxy = await FaultProxy.start({ upstream: server.port })
     const pooler = await startPooler(proxy.port)

@@ -1,4 +1,4 @@
-/** F33: the power goes under a server with a store on it. What the store has acknowledged is there afterwards, as its capability says. */
+/** Tests that acknowledged writes survive a simulated power failure, as the `durability` capability promises. */
 import { type Capabilities, connect } from 'holdfast'
 import { afterEach, describe, expect, it } from 'vitest'
 import { Child } from '../support/child.ts'
@@ -22,7 +22,7 @@ interface Aftermath extends Acknowledged {
   readonly warnings: readonly unknown[]
 }
 
-/** Two processes enqueue, claim and complete until the server dies under them; then it starts from what was synced. */
+/** Kills the server while two processes enqueue, claim and complete jobs, then restarts it from the synced data. */
 async function cutUnderLoad(settings: Settings, loss: Loss, seed: number): Promise<Aftermath> {
   const power = await PowerCut.make()
   closers.push(() => power.remove())
@@ -56,12 +56,12 @@ async function cutUnderLoad(settings: Settings, loss: Loss, seed: number): Promi
   }
 }
 
-describe('F33 a power cut under the store', () => {
+describe('a power failure', () => {
   it.each([
     ['all', 1],
     ['scattered', 3],
   ] as const)(
-    'takes nothing that was acknowledged (%s of what was not synced is lost): I1 I5 I18 I22',
+    'loses no acknowledged write (unsynced data lost: %s)',
     async (loss, seed) => {
       const after = await cutUnderLoad({}, loss, seed)
       expect(after.missing).toEqual([])
@@ -72,10 +72,10 @@ describe('F33 a power cut under the store', () => {
     90_000,
   )
 
-  it('with synchronous_commit off takes some, and the store has said so', async () => {
+  it('loses some writes with synchronous_commit off, which the store has warned about', async () => {
     const after = await cutUnderLoad({ synchronous_commit: 'off', wal_writer_delay: '10s' }, 'all', 1)
     expect(after.missing.length).toBeGreaterThan(0)
-    // What is left fits together all the same.
+    // The surviving data is still consistent.
     expect(after.miscounts).toEqual([])
     expect([after.durability, after.warnings]).toEqual(['everysec', ['ASYNCHRONOUS_COMMIT']])
   }, 90_000)

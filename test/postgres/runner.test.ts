@@ -1,4 +1,6 @@
-/** Each step of a plan has a commit of its own: what fails after one that wrote is not told as if nothing had been done. */
+/**
+ * Tests the outcome of a plan whose steps commit separately. A failure after a write must not be reported as notDone.
+ */
 import { expect, it } from 'vitest'
 import type { Link } from '#dist/src/backends/postgres/connection/database.js'
 import { Runner } from '#dist/src/backends/postgres/runner.js'
@@ -7,7 +9,7 @@ import { type Plan, read, write } from '#dist/src/backends/sql/plan.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { failureOf } from '../support/failure-of.ts'
 
-/** Answers that a row was written, or found nothing; the statement `failing` fails with nothing done. */
+/** Builds a runner on a fake database, where the statement named `failing` fails with notDone. */
 function runnerOn(failing: string): Runner {
   const query: Link['query'] = async ({ name }) => {
     if (name === failing) throw new HoldfastError('STORE_BUSY', 'busy', { details: { outcome: 'notDone' } })
@@ -27,19 +29,19 @@ function* readThenWrite(): Plan<void> {
   yield* write('cancel_request', [{ id: 'a/1' }])
 }
 
-it('what fails after a write may have been done', async () => {
+it('reports unknown for a failure after a write', async () => {
   expect(await failureOf(runnerOn('job_find').run(writeThenRead))).toMatchObject({
     code: 'STORE_BUSY',
     outcome: 'unknown',
   })
 })
 
-it('what fails before any write, or in a transaction, was not', async () => {
+it('reports notDone for a failure before any write or in a transaction', async () => {
   expect(await failureOf(runnerOn('cancel_request').run(readThenWrite))).toMatchObject({ outcome: 'notDone' })
   expect(await failureOf(runnerOn('job_find').run(writeThenRead, true))).toMatchObject({ outcome: 'notDone' })
 })
 
-it('a claim counts as a write', () => {
+it('treats a claim as a write', () => {
   const statements = new Statements('holdfast')
   const writing = (name: Parameters<Statements['get']>[0]): boolean | undefined => statements.get(name).isWriting
   expect([writing('job_claim'), writing('job_ack_and_claim'), writing('lease_renew'), writing('job_get')]).toEqual([

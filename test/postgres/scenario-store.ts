@@ -1,7 +1,7 @@
 /**
- * PostgreSQL under seeded scenarios: one client behind a proxy that cuts and drops, a server whose clock stands where it is put, whose
- * connections are ended and whose processes are killed, and rivals that hold the rows. Clients stay from one scenario to the next:
- * to plan their statements takes longer than to run them.
+ * Adapts PostgreSQL to the seeded scenarios. One client is behind a faulty proxy, the server's clock is controlled,
+ * connections and server processes are killed, and rival sessions lock rows. Clients are reused between scenarios,
+ * because planning their statements takes longer than running them.
  */
 import type { Client } from 'pg'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
@@ -21,12 +21,12 @@ import { openBackend } from './support.ts'
 
 const NAMESPACE = 'scenario'
 const TABLES = ['job', 'archive', 'attempt', 'key', 'counter', 'lane']
-/** Reconnects and repeats at once: pauses are not what is tested here. */
+/** Options that reconnect and retry immediately, because backoff is not under test. */
 const QUICK = {
   random: { next: () => 0.001, bytes: (count: number) => new Uint8Array(count) },
   limits: { lockMs: 25, repeatMs: 40 },
 }
-/** Hints are told when the time has come for it, which is no matter of the seed. */
+/** Notifications are off, because their timing does not depend on the seed. */
 const PARAMETERS = { connections: '1', notify: 'off', listen: 'off' }
 
 const LOOK = `SELECT id, state, token, attempts, lease_expires_at::float8 AS expires_at, cancel_requested FROM holdfast.job
@@ -46,7 +46,7 @@ interface LookRow {
 
 export class PostgresScenarioStore implements ScenarioStore {
   readonly clock: ServerClock
-  /** A start takes more than a second. */
+  /** Restarts are rare, because each takes more than a second. */
   readonly restartChance = 0.03
   private readonly server: PostgresServer
   private readonly proxy: FaultProxy
@@ -63,7 +63,7 @@ export class PostgresScenarioStore implements ScenarioStore {
 
   static async start(): Promise<PostgresScenarioStore> {
     const clock = await ServerClock.make()
-    // A power cut is not among the faults here.
+    // The scenarios do not simulate power failures.
     const server = await PostgresServer.start({ env: clock.env, settings: { fsync: 'off', autovacuum: 'off' } })
     return new PostgresScenarioStore(clock, server, await FaultProxy.start({ upstream: server.port }))
   }
@@ -100,7 +100,7 @@ export class PostgresScenarioStore implements ScenarioStore {
     if (random.chance(0.05)) return this.lock()
     const place = {
       nth: random.pick([1, 1, 1, 2, 2, 3, 4, 5]),
-      // When plans are made anew is up to the real time.
+      // DISCARD PLANS depends on real time, so it is not counted.
       counts: (request: Buffer) => isQuery(request) && !request.includes('DISCARD PLANS'),
     }
     severAt(this.proxy, place, random.chance(0.75) ? 'reply' : 'request', isAnswered)
@@ -112,12 +112,12 @@ export class PostgresScenarioStore implements ScenarioStore {
     this.rival = null
     await rival?.query('ROLLBACK')
     await rival?.end()
-    // What was cut in the middle holds its locks until its process has noticed.
+    // An interrupted transaction holds its locks until its server process notices the disconnect.
     const client = await this.observing()
     await eventually(async () => (await client.query(AT_WORK)).rowCount === 0, 'the end of what was cut')
   }
 
-  /** F35: somebody else has every row and every key, for longer than anybody waits. */
+  /** Locks every job and key from a rival session, for longer than the lock timeout. */
   private async lock(): Promise<void> {
     this.met.push('rows locked by a rival')
     this.rival = await this.server.connect()
@@ -153,7 +153,7 @@ export class PostgresScenarioStore implements ScenarioStore {
     )
   }
 
-  /** One of its processes, or all of them, or in order. */
+  /** Restarts by killing one server process, killing the postmaster, or shutting down cleanly. */
   async restart(random: SeededRandom): Promise<void> {
     const how = random.pick(['backend', 'postmaster', 'order'] as const)
     this.met.push(`restart after the end of ${how}`)
@@ -166,7 +166,7 @@ export class PostgresScenarioStore implements ScenarioStore {
     await eventually(() => this.observing().catch(() => null), 'the observer')
   }
 
-  /** All other connections end with it, a moment later. */
+  /** Kills one server process, and waits until the server has closed the other connections too. */
   private async crash(): Promise<void> {
     const [victim, observer] = [await this.server.connect(), await this.observing()]
     const { rows } = await victim.query<{ pid: number }>('SELECT pg_backend_pid() AS pid')
@@ -180,7 +180,7 @@ export class PostgresScenarioStore implements ScenarioStore {
     const client = await this.observing()
     const [{ rows }, policies] = [
       await client.query<LookRow>(LOOK),
-      await client.query<{ queue: string }>('SELECT lane FROM holdfast.lane WHERE paused'),
+      await client.query<{ queue: string }>('SELECT lane AS queue FROM holdfast.lane WHERE paused'),
     ]
     return {
       jobs: new Map(rows.map((row) => [row.id, seen(row)])),
@@ -202,7 +202,7 @@ export class PostgresScenarioStore implements ScenarioStore {
   }
 }
 
-/** Where the store promises no order, that of the rows on their pages would come through. */
+/** Sorts replies that have no guaranteed order, so that the physical row order cannot affect a scenario. */
 const inOrder = (backend: PostgresBackend): ScenarioBackend => ({
   call: async (type, request) => {
     const reply = await backend.call(type, request)

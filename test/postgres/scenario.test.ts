@@ -1,4 +1,4 @@
-/** Seeded scenarios on a real server, `test/scenario/many.ts` says how to replay one. */
+/** Runs the seeded scenarios on a real server. `test/scenario/many.ts` explains how to replay one. */
 import { afterAll, beforeAll, test } from 'vitest'
 import { SCENARIOS_TIMEOUT_MS, Scenarios } from '../scenario/many.ts'
 import { PostgresScenarioStore } from './scenario-store.ts'
@@ -8,7 +8,7 @@ const SOMETIMES = {
   'plans invalidated': 20,
   'restart after the end of backend': 1,
   'restart after the end of postmaster': 1,
-  // Most of its calls are several statements, so fewer cuts come between a grant and its answer.
+  // Most calls take several statements here, so fewer cuts fall between a claim and its reply.
   'resend found a grant': 8,
 }
 
@@ -20,7 +20,7 @@ beforeAll(async () => {
 afterAll(() => store.stop())
 
 test(
-  'clients on one server are safe at every moment, and every job ends when all is healed',
+  'invariants hold under faults, and every job finishes once the faults stop',
   () => new Scenarios(store, 'test/postgres/scenario.test.ts', SOMETIMES).run(),
   SCENARIOS_TIMEOUT_MS,
 )

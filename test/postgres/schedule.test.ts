@@ -1,4 +1,6 @@
-/** Schedules on PostgreSQL under faults: a tick is fired whole or not at all, wherever the connection breaks, and nobody who fires waits in a circle. */
+/**
+ * Tests schedules under faults. A tick is atomic wherever the connection breaks, and concurrent ticks do not deadlock.
+ */
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { preparedName } from '#dist/src/backends/postgres/connection/exchange.js'
@@ -20,17 +22,17 @@ afterAll(() => server.stop())
 
 const nameOf = (): string => `schedule-${randomBytes(6).toString('hex')}`
 
-/** The notification of the tick before may come late, and plans are discarded when they are old. */
+/** Whether a request belongs to the tick. A late NOTIFY from the previous tick and DISCARD PLANS do not. */
 const isOfTick = (piece: Buffer): boolean =>
   isQuery(piece) && !piece.includes(preparedName(NOTIFY)) && !piece.includes('DISCARD PLANS')
 
-/** A tick has eight, the last of which commits. */
+/** The eight requests of a tick. The last one is the COMMIT. */
 const PLACES: readonly Place[] = [
   ...[1, 2, 3, 4, 5, 6, 7].map((nth) => ({ nth, counts: isOfTick })),
   { nth: 1, counts: isQueryOf('COMMIT\0') },
 ]
 
-it('a tick whose connection breaks at any of its requests is fired whole or not at all, and once when it is sent again', async () => {
+it('a tick is atomic if its connection breaks at any request, and fires once when resent', async () => {
   const proxy = await FaultProxy.start({ upstream: server.port })
   const namespace = nameOf()
   const raw = await openBackend(server.url, namespace)
@@ -43,7 +45,7 @@ it('a tick whose connection breaks at any of its requests is fired whole or not 
       const jobs = [jobOf(id, 1), jobOf(id, 2, { queue: 'mail', idempotencyKey: id })]
       const ids = jobs.map((job) => job.id)
       const tick = { id, from: 'r1', to: { revision: 'r2', lookAt: null, body: '' }, jobs }
-      // A connection that is new has more to say.
+      // Reconnect first, because a new connection sends extra requests.
       await cut.call('store.health', {})
       severAt(proxy, place, lost, isAnswered)
       const { outcome } = await failureOf(changeSchedules(cut, tick))
@@ -61,7 +63,7 @@ it('a tick whose connection breaks at any of its requests is fired whole or not 
   await Promise.all([raw.close(), cut.close(), proxy.close()])
 })
 
-it('three who fire the same ticks in other orders, into queues that count and under keys, never wait in a circle', async () => {
+it('three clients firing the same ticks in different orders, with keys and rate limits, never deadlock', async () => {
   const namespace = nameOf()
   const raws = await Promise.all([0, 1, 2].map(() => openBackend(server.url, namespace)))
   const [raw] = raws as [(typeof raws)[0]]

@@ -1,4 +1,4 @@
-/** What is made of what a server tells of itself: what it promises, what it is refused for, and when it is another one. */
+/** Tests how the server's report determines durability, support, identity and warnings. */
 import { describe, expect, test } from 'vitest'
 import { checkServer, durabilityOf, readReport } from '#dist/src/backends/postgres/connection/server-facts.js'
 import { SettingsCheck } from '#dist/src/backends/postgres/connection/settings-check.js'
@@ -32,20 +32,20 @@ test.each([
   [{ fsync: 'off', synchronous_standby_names: 'a' }, 'process'],
   [{ synchronous_commit: 'off' }, 'everysec'],
   [{ synchronous_commit: 'off', fsync: 'off' }, 'everysec'],
-])('with %o a commit survives: %s', (row, durability) => {
+])('settings %o give durability %s', (row, durability) => {
   expect(durabilityOf(factsOf(row))).toBe(durability)
 })
 
-test('the version is told without what the packager adds', () => {
+test("strips the packager's suffix from the version", () => {
   expect(factsOf({}).version).toBe('15.18')
 })
 
-describe('refused', () => {
+describe('checkServer', () => {
   test.each([
     [{ version: '12.22', version_number: '120022' }, 'SERVER_VERSION', /version 12\.22; Holdfast needs 13/],
     [{ version: '', version_number: '' }, 'SERVER_VERSION', /version unknown/],
     [{ encoding: 'LATIN1' }, 'ENCODING', /encoding LATIN1/],
-  ])('is a server with %o', (row, code, message) => {
+  ])('rejects a server with %o', (row, code, message) => {
     expect(() => checkServer(readReport({ ...ROW, ...row }), 'h:1')).toThrow(
       expect.objectContaining({
         code: 'UNSUPPORTED',
@@ -55,20 +55,20 @@ describe('refused', () => {
     )
   })
 
-  test('is no other', () => {
+  test('accepts supported servers', () => {
     expect(() => checkServer(readReport(ROW), 'h:1')).not.toThrow()
     expect(() => checkServer(readReport({ ...ROW, version_number: '130000' }), 'h:1')).not.toThrow()
   })
 })
 
-test('another start, history, cluster or crash makes another server of it', () => {
+test('the identity changes with the start time, timeline, cluster or a crash', () => {
   const { identity } = readReport(ROW)
   expect(readReport({ ...ROW, version: '16.1', fsync: 'off' }).identity).toBe(identity)
   for (const name of ['started_at', 'system_id', 'timeline', 'statistics_since'])
     expect(readReport({ ...ROW, [name]: 'other' }).identity).not.toBe(identity)
 })
 
-test('settings are warned of once, and again after they were good', () => {
+test('warns about a setting once, and again if the problem returns', () => {
   const codes: unknown[] = []
   const settings = new SettingsCheck('h:1', ({ code }, message) => {
     expect(message).toContain('PostgreSQL at h:1 ')

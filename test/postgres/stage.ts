@@ -1,4 +1,4 @@
-/** What a test of faults on PostgreSQL needs, all of it gone at its end. */
+/** The fixture for PostgreSQL fault tests. It stops its servers when it is cleared. */
 import { PostgresServer, type PostgresServerOptions } from '../support/postgres-server.ts'
 import { Stage } from '../support/stage.ts'
 

@@ -1,4 +1,7 @@
-/** Every statement is a file, says what it is given, is understood by the server, and selects what its twin of SQLite selects. */
+/**
+ * Tests that every statement has a file, declares its parameters, runs on the server, and selects the same columns as
+ * on SQLite.
+ */
 import { randomBytes } from 'node:crypto'
 import type { Client } from 'pg'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -17,7 +20,7 @@ import { openBackend } from './support.ts'
 
 const NAMES: readonly StatementName[] = [...SHARED_STATEMENTS, ...POSTGRES_STATEMENTS]
 const statements = new Statements('holdfast')
-/** Commands of the server's own, which take no values. */
+/** Utility commands, which take no parameters. */
 const COMMANDS: readonly StatementName[] = ['queue_fence', 'savepoint_set', 'savepoint_undo']
 
 let server: PostgresServer
@@ -39,7 +42,7 @@ afterAll(async () => {
   await server.stop()
 })
 
-/** Runs with no rows, and with arguments that find nothing. */
+/** Runs a statement with no rows and with arguments that match nothing, and returns its column names. */
 function columnsIn(name: StatementName): Promise<readonly string[]> {
   const statement = statements.get(name)
   const values = valuesFor(statement, ns, { rows: [], args: { limit: 0, queues: [], force: 0, name: 'other' } })
@@ -48,17 +51,17 @@ function columnsIn(name: StatementName): Promise<readonly string[]> {
     .then(({ fields }) => fields.map((field) => field.name))
 }
 
-describe('statements of PostgreSQL', () => {
-  it('the folder holds those of the list and no others', () => {
+describe('PostgreSQL statements', () => {
+  it('the .sql files match the list of statement names', () => {
     expect(Object.keys(statementsIn(TEXTS)).sort()).toEqual(NAMES.toSorted())
   })
 
-  it.each(NAMES)('%s means the same whatever standard_conforming_strings says', (name) => {
+  it.each(NAMES)('%s does not depend on standard_conforming_strings', (name) => {
     const literals = statements.get(name).text.match(/E?'(?:[^']|'')*'/g) ?? []
     expect(literals.filter((literal) => literal.includes('\\') && !literal.startsWith('E'))).toEqual([])
   })
 
-  it.each(NAMES)('%s uses the parameters of its header, all of them and no others', (name) => {
+  it.each(NAMES)('%s uses exactly the parameters in its header', (name) => {
     const { text, args, rows } = statements.get(name)
     const used = new Set([...text.matchAll(/\$(\d+)/g)].map(([, number]) => Number(number)))
     if (COMMANDS.includes(name)) return expect([used.size, args.length, rows.length]).toEqual([0, 0, 0])
@@ -86,13 +89,13 @@ describe('statements of PostgreSQL', () => {
     store.close()
   })
 
-  it('a plain enqueue writes what a careful one writes, but for the key', () => {
+  it('the enqueue fast paths write the same columns as job_enqueue, except for unsupported fields', () => {
     const written = (name: StatementName): readonly string[] => {
       const [, columns = ''] = /INSERT INTO "holdfast"\.job \(([^)]*)\)/.exec(statements.get(name).text) ?? []
       return columns.split(',').map((column) => column.trim())
     }
     const given = (name: StatementName) => [...statements.get(name).args, ...statements.get(name).rows]
-    /** What a batch that goes this way has none of; and nothing is admitted that a queue counts. */
+    /** Fields that the bulk insert does not support. It also skips rate-limited queues, so it has no `admitted`. */
     const none = ['idempotency_key', 'key', 'concurrency_key', 'retry', 'metadata', 'trace_id', 'replay_of', 'admitted']
     const isThere = (name: string): boolean => !none.includes(name)
     expect(written('job_add').length).toBeGreaterThan(15)
@@ -106,7 +109,7 @@ describe('statements of PostgreSQL', () => {
     )
   })
 
-  it('a token that is forgotten after a reaping leaves that of a later grant', async () => {
+  it('clearing a reaped token does not clear the token of a later claim', async () => {
     await put(backend, { id: 'mail/1', queue: 'mail' })
     const first = await claimOne(backend, { queues: ['mail'] })
     await settle(backend, release(first))
@@ -124,7 +127,7 @@ describe('statements of PostgreSQL', () => {
     expect(await tokenOf()).toEqual({ token: null })
   })
 
-  it('a turn ends no job under the token of an earlier grant, also when that left no trace', async () => {
+  it('ack-and-claim rejects the token of an earlier claim, even if that claim recorded no attempt', async () => {
     const queues = ['turned']
     await put(backend, { id: 'turned/1', queue: 'turned' })
     const first = await claimOne(backend, { queues })

@@ -1,4 +1,7 @@
-/** Streams while many publish at once: transactions of callers that end in any order, and a publish that is sent again while the first is at work. */
+/**
+ * Tests concurrent publishing: application transactions that commit in any order, and a resend while the first try is
+ * running.
+ */
 import { randomBytes } from 'node:crypto'
 import type { Client } from 'pg'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
@@ -34,7 +37,7 @@ beforeEach(async () => {
 
 const eventOf = (name: string): NewEvent => ({ partition: 0, type: name, key: null, payload: '1' })
 
-/** In the transaction that is open on the client. */
+/** Publishes in the client's open transaction. */
 function publishIn(client: Client, name: string, stream = STREAM, hash = 7) {
   const event: TransactionalEvent = { stream, hash, type: name, key: null, payload: '1' }
   return awaitSteps(
@@ -48,7 +51,7 @@ async function readAfter(raw: PostgresBackend, after: number): Promise<readonly 
   return (parts[0]?.events ?? []).map(({ offset, type }) => [offset, type] as const)
 }
 
-/** Reads on from where it is until it has seen so many. */
+/** Reads the stream in order until it has seen `count()` events. */
 async function follow(raw: PostgresBackend, count: () => number): Promise<readonly string[]> {
   const seen: string[] = []
   await eventually(async () => {
@@ -67,11 +70,11 @@ async function follow(raw: PostgresBackend, count: () => number): Promise<readon
 
 const seed = Number(process.env.HOLDFAST_SEED ?? randomBytes(4).readUInt32BE())
 
-it(`what overlapping transactions publish has offsets without a gap, and none comes late for a reader, seed ${seed}`, async () => {
+it(`overlapping transactions produce gapless offsets, and readers miss no event, seed ${seed}`, async () => {
   const random = new SeededRandom(seed)
   const open = new Map<Client, string[]>()
   const committed: string[] = []
-  /** At which step each event was written, and was there to be seen. */
+  /** The step at which each event was written, and the step at which it became visible. */
   const [written, seen] = [new Map<string, number>(), new Map<string, number>()]
   let [names, wanted] = [0, Number.POSITIVE_INFINITY]
   const readers = [...backends, ...backends].map((raw) => follow(raw, () => wanted))
@@ -113,7 +116,7 @@ it(`what overlapping transactions publish has offsets without a gap, and none co
   const [first = [], ...others] = await Promise.all(readers)
   expect(first.toSorted()).toEqual(committed.toSorted())
   for (const other of others) expect(other).toEqual(first)
-  // What was there already when another was written has a smaller offset.
+  // An event that was visible when another was written must have a smaller offset.
   const overtaken = first.filter((name, index) =>
     first.slice(index).some((later) => (seen.get(later) ?? 0) < (written.get(name) ?? 0)),
   )
@@ -122,7 +125,7 @@ it(`what overlapping transactions publish has offsets without a gap, and none co
   expect(streams[0]?.partitions).toEqual([{ first: 1, end: committed.length }])
 })
 
-it('what was committed in a transaction comes before what is published after it', async () => {
+it('events committed in a transaction precede events published afterwards', async () => {
   const [client] = clients as readonly [Client]
   await client.query('BEGIN')
   for (const name of ['a', 'b']) await publishIn(client, name)
@@ -142,7 +145,7 @@ it('what was committed in a transaction comes before what is published after it'
   await client.query('ROLLBACK')
 })
 
-it('a publish that is sent again while the first is still at work is there once', async () => {
+it('stores a publish once if it is resent while the first try is running', async () => {
   const [client] = clients as readonly [Client]
   await client.query('BEGIN')
   await client.query('SELECT FROM holdfast.part FOR UPDATE')
@@ -158,7 +161,7 @@ it('a publish that is sent again while the first is still at work is there once'
   expect((await readAfter(backends[0], 0)).length).toBe(2)
 })
 
-it(`many who publish, prune and move groups at once never wait in a circle, and each offset is given once, seed ${seed}`, async () => {
+it(`concurrent publishes, prunes and group changes never deadlock or reuse an offset, seed ${seed}`, async () => {
   const random = new SeededRandom(seed)
   const stream = 'wide'
   const partitions = 4
@@ -204,7 +207,7 @@ it(`many who publish, prune and move groups at once never wait in a circle, and 
   expect(health.map(({ details }) => details.repeats)).toEqual([0, 0])
 })
 
-it('a consumer renews and acknowledges beside a process that stands still while it moves a group', async () => {
+it('a consumer can renew and acknowledge while a stalled process holds the stream lock', async () => {
   const [client] = clients as readonly [Client]
   const [raw] = backends
   const hold = { kind: 'hold', partition: 0, holder: 'h', leaseMs: 60_000, epoch: null, from: 'start' } as const
@@ -219,14 +222,14 @@ it('a consumer renews and acknowledges beside a process that stands still while 
   expect(outcomes).toEqual(['done', 'done'])
 })
 
-it('who waits hears of an event of a transaction whose end is told', async () => {
+it('notifies a waiting consumer when the publishing transaction reports its end', async () => {
   const [client] = clients as readonly [Client]
   let hints = 0
   const stop = backends[1].awaitEnds(streamHint(STREAM), () => {
     hints += 1
   })
   const event: TransactionalEvent = { stream: STREAM, hash: 0, type: 'a', key: null, payload: '1' }
-  // The first two may come from somebody who begins to listen.
+  // The first two hints may be caused by the listener connecting.
   for (const wanted of [1, 2, 3])
     await eventually(async () => {
       const ends: (() => void)[] = []

@@ -1,4 +1,4 @@
-/** A PostgreSQL store of a test: its tables made, opened with what a test does not care about. */
+/** Test helpers that migrate a PostgreSQL store and open it with default options. */
 import type { BackendOptions } from '#dist/src/backends/backend.js'
 import { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'

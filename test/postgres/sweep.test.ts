@@ -1,6 +1,6 @@
 /**
- * F38 C062: another session holds a snapshot, so that no row that died since can be vacuumed. Claims walk over them, and that is
- * measured in pages that they read; the sweep makes an end of it and changes nothing else.
+ * Tests the sweep while another session holds a snapshot that prevents vacuuming. Dead rows slow claims down, which is
+ * measured in pages read. The sweep must remove them and change nothing else.
  */
 import type { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
@@ -33,7 +33,7 @@ beforeAll(async () => {
 afterAll(() => server.stop())
 beforeEach(async () => {
   await server.query('DROP SCHEMA IF EXISTS holdfast CASCADE')
-  // Not told of slow claims, and so nothing is swept but by hand.
+  // A frozen clock hides slow claims, so only the test starts sweeps.
   store = await openBackend(`${server.url}?listen=off`, 'test', { clock: { now: Date.now, monotonic: () => 0 } })
   link = await open(server.url)
   admin = await server.connect(sessionSettings(LIMITS))
@@ -64,7 +64,7 @@ async function take(limit: number) {
 
 const ENDING = { kind: 'complete', durationMs: 1, keepMs: 0, output: null, keepOutputMs: null } as const
 
-/** Jobs that come and go: each leaves its rows. */
+/** Enqueues and finishes jobs to produce dead rows. */
 async function churn(): Promise<void> {
   for (let n = 0; n < BATCHES; n += 1) {
     await add(BATCH)
@@ -76,7 +76,7 @@ async function churn(): Promise<void> {
 const statement = new Statements('holdfast').get('job_claim')
 const CLAIM = { queues: ['mail'], limit: 10, worker_id: 'w', nonce: 'x', lease_ms: 1_000, force: 0, ordinal: 0 }
 
-/** Pages that a claim of ten reads or writes; it is taken back. */
+/** Returns the number of pages that a claim of ten jobs touches. The claim is rolled back. */
 async function pagesOfClaim(): Promise<number> {
   const values = valuesFor(statement, 1, { rows: [CLAIM as never], args: CLAIM as never })
   const list = values
@@ -93,8 +93,8 @@ async function pagesOfClaim(): Promise<number> {
 const sweep = () => new Sweep(link, 'holdfast', { monotonic: () => 0 })
 const everyRow = async () => (await admin.query('SELECT * FROM holdfast.job ORDER BY seq')).rows
 
-describe('F38 C062 a snapshot that is held for long', () => {
-  it('makes claims read page after page of the dead, until the table is swept: then as few as at first, and every row is as it was', async () => {
+describe('with a long-lived snapshot', () => {
+  it('a sweep restores the cost of a claim and leaves every row unchanged', async () => {
     await add(20)
     const first = await pagesOfClaim()
     const held = await take(5)
@@ -106,11 +106,11 @@ describe('F38 C062 a snapshot that is held for long', () => {
     await store.call('stream.describe', { changes: [feed], names: [] })
     const before = [await everyRow(), await dumpTables(admin)]
     expect(await sweep().run()).toBe(true)
-    // Rows that are put back are no new jobs to the feed.
+    // Reinserted rows must not appear in the feed as new jobs.
     expect(await server.query('SELECT key FROM holdfast.event_waiting')).toEqual([])
     expect([await everyRow(), await dumpTables(admin)]).toEqual(before)
     expect(await pagesOfClaim()).toBeLessThan(2 * first)
-    // Leases, order and new sequences go on from where they were.
+    // Leases, job order and the sequence continue as before.
     const acks = held.map(({ id, token }) => ({ id, token, ...ENDING }))
     const { ackResults } = await store.call('job.ackAndClaim', { acks, claims: [], resend: false })
     expect(ackResults).toEqual(held.map(() => 'applied'))
@@ -121,7 +121,7 @@ describe('F38 C062 a snapshot that is held for long', () => {
     expect(await sweep().run()).toBe(false)
   }, 60_000)
 
-  it('is left alone while somebody has the table in an open transaction, and calls go on', async () => {
+  it('skips the sweep while an open transaction uses the table, without blocking calls', async () => {
     await churn()
     await admin.query('BEGIN; SELECT FROM holdfast.job LIMIT 1')
     expect(await sweep().run()).toBe(false)
@@ -131,7 +131,7 @@ describe('F38 C062 a snapshot that is held for long', () => {
     expect(await sweep().run()).toBe(true)
   }, 60_000)
 
-  it('a turn that waits for the sweep finds what it should', async () => {
+  it('a claim that waits for a sweep still finds its jobs', async () => {
     await add(10)
     await admin.query('BEGIN; LOCK TABLE holdfast.job IN ACCESS EXCLUSIVE MODE')
     const [early] = [take(10)]
@@ -146,7 +146,7 @@ describe('F38 C062 a snapshot that is held for long', () => {
     expect((await early).length).toBe(10)
   })
 
-  it('where most is alive, or by a role that may not, nothing is done', async () => {
+  it('skips the sweep if most rows are live or the role may not truncate', async () => {
     await churn()
     await admin.query('CREATE ROLE app LOGIN; GRANT USAGE ON SCHEMA holdfast TO app')
     await admin.query('GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA holdfast TO app')
@@ -157,7 +157,7 @@ describe('F38 C062 a snapshot that is held for long', () => {
   }, 60_000)
 })
 
-it('is begun by a slow claim, and then not again for a while', async () => {
+it('a slow claim starts a sweep, at most once per interval', async () => {
   let now = 0
   let looks = 0
   const query = async () => {

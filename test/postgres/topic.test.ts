@@ -1,4 +1,4 @@
-/** Jobs of a topic from transactions that overlap: whoever commits late disturbs nobody, and no two of a partition ever run at once. */
+/** Tests topic jobs from overlapping transactions. A late commit must never let two jobs of a partition run at once. */
 import { randomBytes } from 'node:crypto'
 import { setImmediate } from 'node:timers/promises'
 import type { Client } from 'pg'
@@ -41,13 +41,13 @@ const change = (kind: 'register' | 'repartition', partitions: number) =>
 const heads = (from = backend) => claim(from, { queues: ['orders'], partitions: { orders: [0, 1, 2, 3] }, limit: 10 })
 const idsOf = (jobs: readonly ClaimedJob[]): readonly string[] => jobs.map(({ id }) => id)
 
-/** Through a transaction of the caller's. */
+/** Enqueues in the client's open transaction. */
 async function putIn(client: Client, job = definition(TOPIC)): Promise<string> {
   await awaitSteps(backend.transactional.enqueue(job), async (text, values) => (await client.query(text, values)).rows)
   return job.id
 }
 
-/** Runs these one after the other: each is the only head. */
+/** Claims and completes the jobs in order, and checks that each is the only head. */
 async function expectNext(...ids: readonly string[]): Promise<void> {
   for (const id of ids) {
     const jobs = await heads()
@@ -56,7 +56,7 @@ async function expectNext(...ids: readonly string[]): Promise<void> {
   }
 }
 
-it('a job that is committed late waits for the one that was started, and comes before those that were not', async () => {
+it('a job committed late runs after the started job and before the other waiting jobs', async () => {
   await late.query('BEGIN')
   const first = await putIn(late)
   const [, third] = [await put(backend, TOPIC), await put(backend, TOPIC)]
@@ -67,7 +67,7 @@ it('a job that is committed late waits for the one that was started, and comes b
   await expectNext(first, third.id)
 })
 
-it('of two claims around such a commit one looks again', async () => {
+it('if two claims see different heads around a late commit, one retries', async () => {
   await late.query('BEGIN')
   const first = await putIn(late)
   const second = await put(backend, TOPIC)
@@ -89,7 +89,7 @@ it('of two claims around such a commit one looks again', async () => {
 })
 
 it.each([true, false])(
-  'nor does one overlap that comes late from a number of partitions before, drained: %s',
+  'a job committed late from before a repartition does not overlap another (drained: %s)',
   async (isDrained) => {
     const moved = { ...TOPIC, keyHash: 1 }
     const left = isDrained ? null : await put(backend, { ...TOPIC, delayMs: 3_600_000 })
@@ -107,7 +107,7 @@ it.each([true, false])(
   },
 )
 
-it('of many that write and claim at once none starts beside another, or before what was committed before it was enqueued', async () => {
+it('concurrent producers and workers never overlap jobs or overtake an earlier commit', async () => {
   const WRITERS = 4
   const EACH = 25
   let time = 0

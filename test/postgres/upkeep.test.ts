@@ -1,4 +1,4 @@
-/** The archive has a partition for each day to come; one whose day is over goes with its records, their keys and their counts. */
+/** Tests table maintenance: creating daily archive partitions, and dropping expired ones with their keys and counts. */
 import { randomBytes } from 'node:crypto'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
@@ -61,7 +61,7 @@ const partitionOf = async (id: string): Promise<unknown> =>
 const completed = async (): Promise<number | undefined> =>
   (await backend.call('queue.stats', { queues: ['mail'] })).queues[0]?.counts.completed
 
-it('days ahead have partitions from the first opening on, and a record goes to the day on which it may go', async () => {
+it('creates partitions when the store opens, and archives a job in the partition of its expiry day', async () => {
   expect(await days()).toEqual(Array.from({ length: 10 }, (_, ahead) => 20_000 + ahead))
   await complete('mail/week', 7 * DAY_MS)
   await complete('mail/hour', 3_600_000)
@@ -71,7 +71,7 @@ it('days ahead have partitions from the first opening on, and a record goes to t
   expect(await partitionOf('mail/ever')).toBe('archive_undated')
 })
 
-it('a day that is over goes with its records, keys and counts, and new days are made', async () => {
+it('drops an expired partition with its records, keys and counts, and creates new partitions', async () => {
   await complete('mail/week', 7 * DAY_MS, 'k')
   await complete('mail/ever', null, 'e')
   clock.freeze(START_MS + 7 * DAY_MS)
@@ -88,7 +88,7 @@ it('a day that is over goes with its records, keys and counts, and new days are 
   expect(await days()).toEqual(Array.from({ length: 10 }, (_, ahead) => 20_008 + ahead))
 })
 
-it('whoever keeps for longer gets a partition from the next day on', async () => {
+it('creates partitions for a longer retention from the next day on', async () => {
   await complete('mail/month', 30 * DAY_MS)
   expect(await partitionOf('mail/month')).toBe('archive_rest')
   await maintain()
@@ -97,7 +97,7 @@ it('whoever keeps for longer gets a partition from the next day on', async () =>
   expect(await partitionOf('mail/later')).toBe('archive_d20031')
 })
 
-it('counters are folded and stay what a recount finds', async () => {
+it('compacts counters without changing their totals', async () => {
   for (let each = 0; each < 5; each += 1) await complete(`mail/${each}`, 7 * DAY_MS)
   await complete('mail/short', 1000)
   expect(await sql('SELECT count(*)::integer AS rows FROM holdfast.counter')).toEqual([{ rows: 6 }])
@@ -108,7 +108,7 @@ it('counters are folded and stay what a recount finds', async () => {
   expect(await completed()).toBe(5)
 })
 
-it('a role that does not own the tables keeps what it ends, and goes on when there is no day for it', async () => {
+it('a non-owner role archives jobs even if their day has no partition', async () => {
   const role = `app_${randomBytes(4).toString('hex')}`
   await sql(`CREATE ROLE ${role} LOGIN; GRANT USAGE ON SCHEMA holdfast TO ${role};
     GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA holdfast TO ${role}`)
@@ -123,7 +123,7 @@ it('a role that does not own the tables keeps what it ends, and goes on when the
   expect(await days()).toHaveLength(10)
 })
 
-it('lines of a log go with the record of their job, and stray ones are swept', async () => {
+it("deletes log lines with their job's record, and deletes orphaned lines", async () => {
   const say = async (id: string, token: string) =>
     backend.call('job.update', {
       notes: [{ id, token, progress: null, lines: [{ number: 1, text: '{}' }], keepLines: 9 }],

@@ -1,4 +1,4 @@
-/** What the URLs of the PostgreSQL store and a caller's own pool are read as, and which are refused. */
+/** Tests parsing and validation of PostgreSQL URLs and pool options. */
 import { Client, Pool } from 'pg'
 import { describe, expect, test } from 'vitest'
 import { isPostgresPool, locationOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
@@ -69,7 +69,7 @@ describe('a URL', () => {
       'postgres://h?sslmode=verify-ca&sslrootcert=/r&sslcert=/c&sslkey=/k',
       { tls: { mode: 'verify-ca', rootFile: '/r', certificateFile: '/c', keyFile: '/k' } },
     ],
-  ])('%s', (url, expected) => {
+  ])('parses %s', (url, expected) => {
     expect(isPostgresUrl(url)).toBe(true)
     expect(parsePostgresUrl(url)).toEqual({ ...STORE, target: { ...TARGET, ...expected } })
     expect(parseTarget(url)).toEqual({ ...TARGET, ...expected })
@@ -85,11 +85,11 @@ describe('a URL', () => {
     ['pgbouncer=true&connection_limit=1&pool_timeout=0', { isPooled: true, connections: 1 }],
     ['connection_limit=500&connections=7', { connections: 7 }],
     ['schema=public', { schema: 'holdfast', earlierSchema: 'public' }],
-  ])('with %s', (query, expected) => {
+  ])('parses the parameters %s', (query, expected) => {
     expect(parsePostgresUrl(`postgres://h?${query}`)).toEqual({ ...STORE, target: TARGET, ...expected })
   })
 
-  test('for LISTEN takes what it leaves out from the first one', () => {
+  test('the listen URL inherits omitted settings from the main URL', () => {
     const first = 'postgres://u:p@pooler:6543/db?sslmode=require&listen='
     const listen = (url: string) => parsePostgresUrl(first + encodeURIComponent(url)).listen
     const direct = { ...TARGET, endpoints: [{ host: 'direct', port: 5432 }], user: 'u', password: 'p', database: 'db' }
@@ -163,15 +163,15 @@ describe('a URL', () => {
     'postgres://h?sslmode=require&sslrootcert=',
     'postgres:///db?host=/x&sslmode=require',
     'postgres://h?target_session_attrs=any',
-  ])('%s is refused', (url) => {
+  ])('rejects %s', (url) => {
     expect(() => parsePostgresUrl(url)).toThrow(expect.objectContaining({ code: 'INVALID_URL' }))
   })
 
-  test('names the parameter that it does not know, and what it knows', () => {
-    expect(() => parsePostgresUrl('postgres://h?tls=true')).toThrow(/unknown parameter 'tls'; known are .*sslmode/)
+  test('names an unknown parameter and lists the valid ones', () => {
+    expect(() => parsePostgresUrl('postgres://h?tls=true')).toThrow(/unknown parameter 'tls'; valid parameters are .*sslmode/)
   })
 
-  test('is never repeated in an error, whatever its password holds', () => {
+  test('never leaks the password into an error', () => {
     const secret = 's3cr3t'
     for (const password of [
       secret,
@@ -197,16 +197,16 @@ describe('a URL', () => {
   })
 })
 
-describe("a caller's pool", () => {
+describe("an application's pool", () => {
   const pool = new Pool({ host: 'h', password: 's3cr3t' })
 
-  test('is told apart by its shape', () => {
+  test('is detected by its shape', () => {
     expect(isPostgresPool(pool)).toBe(true)
     for (const other of [new Client(), {}, null, 'postgres://h', { options: {}, duplicate: () => {} }])
       expect(isPostgresPool(other)).toBe(false)
   })
 
-  test('comes with what a URL says in its parameters', () => {
+  test('takes options that match the URL parameters', () => {
     const plain = { kind: 'pool', pool, schema: 'holdfast', isPooled: false, isMigrating: true, isNotifying: true }
     expect(locationOfPool(pool)).toEqual({ ...plain, listen: undefined })
     expect(
@@ -223,7 +223,7 @@ describe("a caller's pool", () => {
     [{ migrate: 0 }, 'migrate'],
     [{ listen: 'off' }, 'listen'],
     [{ connections: 7 }, 'connections'],
-  ])('is refused with %o', (options, field) => {
+  ])('rejects the options %o', (options, field) => {
     expect(() => locationOfPool(pool, options as never)).toThrow(
       expect.objectContaining({ code: 'INVALID_ARGUMENT', details: expect.objectContaining({ field }) }),
     )

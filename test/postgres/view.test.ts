@@ -1,4 +1,4 @@
-/** The view for people can be read whatever a job holds: what the server cannot show is null, and the rest is there. */
+/** Tests that the `jobs` view is readable for any job. Values that the server cannot represent are null. */
 import { defineJob, handle, retry } from 'holdfast'
 import { afterEach, expect, it } from 'vitest'
 import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
@@ -13,11 +13,11 @@ const mail = defineJob<{ readonly to: string }>('mail', { queue: 'mail', retry: 
 const READ = `SELECT payload->>'to' AS to, metadata->>'of' AS of, last_failure->>'message' AS message
   FROM holdfast.jobs WHERE lane = 'mail' AND state = 'dlq' ORDER BY id`
 
-it('jobs with a NUL character, half a surrogate pair or times before all time hide nothing of the others', async () => {
+it('a NUL character, a lone surrogate or an extreme timestamp does not break the view', async () => {
   const server = await stage.server()
   const database = await server.createDatabase()
   const url = server.urlOf({ database })
-  // As a release before made them.
+  // Start from the schema of an earlier release.
   const before = { ...optionsOf(), location: parsePostgresUrl(url), migrations: readMigrations().slice(0, 5) }
   await migrate(await open(url), before)
   const hf = await stage.client(url)
@@ -26,7 +26,7 @@ it('jobs with a NUL character, half a surrogate pair or times before all time hi
   const query = <Row>(text: string, values: unknown[] = []) => server.query<Row>(text, values, { database })
   for (const to of [...shown, ...hidden]) await hf.enqueue(mail, { to }, { metadata: { of: to } })
   await hf.runUntilEmpty({ handlers: [handle(mail, ({ to }) => Promise.reject(new Error(to)))] })
-  // Half pairs in messages of errors are replaced before.
+  // Lone surrogates in error messages are replaced before they are stored.
   const messageOf = (to: string) => (to.includes('\u0000') ? null : expect.any(String))
   expect(await query(READ)).toEqual([
     ...shown.map((to) => ({ to, of: to, message: to })),

@@ -1,4 +1,6 @@
-/** Jobs that wait for others, from many connections at once: nobody waits in a circle, and no transaction of a caller holds up a parent. */
+/**
+ * Tests dependencies under concurrency: there are no deadlocks, and an application transaction never blocks a parent.
+ */
 import { randomBytes } from 'node:crypto'
 import type { Client } from 'pg'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
@@ -33,7 +35,7 @@ beforeEach(async () => {
 const turn = (raw: PostgresBackend, jobs: readonly ClaimedJob[]) =>
   raw.call('job.ackAndClaim', { acks: jobs.map((job) => complete(job)), claims: [], resend: false })
 
-it('a child from a transaction that commits late holds up nobody, and asks by itself', async () => {
+it('a child committed late does not block its parent, and polls for the outcome', async () => {
   const [raw] = backends
   const parent = await put(raw)
   const child = definition({ after: { parents: [parent.id], onFailure: 'cancel' } })
@@ -49,7 +51,7 @@ it('a child from a transaction that commits late holds up nobody, and asks by it
   expect(await tell(raw, parent.id, child.id, 'well')).toBe('released')
 })
 
-it('those who note, end, tell and confirm in other orders never wait in a circle', async () => {
+it('registering, finishing, notifying and confirming in different orders never deadlocks', async () => {
   const seed = Math.floor(Math.random() * 2 ** 31)
   const random = new SeededRandom(seed)
   const shuffled = <T>(all: readonly T[]): readonly T[] =>
@@ -92,7 +94,7 @@ it('those who note, end, tell and confirm in other orders never wait in a circle
   expect({ seed, deadlocks: row?.n }).toEqual({ seed, deadlocks: 0 })
 })
 
-it('whoever notes children under several parents holds none of them while it waits for one', async () => {
+it("registering children under several parents holds no parent's lock while waiting for another", async () => {
   const [raw] = backends
   const parents = [await put(raw), await put(raw)] as const
   const lock = (index: 0 | 1, how = '') =>
@@ -110,7 +112,7 @@ it('whoever notes children under several parents holds none of them while it wai
   expect((await made).parents.map((each) => each?.state)).toEqual(['queued', 'queued'])
 })
 
-it('the record of a parent leaves its day while somebody waits for it, and goes row by row afterwards', async () => {
+it("a parent's record leaves its daily partition while it has children, and expires individually afterwards", async () => {
   const [raw] = backends
   const week = 7 * 86_400_000
   const parent = await put(raw)
