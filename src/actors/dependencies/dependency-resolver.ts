@@ -1,7 +1,12 @@
 /**
- * Tells jobs that wait for others how those have ended, answers their questions, and lets parents go that nobody waits for any more.
- * A store names an ended parent in the reply of the very call that ended it; what is lost on the way comes back with `dependency.due`, which the
- * reaper asks for. Calls are made one after the other: what ends meanwhile is told together. Where no job waits for another, nothing is called.
+ * The dependency resolver notifies child jobs when their parents finish. It also checks the parents of children that
+ * are due for a poll, and unpins finished parents that no child needs any more.
+ *
+ * A store reports a finished parent in the reply to the call that finished it. If that notification is lost, the reaper
+ * finds it again through `dependency.due`. If no job has dependencies, the resolver makes no calls.
+ *
+ * The resolver is either idle or running a round. A round makes one call at a time, batches the work that arrives
+ * meanwhile, and ends when no work is left.
  */
 
 import {
@@ -27,7 +32,7 @@ export interface DependencyResolverOptions {
   readonly backend: BackendActor
   readonly retention: Retention
   readonly warn: Warn
-  /** Told of each job that has ended because of one that it waited for. */
+  /** Called for each child that was cancelled or dead-lettered because of a parent. */
   readonly onEnded: (id: JobId, state: 'cancelled' | 'dlq', failure: Failure) => void
 }
 
@@ -40,13 +45,13 @@ interface UnusedParent {
   readonly childCount: number
 }
 
-/** A child for which a parent has been unknown for so long is a dead letter. */
+/** A child is dead-lettered after its parent has been missing for this long. */
 const LOST_AFTER_MS = 60_000
-/** Whoever notes a child under a parent stores it within this time, or never. */
+/** A child that is registered with a parent but still not stored after this time is assumed never to be stored. */
 const UNSTORED_MS = 600_000
-/** Of each kind, in one reply. */
+/** The maximum number of entries of each kind in one `dependency.due` reply. */
 const LIMIT = 100
-/** Children told in one call, and confirmed in one, about: it takes a few milliseconds of the store. */
+/** The approximate number of children to notify or confirm per call. A batch takes the store a few milliseconds. */
 const AT_ONCE = 500
 
 export class DependencyResolver {
@@ -63,7 +68,7 @@ export class DependencyResolver {
     this.#options = options
   }
 
-  /** Parents that have ended, as a reply names them. */
+  /** Notifies the children of the finished parents that a reply reported. */
   tell(parents: readonly EndedParent[]): void {
     const untold = parents.filter(({ children }) => children.length > 0)
     if (untold.length === 0) return
@@ -71,14 +76,14 @@ export class DependencyResolver {
     void this.#start()
   }
 
-  /** Children that were just stored: a parent may have ended since they were noted under it. */
+  /** Checks the parents of newly stored children, because a parent may have finished since the child was registered. */
   ask(links: readonly Link[]): void {
     if (links.length === 0) return
     this.#asked.push(...links)
     void this.#start()
   }
 
-  /** Children that were stored without a note under their parents. */
+  /** Registers children that were stored without being registered with their parents. */
   note(links: readonly Link[]): void {
     this.#unnoted.push(...links)
     void this.#start()
@@ -89,7 +94,7 @@ export class DependencyResolver {
     return this.#check(links)
   }
 
-  /** Tells what was left over; resolves when that is done. */
+  /** Processes the pending notifications and polls that the store has. Resolves when that work is done. */
   look(): Promise<void> {
     this.#isDue = true
     return this.#start()
@@ -99,7 +104,7 @@ export class DependencyResolver {
     return this.#round !== null
   }
 
-  /** Waits for what is under way; false: nothing was. */
+  /** Waits for the current round. Returns false if no round was running. */
   async settle(): Promise<boolean> {
     if (this.#round === null) return false
     await this.#round
@@ -116,7 +121,7 @@ export class DependencyResolver {
     return this.#isDue || lists.some(({ length }) => length > 0)
   }
 
-  /** Ends in the very moment in which nothing is left: what comes later begins another round. */
+  /** Clears `#round` in the same tick as the last check for work, so that later work always starts a new round. */
   async #run(): Promise<void> {
     await null
     while (this.#hasMore) await this.#tryStep()
@@ -127,7 +132,7 @@ export class DependencyResolver {
     try {
       await this.#step()
     } catch (thrown) {
-      // The store names all of it again.
+      // It is safe to drop this work, because `dependency.due` reports it again.
       this.#asked = []
       this.#unnoted = []
       this.#ended = []
@@ -152,7 +157,7 @@ export class DependencyResolver {
       this.#told.push(...ended)
       return
     }
-    // What others are about to tell is left to them, unless somebody asks for all of it.
+    // Other processes may be about to send their own notifications, so ask for more only when necessary.
     const isMore = this.#isDue || this.#told.some(({ children }) => children.length >= CHILDREN_MAX)
     const told = this.#told.splice(0).map(({ parent, children }) => ({ parent, children }))
     const request = {
@@ -170,7 +175,7 @@ export class DependencyResolver {
     if (leaving.length > 0) this.#forget = await this.#withoutChildren(leaving)
   }
 
-  /** What the children of a parent are told; null: it has not ended. */
+  /** Builds the notification for one child. A parent without a state is missing from the store. */
   #newsOf(
     { parent, ...standing }: { readonly parent: JobId } & Partial<ParentStatus>,
     child: JobId,
@@ -196,7 +201,7 @@ export class DependencyResolver {
     }
   }
 
-  /** Nearly all parents live on: then their states are all that is read. */
+  /** Reads only the parents' states first, because nearly all parents are still unfinished. */
   async #check(links: readonly Link[]): Promise<void> {
     const states = await readStates(
       links.map(({ parent }) => parent),
@@ -210,7 +215,7 @@ export class DependencyResolver {
     if (over.length > 0) await this.#answer(over)
   }
 
-  /** Notes children under their parents once more, and tells them of those that have ended or are not there. */
+  /** Registers the children with their parents again, and notifies them of parents that are finished or missing. */
   async #answer(links: readonly Link[]): Promise<void> {
     for (const some of chunksOf(links, () => 1, { size: AT_ONCE })) {
       const { parents } = await this.#options.backend.ask('dependency.create', { links: some })
@@ -223,7 +228,7 @@ export class DependencyResolver {
     }
   }
 
-  /** Those whose children have all ended. */
+  /** Returns the parents whose children have all finished. */
   async #withoutChildren(leaving: readonly Leaving[]): Promise<readonly UnusedParent[]> {
     const states = await readStates(
       leaving.flatMap(({ children }) => children),

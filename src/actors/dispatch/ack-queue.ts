@@ -1,6 +1,8 @@
 /**
- * What a dispatcher still has to tell the store: settlements in order, and the claim whose answer was lost.
- * When a turn is refused for good, its settlements are sent again one by one, so that a single bad one cannot hold up the others.
+ * Holds the requests that a dispatcher still has to send: its acks, in order, and a claim whose reply was lost.
+ *
+ * If a call fails with a non-retryable error, its acks are resent one at a time, so that one bad ack cannot block the
+ * others.
  */
 import type { Ack, Claim } from '../../backends/protocol/index.ts'
 import { type AttemptEnvironment, ackRelease } from '../attempt/attempt.ts'
@@ -11,13 +13,13 @@ export interface Ending {
   readonly ack: Ack
 }
 
-/** Of a job that never started: it goes back uncharged. */
+/** Builds the ack that releases a job which never started. The release does not use an attempt. */
 export const givenBack = (actor: JobActor, env: Pick<AttemptEnvironment, 'retention'>): Ending => ({
   actor,
   ack: ackRelease(env, actor.job, null),
 })
 
-/** A turn on its way. `sentAt` is monotonic, taken before it was sent. */
+/** An ack-and-claim call in flight. `sentAt` is the monotonic time just before the call was sent. */
 export interface SentCall {
   readonly endings: readonly Ending[]
   readonly claim: Claim | null
@@ -26,7 +28,7 @@ export interface SentCall {
 
 export class AckQueue {
   private endings: Ending[] = []
-  /** How many at the front are to be sent alone. */
+  /** The number of acks at the front of the queue that must each be sent in a call of their own. */
   private suspects = 0
   private unanswered: Claim | null = null
 
@@ -34,7 +36,7 @@ export class AckQueue {
     return this.endings.length
   }
 
-  /** True when the store knows everything: no ending waits, and no claim whose answer was lost. */
+  /** True if no ack is pending and no claim has to be resent. */
   get isEmpty(): boolean {
     return this.endings.length === 0 && this.unanswered === null
   }
@@ -64,14 +66,14 @@ export class AckQueue {
     return this.endings.splice(0, limit)
   }
 
-  /** Takes back what was not settled, in front of what came since. */
+  /** Returns the acks of a failed call to the front of the queue. With `isolate`, they are resent one at a time. */
   putBack(endings: readonly Ending[], isolate: boolean): void {
     // @guard dispatcher-resends-unanswered-acks
     this.endings = [...endings, ...this.endings]
     if (isolate) this.suspects += endings.length
   }
 
-  /** Remembers a claim that the store may have answered; it must be sent again as it was. */
+  /** Remembers a claim that the store may have applied. The claim must be resent unchanged. */
   rememberClaim(claim: Claim | null): void {
     this.unanswered = claim
   }
@@ -83,6 +85,6 @@ export class AckQueue {
   }
 }
 
-/** Whether it settles a job that is to run again. */
+/** Returns true if the call acknowledges a job that will run again. */
 export const putsBack = ({ endings }: SentCall): boolean =>
   endings.some(({ ack: { kind } }) => kind === 'retry' || kind === 'wait')

@@ -1,22 +1,25 @@
-/** Which turns of one dispatcher are on their way: none, one, or one that claims and one that only settles. */
+/**
+ * Tracks the ack-and-claim calls that a dispatcher has in flight. There are at most two: one that claims, and one that
+ * only acknowledges.
+ */
 import type { Claim } from '../../backends/protocol/index.ts'
 import type { SentCall } from './ack-queue.ts'
 
 export class CallsInFlight {
   private count = 0
-  /** Null: none is on its way. */
+  /** The claim in flight, or null if there is none. */
   claim: Claim | null = null
 
   get isNone(): boolean {
     return this.count === 0
   }
 
-  /** True while an answer may bring jobs: nothing more is claimed until then. */
+  /** True while a claim is in flight. The dispatcher sends no other claim until the reply arrives. */
   get isClaiming(): boolean {
     return this.claim !== null
   }
 
-  /** True when nothing but a claim, and what it settles too, is on its way. */
+  /** True if the only call in flight is a claim, with or without acks. */
   get isOnlyClaim(): boolean {
     return this.claim !== null && this.count === 1
   }

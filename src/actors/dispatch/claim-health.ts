@@ -1,20 +1,20 @@
 /**
- * What a worker knows of its own claiming: when it last asked the store for jobs, when it was last answered, what went wrong since, and
- * how long its main loop stood still. The dispatcher writes it down, `health()` reads it.
+ * Records when a worker last sent a claim, when a claim last succeeded, the errors since then, and how long the event
+ * loop was blocked. The dispatcher writes these values and `health()` reads them.
  */
 import type { HoldfastError } from '../../core/errors.ts'
 
-/** A standstill is told for this long. */
+/** A blocked event loop is reported for this long after the block ended. */
 const BLOCKED_TOLD_MS = 60_000
 
 export interface PulseReading {
-  /** Milliseconds since a claim was sent or answered; null: none was sent yet. */
+  /** Milliseconds since a claim was last sent or finished. Null before the first claim. */
   readonly quietMs: number | null
-  /** Milliseconds since a claim was answered; null: none was yet. */
+  /** Milliseconds since a claim last succeeded. Null if none has succeeded yet. */
   readonly lastClaimMs: number | null
   readonly failuresInARow: number
   readonly lastError: HoldfastError | null
-  /** The longest standstill of the main loop that ended within the last minute; 0: none. */
+  /** The duration of the longest event loop block that ended within the last minute, or 0 if there was none. */
   readonly blockedMs: number
 }
 
@@ -30,12 +30,12 @@ export class ClaimHealth {
     this.monotonic = monotonic
   }
 
-  /** A claim was sent. */
+  /** Records that a claim was sent. */
   sent(): void {
     this.movedAt = this.monotonic()
   }
 
-  /** A claim was answered, or could not be. */
+  /** Records that a claim succeeded (`error` is null) or failed. */
   ended(error: HoldfastError | null): void {
     const now = this.monotonic()
     this.movedAt = now

@@ -1,7 +1,9 @@
 /**
- * The claims of one dispatcher: each has a name of its own, and names the queues whose turn it is. A dangerous job
- * needs a slot when it comes: after one as many claims as there are queues ask for no job beyond the free slots, or it would go back, and be
- * the first of the next claim, for as long as fast jobs or one slow one take all slots.
+ * Builds the claims of one dispatcher. Each claim has its own nonce and lists the queues in the order to serve them.
+ *
+ * A suspected poison job needs a free slot at the moment it is claimed. After one appears, prefetching is therefore off
+ * for as many claims as there are queues. Otherwise the worker would release and reclaim the job for as long as other
+ * jobs occupy all slots.
  */
 import type { Claim, ClaimResult, KeepDead } from '../../backends/protocol/index.ts'
 import { nonce } from '../../core/random.ts'
@@ -20,9 +22,9 @@ export class ClaimRequests {
   readonly queues: QueueOrder
   private readonly stealing: WorkStealing
   private othersInMs: number | null = null
-  /** Claims yet to be answered that ask for nothing beyond the free slots. */
+  /** The number of upcoming claims that must not prefetch. */
   private bareClaims = 0
-  /** True while a job is worth having before a slot is free for it. */
+  /** True if the next claim should ask for more jobs than there are free slots. */
   isMoreWorthHolding = false
 
   constructor(options: DispatcherOptions) {
@@ -34,7 +36,7 @@ export class ClaimRequests {
     this.types = [...options.env.handlers.keys()]
   }
 
-  /** Told of each answer before the next claim is made. */
+  /** Records the result of a claim. Must be called before the next claim is built. */
   answered(grant: ClaimResult, tookMs: number): void {
     const { jobs, more, limited } = grant
     this.othersInMs = this.queues.answered(grant)
@@ -42,11 +44,11 @@ export class ClaimRequests {
     this.load.answered(jobs, tookMs)
     if (this.load.tooHeavy !== null) this.options.env.warn({ code: 'INPUT_TOO_HEAVY' }, this.load.tooHeavy)
     this.bareClaims = jobs.some(isSuspect) ? this.queues.length : Math.max(0, this.bareClaims - 1)
-    // Under limits a job that is held but does not run would take the place of one that could.
+    // In a queue with limits, a prefetched job would use up capacity that another worker could use to run a job.
     this.isMoreWorthHolding = more && limited === undefined && this.bareClaims === 0 && !this.queues.isLimitedInLine
   }
 
-  /** For as many jobs as wanted, as far as the store gives them in one go. */
+  /** Builds a claim for `wanted` jobs, capped at the store's limit for one claim. */
   next(wanted: number): Claim {
     const { backend, env, leaseMs } = this.options
     const topics = this.stealing.next(this.options.partitions?.())
@@ -62,7 +64,10 @@ export class ClaimRequests {
     }
   }
 
-  /** When a job is due, a rate permits the next start, work stealing is due, or queues that were left out are to be looked at, whichever comes first. */
+  /**
+   * Returns the time until another claim may find work, or null if no such time is known. This is the earliest of: a
+   * job becoming due, a rate limit allowing a start, work stealing, and the next check of the omitted queues.
+   */
   nextChanceInMs({ dueInMs, throttled = [] }: ClaimResult): number | null {
     const times = [dueInMs, this.othersInMs, this.stealing.dueInMs, ...throttled.map(({ inMs }) => inMs)].filter(
       (inMs) => inMs !== null,

@@ -1,16 +1,16 @@
 /**
- * How much one claim asks for, so that the store has written its leases, and the inputs are here, long before these leases run out. It begins
- * with what a slow disk carries, and goes by what was seen since: an answer that took long halves it, one that did not doubles it again.
+ * Limits the input bytes of one claim, so that the jobs arrive long before their leases expire. The limit starts at a
+ * size that a slow disk can handle. A slow reply halves the limit, and a fast reply doubles it again.
  */
 import type { Claim, ClaimedJob } from '../../backends/protocol/index.ts'
 
-/** 4 MB a second: SQLite writes an input anew with the lease of its job. */
+/** Assumes 4 MB per second. SQLite rewrites a job's input when it writes the lease. */
 const BYTES_PER_MS = 4_096
-/** More gains nothing: the next claim goes out while these jobs run. */
+/** A larger claim is no faster, because the next claim is sent while these jobs run. */
 const BYTES_MAX = 32 * 1024 * 1024
-/** With less than this it is not the inputs that an answer waits for. */
+/** Below this size, a slow reply is not caused by the inputs. */
 const BYTES_MIN = 64 * 1024
-/** Share of a lease that an answer may take. */
+/** A reply counts as slow if it takes more than this fraction of the lease duration. */
 const LATE = 0.25
 
 const tellOf = ({ id, payload }: ClaimedJob, tookMs: number, leaseMs: number): string =>
@@ -20,9 +20,9 @@ export class ClaimLoad {
   private readonly leaseMs: number
   private readonly most: number
   private bytes: number
-  /** Of an input of the last grant. */
+  /** The average input size in the last claim result. */
   private average = 0
-  /** Says so of a job whose input alone took so long that its lease may be over before it starts; null: all is well. */
+  /** A warning if a single input took so long to load that its lease may expire before the job starts, else null. */
   tooHeavy: string | null = null
 
   constructor(leaseMs: number) {
@@ -31,14 +31,17 @@ export class ClaimLoad {
     this.bytes = this.most
   }
 
-  /** Fewer than wanted where the last ones were large: a store may have to read, or lock, all that it is asked for. */
+  /**
+   * Asks for fewer jobs than `wanted` if recent inputs were large, because a store may have to read or lock every job
+   * that the claim asks for.
+   */
   next(wanted: number): Pick<Claim, 'limit' | 'bytes'> {
     const { average, bytes } = this
     const isMuch = average * wanted > bytes
     return { limit: isMuch ? Math.max(1, Math.floor(bytes / average)) : wanted, bytes }
   }
 
-  /** Told of each answer, and how long it took. */
+  /** Adjusts the limit from the jobs in a reply and the time that the reply took. */
   answered(jobs: readonly ClaimedJob[], tookMs: number): void {
     const [first] = jobs
     this.tooHeavy = null

@@ -1,4 +1,4 @@
-/** What a dispatcher works with, whom it tells of what becomes of the jobs, and what it is told. */
+/** The options, callbacks and mailbox messages of the dispatcher. */
 import type { Ack, AckResult, Reply } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { AttemptEnvironment } from '../attempt/attempt.ts'
@@ -15,18 +15,18 @@ export interface DispatcherOptions {
   readonly keeper: Keeper
   readonly wakeUps: WakeUps
   readonly queues: readonly string[]
-  /** Every claim names all queues, however many: then an empty answer says that nothing is left. */
+  /** Makes every claim list all queues, however many there are. An empty reply then proves that no job is ready. */
   readonly namesAllQueues?: boolean
   /** The partitions that the next claim can ask for. Absent or undefined if none of the queues is a topic. */
   readonly partitions?: () => TopicPartitions | undefined
   readonly concurrency: number
   readonly leaseMs: number
-  /** Most jobs held beyond the free slots; 0: none. */
+  /** The maximum number of jobs to claim beyond the free slots. 0 disables prefetching. */
   readonly prefetch: number
   readonly pollMs?: number
-  /** False while too many slots are lost: what was claimed could not run. */
+  /** Returns false while so many slots are lost to stuck handlers that claimed jobs could not run. */
   readonly mayClaim?: () => boolean
-  /** Told after the store has said what became of an ending. */
+  /** Called with the store's result for each ack. */
   readonly onSettled: (ending: Ending, ackResult: AckResult) => void
   readonly onLost: (actor: JobActor) => void
   readonly onDeadlined: (ids: readonly string[]) => void

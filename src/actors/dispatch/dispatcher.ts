@@ -1,8 +1,15 @@
 /**
- * Fills the slots of one worker: asks for as many jobs as slots are free, starts a job actor for each, and tells the store in the
- * same round trip how the ended ones ended. At most one claim is in flight; what ends meanwhile goes with the next, or by itself once
- * nothing runs any more. Where turns overlap, while handlers are fast, the next claim is sent before the last one's jobs are started.
- * States: `active` (claims), `draining` (claims nothing, waits for what runs), `stopped`.
+ * The dispatcher keeps the slots of one worker filled. It claims jobs for the free slots, starts a job actor for each,
+ * and acknowledges finished jobs in the same round trip.
+ *
+ * At most one claim is in flight. Jobs that finish meanwhile are acknowledged with the next claim, or in a separate
+ * call once no job is running. If the backend supports overlapping calls and handlers are fast, the next claim is sent
+ * before the jobs of the previous claim start.
+ *
+ * States:
+ * - `active`: claims and starts jobs.
+ * - `draining`: claims nothing, and waits for the running jobs and their acks.
+ * - `stopped`: releases any jobs that a late reply still brings.
  */
 
 import type { Ack, AckResult, Claim, ClaimedJob, ClaimResult } from '../../backends/protocol/index.ts'
@@ -26,7 +33,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   private readonly options: DispatcherOptions
   private running = 0
   private readonly queue = new AckQueue()
-  /** How many handlers may run at once; `resize` changes it. */
+  /** The maximum number of handlers that run at once. Change it with `resize`. */
   concurrency: number
   readonly claims: ClaimRequests
   private readonly inFlight = new CallsInFlight()
@@ -42,7 +49,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   private readonly recalled = new Set<string>()
   readonly pulse: ClaimHealth
   readonly trial: Quarantine
-  /** Handlers that were started, and turns that were answered, so far. */
+  /** The total number of handlers started and of replies received. */
   readonly counts = { started: 0, answered: 0 }
 
   constructor(options: DispatcherOptions) {
@@ -58,7 +65,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.wait = new IdleWait({ ...options, timers, random, wake: () => this.wake() })
   }
 
-  /** Handlers that run now, those given up after their grace not counted. */
+  /** The number of running handlers. Handlers that were abandoned after their grace period do not count. */
   get active(): number {
     return this.running
   }
@@ -74,22 +81,22 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.tell({ type: 'wake' })
   }
 
-  /** Resolves the next time `condition` holds; it is looked at after every change. */
+  /** Resolves as soon as `condition` is true. The condition is checked after every state change. */
   until(condition: (dispatcher: Dispatcher) => boolean): Promise<void> {
     return this.watch.until(condition)
   }
 
-  /** True when nothing runs, nothing waits to be settled, and the last claim found nothing that could run. */
+  /** True if no job is running, no ack is pending, and the last claim found no job to run. */
   get isIdle(): boolean {
     return this.isQuiet && this.emptyClaim && !this.isClaimDue
   }
 
-  /** True when nothing runs and everything is settled. */
+  /** True if no job is running or prefetched, no ack is pending, and no call is in flight. */
   get isQuiet(): boolean {
     return this.taken === 0 && this.prefetch.size === 0 && this.queue.size === 0 && this.inFlight.isNone
   }
 
-  /** Claims nothing from now on. */
+  /** Stops claiming and releases the jobs that have not started. */
   drain(): void {
     this.isDraining = true
     this.wait.end()
@@ -162,7 +169,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.watch.look()
   }
 
-  /** Turns after all that is ready now has run, so that jobs which end together are settled together. */
+  /** Defers the next call until the ready callbacks have run, so that jobs that finish together share one call. */
   private schedule(): void {
     if (this.isScheduled || !this.mayTurn) return
     this.isScheduled = true
@@ -172,7 +179,10 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     })
   }
 
-  /** Beside a claim only when nothing runs: what ended last would wait for it, and nothing that ends soon could go along. */
+  /**
+   * While a claim is in flight, acks are sent separately only if no job is running or prefetched. In that case there is
+   * nothing left to batch them with, and waiting for the claim would only delay them.
+   */
   private get mayTurn(): boolean {
     if (this.inFlight.isNone) return !this.prefetch.isResting
     return this.overlaps && this.inFlight.isOnlyClaim && this.running + this.prefetch.size === 0 && this.queue.size > 0
@@ -184,7 +194,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     if (this.prefetch.isResting || this.isCatchingUp(sentAt)) return
     const endings = this.queue.take(backend.backend.limits.acksPerCall)
     const unanswered = this.queue.takeUnansweredClaim()
-    // While draining, limit 0 asks only for what the lost answer may have granted.
+    // While draining, a limit of 0 asks only for the jobs that the original claim may have leased.
     const repeated = unanswered !== null && this.isDraining ? { ...unanswered, limit: 0 } : unanswered
     const claim = repeated ?? this.nextClaim(endings.length > 0)
     if (endings.length === 0 && claim === null) {
@@ -220,7 +230,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     return this.concurrency - this.taken - this.prefetch.size
   }
 
-  /** Slots in use, and the one that is kept for a dangerous job. */
+  /** The slots in use, plus the slot that is reserved for a suspected poison job. */
   private get taken(): number {
     return this.running + (this.trial.isHolding ? 1 : 0)
   }
@@ -230,7 +240,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     if (!this.isClaimDue && !isTurnAnyway) return null
     const extra = this.claims.isMoreWorthHolding ? this.prefetch.extra(this.concurrency) : 0
     const free = this.freeSlots + extra
-    // Half of what may be held with each turn, so that one half runs while the store works on the other.
+    // Claim half of the capacity per call, so that one half runs while the store prepares the other half.
     const most = this.overlaps && extra > 0 ? Math.ceil((this.concurrency + extra) / 2) : free
     return free <= 0 ? null : this.claims.next(Math.min(free, most))
   }
@@ -244,7 +254,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
 
   private granted(turn: SentCall, grant: ClaimResult | undefined): void {
     if (grant === undefined || turn.claim === null) {
-      // A claim beside this turn has not seen the jobs that it put back, nor those that waited behind what it ended.
+      // A concurrent claim could not see the jobs that this call requeued or unblocked, so claim again.
       this.isClaimDue ||= this.emptyClaim || putsBack(turn)
       this.fillSlots()
       if (this.isTurnDue) this.schedule()
@@ -267,7 +277,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     return this.queue.size > 0 || (this.isClaimDue && this.freeSlots > 0)
   }
 
-  /** Jobs that were granted wait for their slots among the held ones, if only for a moment. */
+  /** Accepts claimed jobs. They all pass through the prefetch buffer or the quarantine, even if a slot is free. */
   private admit(jobs: readonly ClaimedJob[], claimedAt: number): void {
     const { backend, env, keeper } = this.options
     const onOver: JobHooks['onOver'] = (actor, ack) => this.tell({ type: 'over', actor, ack })
@@ -283,7 +293,10 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     if (jobs.length > 0) keeper.doubt(claimedAt)
   }
 
-  /** False if it is to go back. More than was asked for comes when a claim was sent again and the first one arrived after all. */
+  /**
+   * Buffers a claimed job. Returns false if there is no room, and the job must be released. The store can return more
+   * jobs than requested if a claim was resent and the original also arrived.
+   */
   private hold(actor: JobActor, now: number): boolean {
     const free = this.concurrency - this.taken
     if (isSuspect(actor.job)) return free > 0 && this.trial.hold(actor)
@@ -292,7 +305,10 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     return true
   }
 
-  /** Starts held jobs while slots are free; a dangerous one once all that goes back is back, and nothing can come. */
+  /**
+   * Starts buffered jobs while slots are free. A suspected poison job starts only after all acks were delivered and no
+   * call is in flight.
+   */
   private fillSlots(): void {
     while (this.running < this.concurrency && (this.trial.isHolding || this.prefetch.size > 0)) {
       const now = this.options.env.clock.monotonic()
@@ -306,24 +322,30 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     }
   }
 
-  /** After a gap nothing is started, settled or claimed before what is held was renewed; then this goes on by itself. */
+  /**
+   * After a long pause of the process, leases must be renewed before any job is started, acknowledged or claimed.
+   * Returns true while that renewal is pending, and wakes the dispatcher when it finishes.
+   */
   private isCatchingUp(now: number): boolean {
     const renewal = this.options.keeper.afterGap(now)
     void renewal?.then(() => this.wake())
     return renewal !== null
   }
 
-  /** What is still held when handlers have turned slow goes to whoever has a slot for it. */
+  /** Releases prefetched jobs that have waited too long for a slot, so that another worker can run them. */
   private heldTooLong(): void {
     const overdue = this.prefetch.takeHeldSince(this.options.env.clock.monotonic() - HELD_MS)
     this.giveBack(overdue)
-    // Or the next claim would take them again, for as long as the slow ones run.
+    // Stop prefetching, or each claim would take the same jobs again while the slow handlers run.
     if (overdue.length > 0) this.prefetch.turnedSlow()
     this.prefetch.watch(this.options.env.timers, () => this.tell({ type: 'heldTooLong' }))
     this.schedule()
   }
 
-  /** Never started, so they go back uncharged; the keeper knows nothing of them, or they could end a second time. */
+  /**
+   * Releases jobs that never started, without using an attempt. The lease keeper drops them first, so that it cannot
+   * abort them and finish them a second time.
+   */
   private giveBack(actors: readonly JobActor[]): void {
     for (const actor of actors) {
       this.options.keeper.drop(actor)
@@ -347,7 +369,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
       this.options.keeper.limit(actor, null)
       this.queue.add({ actor, ack })
     }
-    // Threads end one by one, each in a tick of its own; one that got no job stands idle until this turn is answered.
+    // Each thread finishes in its own tick. A thread without a job is idle until the next reply, so call at once.
     if (actor.isInThread && this.running < this.concurrency && this.mayTurn) this.turn()
     else this.schedule()
     if (this.isDraining) this.watch.look()
@@ -364,7 +386,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.isClaimDue = true
     if (error.code === 'CLOSED') return
     this.options.onError(error)
-    // A store that cannot be asked has no wake-up to spend here.
+    // Do not ask for wake-ups while the store is unavailable.
     this.waitFor(null, false)
   }
 

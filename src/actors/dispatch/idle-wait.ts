@@ -1,6 +1,7 @@
 /**
- * How a dispatcher waits between turns: for a hint, the next due time, or the poll, whichever comes first. Only an idle one asks
- * the store for wake-ups. A wake-up that surely arrives stands before the poll, which is then half as frequent.
+ * The dispatcher's wait between calls. The wait ends on a hint, at the next due time or at the next poll, whichever
+ * comes first. Only an idle dispatcher asks the store for wake-ups. While wake-ups are reliable, it polls half as
+ * often.
  */
 import type { TimerHandle, Timers } from '../../core/clock.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
@@ -8,7 +9,7 @@ import type { Random } from '../../core/random.ts'
 import type { WakeUps } from './notifier.ts'
 
 const POLL_JITTER = 0.2
-/** The poll is rarer by this while wake-ups are reliable. */
+/** The poll interval is multiplied by this factor while wake-ups are reliable. */
 const RELIABLE_FACTOR = 2
 
 export interface IdleWaitOptions {
@@ -27,7 +28,7 @@ export class IdleWait {
     this.options = options
   }
 
-  /** Waits anew. `isIdle`: slots are free and the store had nothing more for them. */
+  /** Restarts the wait. `isIdle` means that slots are free and the store had no more jobs for them. */
   begin(dueInMs: number | null, isIdle: boolean): void {
     const { timers, random, wakeUps, pollMs = DEFAULTS.pollMs, wake } = this.options
     wakeUps.want(isIdle)
@@ -37,12 +38,12 @@ export class IdleWait {
     this.timer = timers.set(wake, dueInMs === null ? poll : Math.min(poll, Math.max(0, dueInMs)))
   }
 
-  /** Not idle any more. The poll goes on: it stands behind whatever the dispatcher does now. */
+  /** Stops asking for wake-ups. The poll timer keeps running as a fallback. */
   interrupt(): void {
     this.options.wakeUps.want(false)
   }
 
-  /** Waits for nothing from now on. */
+  /** Stops both the poll timer and the wake-ups. */
   end(): void {
     this.options.timers.clear(this.timer)
     this.interrupt()

@@ -1,12 +1,12 @@
 /**
- * Jobs that come to a worker which has stopped: the answer to a claim of its, made before and answered after. They go back uncharged,
- * or nobody would run them until their leases run out.
+ * Releases jobs from a claim whose reply arrived after the worker stopped. The release does not use an attempt. Without
+ * it, the jobs could not run until their leases expire.
  */
 import type { ClaimResult } from '../../backends/protocol/index.ts'
 import { ackRelease } from '../attempt/attempt.ts'
 import type { DispatcherOptions } from './dispatcher-options.ts'
 
-/** If the store does not hear of it, their leases run out after all. */
+/** Errors are ignored: if the release fails, the reaper recovers the jobs when their leases expire. */
 export function releaseClaimed(
   claimResults: readonly ClaimResult[],
   { backend, env }: Pick<DispatcherOptions, 'backend' | 'env'>,

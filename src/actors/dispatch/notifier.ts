@@ -1,13 +1,13 @@
 /**
- * Turns hints of the store into wake-ups of a dispatcher, and tells the store whether the dispatcher is idle: a store may spend a
- * wake-up on one idle worker alone. A lost hint costs latency only: a poll stands behind it.
+ * The notifier wakes a dispatcher when the store hints at new work. It also reports whether the dispatcher is idle, so
+ * that the store can wake a single idle worker. A lost hint only adds latency, because the dispatcher also polls.
  */
 import type { Backend, CancelListener, HintListener, HintSubscription } from '../../backends/backend.ts'
 import { Actor } from '../kernel/actor.ts'
 
 type NotifierMessage = { readonly type: 'hint'; readonly queue: string | null }
 
-/** The notifier as its dispatcher sees it. */
+/** The part of the notifier that the dispatcher uses. */
 export interface WakeUps {
   want(isWanted: boolean): void
   readonly isReliable: boolean
@@ -35,7 +35,7 @@ export class Notifier extends Actor<NotifierMessage> implements WakeUps {
     this.onCancel = onCancel
   }
 
-  /** Tells the store, when it is news to it. Counts only between start and stop, as the dispatcher lives. */
+  /** Turns wake-ups on or off. Only changes reach the store, and calls are ignored unless the notifier is started. */
   want(isWanted: boolean): void {
     if (this.subscription === null || isWanted === this.isWanted) return
     this.isWanted = isWanted

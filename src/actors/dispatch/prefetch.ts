@@ -1,21 +1,23 @@
 /**
- * Jobs that a dispatcher was given beyond its free slots, and how many are worth having: only while handlers take a few
- * milliseconds at most and more work waits, so that a slot never stands empty for a round trip to the store. What is held longer
- * than `HELD_MS` goes back uncharged, so that it never waits here while another worker is idle.
- * A held job has its lease, which is renewed, and has not been started.
+ * Buffers the jobs that a dispatcher claimed beyond its free slots, and decides how many to prefetch. A prefetched job
+ * has not started, but it is leased and its lease is renewed.
+ *
+ * Prefetching keeps slots from idling during a round trip to the store. It is used only while handlers take a few
+ * milliseconds at most and more jobs are ready. A job that waits longer than `MAX_WAIT_MS` is released without using an
+ * attempt, so that an idle worker can run it.
  */
 import type { TimerHandle, Timers } from '../../core/clock.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 
-/** Longest a job may wait here. */
+/** The longest time that a job may wait in the buffer. */
 export const HELD_MS = 50
-/** What is held should be under way within this. */
+/** The buffer is sized so that all of its jobs start within this time. */
 const DRAIN_MS = 10
-/** Handlers that take longer on average gain nothing from a round trip saved. */
+/** Handlers that take longer than this on average gain nothing from prefetching. */
 const SLOW_MS = 5
-/** Between two turns while threads have plenty to go on with. */
+/** The delay between two calls while the handler threads have enough buffered jobs. */
 const REST_MS = DRAIN_MS / 2
-/** Weight of the latest attempt in the average. */
+/** The weight of the latest attempt in the moving average. */
 const WEIGHT = 0.1
 
 interface Held {
@@ -25,7 +27,7 @@ interface Held {
 
 export class Prefetch {
   private readonly limit: number
-  /** From `head` on; `shift` would move all others for each job. */
+  /** Entries before `head` were already taken. `shift` would move the whole array for each job. */
   private held: (Held | undefined)[] = []
   private head = 0
   private averageMs: number | null = null
@@ -33,7 +35,7 @@ export class Prefetch {
   private restTimer: TimerHandle = null
   private plenty = 0
 
-  /** `limit` 0 turns it off. */
+  /** A `limit` of 0 disables prefetching. */
   constructor(limit: number) {
     this.limit = limit
   }
@@ -42,22 +44,24 @@ export class Prefetch {
     return this.held.length - this.head
   }
 
-  /** Whether another one may be held beside those that start at once in `free` slots. */
+  /**
+   * Returns true if another job fits. Jobs that can start at once in the `free` slots do not count against the limit.
+   */
   hasRoom(free: number): boolean {
     return this.size - Math.max(0, free) < this.limit
   }
 
-  /** Told how long each attempt took. */
+  /** Adds the duration of an attempt to the moving average. */
   record(durationMs: number): void {
     this.averageMs = this.averageMs === null ? durationMs : this.averageMs + WEIGHT * (durationMs - this.averageMs)
   }
 
-  /** Told when a job had to be given back: a slot was busy for as long, whatever the ended attempts said before. */
+  /** Called when a job waited too long. That proves that the running handlers are slow, whatever the average says. */
   turnedSlow(): void {
     this.averageMs = Math.max(this.averageMs ?? 0, HELD_MS)
   }
 
-  /** How many jobs beyond the free slots are worth having, those held already included. */
+  /** Returns the target number of jobs beyond the free slots, including the jobs already buffered. */
   extra(slots: number): number {
     if (this.averageMs === null || this.averageMs > SLOW_MS) return 0
     const wanted = Math.floor((slots * DRAIN_MS) / Math.max(this.averageMs, 0.01))
@@ -72,7 +76,7 @@ export class Prefetch {
     this.held.push({ actor, since: now })
   }
 
-  /** The one that has waited longest. */
+  /** Removes and returns the oldest job. */
   take(): JobActor | undefined {
     if (this.size === 0) return undefined
     const first = this.held[this.head]
@@ -81,7 +85,7 @@ export class Prefetch {
     return first?.actor
   }
 
-  /** Calls `overdue` when something has been held for `HELD_MS`; once, and only if anything is held now. */
+  /** Calls `overdue` once, after `MAX_WAIT_MS`. Does nothing if the buffer is empty or the timer is already set. */
   watch(timers: Timers, overdue: () => void): void {
     if (this.size === 0 || this.timer !== null) return
     this.timer = timers.set(() => {
@@ -90,14 +94,14 @@ export class Prefetch {
     }, HELD_MS)
   }
 
-  /** True while the next turn is to wait. */
+  /** True while the dispatcher should delay its next call. */
   get isResting(): boolean {
     return this.restTimer !== null && this.size > this.plenty
   }
 
   /**
-   * Threads end their jobs one by one, and a turn for each costs more than a short job. So the next turn waits for `REST_MS`, as long as over half
-   * of what is worth holding is there; then `rested` is called.
+   * Delays the next call by `REST_MS` while the buffer is more than half full, then calls `rested`. Threads finish
+   * their jobs one at a time, and one call per job would cost more than a short job itself.
    */
   rest(timers: Timers, slots: number, rested: () => void): void {
     this.plenty = Math.max(slots, this.extra(slots) / 2)
@@ -115,7 +119,7 @@ export class Prefetch {
     this.timer = null
   }
 
-  /** Takes out all that were held since `since` or before. */
+  /** Removes and returns the jobs that were buffered at or before `since`. */
   takeHeldSince(since: number): readonly JobActor[] {
     return this.takeMatching((_actor, heldAt) => heldAt <= since)
   }

@@ -1,21 +1,28 @@
 /**
- * Jobs that may end the process they run in, and how a worker keeps them from taking each other along. A dangerous one starts alone of its
- * kind: the others that were granted with it have gone back first, and nothing is claimed while it is on trial, since whatever was
- * claimed might be another one, whose lease would then end with the process.
- * States: `free`; `held` (one was granted, and waits until the store knows of all that goes back); `running` (it runs, for less than
- * `TRIAL_MS`; after that it is no different from the others).
+ * Isolates suspected poison jobs, which may crash the process, so that one is not blamed for the crash of another.
+ *
+ * A worker starts one suspect at a time, after it has released the other suspects from the same claim. It claims
+ * nothing during the quarantine, because a claim could bring another suspect, whose lease would expire in the crash.
+ *
+ * States:
+ * - free: no suspect is waiting or running.
+ * - waiting: a suspect was claimed, and waits until the store has received all releases.
+ * - running: the suspect has run for less than `QUARANTINE_MS`. After that time it counts as an ordinary job.
  */
 import type { Ack, ClaimedJob } from '../../backends/protocol/index.ts'
 import type { TimerHandle, Timers } from '../../core/clock.ts'
 import { ackRelease } from '../attempt/attempt.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 
-/** How long a dangerous job has to run before others of its kind may start beside it. */
+/** How long a suspected poison job must run before another suspect may start next to it. */
 export const TRIAL_MS = 10_000
-/** From so many crashes in a row on it is not taken for chance, however many a job may have. */
+/** A job with this many consecutive crashes is a suspect, however high its `maxCrashes` is. */
 const SUSPECT_CRASHES = 2
 
-/** True for a job that has crashed, and would be dead with one more crash or has done so twice in a row. */
+/**
+ * Returns true if the job has crashed before, and either one more crash would dead-letter it or it has crashed twice in
+ * a row.
+ */
 export function isSuspect({
   crashes,
   maxCrashes,
@@ -33,30 +40,30 @@ export class Quarantine {
   private running: JobActor | null = null
   private timer: TimerHandle = null
 
-  /** `over` is called when one has run for so long that others may start. */
+  /** `onElapsed` is called when a suspect has run for `QUARANTINE_MS`. */
   constructor(timers: Timers, over: () => void) {
     this.timers = timers
     this.over = over
   }
 
-  /** True while nothing may be claimed. */
+  /** True while a suspect is waiting or running. The dispatcher must not claim during that time. */
   get isOn(): boolean {
     return this.held !== null || this.running !== null
   }
 
-  /** True while one waits for its start, for which a slot is kept. */
+  /** True while a suspect waits to start. The dispatcher reserves a slot for it. */
   get isHolding(): boolean {
     return this.held !== null
   }
 
-  /** False if another one is held or on trial. */
+  /** Accepts a suspect. Returns false if another suspect is already waiting or running. */
   hold(actor: JobActor): boolean {
     if (this.isOn) return false
     this.held = actor
     return true
   }
 
-  /** The one that is held, to be started now. */
+  /** Starts the quarantine timer and returns the waiting suspect, if there is one. The caller starts the job. */
   start(): JobActor | null {
     const actor = this.held
     if (actor === null) return null
@@ -70,13 +77,16 @@ export class Quarantine {
     return actor
   }
 
-  /** A lease that was given up on trial may still stand in the store, where the death that the next one brings would be charged to it. */
+  /**
+   * Returns a release for a quarantined job whose lease the worker gave up. The store may still have that lease, and
+   * the job would then be blamed if the next suspect crashes the process.
+   */
   releaseOfLost(actor: JobActor): Ack | null {
     const isLost = actor === this.running && actor.abortedBy?.code === 'LEASE_LOST'
     return isLost ? ackRelease(actor.env, actor.job, actor.durationMs) : null
   }
 
-  /** Told of each attempt that is over; true if that was on trial. */
+  /** Called for every finished attempt. Returns true if the attempt was in quarantine. */
   ended(actor: JobActor): boolean {
     if (actor !== this.running) return false
     this.timers.clear(this.timer)

@@ -1,15 +1,18 @@
 /**
- * Which queues a claim names, and in which order. Of a few it names all, and each has its turn to be the first. Of many it names those that may
- * have work: one that was served goes to the back, one that had nothing leaves until a hint names it. Stores spare a busy worker their hints, so
- * a claim that left queues out is soon followed by one that names all, as does every poll.
+ * Decides which queues a claim lists, and in which order.
+ *
+ * With few queues, every claim lists all of them and the first position rotates. With many queues, a claim lists only
+ * the candidates that may have work. A queue that returned jobs moves to the back, and an empty queue is omitted until
+ * a hint names it. Stores send no hints to a busy worker, so a claim that omitted queues is soon followed by one that
+ * lists all of them. Every poll also lists all queues.
  */
 import type { ClaimResult } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 
-/** Up to so many, a look at all costs little more than the round trip. */
+/** Up to this many queues, checking all of them costs little more than the round trip. */
 const FEW_QUEUES = 32
-/** A look costs a store some microseconds a queue: with this pause between two they take a few percent of the time. */
+/** A check costs the store a few microseconds per queue. This pause limits full scans to a few percent of its time. */
 const PAUSE_MS_A_QUEUE = 0.1
 const PAUSE_MIN_MS = 50
 const NEVER = Number.POSITIVE_INFINITY
@@ -26,14 +29,17 @@ export class QueueOrder {
   private readonly isFew: boolean
   private readonly namesAll: boolean
   private readonly pauseMs: number
-  /** Queues that may have work, in the order of their turns. */
+  /** The queues that may have work, in the order to serve them. */
   private line = new Set<string>()
-  /** From when on each stands in line again. Kept apart from it, since the answer to a claim under way is older than a hint. */
+  /**
+   * The time at which each queue becomes a candidate again. This is separate from `candidates`, so that the reply to an
+   * earlier claim cannot erase a newer hint.
+   */
   private readonly joining = new Map<string, number>()
-  /** Queues that were met under limits, and those of them that the claim under way has passed over. */
+  /** The queues known to have limits. `skipped` lists the ones that the claim in flight omitted. */
   private readonly limited = new Set<string>()
   private passed: readonly string[] = []
-  /** From when on a claim names all. */
+  /** The time from which the next claim lists all queues. */
   private allAt = -NEVER
 
   constructor({ queues, pollMs = DEFAULTS.pollMs, namesAllQueues = false }: QueueOrderOptions, clock: Clock) {
@@ -48,20 +54,21 @@ export class QueueOrder {
     return this.all.length
   }
 
-  /** The queue may have work; null: any may. */
+  /** Records that `queue` may have work. Null means that any queue may have work. */
   hint(queue: string | null): void {
     if (queue === null) this.allAt = -NEVER
     else if (!this.isFew) this.joining.set(queue, -NEVER)
   }
 
-  /** True while a queue under limits waits for its turn. */
+  /** True if a queue with limits is among the candidates. */
   get isLimitedInLine(): boolean {
     return this.limited.size > 0 && (this.namesAll || [...this.line].some((queue) => this.limited.has(queue)))
   }
 
   /**
-   * `isAhead`: the claim may ask for more than there are free slots, so queues under limits are the first of the next one. A store may serve
-   * topics out of their order, and then its answer does not tell which queues had nothing.
+   * Returns the queues for the next claim. A claim that prefetches skips queues with limits, and they come first in the
+   * following claim. With topics, all queues are listed: a store may serve topics out of order, so its reply does not
+   * show which queues were empty.
    */
   next(isAhead: boolean, hasTopics: boolean): readonly string[] {
     if (this.isFew || hasTopics) return this.rotate()
@@ -86,11 +93,14 @@ export class QueueOrder {
     return all
   }
 
-  /** Told of each answer before the next claim. Returns in how long queues that are left out want a claim; null: none does. */
+  /**
+   * Records a claim result. Must be called before the next claim is built. Returns the time until the omitted queues
+   * need a claim, or null if they need none.
+   */
   answered({ jobs, more, dueInMs, throttled = [], limited = [] }: ClaimResult): number | null {
     const { line, joining } = this
     if (line.size === 0) return null
-    // Stores go through the queues in order: of those behind the last that was served nothing is known.
+    // Stores scan queues in order, so the reply says nothing about the queues after the last one that had jobs.
     const last = jobs.at(-1)?.queue
     if (!more) line.clear()
     else if (last !== undefined) {
@@ -104,7 +114,7 @@ export class QueueOrder {
     for (const queue of limited) this.limited.add(queue)
     const now = this.clock.monotonic()
     for (const { queue, inMs } of throttled) if (inMs !== null && !joining.has(queue)) joining.set(queue, now + inMs)
-    // In which queue it is due is not told.
+    // The reply does not say which queue has the due job, so that claim must list all queues.
     if (dueInMs !== null) this.allAt = Math.min(this.allAt, now + dueInMs)
     if (this.passed.length > 0) {
       this.line = new Set([...this.passed, ...line])

@@ -1,7 +1,11 @@
 /**
- * The orderly end of a worker: nothing is claimed from the call on, handlers may end until the deadline, the rest is aborted and given
- * back, and the store is told as long as it answers. A worker that stops already is hurried by an earlier deadline.
- * States: `working`, `draining` (handlers may end), `aborting` (their signals have fired), `told` (everything that could be said was).
+ * Shuts a worker down gracefully. Calling `drain` again with an earlier deadline shortens the shutdown.
+ *
+ * States:
+ * - working: `drain` has not been called.
+ * - draining: the worker claims nothing, and handlers may finish until the deadline.
+ * - aborting: the remaining handlers are aborted and their jobs are released.
+ * - flushing: the worker sends the pending acks for as long as the store keeps responding.
  */
 import type { TimerHandle, Timers } from '../../core/clock.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
@@ -18,7 +22,7 @@ export interface ShutdownOptions {
 
 export class Shutdown {
   private readonly options: ShutdownOptions
-  /** One for each call: the earliest ends the wait for handlers. */
+  /** One timer for each call to `drain`. The first timer to fire ends the wait for handlers. */
   private readonly patience: TimerHandle[] = []
   private loosePatience: () => void = () => {}
   private draining: Promise<void> | null = null
@@ -27,7 +31,10 @@ export class Shutdown {
     this.options = options
   }
 
-  /** Resolves when everything is settled, or the store is silent. What it was not told is recovered when the leases run out. */
+  /**
+   * Resolves when all jobs are acknowledged or the store stops responding. The reaper recovers unacknowledged jobs when
+   * their leases expire.
+   */
   drain(deadlineMs: number): Promise<void> {
     const { timers } = this.options
     const isOver = new Promise<void>((resolve) => {
@@ -58,7 +65,7 @@ export class Shutdown {
     await this.tellTheStore()
   }
 
-  /** Waits until everything is settled, as long as the store goes on answering. */
+  /** Waits until all acks are delivered, or until the store has not replied for `stopSilenceMs`. */
   private async tellTheStore(): Promise<void> {
     const { dispatcher } = this.options
     for (let before = -1; !dispatcher.isQuiet && dispatcher.counts.answered > before; ) {

@@ -1,9 +1,9 @@
 /**
  * Decides whether a claim asks for the worker's own topic partitions or for all of them.
  *
- * The owner of a partition may have no free slot, have no handler for its head, or be dead. So a claim for the worker's own
- * partitions is followed by a claim for all partitions once the owners have had a head start. Stealing cannot break the order
- * of a partition: the store grants only its head, and only to one worker at a time.
+ * The owner of a partition may have no free slot, have no handler for the first job, or be dead. So a claim for the
+ * worker's own partitions is followed by a claim for all partitions once the owners have had a head start. Stealing
+ * cannot break the order of a partition: the store leases only its first job, and only to one worker at a time.
  */
 import type { Claim, ClaimResult } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
@@ -23,7 +23,7 @@ type Phase =
 
 export class WorkStealing {
   private readonly clock: Clock
-  /** Queues take turns at being first in a claim, so it takes one claim per queue to be sure of reaching every topic. */
+  /** The first position in a claim rotates, so it takes one claim per queue to be sure of reaching every topic. */
   private readonly claimsPerRound: number
   /** Null if the next claim begins a new head start. */
   private phase: Phase | null = null

@@ -1,7 +1,12 @@
 /**
- * The kernel: an actor has a bounded mailbox and handles one message after another, never two at once.
- * States: `idle` (made, not started), `active`, `stopping` (finishes what it must, refuses what is new), `stopped`.
- * A throw out of `receive` is a bug of the actor, not of its messages: it is told to the supervisor, which restarts or escalates.
+ * The base class of all actors. An actor has a bounded mailbox and handles one message at a time. An exception from
+ * `receive` is a bug in the actor. It is reported to the supervisor, which restarts the actor or escalates.
+ *
+ * States:
+ * - `idle`: created but not started.
+ * - `active`: started.
+ * - `stopping`: finishes its outstanding work and starts nothing new.
+ * - `stopped`: rejects all messages.
  */
 import type { Timers } from '../../core/clock.ts'
 import { queueMicrotask, withDeadline } from '../../core/clock.ts'
@@ -11,7 +16,7 @@ import { Mailbox } from './mailbox.ts'
 export type TellOutcome = 'accepted' | 'full' | 'stopped'
 export type ActorState = 'idle' | 'active' | 'stopping' | 'stopped'
 
-/** Hears of every throw out of an actor. */
+/** Called for every exception that escapes an actor's `receive`. */
 export type FailureListener = (actor: Actor<never>, error: unknown) => void
 
 const MAILBOX_CAPACITY = 100_000
@@ -33,11 +38,11 @@ export abstract class Actor<M extends { readonly type: string }> {
 
   /** Handles one message. Must not throw for anything that a user or a store can cause. */
   protected abstract receive(message: M): void
-  /** Called by `start`; resolves when the actor is ready. */
+  /** Called by `start`. Resolves when the actor is ready. */
   protected onStart(): void | Promise<void> {}
-  /** Called by `stop`; resolves when everything is given back. */
+  /** Called by `stop`. Resolves when the actor has released its resources. */
   protected onStop(): void | Promise<void> {}
-  /** Called after a failure, before the next message: back to a sound state. */
+  /** Called after a failure and before the next message. Must restore a consistent state. */
   protected onRestart(): void {}
 
   supervise(listener: FailureListener): void {
@@ -60,7 +65,7 @@ export abstract class Actor<M extends { readonly type: string }> {
     this.onRestart()
   }
 
-  /** Puts a message into the mailbox. The answer says whether it will be handled. */
+  /** Sends a message without waiting for a reply. The result says whether the mailbox accepted it. */
   tell(message: M): TellOutcome {
     if (this.#current === 'stopped') return 'stopped'
     if (!this.#mailbox.put(message)) return 'full'
@@ -71,7 +76,7 @@ export abstract class Actor<M extends { readonly type: string }> {
     return 'accepted'
   }
 
-  /** Sends a message that carries a way to answer, and waits for the answer until the deadline. */
+  /** Sends a message that carries a reply callback, and waits up to `timeoutMs` for the reply. */
   ask<R>(build: (reply: (value: R) => void) => M, timeoutMs: number, timers: Timers): Promise<R> {
     const answer = new Promise<R>((resolve, reject) => {
       const outcome = this.tell(build(resolve))

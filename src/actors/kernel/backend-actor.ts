@@ -1,6 +1,7 @@
 /**
- * The only caller of a Backend. Merges enqueues and turns, gives every call a deadline, repeats what may be repeated, and
- * knows when the store last answered. Everything else in the engine asks here.
+ * The engine's single entry point to a backend. It merges concurrent enqueues, publishes and ack-and-claim calls into
+ * batches. It also applies a deadline to every call, retries where that is safe, and records when the store last
+ * responded.
  */
 import type { Backend } from '../../backends/backend.ts'
 import type { Claim, EndedParent, MessageType, Reply, Request } from '../../backends/protocol/index.ts'
@@ -19,16 +20,16 @@ import { type Publish, type Published, publishMerger } from './publish-merger.ts
 import { closed, StoreCaller, type StoreContact, unanswered, unsent } from './store-call.ts'
 
 /**
- * Calls of a kind that may be under way at once. Two enqueues overlap so that the next batch forms while one commits; turns that only
- * settle are a kind of their own, so that they never wait for a claim.
+ * The number of concurrent calls of each kind. Two enqueues overlap so that the next batch forms while one commits.
+ * Calls with only acks have their own merger, so that they never wait for a claim.
  */
 const ENQUEUES_IN_FLIGHT = 2
 const ACK_CALLS_IN_FLIGHT = 1
 const WAITING_JOBS_MAX = 100_000
 
 /**
- * A job counts once more for each so many bytes: a call with large ones is answered within its deadline as well, and those that wait do
- * not take all of the memory.
+ * A job counts as one more job for every this many bytes of input. That keeps a batch of large jobs within its
+ * deadline, and bounds the memory that waiting jobs use.
  */
 const BYTES_PER_JOB = Math.min(16_384, UNSENT_BYTES_MAX / WAITING_JOBS_MAX)
 
@@ -46,9 +47,9 @@ export interface BackendActorOptions {
   readonly clock: Clock
   readonly timers: Timers
   readonly random: Random
-  /** How long one try may take, and how long a call is repeated. */
+  /** The time limit for a call, including its retries. */
   readonly callDeadlineMs?: number
-  /** Told of ended parents that a reply names. */
+  /** Called with the finished parent jobs that a reply reports. */
   readonly onEndedParents?: (parents: readonly EndedParent[]) => void
   readonly meter?: MeterSwitch
 }
@@ -62,14 +63,17 @@ export class BackendActor {
   readonly backend: Backend
   private readonly caller: StoreCaller
   private readonly enqueues: Merger<Enqueue, Enqueued>
-  /** Those with idempotency keys: they may have to wait for a caller's transaction that has used one, and nothing else must wait with them. */
+  /**
+   * Enqueues with idempotency keys have their own merger. They can block on an application transaction that used the
+   * same key, and must not delay other enqueues.
+   */
   private readonly keyedEnqueues: Merger<Enqueue, Enqueued>
   private readonly claims: Merger<Turn, Turned>
   private readonly acks: Merger<Turn, Turned>
-  /** By stream. */
+  /** One merger per stream. */
   private readonly publishes = new Map<string, Merger<Publish, Published>>()
   private readonly deadlines: Deadlines
-  /** How long a call may take, repetitions included. */
+  /** The time limit for a call, including its retries. */
   readonly deadlineMs: number
   private readonly clock: Clock
   private readonly timers: Timers
@@ -109,7 +113,7 @@ export class BackendActor {
     })
   }
 
-  /** For a call whose first caller waits until then. */
+  /** Returns the time left for a call whose earliest request expires at `until`. */
   private budgetMs(until: number | null): number {
     return until === null ? this.deadlineMs : Math.max(1, until - this.clock.monotonic())
   }
@@ -158,8 +162,8 @@ export class BackendActor {
   }
 
   /**
-   * The claim is no longer wanted: each try from now on asks only for what an earlier one may have granted, or a worker that has
-   * stopped would be given jobs when the store is back.
+   * Withdraws a claim. Retries then ask only for the jobs that an earlier try may have leased. Otherwise a stopped
+   * worker would receive new jobs when the store recovers.
    */
   withdraw(claim: Claim): void {
     // @guard stopped-worker-withdraws-claim
@@ -174,7 +178,7 @@ export class BackendActor {
     return { ...turn, claims, resend: true }
   }
 
-  /** Sends one message and waits for its answer, at most `callDeadlineMs`. Rejects with a HoldfastError. */
+  /** Sends one message and waits up to `callDeadlineMs` for the reply. Rejects with a HoldfastError. */
   ask<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
     const answer = this.send(type, request)
     this.meter.on?.asked(type, request, answer)
@@ -196,17 +200,20 @@ export class BackendActor {
       const publish = request as Publish
       return this.publishesTo(publish.stream).send(publish)
     }
-    // Whoever asks for health wants to be told of an outage, not to wait until it is over.
+    // A health check should report an outage quickly instead of waiting for it to end.
     const deadlineMs = type === 'store.health' ? Math.min(DEFAULTS.healthDeadlineMs, this.deadlineMs) : this.deadlineMs
     return this.caller.call(type, request as Request<typeof type>, deadlineMs)
   }
 
-  /** Throws OVERLOADED while no enqueue would be taken: a job need not be encoded to be refused. */
+  /** Throws OVERLOADED if an enqueue would be rejected now. This saves the caller from encoding the job first. */
   requireRoom(): void {
     this.enqueues.requireRoom()
   }
 
-  /** What writes through a caller's transaction. Throws CLOSED, or UNSUPPORTED where the store has none. */
+  /**
+   * Returns the backend's interface for writing in an application's transaction. Throws CLOSED after `close`, and
+   * UNSUPPORTED if the store has no such interface.
+   */
   transactional(): TransactionalEnqueue {
     if (this.isClosed) throw closed()
     const { transactional } = this.backend
@@ -215,17 +222,20 @@ export class BackendActor {
     throw new HoldfastError('UNSUPPORTED', 'this store does not offer transactionalEnqueue', { details })
   }
 
-  /** When the store was asked and said nothing. */
+  /** The periods in which the store did not respond. */
   get silence(): OutageTracker {
     return this.caller.silence
   }
 
-  /** When messages of a type were last answered, and what went wrong since. */
+  /** Returns when a call of this type last succeeded, and the failures since then. */
   contact(type: MessageType): StoreContact {
     return this.caller.contact(type)
   }
 
-  /** Lets the store finish for `closeDeadlineMs` at most, then rejects with STORE_TIMEOUT. Either way no call stays under way. */
+  /**
+   * Closes the backend. Rejects with STORE_TIMEOUT if that takes longer than `closeDeadlineMs`. In both cases, calls
+   * that are still in flight are rejected.
+   */
   async close(): Promise<void> {
     if (this.isClosed) return
     this.isClosed = true

@@ -1,4 +1,4 @@
-/** Waits for conditions on something that changes: whoever changes it calls `look`. */
+/** Lets callers wait for a condition on a mutable object. Code that changes the object must call `check`. */
 export class Watch<T> {
   private readonly subject: T
   private checks: (() => void)[] = []
@@ -7,7 +7,7 @@ export class Watch<T> {
     this.subject = subject
   }
 
-  /** Resolves the next time `condition` holds; it is looked at now and after every change. */
+  /** Resolves as soon as `condition` is true. The condition is checked now and after every change. */
   until(condition: (subject: T) => boolean): Promise<void> {
     if (condition(this.subject)) return Promise.resolve()
     return new Promise((resolve) => {

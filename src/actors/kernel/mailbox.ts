@@ -1,4 +1,4 @@
-/** A bounded queue of messages: what does not fit is refused, never dropped silently and never let grow. */
+/** A bounded queue of messages. A full mailbox rejects new messages instead of growing or dropping them silently. */
 export class Mailbox<M> {
   private items: M[] = []
   private readonly capacity: number
@@ -11,14 +11,14 @@ export class Mailbox<M> {
     return this.items.length
   }
 
-  /** False when the mailbox is full. */
+  /** Adds a message. Returns false if the mailbox is full. */
   put(message: M): boolean {
     if (this.items.length >= this.capacity) return false
     this.items.push(message)
     return true
   }
 
-  /** Everything that waits, in order; the mailbox is empty afterwards. */
+  /** Removes and returns all messages, in order. */
   takeAll(): readonly M[] {
     const taken = this.items
     this.items = []

@@ -1,8 +1,10 @@
 /**
- * Merges what waits while calls are in flight into the next call: a quiet system answers at once, a busy one works in batches,
- * and there is no timer to tune. Requests keep their order. The caller says how to join requests and how to split replies.
- * With `defer`, what follows answers is gathered until all that is ready has run, and calls in flight share what there is evenly: of a
- * hundred callers that each wait for their own answer, one half prepares while the other is under way.
+ * Merges the requests that arrive while calls are in flight into the next call. An idle system sends each request at
+ * once, a busy system sends batches, and there is no timer to tune. Requests keep their order.
+ *
+ * With `defer`, the merger collects requests until the ready callbacks have run, and then splits them evenly over the
+ * concurrent calls. With a hundred callers that each await their own reply, one half prepares its next requests while
+ * the other half is in flight.
  */
 import type { Timers } from '../../core/clock.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
@@ -16,35 +18,38 @@ interface Waiting<Q, R> {
   round: Round<Q, R> | null
 }
 
-/** What was handed over in one turn of the loop. It shares a deadline: one for each request cost a tenth of an enqueue (2026-12-01). */
+/**
+ * The requests submitted in one event loop iteration. They share a deadline, because one deadline per request took a
+ * tenth of the time of an enqueue (measured 2026-12-01).
+ */
 interface Round<Q, R> {
   readonly members: Waiting<Q, R>[]
   readonly deadline: Deadline
   unanswered: number
 }
 
-/** How long a request may take, counted from when it was handed over and not from when it was sent. */
+/** The time limit for a request. It counts from submission, so it includes the wait for earlier calls. */
 export interface Patience {
   readonly deadlines: Deadlines
   readonly ms: number
-  /** What a request that has waited too long is answered with. */
+  /** Builds the error for a request that timed out. */
   readonly late: (isSent: boolean) => Error
 }
 
 export interface MergerOptions<Q, R> {
   readonly inFlightMax: number
-  /** How much one call may carry, in the unit of `size`; a single larger request still goes alone. */
+  /** The maximum size of one call, in the unit of `size`. A single larger request is sent by itself. */
   readonly sizeMax: number
-  /** How much may wait. */
+  /** The maximum total size of waiting requests. Further requests are rejected with OVERLOADED. */
   readonly waitingMax: number
   readonly size: (request: Q) => number
   readonly join: (requests: readonly Q[]) => Q
-  /** One reply for each request, in order. */
+  /** Splits a merged reply into one reply per request, in order. */
   readonly split: (reply: R, requests: readonly Q[]) => readonly R[]
-  /** `until`: when the first of those who wait has waited long enough; null: it went at once. */
+  /** Makes the call. `until` is the earliest deadline in the batch, or null if no request has a deadline. */
   readonly call: (request: Q, until: number | null) => Promise<R>
   readonly defer?: Timers['defer']
-  /** Default: however long a call takes. One that goes at once has the deadline of its call. */
+  /** By default, requests wait without a limit. A request that is sent at once has only the deadline of its call. */
   readonly patience?: Patience
 }
 
@@ -80,7 +85,9 @@ export class Merger<Q, R> {
     return answer
   }
 
-  /** Throws OVERLOADED while nothing has left since a request was refused: for those who would make one first. */
+  /**
+   * Throws OVERLOADED if a request was rejected and no room has been freed since. Lets callers skip building a request.
+   */
   requireRoom(): void {
     if (this.isRefusing) throw this.overloaded()
   }
@@ -114,7 +121,7 @@ export class Merger<Q, R> {
     if (this.round === round) this.round = null
   }
 
-  /** Those that were answered hear nothing of it. */
+  /** Rejects the requests of an expired round. This has no effect on requests that already have their reply. */
   private expire(members: readonly Waiting<Q, R>[], late: Patience['late']): void {
     this.isRefusing = false
     const sent = new Set(members)
@@ -132,11 +139,11 @@ export class Merger<Q, R> {
     round.unanswered -= 1
     if (round.unanswered > 0) return
     this.options.patience?.deadlines.delete(round.deadline)
-    // What comes in the same turn still begins a round of its own.
+    // The deadline is gone, so later requests in this event loop iteration need a new round.
     this.closeRound(round)
   }
 
-  /** Where others are under way, more will come with it. */
+  /** With `defer`, a request skips batching only if no call is in flight. Under load, more requests will follow it. */
   private get mayGoAtOnce(): boolean {
     const { inFlightMax, defer } = this.options
     const isFree = this.inFlight < (defer === undefined ? inFlightMax : 1)
@@ -167,7 +174,7 @@ export class Merger<Q, R> {
     )
   }
 
-  /** Those who are answered now, when there are several, may come again at once. */
+  /** After a call with several requests, their callers may submit again at once, so wait for them before sending. */
   private landed(size: number, answered = 1): void {
     const { defer } = this.options
     this.inFlight -= 1
@@ -217,7 +224,7 @@ export class Merger<Q, R> {
         })
       },
       (error: unknown) => {
-        // Those who came later than the first go on waiting.
+        // If the call had no effect, requests whose deadline is later than the call's go back into the queue.
         const later = isNotDone(error) ? batch.filter(({ round }) => round !== null && round.deadline.at > until) : []
         this.waiting.unshift(...later)
         for (const waiting of later) this.waitingSize += waiting.size

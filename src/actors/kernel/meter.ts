@@ -1,19 +1,20 @@
 /**
- * What the engine tells whoever counts. Until somebody asks for metrics that is nobody, and all that a job pays is a look at `on`.
+ * The hooks through which the engine reports metrics. Until metrics are enabled, the only cost per job is a null check
+ * of `on`.
  */
 import type { Ack, ClaimedJob, MessageType, Reply, Request } from '../../backends/protocol/index.ts'
 import type { JobState } from '../../core/job.ts'
 
 export interface Meter {
-  /** The store has taken the end of an attempt; `state` is where its job is now. */
+  /** The store accepted the ack of an attempt. `state` is the job's new state. */
   ended(job: ClaimedJob, ack: Ack, state: JobState): void
-  /** The store did not: the lease was gone. */
+  /** The result of an attempt was discarded because the lease was lost. */
   lost(job: ClaimedJob): void
-  /** The function of a step has returned or thrown. */
+  /** A step function returned or threw. */
   stepped(job: ClaimedJob, outcome: 'done' | 'failed', ms: number): void
-  /** The main loop stood still. */
+  /** The event loop was blocked for `ms` milliseconds. */
   blocked(ms: number): void
-  /** Every call to the store, with an answer that is on its way. */
+  /** Called for every store call, with the promise of its reply. */
   asked<T extends MessageType>(type: T, request: Request<T>, answer: Promise<Reply<T>>): void
 }
 
@@ -21,7 +22,7 @@ export interface MeterSwitch {
   on: Meter | null
 }
 
-/** Both are told from now on. */
+/** Adds a meter. Meters that were added earlier keep receiving events. */
 export function addMeter(meters: MeterSwitch, meter: Meter): void {
   const { on: before } = meters
   meters.on = before === null ? meter : both(before, meter)

@@ -1,6 +1,7 @@
 /**
- * When a store was asked and said nothing, as this process saw it: from the first call that was not answered until the next answer to
- * any. Whoever judges others by their silence asks here whether they could have been heard at all. Times are monotonic.
+ * Records the periods in which the store did not respond to this process. A period lasts from the first unanswered call
+ * until the next reply to any call. The crash detector uses these periods, so that it does not blame a worker for
+ * heartbeats missed during an outage. All times are monotonic.
  */
 
 interface Span {
@@ -8,7 +9,7 @@ interface Span {
   readonly to: number
 }
 
-/** Shorter ones cost nobody a lease: the shortest is 100 ms. */
+/** Shorter outages are ignored. They cannot cost a worker its lease, because the shortest lease is 100 ms. */
 const SHORTEST_MS = 30
 const KEPT = 20
 
@@ -20,20 +21,20 @@ export class OutageTracker {
     this.since ??= now
   }
 
-  /** `isWaiting`: others have been asked and not been answered. */
+  /** `isWaiting` means that other calls are still unanswered, which starts a new period. */
   answered(now: number, isWaiting: boolean): void {
     if (this.since !== null) this.add(this.since, now)
     this.since = isWaiting ? now : null
   }
 
-  /** A time in which nobody was heard, such as one in which this process stood still. */
+  /** Records a period without contact to the store, for example while this process was paused. */
   add(from: number, to: number): void {
     if (to - from < SHORTEST_MS) return
     this.spans.push({ from, to })
     if (this.spans.length > KEPT) this.spans.shift()
   }
 
-  /** The longest of those that reached into this time, in milliseconds, with what they lasted before and after. */
+  /** Returns the full length in milliseconds of the longest outage that overlaps the given period. */
   longest(from: number, to: number): number {
     const lengths = this.spans.filter((span) => span.from < to && span.to > from).map((span) => span.to - span.from)
     return Math.max(0, ...lengths)

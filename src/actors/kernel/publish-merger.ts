@@ -1,6 +1,6 @@
 /**
- * How the events that one process publishes to a stream share calls: what comes while one is under way goes with the next. There is never a second one under way, so
- * that they are stored in the order in which they were published.
+ * Merges the events that one process publishes to a stream into batches. Only one call is in flight at a time, so
+ * events are stored in the order in which they were published.
  */
 import type { NewEvent, Reply, Request } from '../../backends/protocol/index.ts'
 import { Merger, type MergerOptions } from './merger.ts'

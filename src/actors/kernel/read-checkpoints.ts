@@ -1,9 +1,9 @@
-/** What jobs have done, as the store keeps it. */
+/** Reads a job's step checkpoints from the store, page by page. */
 import type { StoredCheckpoint } from '../../backends/protocol/index.ts'
 import type { JobId } from '../../core/job.ts'
 import type { BackendActor } from './backend-actor.ts'
 
-/** All records of a job, by number; none for one that is not there. */
+/** Returns all checkpoints of a job, ordered by number. The list is empty if the job does not exist. */
 export async function readSteps(id: JobId, backend: BackendActor): Promise<readonly StoredCheckpoint[]> {
   const steps: StoredCheckpoint[] = []
   for (let more = true; more; ) {

@@ -1,9 +1,9 @@
-/** The jobs that were noted under one as waiting for it, all of them, by page. */
+/** Reads the ids of the jobs that are registered as children of a parent job, page by page. */
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import type { JobId } from '../../core/job.ts'
 import type { BackendActor } from './backend-actor.ts'
 
-/** Of those behind `after`, as many as one reply names; empty: there are no more. */
+/** Returns the page of child ids that follows `after`. An empty page means that there are no more children. */
 export async function childrenAfter(parent: JobId, after: JobId, backend: BackendActor): Promise<readonly JobId[]> {
   const { jobs } = await backend.ask('job.get', { ids: [parent], childrenAfter: after })
   return jobs[0]?.children?.ids ?? []

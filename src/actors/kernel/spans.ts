@@ -1,10 +1,11 @@
 /**
- * What joins jobs to the traces of an application. Where it has none `on` is null, and jobs carry nothing of it.
+ * The hooks that connect jobs to the application's traces. Without tracing, `on` is null and jobs carry no trace
+ * context.
  */
 import type { ClaimedJob, StoredEvent } from '../../backends/protocol/index.ts'
 import type { JobDefinition } from '../../core/job.ts'
 
-/** One call of the function of a step; `attempt` counts from 1 in each run. */
+/** One call of a step function. `attempt` counts from 1 in each run of the job. */
 export interface StepTry {
   readonly name: string
   readonly attempt: number
@@ -19,13 +20,13 @@ export interface ConsumeAttempt {
 }
 
 export interface Spans {
-  /** Runs `store` under a span, with jobs that know it; gives what `store` does, at once or later. */
+  /** Runs `store` in a span, and adds the span's context to the jobs. Returns the result of `store`, sync or async. */
   enqueue<T>(jobs: readonly JobDefinition[], store: (jobs: readonly JobDefinition[]) => T): T
-  /** An attempt of the job begins: its span ends when the attempt is settled or lost. */
+  /** Starts the span of an attempt. The span ends when the attempt is acknowledged or its lease is lost. */
   begin(job: ClaimedJob): void
-  /** What `call` does belongs to the span of the attempt. */
+  /** Runs `call` in the context of the attempt's span. */
   within<T>(job: ClaimedJob, call: () => T): T
-  /** Runs `call` under a span of its own, below that of the attempt. */
+  /** Runs `call` in a child span of the attempt's span. */
   step<T>(job: ClaimedJob, step: StepTry, call: () => T): T
   /** Runs `store` in a producer span. `trace` is the context to store with each event. */
   publish<T>(stream: string, count: number, store: (trace: string) => T): T

@@ -1,6 +1,6 @@
 /**
- * One call to a store as the engine makes it: with its own deadline, repeated with full jitter while the store is away, and
- * only in ways that are safe. A call whose outcome is not known is sent again with the same ids and tokens, never as a new one.
+ * Makes calls to a store with a deadline, and retries them with full-jitter backoff while the store is unavailable. A
+ * call with an unknown outcome is resent with the same ids and tokens, so a retry cannot apply it twice.
  */
 import type { Backend, FailedCallOutcome } from '../../backends/backend.ts'
 import type { EndedParent, MessageType, Reply, Request, WithEndedParents } from '../../backends/protocol/index.ts'
@@ -13,7 +13,7 @@ import { OutageTracker } from './outage-tracker.ts'
 
 const BACKOFF_BASE_MS = 20
 const BACKOFF_CAP_MS = 1_000
-/** What a store that waits for a lock may take longer than the time before. */
+/** The margin by which a lock wait may exceed the previous one. */
 const LOCK_SLACK_MS = 250
 
 export interface StoreCallOptions {
@@ -21,35 +21,38 @@ export interface StoreCallOptions {
   readonly clock: Clock
   readonly timers: Timers
   readonly random: Random
-  /** How long one try may take. */
+  /** The time limit for one try. */
   readonly callDeadlineMs: number
-  /** Told of ended parents that a reply names. */
+  /** Called with the finished parent jobs that a reply reports. */
   readonly onEndedParents?: (parents: readonly EndedParent[]) => void
 }
 
-/** A call, or the pause before its next try. */
+/** A call in flight, or the backoff before its next try. */
 interface UnderWay extends Member {
   readonly end: () => void
 }
 
-/** What is sent in place of a request whose outcome may be unknown, or that is not wanted any more as it was. */
+/** Returns the request to send for the next try. It can mark a resend, or withdraw a part that is no longer wanted. */
 export type Revise<Q> = (request: Q, mayBeDone: boolean) => Q
 
-/** What the caller's side knows of the store, for `health()`. */
+/** The recent results of calls to the store, for `health()`. */
 export interface StoreContact {
   readonly lastOkAt: number | null
   readonly failuresInARow: number
   readonly lastError: HoldfastError | null
 }
 
-/** A lock that somebody else held when the store last wanted it, and how long it waited before it said so. */
+/** The last STORE_BUSY failure, and how long the store waited for the lock before it failed. */
 interface Locked {
   readonly at: number
   readonly tookMs: number
   readonly error: HoldfastError
 }
 
-/** Whoever brings more to a store without room must hear of it, and can bring it again; what ends jobs makes room, so it waits for some. */
+/**
+ * Calls that add data fail at once on a full store, so that the application can react. Other calls are retried, because
+ * finishing jobs frees space.
+ */
 const isToldAtOnce = (type: MessageType, { code }: HoldfastError): boolean =>
   code === 'STORE_FULL' && (type === 'job.enqueue' || type === 'queue.policy')
 
@@ -71,12 +74,12 @@ export class StoreCaller {
     return this.contacts.get(type) ?? { lastOkAt: null, failuresInARow: 0, lastError: null }
   }
 
-  /** From now on every call, also one that waits to be repeated, fails with CLOSED. */
+  /** Makes every later call and retry fail with CLOSED. */
   close(): void {
     this.isClosed = true
   }
 
-  /** Ends what is still under way, outcome unknown: nobody is left who could answer. */
+  /** Rejects the calls in flight, whose outcome stays unknown. Used after the backend has closed and cannot reply. */
   abandon(): void {
     this.close()
     this.deadlines.clear()
@@ -84,8 +87,8 @@ export class StoreCaller {
   }
 
   /**
-   * Repeats until `budgetMs` is used up. `revise` is asked before each try what to send; `mayBeDone`: the outcome of one before is not
-   * known.
+   * Sends a request and retries it for up to `timeLimitMs`. Before each try, `revise` returns the request to send. Its
+   * `mayBeDone` argument is true if an earlier try has an unknown outcome.
    */
   async call<T extends MessageType>(
     type: T,
@@ -125,8 +128,11 @@ export class StoreCaller {
   }
 
   /**
-   * A try that is cut off while the store waits for a lock would leave open what became of it, so none is made for which too little time is left.
-   * But nobody would hear that the lock is free if all calls had so little: then the first try of one goes out now and then.
+   * Returns the last lock error if too little time is left to wait for that lock. A try that timed out during the lock
+   * wait would have an unknown outcome, so it is better not to send it.
+   *
+   * A first try is still sent from time to time. Otherwise, if all calls had short deadlines, none would discover that
+   * the lock is free again.
    */
   private lockInWayOf(
     type: MessageType,
@@ -140,7 +146,7 @@ export class StoreCaller {
     return isFirst && (isOld || neededMs > this.options.callDeadlineMs) ? null : locked.error
   }
 
-  /** A turn that only settles says nothing of whether jobs can be claimed. */
+  /** Ignores calls with only acks, because they do not show whether jobs can be claimed. */
   private note(type: MessageType, request: object, contact: StoreContact): void {
     if ('claims' in request && Array.isArray(request.claims) && request.claims.length === 0) return
     this.contacts.set(type, contact)
@@ -169,7 +175,7 @@ export class StoreCaller {
         },
         (error: unknown) => {
           over()
-          // A refusal for good is an answer too.
+          // A non-retryable error also shows that the store is responding.
           if (!toStoreError(error).retryable) this.silence.answered(clock.monotonic(), this.pending.size > 0)
           reject(error)
         },
@@ -200,7 +206,7 @@ export function unanswered(name: string, type: MessageType, deadlineMs: number):
   })
 }
 
-/** It waited behind calls that were not answered. */
+/** The error for a request that timed out while it was queued behind unanswered calls. */
 export function unsent(name: string, type: MessageType, deadlineMs: number): HoldfastError {
   const message = `${name}: ${type} was not sent within ${deadlineMs} ms, since calls before it were not answered`
   return new HoldfastError('STORE_TIMEOUT', message, {
@@ -210,13 +216,13 @@ export function unsent(name: string, type: MessageType, deadlineMs: number): Hol
 
 export const closed = (): HoldfastError => new HoldfastError('CLOSED', 'the client was closed')
 
-/** What an error of a call says about its effect; unknown unless the store said more. */
+/** Returns the outcome that an error reports. The outcome is unknown unless the backend says otherwise. */
 function callOutcome(error: HoldfastError): FailedCallOutcome {
   const { outcome } = error.details
   return outcome === 'notDone' || outcome === 'refused' ? outcome : 'unknown'
 }
 
-/** The last try was not done, but one before it may have been: the call as a whole is unknown. */
+/** Marks the outcome as unknown. The last try had no effect, but an earlier try may have been applied. */
 function asUnknown(error: HoldfastError): HoldfastError {
   if (callOutcome(error) === 'unknown') return error
   return new HoldfastError(error.code, `${error.message}; an earlier try may have been done`, {

@@ -1,6 +1,6 @@
 /**
- * Starts its children in order, stops them in reverse, and applies the restart policy: an actor that throws is restarted,
- * and when it throws too often within a window the failure is escalated and the whole tree stops.
+ * The supervisor starts its child actors in order and stops them in reverse order. It restarts an actor that throws. If
+ * an actor throws too often within the policy's window, the supervisor escalates and the whole tree stops.
  */
 import type { Clock } from '../../core/clock.ts'
 import type { Logger } from '../../core/telemetry.ts'
@@ -19,7 +19,7 @@ export interface SupervisorOptions {
   readonly clock: Clock
   readonly logger: Logger
   readonly policy?: RestartPolicy
-  /** Called once when a child failed too often. */
+  /** Called once, when a child exceeds the restart limit. */
   readonly onEscalate: (error: unknown) => void
 }
 
@@ -33,7 +33,7 @@ export class Supervisor {
     this.options = options
   }
 
-  /** Starts a child; when it fails to start, those started before are stopped and its error is thrown. */
+  /** Starts a child. If that fails, stops the children that were started earlier and rethrows the error. */
   async start(child: Child): Promise<void> {
     child.supervise((actor, error) => this.failed(child, actor.name, error))
     try {

@@ -1,16 +1,18 @@
 /**
- * Sees to it that a worker hears of cancellations sooner than with the next renewal of its leases: a renewal is what tells that a job
- * was asked to stop, or was taken by force, so one is sent early when a hint says that there may be such a job, and every second where
- * the store gives no such hints. Jobs that end within a moment cost nothing here.
+ * Lets a worker notice cancellations before its next regular lease renewal.
+ *
+ * The reply to a renewal reports that a job was cancelled or taken over. The watch therefore renews early when a hint
+ * suggests a cancellation, and once per second if the store sends no such hints. Very short jobs never trigger a
+ * renewal.
  */
 import type { TimerHandle, Timers } from '../../core/clock.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 import { Actor } from '../kernel/actor.ts'
 
-/** Hints that come together are one renewal. */
+/** Hints that arrive within this time share one renewal. */
 const HEARD_MS = 200
 const LOOK_MS = 1_000
-/** Attempts younger than this are probably over before an answer comes. */
+/** An attempt younger than this will probably finish before the reply arrives. */
 const YOUNG_MS = 150
 
 type CancelWatchMessage = { readonly type: 'heard' } | { readonly type: 'due' } | { readonly type: 'look' }
@@ -18,7 +20,7 @@ type CancelWatchMessage = { readonly type: 'heard' } | { readonly type: 'due' } 
 export interface CancelWatchOptions {
   readonly timers: Timers
   readonly keeper: { readonly actors: readonly JobActor[]; renewNow(): Promise<void> }
-  /** Whether hints about cancellations surely arrive now. */
+  /** Returns true while the store reliably delivers cancellation hints. */
   readonly isTold: () => boolean
 }
 
@@ -33,7 +35,7 @@ export class CancelWatch extends Actor<CancelWatchMessage> {
     this.options = options
   }
 
-  /** Some running job may have been cancelled. */
+  /** Reports that a running job may have been cancelled. */
   heard(): void {
     this.tell({ type: 'heard' })
   }
@@ -60,7 +62,7 @@ export class CancelWatch extends Actor<CancelWatchMessage> {
         return
       case 'due':
         this.isArmed = false
-        // What is too young now may have been meant all the same.
+        // The hint may be about an attempt that is still too young, so check again later.
         if (!this.renew() && this.running.length > 0) this.arm()
         return
       case 'look':

@@ -1,9 +1,15 @@
 /**
- * Renews every lease of one duration that this worker holds, all in one call at a third of their life, until the dispatcher drops them.
- * A refused renewal tells the attempt that its lease is lost; a renewal that fails is not a loss but an unknown, until 0.8 of
- * the lease has passed without one that worked. What is held is also noted on a board, from which a thread of the store renews
- * what this loop cannot while it is blocked (`lease-policy.ts` says who renews when). After a gap (a blocked loop, a suspended
- * machine) everything is renewed before anything else is done: `afterGap` is asked before starting, settling, claiming and reaping.
+ * The lease keeper renews all of a worker's leases that have the same duration. It renews them in one call after each
+ * third of the duration, until the dispatcher drops them.
+ *
+ * If the store rejects a renewal, the attempt is aborted with LEASE_LOST. If the call fails, the attempt continues
+ * until 80% of the lease has passed without a successful renewal. The keeper also writes its leases to a shared lease
+ * table, from which the lease thread renews them while the event loop is blocked (see `lease-policy.ts`).
+ *
+ * States:
+ * - normal: renews on a timer.
+ * - catching up: there was a gap, such as a blocked event loop or a suspended machine. All leases are renewed first.
+ * The worker waits for `afterGap` before it starts, acknowledges, claims or reaps jobs.
  */
 import type { LeaseKeeping } from '../../backends/backend.ts'
 import {
@@ -25,7 +31,7 @@ import type { JobActor } from '../attempt/job-actor.ts'
 import { Actor } from '../kernel/actor.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 
-/** How late a beat must be before it is worth a word. */
+/** A heartbeat timer that is later than this is reported as a blocked event loop. */
 const BLOCKED_MS = 1_000
 
 type KeeperMessage =
@@ -44,27 +50,27 @@ export interface LeaseKeeperOptions {
   readonly timers: Timers
   readonly warn: Warn
   readonly terms: LeaseTerms
-  /** Told once of each block longer than `BLOCKED_MS`: the main loop stood still, or the machine slept. */
+  /** Called once for each event loop block or machine suspension that is longer than `BLOCKED_MS`. */
   readonly onBlocked: (blockedMs: number) => void
 }
 
 export class LeaseKeeper extends Actor<KeeperMessage> {
-  /** How often this loop has stood still for more than `BLOCKED_MS`. */
+  /** The number of times that the event loop was blocked for more than `BLOCKED_MS`. */
   blocks = 0
   longestBlockMs = 0
   private readonly options: LeaseKeeperOptions
   private readonly held = new InFlightSet<JobActor>()
-  /** Those of `adopt` that no renewal has reached yet: they have what their claim asked for. */
+  /** Adopted leases that have not been renewed yet, and so still have the duration that the claim asked for. */
   private readonly granted = new Set<JobActor>()
   private keeping: LeaseKeeping | null = null
   private board: LeaseTable | null = null
   private timer: TimerHandle = null
   private underWay: Promise<void> | null = null
-  /** The renewal that `renewNow` has promised to send after the one under way. */
+  /** The renewal that `renewNow` has queued behind the one in flight. */
   private following: Promise<void> | null = null
   private heartbeatDueAt = 0
   private renewDueAt = 0
-  /** The last time this loop was known to run, and to have its leases renewed if it had not. */
+  /** The last time at which the event loop was known to be running, or at which a catch-up began. */
   private soundAt = 0
   private gapEndedAt = Number.NEGATIVE_INFINITY
   private catchingUp: Promise<void> | null = null
@@ -74,13 +80,16 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
     this.options = options
   }
 
-  /** From here on the lease is renewed, whatever the main loop does. */
+  /** Starts renewing the job's lease, even while the event loop is blocked. */
   hold(actor: JobActor): void {
     this.held.add(actor)
     if (this.board !== null) actor.tableSlot = this.board.put(actor.job, actor.leaseConfirmedAt)
   }
 
-  /** Asks for the duration of this keeper for what a claim has just granted with another. What fails is left to the next renewal of all. */
+  /**
+   * Renews newly claimed leases at once, to change them to this keeper's duration. If the call fails, the next regular
+   * renewal makes the change.
+   */
   adopt(actors: readonly JobActor[]): void {
     if (actors.length === 0) return
     for (const actor of actors) this.granted.add(actor)
@@ -94,28 +103,31 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
     actor.tableSlot = -1
   }
 
-  /** Nobody renews the lease beyond `untilMs`, the end of the attempt's own time; while its settlement waits, it has none. */
+  /**
+   * Stops renewing the lease after `untilMs`, the attempt's time limit. Null removes the limit while an ack is pending.
+   */
   limit(actor: JobActor, untilMs: number | null): void {
     if (actor.renewUntil === untilMs) return
     actor.renewUntil = untilMs
     this.board?.limit(actor.tableSlot, untilMs ?? Number.POSITIVE_INFINITY)
   }
 
-  /** True while a thread renews what this loop cannot. */
+  /** True while the lease thread is ready to renew leases for a blocked event loop. */
   get hasStandIn(): boolean {
     return this.keeping?.isReady === true
   }
 
   /**
-   * null while this loop runs as it should; else everything held is renewed first, and it resolves when that was answered and whoever
-   * else in this process holds leases has had a turn. `now` is monotonic. Never rejects.
+   * Returns null if there was no gap. After a gap, renews all leases and returns a promise that never rejects. The
+   * promise resolves after the reply, and after the other keepers in this process have had a tick to start their own
+   * renewals. `now` is monotonic.
    */
   afterGap(now = this.options.clock.monotonic()): Promise<void> | null {
     const isSound = this.state !== 'active' || !isAfterGap(now - this.soundAt, this.options.terms)
     return isSound ? this.catchingUp : this.catchUp()
   }
 
-  /** A lease that was asked for so long ago may have run out unseen: it is renewed before it is used. */
+  /** Renews all leases before use if a claim took so long that its leases may already have expired. */
   doubt(claimedAt: number): void {
     const { clock, terms } = this.options
     if (isAfterGap(clock.monotonic() - claimedAt, terms)) void this.catchUp()
@@ -132,20 +144,20 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
     return work
   }
 
-  /** The attempts whose leases are held: those that run, and those that are over but not yet settled. */
+  /** The attempts whose leases are renewed, including finished attempts whose ack is pending. */
   get actors(): readonly JobActor[] {
     return this.held.list()
   }
 
   /**
-   * Renews all that is held with a call that has not been sent yet. Resolves when it was answered and the answer was dealt with, or
-   * it failed; never rejects.
+   * Renews all leases with a new call, not with one that is already in flight. Resolves after the reply was processed
+   * or the call failed. Never rejects.
    */
   renewNow(): Promise<void> {
     if (this.underWay === null) return this.renew()
     this.following ??= this.underWay.then(() => {
       this.following = null
-      // Whatever is under way by now was sent after this was asked for.
+      // Any renewal in flight at this point was sent after `renewNow` was called.
       return this.underWay ?? this.renew()
     })
     return this.following
@@ -206,7 +218,7 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
     const isGap = isAfterGap(now - this.soundAt, terms)
     void this.afterGap()
     this.arm()
-    // Timers may fire a moment early.
+    // Timers can fire slightly early.
     const isDue = now >= this.renewDueAt - heartbeatEveryMs(terms) / 2
     if (isDue) this.renewDueAt = now + renewEveryMs(terms)
     if (isDue && !isGap) {
@@ -226,7 +238,7 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
     if (asked.length === 0) return Promise.resolve()
     this.underWay = this.request(asked, (message) => {
       this.underWay = null
-      // It is dealt with in a microtask of its own, ahead of those who wait for the promise below.
+      // The message is handled in a microtask that runs before the callers waiting for this renewal.
       this.tell(message)
     })
     return this.underWay
@@ -269,8 +281,8 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
   }
 
   /**
-   * After a gap a renewal that is under way is waited for from its end on. Of what has ended only the settlement waits, and the
-   * store decides about that.
+   * Aborts the attempts whose leases have gone unconfirmed for too long. After a gap, the time counts from `askedAt`,
+   * the end of the gap. Finished attempts are skipped, because the store decides whether their ack is still valid.
    */
   private giveUpOverdue(askedAt = Number.NEGATIVE_INFINITY): void {
     const { clock, terms } = this.options

@@ -1,13 +1,15 @@
 /**
- * The leases of one worker, by their duration: a LeaseKeeper for what has the worker's own, and one more for each other that the types of its
- * handlers say. A claim grants all with the worker's; as soon as all of a grant are held, each type's own is asked for, one call a duration.
- * Until that has worked a lease has what the claim said, so nothing is kept at a slower pace than the worker's own.
- * Where no type says anything the worker has the one keeper and nothing in between.
+ * Creates one LeaseKeeper for the worker's lease duration, and one for each other duration that its job types set. If
+ * no job type sets a duration, the worker uses its single keeper directly.
+ *
+ * A claim leases all jobs for the worker's duration. Right after the claim, one renewal per duration changes the leases
+ * to the duration of their type. Until that succeeds, a lease has the worker's duration, so no keeper renews less often
+ * than the worker's own keeper.
  */
 import type { JobActor } from '../attempt/job-actor.ts'
 import { LeaseKeeper, type LeaseKeeperOptions } from './lease-keeper.ts'
 
-/** What the parts of a worker ask of whoever keeps its leases. */
+/** The lease keeper interface that the rest of the worker uses. */
 export type Keeper = Pick<
   LeaseKeeper,
   'hold' | 'drop' | 'limit' | 'doubt' | 'afterGap' | 'renewNow' | 'actors' | 'hasStandIn' | 'blocks' | 'longestBlockMs'
@@ -16,11 +18,11 @@ export type Keeper = Pick<
 export interface KeepersOptions extends Omit<LeaseKeeperOptions, 'terms'> {
   readonly leaseMs: number
   readonly maxBlockedMs: number
-  /** By type, where it is not `leaseMs`. */
+  /** Lease durations by job type, for the types whose duration differs from `leaseMs`. */
   readonly typeLeases: ReadonlyMap<string, number>
 }
 
-/** `keeper` is whom to ask; `keepers` are to be started, and stopped, beside it. */
+/** Returns the combined `keeper` for the worker to use, and the individual `keepers` to start and stop. */
 export function makeKeepers({ leaseMs, maxBlockedMs, typeLeases, ...shared }: KeepersOptions): {
   readonly keeper: Keeper
   readonly keepers: readonly LeaseKeeper[]
@@ -31,7 +33,7 @@ export function makeKeepers({ leaseMs, maxBlockedMs, typeLeases, ...shared }: Ke
   const byType = new Map<string, LeaseKeeper>()
   for (const [type, ownMs] of typeLeases) {
     const terms = { leaseMs: ownMs, paceMs: Math.min(ownMs, leaseMs), maxBlockedMs }
-    // They all stand on one main loop: its keeper tells of it once.
+    // All keepers share one event loop, so only the worker's own keeper reports blocks.
     const keeper = byDuration.get(ownMs) ?? new LeaseKeeper({ ...shared, terms, onBlocked: () => undefined })
     byDuration.set(ownMs, keeper)
     byType.set(type, keeper)
@@ -43,7 +45,7 @@ class TypeKeepers implements Keeper {
   private readonly ofWorker: LeaseKeeper
   private readonly byType: ReadonlyMap<string, LeaseKeeper>
   private readonly all: readonly LeaseKeeper[]
-  /** What was granted since the last `doubt`, by the keeper that has to ask for its duration. */
+  /** The jobs claimed since the last `verifyClaim`, grouped by the keeper that must change their lease duration. */
   private readonly granted: ReadonlyMap<LeaseKeeper, JobActor[]>
 
   constructor(ofWorker: LeaseKeeper, byType: ReadonlyMap<string, LeaseKeeper>) {
@@ -68,7 +70,7 @@ class TypeKeepers implements Keeper {
     this.of(actor).limit(actor, untilMs)
   }
 
-  /** All of a grant are held, and none has been started. */
+  /** Called after all jobs of a claim were passed to `hold`, and before any of them starts. */
   doubt(claimedAt: number): void {
     for (const [keeper, actors] of this.granted) keeper.adopt(actors.splice(0))
     for (const keeper of this.all) keeper.doubt(claimedAt)

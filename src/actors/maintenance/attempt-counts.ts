@@ -1,6 +1,6 @@
 /**
- * What the workers of a client count of attempts and jobs that end, until the next beat of one takes it to the store. One number for each fact, made when its
- * type ends in its queue for the first time; from then on an end only adds to it.
+ * Counts the attempts and jobs that a client's workers finish, until a heartbeat sends the counts to the store. The
+ * counters for a queue and job type are allocated on first use. After that, counting allocates nothing.
  */
 import { SERIES_POINTS_MAX, type SeriesPoint } from '../../backends/protocol/index.ts'
 import type { JobState } from '../../core/job.ts'
@@ -14,7 +14,7 @@ interface Ended {
 
 const NAMELESS: Ended = { queue: '', type: '' }
 
-/** Of an attempt, by where it leaves its job; null: it was given back, and is none. */
+/** Maps the job's new state to the attempt's outcome. Returns null for a released job, which is not counted. */
 function outcomeOf(state: JobState): SeriesOutcome | null {
   if (state === 'completed' || state === 'dlq' || state === 'cancelled') return state
   return state === 'retry_wait' ? 'failed' : null
@@ -24,11 +24,11 @@ type Queues = Map<string, Map<string, number[]>>
 
 export class EndCount {
   private readonly queues: Queues = new Map()
-  /** What went to the store. Metrics begin with it. */
+  /** The counts already sent to the store. They are retained so that metrics can report totals since startup. */
   private readonly taken: Queues = new Map()
   private isEmpty = true
 
-  /** An attempt of this worker has ended, and its job is in `state` now. */
+  /** Counts a finished attempt. `state` is the job's new state. */
   ended(job: Ended, runMs: number, state: JobState): void {
     const outcome = outcomeOf(state)
     if (outcome === null) return
@@ -36,7 +36,7 @@ export class EndCount {
     countAttempt(this.numbersOf(job), { outcome, runMs, waitMs: job.waitedMs ?? null })
   }
 
-  /** The same of others, of which only that is known. */
+  /** Counts outcomes for which the queue and job type are not known. */
   others(outcome: SeriesOutcome, count = 1): void {
     if (count === 0) return
     this.isEmpty = false
@@ -60,7 +60,10 @@ export class EndCount {
     return numbers
   }
 
-  /** All since the last time, those with most in front; what is beyond the points of a beat goes into one without names. */
+  /**
+   * Returns and resets the counts since the last call. If there are more points than a heartbeat can carry, the least
+   * active ones are merged into one point without a queue or type.
+   */
   take(): readonly SeriesPoint[] {
     if (this.isEmpty) return []
     this.isEmpty = true
@@ -83,7 +86,7 @@ export class EndCount {
     return [...points.map(({ point }) => point), { ...NAMELESS, numbers: rest }]
   }
 
-  /** The store did not take them: they go with the next beat. */
+  /** Restores counts that could not be sent, so that the next heartbeat includes them. */
   putBack(points: readonly SeriesPoint[]): void {
     for (const point of points) {
       this.isEmpty = false
@@ -93,7 +96,7 @@ export class EndCount {
     }
   }
 
-  /** All since the beginning, whether the store has it or not. */
+  /** Returns the totals since startup, including counts that were not sent yet. */
   all(): readonly SeriesPoint[] {
     const sums: Queues = new Map()
     for (const queues of [this.queues, this.taken])

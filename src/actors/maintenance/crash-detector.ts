@@ -1,6 +1,7 @@
 /**
- * Whether the worker of an expired lease has died, judged by what the store has heard of it and by whether this process could hear
- * anything itself. A worker that is alive, or that nobody could have heard, is not to blame, nor is its job.
+ * Decides whether a lease expired because its worker crashed. The decision uses the worker's heartbeats and the store
+ * outages that this process saw. The job is not charged with a crash if its worker is alive, or if an outage may have
+ * prevented the renewal.
  */
 import type { ExpiredLease, Reply, SeenWorker } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
@@ -8,18 +9,21 @@ import type { HoldfastError } from '../../core/errors.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 
-/** Renewed at a third of it, so a worker that is heard of at half of a lease's life and has not renewed it will not. */
+/**
+ * Leases are renewed after a third of their duration. A worker that sent a heartbeat after half of it was alive when
+ * the renewal was due, so it did not crash.
+ */
 const LATE = 1 / 2
-/** Who is not heard for less than this part of a lease renews it all the same. */
+/** An outage shorter than this fraction of the lease duration does not prevent a renewal. */
 const HARMLESS = 1 / 3
-/** A worker is older than it is taken for by the time that its beat was under way. */
+/** Allows for the time that a heartbeat spends in transit, which makes a worker look younger than it is. */
 const HEARTBEAT_LATENCY_MS = 250
 
 export interface CrashDetector {
   hasDied(lease: ExpiredLease): boolean
 }
 
-/** `leaseMs` is taken for that of workers that do not say theirs. */
+/** Reads the worker list. `leaseMs` is assumed for workers that do not report their lease duration. */
 export async function callWitness(backend: BackendActor, clock: Clock, leaseMs: number): Promise<CrashDetector> {
   const { workers, nowMs } = await heardOf(backend)
   const byId = new Map(workers.map((worker) => [worker.id, worker]))
@@ -36,12 +40,12 @@ export async function callWitness(backend: BackendActor, clock: Clock, leaseMs: 
   }
 }
 
-/** One with the same id has started since the lease was given. */
+/** Returns true if a new worker with the same id started after the lease was claimed. */
 function isReplaced({ heartbeatAgoMs, upMs }: SeenWorker, leasedAgoMs: number): boolean {
   return leasedAgoMs > heartbeatAgoMs + upMs + HEARTBEAT_LATENCY_MS
 }
 
-/** Without the right to read the list nobody is known to live. */
+/** Returns an empty list on a non-retryable error, such as a missing permission. No worker then counts as alive. */
 async function heardOf(backend: BackendActor): Promise<Reply<'worker.list'>> {
   const request = { forgetAfterMs: DEFAULTS.workerForgetMs, limit: DEFAULTS.workerListMax }
   try {

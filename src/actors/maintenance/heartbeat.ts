@@ -1,6 +1,8 @@
 /**
- * Says every few seconds that this worker is there and what it does, and that it has left when it stops. Whoever reads the list sees
- * who could run a job. Nothing depends on it but answers to people: a beat that is lost costs no lease and no claim.
+ * Sends a worker's heartbeat to the store every few seconds, and deregisters the worker when it stops. The worker list
+ * shows which workers could run a job. A lost heartbeat does not affect leases or claims.
+ *
+ * The sender alternates between waiting for its timer and having one heartbeat in flight.
  */
 import type { Heartbeat, Reply, SeriesPoint } from '../../backends/protocol/index.ts'
 import { type Clock, type TimerHandle, type Timers, withDeadline } from '../../core/clock.ts'
@@ -13,10 +15,10 @@ import type { BackendActor } from '../kernel/backend-actor.ts'
 import type { EndCount } from './attempt-counts.ts'
 
 const JITTER = 0.1
-/** Names of queues and types that a worker tells of, each. */
+/** The maximum number of queue names, and of type names, in a heartbeat. */
 const NAMES_MAX = 200
 
-/** What stays the same as long as the worker lives. */
+/** The heartbeat fields that never change during a worker's life. */
 export interface WorkerIdentity {
   readonly id: string
   readonly queues: readonly string[]
@@ -26,7 +28,7 @@ export interface WorkerIdentity {
   readonly nodeVersion: string
   readonly version: string
   readonly leaseMs: number
-  /** Of the application. */
+  /** The application's release name. */
   readonly release?: string
 }
 
@@ -37,11 +39,11 @@ export interface MembershipOptions {
   readonly random: Random
   readonly warn: Warn
   readonly identity: WorkerIdentity
-  /** What has ended goes with each beat. */
+  /** The attempt counts that are sent with each heartbeat. */
   readonly ends: Pick<EndCount, 'take' | 'putBack'>
-  /** What the worker does now. */
+  /** Returns the worker's current status. */
   readonly look: () => Pick<Heartbeat, 'concurrency' | 'running' | 'isStopping' | 'topics' | 'groups' | 'steps'>
-  /** Told after each beat, also one that the store did not take: then there is no answer. */
+  /** Called after each heartbeat with the reply, or with null if the heartbeat failed. */
   readonly onHeartbeat?: (answer: Reply<'worker.heartbeat'> | null) => void
 }
 
@@ -62,22 +64,22 @@ export class HeartbeatSender extends Actor<MembershipMessage> {
     this.startedAt = options.clock.monotonic()
   }
 
-  /** Nobody waits for the first beat: a worker works also where it cannot be announced. */
+  /** Startup does not wait for the first heartbeat, because a worker can run jobs without being registered. */
   protected override onStart(): void {
     this.tell({ type: 'beat' })
   }
 
-  /** What it says has changed so much that others should not wait for the next beat. */
+  /** Sends a heartbeat now, for a status change that other workers should see at once. */
   heartbeatNow(): void {
     this.tell({ type: 'beat' })
   }
 
-  /** From now on a goodbye is sent, and nobody waits for its answer: the store is known to be silent. */
+  /** Marks the store as unresponsive. Stopping then sends the deregistration without waiting for the reply. */
   giveUpOnStore(): void {
     this.isStoreSilent = true
   }
 
-  /** A beat that is under way must be over first, or it would announce the worker again. */
+  /** Waits for a heartbeat in flight before deregistering, because it would register the worker again. */
   protected override async onStop(): Promise<void> {
     const { timers } = this.options
     timers.clear(this.timer)
@@ -124,7 +126,7 @@ export class HeartbeatSender extends Actor<MembershipMessage> {
 
   private over(answer: Reply<'worker.heartbeat'> | HoldfastError): void {
     const error = answer instanceof HoldfastError ? answer : null
-    // Once for each outage: a role that may not do it would say so for ever.
+    // Warn once per outage. A database role without the permission would otherwise cause endless warnings.
     if (error !== null && !this.hasFailed && this.state === 'active')
       this.options.warn({ code: error.code, err: error.message }, 'this worker could not be announced to the store')
     this.hasFailed = error !== null
@@ -137,7 +139,7 @@ export class HeartbeatSender extends Actor<MembershipMessage> {
     timers.clear(this.timer)
     if (this.state !== 'active') return
     const waitMs = DEFAULTS.heartbeatMs * (1 + JITTER * (2 * random.next() - 1))
-    // Keeps the process: a worker with all slots taken, or a consumer without a partition, may wait for nothing else.
+    // This timer keeps the process alive. A full worker or a consumer without partitions may have no other timer.
     this.timer = timers.set(() => this.tell({ type: 'beat' }), waitMs)
   }
 

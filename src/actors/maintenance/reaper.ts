@@ -1,6 +1,9 @@
 /**
- * Takes back jobs whose lease ran out, moves what is due or past its deadline, and removes what retention has given up.
- * Any number may run at once: every write is guarded by the lease token it read, so of two reapers one changes nothing.
+ * The reaper runs two periodic tasks. `reap` recovers jobs whose lease has expired. `maintain` promotes due jobs,
+ * dead-letters jobs that are past their deadline, and applies retention.
+ *
+ * Any number of reapers can run at once. Each recovery is guarded by the lease token that the reaper read, so only one
+ * of them takes effect.
  */
 
 import type { AckResult, ExpiredLease, ReapDecision, TypeRoll } from '../../backends/protocol/index.ts'
@@ -31,21 +34,21 @@ export interface ReaperOptions {
   readonly random: Random
   readonly warn: Warn
   readonly retention: Retention
-  /** How long jobs wait for a worker that knows their type; null: for ever. */
+  /** How long jobs wait for a worker with a handler for their type. Null means no limit. */
   readonly unknownTypeMs: number | null
-  /** Of this worker; taken for that of others which do not say theirs. */
+  /** This worker's lease duration. It is also assumed for workers that do not report theirs. */
   readonly leaseMs: number
   readonly reapMs?: number
   readonly maintainMs?: number
-  /** After a gap: what this process holds is renewed before anything is taken back. null: there was none. */
+  /** Renews this process's leases after a gap, so that the reaper does not recover them. Returns null without a gap. */
   readonly afterGap: () => Promise<void> | null
-  /** Told of every expired lease that this reaper, and no other, has taken back. */
+  /** Called for each expired lease that this reaper recovered. */
   readonly onReaped: (reaped: Reaped) => void
-  /** Tells what is left over of jobs that wait for others. */
+  /** Delivers pending dependency notifications. */
   readonly onDependenciesDue: () => Promise<void>
-  /** Told of the jobs that are dead letters now since no live worker knows their type. */
+  /** Called with the jobs that were dead-lettered because no live worker handles their type. */
   readonly onUnknown: (ids: readonly JobId[]) => void
-  /** Told of those that are since their deadline passed while they waited. */
+  /** Called with the jobs that were dead-lettered because their deadline passed while they waited. */
   readonly onOverdue: (ids: readonly JobId[]) => void
 }
 
@@ -84,7 +87,7 @@ export class Reaper extends Actor<ReaperMessage> {
     const waitMs = base * (1 + JITTER * (2 * random.next() - 1))
     const dueAt = clock.monotonic() + waitMs
     const due = (): void => {
-      // While this process stood still it heard of nobody; where the machine slept, nobody else on it could say anything.
+      // A late timer counts as an outage: if the machine was suspended, its other workers could not renew either.
       backend.silence.add(dueAt, clock.monotonic())
       this.tell({ type })
     }
@@ -115,7 +118,7 @@ export class Reaper extends Actor<ReaperMessage> {
   }
 }
 
-/** Takes back all leases that have run out, batch by batch; returns how many this call took back. */
+/** Recovers all expired leases in batches. Returns the number of leases that this call recovered. */
 export async function reapExpired(
   options: Pick<ReaperOptions, 'backend' | 'clock' | 'leaseMs' | 'retention' | 'onReaped' | 'onDependenciesDue'>,
 ): Promise<number> {
@@ -130,7 +133,8 @@ export async function reapExpired(
     const applied = decided.flatMap((reaped, index) => asApplied(reaped, ackResults[index]))
     for (const reaped of applied) onReaped(reaped)
     count += applied.length
-    // What is named again though nothing came of it would be named for ever; others may have been quicker, too. The next round looks again.
+    // Stop if a batch made no progress, or the same leases could come back forever. Another reaper may also have been
+    // faster. The next run checks again.
     if (expired.length === 0 || (decided.length > 0 && applied.length === 0)) {
       if (dependenciesDue === true) await onDependenciesDue()
       return count
@@ -140,7 +144,10 @@ export async function reapExpired(
   }
 }
 
-/** What the store made of a decision: what was to go back is cancelled where that was asked for meanwhile. */
+/**
+ * Returns the decision as the store applied it. A job is cancelled instead of requeued if a cancel request arrived
+ * meanwhile.
+ */
 function asApplied(reaped: Reaped, ackResult: AckResult | undefined): readonly Reaped[] {
   if (ackResult === 'applied') return [reaped]
   const { lease, ack } = reaped
@@ -170,20 +177,20 @@ function decideLease(lease: ExpiredLease, hasDied: boolean, retention: Retention
 }
 
 export interface MaintainResult {
-  /** Ended jobs that were removed. */
+  /** Finished jobs that were deleted. */
   readonly pruned: number
   readonly outputsDropped: number
   /** Delayed and retrying jobs that became ready. */
   readonly promoted: number
   /** Jobs dead-lettered because their deadline passed. */
   readonly deadlined: number
-  /** Jobs dead-lettered because no live worker has known their type for `unknownTypeAfter`. */
+  /** Jobs dead-lettered because no live worker has handled their type for `unknownTypeAfter`. */
   readonly unknown: number
 }
 
 type Maintaining = Pick<ReaperOptions, 'backend' | 'retention' | 'unknownTypeMs' | 'onUnknown' | 'onOverdue'>
 
-/** Applies retention in bounded batches until nothing is due, and looks whether jobs wait for workers that are not there. */
+/** Runs maintenance in bounded batches until nothing is due. Also checks for job types that no live worker handles. */
 export async function maintainStore(options: Maintaining): Promise<MaintainResult> {
   const { backend, retention, unknownTypeMs, onUnknown, onOverdue } = options
   let total: MaintainResult = { pruned: 0, outputsDropped: 0, promoted: 0, deadlined: 0, unknown: 0 }

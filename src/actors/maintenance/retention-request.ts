@@ -1,4 +1,4 @@
-/** Retention as a store is told of it. Pure; nothing is said of queues where none has its own. */
+/** Converts retention settings into the fields of store requests. This module is pure. */
 import type { KeepCounts, KeepDead, StateCounts } from '../../backends/protocol/index.ts'
 import type { QueueRetention, Retention } from '../../definitions/retention.ts'
 
@@ -7,7 +7,7 @@ export function keepDeadOf({ deadMs, queues }: Retention): KeepDead {
   return own.length === 0 ? { keepDeadMs: deadMs } : { keepDeadMs: deadMs, keepDeadMsOf: Object.fromEntries(own) }
 }
 
-/** undefined: nothing is limited anywhere, so that a store need not look. */
+/** Returns undefined if no count limit is set, so that the store can skip the check. */
 export function keepCountsOf(retention: Retention): KeepCounts | undefined {
   const all = countsOf(retention)
   const queues = [...retention.queues].map(([name, queue]): [string, StateCounts] => [name, countsOf(queue)])

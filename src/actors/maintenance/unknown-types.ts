@@ -1,6 +1,6 @@
 /**
- * What becomes of jobs that wait for a worker with a handler for their type: dead letters once no live worker has known the type for long
- * enough. Who is alive, and what each knows, is what workers say of themselves every few seconds.
+ * Finds the waiting job types that no live worker handles, from the queues and types in the workers' heartbeats. The
+ * store dead-letters such jobs once their type has had no handler for long enough.
  */
 import type { QueueType, SeenWorker, TypeRoll } from '../../backends/protocol/index.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
@@ -10,7 +10,10 @@ const knows =
   (worker: SeenWorker): boolean =>
     (worker.queues.includes(queue) || worker.moreQueues > 0) && (worker.types.includes(type) || worker.moreTypes > 0)
 
-/** `workers`: those heard of lately, at most `DEFAULTS.workerListMax`; when that many are listed there may be one more that knows a type. */
+/**
+ * Splits job types into known and unknown. `workers` holds at most `DEFAULTS.workerListMax` live workers. A full list
+ * may be incomplete, so every type then counts as known.
+ */
 export function rollOf(aside: readonly QueueType[], workers: readonly SeenWorker[], deadAfterMs: number): TypeRoll {
   const isWhole = workers.length < DEFAULTS.workerListMax
   const isKnown = (one: QueueType): boolean => !isWhole || workers.some(knows(one))

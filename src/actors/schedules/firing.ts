@@ -1,6 +1,6 @@
 /**
- * Fires schedules whose tick has come: reads them, decides what follows (`src/schedules/`), and stores job and next tick in one step. Any number of
- * processes may do so at once: the store takes it from one of them.
+ * Fires due schedules. It reads them, evaluates them with `src/schedules/`, and stores the new jobs and the next tick
+ * atomically. Any number of processes can do this at once, because the store accepts only one change per revision.
  */
 import type { ScheduleChange, StoredSchedule } from '../../backends/protocol/index.ts'
 import { toFailure } from '../../core/failure.ts'
@@ -21,36 +21,36 @@ export interface FiringContext {
 }
 
 export interface FiringQuery {
-  /** These whenever they are to be looked at; absent: all whose time has come. */
+  /** The schedules to evaluate, whatever their next check time is. By default, all due schedules are evaluated. */
   readonly ids?: readonly string[]
-  /** Ticks after it stay; absent: the store's clock says which have come. */
+  /** Ticks after this time are not fired. Defaults to the store's current time. */
   readonly until?: number
 }
 
 export interface Fired {
-  /** Jobs that were made. */
+  /** The number of jobs created. */
   readonly jobs: number
-  /** Schedules that were found due, whoever fired them. */
+  /** The number of due schedules found, including any that another process fired first. */
   readonly due: number
-  /** Those of them that wait for a job to end. */
+  /** The ids of the due schedules that wait for a job to finish. */
   readonly held: readonly string[]
   readonly nowMs: number
-  /** Until somebody has to look again; null: nobody has to. */
+  /** The time until the next check, or null if no check is needed. */
   readonly nextInMs: number | null
 }
 
 const SCHEDULES_AT_ONCE = 100
-/** Of one schedule. */
+/** The maximum number of ticks that one schedule fires in one call. */
 const TICKS_AT_ONCE = 100
 
-/** A schedule that is due, and what has to end first. */
+/** A due schedule. `isBusy` is true if it still has unfinished jobs. */
 interface Due extends Schedule {
   readonly id: string
   readonly revision: string
   readonly isBusy: boolean
 }
 
-/** One page of them. */
+/** Fires one page of due schedules. */
 export async function fireDue(context: FiringContext, { ids, until }: FiringQuery = {}): Promise<Fired> {
   const { backend } = context
   const query = { ...(ids !== undefined && { ids }), due: ids === undefined, after: null, limit: SCHEDULES_AT_ONCE }
@@ -60,7 +60,7 @@ export async function fireDue(context: FiringContext, { ids, until }: FiringQuer
   const busy = await withLiving(backend, due)
   let left = busy
   let jobs = 0
-  // A queue may take fewer jobs than there are, or none for now: then the tick waits.
+  // A rate-limited queue may reject the batch. Retry with one tick, then with none, which postpones the tick.
   for (const ticksMax of [Math.min(TICKS_AT_ONCE, backend.backend.limits.enqueueJobs), 1, 0]) {
     const { made, refused } = await fire(context, left, { now, nowMs, ticksMax })
     jobs += made
@@ -70,7 +70,7 @@ export async function fireDue(context: FiringContext, { ids, until }: FiringQuer
   return { jobs, due: due.length, held, nowMs, nextInMs }
 }
 
-/** Nothing for one that cannot be read here: others may. */
+/** Skips a schedule that this process cannot read. Another process may be able to fire it. */
 function dueOf({ warn }: FiringContext, stored: StoredSchedule, now: number): readonly Omit<Due, 'isBusy'>[] {
   try {
     const schedule = readRecord(stored)
@@ -96,7 +96,7 @@ async function withLiving(backend: BackendActor, schedules: readonly Omit<Due, '
 }
 
 interface Moment {
-  /** Up to which ticks have come. */
+  /** Ticks up to this time are due. */
   readonly now: number
   readonly nowMs: number
   readonly ticksMax: number

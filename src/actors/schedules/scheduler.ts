@@ -1,25 +1,30 @@
 /**
- * Fires schedules in a worker, whatever handlers that has. It asks for nothing by itself: each beat brings the time of the next tick, and until
- * somebody makes a schedule there is none. States: at rest; `timer` set for the next tick; `underWay` while it fires, when all that comes waits.
+ * The scheduler fires schedules in every worker, whatever handlers the worker has. It does not poll: each heartbeat
+ * reply carries the time of the next tick, so it makes no calls while there are no schedules.
+ *
+ * States:
+ * - idle: no tick is known.
+ * - armed: `timer` is set for the next tick.
+ * - firing: `inFlight` is set, and new work waits until it finishes.
  */
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { Actor } from '../kernel/actor.ts'
 import { type Fired, type FiringContext, type FiringQuery, fireDue } from './firing.ts'
 
-/** All processes know the same tick: whoever is a little late finds it fired, and need not try. */
+/** Jitter for the timer. All processes know the same tick, and the later ones find it already fired. */
 const SPREAD_MS = 25
-/** After a call that failed, or where there is a schedule that this process cannot read. */
+/** The retry delay after a failed call, or while a due schedule cannot be read by this process. */
 const AGAIN_MS = 1_000
 
 export interface SchedulerOptions extends FiringContext {
   readonly clock: Clock
   readonly timers: Timers
-  /** Fires only when it is told to, and nothing that comes due later. */
+  /** One-shot mode. The scheduler fires only in `fireAll`, and ignores ticks that become due after the first call. */
   readonly isPassing: boolean
-  /** Those that hear of schedules which this client makes: it is one of them while it is active. */
+  /** The listeners for schedules that this client creates. The scheduler is in this set while it is active. */
   readonly listeners: Set<Pick<Scheduler, 'next'>>
-  /** Told when there are new jobs. */
+  /** Called after jobs were created. */
   readonly onFired: () => void
 }
 
@@ -32,14 +37,14 @@ type SchedulerMessage =
 export class Scheduler extends Actor<SchedulerMessage> {
   private readonly options: SchedulerOptions
   private timer: TimerHandle = null
-  /** By the monotonic clock. */
+  /** The monotonic time at which `timer` fires. */
   private firesAt = 0
   private underWay: Promise<void> | null = null
   private isDue = false
-  /** Schedules whose tick may have waited for a run that has ended. */
+  /** Schedules with a run that just finished, which may unblock their next tick. */
   private readonly awaited = new Set<string>()
   private until: number | null = null
-  /** Of one that is passing: it does not wait for the poll. */
+  /** In one-shot mode, the schedules blocked by an unfinished run. The next `fireAll` checks them again. */
   private readonly held: string[] = []
   private jobs = 0
 
@@ -48,20 +53,20 @@ export class Scheduler extends Actor<SchedulerMessage> {
     this.options = options
   }
 
-  /** There is a tick in so many milliseconds. */
+  /** Reports that a tick is due in `inMs` milliseconds. */
   next(inMs: number): void {
     this.tell({ type: 'next', inMs })
   }
 
-  /** A run has ended that the next tick may wait for. */
+  /** Reports that a run has finished, which may unblock the schedule's next tick. */
   ended(scheduleId: string): void {
     this.tell({ type: 'ended', scheduleId })
   }
 
-  /** Resolves when all that was due has been fired; true: there are new jobs since this was asked before. */
+  /** Fires all due schedules. Returns true if jobs were created since the previous call. */
   async fireAll(): Promise<boolean> {
     this.isDue ||= this.until === null
-    // What held them up may have ended: nothing runs here.
+    // The worker is idle now, so the runs that blocked these schedules may have finished.
     for (const id of this.held.splice(0)) this.awaited.add(id)
     this.look()
     while (this.underWay !== null) await this.underWay
@@ -108,7 +113,9 @@ export class Scheduler extends Actor<SchedulerMessage> {
     }
   }
 
-  /** A tick that has gone since it was told of costs one look. */
+  /**
+   * Sets the timer unless it already fires earlier. If the tick is removed meanwhile, that costs one needless check.
+   */
   private arm(inMs: number | null): void {
     const { clock, timers, random, isPassing } = this.options
     if (inMs === null || isPassing || this.state !== 'active') return
@@ -134,7 +141,7 @@ export class Scheduler extends Actor<SchedulerMessage> {
     )
   }
 
-  /** Gives the time until the next look. */
+  /** Returns the time until the next check. */
   private async fire(): Promise<number | null> {
     const ids = [...this.awaited]
     const { isDue } = this

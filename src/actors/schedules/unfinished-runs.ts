@@ -1,4 +1,4 @@
-/** Finds the unfinished jobs of a schedule, including the jobs that are chained behind its runs. */
+/** Finds the unfinished jobs of a schedule, including the jobs that are chained after its runs. */
 import type { Reply } from '../../backends/protocol/index.ts'
 import { isTerminal, JOB_STATES, type JobId, type JobState } from '../../core/job.ts'
 import { originOf } from '../../core/origin.ts'
@@ -6,7 +6,7 @@ import type { Schedule } from '../../schedules/schedule.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 import { childrenOf } from '../kernel/read-children.ts'
 
-/** A chain that is longer, and has ended up to here, has ended. */
+/** The maximum chain depth to follow. A longer chain counts as finished if it has finished up to this depth. */
 const LINKS_MAX = 1_000
 
 /** Replaces each finished job by its unfinished descendants. Keeps the order, because replays start in this order. */
@@ -20,7 +20,7 @@ export async function livingOf(backend: BackendActor, ids: readonly JobId[]): Pr
     const ended: JobId[] = []
     open.forEach((id, index) => {
       const state = states[index] ?? null
-      // One that is unknown has ended, and nobody waits for it.
+      // A job that no longer exists has finished and has no waiting children.
       if (state === null) return
       if (isTerminal(state)) ended.push(id)
       else living.add(id)

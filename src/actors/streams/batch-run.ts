@@ -1,4 +1,7 @@
-/** The handler of a consumer on one batch: called with a context of its own, tried again by the retry policy, given up when its consumer cannot wait any longer. */
+/**
+ * Runs a consumer's handler on one batch of events. Each attempt gets its own context, and failed attempts are retried
+ * by the retry policy. A consumer that cannot wait any longer can abandon the run.
+ */
 import type { StoredEvent } from '../../backends/protocol/index.ts'
 import { decideFailure } from '../../backends/rules.ts'
 import type { InContext } from '../../core/async-context.ts'
@@ -16,19 +19,19 @@ import type { SpanSwitch } from '../kernel/spans.ts'
 import type { Quarantine } from './quarantine.ts'
 import type { Slots } from './slots.ts'
 
-/** What a consumer tells of events that failed. */
+/** Describes a failed attempt at a batch of events. */
 export interface BatchFailure {
   readonly partition: number
-  /** The offsets of the first and the last of them. */
+  /** The offsets of the first and the last event in the batch. */
   readonly first: number
   readonly last: number
   readonly attempt: number
   readonly failure: Failure
-  /** When they are tried again, in milliseconds from now; null: they are not. */
+  /** Milliseconds until the retry, or null if the batch is not retried. */
   readonly retryInMs: number | null
 }
 
-/** What all batches of a consumer share. */
+/** The dependencies and settings that all batches of a consumer share. */
 export interface BatchEnvironment {
   readonly stream: string
   readonly group: string
@@ -52,17 +55,19 @@ export interface Batch {
   readonly missed: number
   /** Waits before the next attempt. */
   readonly pause: (ms: number) => Promise<void>
-  /** Nothing more may be begun for it. */
+  /** Returns true if no further attempt may start, because the consumer is stopping or the lease is lost. */
   readonly isOver: () => boolean
-  /** The same, and the store is asked where the process may have stood still for longer than the lease. */
+  /**
+   * The inverse of `isOver`. It first renews the lease if the process may have been paused for longer than the lease.
+   */
   readonly isStillHeld: () => Promise<boolean>
   /** Sets the monotonic time after which the lease thread stops renewing the lease. */
   readonly limitLease: (until: number) => void
-  /** Stores whether the quarantined event is running; null: the batch is not in quarantine. */
+  /** Stores whether the quarantined event is running. Null if the batch is not in quarantine. */
   readonly recordRunning: ((isRunning: boolean) => Promise<void>) | null
 }
 
-/** A failure: the last one. `interrupted`: what came of it does not count. */
+/** The result of a batch. A failure describes the last attempt. An `interrupted` batch is neither done nor failed. */
 export type AckResult = 'done' | 'interrupted' | BatchFailure
 
 class BatchContext implements ConsumeContext {
@@ -107,7 +112,7 @@ class BatchContext implements ConsumeContext {
   }
 }
 
-/** null: the handler has ended well. */
+/** The result of one attempt. Null means that the handler succeeded. */
 type Attempted = { readonly error: unknown } | 'interrupted' | null
 
 export class BatchRun {
@@ -126,7 +131,7 @@ export class BatchRun {
     this.batch = batch
   }
 
-  /** Fires the signal of the handler that runs. */
+  /** Aborts the signal of the running handler. */
   abort(reason: HoldfastError): void {
     this.isAborted = true
     this.context?.abort(reason)
@@ -138,7 +143,7 @@ export class BatchRun {
     this.stopWaiting()
   }
 
-  /** Nobody waits for the handler any more. */
+  /** Stops waiting for the handler, which may keep running. */
   giveUp(): void {
     this.abandon()
   }
@@ -149,7 +154,7 @@ export class BatchRun {
       const thrown = await this.once(attempt)
       if (thrown === 'interrupted') return thrown
       if (thrown === null) return 'done'
-      // It was told to stop, and did.
+      // An error after an abort is the handler's way of stopping, not a failure.
       if (this.isAborted) return 'interrupted'
       const failed = this.failed(thrown.error, attempt)
       this.env.onFailed(failed)
@@ -167,7 +172,7 @@ export class BatchRun {
     const isAlone = recordRunning !== null
     const leave = (isAlone ? null : quarantine.tryEnter()) ?? (await quarantine.enter(isAlone, this.cancelled()))
     try {
-      // Not before the wait for a slot, which may be long.
+      // Check the lease after the wait for a slot, because that wait can be long.
       if (leave === null || !(await isStillHeld())) return 'interrupted'
       return await (recordRunning === null ? this.call(attempt) : this.callAsSuspect(attempt, recordRunning))
     } finally {

@@ -1,6 +1,6 @@
 /**
- * Finds the event that crashes its process. A consumer stores a record with each partition that it takes, and marks it
- * as released when it gives the partition back. A record that is still marked as held therefore means a crash.
+ * Finds the event that crashes its process. A consumer stores a record with each partition that it takes, and marks the
+ * record as released when it releases the partition. A record without that mark therefore means a crash.
  *
  * Each crash narrows the search. After the first, every batch is acknowledged before the next one starts, so a second
  * crash identifies the batch. The events of that batch then run in quarantine: one at a time, with the offset stored
@@ -8,7 +8,7 @@
  */
 
 export interface CrashRecord {
-  /** The epoch of the consumer that holds the partition; null: that consumer released it. */
+  /** The epoch of the consumer that holds the partition, or null if that consumer released it. */
   readonly heldBy: number | null
   /** Crashes so far that no single event is blamed for: 0, 1 or 2. */
   readonly crashes: number

@@ -1,4 +1,7 @@
-/** The calls of one consumer about its group: those of all its partitions that wait while one is under way share the next. */
+/**
+ * Makes one consumer's store calls for its group. Requests from all of its partitions are merged while a call is in
+ * flight.
+ */
 import type { EventsRead, GroupChange, GroupOutcome, Reply } from '../../backends/protocol/index.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 import { Merger } from '../kernel/merger.ts'
@@ -10,7 +13,7 @@ interface Read {
   readonly after: number
 }
 
-/** Of one partition in one read. */
+/** The maximum number of events that one read returns for one partition. */
 export const EVENTS_MAX = 1_000
 const BYTES_MAX = 1024 * 1024
 const CALLS_MAX = 1_000
@@ -49,18 +52,18 @@ export class GroupCalls {
     return this.changes.send(changes)
   }
 
-  /** What came of a single change. */
+  /** Applies a single change and returns its outcome. */
   async changeOne(change: GroupChange): Promise<GroupOutcome> {
     return (await this.change([change])).outcomes[0] ?? 'unknown'
   }
 
-  /** null: there is no such partition. */
+  /** Returns null if the partition does not exist. */
   async read(read: Read): Promise<EventsRead | null> {
     return (await this.reads.send([read]))[0] ?? null
   }
 }
 
-/** To each request as many as it has entries. */
+/** Splits `all` into one slice per request, each as long as its request. */
 function slices<T>(all: readonly T[], requests: readonly (readonly unknown[])[]): readonly (readonly T[])[] {
   let from = 0
   return requests.map(({ length }) => {

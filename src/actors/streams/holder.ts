@@ -1,4 +1,7 @@
-/** Who holds a partition of a group, as the store is told: a consumer that works on it, or one that has stopped at an event which it could not get past. */
+/**
+ * Encodes the holder of a group's partition for the store. The holder is either a working consumer, or a consumer that
+ * has stopped at an event that keeps failing.
+ */
 
 const STOPPED = '#stopped'
 
@@ -7,7 +10,7 @@ export interface Holder {
   readonly isStopped: boolean
 }
 
-/** `#` is in no id. */
+/** The suffix is unambiguous, because a consumer id cannot contain `#`. */
 export const stoppedHolder = (consumer: string): string => `${consumer}${STOPPED}`
 
 export function readHolder(holder: string | null): Holder {

@@ -5,7 +5,7 @@ import { LeaseTable } from '../../backends/lease/lease-table.ts'
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
 
 export class LeaseGuard {
-  /** null: no thread renews the leases. */
+  /** Null if no thread renews the leases. */
   board: LeaseTable | null = null
   private readonly clock: Clock
   private readonly timers: Timers

@@ -1,6 +1,8 @@
 /**
- * A partition in the hands of one consumer: under which epoch, until when as far as this process knows, and what is acknowledged of it. Acknowledgements that wait while one is under way
- * go with the next.
+ * One consumer's lease on a stream partition. It tracks the epoch, the expiry time as this process knows it, and the
+ * acknowledged offset. Acks that arrive while one is in flight are merged into the next call.
+ *
+ * A lease is valid until the store rejects a renewal or an ack. It is then lost and cannot be used again.
  */
 import type { LeaseTable } from '../../backends/lease/lease-table.ts'
 import { toLeaseRef } from '../../backends/lease/partition-leases.ts'
@@ -11,18 +13,18 @@ import type { GroupCalls } from './group-calls.ts'
 export interface ClaimResult {
   readonly partition: number
   readonly epoch: number
-  /** As the store knows it: a consumer that works, or one that has stopped. */
+  /** The holder as stored: a working or a stopped consumer (see `holder.ts`). */
   readonly holder: string
   readonly leaseMs: number
-  /** By the monotonic clock. */
+  /** The expiry time on the monotonic clock. */
   readonly until: number
-  /** What the group has acknowledged. */
+  /** The offset that the group had acknowledged when the lease began. */
   readonly offset: number
 }
 
 interface LeaseOptions {
   readonly link: GroupCalls
-  /** Shared with the lease thread; null: there is none. */
+  /** The table shared with the lease thread, or null if there is no such thread. */
   readonly board: LeaseTable | null
   readonly onLost: (lease: Lease) => void
   readonly onError: (error: HoldfastError) => void
@@ -32,7 +34,7 @@ export class Lease {
   readonly grant: ClaimResult
   isLost = false
   private until: number
-  /** The slot on the board; -1: the lease is not on it. */
+  /** The slot in the lease table, or -1 if the lease is not in the table. */
   private slot: number
   private acknowledged: number
   private done: number
@@ -48,7 +50,7 @@ export class Lease {
     this.slot = options.board?.put(toLeaseRef(grant), grant.until - grant.leaseMs) ?? -1
   }
 
-  /** Events that are done, and of which the store has not said that it knows. */
+  /** The number of processed events whose ack the store has not confirmed yet. */
   get unacknowledged(): number {
     return this.done - this.acknowledged
   }
@@ -74,13 +76,13 @@ export class Lease {
     this.slot = -1
   }
 
-  /** What keeps it. */
+  /** The group change that renews this lease. */
   get renewal() {
     const { partition, holder, leaseMs, epoch } = this.grant
     return { kind: 'hold', partition, holder, leaseMs, epoch, from: 'start' } as const
   }
 
-  /** The store was asked at `sentAt`. */
+  /** Applies the outcome of a renewal that was sent at `sentAt`. */
   renewed(outcome: GroupOutcome | undefined, sentAt: number): void {
     if (outcome === 'done') {
       this.until = sentAt + this.grant.leaseMs
@@ -95,13 +97,13 @@ export class Lease {
     this.options.onLost(this)
   }
 
-  /** Whoever goes on need not wait for it. */
+  /** Acknowledges the events up to `offset` in the background. */
   acknowledge(offset: number): void {
     this.done = Math.max(this.done, offset)
     void this.flush()
   }
 
-  /** Resolves when all that is done is acknowledged, or could not be. */
+  /** Resolves when all processed events are acknowledged, or when acknowledging has failed. */
   flush(): Promise<void> {
     const hasMore = this.acknowledged < this.done && !this.isLost
     if (hasMore) this.underWay ??= this.send()
@@ -121,7 +123,7 @@ export class Lease {
     } catch (error) {
       onError(error as HoldfastError)
     } finally {
-      // In the same moment as the last look at what is done, or something would be left out.
+      // Clear this in the same tick as the loop's last check, or a new ack could be left unsent.
       this.underWay = null
     }
   }

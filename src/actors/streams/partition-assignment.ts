@@ -1,4 +1,7 @@
-/** Which partitions of a stream a consumer takes: those that it wins among the live consumers of its group. It is a preference: that no two work on one is the matter of its lease. */
+/**
+ * Computes which stream partitions a consumer takes, by rendezvous hashing over the live consumers of its group. The
+ * assignment is only a preference. Leases ensure that no two consumers work on the same partition.
+ */
 import type { SeenWorker } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
@@ -8,10 +11,10 @@ import type { BackendActor } from '../kernel/backend-actor.ts'
 
 export interface GroupSharesOptions {
   readonly backend: BackendActor
-  /** As beats name it. */
+  /** The group's name as it appears in heartbeats. */
   readonly group: string
   readonly partitions: number
-  /** This consumer itself, who counts whether others have heard of it or not. */
+  /** Returns this consumer, which counts as a member even before its first heartbeat is stored. */
   readonly look: () => Member
 }
 
@@ -23,7 +26,10 @@ export class GroupShares {
     this.options = options
   }
 
-  /** Rejects when nothing can be said: then what was won before stays. */
+  /**
+   * Returns the partitions assigned to this consumer. Rejects if the store is unavailable, and the caller then keeps
+   * its previous assignment.
+   */
   async won(): Promise<readonly number[]> {
     const { group, partitions, look } = this.options
     this.winners ??= new PartitionOwners(group, await loadRendezvous())
@@ -33,7 +39,7 @@ export class GroupShares {
     return this.winners.among(members, partitions).flatMap((id, partition) => (id === self.id ? [partition] : []))
   }
 
-  /** Where the list cannot be read each counts itself alone, and the leases decide. */
+  /** If the worker list cannot be read, each consumer assumes that it is alone, and the leases decide. */
   private async workers(): Promise<readonly SeenWorker[]> {
     const request = { forgetAfterMs: DEFAULTS.ownerSilentMs, limit: DEFAULTS.workerListMax }
     try {

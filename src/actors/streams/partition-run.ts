@@ -1,6 +1,12 @@
 /**
- * One partition of a stream in the hands of one consumer. States: it asks for the partition while another consumer has it; reads, hands events to the handler in order and acknowledges them; waits
- * when there are none; stands still where events could not be got past, until somebody moves the group; and gives the partition back. A lease that is lost takes it to the beginning.
+ * Consumes one partition of a stream for one consumer.
+ *
+ * States:
+ * - acquiring: polls until no other consumer holds the partition. A lost lease returns the run to this state.
+ * - delivering: reads events, passes them to the handler in order, and acknowledges them.
+ * - waiting: there are no events, so the run waits for a hint or the next poll.
+ * - stopped: an event has failed for the last time. The run keeps the lease until the group's position is moved.
+ * - releasing: sends the last acks and releases the partition.
  */
 import type { EventsRead, StoredEvent } from '../../backends/protocol/index.ts'
 import { HoldfastError } from '../../core/errors.ts'
@@ -21,21 +27,21 @@ import { Lease } from './lease.ts'
 import type { LeaseGuard } from './lease-guard.ts'
 import { Pause } from './partition-wait.ts'
 
-/** So that not more comes again after a crash, or what was read at once beside, where the store is slow to acknowledge. */
+/** Reading pauses above this many unacknowledged events. A crash redelivers at most this many events plus one read. */
 const UNACKNOWLEDGED_MAX = 1_000
 
 export interface PartitionEnvironment extends BatchEnvironment {
   readonly consumer: string
   readonly link: GroupCalls
   readonly guard: LeaseGuard
-  /** Makes a dead letter of an event; rejects where it could not. */
+  /** Dead-letters an event. Rejects if the dead letter could not be stored. */
   readonly bury: (event: StoredEvent, failure: BatchFailure) => Promise<void>
   readonly onStopped: (failure: BatchFailure) => void
   readonly onMissed: (partition: number, events: number) => void
   /** The previous consumer of the partition crashed or lost its lease, with the events after `offset` unacknowledged. */
   readonly onCrashed: (partition: number, offset: number) => void
   readonly onLost: (partition: number) => void
-  /** Somebody has dropped the group, which must not begin anew by itself. */
+  /** Called when the group was deleted. The consumer must not recreate it. */
   readonly onDropped: () => void
   readonly onProgress: () => void
   readonly onError: (error: HoldfastError) => void
@@ -44,22 +50,22 @@ export interface PartitionEnvironment extends BatchEnvironment {
 export class PartitionRun {
   readonly partition: number
   lease: Lease | null = null
-  /** Resolves when no handler runs any more, and none will. */
+  /** Resolves when the last handler has finished and no further handler will start. */
   readonly idle: Promise<void>
-  /** Resolves when the partition is given back. Never rejects. */
+  /** Resolves when the partition is released. Never rejects. */
   readonly over: Promise<void>
   private readonly env: PartitionEnvironment
   private readonly pause: Pause
   private readonly buffer: StoredEvent[] = []
-  /** The next read, under way while the handler works on what the last one has given. */
+  /** The next read, which is in flight while the handler processes the events of the previous read. */
   private ahead: Promise<EventsRead | null> | null = null
-  /** Up to where the partition was read. */
+  /** The last offset that was read. */
   private readTo = 0
   private missed = 0
   private batch: BatchRun | null = null
   private isEnding = false
   private crashes: CrashRecord = NO_CRASHES
-  /** The crash record that came with the lease; null: this run has replaced it with its own. */
+  /** The crash record that came with the lease. Null once this run has replaced it with its own. */
   private inherited: CrashRecord | null = null
 
   constructor(partition: number, env: PartitionEnvironment) {
@@ -70,12 +76,12 @@ export class PartitionRun {
     this.over = this.idle.then(() => this.giveBack()).catch(env.onError)
   }
 
-  /** There may be events. */
+  /** Reports that new events may be available. */
   hint(): void {
     this.pause.hint()
   }
 
-  /** Begins nothing more, and gives the partition back when its handler has ended. */
+  /** Starts no more batches, and releases the partition when the running handler has finished. */
   end(): void {
     this.isEnding = true
     this.batch?.cancel()
@@ -86,7 +92,7 @@ export class PartitionRun {
     this.batch?.abort(reason)
   }
 
-  /** Does not wait for its handler any more. */
+  /** Stops waiting for the running handler. */
   giveUp(): void {
     this.batch?.giveUp()
   }
@@ -147,7 +153,7 @@ export class PartitionRun {
     return this.isEnding || lease.isLost
   }
 
-  /** To ask for a partition makes a group that is not there, so it is looked at first. */
+  /** Checks the group before acquiring the partition, because acquiring would recreate a deleted group. */
   private async isFree(): Promise<boolean> {
     const { link, consumer, onDropped } = this.env
     const { positions } = await link.change([])
@@ -156,13 +162,13 @@ export class PartitionRun {
     return position !== undefined && (position.holder === null || position.holder === consumer)
   }
 
-  /** null: another consumer has it. */
+  /** Acquires the partition. Returns null if another consumer holds it. */
   private async hold(holder: string): Promise<Lease | null> {
     const { link, settings, clock, guard, onError } = this.env
     const { partition } = this
     const { leaseMs, from } = settings
     const until = clock.monotonic() + leaseMs
-    // What the same consumer held before is another lease.
+    // Release this consumer's previous lease first. The new lease gets a new epoch.
     const before = this.lease === null ? [] : [{ kind: 'free', partition, epoch: this.lease.grant.epoch } as const]
     const changes = [...before, { kind: 'hold', partition, holder, leaseMs, epoch: null, from } as const]
     const { outcomes, positions } = await link.change(changes)
@@ -211,11 +217,11 @@ export class PartitionRun {
     }
     if (this.readTo < read.end) {
       this.ahead = this.read()
-      // Whoever waits for it is told.
+      // Avoid an unhandled rejection. The error surfaces when the next `fill` awaits this read.
       this.ahead.catch(() => undefined)
     }
     this.env.onProgress()
-    // A store in this process answers at once, and so may the handler: others must have their turn.
+    // Yield to the event loop. An in-process store and a fast handler would otherwise starve other work.
     await new Promise<void>((resolve) => this.env.timers.defer(resolve))
   }
 
@@ -232,11 +238,11 @@ export class PartitionRun {
       this.readTo = first - 1
       this.env.onMissed(this.partition, gap)
     }
-    // A server that has lost what it had acknowledged gives the same offsets again.
+    // A server that lost acknowledged writes assigns the same offsets again, so rewind to its end.
     this.readTo = Math.min(this.readTo, end)
   }
 
-  /** All of these are done with, one way or the other, or the lease or this run is over. */
+  /** Returns when all events are processed or dead-lettered, or when the lease or this run has ended. */
   private async deliver(lease: Lease, events: readonly StoredEvent[]): Promise<void> {
     const first = events[0]?.offset ?? 0
     const outcome = this.crashLoopAt(first) ?? (await this.handle(lease, events))
@@ -257,7 +263,7 @@ export class PartitionRun {
     if (mayHaveCrashed(this.crashes, first)) await lease.flush()
   }
 
-  /** The final failure of an event that has reached `maxCrashes`; null: the event may run. */
+  /** Returns the final failure of an event that has reached `maxCrashes`, or null if the event may run. */
   private crashLoopAt(offset: number): BatchFailure | null {
     const attempt = crashesOf(this.crashes, offset)
     if (attempt < this.env.settings.maxCrashes) return null
@@ -286,7 +292,7 @@ export class PartitionRun {
     }
   }
 
-  /** A process that stood still for longer than its lease asks before it begins anything. */
+  /** Verifies the lease with the store if the process may have been paused for longer than the lease. */
   private async isStillHeld(lease: Lease): Promise<boolean> {
     const now = this.env.clock.monotonic()
     // Synchronous handlers can follow each other without a timer firing in between. `maxBlocked` applies to each.
@@ -295,7 +301,10 @@ export class PartitionRun {
     return !this.isOver(lease)
   }
 
-  /** The partition stays with this consumer, so that no other one runs into the same; whoever looks at the group sees it. */
+  /**
+   * Stops at a failed event. The consumer keeps the partition, so that no other consumer retries the same event, and
+   * marks itself as stopped in the group's status.
+   */
   private async standStill(failure: BatchFailure): Promise<void> {
     await this.lease?.flush()
     if (this.lease === null) return

@@ -1,4 +1,6 @@
-/** The wait of one partition: until its time is over, until there may be events, or until something has changed that cannot wait. */
+/**
+ * An interruptible wait for one partition. It ends on a timeout, on a hint about new events, or when `end` is called.
+ */
 import type { TimerHandle, Timers } from '../../core/clock.ts'
 
 export class Pause {
@@ -12,7 +14,7 @@ export class Pause {
     this.timers = timers
   }
 
-  /** `isListening`: a hint ends it, also one that has come since the last `beginLook`. */
+  /** Waits up to `ms`. With `isListening`, a hint ends the wait, including a hint since the last `clearHint`. */
   take(ms: number, isListening = false): Promise<void> {
     if (isListening && this.isHinted) return Promise.resolve()
     return new Promise((resolve) => {
@@ -22,7 +24,7 @@ export class Pause {
     })
   }
 
-  /** What hints so far have told of is seen from now on. */
+  /** Call this before a read, because the read covers all earlier hints. */
   beginLook(): void {
     this.isHinted = false
   }

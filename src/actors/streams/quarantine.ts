@@ -12,7 +12,7 @@ export class Quarantine {
   private readonly timers: Timers
   private readonly drained: Pause
   private running = 0
-  /** Resolves when the current quarantine ends; null: there is none. */
+  /** Resolves when the current quarantine ends. Null if there is no quarantine. */
   private closed: Promise<void> | null = null
 
   constructor(timers: Timers) {

@@ -1,4 +1,4 @@
-/** How many handlers of a consumer run at once. Who waits is served in order. */
+/** A first-in, first-out semaphore that limits how many handlers of a consumer run at once. */
 
 export class Slots {
   private readonly count: number
@@ -21,7 +21,7 @@ export class Slots {
     await new Promise<void>((resolve) => this.waiting.push(resolve))
   }
 
-  /** It goes to the next one who waits. */
+  /** Frees a slot, or passes it directly to the next waiting caller. */
   release(): void {
     const next = this.waiting.shift()
     if (next === undefined) this.taken -= 1

@@ -1,7 +1,8 @@
 /**
- * Which partitions of its topics a worker asks for: those that it wins among the live workers, looked at after each of its beats, and soon
- * after a hint, which may be that of a worker that leaves. Order never depends on it.
- * Ownership is only a preference: see `WorkStealing`.
+ * Computes which topic partitions a worker owns, by rendezvous hashing over the live workers. The assignment is
+ * refreshed after each heartbeat, and soon after a hint, because a worker that stops sends one.
+ *
+ * Ownership is only a preference (see `WorkStealing`). The order of jobs never depends on it.
  */
 import type { Claim, SeenWorker, Topic } from '../../backends/protocol/index.ts'
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
@@ -18,12 +19,12 @@ export interface TopicSharesOptions {
   readonly timers: Timers
   readonly warn: Warn
   readonly queues: readonly string[]
-  /** Those of the queues that the application calls topics; which others are, the store is asked once. */
+  /** The queues that the application declares as topics. The store is asked once which other queues are topics. */
   readonly declared: readonly string[]
-  /** It asks for every partition, and wins none from others: it is there for a moment only. */
+  /** For short-lived workers: claim from every partition, without taking ownership away from other workers. */
   readonly takesAll: boolean
   readonly look: () => Member
-  /** Told when there may be something else to claim. */
+  /** Called when new jobs may be claimable. */
   readonly onChange: (queue?: string | null) => void
 }
 
@@ -38,7 +39,7 @@ export interface TopicPartitions {
   readonly shared: readonly string[]
 }
 
-/** Most hints are of jobs: however many come, the list of workers is read once in this time, and the more there are the rarer. */
+/** The minimum time between refreshes caused by hints, which are mostly about jobs. It grows with the worker count. */
 const LOOK_MS = 1_000
 const LOOK_MS_A_WORKER = 50
 
@@ -59,17 +60,20 @@ export class PartitionAssignment {
     this.topics = options.declared
   }
 
-  /** Whether others may win partitions when this worker leaves. */
+  /** True if this worker takes part in the assignment, so that its partitions move to other workers when it stops. */
   get isMember(): boolean {
     return this.topics.length > 0 && !this.options.takesAll
   }
 
-  /** What it says of itself: the topics whose partitions it may win, which are none while it claims nothing. */
+  /**
+   * Returns the heartbeat field with the topics whose partitions this worker can own. It lists none while the worker is
+   * not claiming.
+   */
   offered(isClaiming: boolean): { readonly topics?: readonly string[] } {
     return this.isMember ? { topics: isClaiming ? this.topics : [] } : {}
   }
 
-  /** There is something to claim, or somebody has left. */
+  /** Handles a hint, which means that a job is ready or that a worker has stopped. */
   hinted(queue: string | null): void {
     this.options.onChange(queue)
     if (this.timer !== null || !this.isMember) return
@@ -87,7 +91,9 @@ export class PartitionAssignment {
     return this.partitions
   }
 
-  /** Looks at topics and workers, unless it has none. Never rejects: what was known stays. */
+  /**
+   * Rereads topics and workers, unless this worker has no topics. Never rejects: on an error, the old assignment stays.
+   */
   refresh(): Promise<void> {
     const { backend, warn } = this.options
     if (!backend.backend.capabilities.partitions || (this.isKnown && this.topics.length === 0)) return Promise.resolve()
@@ -119,7 +125,7 @@ export class PartitionAssignment {
     if (!isSame) onChange()
   }
 
-  /** Where the list cannot be read each counts itself alone, so that all runs. */
+  /** If the worker list cannot be read, each worker assumes that it is alone, so that every partition is served. */
   private async others(): Promise<readonly SeenWorker[]> {
     const request = { forgetAfterMs: DEFAULTS.ownerSilentMs, limit: DEFAULTS.workerListMax }
     try {
@@ -148,11 +154,11 @@ export class PartitionAssignment {
   }
 }
 
-/** The workers that run partitions of the topic. */
+/** Returns the workers that can own partitions of the topic. */
 export const membersOf = (topic: string, workers: readonly SeenWorker[]): readonly Member[] =>
   workers.filter(({ topics }) => topics?.includes(topic) === true)
 
-/** While jobs of another number of partitions are left, all that either has. */
+/** Returns the partition count. While jobs from before a resize remain, this is the larger of the two counts. */
 export const countOf = ({ partitions, partitionsBefore }: Topic): number => Math.max(partitions, partitionsBefore ?? 0)
 
 const numbersOf = (topic: Topic): readonly number[] => Array.from({ length: countOf(topic) }, (_, number) => number)

@@ -1,7 +1,9 @@
 /**
- * Renews for main loops that cannot: looks at their boards a few times in the life of a lease, and renews in one call what has been
- * left for too long. It knows no thread: a host gives it clock, timers and a way to the store, in `workers/` a real one.
- * After a gap in its own time (a stopped process, a suspended machine) it looks first, whatever else waits.
+ * Renews leases on behalf of blocked event loops. It checks each lease table several times per lease duration, and
+ * renews the overdue leases of a table in one call. If its own thread was paused, for example on a suspended machine,
+ * it checks the tables before any other work.
+ *
+ * This class does not depend on threads. Its host in `workers/` provides the clock, the timers and the store calls.
  */
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
 import type { LeaseRef, Reply, Request } from '../protocol/index.ts'
@@ -12,9 +14,9 @@ import { type RenewPartitions, toRenewal } from './partition-leases.ts'
 export interface StandInOptions {
   readonly clock: Pick<Clock, 'monotonic'>
   readonly timers: Timers
-  /** Rejects when it is not known to be done; it is tried again. */
+  /** Renews job leases. Rejects if the renewal may not have been applied, and is then retried. */
   readonly renew: (request: Request<'lease.renew'>, scope: number) => Promise<Reply<'lease.renew'>>
-  /** The same for the partitions of consumers. A host without it renews job leases only. */
+  /** Renews the partition leases of consumers. Without this option, only job leases are renewed. */
   readonly renewPartitions?: RenewPartitions
 }
 
@@ -22,7 +24,7 @@ interface Watched {
   readonly terms: LeaseTerms
   readonly scope: number
   readonly pages: LeasePage[]
-  /** By page and slot, the marks of leases that the store has refused. */
+  /** The marks of the leases that the store refused to renew, keyed by page and slot. */
   readonly refused: Map<string, number>
   lookedAt: number
   isRenewing: boolean
@@ -39,7 +41,7 @@ export class LeaseStandIn {
     this.options = options
   }
 
-  /** The board may have pages already. */
+  /** Starts watching a lease table, which may already have pages. */
   add(id: number, terms: LeaseTerms, pages: readonly SharedArrayBuffer[], scope = 0): void {
     const watched: Watched = {
       terms,
@@ -68,7 +70,7 @@ export class LeaseStandIn {
     for (const id of [...this.boards.keys()]) this.remove(id)
   }
 
-  /** For whoever is about to do something else with the store: what has been left for too long comes first. */
+  /** Renews overdue leases if this thread was paused. The host calls this before other store calls. */
   first(): void {
     if (this.boards.size === 0) return
     const now = this.options.clock.monotonic()
@@ -97,7 +99,7 @@ export class LeaseStandIn {
       (renewed) => {
         watched.isRenewing = false
         due.forEach((each, index) => {
-          // What the main loop has to know of it, its own renewal will tell it.
+          // The main thread learns about a lost lease or a cancellation from its own next renewal.
           if (renewed[index] === true) each.page.noteRenewed(each.lease, now)
           else watched.refused.set(each.place, each.lease.mark)
         })

@@ -1,78 +1,89 @@
 /**
- * When leases are renewed, by whom, and when no longer. Pure: the main loop and the thread that stands in for it ask the same
- * questions of the same clock. The main loop renews at a third of a lease's life. What it has left unrenewed until half of it
- * is renewed by the thread, as is what is due while the main loop shows no sign of life: as long as that may still come back, and
- * within the attempt's own time.
+ * The timing rules for lease renewal. They are pure functions that the main thread and the lease thread share.
+ *
+ * The main thread renews a lease after a third of its duration. The lease thread renews it after half of its duration,
+ * or after a third if the main thread's heartbeat has stopped. The lease thread gives up when the main thread has been
+ * blocked for `maxBlockedMs`, or when the attempt reaches its time limit.
  */
 
 export interface LeaseTerms {
-  /** What a renewal asks for. */
+  /** The lease duration that a renewal asks for. */
   readonly leaseMs: number
   /**
-   * What all is timed by: `leaseMs`, or what claims ask for where that is less, since a lease has that until it was first renewed.
+   * The duration from which all intervals are derived. It is the smaller of `leaseMs` and the duration that claims ask
+   * for, because a lease has the claim's duration until its first renewal.
    */
   readonly paceMs: number
-  /** How long the main loop may stand still before its leases are given up; 0: nobody stands in for it. */
+  /** How long the event loop may be blocked before its leases are left to expire. 0 disables the lease thread. */
   readonly maxBlockedMs: number
   /** Set if the leases are on stream partitions of this consumer group. Absent for job leases. */
   readonly group?: { readonly stream: string; readonly group: string }
 }
 
-/** Renewals by the main loop in the life of a lease. */
+/** The number of renewals by the main thread per lease duration. */
 const RENEWALS = 3
-/** Share of a lease's life after which the thread renews it although the main loop lives: its renewals do not get through. */
+/**
+ * The fraction of the lease duration after which the lease thread renews even though the main thread is responsive.
+ * This covers renewals by the main thread that do not reach the store.
+ */
 const STAND_IN_AFTER = 0.5
-/** Looks of the thread, and beats of the main loop, in the life of a lease: the last stand-in still has a third of it. */
+/**
+ * The number of lease thread checks and main thread heartbeats per lease duration. Even the latest background renewal
+ * then has a third of the lease left.
+ */
 const LOOKS = 6
-/** A main loop that is silent for this share of a lease does not renew on time. */
+/** The main thread counts as blocked after this fraction of the lease duration without a heartbeat. */
 const SILENT = 0.25
-/** A main loop that shows no sign of life for this share of a lease may have lost what it holds. */
+/** A pause longer than this fraction of the lease duration is a gap, in which leases may have been lost. */
 const GAP = 0.5
-/** Share of a lease's life after which an unrenewed one is given up locally. */
+/** The worker gives up a lease that has not been renewed for this fraction of its duration. */
 const LOCAL_DEADLINE = 0.8
 
 const HEARTBEAT_MS_MAX = 500
-/** When the thread opens its store: long before a lease needs it, and after the first jobs, which the 0.3 s of CPU that this takes would hold up. */
+/**
+ * The lease thread connects after a twelfth of the lease duration. That is long before the first renewal, but after the
+ * first jobs, which the 0.3 s of CPU time for connecting would delay.
+ */
 const OPENS = 12
 const OPEN_MS_MAX = 1_000
 
 export const renewEveryMs = ({ paceMs }: LeaseTerms): number => paceMs / RENEWALS
 
-/** How often the thread looks at the leases. */
+/** How often the lease thread checks the leases. */
 export const lookEveryMs = ({ paceMs }: LeaseTerms): number => paceMs / LOOKS
 
-/** How long the thread waits before it opens its store, for leases of these terms. */
+/** How long the lease thread waits before it connects to the store. */
 export const openAfterMs = (all: readonly LeaseTerms[]): number =>
   Math.min(OPEN_MS_MAX, ...all.map(({ paceMs }) => paceMs / OPENS))
 
-/** How soon the thread tries again after a renewal that failed. */
+/** How long the lease thread waits before it retries a failed renewal. */
 export const retryAfterMs = ({ paceMs }: LeaseTerms): number => Math.max(10, Math.min(250, paceMs / 20))
 
-/** How often the main loop shows that it is alive. */
+/** How often the main thread writes its heartbeat to the lease table. */
 export const heartbeatEveryMs = ({ paceMs }: LeaseTerms): number => Math.min(HEARTBEAT_MS_MAX, paceMs / LOOKS)
 
-/** Everything held is to be renewed before anything else is done. */
+/** Returns true after a pause so long that all leases must be renewed before any other work. */
 export const isAfterGap = (silentMs: number, { paceMs }: LeaseTerms): boolean => silentMs > GAP * paceMs
 
-/** A main loop that stands still for so long is not waited for any longer. */
+/** Returns true if the main thread has been blocked for so long that its leases are left to expire. */
 export const isGivenUp = (silentMs: number, { maxBlockedMs }: LeaseTerms): boolean => silentMs > maxBlockedMs
 
-/** The lease was last confirmed, for `lifeMs`, too long ago to be relied on. */
+/** Returns true if a lease of duration `lifeMs` was last confirmed too long ago to be relied on. */
 export const isOverdue = (sinceConfirmedMs: number, lifeMs: number): boolean =>
   sinceConfirmedMs >= LOCAL_DEADLINE * lifeMs
 
 export interface HeldLease {
-  /** Before the request was sent that last granted or renewed it. */
+  /** The time just before the last successful claim or renewal was sent. */
   readonly confirmedAt: number
-  /** The end of the attempt's own time, grace included; null or infinite where it has none. */
+  /** The attempt's time limit, including the grace period. Null or infinite if the attempt has no limit. */
   readonly renewUntil: number | null
 }
 
-/** The attempt's own time is over: what holds on to the job beyond it must not keep it from others. */
+/** Returns true after the attempt's time limit. Renewals then stop, so that a stuck handler cannot keep the job. */
 export const isExhausted = ({ renewUntil }: Pick<HeldLease, 'renewUntil'>, now: number): boolean =>
   renewUntil !== null && now >= renewUntil
 
-/** `silentMs`: since the last sign of life of the main loop. */
+/** Returns true if the lease thread should renew the lease. `silentMs` is the age of the main thread's heartbeat. */
 export function needsStandIn(
   lease: HeldLease,
   { now, silentMs }: { readonly now: number; readonly silentMs: number },

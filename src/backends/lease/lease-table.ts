@@ -1,14 +1,20 @@
 /**
- * The leases of one worker in memory that its main loop and a thread both see: the main loop writes what it holds the moment it is
- * granted, so that it is known before a handler can block; the thread only reads, when it looks, and notes what it has renewed.
- * So a lease that comes and goes between two looks costs the thread nothing. Measured 2026-11-30 on Node 20: 0.1 µs a lease.
- * Each cell has one writer. Both sides are on one monotonic clock, in milliseconds.
+ * Stores a worker's leases in memory that the main thread shares with the lease thread.
+ *
+ * The main thread writes each lease as soon as it is claimed, before a handler can block. The lease thread reads the
+ * table periodically and records its own renewals. A lease that begins and ends between two checks therefore costs the
+ * lease thread nothing. Writing a lease takes 0.1 µs (measured 2026-11-30 on Node 20).
+ *
+ * Each cell has a single writer. Both threads use the same monotonic clock, in milliseconds.
  */
 import type { LeaseRef } from '../protocol/index.ts'
 
-/** Leases of one page. */
+/** The number of leases per page. */
 const SLOTS = 256
-/** An id is a queue and a ULID, a token an epoch, the id of a worker and a nonce: 155 and 176 characters at most, all of them ASCII. */
+/**
+ * Room for a job id (queue and ULID, up to 155 characters) and a token (epoch, worker id and nonce, up to 176
+ * characters). Both are ASCII.
+ */
 const TEXT_BYTES = 384
 
 const HEADER_BYTES = 16
@@ -21,7 +27,7 @@ const RENEWED_AT = UNTIL_AT + SLOTS * 8
 const TEXT_AT = RENEWED_AT + SLOTS * 8
 const PAGE_BYTES = TEXT_AT + SLOTS * TEXT_BYTES
 
-/** Node's own way to write one byte a character, ten times as fast as the general one for short text; its types leave it out. */
+/** Buffer methods that Node's type definitions omit. For short text they are ten times as fast as the general ones. */
 interface AsciiBuffer extends Buffer {
   latin1Write(text: string, offset: number, length: number): number
   latin1Slice(start: number, end: number): string
@@ -29,13 +35,13 @@ interface AsciiBuffer extends Buffer {
 
 export interface NotedLease extends LeaseRef {
   readonly slot: number
-  /** Unique to this stay of the lease in its slot. */
+  /** Distinguishes this lease from earlier and later leases in the same slot. */
   readonly mark: number
   readonly confirmedAt: number
   readonly renewUntil: number
 }
 
-/** One block of shared memory, as either side sees it. */
+/** One page of the shared memory. Both threads use this class to access it. */
 export class LeasePage {
   readonly memory: SharedArrayBuffer
   private readonly beats: Float64Array
@@ -62,7 +68,7 @@ export class LeasePage {
     this.text = Buffer.from(memory, TEXT_AT) as AsciiBuffer
   }
 
-  /** The last sign of life of the main loop. */
+  /** The time of the main thread's last heartbeat. */
   get beatAt(): number {
     return this.beats[0] ?? 0
   }
@@ -71,9 +77,9 @@ export class LeasePage {
     this.beats[0] = at
   }
 
-  /** Main loop: fills a free slot; the mark comes last, so that a reader sees all of it or none. */
+  /** Main thread only. Fills a free slot. The mark is written last, so that a reader never sees a partial entry. */
   put(slot: number, { id, token }: LeaseRef, confirmedAt: number): void {
-    // One text: both are put together from parts, and to make each of them whole would cost more than to write it.
+    // Write both in one call. Flattening each concatenated string separately would cost more than the write.
     this.text.latin1Write(id + token, slot * TEXT_BYTES, TEXT_BYTES)
     this.lengths[slot] = id.length * 1024 + token.length
     this.confirmed[slot] = confirmedAt
@@ -95,13 +101,13 @@ export class LeasePage {
     this.until[slot] = until
   }
 
-  /** When the thread last renewed what is in the slot now, as `confirm` counts it; minus infinity: never. */
+  /** Returns the send time of the lease thread's last renewal of the slot's current lease, or -Infinity. */
   renewedAt(slot: number): number {
     const isOfNow = Atomics.load(this.renewedMarks, slot) === this.marks[slot]
     return isOfNow ? (this.renewed[slot] ?? 0) : Number.NEGATIVE_INFINITY
   }
 
-  /** Thread: what is held now. */
+  /** Lease thread only. Returns the current leases. */
   held(): readonly NotedLease[] {
     const leases: NotedLease[] = []
     const used = Atomics.load(this.counts, 0)
@@ -112,7 +118,7 @@ export class LeasePage {
     return leases
   }
 
-  /** null: the slot is free, or was written while it was read. */
+  /** Returns null if the slot is free or was rewritten during the read. */
   private read(slot: number): NotedLease | null {
     const mark = Atomics.load(this.marks, slot)
     if (mark === 0) return null
@@ -130,14 +136,14 @@ export class LeasePage {
     return Atomics.load(this.marks, slot) === mark ? lease : null
   }
 
-  /** Thread: this stay of the lease was renewed by a request sent at `at`. */
+  /** Lease thread only. Records that a request sent at `at` renewed the lease. */
   noteRenewed({ slot, mark }: NotedLease, at: number): void {
     Atomics.store(this.renewedMarks, slot, 0)
     this.renewed[slot] = at
     Atomics.store(this.renewedMarks, slot, mark)
   }
 
-  /** Renewals by the thread so far. */
+  /** The number of renewal calls that the lease thread has made. */
   get standIns(): number {
     return Atomics.load(this.counts, 1)
   }
@@ -147,7 +153,7 @@ export class LeasePage {
   }
 }
 
-/** The main loop's side: finds a free slot for each lease, and asks for another page when there is none. */
+/** The main thread's view of the table. It assigns a free slot to each lease, and adds a page when all are in use. */
 export class LeaseTable {
   private readonly pages: LeasePage[] = []
   private readonly free: number[] = []
@@ -163,18 +169,20 @@ export class LeaseTable {
     page.beatAt = now
     const first = this.pages.length * SLOTS
     this.pages.push(page)
-    // The lowest first, so that a quiet worker's leases are where the thread looks first, and last.
+    // Use the lowest slots first, so that the lease thread scans only a few slots of a worker with few jobs.
     for (let slot = SLOTS - 1; slot >= 0; slot -= 1) this.free.push(first + slot)
     this.onPage(page.memory)
   }
 
-  /** The main loop lives: it runs its timers. */
+  /** Records the main thread's heartbeat, which shows that the event loop is running. */
   beat(now: number): void {
     const [first] = this.pages
     if (first !== undefined) first.beatAt = now
   }
 
-  /** Returns the slot; -1 when the lease does not fit, and only the main loop can renew it. */
+  /**
+   * Adds a lease and returns its slot. Returns -1 if the lease is too long to fit, and only the main thread renews it.
+   */
   put(lease: LeaseRef, confirmedAt: number): number {
     if (lease.id.length + lease.token.length > TEXT_BYTES) return -1
     if (this.free.length === 0) this.addPage(confirmedAt)

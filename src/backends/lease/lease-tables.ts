@@ -1,10 +1,12 @@
-/** The boards of the workers of one store, as they are told to its thread, and told again to the one that replaces it. */
+/**
+ * Registers the lease tables of a store's workers with the lease thread, and remembers them for a replacement thread.
+ */
 import type { LeaseKeeping } from '../backend.ts'
 import type { LeaseTerms } from './lease-policy.ts'
 import type { LeaseTableMessage, ToStandIn } from './lease-thread-messages.ts'
 
 export interface BoardsOptions {
-  /** Goes to the thread that runs now, if one does. */
+  /** Posts a message to the current thread, if one is running. */
   readonly post: (message: ToStandIn) => void
   readonly isReady: () => boolean
 }
@@ -22,7 +24,7 @@ export class LeaseTables {
     return this.boards.size
   }
 
-  /** All that a new thread has to know. */
+  /** Returns all tables, for a newly started thread. */
   list(): readonly LeaseTableMessage[] {
     return [...this.boards.values()].map((board) => ({ ...board, pages: [...board.pages] }))
   }

@@ -1,11 +1,11 @@
-/** What crosses between the main thread and the one that renews leases on a connection of its own: plain data, both ways. */
+/** The messages between the main thread and the lease thread. All of them are plain data. */
 
 import type { PostgresPlace } from '../postgres/jobs/lease/renewer.ts'
 import type { RedisPlace } from '../redis/jobs/renewer.ts'
 import type { Login } from '../shared/login.ts'
 import type { LeaseTerms } from './lease-policy.ts'
 
-/** Where the leases are, in a form that can cross to a thread. */
+/** The connection settings of the store, in a form that can be cloned to a thread. */
 export type LeasePlace = RedisPlace | PostgresPlace
 
 export interface LeaseTableMessage {
@@ -13,21 +13,21 @@ export interface LeaseTableMessage {
   readonly id: number
   readonly terms: LeaseTerms
   readonly pages: readonly SharedArrayBuffer[]
-  /** Whose leases they are, where a thread has those of several stores. */
+  /** Identifies the store that owns the leases, if the thread serves several stores. */
   readonly scope: number
 }
 
-/** Handed to the thread when it starts. */
+/** The data that the thread receives when it starts. */
 export interface KeeperData {
   readonly place: LeasePlace
-  /** What the clock of the main thread showed when the one that all threads share showed nothing. */
+  /** The offset between the process-wide monotonic clock and the main thread's clock. */
   readonly originMs: number
   readonly boards: readonly LeaseTableMessage[]
-  /** Who to log in as is asked for each connection. */
+  /** True if the thread must ask the main thread for credentials for each connection. */
   readonly isAsking: boolean
 }
 
-/** What every thread is told that renews leases. */
+/** The messages that every lease-renewing thread accepts, including the SQLite store thread. */
 export type ToStandIn =
   | LeaseTableMessage
   | { readonly kind: 'page'; readonly id: number; readonly memory: SharedArrayBuffer }
@@ -35,6 +35,6 @@ export type ToStandIn =
 
 export type ToKeeper = ToStandIn | { readonly kind: 'login'; readonly login: Login } | { readonly kind: 'close' }
 
-/** `refused`: the store will have nothing to do with it, whatever the number of tries. */
+/** `refused` means that the store rejected the connection permanently, so retrying is pointless. */
 export type FromKeeper =
   { readonly kind: 'ready' } | { readonly kind: 'login' } | { readonly kind: 'refused'; readonly message: string }

@@ -1,7 +1,13 @@
 /**
- * The main-thread end of the thread that renews leases of a Redis or PostgreSQL store on a connection of its own. It is started
- * with the first worker and replaced when it dies; meanwhile, and where it cannot run, the main loop renews alone.
- * It keeps no process alive. Owned by the backend.
+ * Manages the lease thread of a Redis or PostgreSQL backend from the main thread. The thread renews leases over its own
+ * connection and does not keep the process alive. While no thread is ready, only the main thread renews.
+ *
+ * States:
+ * - not started: no worker has registered a lease table yet.
+ * - starting, then ready: the thread is running.
+ * - backing off: the thread exited, and a timer will start a new one.
+ * - given up: the store refused the thread, or it exited too often.
+ * - closed: the backend was closed.
  */
 import { Worker } from 'node:worker_threads'
 import { type Clock, sharedMonotonic, type TimerHandle, type Timers } from '../../core/clock.ts'
@@ -16,9 +22,9 @@ import type { FromKeeper, KeeperData, LeasePlace, ToKeeper } from './lease-threa
 
 const BACK_OFF_BASE_MS = 100
 const BACK_OFF_MAX_MS = 10_000
-/** Threads in a row that died before they were ready: it will not get better. */
+/** Give up after this many consecutive threads have exited before they were ready. */
 const FUTILE_MAX = 5
-/** How long closing waits for its connection to end in order. */
+/** How long `close` waits for the thread to close its connection before terminating it. */
 const CLOSE_WAIT_MS = 500
 
 export interface LeaseThreadOptions {
@@ -27,7 +33,7 @@ export interface LeaseThreadOptions {
   readonly timers: Timers
   readonly random: Random
   readonly warn: Warn
-  /** Where the place does not say it for ever. */
+  /** Provides credentials that can change, in place of the fixed ones in `place`. */
   readonly login?: ReadLogin | undefined
 }
 
@@ -55,7 +61,7 @@ export class LeaseThread {
     return keeping
   }
 
-  /** Lets it close its connection, and ends it. */
+  /** Asks the thread to close its connection, and waits for it to exit. */
   async close(): Promise<void> {
     this.isClosed = true
     this.options.timers.clear(this.timer)
@@ -102,7 +108,7 @@ export class LeaseThread {
     worker.once('exit', () => this.ended(why))
   }
 
-  /** One that cannot be read is not told: the thread asks again. */
+  /** Sends nothing if the credentials cannot be read. The thread asks again later. */
   private async tellLogin(): Promise<void> {
     try {
       const login = await this.options.login?.()
@@ -146,7 +152,10 @@ export class LeaseThread {
   }
 }
 
-/** null, and a warning: the way to the store cannot be told to a thread (a function or a socket is in it). */
+/**
+ * Creates the lease thread's manager. Warns and returns null if the connection settings cannot be cloned to a thread,
+ * for example because they contain a function or a socket.
+ */
 export function openLeaseThread(
   place: LeasePlace | null,
   options: Omit<LeaseThreadOptions, 'place'>,

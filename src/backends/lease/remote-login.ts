@@ -1,8 +1,11 @@
-/** In the thread that renews leases: asks the main loop who to log in as, and goes by what that said last while it is blocked. */
+/**
+ * Runs in the lease thread and asks the main thread for credentials. While the main thread is blocked, the last known
+ * credentials are used.
+ */
 import { type Timers, withDeadline } from '../../core/clock.ts'
 import type { Login } from '../shared/login.ts'
 
-/** A loop that is not blocked answers within this. */
+/** A main thread that is not blocked replies within this time. */
 const ANSWER_MS = 250
 
 export class RemoteLogin {

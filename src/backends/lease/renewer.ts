@@ -1,4 +1,4 @@
-/** One way to renew leases and nothing else: what a thread of its own needs of a store. */
+/** The minimal store connection that the lease thread needs. It can only renew leases. */
 import type { Clock, Timers } from '../../core/clock.ts'
 import type { Random } from '../../core/random.ts'
 import type { Reply, Request } from '../protocol/index.ts'
@@ -6,7 +6,7 @@ import type { ReadLogin } from '../shared/login.ts'
 import type { RenewPartitions } from './partition-leases.ts'
 
 export interface Renewer {
-  /** `scope`: as the board of the leases says. */
+  /** `scope` comes from the lease table, and identifies the store that owns the leases. */
   renew(request: Request<'lease.renew'>, scope: number): Promise<Reply<'lease.renew'>>
   readonly renewPartitions: RenewPartitions
   close(): Promise<void>
@@ -16,9 +16,9 @@ export interface RenewerOptions {
   readonly clock: Clock
   readonly timers: Timers
   readonly random: Random
-  /** In place of what the location says. */
+  /** Overrides the credentials in the connection settings. */
   readonly login?: ReadLogin
 }
 
-/** How long one look for the server may take before the thread gives up and another one is started. */
+/** The time limit for connecting to the server. After that, the thread exits and a new one is started. */
 export const RENEWER_OPEN_MS = 60_000
