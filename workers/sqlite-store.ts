@@ -34,7 +34,7 @@ class StoreWorker {
   private readonly standIn: LeaseStandIn
   private watch: NodeJS.Timeout | undefined
 
-  constructor(port: MessagePort, { store, boards, originMs }: ThreadData) {
+  constructor(port: MessagePort, { store, leaseTables, originMs }: ThreadData) {
     this.port = port
     this.host = new StoreHost(store, surroundings, (message: FromThread) => port.postMessage(message))
     this.standIn = new LeaseStandIn({
@@ -43,7 +43,7 @@ class StoreWorker {
       renew: async (request) => this.host.renew('lease.renew', request),
       renewPartitions: async (request) => this.host.renew('stream.group', request),
     })
-    for (const { id, terms, pages } of boards) this.standIn.add(id, terms, pages)
+    for (const { id, terms, pages } of leaseTables) this.standIn.add(id, terms, pages)
   }
 
   listen(): void {
@@ -106,8 +106,8 @@ class StoreWorker {
   private setWatch(isWatching: boolean): void {
     clearInterval(this.watch)
     // The baseline is read now. If it were read at the first tick, a commit in between would never be reported.
-    if (isWatching) this.host.look()
-    this.watch = isWatching ? setInterval(() => this.host.look(), WATCH_MS).unref() : undefined
+    if (isWatching) this.host.poll()
+    this.watch = isWatching ? setInterval(() => this.host.poll(), WATCH_MS).unref() : undefined
   }
 
   private close(): void {

@@ -1,6 +1,6 @@
 /**
- * Recounts the tables of an SQL store: every job is in one place and looks as its state says, and nothing anywhere is without its job.
- * Knows the layout on its own and asks nothing of the store, so that it can judge it. Pure: from rows to what is wrong.
+ * A consistency check for the tables of an SQL store. Every job must be in exactly one table, with columns that match
+ * its state, and no row may be orphaned. The check is a pure function of the rows and uses none of the backend's code.
  */
 export interface JobRow {
   readonly seq: number
@@ -20,7 +20,7 @@ export interface JobRow {
   readonly cancel_requested: boolean
 }
 
-/** `history`: how many attempts the record itself holds, where it does. */
+/** `history` is the number of attempts stored in the archive row itself, in stores that do so. */
 export interface ArchiveRow extends Omit<JobRow, 'lease_expires_at'> {
   readonly history: number
 }
@@ -33,15 +33,15 @@ export interface AttemptRow {
 export interface Tables {
   readonly jobs: readonly JobRow[]
   readonly archive: readonly ArchiveRow[]
-  /** Of attempts that did not succeed. */
+  /** The attempts that did not succeed. */
   readonly attempts: readonly AttemptRow[]
-  /** Of log lines, steps and signals that are kept apart from the record of their job. */
+  /** The log lines, steps and signals that are stored outside their job's row. */
   readonly lines: readonly { readonly job_seq: number }[]
-  /** Null: the rows of jobs are the only place of their keys. */
+  /** Null if idempotency keys are stored only in the job rows. */
   readonly keys:
     | readonly { readonly ns: number; readonly lane: string; readonly key: string; readonly id: string }[]
     | null
-  /** Null: nothing is counted apart. */
+  /** Null if the store has no counter table. */
   readonly counters:
     | readonly { readonly ns: number; readonly lane: string; readonly state: string; readonly jobs: number }[]
     | null
@@ -49,7 +49,7 @@ export interface Tables {
 
 const TERMINAL = ['completed', 'cancelled', 'dlq']
 
-/** Empty: all is where it belongs. */
+/** Returns the inconsistencies found. */
 export function recount(tables: Tables): readonly string[] {
   return [...doubles(tables), ...tables.jobs.flatMap(jobFaults), ...attemptFaults(tables), ...keyFaults(tables)].concat(
     counterFaults(tables),
@@ -79,7 +79,7 @@ function jobFaults(job: JobRow): string[] {
   if (state === 'running' && (lease.includes(null) || attempts < 1)) found.push(`${id} runs without a whole lease`)
   if (state !== 'running' && job.lease_expires_at !== null) found.push(`${id} is ${state} and has a lease`)
   if (state !== 'running' && job.cancel_requested) found.push(`${id} is ${state} and to be cancelled`)
-  if (!id.startsWith(`${job.lane}/`)) found.push(`${id} is in lane ${job.lane}`)
+  if (!id.startsWith(`${job.lane}/`)) found.push(`${id} is in queue ${job.lane}`)
   if (attempts < 0 || attempts > most) found.push(`${id} has ${attempts} attempts of ${most}`)
   if (token !== null && !token.startsWith(`${job.lease_epoch}:`))
     found.push(`${id} has token ${token} not of its epoch`)
@@ -95,9 +95,9 @@ function archiveFaults({ id, state, attempts, max_attempts: most }: ArchiveRow):
 
 function attemptFaults({ jobs, archive, attempts, lines, keys }: Tables): string[] {
   const found: string[] = []
-  // A job is marked as recorded for either.
+  // A job is marked `recorded` if it has attempts or any of these rows.
   const logging = new Set(lines.map(({ job_seq: seq }) => seq))
-  // A store that keeps keys apart also keeps the attempts of ended jobs in their records.
+  // A store with a separate key table also stores the attempts of finished jobs in their archive rows.
   const owners = new Map((keys === null ? [...jobs, ...archive] : jobs).map((job) => [job.seq, job]))
   const counts = new Map<number, number>()
   for (const { job_seq: seq, lease_epoch: epoch } of attempts) {

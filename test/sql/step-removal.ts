@@ -1,4 +1,4 @@
-/** Each way in which a job with steps and signals goes, for a count of the rows that it leaves. */
+/** Checks that each way of deleting a job also deletes its step and signal rows. */
 import { connect, defineJob, handle } from 'holdfast'
 import { expect, it, onTestFinished } from 'vitest'
 import type { Keep } from '#dist/src/definitions/retention.js'
@@ -7,15 +7,15 @@ import { silent } from '../support/silent.ts'
 
 const task = defineJob<boolean>('task')
 const WAYS: readonly (readonly [string, Keep])[] = [
-  ['never kept', 0],
-  ['too old', 1],
-  ['one too many', { count: 1 }],
+  ['not retained', 0],
+  ['pruned by age', 1],
+  ['pruned by count', { count: 1 }],
   ['removed', 'forever'],
 ]
 
-/** `countRows`: of steps and signals. */
+/** `countRows` returns the total number of step and signal rows. */
 export function stepRemovalTests(url: () => string, countRows: () => Promise<number>): void {
-  it.each(WAYS)('a job that is %s leaves no row of steps or signals', async (way, completed) => {
+  it.each(WAYS)('leaves no step or signal rows after a job is %s', async (way, completed) => {
     const hf = await connect(url(), { logger: silent, retention: { completed }, namespace: way.replaceAll(' ', '-') })
     onTestFinished(() => hf.close())
     const before = await countRows()

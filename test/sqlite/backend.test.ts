@@ -1,4 +1,6 @@
-/** The backend on the main thread: hints, time, the end of the thread, closing, and what it says of itself. */
+/**
+ * Tests the main-thread side of the SQLite backend: wake-up hints, clocks, thread crashes, closing and capabilities.
+ */
 import { renameSync, rmSync } from 'node:fs'
 import type { Worker } from 'node:worker_threads'
 import { afterEach, expect, test } from 'vitest'
@@ -26,7 +28,7 @@ const failureOf = (work: Promise<unknown>): Promise<HoldfastError | null> =>
     },
   )
 
-/** Resolves at the first hint that fits. */
+/** Resolves with the first hint. */
 function hint(backend: SqliteBackend): Promise<string | null> {
   return new Promise((resolve) => {
     const subscription = backend.subscribe(['mail'], (queue) => {
@@ -36,13 +38,15 @@ function hint(backend: SqliteBackend): Promise<string | null> {
   })
 }
 
-/** Ends the thread from inside, as a bug would. Stopping it from outside in a driver call can abort the whole process. */
+/**
+ * Crashes the thread from the inside, as a bug would. Terminating it during a driver call can abort the whole process.
+ */
 function breakThread(backend: SqliteBackend): void {
   const worker: Worker = Reflect.get(Reflect.get(backend, 'thread'), 'worker')
   worker.postMessage(null)
 }
 
-test('a job goes through, values unchanged', async () => {
+test('returns a binary payload unchanged from enqueue to claim', async () => {
   const backend = await open({ path: freshPath() })
   const payload = new Uint8Array([1, 0, 255])
   await backend.call('job.enqueue', { jobs: [job('1', { payload })] })
@@ -50,26 +54,26 @@ test('a job goes through, values unchanged', async () => {
   expect(claimResults[0]?.jobs[0]?.payload).toEqual(payload)
 })
 
-test('what it says of itself depends on whether there is a file', async () => {
+test('reports different capabilities for a file and an in-memory database', async () => {
   const [file, memory] = [await open({ path: freshPath() }), await open()]
   expect(file.capabilities).toMatchObject({ durableJobs: true, durability: 'power', sameHostProcesses: true })
   expect(memory.capabilities).toMatchObject({ durableJobs: false, durability: 'none', sameHostProcesses: false })
   expect([file.capabilities.distributedWorkers, memory.capabilities.distributedWorkers]).toEqual([false, false])
 })
 
-test('an injected clock is the time of the store', async () => {
+test("uses an injected clock as the store's time", async () => {
   const clock = new ManualClock()
   const backend = await open({ clock })
   await backend.call('job.enqueue', { jobs: [job('1', { delayMs: 86_400_000 })] })
-  const turn = async () =>
+  const claimOnce = async () =>
     (await backend.call('job.ackAndClaim', { acks: [], claims: [claim()], resend: false })).claimResults[0]
-  expect(await turn()).toMatchObject({ jobs: [], dueInMs: 86_400_000 })
+  expect(await claimOnce()).toMatchObject({ jobs: [], dueInMs: 86_400_000 })
   clock.ms += 86_400_000
-  expect((await turn())?.jobs).toHaveLength(1)
+  expect((await claimOnce())?.jobs).toHaveLength(1)
   expect((await backend.call('store.health', {})).nowMs).toBe(clock.ms)
 })
 
-test('an enqueue, a promotion and the end of a pause are hinted', async () => {
+test('sends a hint after an enqueue, a promotion and a resume', async () => {
   const backend = await open()
   const enqueued = hint(backend)
   await backend.call('job.enqueue', { jobs: [job('1')] })
@@ -83,7 +87,7 @@ test('an enqueue, a promotion and the end of a pause are hinted', async () => {
   expect(await resumed).toBe('mail')
 })
 
-/** Again and again: the first look of the watch only takes note of where the file stands. */
+/** Writes repeatedly, because the watcher's first poll only records the current data version. */
 function keepWriting(store: ReturnType<typeof openStore>): () => void {
   let count = 0
   const writing = setInterval(() => {
@@ -96,7 +100,7 @@ function keepWriting(store: ReturnType<typeof openStore>): () => void {
   }
 }
 
-test('a commit by another connection is hinted', async () => {
+test('sends a hint when another connection commits', async () => {
   const path = freshPath()
   const backend = await open({ path })
   const changed = hint(backend)
@@ -106,7 +110,7 @@ test('a commit by another connection is hinted', async () => {
   stop()
 })
 
-test('the end of the thread rejects what waits, outcome unknown, and the next call starts another', async () => {
+test('rejects pending calls with an unknown outcome when the thread dies, and restarts it on the next call', async () => {
   const path = freshPath()
   const backend = await open({ path })
   await backend.call('job.enqueue', { jobs: [job('1')] })
@@ -117,7 +121,7 @@ test('the end of the thread rejects what waits, outcome unknown, and the next ca
   expect((await backend.call('job.get', { ids: ['mail/1'] })).jobs[0]?.state).toBe('queued')
 })
 
-test('a thread that is started again still tells of commits by others', async () => {
+test('still reports commits of other connections after the thread restarts', async () => {
   const path = freshPath()
   const backend = await open({ path })
   const changed = hint(backend)
@@ -130,7 +134,7 @@ test('a thread that is started again still tells of commits by others', async ()
   stop()
 })
 
-test('a lock that is held too long is STORE_BUSY, one that is given up in time is waited for', async () => {
+test('waits for a lock until the deadline, then fails with STORE_BUSY', async () => {
   const path = freshPath()
   const [hasty, patient] = [await open({ path, busyDeadlineMs: 30 }), await open({ path, busyDeadlineMs: 20_000 })]
   const rival = openStore({ path })
@@ -143,7 +147,7 @@ test('a lock that is held too long is STORE_BUSY, one that is given up in time i
   expect((await served).results[0]?.outcome).toBe('created')
 })
 
-test('closing finishes what was sent, and later calls are refused', async () => {
+test('finishes pending calls on close and rejects later ones', async () => {
   const path = freshPath()
   const backend = await open({ path })
   const sent = Array.from({ length: 20 }, (_, index) => backend.call('job.enqueue', { jobs: [job(String(index))] }))
@@ -156,12 +160,12 @@ test('closing finishes what was sent, and later calls are refused', async () => 
   store.close()
 })
 
-test('an open that fails rejects with what was found', async () => {
+test('rejects with the cause when the file cannot be opened', async () => {
   const path = freshPath('none/x.db')
   await expect(open({ path })).rejects.toMatchObject({ code: 'STORE_UNAVAILABLE', details: { path } })
 })
 
-test('a value that cannot cross to the thread is refused, and the backend goes on', async () => {
+test('rejects a value that cannot be sent to the thread, and keeps working', async () => {
   const backend = await open()
   const error = await failureOf(backend.call('job.enqueue', { jobs: [job('1', { metadata: { run: () => 1 } })] }))
   expect(error).toMatchObject({ code: 'INVALID_ARGUMENT', details: { outcome: 'refused' } })
@@ -172,7 +176,7 @@ for (const [what, take] of [
   ['deleted', (path: string) => rmSync(path)],
   ['moved away', (path: string) => renameSync(path, `${path}.old`)],
 ] as const) {
-  test(`what is accepted after the file was ${what} is where others find it`, async () => {
+  test(`reopens the path after the file was ${what}, so that other connections see new jobs`, async () => {
     const path = freshPath()
     const backend = await open({ path })
     await backend.call('job.enqueue', { jobs: [job('1')] })

@@ -1,4 +1,4 @@
-/** What users of job systems on SQLite hit, by the number of the case. */
+/** Tests problems that users of SQLite-based job queues commonly run into. */
 import { chmodSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import Database from 'better-sqlite3'
@@ -16,7 +16,7 @@ afterEach(() => stage.clear())
 
 const task = defineJob<unknown>('task')
 
-it('C050 first starts of ten processes at once in one file: all start, one made the tables, and every job runs once', async () => {
+it('lets ten processes create the same file at once, and runs every job once', async () => {
   const path = freshPath()
   const children = await firstStarts(stage, `sqlite:${path}`, 10)
   for (const child of children) child.tell('stop')
@@ -24,7 +24,7 @@ it('C050 first starts of ten processes at once in one file: all start, one made 
   expect(miscounts(path)).toEqual([])
 }, 60_000)
 
-it('C050 a worker beside a migration that adds goes on; by one that breaks with its release it is stopped with a clear message', async () => {
+it('keeps a worker running after an additive migration, and stops it with a clear error after a breaking one', async () => {
   const path = freshPath()
   const hf = await connect(`sqlite:${path}`)
   stage.defer(() => hf.close())
@@ -49,11 +49,11 @@ it('C050 a worker beside a migration that adds goes on; by one that breaks with 
   }
   expect(await rejection(hf.maintain())).toMatchObject(refusal)
   expect(await rejection(hf.enqueue(task, 1))).toMatchObject(refusal)
-  await lookFor('the worker says so', async () => errors.length > 0 || undefined)
+  await lookFor('the worker reports the error', async () => errors.length > 0 || undefined)
   expect(errors[0]).toMatchObject(refusal)
 })
 
-describe('C072 a place where no store can be', () => {
+describe('an unusable path', () => {
   const places: Readonly<Record<string, (path: string) => string>> = {
     'a folder that is not there': (path) => join(dirname(path), 'none', 'jobs.db'),
     'a folder in its place': (path) => {
@@ -71,15 +71,18 @@ describe('C072 a place where no store can be', () => {
     },
   }
 
-  it.each(Object.entries(places))('%s: one error that names it and why, and nothing is left there', async (_, make) => {
-    const path = make(freshPath())
-    const folder = dirname(path)
-    const before = namesIn(folder)
-    const error = await rejection(connect(`sqlite:${path}`))
-    expect(error).toMatchObject({ retryable: expect.any(Boolean), code: expect.stringMatching(/^STORE_/) })
-    expect(error.message).toContain(path)
-    expect(namesIn(folder)).toEqual(before)
-  })
+  it.each(Object.entries(places))(
+    '%s: fails with one error that names the path, and creates no files',
+    async (_, make) => {
+      const path = make(freshPath())
+      const folder = dirname(path)
+      const before = namesIn(folder)
+      const error = await rejection(connect(`sqlite:${path}`))
+      expect(error).toMatchObject({ retryable: expect.any(Boolean), code: expect.stringMatching(/^STORE_/) })
+      expect(error.message).toContain(path)
+      expect(namesIn(folder)).toEqual(before)
+    },
+  )
 })
 
 function namesIn(folder: string): readonly string[] | null {

@@ -1,4 +1,4 @@
-// One process of `process.test.ts`: claims and completes until nothing is left, then prints the ids it was given.
+// A child process of `process.test.ts`. It claims and completes jobs until none are left, then prints their ids.
 import { pathToFileURL } from 'node:url'
 
 const [, , dist, path, workerId] = process.argv
@@ -14,7 +14,7 @@ let acks = []
 for (;;) {
   const claim = { workerId, nonce: nonce(systemRandom), queues: ['mail'], limit: 7, leaseMs: 60_000, keepDeadMs: null }
   const { ackResults, claimResults } = await backend.call('job.ackAndClaim', { acks, claims: [claim], resend: false })
-  if (ackResults.some((ackResult) => ackResult !== 'applied')) throw new Error(`verdicts: ${ackResults.join()}`)
+  if (ackResults.some((ackResult) => ackResult !== 'applied')) throw new Error(`ack results: ${ackResults.join()}`)
   const jobs = claimResults[0]?.jobs ?? []
   if (jobs.length === 0) break
   claimed.push(...jobs.map(({ id }) => id))

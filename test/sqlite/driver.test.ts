@@ -1,4 +1,6 @@
-/** What is said when a package that a store needs is missing, unbuilt or built for another Node: one code, and the way out on this Node. */
+/**
+ * Tests the error for a driver package that is missing, not built or built for another Node version, and its advice.
+ */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, test } from 'vitest'
@@ -15,7 +17,9 @@ import { temporaryFolder } from '../support/cli.ts'
 const NODE_20: Machine = { nodeVersion: 'v20.19.0', manager: 'npm', lacksCompiler: false }
 const NODE_24: Machine = { nodeVersion: 'v24.1.0', manager: 'npm', lacksCompiler: false }
 
-/** A driver whose native part fails with `message` when a database is opened, as better-sqlite3 does; null: it loads. */
+/**
+ * A fake driver that throws `message` when a database is opened, as better-sqlite3 does. With null it loads normally.
+ */
 function driver(version: string, message: string | null): (name: string) => unknown {
   return (name) => {
     if (name.endsWith('package.json')) return { version }
@@ -41,12 +45,12 @@ function refusal(run: () => unknown): HoldfastError {
   } catch (error) {
     return error as HoldfastError
   }
-  throw new Error('it was taken')
+  throw new Error('expected an error')
 }
 
 describe('better-sqlite3', () => {
   it.each<[string, Machine, (name: string) => unknown, RegExp, string]>([
-    ['absent', NODE_24, absent, /not installed/, 'npm install better-sqlite3@13 (it brings'],
+    ['absent', NODE_24, absent, /not installed/, 'npm install better-sqlite3@13 (it ships'],
     ['absent', NODE_20, absent, /not installed/, 'npm install better-sqlite3@12 (it is compiled for Node 20'],
     ['absent', { ...NODE_20, manager: 'pnpm' }, absent, /not installed/, 'pnpm add better-sqlite3@12'],
     ['too old', NODE_24, driver('12.11.0', null), /12\.11\.0 is installed; \^12\.11\.1/, 'better-sqlite3@13'],
@@ -77,7 +81,7 @@ describe('better-sqlite3', () => {
     ],
     ['of another Node', NODE_24, driver('12.11.1', OTHER_NODE), /another version of Node/, 'better-sqlite3@13'],
     ['not for this system', NODE_24, driver('13.0.1', OLD_LIBC), /GLIBC_2\.38/, 'npm install better-sqlite3@12'],
-  ])('%s on %o', (_what, machine, load, problem, advice) => {
+  ])('reports the problem and the fix when the package is %s on %o', (_what, machine, load, problem, advice) => {
     const { code, message, details } = refusal(() => loadDriver(load, machine))
     expect({ code, dependency: details.dependency }).toEqual({
       code: 'DEPENDENCY_MISSING',
@@ -87,13 +91,13 @@ describe('better-sqlite3', () => {
     expect(message).toContain(advice)
   })
 
-  it('sends nobody without a compiler into a compilation', () => {
+  it('recommends a newer Node version or build tools if there is no compiler', () => {
     const { message } = refusal(() => loadDriver(absent, { ...NODE_20, lacksCompiler: true }))
-    expect(message).toMatch(/lacks make, a C\+\+ compiler or Python 3\. Take Node 22 or later.*build-essential python3/)
+    expect(message).toMatch(/lacks make, a C\+\+ compiler or Python 3\. Use Node 22 or later.*build-essential python3/)
     expect(refusal(() => loadDriver(absent, { ...NODE_24, lacksCompiler: true })).message).not.toMatch(/compiler/)
   })
 
-  it('that fits is not loaded before its version is known, and taken when it loads', () => {
+  it('is loaded only after its version has been checked', () => {
     const loaded: string[] = []
     const watched = (name: string): unknown => {
       loaded.push(name)
@@ -105,13 +109,13 @@ describe('better-sqlite3', () => {
     expect(loadDriver(driver('12.11.1', null), NODE_20)).toBeTypeOf('function')
   })
 
-  it('brings a SQLite that keeps its log', () => {
+  it('must bundle a SQLite version without the WAL-reset bug', () => {
     expect(refusal(() => checkSqliteVersion('3.51.2')).code).toBe('DEPENDENCY_MISSING')
     expect(checkSqliteVersion('3.51.3')).toBeUndefined()
   })
 })
 
-test('pg that is absent is named, and another fault of its code stays what it is', async () => {
+test('reports a missing pg package, and passes other import errors through', async () => {
   const missing = new Error("Cannot find package 'pg' imported from own-pool.js")
   await expect(withPg(Promise.reject(missing), 'yarn')).rejects.toMatchObject({
     code: 'DEPENDENCY_MISSING',
@@ -122,7 +126,7 @@ test('pg that is absent is named, and another fault of its code stays what it is
   await expect(withPg(Promise.reject(other))).rejects.toBe(other)
 })
 
-test('a compiler is looked for where programs are', () => {
+test('looks for build tools on the PATH', () => {
   const folder = temporaryFolder()
   for (const tool of ['make', 'g++']) writeFileSync(join(folder, tool), '')
   expect(lacksCompiler(folder, 'linux')).toBe(true)
@@ -134,7 +138,7 @@ test('a compiler is looked for where programs are', () => {
   ])
 })
 
-test('the package manager is known by what it leaves in node_modules', () => {
+test('detects the package manager from its files in node_modules', () => {
   const modules = join(temporaryFolder(), 'node_modules')
   const file = join(modules, '.pnpm/holdfast@1/node_modules/holdfast/dist/src/worker-file.js')
   mkdirSync(modules)

@@ -1,4 +1,4 @@
-/** The tables of a SQLite store, read past it, for a recount of all that is in them. */
+/** Reads the tables of a SQLite store directly, for the consistency check in `recount.ts`. */
 import Database from 'better-sqlite3'
 import { recount, type Tables } from '../sql/recount.ts'
 
@@ -27,7 +27,7 @@ export function dumpTables(database: Database.Database): Tables {
   }))()
 }
 
-/** What a recount of all tables and a check of the file find wrong; empty: nothing. */
+/** Returns the problems that the consistency check and SQLite's integrity check find. */
 export function miscounts(path: string): readonly string[] {
   const database = new Database(path)
   try {

@@ -1,4 +1,4 @@
-/** A program that is given on the command line, whose options of Node no thread can have. */
+/** Tests a program passed with `node -e`, whose Node options are not valid for a worker thread. */
 import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import { temporaryFolder } from '../support/cli.ts'

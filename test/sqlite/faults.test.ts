@@ -1,4 +1,4 @@
-/** F43–F45 and their cases: locks of others, a full disk, a reader that never ends, with a worker on the file all the while. */
+/** Tests SQLite under faults: a lock held by another connection, a full disk, and a reader that never finishes. */
 
 import { execFileSync } from 'node:child_process'
 import { createReadStream, statSync } from 'node:fs'
@@ -23,7 +23,7 @@ afterEach(async () => {
 })
 
 const task = defineJob<unknown>('task', { maxCrashes: 100 })
-/** Children that tell of a refused call after a second. */
+/** Makes the calls of a child process time out after one second. */
 const HASTY = { HOLDFAST_CHILD_OPTIONS: JSON.stringify({ callDeadline: 1_000 }) }
 const QUICK = { lease: 1_000, reap: 200, poll: 100 } as const
 
@@ -45,8 +45,8 @@ const allDone = (hf: Holdfast): Promise<true> =>
     return counts.completed === total && total > 0 ? true : undefined
   })
 
-describe('F43 C068 another connection has the lock', () => {
-  it('for longer than a call waits: calls end by their deadline, the main loop goes on, and what ran is stored', async () => {
+describe('when another connection holds the lock', () => {
+  it("times out calls without blocking the event loop, and stores the job's result afterwards", async () => {
     const path = freshPath()
     const hf = await client(path, { callDeadline: 500 })
     const release = gate()
@@ -58,7 +58,7 @@ describe('F43 C068 another connection has the lock', () => {
     const { id } = await hf.enqueue(task, 1)
     const worker = await hf.worker({ handlers: [handler], ...QUICK, prefetch: 0 })
     const lost = eventsOf(worker, 'lost')
-    await lookFor('it runs', async () => (ran.length === 1 ? true : undefined))
+    await lookFor('the job runs', async () => (ran.length === 1 ? true : undefined))
     const rival = open(path)
     rival.exec('BEGIN EXCLUSIVE')
     let turns = 0
@@ -72,20 +72,20 @@ describe('F43 C068 another connection has the lock', () => {
       turns += 1
       seen = Math.max(seen, turns)
     }
-    // The wait for the lock is not one of the main thread.
+    // The main thread keeps running while the store waits for the lock.
     expect(seen).toBeGreaterThan(100)
     expect(await refused).toMatchObject({ code: 'STORE_TIMEOUT', retryable: true, details: { outcome: 'unknown' } })
     release.open()
     rival.exec('ROLLBACK')
     await lookFor('its outcome is stored', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
-    // It may have been done after all, and under its key it is done once.
+    // The timed-out enqueue may have succeeded. The idempotency key prevents a duplicate.
     const second = await again()
     await allDone(hf)
     expect(ran).toEqual([id, second.id])
     expect(lost).toEqual([])
   })
 
-  it('for a moment: nobody notices', async () => {
+  it('succeeds if the lock is released quickly', async () => {
     const path = freshPath()
     const hf = await client(path)
     const rival = open(path)
@@ -97,8 +97,8 @@ describe('F43 C068 another connection has the lock', () => {
   })
 })
 
-describe('F44 the disk is full', () => {
-  it('under a process that publishes: what is refused takes no offset', async () => {
+describe('when the disk is full', () => {
+  it('does not use up an offset for a rejected publish', async () => {
     const disk = await FullDisk.make()
     closers.push(() => disk.remove())
     const path = freshPath()
@@ -117,12 +117,12 @@ describe('F44 the disk is full', () => {
     expect(events.map(({ offset, value }) => [offset, value.number])).toEqual(events.map((_, at) => [at + 1, at + 1]))
   }, 60_000)
 
-  it('under a worker process and a producer process: what was accepted is done when there is room: I1 I5 I18', async () => {
+  it('completes every accepted job once space is freed', async () => {
     const disk = await FullDisk.make()
     closers.push(() => disk.remove())
     const path = freshPath()
     const hf = await client(path)
-    // A pipe, since their ledger must go on where no file can.
+    // The ledger is a pipe, so that the child processes can write to it while the disk is full.
     const ledger = `${path}.ledger`
     execFileSync('mkfifo', [ledger])
     let noted = ''
@@ -154,8 +154,8 @@ describe('F44 the disk is full', () => {
   }, 60_000)
 })
 
-describe('F45 C070 a reader that never ends', () => {
-  it('makes the log grow, which is warned of once; after it has gone the log is cut back, and a close leaves none', async () => {
+describe('when a reader never finishes', () => {
+  it('warns once about the growing WAL, truncates it after the reader finishes, and empties it on close', async () => {
     const path = freshPath()
     const warnings: unknown[] = []
     const store = await SqliteBackend.open({ ...quiet, path, warn: ({ code, bytes }) => warnings.push([code, bytes]) })
@@ -173,14 +173,14 @@ describe('F45 C070 a reader that never ends', () => {
     expect(log()).toBeGreaterThan(50_000_000)
     reader.exec('COMMIT')
     await maintain()
-    await lookFor('the log is cut back', async () => log() < 50_000_000 || undefined)
+    await lookFor('the WAL is truncated', async () => log() < 50_000_000 || undefined)
     await store.close()
     expect(log()).toBe(0)
     expect(warnings.length).toBe(1)
   })
 })
 
-it('C075 a job of one process is heard of by a worker of another one, and the capability says how far that reaches', async () => {
+it('wakes a worker for a job that another process enqueued, and reports sameHost notifications', async () => {
   const path = freshPath()
   const hf = await client(path)
   expect(hf.capabilities).toMatchObject({
@@ -190,7 +190,7 @@ it('C075 a job of one process is heard of by a worker of another one, and the ca
   })
   const ran = gate<string>()
   const handler = handle(defineJob('task'), (_, { jobId }) => ran.open(jobId))
-  // The poll is far away: only a hint can be as quick.
+  // The poll interval is long, so only a hint can start the job in time.
   const worker = await hf.worker({ handlers: [handler], poll: '10s' })
   const other = new Child('enqueue.mjs', [`sqlite:${path}`, 'test', 'k'])
   closers.push(() => other.kill())

@@ -1,4 +1,4 @@
-/** What SQLite says of a file, with the checks of `state` that the connection of a store leaves out. */
+/** Runs SQLite's integrity check, including the CHECK constraints that the store's connection disables. */
 import type Database from 'better-sqlite3'
 
 export function integrityOf(database: Database.Database): unknown {

@@ -1,12 +1,14 @@
-/** A page of jobs that hardly fit anything ends when its time is over, and the next one goes on where it ended. */
+/**
+ * Tests that a list query with few matches stops when its time budget is used up, and that the next page resumes there.
+ */
 import { expect, test } from 'vitest'
 import type { ListQuery, Reply } from '#dist/src/backends/protocol/index.js'
 import type { SqliteStore } from '#dist/src/backends/sqlite/store.js'
 import { claim, job, ManualClock, openStore } from './support.ts'
 
 const COUNT = 12_000
-/** Every look costs time. */
-class TiringClock extends ManualClock {
+/** A clock that advances by 1 ms each time it is read. */
+class TickingClock extends ManualClock {
   override monotonic(): number {
     this.advance(1)
     return this.ms
@@ -14,7 +16,7 @@ class TiringClock extends ManualClock {
 }
 
 function filled(): SqliteStore {
-  const store = openStore({}, new TiringClock())
+  const store = openStore({}, new TickingClock())
   const jobs = Array.from({ length: COUNT }, (_, index) =>
     job(String(index), index % 4_000 === 7 ? { type: 'rare' } : {}),
   )
@@ -40,7 +42,7 @@ function pagesOf(store: SqliteStore, query: Partial<ListQuery>) {
   return pages
 }
 
-test.each([0, 1_000_000])('with %s ms all that fit are found, and each job is looked at once', (budgetMs) => {
+test.each([0, 1_000_000])('finds every match and scans each job once with a budget of %s ms', (budgetMs) => {
   const store = filled()
   const pages = pagesOf(store, { type: 'rare', budgetMs })
   expect(pages.flatMap(({ ids }) => ids)).toEqual(['mail/8007', 'mail/4007', 'mail/7'])
@@ -49,14 +51,14 @@ test.each([0, 1_000_000])('with %s ms all that fit are found, and each job is lo
   store.close()
 })
 
-test('the few that are tried again are found at once among those that wait for their time', () => {
+test('finds a few retrying jobs among many scheduled ones without a scan', () => {
   const store = filled()
-  const [granted] = store.call('job.ackAndClaim', {
+  const [claimed] = store.call('job.ackAndClaim', {
     acks: [],
     claims: [claim({ limit: 1 })],
     resend: false,
   }).claimResults
-  const { id = '', token = '' } = granted?.jobs[0] ?? {}
+  const { id = '', token = '' } = claimed?.jobs[0] ?? {}
   const later = Array.from({ length: 6_000 }, (_, index) => job(`later-${index}`, { delayMs: 1_000_000_000 }))
   store.call('job.enqueue', { jobs: later })
   const retry = { kind: 'fixed', attempts: 3, baseMs: 10, capMs: 10, jitter: 0 } as const
@@ -69,7 +71,7 @@ test('the few that are tried again are found at once among those that wait for t
   store.close()
 })
 
-test('jobs that run are found at once among those that wait', () => {
+test('finds running jobs among many queued ones without a scan', () => {
   const store = filled()
   store.call('job.ackAndClaim', { acks: [], claims: [claim({ limit: 3 })], resend: false })
   const pages = pagesOf(store, { states: ['running'], budgetMs: 0 })
@@ -80,7 +82,7 @@ test('jobs that run are found at once among those that wait', () => {
   store.close()
 })
 
-test('a queue or state with few jobs, or none, is answered without a look at the others', () => {
+test('lists a queue or state with few or no jobs without scanning the others', () => {
   const store = filled()
   store.connection.database.exec("UPDATE holdfast_job SET lane = 'small', parked = seq % 2 WHERE seq <= 2")
   expect(pagesOf(store, { queue: 'small', budgetMs: 0 })).toEqual([{ ids: ['mail/1', 'mail/0'], looked: undefined }])
@@ -89,7 +91,7 @@ test('a queue or state with few jobs, or none, is answered without a look at the
   store.close()
 })
 
-test('a gap in the numbers is crossed in one step', () => {
+test('skips a gap in the sequence numbers in one step', () => {
   const store = filled()
   store.connection.database.exec(`UPDATE holdfast_job SET seq = 1000000 WHERE seq = ${COUNT}`)
   expect(pagesOf(store, { type: 'none', budgetMs: 0 }).map(({ looked }) => looked)).toEqual([1, 0, 5_000, 5_000, 1_999])

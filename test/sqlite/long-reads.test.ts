@@ -1,4 +1,4 @@
-/** Counts and searches of a large file have a thread of their own, and a second connection takes no lock from the first. */
+/** Tests the reader thread for large files, and that a second connection does not release the locks of the first. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import Database from 'better-sqlite3'
 import { afterEach, expect, test, vi } from 'vitest'
@@ -12,7 +12,7 @@ afterEach(() => {
 
 const SEARCH = { queue: null, states: null, type: 'rare', limit: 1, cursor: null }
 
-test('a large file is counted and searched beside the thread that writes, with all that was written', async () => {
+test('counts and searches a large file in a second thread, which sees all committed writes', async () => {
   const path = freshPath()
   const backend = await SqliteBackend.open({ ...quiet, path })
   const calls = vi.spyOn(StoreThread.prototype, 'call')
@@ -38,8 +38,8 @@ test('a large file is counted and searched beside the thread that writes, with a
   expect(existsSync(`${path}-wal`)).toBe(false)
 })
 
-// Without the lock a program with an older SQLite takes itself for the last user of the file, and deletes the log.
-test.runIf(process.platform === 'linux')('to open a file again leaves the lock that the process has on it', () => {
+// Without the lock, a program with an older SQLite assumes that it is the last user of the file and deletes the WAL.
+test.runIf(process.platform === 'linux')("keeps the process's file lock when the file is opened again", () => {
   const path = freshPath()
   const stores = [openStore({ path }), openStore({ path }), openStore({ path, readonly: true })]
   const own = readdirSync('/proc/self/fd').filter(

@@ -1,4 +1,6 @@
-/** The SQLite store against the memory store: the same commands give the same replies and leave the same jobs. */
+/**
+ * Compares the SQLite store with the memory store: the same commands must produce the same replies and the same jobs.
+ */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { SqliteStore } from '#dist/src/backends/sqlite/store.js'
@@ -7,10 +9,10 @@ import { excuseSameTime, Pair, type Subject } from '../model/store-pair.ts'
 import { integrityOf } from './integrity.ts'
 import { ManualClock, openStore } from './support.ts'
 
-/** Attempts whose job is gone, or does not know of them. */
+/** Attempts whose job is gone or is not marked `recorded`. */
 const ORPHANS = `SELECT job_seq FROM holdfast_attempt WHERE job_seq NOT IN (
   SELECT seq FROM holdfast_job WHERE recorded = 1 UNION SELECT seq FROM holdfast_archive WHERE recorded = 1)`
-/** Jobs that are live and archived at once. */
+/** Jobs that are both live and archived. */
 const DOUBLES = 'SELECT id FROM holdfast_job INTERSECT SELECT id FROM holdfast_archive'
 
 function checkTables(store: SqliteStore): void {
@@ -20,7 +22,7 @@ function checkTables(store: SqliteStore): void {
 }
 
 test(
-  `the same replies as the memory store, seed ${MODEL_OPTIONS.seed}`,
+  `gives the same replies as the memory store, seed ${MODEL_OPTIONS.seed}`,
   async () => {
     const states = new Set<string>()
     await fc.assert(

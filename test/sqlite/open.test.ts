@@ -1,4 +1,4 @@
-/** Opening: what is set, what is refused with one clear error and nothing left behind, and migrations. */
+/** Tests opening a file: its settings, the errors for unusable paths, and migrations. */
 import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import Database from 'better-sqlite3'
@@ -21,7 +21,7 @@ async function errorOf(work: Promise<unknown>): Promise<HoldfastError> {
   return error as HoldfastError
 }
 
-/** One typed error that names the path, and a folder that is as it was. */
+/** Expects a typed error that names the path, and an unchanged folder. */
 async function expectRefused(path: string, code: string, more: Parameters<typeof open>[1] = {}): Promise<void> {
   const folder = dirname(path)
   const list = (): unknown => (existsSync(folder) && statSync(folder).isDirectory() ? readdirSync(folder) : null)
@@ -33,7 +33,7 @@ async function expectRefused(path: string, code: string, more: Parameters<typeof
   expect(list()).toEqual(before)
 }
 
-test('a new file belongs to its owner alone and has the settings that durability needs', async () => {
+test('creates a file with mode 0600 and the durability settings', async () => {
   const path = freshPath()
   const backend = await open(path)
   expect(statSync(path).mode & 0o777).toBe(0o600)
@@ -45,53 +45,54 @@ test('a new file belongs to its owner alone and has the settings that durability
   store.close()
 })
 
-test('a folder in place of the file is refused', async () => {
+test('rejects a path that is a folder', async () => {
   const path = freshPath()
   mkdirSync(path)
   await expectRefused(path, 'STORE_UNAVAILABLE')
 })
 
-test('a missing folder is refused', () => expectRefused(join(freshPath(), 'none', 'jobs.db'), 'STORE_UNAVAILABLE'))
+test('rejects a path in a missing folder', () =>
+  expectRefused(join(freshPath(), 'none', 'jobs.db'), 'STORE_UNAVAILABLE'))
 
-test('a file in place of the folder is refused', async () => {
+test('rejects a path whose parent is a file', async () => {
   const path = freshPath()
   writeFileSync(path, 'text')
   await expectRefused(join(path, 'jobs.db'), 'STORE_UNAVAILABLE')
 })
 
-test('a file that is not a database is refused and left as it is', async () => {
+test('rejects a file that is not a database, and leaves it unchanged', async () => {
   const path = freshPath()
   writeFileSync(path, 'this is a diary and not a database at all')
   await expectRefused(path, 'STORE_CORRUPT')
   expect(readFileSync(path, 'utf8')).toBe('this is a diary and not a database at all')
 })
 
-test('a damaged database is refused', async () => {
+test('rejects a corrupt database', async () => {
   const path = freshPath()
   writeFileSync(path, Buffer.concat([Buffer.from('SQLite format 3\0'), Buffer.alloc(8_192, 7)]))
   await expectRefused(path, 'STORE_CORRUPT')
 })
 
-test.each([0o444, 0o000])('a file with mode %o is refused', async (mode) => {
+test.each([0o444, 0o000])('rejects a file with mode %o', async (mode) => {
   const path = freshPath()
   openStore({ path }).close()
   chmodSync(path, mode)
   await expectRefused(path, 'STORE_READONLY')
 })
 
-test('a folder that nobody may write is refused', async () => {
+test('rejects a folder without write permission', async () => {
   const path = freshPath()
   chmodSync(dirname(path), 0o555)
   await expectRefused(path, 'STORE_READONLY')
   chmodSync(dirname(path), 0o755)
 })
 
-test('a missing file is not created when it must be there', async () => {
+test('does not create a missing file with create: false or readonly: true', async () => {
   await expectRefused(freshPath(), 'STORE_UNAVAILABLE', { create: false })
   await expectRefused(freshPath(), 'STORE_UNAVAILABLE', { readonly: true })
 })
 
-test('a store that is open for reading reads and refuses writes', async () => {
+test('allows reads and rejects writes on a read-only store', async () => {
   const path = freshPath()
   const writer = await open(path)
   await writer.call('job.enqueue', { jobs: [job('1')] })
@@ -101,7 +102,7 @@ test('a store that is open for reading reads and refuses writes', async () => {
   await Promise.all([reader.close(), writer.close()])
 })
 
-test('migrations are applied once, and a changed or later breaking one is refused', async () => {
+test('applies migrations once, and rejects a changed checksum or a later breaking migration', async () => {
   const path = freshPath()
   openStore({ path }).close()
   const database = new Database(path)
@@ -120,7 +121,7 @@ test('migrations are applied once, and a changed or later breaking one is refuse
   database.close()
 })
 
-test('a migration that fails leaves nothing of itself', () => {
+test('rolls back a failed migration completely', () => {
   const store = openStore()
   const { database } = store.connection
   const broken = migrationOf(9_999, 'broken', 'CREATE TABLE half (a); CREATE TABLE holdfast_job (b);')
@@ -131,7 +132,7 @@ test('a migration that fails leaves nothing of itself', () => {
   store.close()
 })
 
-test('a file with tables of its own keeps them', () => {
+test("preserves the application's own tables in the file", () => {
   const path = freshPath()
   const database = new Database(path)
   database.exec("CREATE TABLE orders (id); INSERT INTO orders VALUES ('o1')")
@@ -142,7 +143,7 @@ test('a file with tables of its own keeps them', () => {
   store.close()
 })
 
-test('ten first starts at once make one store', async () => {
+test('creates one store when ten backends open a new file at once', async () => {
   const path = freshPath()
   const backends = await Promise.all(Array.from({ length: 10 }, () => open(path)))
   await Promise.all(backends.map((backend, index) => backend.call('job.enqueue', { jobs: [job(String(index))] })))

@@ -1,4 +1,4 @@
-/** Every statement is a file, prepares, and finds its rows by an index that fits; also after statistics were gathered. */
+/** Tests that every statement has a file, can be prepared and uses a suitable index, before and after ANALYZE. */
 import { expect, test } from 'vitest'
 import { statementsIn } from '#dist/src/backends/sql/sql-texts.js'
 import { SHARED_STATEMENTS, SQLITE_STATEMENTS, type StatementName } from '#dist/src/backends/sql/statement-name.js'
@@ -20,7 +20,7 @@ function planOf({ connection }: SqliteStore, name: StatementName): readonly stri
   })
 }
 
-/** What must be in the plan: the look-up that keeps the statement fast in a large file. */
+/** The lookup that each query plan must contain, which keeps the statement fast in a large file. */
 const LOOK_UPS: Partial<Record<StatementName, string>> = {
   ready_list: 'SEARCH holdfast_job USING INDEX holdfast_job_ready (ns=? AND lane=?)',
   ready_first: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_ready (ns=? AND lane=?)',
@@ -70,7 +70,7 @@ const LOOK_UPS: Partial<Record<StatementName, string>> = {
   job_list_few: 'SEARCH holdfast_job USING INTEGER PRIMARY KEY (rowid=?)',
 }
 
-/** Counts may group what they have found, and workers are few; nothing else may sort or read a whole table. */
+/** Counts may group their results, and there are few workers. No other statement may sort. */
 const MAY_SORT: readonly StatementName[] = ['stats_count', 'worker_list', 'holder_count', 'series_add']
 
 function expectGoodPlans(store: SqliteStore): void {
@@ -89,17 +89,17 @@ function expectGoodPlans(store: SqliteStore): void {
   }
 }
 
-test('the folder holds the statements of the list and no others', () => {
+test('has exactly one file per listed statement', () => {
   expect(Object.keys(statementsIn(TEXTS)).sort()).toEqual(STATEMENTS.toSorted())
 })
 
-test('statements of an empty store look up what they need', () => {
+test('uses the expected indexes in an empty store', () => {
   const store = openStore()
   expectGoodPlans(store)
   store.close()
 })
 
-test('statistics of a lopsided store do not change the plans', () => {
+test('uses the same indexes after ANALYZE on skewed data', () => {
   const store = openStore()
   const jobs = Array.from({ length: 2_000 }, (_, index) => job(String(index), { queue: index === 0 ? 'odd' : 'mail' }))
   store.call('job.enqueue', { jobs })
@@ -110,7 +110,7 @@ test('statistics of a lopsided store do not change the plans', () => {
   store.close()
 })
 
-test('a write after the claim names the whole token', () => {
+test('checks the full lease token in every write after a claim', () => {
   const guarded: readonly StatementName[] = [
     'job_delete',
     'job_finish',
@@ -126,7 +126,7 @@ test('a write after the claim names the whole token', () => {
   for (const name of guarded) for (const text of textsOf(name)) expect(text, name).toMatch(/\btoken (=|IS) (:token|\?)/)
 })
 
-test('every statement on jobs names the namespace or the number of a row it found by it', () => {
+test('restricts every statement on jobs to a namespace or to a known sequence number', () => {
   for (const name of STATEMENTS) {
     for (const text of textsOf(name)) {
       if (!/holdfast_(job|archive|lane)\b/.test(text)) continue

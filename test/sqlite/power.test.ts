@@ -1,4 +1,4 @@
-/** F42: the power goes under processes with a store in one file. What the store has acknowledged is there afterwards. */
+/** Simulates a power failure while processes use one file. Every acknowledged write must survive. */
 import { rmSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { connect } from 'holdfast'
@@ -26,7 +26,9 @@ interface Aftermath extends Acknowledged {
   readonly miscounts: readonly string[]
 }
 
-/** Two processes enqueue, claim and complete until they die; then the file and its log are as they were synced. */
+/**
+ * Two processes enqueue, claim and complete jobs until they are killed. The file and its WAL then lose unsynced writes.
+ */
 async function cutUnderLoad({ disk, loss, seed }: Scene): Promise<Aftermath> {
   const power = await PowerCut.make(disk)
   closers.push(() => power.remove())
@@ -39,7 +41,7 @@ async function cutUnderLoad({ disk, loss, seed }: Scene): Promise<Aftermath> {
   await lookFor('enough is settled', async () => (acknowledgedBy(children).settled.size >= 300 ? true : undefined))
   await Promise.all(children.map((child) => child.kill()))
   await power.cut(dirname(path), loss, seed)
-  // Memory that was shared by processes, and not a file.
+  // The -shm file is shared memory, which does not survive a power failure.
   rmSync(`${path}-shm`, { force: true })
   const hf = await connect(url, { namespace: 'power' })
   closers.push(() => hf.close())
@@ -47,25 +49,22 @@ async function cutUnderLoad({ disk, loss, seed }: Scene): Promise<Aftermath> {
   return { ...acknowledged, missing: await missing(hf, acknowledged), miscounts: miscounts(path) }
 }
 
-describe('F42 a power cut under the store', () => {
+describe('a power failure', () => {
   it.each([
     { loss: 'all', seed: 1 },
     { loss: 'suffix', seed: 2 },
     { loss: 'scattered', seed: 3 },
     { loss: 'scattered', seed: 4 },
-  ] as const)(
-    'takes nothing that was acknowledged ($loss of what was not synced is lost): I1 I5 I18 I22',
-    async (scene) => {
-      const after = await cutUnderLoad(scene)
-      expect(after.missing).toEqual([])
-      expect(after.miscounts).toEqual([])
-      expect(after.granted.size).toBeGreaterThan(300)
-    },
-  )
+  ] as const)('loses no acknowledged write (unsynced writes lost: $loss)', async (scene) => {
+    const after = await cutUnderLoad(scene)
+    expect(after.missing).toEqual([])
+    expect(after.miscounts).toEqual([])
+    expect(after.granted.size).toBeGreaterThan(300)
+  })
 
-  it('takes what a lying disk said it had: the cut is a cut', async () => {
+  it('loses data if the disk ignores fsync, which shows that the simulation works', async () => {
     const after = await cutUnderLoad({ loss: 'all', seed: 1, disk: 'lying' }).catch((error: unknown) => error)
-    // The file may be no database any more.
+    // The file may no longer be a valid database.
     expect(after instanceof Error || (after as Aftermath).missing.length > 0).toBe(true)
   })
 })

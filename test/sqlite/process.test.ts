@@ -1,4 +1,4 @@
-/** Several processes on one file: nothing is done twice, nothing is lost, also when one is killed. */
+/** Tests several processes on one file: no job runs twice and none is lost, even if a process is killed. */
 import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import { dirname } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -18,7 +18,7 @@ const fill = (path: string, count: number): void => {
   store.close()
 }
 
-test('three processes claim 500 jobs, none twice', async () => {
+test('three processes claim 500 jobs without claiming any twice', async () => {
   const path = freshPath()
   fill(path, 500)
   const outputs = await Promise.all(
@@ -33,7 +33,7 @@ test('three processes claim 500 jobs, none twice', async () => {
 
 const exit = (child: ChildProcess): Promise<void> => new Promise((resolve) => child.once('exit', () => resolve()))
 
-test('a process that is killed while it writes leaves a sound file and every job', async () => {
+test('a process that is killed while writing leaves the file intact and loses no job', async () => {
   const path = freshPath()
   fill(path, 3_000)
   const child = spawn(process.execPath, [script, dist, path, 'w1'], { stdio: 'ignore' })
@@ -45,7 +45,7 @@ test('a process that is killed while it writes leaves a sound file and every job
   await exit(child)
   const counts = watcher.call('queue.stats', { queues: ['mail'] }).queues[0]?.counts
   expect(counts?.completed).toBeGreaterThanOrEqual(50)
-  // The kill came in the middle: what it held is still its own until the lease runs out.
+  // The process was killed partway through. Its jobs stay `running` until their leases expire.
   expect((counts?.completed ?? 0) + (counts?.running ?? 0) + (counts?.queued ?? 0)).toBe(3_000)
   expect(counts?.queued).toBeGreaterThan(0)
   expect(integrityOf(watcher.connection.database)).toBe('ok')

@@ -1,7 +1,7 @@
 /**
- * SQLite under seeded scenarios: clients with a connection each to one file. For the first the answer may be lost with its thread, the disk
- * may be full, or somebody may have the lock; all may be killed in the middle of a transaction, after which the file and its log are
- * opened as they were.
+ * Adapts SQLite to the seeded scenarios. Each client has its own connection to one file. The first client may lose a
+ * request or reply with its thread, hit a full disk, or find the file locked. All clients may be killed in the middle
+ * of a transaction, after which the file and its WAL are reopened as they were.
  */
 import { copyFileSync, existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -21,13 +21,15 @@ import { recount } from '../sql/recount.ts'
 import { dumpTables } from './dump.ts'
 import { ManualClock, openStore, surroundingsOf } from './support.ts'
 
-/** In memory where there is such a place: no power is cut here, so nothing has to wait for a disk. */
+/**
+ * Uses a RAM disk if there is one. These scenarios do not simulate power failures, so they need not wait for a disk.
+ */
 const ROOT = existsSync('/dev/shm') ? '/dev/shm' : tmpdir()
 
-const LOOK = `SELECT id, state, token, attempts, lease_expires_at, cancel_requested FROM holdfast_job
+const SNAPSHOT = `SELECT id, state, token, attempts, lease_expires_at, cancel_requested FROM holdfast_job
   UNION ALL SELECT id, state, token, attempts, NULL, 0 FROM holdfast_archive ORDER BY id`
 
-interface LookRow {
+interface SnapshotRow {
   readonly id: string
   readonly state: string
   readonly token: string | null
@@ -36,8 +38,8 @@ interface LookRow {
   readonly cancel_requested: number
 }
 
-/** What befalls the next call. */
-type Trouble = 'request lost' | 'reply lost' | 'disk full' | 'locked'
+/** The fault to inject into the next call. */
+type Fault = 'request lost' | 'reply lost' | 'disk full' | 'locked'
 
 class FrozenClock extends ManualClock {
   freeze(ms: number): void {
@@ -45,33 +47,33 @@ class FrozenClock extends ManualClock {
   }
 }
 
-/** One client: the inside of a thread of the store. */
-class Seat implements ScenarioBackend {
-  trouble: Trouble | null = null
+/** One client. It runs the logic of a store thread in the current thread. */
+class Client implements ScenarioBackend {
+  fault: Fault | null = null
   isDiskFull = false
   private readonly make: (post: (message: FromThread) => void) => StoreHost
   private host: StoreHost
   private answer: FromThread | null = null
 
-  constructor(make: Seat['make']) {
+  constructor(make: Client['make']) {
     this.make = make
     this.host = this.start()
   }
 
   async call<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
-    const { trouble } = this
-    this.trouble = null
-    if (trouble === 'request lost') throw this.died()
-    if (trouble === 'disk full' || this.isDiskFull) this.limitPages()
+    const { fault } = this
+    this.fault = null
+    if (fault === 'request lost') throw this.died()
+    if (fault === 'disk full' || this.isDiskFull) this.limitPages()
     this.host.run([{ id: 1, type, request, nowMs: null } as Call & { id: number }])
-    if (trouble === 'reply lost') throw this.died()
+    if (fault === 'reply lost') throw this.died()
     const { answer } = this
     if (answer?.kind === 'error') throw fromWire(answer.error)
     if (answer?.kind !== 'reply') throw new Error(`${type} was not answered`)
     return answer.reply as Reply<T>
   }
 
-  /** The thread is replaced; nobody knows how far it came. */
+  /** Replaces the host, as after a thread crash. */
   restart(): void {
     this.host.close()
     this.host = this.start()
@@ -81,7 +83,7 @@ class Seat implements ScenarioBackend {
     this.host.close()
   }
 
-  /** The file may not grow. */
+  /** Prevents the file from growing. */
   private limitPages(): void {
     const { database } = this.store.connection
     database.pragma(`max_page_count = ${database.pragma('page_count', { simple: true })}`)
@@ -114,7 +116,7 @@ export class SqliteScenarioStore implements ScenarioStore {
   readonly restartChance = 1
   private path = ''
   private namespace = ''
-  private seats: Seat[] = []
+  private clients: Client[] = []
   private observer: Database.Database | null = null
   private rival: Database.Database | null = null
   private readonly met: string[] = []
@@ -127,36 +129,36 @@ export class SqliteScenarioStore implements ScenarioStore {
     this.observer = new Database(this.path)
   }
 
-  async open(count: number): Promise<readonly Seat[]> {
+  async open(count: number): Promise<readonly Client[]> {
     const { clock } = this
-    this.seats = Array.from(
+    this.clients = Array.from(
       { length: count },
       () =>
-        new Seat((post) => {
+        new Client((post) => {
           const options = { path: this.path, namespace: this.namespace, busyDeadlineMs: 0 }
           return new StoreHost(options, surroundingsOf(clock), post)
         }),
     )
-    return this.seats
+    return this.clients
   }
 
   async arm(random: SeededRandom): Promise<void> {
-    const trouble = random.pick(['request lost', 'reply lost', 'reply lost', 'disk full', 'locked'] as const)
-    this.met.push(trouble)
-    this.faulty.trouble = trouble
-    if (trouble !== 'locked') return
+    const fault = random.pick(['request lost', 'reply lost', 'reply lost', 'disk full', 'locked'] as const)
+    this.met.push(fault)
+    this.faulty.fault = fault
+    if (fault !== 'locked') return
     this.rival = new Database(this.path)
     this.rival.exec('BEGIN IMMEDIATE')
   }
 
   async disarm(): Promise<void> {
-    this.faulty.trouble = null
+    this.faulty.fault = null
     if (!this.faulty.isDiskFull) this.faulty.allowPages()
     this.rival?.close()
     this.rival = null
   }
 
-  /** For the faulty client alone there is no more room. */
+  /** Simulates a full disk for the faulty client only. */
   async setDown(isDown: boolean): Promise<void> {
     this.faulty.isDiskFull = isDown
     if (!isDown) this.faulty.allowPages()
@@ -169,10 +171,12 @@ export class SqliteScenarioStore implements ScenarioStore {
   }
 
   async killConnections(): Promise<void> {
-    for (const seat of this.seats) seat.restart()
+    for (const client of this.clients) client.restart()
   }
 
-  /** SIGKILL of all processes, or of a machine that keeps what it was told to sync; one of them was in the middle of a transaction. */
+  /**
+   * Simulates SIGKILL of all processes, or a machine crash that preserves synced data, in the middle of a transaction.
+   */
   async restart(random: SeededRandom): Promise<void> {
     const victim = new Database(this.path)
     victim.pragma('cache_size = 1')
@@ -188,17 +192,17 @@ export class SqliteScenarioStore implements ScenarioStore {
     if (random.chance(0.5)) copyFileSync(`${old}-shm`, `${this.path}-shm`)
     victim.close()
     this.observing.close()
-    for (const seat of this.seats) seat.restart()
+    for (const client of this.clients) client.restart()
     for (const suffix of ['', '-wal', '-shm']) rmSync(old + suffix, { force: true })
     this.observer = new Database(this.path)
   }
 
   async look(): Promise<Glimpse> {
-    const rows = this.observing.prepare(LOOK).all() as readonly LookRow[]
+    const rows = this.observing.prepare(SNAPSHOT).all() as readonly SnapshotRow[]
     const queues = this.observing.prepare('SELECT lane FROM holdfast_lane WHERE paused = 1').all()
     return {
       jobs: new Map(rows.map((row) => [row.id, seen(row)])),
-      paused: new Set((queues as readonly { queue: string }[]).map(({ queue }) => queue)),
+      paused: new Set((queues as readonly { lane: string }[]).map(({ lane }) => lane)),
     }
   }
 
@@ -210,18 +214,18 @@ export class SqliteScenarioStore implements ScenarioStore {
   async end(): Promise<readonly string[]> {
     this.rival?.close()
     this.rival = null
-    for (const seat of this.seats) seat.close()
-    this.seats = []
+    for (const client of this.clients) client.close()
+    this.clients = []
     this.observer?.close()
     this.observer = null
     rmSync(dirname(this.path), { recursive: true, force: true })
     return this.met.splice(0)
   }
 
-  private get faulty(): Seat {
-    const [seat] = this.seats
-    if (seat === undefined) throw new Error('there are no clients')
-    return seat
+  private get faulty(): Client {
+    const [client] = this.clients
+    if (client === undefined) throw new Error('there are no clients')
+    return client
   }
 
   private get observing(): Database.Database {
@@ -230,7 +234,7 @@ export class SqliteScenarioStore implements ScenarioStore {
   }
 }
 
-function seen(row: LookRow): Seen {
+function seen(row: SnapshotRow): Seen {
   const letter = letterOf(row.state, row.cancel_requested === 1)
   return { state: letter, token: row.token ?? '', attempts: row.attempts, expiresAt: row.lease_expires_at }
 }

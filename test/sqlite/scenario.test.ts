@@ -1,4 +1,4 @@
-/** Seeded scenarios on a real file, `test/scenario/many.ts` says how to replay one. */
+/** Runs seeded scenarios on a real file. `test/scenario/many.ts` explains how to replay one. */
 import { test } from 'vitest'
 import { SCENARIOS_TIMEOUT_MS, Scenarios } from '../scenario/many.ts'
 import { SqliteScenarioStore } from './scenario-store.ts'
@@ -12,7 +12,7 @@ const SOMETIMES = {
 }
 
 test(
-  'clients on one file are safe at every moment, and every job ends when all is healed',
+  'keeps the safety invariants under faults, and finishes every job once the faults stop',
   () => new Scenarios(new SqliteScenarioStore(), 'test/sqlite/scenario.test.ts', SOMETIMES).run(),
   SCENARIOS_TIMEOUT_MS,
 )

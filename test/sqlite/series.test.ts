@@ -1,13 +1,13 @@
-/** Buckets of a series go once their time is over, with the beats that add to later ones. */
+/** Tests that heartbeats delete expired time series buckets. */
 import { expect, test } from 'vitest'
 import { SERIES_BUCKETS } from '#dist/src/backends/protocol/index.js'
 import { ManualClock, openStore } from './support.ts'
 
-test.each(SERIES_BUCKETS)('a bucket of $everyMs ms is kept for $keepMs ms, and what ends fills no file', (kind) => {
+test.each(SERIES_BUCKETS)('retains buckets of $everyMs ms for $keepMs ms and then deletes them', (kind) => {
   const { everyMs, keepMs } = kind
   const clock = new ManualClock()
   const store = openStore({}, clock)
-  const beat = (): unknown =>
+  const heartbeat = (): unknown =>
     store.call('worker.heartbeat', {
       workers: [],
       gone: [],
@@ -16,9 +16,9 @@ test.each(SERIES_BUCKETS)('a bucket of $everyMs ms is kept for $keepMs ms, and w
     })
   const first = clock.now()
   const isThere = (): boolean => store.call('store.series', { everyMs, since: 0 }).buckets[0]?.at === first
-  for (let at = 0; at <= keepMs; at += everyMs, clock.advance(everyMs)) beat()
+  for (let at = 0; at <= keepMs; at += everyMs, clock.advance(everyMs)) heartbeat()
   expect(isThere()).toBe(true)
-  beat()
+  heartbeat()
   expect(isThere()).toBe(false)
   expect(store.call('store.series', { everyMs, since: 0 }).buckets).toHaveLength(keepMs / everyMs + 1)
   store.close()

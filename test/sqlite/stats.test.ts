@@ -1,29 +1,29 @@
-/** Counts of queues: no further than asked, and the oldest job that is ready found among any number of priorities. */
+/** Tests queue statistics: capped counts, and finding the oldest ready job among many priorities. */
 import { expect, test } from 'vitest'
 import { job, ManualClock, openStore } from './support.ts'
 
 const COUNT = 130
 
-test.each([undefined, 1, COUNT])('the oldest job of many priorities is found, counts going to %s', (atMost) => {
+test.each([undefined, 1, COUNT])('finds the oldest ready job among many priorities with atMost %s', (atMost) => {
   const clock = new ManualClock()
   const store = openStore({}, clock)
   const put = (priority: number): void => {
     store.call('job.enqueue', { jobs: [job(String(priority), { priority })] })
     clock.advance(1_000)
   }
-  const told = () => {
+  const reported = () => {
     const [queue] = store.call('queue.stats', { queues: null, ...(atMost !== undefined && { atMost }) }).queues
     return [queue?.counts.queued, queue?.oldestReadyMs]
   }
   for (let priority = 1; priority <= COUNT; priority += 1) put(priority)
   const isExact = atMost !== 1
-  expect(told()).toEqual([isExact ? COUNT : 2, isExact ? COUNT * 1_000 : expect.any(Number)])
+  expect(reported()).toEqual([isExact ? COUNT : 2, isExact ? COUNT * 1_000 : expect.any(Number)])
   store.call('job.remove', { ids: Array.from({ length: 40 }, (_, index) => `mail/${index + 1}`) })
-  expect(told()).toEqual([isExact ? COUNT - 40 : 2, (COUNT - 40) * 1_000])
+  expect(reported()).toEqual([isExact ? COUNT - 40 : 2, (COUNT - 40) * 1_000])
   store.close()
 })
 
-test('queues that are asked for are told of though they are empty, and no others', () => {
+test('reports exactly the requested queues, including empty ones', () => {
   const store = openStore()
   store.call('job.enqueue', { jobs: ['a', 'b'].map((queue) => job('1', { id: `${queue}/1`, queue })) })
   const queuesOf = (queues: readonly string[] | null) =>

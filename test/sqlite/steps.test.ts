@@ -1,4 +1,4 @@
-/** The rows of steps and signals in a file. */
+/** Runs the tests for the cleanup of step and signal rows on SQLite. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

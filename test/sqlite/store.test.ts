@@ -1,4 +1,4 @@
-/** What the memory model cannot show: group commit, namespaces, restarts, damage in the file, bounded upkeep. */
+/** Tests what the model test cannot cover: group commit, namespaces, restarts, corrupt rows and bounded maintenance. */
 import { expect, test, vi } from 'vitest'
 import type { ClaimResult } from '#dist/src/backends/protocol/index.js'
 import { logBytes } from '#dist/src/backends/sqlite/connection/connection.js'
@@ -12,9 +12,9 @@ const enqueueOf = (...ids: string[]) =>
   ({ type: 'job.enqueue', request: { jobs: ids.map((id) => job(id)) }, nowMs: null }) as const
 
 const take = (store: SqliteStore, more: Parameters<typeof claim>[0] = {}): ClaimResult => {
-  const grant = store.call('job.ackAndClaim', { acks: [], claims: [claim(more)], resend: false }).claimResults[0]
-  if (grant === undefined) throw new Error('no grant')
-  return grant
+  const claimed = store.call('job.ackAndClaim', { acks: [], claims: [claim(more)], resend: false }).claimResults[0]
+  if (claimed === undefined) throw new Error('no grant')
+  return claimed
 }
 
 const isThere = (store: SqliteStore, ...ids: string[]): readonly boolean[] =>
@@ -29,7 +29,7 @@ function codeOf(run: () => unknown): unknown {
   }
 }
 
-test.each([true, false])('a token of an earlier grant settles nothing, attempts on record: %s', (started) => {
+test.each([true, false])('rejects every ack with a stale token (attempt recorded: %s)', (started) => {
   const store = openStore()
   store.call('job.enqueue', { jobs: [job('1')] })
   const id = 'mail/1'
@@ -66,7 +66,7 @@ test.each([true, false])('a token of an earlier grant settles nothing, attempts 
   store.close()
 })
 
-test('messages that wait are one transaction', () => {
+test('commits pending messages in one transaction', () => {
   const store = openStore()
   let commits = 0
   const { write } = store.connection
@@ -80,9 +80,9 @@ test('messages that wait are one transaction', () => {
   store.close()
 })
 
-test('a message that fails does not fail its neighbours', () => {
+test('does not fail the other messages of a group when one fails', () => {
   const store = openStore()
-  // A number with a fraction is no priority: the table refuses it.
+  // The table rejects a priority that is not an integer.
   const bad = {
     type: 'job.enqueue',
     request: { jobs: [job('ok'), job('bad', { priority: 0.5 })] },
@@ -98,7 +98,7 @@ test('a message that fails does not fail its neighbours', () => {
   store.close()
 })
 
-test('reads that wait alone take no write lock', () => {
+test('does not take the write lock for a group of reads', () => {
   const path = freshPath()
   const store = openStore({ path, busyDeadlineMs: 50 })
   const rival = openStore({ path })
@@ -118,7 +118,7 @@ test('reads that wait alone take no write lock', () => {
   store.close()
 })
 
-test('two namespaces of one file do not see each other', () => {
+test('isolates two namespaces in one file', () => {
   const path = freshPath()
   const [a, b] = [openStore({ path, namespace: 'a' }), openStore({ path, namespace: 'b' })]
   const same = job('1', { idempotencyKey: 'k', deadlineAt: 1 })
@@ -128,14 +128,14 @@ test('two namespaces of one file do not see each other', () => {
   expect(b.call('job.enqueue', { jobs: [{ ...same, idempotencyKey: null }] }).results[0]?.outcome).toBe('created')
   a.call('queue.policy', { changes: [{ queue: 'mail', paused: true }] })
   expect(b.call('queue.policy', { changes: [] }).policies).toEqual([])
-  const grant = take(b, { keepDeadMs: null })
-  expect([grant.jobs.map(({ id }) => id), grant.deadlined]).toEqual([['mail/2'], ['mail/1']])
+  const claimed = take(b, { keepDeadMs: null })
+  expect([claimed.jobs.map(({ id }) => id), claimed.deadlined]).toEqual([['mail/2'], ['mail/1']])
   expect(a.call('job.get', { ids: ['mail/1', 'mail/2'] }).jobs.map((found) => found?.state)).toEqual([
     'queued',
     undefined,
   ])
   expect(a.call('job.cancel', { ids: ['mail/2'], force: true, keepMs: null }).outcomes).toEqual(['not_found'])
-  const [held] = grant.jobs
+  const [held] = claimed.jobs
   const lease = { id: held?.id ?? '', token: held?.token ?? '' }
   expect(a.call('lease.renew', { leases: [lease], leaseMs: 1 }).outcomes).toEqual(['gone'])
   const page = { queue: null, states: null, type: null, limit: 10, cursor: null }
@@ -145,7 +145,7 @@ test('two namespaces of one file do not see each other', () => {
   b.close()
 })
 
-test('a restart keeps jobs, leases, keys, attempts and pauses, and the file is sound', () => {
+test('preserves jobs, leases, keys, attempts and pauses across a restart', () => {
   const path = freshPath()
   const clock = new ManualClock()
   const before = openStore({ path }, clock)
@@ -203,7 +203,7 @@ test('a restart keeps jobs, leases, keys, attempts and pauses, and the file is s
   after.close()
 })
 
-test('a damaged record does not hide the others of a list', () => {
+test('lists the other jobs when one row is corrupt', () => {
   const store = openStore()
   store.call('job.enqueue', { jobs: ['1', '2', '3'].map((id) => job(id, { metadata: { id } })) })
   store.connection.database.exec("UPDATE holdfast_job SET metadata = '{', retry = '5' WHERE id = 'mail/2'")
@@ -216,7 +216,7 @@ test('a damaged record does not hide the others of a list', () => {
   ])
 })
 
-test('a damaged column is STORE_CORRUPT where it is read, and a claim puts the job aside and goes on', () => {
+test('throws STORE_CORRUPT when reading a corrupt column, and dead-letters the job when claiming it', () => {
   const store = openStore()
   store.call('job.enqueue', { jobs: [job('1'), job('2'), job('3')] })
   const { database } = store.connection
@@ -224,8 +224,8 @@ test('a damaged column is STORE_CORRUPT where it is read, and a claim puts the j
   database.exec(`UPDATE holdfast_job SET last_failure = '7' WHERE id = 'mail/3'`)
   expect(codeOf(() => store.call('job.get', { ids: ['mail/1'] }))).toBe('STORE_CORRUPT')
   expect(codeOf(() => store.call('job.get', { ids: ['mail/3'] }))).toBe('STORE_CORRUPT')
-  const grant = take(store, { limit: 2 })
-  expect(grant.jobs.map(({ id }) => id)).toEqual(['mail/2', 'mail/3'])
+  const claimed = take(store, { limit: 2 })
+  expect(claimed.jobs.map(({ id }) => id)).toEqual(['mail/2', 'mail/3'])
   expect(database.prepare("SELECT state, dlq_code FROM holdfast_archive WHERE id = 'mail/1'").get()).toEqual({
     state: 'dlq',
     dlq_code: 'STORE_CORRUPT',
@@ -234,7 +234,7 @@ test('a damaged column is STORE_CORRUPT where it is read, and a claim puts the j
   store.close()
 })
 
-test('a state that is none is STORE_CORRUPT and not a guess', () => {
+test('throws STORE_CORRUPT for an unknown state', () => {
   const store = openStore()
   store.call('job.enqueue', { jobs: [job('1')] })
   store.connection.database.exec("UPDATE holdfast_job SET state = 'odd'")
@@ -243,7 +243,7 @@ test('a state that is none is STORE_CORRUPT and not a guess', () => {
   store.close()
 })
 
-test('upkeep works in bounded batches and says when there is more', () => {
+test('runs maintenance in bounded batches and reports when work remains', () => {
   const clock = new ManualClock()
   const store = openStore({}, clock)
   store.call('job.enqueue', { jobs: Array.from({ length: 7 }, (_, index) => job(`done${index}`)) })
@@ -277,7 +277,7 @@ test('upkeep works in bounded batches and says when there is more', () => {
   store.close()
 })
 
-test('attempts that an earlier release has kept by the thousand go with the next one, and are counted', () => {
+test('trims thousands of attempts stored by release 0.1.0 on the next attempt, and counts them', () => {
   const store = openStore({})
   store.call('job.enqueue', { jobs: [job('1')] })
   const [{ id = '', token = '' } = {}] = take(store).jobs
@@ -290,7 +290,7 @@ test('attempts that an earlier release has kept by the thousand go with the next
   expect(store.call('job.history', { ids: [id] }).attempts[0]?.[10]?.omittedBefore).toBe(1_941)
 })
 
-test('attempts go with their job', () => {
+test('deletes attempts together with their job', () => {
   const clock = new ManualClock()
   const store = openStore({}, clock)
   store.call('job.enqueue', { jobs: [job('1'), job('2')] })
@@ -318,7 +318,7 @@ test('attempts go with their job', () => {
   store.close()
 })
 
-test('lines of a log go with their job: when it ends and is not kept, and when its record is pruned', () => {
+test('deletes log lines when their job finishes without retention or is pruned', () => {
   const clock = new ManualClock()
   const store = openStore({}, clock)
   const count = store.connection.database.prepare('SELECT count(*) FROM holdfast_job_log').pluck()
@@ -343,7 +343,7 @@ test('lines of a log go with their job: when it ends and is not kept, and when i
   store.close()
 })
 
-test('a full store refuses with STORE_FULL, keeps what it has and takes what makes room', () => {
+test('rejects writes with STORE_FULL when full, but keeps its data and accepts deletions', () => {
   const path = freshPath()
   const store = openStore({ path })
   store.call('job.enqueue', { jobs: [job('1')] })
@@ -366,7 +366,7 @@ test('a full store refuses with STORE_FULL, keeps what it has and takes what mak
   store.close()
 })
 
-test('the log that a long reader made grow is cut back once it has gone', () => {
+test('truncates the WAL after a long-running reader has finished', () => {
   const path = freshPath()
   const store = openStore({ path })
   const reader = openStore({ path })
@@ -385,7 +385,7 @@ test('the log that a long reader made grow is cut back once it has gone', () => 
   store.close()
 })
 
-test('a claim takes as many statements for 5,000 queues as for 50, and finds what is ready, parked, due and overdue', () => {
+test('claims from 5,000 queues with as many statements as from 50, and finds ready, parked, due and overdue jobs', () => {
   const statementsFor = (length: number): number => {
     const clock = new ManualClock()
     const store = openStore({}, clock)
@@ -397,12 +397,12 @@ test('a claim takes as many statements for 5,000 queues as for 50, and finds wha
     store.call('job.ackAndClaim', { acks: [], claims, resend: false })
     clock.ms += 10
     const reads = vi.spyOn(Object.getPrototypeOf(store.connection.database.prepare('SELECT 1')), 'all')
-    const grant = take(store, { queues: Array.from({ length }, (_, index) => `l${index}`), limit: 9 })
+    const claimed = take(store, { queues: Array.from({ length }, (_, index) => `l${index}`), limit: 9 })
     const count = reads.mock.calls.length
     reads.mockRestore()
     store.close()
-    expect(grant.jobs.map(({ queue }) => queue)).toEqual(['l20', 'l30', 'l40'])
-    expect(grant).toMatchObject({ more: false, dueInMs: 490, deadlined: ['l22/1'] })
+    expect(claimed.jobs.map(({ queue }) => queue)).toEqual(['l20', 'l30', 'l40'])
+    expect(claimed).toMatchObject({ more: false, dueInMs: 490, deadlined: ['l22/1'] })
     expect(count).toBeGreaterThan(0)
     return count
   }

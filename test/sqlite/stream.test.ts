@@ -1,4 +1,4 @@
-/** Events that a caller's own transaction publishes into the file. */
+/** Tests events that are published inside a caller's transaction. */
 import Database from 'better-sqlite3'
 import { expect, it } from 'vitest'
 import { streamHint } from '#dist/src/backends/protocol/index.js'
@@ -7,7 +7,7 @@ import { runSteps, type TransactionalPublished } from '#dist/src/backends/transa
 import { eventually } from '../support/event.ts'
 import { freshPath, quiet } from './support.ts'
 
-it('an event of a transaction has its offset at once, which is free again after a rollback, and who waits hears of it', async () => {
+it('assigns offsets inside the transaction, reuses them after a rollback, and wakes readers on commit', async () => {
   const path = freshPath()
   const backend = await SqliteBackend.open({ ...quiet, path })
   const database = new Database(path)
@@ -18,7 +18,7 @@ it('an event of a transaction has its offset at once, which is free again after 
     const stop = backend.awaitEnds(streamHint('orders'), () => {
       hints += 1
     })
-    // The thread watches by the time that it answers.
+    // Once this call returns, the thread has started watching the file.
     await backend.call('stream.describe', { changes: [], names: [] })
     const publish = (type: string, stream = 'orders'): TransactionalPublished | null => {
       const event = { stream, hash: 4_000_000_001, type, key: 'k', payload: '1' }

@@ -1,4 +1,4 @@
-/** Stores, clocks, folders and jobs for the tests of the SQLite store. Folders are removed when the process ends. */
+/** Stores, clocks, folders and jobs for the SQLite tests. The folders are deleted when the process exits. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -35,7 +35,7 @@ export function openStore(options: Partial<SqliteStoreOptions> = {}, clock: Cloc
   return new SqliteStore({ path: ':memory:', namespace: 'test', ...options }, surroundingsOf(clock))
 }
 
-/** What a backend is opened with beside its path. */
+/** The backend options other than the path. */
 export const quiet = {
   namespace: 'test',
   clock: systemClock,
@@ -49,7 +49,7 @@ process.once('exit', () => {
   for (const folder of folders) rmSync(folder, { recursive: true, force: true })
 })
 
-/** A path in a fresh folder. */
+/** Returns a path in a new temporary folder. */
 export function freshPath(name = 'jobs.db'): string {
   const folder = mkdtempSync(join(tmpdir(), 'holdfast-sqlite-'))
   folders.push(folder)

@@ -1,4 +1,6 @@
-/** Jobs that wait for others in a file that a process of an earlier release uses too: what it does not tell is found out. */
+/**
+ * Tests job dependencies on SQLite, including recovery from jobs that release 0.1.0 finished without notifying anyone.
+ */
 
 import Database from 'better-sqlite3'
 import { beforeEach, expect, test } from 'vitest'
@@ -21,10 +23,10 @@ beforeEach(() => {
 const after = { parents: ['mail/parent'], onFailure: 'cancel' } as const
 const due = (overrides: Partial<Request<'dependency.due'>> = {}): Reply<'dependency.due'> =>
   store.call('dependency.due', { told: [], forget: [], limit: 100, ...overrides })
-const note = (child: string) =>
+const register = (child: string) =>
   store.call('dependency.create', { links: [{ parent: 'mail/parent', child }] }).parents[0] ?? null
 
-/** As a release ends a job that knows of nobody who waits. */
+/** Finishes a job as release 0.1.0 did, without updating the dependency tables. */
 function endUnseen(ending: Pick<Ending, 'id' | 'from' | 'to' | 'keepMs'>): void {
   const { connection } = store
   const ns = connection.database.prepare('SELECT ns FROM holdfast_namespace').pluck().get() as number
@@ -37,7 +39,7 @@ const rowsLeft = (): readonly unknown[] =>
     store.connection.database.prepare(`SELECT count(*) FROM holdfast_${name}`).pluck().get(),
   )
 
-test('the first child that asks for a parent that such a process has ended finds it out for all', () => {
+test('notifies all children once one of them polls a parent that release 0.1.0 finished', () => {
   const children = ['mail/a', 'mail/b', 'mail/c']
   store.call('job.enqueue', { jobs: [job('parent', { children })] })
   store.call('job.enqueue', { jobs: ['a', 'b', 'c'].map((id) => job(id, { after })) })
@@ -45,7 +47,7 @@ test('the first child that asks for a parent that such a process has ended finds
   expect(due()).toEqual({ ended: [], questions: [], leaving: [] })
   clock.advance(2_000)
   expect(due().questions).toHaveLength(3)
-  expect(note('mail/a')).toEqual({ state: 'completed', isResolvedByReplay: false })
+  expect(register('mail/a')).toEqual({ state: 'completed', isResolvedByReplay: false })
   const { ended } = due()
   expect(ended).toEqual([{ parent: 'mail/parent', state: 'completed', isResolvedByReplay: false, children }])
   const news = children.map((child) => newsOf('mail/parent', child, 'well'))
@@ -55,7 +57,7 @@ test('the first child that asks for a parent that such a process has ended finds
     'released',
   ])
   due({ told: ended })
-  // From now on its record is kept for those who waited.
+  // From now on, the parent's record is pinned for its children.
   clock.advance(10_000)
   store.call('store.maintain', { limit: 10, keepDeadMs: null })
   expect(due().leaving).toEqual([{ parent: 'mail/parent', endedAgoMs: 12_000, children }])
@@ -64,7 +66,7 @@ test('the first child that asks for a parent that such a process has ended finds
   expect(rowsLeft()).toEqual([0, 0, 0])
 })
 
-test('a child that such a process has cancelled asks nothing and is not counted once its question is due', () => {
+test('cleans up a child that release 0.1.0 cancelled when its next poll is due', () => {
   store.call('job.enqueue', { jobs: [job('parent'), job('a', { after })] })
   endUnseen({ id: 'mail/a', from: 'waiting', to: 'cancelled', keepMs: null })
   clock.advance(2_000)
@@ -72,7 +74,7 @@ test('a child that such a process has cancelled asks nothing and is not counted 
   expect(rowsLeft()).toEqual([0, 0, 0])
 })
 
-test('whatever is removed by hand leaves nothing behind', () => {
+test('leaves no dependency rows after jobs are removed and purged', () => {
   store.call('job.enqueue', { jobs: [job('parent', { children: ['mail/a'] }), job('a', { after })] })
   expect(store.call('job.remove', { ids: ['mail/a'] }).outcomes).toEqual(['removed'])
   const [lease] = store.call('job.ackAndClaim', {
@@ -90,7 +92,7 @@ test('whatever is removed by hand leaves nothing behind', () => {
   expect(rowsLeft()).toEqual([0, 0, 0])
 })
 
-test('a job in the transaction of a caller waits for others, and others for it, as soon as that is committed', async () => {
+test("stores the dependencies of jobs enqueued in a caller's transaction when it commits", async () => {
   const path = freshPath()
   const file = openStore({ path }, clock)
   const database = new Database(path)

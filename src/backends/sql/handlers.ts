@@ -5,27 +5,27 @@
 
 import type { Clock } from '../../core/clock.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
-import { tell } from './dependencies/child.ts'
-import { due, make } from './dependencies/dependencies.ts'
+import { notifyChildren } from './dependencies/child.ts'
+import { createDependencies, dueDependencyWork } from './dependencies/dependencies.ts'
 import { cancel, promote } from './jobs/control.ts'
 import { enqueue } from './jobs/enqueue.ts'
 import { reap, renew } from './jobs/lease.ts'
 import { list } from './jobs/list.ts'
-import { ahead, get, history, states } from './jobs/read.ts'
+import { get, history, positions, states } from './jobs/read.ts'
 import { purge, remove } from './jobs/remove.ts'
 import { stats } from './jobs/stats.ts'
-import { logs, note } from './jobs/update.ts'
+import { logs, updateJobs } from './jobs/update.ts'
 import { policy } from './limits/policy.ts'
 import { maintain } from './maintenance/maintenance.ts'
 import { Trim } from './maintenance/retention-by-count.ts'
 import { listSeries } from './maintenance/series.ts'
-import { beat, workers } from './maintenance/workers.ts'
+import { heartbeat, workers } from './maintenance/workers.ts'
 import type { Plan } from './plan.ts'
 import { changeSchedules, listSchedules } from './schedules/schedule.ts'
 import { signal, steps } from './steps/checkpoints.ts'
 import { changeGroups, prune } from './streams/group.ts'
-import { lookAtStreams, readEvents } from './streams/stream.ts'
-import { lookAtTopics } from './topics/topic.ts'
+import { describeStreams, readEvents } from './streams/stream.ts'
+import { describeTopics } from './topics/topic.ts'
 
 export type PlannedType = Exclude<MessageType, 'store.health'>
 export type Planned = { readonly [T in PlannedType]: (request: Request<T>) => Plan<Reply<T>> }
@@ -49,7 +49,7 @@ export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planne
     'job.ackAndClaim': ackAndClaim,
     'lease.renew': renew,
     'lease.reap': reap,
-    'job.update': note,
+    'job.update': updateJobs,
     'job.logs': logs,
     'job.steps': steps,
     'job.signal': signal,
@@ -58,23 +58,23 @@ export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planne
     'job.remove': remove,
     'job.promote': promote,
     'job.get': get,
-    'job.position': ahead,
+    'job.position': positions,
     'job.list': (request) => list(request, clock),
     'job.history': history,
     'queue.stats': stats,
     'queue.policy': (request) => policy(request, fence),
     'queue.purge': purge,
     'store.maintain': (request) => maintain(request, trim),
-    'topic.describe': lookAtTopics,
+    'topic.describe': describeTopics,
     'schedule.change': changeSchedules,
     'schedule.list': listSchedules,
-    'dependency.create': make,
-    'dependency.notify': tell,
-    'dependency.due': due,
-    'worker.heartbeat': beat,
+    'dependency.create': createDependencies,
+    'dependency.notify': notifyChildren,
+    'dependency.due': dueDependencyWork,
+    'worker.heartbeat': heartbeat,
     'worker.list': workers,
     'store.series': listSeries,
-    'stream.describe': (request) => lookAtStreams(request, fence),
+    'stream.describe': (request) => describeStreams(request, fence),
     'stream.publish': publish,
     'stream.read': readEvents,
     'stream.group': changeGroups,

@@ -61,11 +61,11 @@ export function missingMigrations(
     const migration = known.get(version)
     const about = { details: { ...details, version, name, outcome: 'refused' } }
     if (migration === undefined && isBreaking) {
-      const message = `${store} was migrated to ${version} (${name}) by a later release of Holdfast`
+      const message = `${store} was migrated to ${version} (${name}) by a later release of Holdfast; upgrade this process to use it`
       throw new HoldfastError('STORE_SCHEMA_TOO_NEW', message, about)
     }
     if (migration !== undefined && migration.checksum !== checksum) {
-      const message = `${store}: migration ${version} (${name}) is not the one of this release`
+      const message = `${store}: migration ${version} (${name}) has a different checksum than in this release`
       throw new HoldfastError('STORE_CORRUPT', message, about)
     }
   }

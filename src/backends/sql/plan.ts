@@ -71,13 +71,13 @@ export function* read<Selected extends object>(
 }
 
 const misread = (name: StatementName): HoldfastError =>
-  new HoldfastError('INTERNAL', `${name} was answered as another kind of step`)
+  new HoldfastError('INTERNAL', `statement ${name} returned the wrong kind of result`)
 
 /** Runs a plan in a transaction. If a transaction is already open, the plan joins it. */
 export function* atomically<T>(plan: () => Plan<T>, isClaiming = false): Plan<T> {
   const result = yield { kind: 'atomic', plan, isClaiming }
   if (typeof result === 'object' && 'value' in result) return result.value as T
-  throw new HoldfastError('INTERNAL', 'a plan was answered as another kind of step')
+  throw new HoldfastError('INTERNAL', 'a nested plan returned the wrong kind of result')
 }
 
 /** Returns the items whose row was not written. */
@@ -87,3 +87,19 @@ export function missed<T>(items: readonly T[], { written }: Written): readonly T
 
 /** Returns one parameter row per id. */
 export const byId = (ids: readonly string[]): readonly Row[] => ids.map((id) => ({ id }))
+
+/** Returns one parameter row per queue, each with the `shared` parameters. */
+export const byQueue = (queues: readonly string[], shared?: Row): readonly Row[] =>
+  queues.map((queue) => ({ queue, ...shared }))
+
+/** Groups items by key, in order of first appearance. `Map.groupBy` is not available on Node 20. */
+export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): ReadonlyMap<K, readonly T[]> {
+  const groups = new Map<K, T[]>()
+  for (const item of items) {
+    const key = keyOf(item)
+    const group = groups.get(key)
+    if (group === undefined) groups.set(key, [item])
+    else group.push(item)
+  }
+  return groups
+}

@@ -72,7 +72,7 @@ export class SqliteBackend implements Backend {
   private readonly ends = new EndListeners()
   private thread: StoreThread | null = null
   private readonly longReads: LongReads | null
-  private readonly boards = new LeaseTables({
+  private readonly leaseTables = new LeaseTables({
     post: (message) => this.thread?.tell(message),
     isReady: () => this.thread !== null,
   })
@@ -119,7 +119,7 @@ export class SqliteBackend implements Backend {
     const { path, namespace, readonly = false, create = true, busyDeadlineMs } = this.options
     const store = { path, namespace, readonly, create, ...(busyDeadlineMs === undefined ? {} : { busyDeadlineMs }) }
     const originMs = sharedMonotonic() - this.options.clock.monotonic()
-    const thread: StoreThread = this.spawn({ store, boards: this.boards.list(), originMs })
+    const thread: StoreThread = this.spawn({ store, leaseTables: this.leaseTables.list(), originMs })
     this.thread = thread
     if (this.isWatching) thread.watch(true)
     return thread
@@ -142,8 +142,8 @@ export class SqliteBackend implements Backend {
 
   private warnOfLog(bytes: number): void {
     const { path, warn } = this.options
-    const problem = `the log beside ${path} has ${Math.round(bytes / 1_048_576)} MiB and cannot be cut back`
-    warn({ code: 'LOG_PINNED', path, bytes }, `${problem}: some process keeps a transaction open that reads the file`)
+    const problem = `the write-ahead log of ${path} has grown to ${Math.round(bytes / 1_048_576)} MiB and cannot be truncated`
+    warn({ code: 'LOG_PINNED', path, bytes }, `${problem}: a process is keeping a read transaction open on the file`)
   }
 
   private hintAfter<T extends MessageType>(type: T, request: Request<T>, reply: Reply<T>): void {
@@ -191,7 +191,7 @@ export class SqliteBackend implements Backend {
   keepLeases(terms: LeaseTerms): LeaseKeeping | null {
     // The thread renews leases by the system clock, which would shorten leases that are based on another clock.
     const isPossible = this.capabilities.leaseKeeper === 'thread' && this.options.clock === systemClock
-    return isPossible ? this.boards.open(terms) : null
+    return isPossible ? this.leaseTables.open(terms) : null
   }
 
   /** Finishes the calls in flight, checkpoints the WAL and stops the threads. */

@@ -57,7 +57,7 @@ export function migrate(target: Migrating, migrations: readonly Migration[] = re
   const before = readLedger(database)
   const missing = missingMigrations(migrations, before, named(path))
   if (missing.length > 0 && target.isReadonly) {
-    const message = `the SQLite store ${path} needs a migration and is open for reading`
+    const message = `the SQLite store ${path} needs a migration but is open read-only; run 'holdfast migrate'`
     throw new HoldfastError('STORE_READONLY', message, { details: { path, outcome: 'refused' } })
   }
   if (missing.length > 0) target.write(() => apply(target, migrations))

@@ -73,9 +73,9 @@ export class Statements {
   }
 
   run<T>(plan: Plan<T>, scope: Scope): T {
-    let turn = plan.next()
-    while (turn.done !== true) turn = plan.next(this.step(turn.value, scope))
-    return turn.value
+    let next = plan.next()
+    while (next.done !== true) next = plan.next(this.step(next.value, scope))
+    return next.value
   }
 
   private step(step: Step | AtomicStep, scope: Scope): StepResult {

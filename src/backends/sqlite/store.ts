@@ -9,7 +9,7 @@ import { isRead, type PlannedType, plansOf } from '../sql/handlers.ts'
 import { change, type Plan, read } from '../sql/plan.ts'
 import { Connection, type ConnectionOptions, logBytes, type Surroundings } from './connection/connection.ts'
 import { storeError } from './connection/errors.ts'
-import { turnAt } from './jobs/claim/claim.ts'
+import { ackAndClaimAt } from './jobs/claim/claim.ts'
 import { missingIn } from './migrate.ts'
 import { publish } from './streams/publish.ts'
 
@@ -26,7 +26,7 @@ export class SqliteStore {
   /** The store's time for the current message. */
   private now = 0
   private readonly plans = plansOf({
-    ackAndClaim: turnAt(() => this.now),
+    ackAndClaim: ackAndClaimAt(() => this.now),
     publish,
     fence: null,
     clock: { monotonic: () => this.clock.monotonic() },
@@ -47,14 +47,14 @@ export class SqliteStore {
   handle<T extends MessageType>(type: T, request: Request<T>, nowMs?: number | null): Reply<T>
   handle(type: MessageType, request: unknown, nowMs: number | null = null): unknown {
     this.now = Math.floor(nowMs ?? this.clock.now())
-    if (type === 'store.maintain') this.followLedger()
+    if (type === 'store.maintain') this.checkSchemaVersion()
     if (this.refusal !== null) throw this.refusal
     if (type === 'store.health') return this.health(request as Request<'store.health'>)
     return this.run(this.planOf(type, request))
   }
 
   /** Stops all further calls if a later release has applied a breaking migration since the file was opened. */
-  private followLedger(): void {
+  private checkSchemaVersion(): void {
     const { database, path } = this.connection
     try {
       missingIn(database, path)
@@ -91,7 +91,7 @@ export class SqliteStore {
     if (connection.isReadonly) return -1
     connection.write(() => connection.sql.run(change('namespace_add', [{ name }]), scope))
     const made = find()
-    if (made === undefined) throw new HoldfastError('INTERNAL', `the namespace ${name} was not kept`)
+    if (made === undefined) throw new HoldfastError('INTERNAL', `could not create the namespace ${name}`)
     return made
   }
 

@@ -52,7 +52,7 @@ export class SqliteTransactional implements TransactionalEnqueue {
     const scope = yield* this.scope()
     const { results } = yield* through(enqueue({ jobs: [job], resend: false }, true), scope)
     const [result] = results
-    if (result === undefined) throw new HoldfastError('INTERNAL', 'an enqueue was left unanswered')
+    if (result === undefined) throw new HoldfastError('INTERNAL', 'the enqueue returned no result')
     return result
   }
 
@@ -78,7 +78,7 @@ export class SqliteTransactional implements TransactionalEnqueue {
     const { path } = this
     if (this.options.readonly) {
       const details = { path, outcome: 'refused' }
-      throw new HoldfastError('STORE_READONLY', `the SQLite store ${path} is open for reading`, { details })
+      throw new HoldfastError('STORE_READONLY', `the SQLite store ${path} is open read-only`, { details })
     }
     // @guard sqlite-transaction-checks-database
     this.requireSameFile(firstValue(yield { text: MAIN_FILE, values: [] }))
@@ -90,7 +90,8 @@ export class SqliteTransactional implements TransactionalEnqueue {
     const { path } = this
     if (typeof file === 'string' && file !== '' && isSameFile(file, path)) return
     const where = typeof file === 'string' && file !== '' ? file : 'no file'
-    throw invalidArgument('transaction', `it is on ${where}, and the jobs are in ${path}`, { path, outcome: 'refused' })
+    const problem = `it uses ${where}, but the jobs are stored in ${path}`
+    throw invalidArgument('transaction', problem, { path, outcome: 'refused' })
   }
 
   private *namespace(): TransactionSteps<number> {
@@ -115,9 +116,9 @@ function isSameFile(one: string, other: string): boolean {
 
 /** Runs a plan in the caller's transaction, row by row. */
 function* through<T>(plan: Plan<T>, scope: Scope): TransactionSteps<T> {
-  let turn = plan.next()
-  while (turn.done !== true) turn = plan.next(yield* runStep(turn.value, scope))
-  return turn.value
+  let next = plan.next()
+  while (next.done !== true) next = plan.next(yield* runStep(next.value, scope))
+  return next.value
 }
 
 function* runStep(step: Step | AtomicStep, scope: Scope): TransactionSteps<StepResult> {
@@ -155,5 +156,5 @@ function positional({ text, bind }: Part): { readonly text: string; readonly nam
 function toValue(value: unknown): TransactionValue {
   if (value instanceof Uint8Array) return Buffer.from(value.buffer, value.byteOffset, value.byteLength)
   if (typeof value === 'string' || typeof value === 'number' || value === null) return value
-  throw new HoldfastError('INTERNAL', `a value of type ${typeof value} for a statement`)
+  throw new HoldfastError('INTERNAL', `cannot bind a value of type ${typeof value} to a statement`)
 }

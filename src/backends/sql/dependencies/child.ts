@@ -21,7 +21,7 @@ import { end } from './parent.ts'
 import { type ChildRow, type Waits, waitsIn } from './release.ts'
 
 /** Returns the exponential backoff before the next dependency poll, after `count` earlier polls. */
-export const pauseAfter = (count: number): number =>
+export const pollBackoff = (count: number): number =>
   Math.min(LOOK_AGAIN.firstMs * 2 ** Math.min(count, 30), LOOK_AGAIN.longestMs)
 
 export const isWaiting = ({ after }: JobDefinition): boolean => after !== undefined && after.parents.length > 0
@@ -33,20 +33,20 @@ export function holdRow({ id, queue, after, runAt, delayMs }: JobDefinition): Ro
     onFailure: after?.onFailure ?? 'cancel',
     delayMs: runAt === null ? delayMs : null,
   }
-  return { id, queue, waits: writeObject(waits), in_ms: pauseAfter(0) }
+  return { id, queue, waits: writeObject(waits), in_ms: pollBackoff(0) }
 }
 
 export const openParentsIn = (text: string | null, id: JobId): readonly JobId[] => waitsIn(text, id).parents
 
-export const tell = ({ news, lostAfterMs }: Request<'dependency.notify'>): Plan<Reply<'dependency.notify'>> =>
-  atomically(() => tellAll(news, lostAfterMs))
+export const notifyChildren = ({ news, lostAfterMs }: Request<'dependency.notify'>): Plan<Reply<'dependency.notify'>> =>
+  atomically(() => notifyAll(news, lostAfterMs))
 
 /** Children are locked in id order, so that concurrent notifications cannot deadlock. */
-function* tellAll(news: readonly ParentNotification[], lostAfterMs: number): Plan<Reply<'dependency.notify'>> {
+function* notifyAll(news: readonly ParentNotification[], lostAfterMs: number): Plan<Reply<'dependency.notify'>> {
   const ids = [...new Set(news.map(({ child }) => child))].sort()
   const rows = yield* read<ChildRow>('child_find', byId(ids))
   const children = new Map(rows.flatMap((row) => (row.state === 'waiting' ? [[row.id, new Child(row)]] : [])))
-  const outcomes = news.map((one): NotificationOutcome => children.get(one.child)?.hear(one, lostAfterMs) ?? 'gone')
+  const outcomes = news.map((one): NotificationOutcome => children.get(one.child)?.notify(one, lostAfterMs) ?? 'gone')
   const all = [...children.values()]
   const of = (outcome: NotificationOutcome): readonly Child[] => all.filter((child) => child.outcome === outcome)
   yield* change(
@@ -79,12 +79,12 @@ class Child {
     this.waits = waitsIn(row.waits, row.id)
   }
 
-  hear(news: ParentNotification, lostAfterMs: number): NotificationOutcome {
+  notify(news: ParentNotification, lostAfterMs: number): NotificationOutcome {
     if (this.outcome !== 'waits') return 'gone'
     if (!this.waits.parents.includes(news.parent)) return 'waits'
     const { onFailure } = this.waits
-    if (news.ended === 'unknown') this.miss(news, lostAfterMs)
-    else if (news.ended === 'well' || onFailure === 'run') this.leave(news.parent)
+    if (news.ended === 'unknown') this.parentMissing(news, lostAfterMs)
+    else if (news.ended === 'well' || onFailure === 'run') this.removeParent(news.parent)
     else if (onFailure === 'cancel') this.end('cancelled', news)
     return this.outcome
   }
@@ -93,14 +93,14 @@ class Child {
     return this.hasChanged ? [{ id: this.row.id, waits: writeObject(this.waits) }] : []
   }
 
-  private leave(parent: JobId): void {
+  private removeParent(parent: JobId): void {
     const parents = this.waits.parents.filter((id) => id !== parent)
     this.waits = { ...this.waits, parents }
     this.hasChanged = true
     if (parents.length === 0) this.outcome = 'released'
   }
 
-  private miss(news: Link & BadNews, lostAfterMs: number): void {
+  private parentMissing(news: Link & BadNews, lostAfterMs: number): void {
     const { now } = this.row
     const { unknownSince = now } = this.waits
     this.hasChanged ||= this.waits.unknownSince === undefined

@@ -4,54 +4,55 @@
  */
 import { isTerminal, type JobId } from '../../../core/job.ts'
 import { CHILDREN_MAX, type Link, type ParentStatus, type Reply, type Request } from '../../protocol/index.ts'
-import { LOOKS_MAX, restless } from '../jobs/control.ts'
+import { CONFLICT_RETRIES_MAX, keptChanging } from '../jobs/control.ts'
 import { readState } from '../jobs/row.ts'
 import { atomically, byId, change, missed, type Plan, type Row, read, write } from '../plan.ts'
-import { openParentsIn, pauseAfter } from './child.ts'
-import { childrenIn, ENDED, inOrder, MADE_GOOD, type ParentRow, withChildren } from './parent.ts'
-import { settleTold } from './release.ts'
+import { openParentsIn, pollBackoff } from './child.ts'
+import { childrenIn, ENDED, inOrder, type ParentRow, RESOLVED, withChildren } from './parent.ts'
+import { markNotified } from './release.ts'
 
-interface StandingRow {
+interface ParentStatusRow {
   readonly id: JobId
   readonly state: string
   readonly is_noted: number
   readonly made_good_by: JobId | null
 }
 
-const look = (ids: readonly JobId[]): Plan<readonly StandingRow[]> => read<StandingRow>('parent_check', byId(ids))
+const checkParents = (ids: readonly JobId[]): Plan<readonly ParentStatusRow[]> =>
+  read<ParentStatusRow>('parent_check', byId(ids))
 
-const isLive = ({ state, id }: StandingRow): boolean => !isTerminal(readState(state, id))
+const isLive = ({ state, id }: ParentStatusRow): boolean => !isTerminal(readState(state, id))
 
-export function* make({ links }: Request<'dependency.create'>): Plan<Reply<'dependency.create'>> {
+export function* createDependencies({ links }: Request<'dependency.create'>): Plan<Reply<'dependency.create'>> {
   const ids = [...new Set(links.map(({ parent }) => parent))].sort()
-  for (let count = 0; count < LOOKS_MAX; count += 1) {
-    const { rows, busy } = yield* atomically(() => note(links, ids))
-    if (busy.length === 0) return { parents: links.map(({ parent }) => standingOf(rows.get(parent))) }
+  for (let count = 0; count < CONFLICT_RETRIES_MAX; count += 1) {
+    const { rows, busy } = yield* atomically(() => register(links, ids))
+    if (busy.length === 0) return { parents: links.map(({ parent }) => statusOf(rows.get(parent))) }
     // Wait for each locked parent while holding no other lock, which rules out a deadlock.
     for (const id of busy) yield* write('parent_mark', [{ id, waits: 1 }])
   }
-  throw restless(ids.length, 'waited for')
+  throw keptChanging(ids.length, 'waited for')
 }
 
-interface Noted {
-  readonly rows: ReadonlyMap<JobId, StandingRow>
+interface Registration {
+  readonly rows: ReadonlyMap<JobId, ParentStatusRow>
   /** Parents that another transaction is changing. If there are any, no dependency was registered. */
   readonly busy: readonly JobId[]
 }
 
-function* note(links: readonly Link[], ids: readonly JobId[]): Plan<Noted> {
-  const found = yield* look(ids)
+function* register(dependencies: readonly Link[], ids: readonly JobId[]): Plan<Registration> {
+  const found = yield* checkParents(ids)
   const fresh = found.filter(({ is_noted }) => is_noted === 0)
   const live = fresh.filter(isLive).map(({ id }) => id)
   const left = missed(live, yield* write('parent_mark', live.map(markRow)))
-  const again = yield* look(left)
+  const again = yield* checkParents(left)
   const busy = again.filter(isLive).map(({ id }) => id)
   const rows = new Map([...found.filter(({ id }) => !left.includes(id)), ...again].map((row) => [row.id, row]))
   if (busy.length > 0) return { rows, busy }
   yield* change('parent_pin', byId([...fresh, ...again].filter((row) => !isLive(row)).map(({ id }) => id)))
   yield* change(
     'dependency_add',
-    links.toSorted(inOrder).flatMap((link) => linkRows(link, rows.get(link.parent))),
+    dependencies.toSorted(inOrder).flatMap((dependency) => dependencyRows(dependency, rows.get(dependency.parent))),
   )
   return { rows, busy }
 }
@@ -59,13 +60,13 @@ function* note(links: readonly Link[], ids: readonly JobId[]): Plan<Noted> {
 export const markRow = (id: JobId): Row => ({ id, waits: 0 })
 
 /** The reply gives the caller the parent's current status, so the child counts as already notified of that status. */
-function linkRows({ parent, child }: Link, row: StandingRow | undefined): readonly Row[] {
+function dependencyRows({ parent, child }: Link, row: ParentStatusRow | undefined): readonly Row[] {
   if (row === undefined) return []
-  const news = row.made_good_by === null ? ENDED : MADE_GOOD
-  return [{ parent, child, told: isLive(row) ? 0 : news }]
+  const level = row.made_good_by === null ? ENDED : RESOLVED
+  return [{ parent, child, told: isLive(row) ? 0 : level }]
 }
 
-const standingOf = (row: StandingRow | undefined): ParentStatus | null =>
+const statusOf = (row: ParentStatusRow | undefined): ParentStatus | null =>
   row === undefined
     ? null
     : {
@@ -74,8 +75,8 @@ const standingOf = (row: StandingRow | undefined): ParentStatus | null =>
         ...(row.made_good_by !== null && { madeGoodBy: row.made_good_by }),
       }
 
-export const due = ({
-  told,
+export const dueDependencyWork = ({
+  told: notified,
   forget,
   finishedChildren,
   limit,
@@ -83,14 +84,18 @@ export const due = ({
   atomically(function* () {
     yield* change(
       'dependency_notified',
-      told.flatMap(({ parent, children }) => children.map((child) => ({ parent, child }))).sort(inOrder),
+      notified.flatMap(({ parent, children }) => children.map((child) => ({ parent, child }))).sort(inOrder),
     )
-    yield* settleTold([...new Set(told.map(({ parent }) => parent))].sort())
+    yield* markNotified([...new Set(notified.map(({ parent }) => parent))].sort())
     const unused = yield* withoutNewChildren(forget, finishedChildren)
     yield* change('parent_forget', byId([...new Set(unused)].sort()))
     // The caller only reports results and does not want more work.
     if (limit === 0) return { ended: [], questions: [], leaving: [] }
-    return { ended: yield* ended(limit), questions: yield* questions(limit), leaving: yield* leaving(limit) }
+    return {
+      ended: yield* pendingNotifications(limit),
+      questions: yield* duePolls(limit),
+      leaving: yield* expiringParents(limit),
+    }
   })
 
 function* withoutNewChildren(parents: readonly JobId[], counts: readonly number[] | undefined): Plan<readonly JobId[]> {
@@ -99,49 +104,49 @@ function* withoutNewChildren(parents: readonly JobId[], counts: readonly number[
   return parents.filter((_, index) => (rows[index]?.children ?? 0) <= (counts[index] ?? 0))
 }
 
-function* ended(limit: number): Plan<Reply<'dependency.due'>['ended']> {
+function* pendingNotifications(limit: number): Plan<Reply<'dependency.due'>['ended']> {
   const parents = yield* read<ParentRow>('parent_telling', [{ limit }])
-  const named = yield* withChildren(parents)
-  const isNamed = new Set(named.map(({ parent }) => parent))
-  yield* settleTold(parents.map(({ id }) => id).filter((id) => !isNamed.has(id)))
-  return named
+  const pending = yield* withChildren(parents)
+  const pendingIds = new Set(pending.map(({ parent }) => parent))
+  yield* markNotified(parents.map(({ id }) => id).filter((id) => !pendingIds.has(id)))
+  return pending
 }
 
-interface AskingRow {
+interface PollingChildRow {
   readonly id: JobId
   readonly waits: string
   readonly asked: number
   readonly is_waiting: number
 }
 
-function* questions(limit: number): Plan<Reply<'dependency.due'>['questions']> {
-  const rows = yield* read<AskingRow>('child_ask', [{ limit }])
+function* duePolls(limit: number): Plan<Reply<'dependency.due'>['questions']> {
+  const rows = yield* read<PollingChildRow>('child_ask', [{ limit }])
   const waiting = rows.filter(({ is_waiting }) => is_waiting === 1)
   yield* change('child_drop', byId(rows.filter(({ is_waiting }) => is_waiting === 0).map(({ id }) => id)))
   yield* change(
     'child_defer',
-    waiting.map(({ id, asked }) => ({ id, in_ms: pauseAfter(asked + 1) })),
+    waiting.map(({ id, asked }) => ({ id, in_ms: pollBackoff(asked + 1) })),
   )
   return waiting.map(({ id, waits }) => ({ child: id, parents: openParentsIn(waits, id) }))
 }
 
-interface LeavingRow {
+interface ExpiringParentRow {
   readonly id: JobId
   readonly looks: number
   readonly ended_ago_ms: number
 }
 
-function* leaving(limit: number): Plan<Reply<'dependency.due'>['leaving']> {
-  const rows = yield* read<LeavingRow>('parent_leaving', [{ limit }])
-  const links = yield* read<Link>(
+function* expiringParents(limit: number): Plan<Reply<'dependency.due'>['leaving']> {
+  const rows = yield* read<ExpiringParentRow>('parent_leaving', [{ limit }])
+  const dependencies = yield* read<Link>(
     'dependency_list',
     rows.map(({ id }) => ({ id, after: '', limit: CHILDREN_MAX })),
   )
   yield* change(
     'parent_defer',
-    rows.map(({ id, looks }) => ({ id, in_ms: pauseAfter(looks) })),
+    rows.map(({ id, looks }) => ({ id, in_ms: pollBackoff(looks) })),
   )
-  const children = childrenIn(links)
+  const children = childrenIn(dependencies)
   return rows.map(({ id, ended_ago_ms: endedAgoMs }) => ({ parent: id, endedAgoMs, children: children.get(id) ?? [] }))
 }
 

@@ -7,14 +7,14 @@ import { CHILDREN_MAX, type EndedParent, type Link } from '../../protocol/index.
 import { queueOf } from '../../shared/retention.ts'
 import { type Ending, endRow } from '../jobs/finish.ts'
 import { atomically, byId, change, missed, type Plan, type Row, read, type Written, write } from '../plan.ts'
-import { lighten, settleTold } from './release.ts'
+import { markNotified, removeCompletedParents } from './release.ts'
 
 /**
  * The notification levels in the `news` and `told` columns: the parent has finished, or it failed and a replay has
  * since resolved it.
  */
 export const ENDED = 1
-export const MADE_GOOD = 2
+export const RESOLVED = 2
 
 export interface ParentRow {
   readonly id: JobId
@@ -32,11 +32,11 @@ export function* end(endings: readonly Ending[]): Plan<Ended> {
     endings.map((ending) => endRow(ending)),
   )
   const left = missed(endings, plain)
-  const found = yield* read<LinkedRow>('parent_find', byId(left.map(({ id }) => id)))
+  const found = yield* read<RelatedRow>('parent_find', byId(left.map(({ id }) => id)))
   if (found.length === 0) return { ...plain, endedParents: [] }
   const rows = new Map(found.map((row) => [row.id, row]))
-  const linked = left.filter(({ id }) => rows.has(id))
-  const { done, endedParents } = yield* atomically(() => endLinked(linked, rows))
+  const related = left.filter(({ id }) => rows.has(id))
+  const { done, endedParents } = yield* atomically(() => endRelated(related, rows))
   const written = endings.map((ending, index) => plain.written[index] === true || done.includes(ending))
   return { ...plain, written, endedParents }
 }
@@ -50,63 +50,64 @@ interface SourceRow extends Replay {
   readonly state: string
 }
 
-interface LinkedRow extends Replay {
+interface RelatedRow extends Replay {
   readonly is_parent: number
 }
 
-interface LinkedEnd {
+interface RelatedEnd {
   readonly done: readonly Ending[]
   readonly endedParents: readonly EndedParent[]
 }
 
-function* endLinked(endings: readonly Ending[], rows: ReadonlyMap<JobId, LinkedRow>): Plan<LinkedEnd> {
+function* endRelated(endings: readonly Ending[], rows: ReadonlyMap<JobId, RelatedRow>): Plan<RelatedEnd> {
   const isParent = ({ id }: Ending): boolean => rows.get(id)?.is_parent === 1
   // A parent's record is pinned until its children have finished, unless the parent is being removed.
-  const isHeld = (ending: Ending): boolean => isParent(ending) && ending.isRemoval !== true
+  const isPinned = (ending: Ending): boolean => isParent(ending) && ending.isRemoval !== true
   const outcome = yield* write(
     'job_finish',
     // @guard sql-retention-keeps-needed-parent
-    endings.map((ending) => endRow(isHeld(ending) ? { ...ending, keepMs: null, keepOutputMs: null } : ending, true)),
+    endings.map((ending) => endRow(isPinned(ending) ? { ...ending, keepMs: null, keepOutputMs: null } : ending, true)),
   )
   const done = endings.filter((_, index) => outcome.written[index] === true)
   yield* change('child_drop', byId(done.filter(({ from }) => from === 'waiting').map(({ id }) => id)))
   const parents = done.filter(isParent)
   yield* change('parent_finish', parents.map(parentRow))
-  const mended: ParentRow[] = []
+  const resolved: ParentRow[] = []
   for (const { id, to } of done)
-    if (to === 'completed') mended.push(...(yield* makeGood({ id, replay_of: rows.get(id)?.replay_of ?? null })))
-  const heard = yield* release(parents.filter(({ to }) => to === 'completed').map(({ id }) => id))
-  const ended = parents.flatMap(({ id, to }) => (heard.over.has(id) ? [] : [{ id, state: to, news: ENDED }]))
-  return { done, endedParents: [...heard.released, ...(yield* withChildren([...ended, ...mended]))] }
+    if (to === 'completed')
+      resolved.push(...(yield* resolveSources({ id, replay_of: rows.get(id)?.replay_of ?? null })))
+  const { fullyNotified, released } = yield* release(parents.filter(({ to }) => to === 'completed').map(({ id }) => id))
+  const ended = parents.flatMap(({ id, to }) => (fullyNotified.has(id) ? [] : [{ id, state: to, news: ENDED }]))
+  return { done, endedParents: [...released, ...(yield* withChildren([...ended, ...resolved]))] }
 }
 
 /**
  * Roughly how many children are notified in the transaction that completes their parents. The others are notified by
  * `dependency.notify` messages.
  */
-const AT_ONCE = 500
+const INLINE_CHILDREN_MAX = 500
 
-interface Heard {
+interface Notified {
   /** The parents whose children have all been notified. */
-  readonly over: ReadonlySet<JobId>
+  readonly fullyNotified: ReadonlySet<JobId>
   readonly released: readonly EndedParent[]
 }
 
-function* release(parents: readonly JobId[]): Plan<Heard> {
-  const limit = Math.max(1, Math.floor(AT_ONCE / Math.max(1, parents.length)))
-  const links = yield* read<LinkRow>(
+function* release(parents: readonly JobId[]): Plan<Notified> {
+  const limit = Math.max(1, Math.floor(INLINE_CHILDREN_MAX / Math.max(1, parents.length)))
+  const dependencies = yield* read<DependencyRow>(
     'dependency_pending',
     parents.map((id) => ({ id, news: ENDED, limit })),
   )
-  const children = childrenIn(links)
-  const over = new Set(parents.filter((id) => (children.get(id)?.length ?? 0) < limit))
-  if (links.length === 0) return { over, released: [] }
-  const free = yield* lighten(links)
-  yield* change('dependency_notified', links.map(({ parent, child }) => ({ parent, child })).sort(inOrder))
-  yield* settleTold([...children.keys()].sort())
+  const children = childrenIn(dependencies)
+  const fullyNotified = new Set(parents.filter((id) => (children.get(id)?.length ?? 0) < limit))
+  if (dependencies.length === 0) return { fullyNotified, released: [] }
+  const releasedIds = yield* removeCompletedParents(dependencies)
+  yield* change('dependency_notified', dependencies.map(({ parent, child }) => ({ parent, child })).sort(inOrder))
+  yield* markNotified([...children.keys()].sort())
   const [parent = ''] = parents
-  const released: EndedParent = { parent, state: 'completed', isResolvedByReplay: false, children: [], released: free }
-  return { over, released: free.length === 0 ? [] : [released] }
+  const first = { parent, state: 'completed', isResolvedByReplay: false, children: [] } as const
+  return { fullyNotified, released: releasedIds.length === 0 ? [] : [{ ...first, released: releasedIds }] }
 }
 
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
@@ -136,8 +137,8 @@ function parentRow({ id, to, isRemoval, output, ...ending }: Ending): Row {
 /** A completed replay resolves its whole chain of sources. This is the longest chain that is followed. */
 const REPLAYS_MAX = 100
 
-function* makeGood(replay: Replay): Plan<readonly ParentRow[]> {
-  const mended: ParentRow[] = []
+function* resolveSources(replay: Replay): Plan<readonly ParentRow[]> {
+  const resolved: ParentRow[] = []
   let next = replay
   for (let count = 0; count < REPLAYS_MAX; count += 1) {
     const source = next.replay_of
@@ -145,34 +146,35 @@ function* makeGood(replay: Replay): Plan<readonly ParentRow[]> {
     const [found] = yield* read<SourceRow>('parent_check', [{ id: source }])
     if (found?.state !== 'dlq' && found?.state !== 'cancelled') break
     yield* change('parent_resolve', [{ id: source, by: replay.id }])
-    mended.push({ id: source, state: found.state, news: MADE_GOOD })
+    resolved.push({ id: source, state: found.state, news: RESOLVED })
     next = found
   }
-  return mended
+  return resolved
 }
 
-interface LinkRow {
+interface DependencyRow {
   readonly parent: JobId
   readonly child: JobId
 }
 
 /** Returns the parents that have pending notifications, each with the children to notify. */
 export function* withChildren(parents: readonly ParentRow[]): Plan<readonly EndedParent[]> {
-  const links = yield* read<LinkRow>(
+  const dependencies = yield* read<DependencyRow>(
     'dependency_pending',
     parents.map(({ id, news }) => ({ id, news, limit: CHILDREN_MAX })),
   )
-  const children = childrenIn(links)
+  const children = childrenIn(dependencies)
   return parents.flatMap(({ id, state, news }) => {
-    const untold = children.get(id)
-    return untold === undefined ? [] : [{ parent: id, state, isResolvedByReplay: news === MADE_GOOD, children: untold }]
+    const pending = children.get(id)
+    if (pending === undefined) return []
+    return [{ parent: id, state, isResolvedByReplay: news === RESOLVED, children: pending }]
   })
 }
 
 /** Groups children by parent. */
-export function childrenIn(links: readonly LinkRow[]): ReadonlyMap<JobId, readonly JobId[]> {
+export function childrenIn(dependencies: readonly DependencyRow[]): ReadonlyMap<JobId, readonly JobId[]> {
   const children = new Map<JobId, JobId[]>()
-  for (const { parent, child } of links) {
+  for (const { parent, child } of dependencies) {
     const known = children.get(parent)
     if (known === undefined) children.set(parent, [child])
     else known.push(child)

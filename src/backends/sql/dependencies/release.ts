@@ -28,9 +28,9 @@ export interface ChildRow {
 /**
  * Removes completed parents from their children's lists. Releases and returns the children that have no parents left.
  */
-export function* lighten(links: readonly Link[]): Plan<readonly JobId[]> {
+export function* removeCompletedParents(dependencies: readonly Link[]): Plan<readonly JobId[]> {
   const parentsOf = new Map<JobId, Set<JobId>>()
-  for (const { child, parent } of links) parentsOf.set(child, (parentsOf.get(child) ?? new Set()).add(parent))
+  for (const { child, parent } of dependencies) parentsOf.set(child, (parentsOf.get(child) ?? new Set()).add(parent))
   const rows = yield* read<ChildRow>('child_find', byId([...parentsOf.keys()].sort()))
   const left = rows
     .filter(({ state }) => state === 'waiting')
@@ -57,7 +57,7 @@ export function* lighten(links: readonly Link[]): Plan<readonly JobId[]> {
  * Clears the pending flag of each parent whose children are all notified. Deletes its dependency rows if the job is
  * gone.
  */
-export function* settleTold(parents: readonly JobId[]): Plan<void> {
+export function* markNotified(parents: readonly JobId[]): Plan<void> {
   yield* change('parent_notified', byId(parents))
   yield* change('parent_drop', byId(parents))
 }

@@ -7,7 +7,7 @@ import type { Ack, AckResult, EndedParent } from '../../protocol/index.ts'
 import { STATES_AFTER } from '../../rules.ts'
 import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../../shared/history.ts'
 import { end } from '../dependencies/parent.ts'
-import { atomically, byId, change, missed, type Plan, type Row, read, write } from '../plan.ts'
+import { atomically, byId, change, groupBy, missed, type Plan, type Row, read, write } from '../plan.ts'
 import { ENDING, type Ending } from './finish.ts'
 import { type FoundRow, readState, writeObject } from './row.ts'
 import { storeFinalUpdates } from './update.ts'
@@ -31,7 +31,7 @@ export function* applyAcks(acks: readonly Ack[], ifExpired = false): Plan<Applie
   const ackResults = new Map<Ack, AckResult>()
   const parents: EndedParent[] = []
   for (const group of groupsOf(acks)) {
-    const { written, endedParents = [] } = yield* applyWithNotes(group, ifExpired)
+    const { written, endedParents = [] } = yield* applyWithUpdates(group, ifExpired)
     parents.push(...endedParents)
     group.forEach((ack, index) => {
       if (written[index] === true) ackResults.set(ack, 'applied')
@@ -48,11 +48,11 @@ export function* applyAcks(acks: readonly Ack[], ifExpired = false): Plan<Applie
  * Otherwise an older progress value that is still in flight could land between the two writes, or another worker could
  * claim the job between them.
  */
-export const hasProgressOrSteps = ({ note }: Ack): boolean =>
-  note !== undefined && (note.progress !== null || note.steps !== undefined)
+export const hasProgressOrSteps = ({ note: update }: Ack): boolean =>
+  update !== undefined && (update.progress !== null || update.steps !== undefined)
 
 /** `hasProgressOrSteps` is either true for every ack in `group` or for none. */
-function* applyWithNotes(group: readonly Ack[], ifExpired: boolean): Plan<Applied> {
+function* applyWithUpdates(group: readonly Ack[], ifExpired: boolean): Plan<Applied> {
   const plan = function* (): Plan<Applied> {
     yield* storeFinalUpdates(group)
     return yield* apply(group, ifExpired)
@@ -64,14 +64,7 @@ function* applyWithNotes(group: readonly Ack[], ifExpired: boolean): Plan<Applie
 function groupsOf(acks: readonly Ack[]): readonly (readonly Ack[])[] {
   if (acks.length < 2) return acks.length === 0 ? [] : [acks]
   if (new Set(acks.map(({ id }) => id)).size < acks.length) return acks.map((one) => [one])
-  const groups = new Map<string, Ack[]>()
-  for (const ack of acks) {
-    const name = `${ack.kind} ${hasProgressOrSteps(ack)}`
-    const group = groups.get(name)
-    if (group === undefined) groups.set(name, [ack])
-    else group.push(ack)
-  }
-  return [...groups.values()]
+  return [...groupBy(acks, (ack) => `${ack.kind} ${hasProgressOrSteps(ack)}`).values()]
 }
 
 const ofKind = <K extends Ack['kind']>(group: readonly Ack[], kind: K): readonly Kind<K>[] =>
@@ -112,7 +105,7 @@ function* trim(group: readonly Ack[]): Plan<void> {
   yield* change('attempt_trim', rows)
 }
 
-interface Explaining {
+interface ExplainOptions {
   readonly ifExpired: boolean
   /** Collects the parents that finish during this call. */
   readonly parents: EndedParent[]
@@ -122,7 +115,7 @@ interface Explaining {
  * Finds out why these acks did not apply. If a job's cancellation was requested, its retry, release or requeue cancels
  * it instead.
  */
-function* explain(rest: readonly Ack[], { ifExpired, parents }: Explaining): Plan<ReadonlyMap<Ack, AckResult>> {
+function* explain(rest: readonly Ack[], { ifExpired, parents }: ExplainOptions): Plan<ReadonlyMap<Ack, AckResult>> {
   const ackResults = new Map<Ack, AckResult>()
   const found = yield* read<FoundRow>('job_find', byId(rest.map(({ id }) => id)))
   const rows = new Map(found.map((row) => [row.id, row]))
@@ -146,9 +139,9 @@ const isAfter = ({ kind, id }: Ack, { state }: FoundRow): boolean => STATES_AFTE
 
 /** Completes jobs. In a queue that retains nothing, the first statement deletes most of them. */
 function* complete(acks: readonly Complete[]): Plan<Applied> {
-  const unkept = acks.filter(({ keepMs }) => keepMs === 0)
-  const deleted = yield* write('job_delete', unkept.map(deletionOf))
-  const done = new Set(unkept.filter((_, index) => deleted.written[index] === true))
+  const unretained = acks.filter(({ keepMs }) => keepMs === 0)
+  const deleted = yield* write('job_delete', unretained.map(deletionOf))
+  const done = new Set(unretained.filter((_, index) => deleted.written[index] === true))
   const rest = acks.filter((ack) => !done.has(ack))
   const ended = yield* end(rest.map(completionOf))
   const missing = new Set(missed(rest, ended))
@@ -202,9 +195,9 @@ const releaseRow =
     if_expired: flag(ifExpired),
   })
 
-const waitRow = ({ id, token, delayMs, awaits, seen }: Kind<'wait'>): Row => ({
-  ...{ id, token, delay_ms: delayMs, awaits: writeObject(awaits), is_awaiting: flag(awaits.length > 0), seen },
-})
+function waitRow({ id, token, delayMs, awaits, seen }: Kind<'wait'>): Row {
+  return { id, token, delay_ms: delayMs, awaits: writeObject(awaits), is_awaiting: flag(awaits.length > 0), seen }
+}
 
 const requeueRow =
   (ifExpired: boolean) =>

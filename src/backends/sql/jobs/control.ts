@@ -11,18 +11,18 @@ import type { FoundRow } from './row.ts'
 import { readState } from './row.ts'
 
 /** How often an operation starts over because a job changed between the read and the write. */
-export const LOOKS_MAX = 10
+export const CONFLICT_RETRIES_MAX = 10
 
 export function* cancel({ ids, force, keepMs, dead }: Request<'job.cancel'>): Plan<Reply<'job.cancel'>> {
   const outcomes = new Map<JobId, CancelOutcome>()
   const parents: EndedParent[] = []
   let open: readonly JobId[] = [...new Set(ids)]
   const isRepeated = open.length < ids.length
-  for (let look = 0; look < LOOKS_MAX && open.length > 0; look += 1) {
+  for (let tries = 0; tries < CONFLICT_RETRIES_MAX && open.length > 0; tries += 1) {
     for (const [id, outcome] of yield* cancelOnce(open, { force, keepMs, dead, parents })) outcomes.set(id, outcome)
     open = open.filter((id) => !outcomes.has(id))
   }
-  if (open.length > 0) throw restless(open.length, 'cancelled')
+  if (open.length > 0) throw keptChanging(open.length, 'cancelled')
   const seen = new Set<JobId>()
   return {
     outcomes: ids.map((id) => {
@@ -37,12 +37,12 @@ export function* cancel({ ids, force, keepMs, dead }: Request<'job.cancel'>): Pl
 }
 
 /** The outcome is unknown because some of the jobs may have been changed. Repeating the call reports which. */
-export const restless = (count: number, what: 'cancelled' | 'removed' | 'waited for'): HoldfastError =>
-  new HoldfastError('STORE_BUSY', `${count} jobs changed whenever they were to be ${what}`, {
+export const keptChanging = (count: number, what: 'cancelled' | 'removed' | 'waited for'): HoldfastError =>
+  new HoldfastError('STORE_BUSY', `${count} jobs could not be ${what} because they kept changing; try again`, {
     details: { outcome: 'unknown' },
   })
 
-interface CancelHow {
+interface CancelOptions {
   readonly force: boolean
   readonly keepMs: number | null
   /** If set, the job is dead-lettered with this failure instead of being cancelled. */
@@ -52,7 +52,7 @@ interface CancelHow {
 }
 
 /** Returns outcomes only for the jobs that did not change between the read and the write. */
-function* cancelOnce(ids: readonly JobId[], how: CancelHow): Plan<ReadonlyMap<JobId, CancelOutcome>> {
+function* cancelOnce(ids: readonly JobId[], options: CancelOptions): Plan<ReadonlyMap<JobId, CancelOutcome>> {
   const outcomes = new Map<JobId, CancelOutcome>()
   const found = yield* read<FoundRow>('job_find', byId(ids))
   const rows = new Map(found.map((row) => [row.id, row]))
@@ -62,22 +62,22 @@ function* cancelOnce(ids: readonly JobId[], how: CancelHow): Plan<ReadonlyMap<Jo
     const row = rows.get(id)
     if (row === undefined) outcomes.set(id, 'not_found')
     else if (isTerminal(readState(row.state, id))) outcomes.set(id, 'already_terminal')
-    else if (row.state === 'running' && !how.force) requests.push(id)
-    else endings.push(endingOf(row, how))
+    else if (row.state === 'running' && !options.force) requests.push(id)
+    else endings.push(endingOf(row, options))
   }
   const requested = yield* write('cancel_request', byId(requests))
   requests.forEach((id, index) => {
     if (requested.written[index] === true) outcomes.set(id, 'requested')
   })
   const ended = yield* end(endings)
-  how.parents.push(...ended.endedParents)
+  options.parents.push(...ended.endedParents)
   endings.forEach(({ id }, index) => {
     if (ended.written[index] === true) outcomes.set(id, 'cancelled')
   })
   return outcomes
 }
 
-function endingOf({ id, state, token }: FoundRow, { keepMs, dead }: CancelHow): Ending {
+function endingOf({ id, state, token }: FoundRow, { keepMs, dead }: CancelOptions): Ending {
   const isRunning = state === 'running'
   const ending = { ...ENDING, id, from: state, token, keepMs, keepsToken: false } as const
   if (dead !== undefined) {

@@ -4,14 +4,14 @@ import { end } from '../dependencies/parent.ts'
 import type { Plan } from '../plan.ts'
 import { ENDING } from './finish.ts'
 
-export interface Damaged {
+export interface CorruptJob {
   readonly id: JobId
   readonly from: string
   readonly token: string | null
   readonly problem: string
 }
 
-export function* deadLetterCorrupt({ problem, ...row }: Damaged): Plan<void> {
+export function* deadLetterCorrupt({ problem, ...row }: CorruptJob): Plan<void> {
   const dlqCode = 'STORE_CORRUPT'
   const failure = { code: dlqCode, message: problem }
   yield* end([{ ...ENDING, ...row, to: 'dlq', keepMs: null, failure, dlqCode }])

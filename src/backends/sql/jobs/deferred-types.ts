@@ -7,7 +7,7 @@
 const MARK = '\u0001'
 
 /** Sorts after every label and before every key. */
-export const BEHIND_LABELS = '\u0002'
+export const AFTER_LABELS = '\u0002'
 
 export const labelOf = (type: string): string => MARK + type
 export const isLabel = (key: string): boolean => key.startsWith(MARK)

@@ -4,21 +4,19 @@ import type { KeepDead } from '../../protocol/index.ts'
 import { DEADLINE_FAILURE } from '../../rules.ts'
 import { keepDeadIn, queueOf } from '../../shared/retention.ts'
 import { end } from '../dependencies/parent.ts'
-import { change, type Plan, read } from '../plan.ts'
+import { byQueue, change, type Plan, read } from '../plan.ts'
 import { ENDING, type Ending } from './finish.ts'
+import type { FoundRow } from './row.ts'
 
 /** The most jobs per queue that one claim promotes or dead-letters. The next claim handles the rest. */
 export const MOVED_PER_CLAIM_MAX = 10_000
 
 /** Makes up to `limit` due jobs per queue ready, and returns how many it promoted. */
 export function promoteDue(queues: readonly string[], limit: number): Plan<number> {
-  return change(
-    'due_promote',
-    queues.map((queue) => ({ queue, limit })),
-  )
+  return change('due_promote', byQueue(queues, { limit }))
 }
 
-export interface Burial {
+export interface ExpiryScan {
   readonly queues: readonly string[]
   /** The maximum number of jobs per queue. */
   readonly limit: number
@@ -26,11 +24,8 @@ export interface Burial {
 }
 
 /** Dead-letters jobs that waited past their deadline. The token is kept, so a resent ack is still recognised. */
-export function* deadLetterExpired({ queues, limit, keepDead }: Burial): Plan<readonly JobId[]> {
-  const rows = yield* read<{ id: string; state: string; token: string | null }>(
-    'deadline_passed',
-    queues.map((queue) => ({ queue, limit })),
-  )
+export function* deadLetterExpired({ queues, limit, keepDead }: ExpiryScan): Plan<readonly JobId[]> {
+  const rows = yield* read<Pick<FoundRow, 'id' | 'state' | 'token'>>('deadline_passed', byQueue(queues, { limit }))
   const endings = rows.map(
     ({ id, state, token }): Ending => ({
       ...ENDING,

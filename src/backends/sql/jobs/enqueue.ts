@@ -15,45 +15,45 @@ const TRIES_MAX = 10
 
 /** `isAdmitted` bypasses the enqueue rate limit. An enqueue inside the caller's transaction sets it. */
 export function* enqueue({ jobs, resend }: Request<'job.enqueue'>, isAdmitted = false): Plan<Reply<'job.enqueue'>> {
-  const how = { isAnySent: resend !== false, isAdmitted, triesLeft: TRIES_MAX }
+  const options = { mayBeResend: resend !== false, isAdmitted, triesLeft: TRIES_MAX }
   // If an id occurs twice, the jobs are enqueued one by one, so that the second result reflects the first.
-  if (new Set(jobs.map(({ id }) => id)).size === jobs.length) return { results: yield* enqueueAll(jobs, how) }
+  if (new Set(jobs.map(({ id }) => id)).size === jobs.length) return { results: yield* enqueueAll(jobs, options) }
   const results: EnqueueResult[] = []
-  for (const job of jobs) results.push(...(yield* enqueueAll([job], how)))
+  for (const job of jobs) results.push(...(yield* enqueueAll([job], options)))
   return { results }
 }
 
-interface How {
-  readonly isAnySent: boolean
+interface EnqueueOptions {
+  readonly mayBeResend: boolean
   readonly isAdmitted: boolean
   readonly triesLeft: number
 }
 
-function* enqueueAll(jobs: readonly JobDefinition[], how: How): Plan<readonly EnqueueResult[]> {
-  const { isAnySent, isAdmitted } = how
+function* enqueueAll(jobs: readonly JobDefinition[], options: EnqueueOptions): Plan<readonly EnqueueResult[]> {
+  const { mayBeResend, isAdmitted } = options
   const results = new Map<JobDefinition, EnqueueResult>()
-  if (isAnySent) for (const [job, result] of yield* findEnded(jobs)) results.set(job, result)
+  if (mayBeResend) for (const [job, result] of yield* findEnded(jobs)) results.set(job, result)
   const fresh = jobs.filter((job) => !results.has(job))
   const { created, left } = yield* store(fresh, isAdmitted)
   for (const [job, result] of created) results.set(job, result)
-  if (isAnySent) for (const [job, result] of yield* withdrawCopies([...created.keys()])) results.set(job, result)
+  if (mayBeResend) for (const [job, result] of yield* deleteCopies([...created.keys()])) results.set(job, result)
   for (const [job, result] of yield* findKnown(left)) results.set(job, result)
   const counted = left.filter((job) => !results.has(job))
   if (counted.length > 0)
-    for (const [job, result] of yield* admit(counted, { store, findKnown, isAnySent })) results.set(job, result)
+    for (const [job, result] of yield* admit(counted, { store, findKnown, mayBeResend })) results.set(job, result)
   const vanished = left.filter((job) => !results.has(job))
-  for (const [job, result] of yield* afterVanished(vanished, how)) results.set(job, result)
-  return jobs.map((job) => results.get(job) ?? unanswered(job))
+  for (const [job, result] of yield* retryFreedKeys(vanished, options)) results.set(job, result)
+  return jobs.map((job) => results.get(job) ?? missingResult(job))
 }
 
 /**
  * Retries jobs whose idempotency key became free: the job that had the key finished and was deleted between two steps.
  */
-function* afterVanished(jobs: readonly JobDefinition[], how: How): Plan<Results> {
+function* retryFreedKeys(jobs: readonly JobDefinition[], options: EnqueueOptions): Plan<Results> {
   const results = new Map<JobDefinition, EnqueueResult>()
   const keyed = jobs.filter(({ idempotencyKey }) => idempotencyKey !== null)
-  if (keyed.length === 0 || how.triesLeft === 0) return results
-  const again = yield* enqueueAll(keyed, { ...how, triesLeft: how.triesLeft - 1 })
+  if (keyed.length === 0 || options.triesLeft === 0) return results
+  const again = yield* enqueueAll(keyed, { ...options, triesLeft: options.triesLeft - 1 })
   keyed.forEach((job, index) => {
     const result = again[index]
     if (result !== undefined) results.set(job, result)
@@ -66,17 +66,17 @@ function* afterVanished(jobs: readonly JobDefinition[], how: How): Plan<Results>
  * misplaced jobs (a topic job for a plain queue, or the reverse).
  */
 function store(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<Stored> {
-  return jobs.some(isLinked) ? atomically(() => storeLinked(jobs, isAdmitted)) : storeAll(jobs, isAdmitted)
+  return jobs.some(hasRelations) ? atomically(() => storeWithRelations(jobs, isAdmitted)) : storeAll(jobs, isAdmitted)
 }
 
-const isLinked = ({ after, children, steps }: JobDefinition): boolean =>
+const hasRelations = ({ after, children, steps }: JobDefinition): boolean =>
   after !== undefined || children !== undefined || steps !== undefined
 
 /**
  * Inserts jobs together with their dependencies and copied checkpoints. It runs in a transaction, so a job is never
  * visible without them.
  */
-function* storeLinked(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<Stored> {
+function* storeWithRelations(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<Stored> {
   const stored = yield* storeAll(jobs, isAdmitted)
   const created = jobs.filter((job) => stored.created.has(job))
   yield* change('child_hold', created.filter(isWaiting).map(holdRow))
@@ -165,7 +165,7 @@ function* findEnded(jobs: readonly JobDefinition[]): Plan<Results> {
  * the insert waits for its row lock. The insert then succeeds and creates a copy. The transaction is still open, so no
  * other connection has seen the copy.
  */
-function* withdrawCopies(created: readonly JobDefinition[]): Plan<Results> {
+function* deleteCopies(created: readonly JobDefinition[]): Plan<Results> {
   const copies = yield* findEnded(created)
   const withdrawal = { ...ENDING, token: null, to: 'cancelled', keepMs: 0 } as const
   const rows = [...copies.keys()].flatMap(({ id }) =>
@@ -187,7 +187,7 @@ interface KeyRow {
   readonly state: string | null
   readonly is_topic: number
 }
-type HeldKeyRow = KeyRow & { readonly state: string }
+type TakenKeyRow = KeyRow & { readonly state: string }
 
 /**
  * Finds existing jobs by id or idempotency key. An id match takes precedence: it means that this enqueue was resent.
@@ -205,7 +205,7 @@ function* findKnown(jobs: readonly JobDefinition[]): Plan<Results> {
     'job_find_key',
     keyed.map(({ queue, idempotencyKey: key }) => ({ queue, key })),
   )
-  const first = found.filter((row): row is HeldKeyRow => row.state !== null)
+  const first = found.filter((row): row is TakenKeyRow => row.state !== null)
   // Free the keys of deleted jobs, so that the retry can use them. On SQLite the key is deleted with the job's row.
   yield* change(
     'key_free',
@@ -223,6 +223,6 @@ function* findKnown(jobs: readonly JobDefinition[]): Plan<Results> {
 
 const nameOf = (queue: string, key: string | null): string => JSON.stringify([queue, key])
 
-function unanswered({ id }: JobDefinition): never {
-  throw corrupt('index: a job was refused as known that is not there', { id })
+function missingResult({ id }: JobDefinition): never {
+  throw corrupt('index: an insert conflicted with a job that does not exist', { id })
 }

@@ -55,16 +55,16 @@ export const retainedOutput = (ending: Pick<Ending, 'output' | 'keepMs' | 'keepO
  * Returns the parameters of `job_finish`. Without `hasDependents`, the statement skips jobs whose outcome affects other
  * jobs (see `parent.ts`).
  */
-export function endRow({ attempt, ...ending }: Ending, isLinked = false): Row {
-  const isKept = ending.keepMs === null || ending.keepMs > 0
+export function endRow({ attempt, ...ending }: Ending, hasDependents = false): Row {
+  const isRetained = ending.keepMs === null || ending.keepMs > 0
   return {
     id: ending.id,
     from: ending.from,
     token: ending.token,
     to: ending.to,
     keep_ms: ending.keepMs,
-    kept: isKept ? 1 : 0,
-    dropped: isKept ? 0 : 1,
+    kept: isRetained ? 1 : 0,
+    dropped: isRetained ? 0 : 1,
     outcome: attempt?.outcome ?? null,
     attempt_failure: writeObject(attempt?.failure ?? null),
     duration_ms: ending.durationMs,
@@ -76,6 +76,6 @@ export function endRow({ attempt, ...ending }: Ending, isLinked = false): Row {
     keep_output_ms: ending.keepOutputMs,
     keeps_token: ending.keepsToken ? 1 : 0,
     if_expired: ending.ifExpired ? 1 : 0,
-    linked: isLinked ? 1 : 0,
+    linked: hasDependents ? 1 : 0,
   }
 }

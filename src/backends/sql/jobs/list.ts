@@ -10,29 +10,29 @@ import { type Plan, type Row, read } from '../plan.ts'
 import { type JobRow, readJob, writeObject } from './row.ts'
 
 /** The size of the first scan window, in sequence numbers. The window grows if it held few jobs and shrinks if many. */
-const REACH = 5_000
-const LOOKED = { few: 10_000, many: 40_000 } as const
+const FIRST_WINDOW = 5_000
+const SCANNED = { few: 10_000, many: 40_000 } as const
 /** Up to this many live jobs, the state indexes are faster than a table scan. */
 const FEW = 5_000
 
 export function* list(query: Request<'job.list'>, clock: Pick<Clock, 'monotonic'>): Plan<Reply<'job.list'>> {
   const before = sequenceBefore(query.cursor)
   if (!Number.isSafeInteger(before)) return { jobs: [], cursor: null }
-  const sieve = yield* sieveOf(query)
-  if (query.budgetMs !== undefined && isSlow(sieve))
-    return yield* listWithin(sieve, { before, endsAt: clock.monotonic() + query.budgetMs, clock })
+  const filter = yield* filterOf(query)
+  if (query.budgetMs !== undefined && isSlow(filter))
+    return yield* listWithin(filter, { before, endsAt: clock.monotonic() + query.budgetMs, clock })
   // The extra row shows whether there is a next page.
-  const rows = yield* rowsOf(sieve, { before, floor: 0, limit: query.limit + 1 })
+  const rows = yield* rowsOf(filter, { before, floor: 0, limit: query.limit + 1 })
   const page = rows.slice(0, query.limit)
-  return { jobs: page.map(readListed), cursor: rows.length > query.limit ? cursorBehind(page) : null }
+  return { jobs: page.map(readListed), cursor: rows.length > query.limit ? cursorAfter(page) : null }
 }
 
-const cursorBehind = (page: readonly JobRow[]): string | null => {
+const cursorAfter = (page: readonly JobRow[]): string | null => {
   const last = page.at(-1)
   return last === undefined ? null : String(last.seq)
 }
 
-interface Sieve {
+interface Filter {
   readonly query: ListQuery
   /** The requested live states. Null means all of them. */
   readonly live: readonly JobState[] | null
@@ -45,7 +45,7 @@ const LIVE_STATES = JOB_STATES.filter((state) => !isTerminal(state))
 /** Every queue name sorts between these two values. */
 const ALL_QUEUES = { first: '', last: '~' } as const
 
-function* sieveOf(query: ListQuery): Plan<Sieve> {
+function* filterOf(query: ListQuery): Plan<Filter> {
   const { states, queue } = query
   const live = states?.filter((state) => !isTerminal(state)) ?? null
   const ended = TERMINAL_STATES.filter((state) => states === null || states.includes(state))
@@ -58,7 +58,7 @@ function* sieveOf(query: ListQuery): Plan<Sieve> {
 }
 
 /** Returns true if the query may have to scan many jobs per match. */
-function isSlow({ query: { type, queue }, live, few }: Sieve): boolean {
+function isSlow({ query: { type, queue }, live, few }: Filter): boolean {
   return type !== null || (few === null && (queue !== null || live !== null))
 }
 
@@ -73,47 +73,46 @@ interface Limits {
   readonly clock: Pick<Clock, 'monotonic'>
 }
 
-function* listWithin(sieve: Sieve, { before: first, endsAt, clock }: Limits): Plan<Reply<'job.list'>> {
-  const { limit } = sieve.query
+function* listWithin(filter: Filter, { before: first, endsAt, clock }: Limits): Plan<Reply<'job.list'>> {
+  const { limit } = filter.query
   const rows: JobRow[] = []
-  let before = sieve.query.cursor === null ? yield* behindNext(sieve, first) : first
-  let reach = REACH
-  let looked = 0
+  let before = filter.query.cursor === null ? yield* nextUpperBound(filter, first) : first
+  let window = FIRST_WINDOW
+  let scanned = 0
   do {
-    const floor = Math.max(0, before - reach)
-    rows.push(...(yield* rowsOf(sieve, { before, floor, limit: limit - rows.length })))
+    const floor = Math.max(0, before - window)
+    rows.push(...(yield* rowsOf(filter, { before, floor, limit: limit - rows.length })))
     const end = rows.length < limit ? floor : (rows.at(-1)?.seq ?? floor)
-    const jobs = yield* countBetween(sieve, before, end)
-    looked += jobs
+    const jobs = yield* countBetween(filter, before, end)
+    scanned += jobs
     before = end
     // Jump over a gap. A window that kept growing across it would take in all older jobs at once.
-    if (jobs === 0) before = yield* behindNext(sieve, before)
-    else if (jobs < LOOKED.few) reach *= 4
-    else if (jobs > LOOKED.many) reach = Math.ceil(reach / 2)
+    if (jobs === 0) before = yield* nextUpperBound(filter, before)
+    else if (jobs < SCANNED.few) window *= 4
+    else if (jobs > SCANNED.many) window = Math.ceil(window / 2)
   } while (rows.length < limit && before > 1 && clock.monotonic() < endsAt)
-  return { jobs: rows.map(readListed), cursor: before <= 1 ? null : String(before), looked }
+  return { jobs: rows.map(readListed), cursor: before <= 1 ? null : String(before), looked: scanned }
 }
 
 /** Returns true if the query scans the whole archive without an index. */
-const readsEvery = ({ query, ended }: Sieve): boolean => query.queue === null && ended.includes('completed')
+const scansArchive = ({ query, ended }: Filter): boolean => query.queue === null && ended.includes('completed')
 
 /** Returns the sequence number of the next job that the scan would reach, plus one. */
-function* behindNext(sieve: Sieve, before: number): Plan<number> {
+function* nextUpperBound(filter: Filter, before: number): Plan<number> {
   const bounds = { before, floor: 0, limit: 1 }
-  const query = { ...sieve.query, type: null }
-  const rows = [
-    ...(yield* liveRows({ ...sieve, query: { ...query, queue: null }, live: null }, bounds)),
-    ...(yield* archivedRows({ ...sieve, query, ended: readsEvery(sieve) ? TERMINAL_STATES : sieve.ended }, bounds)),
-  ]
-  return Math.max(0, ...rows.map(({ seq }) => seq)) + 1
+  const query = { ...filter.query, type: null }
+  const ended = scansArchive(filter) ? TERMINAL_STATES : filter.ended
+  const live = yield* liveRows({ ...filter, query: { ...query, queue: null }, live: null }, bounds)
+  const archived = yield* archivedRows({ ...filter, query, ended }, bounds)
+  return Math.max(0, ...[...live, ...archived].map(({ seq }) => seq)) + 1
 }
 
-function* countBetween(sieve: Sieve, before: number, floor: number): Plan<number> {
-  const { query, ended, few } = sieve
-  const every = readsEvery(sieve)
+function* countBetween(filter: Filter, before: number, floor: number): Plan<number> {
+  const { query, ended, few } = filter
+  const every = scansArchive(filter)
   const row = { queue: query.queue, before, floor, live: few === null ? 1 : 0, every: every ? 1 : 0 }
-  const [looked] = yield* read<{ jobs: number }>('list_probe', [{ ...row, states: JSON.stringify(every ? [] : ended) }])
-  return (looked?.jobs ?? 0) + between(few ?? [], { before, floor }).length
+  const [probe] = yield* read<{ jobs: number }>('list_probe', [{ ...row, states: JSON.stringify(every ? [] : ended) }])
+  return (probe?.jobs ?? 0) + between(few ?? [], { before, floor }).length
 }
 
 const between = (seqs: readonly number[], { before, floor }: Omit<Bounds, 'limit'>): readonly number[] =>
@@ -130,14 +129,14 @@ interface Bounds {
  * Returns the newest matching jobs, up to `limit`. Live jobs are read first, so a job that finishes between the two
  * reads is seen twice instead of being missed.
  */
-function* rowsOf(sieve: Sieve, bounds: Bounds): Plan<readonly JobRow[]> {
-  const live = yield* liveRows(sieve, bounds)
-  const archived = yield* archivedRows(sieve, bounds)
+function* rowsOf(filter: Filter, bounds: Bounds): Plan<readonly JobRow[]> {
+  const live = yield* liveRows(filter, bounds)
+  const archived = yield* archivedRows(filter, bounds)
   const rows = [...new Map([...live, ...archived].map((row) => [row.seq, row])).values()]
   return rows.sort((a, b) => b.seq - a.seq).slice(0, bounds.limit)
 }
 
-function* liveRows({ query: { queue, type }, live, few }: Sieve, bounds: Bounds): Plan<readonly JobRow[]> {
+function* liveRows({ query: { queue, type }, live, few }: Filter, bounds: Bounds): Plan<readonly JobRow[]> {
   const row = { ...bounds, queue, type, states: live === null ? null : JSON.stringify(live) }
   if (few === null) return yield* read<JobRow>('job_list', [row])
   const seqs = between(few, bounds)
@@ -145,7 +144,7 @@ function* liveRows({ query: { queue, type }, live, few }: Sieve, bounds: Bounds)
 }
 
 /** Picks the index that fits the query, because the archive may contain millions of jobs. */
-function* archivedRows({ query: { queue, type }, ended }: Sieve, bounds: Bounds): Plan<readonly JobRow[]> {
+function* archivedRows({ query: { queue, type }, ended }: Filter, bounds: Bounds): Plan<readonly JobRow[]> {
   const row = { ...bounds, type }
   if (queue !== null)
     return yield* read<JobRow>(

@@ -8,7 +8,7 @@ import { byId, type Plan, read } from '../plan.ts'
 import { type AttemptRow, type FoundRow, type JobRow, readAttempt, readJob, readPayload, readState } from './row.ts'
 
 export function* get({ ids, childrenAfter }: Request<'job.get'>): Plan<Reply<'job.get'>> {
-  const rows = yield* read<GotRow>('job_get', byId([...new Set(ids)]))
+  const rows = yield* read<JobDetailRow>('job_get', byId([...new Set(ids)]))
   const jobs = new Map(rows.map((row) => [row.id, readJob(row)]))
   for (const { id, state, waits, is_parent } of rows) {
     const job = jobs.get(id)
@@ -20,21 +20,21 @@ export function* get({ ids, childrenAfter }: Request<'job.get'>): Plan<Reply<'jo
   return { jobs: ids.map((id) => jobs.get(id) ?? null) }
 }
 
-interface GotRow extends JobRow {
+interface JobDetailRow extends JobRow {
   readonly is_parent: number
   readonly waits: string | null
 }
 
 function* childrenOf(id: JobId, after: JobId | undefined): Plan<NonNullable<StoredJob['children']>> {
   const [row] = yield* read<{ children: number }>('dependency_count', [{ id }])
-  const links = yield* read<{ child: JobId }>('dependency_list', [
+  const dependencies = yield* read<{ child: JobId }>('dependency_list', [
     { id, after: after ?? '', limit: after === undefined ? CHILDREN_SEEN : CHILDREN_MAX },
   ])
-  return { count: row?.children ?? 0, ids: links.map(({ child }) => child) }
+  return { count: row?.children ?? 0, ids: dependencies.map(({ child }) => child) }
 }
 
 /** Returns queue positions. Only the front of the queue is read, so a job with `limit` or more ahead gets null. */
-export function* ahead({ ids, limit }: Request<'job.position'>): Plan<Reply<'job.position'>> {
+export function* positions({ ids, limit }: Request<'job.position'>): Plan<Reply<'job.position'>> {
   const rows = yield* read<{ id: string; ahead: number }>(
     'job_position',
     [...new Set(ids)].map((id) => ({ id, limit })),
@@ -82,8 +82,8 @@ function attemptsOf(
   all: readonly (AttemptRow & { readonly id: string })[],
 ): readonly AttemptRecord[] {
   if (row === undefined) return []
-  const kept = all.filter(({ id }) => id === row.id).map((attempt) => readAttempt(attempt, row.id))
-  const past = abridged(kept, row.left_out ?? 0)
+  const stored = all.filter(({ id }) => id === row.id).map((attempt) => readAttempt(attempt, row.id))
+  const past = abridged(stored, row.left_out ?? 0)
   if (row.state !== 'running' && row.state !== 'completed') return past
   const last: AttemptRecord = {
     attempt: row.attempt,

@@ -7,14 +7,14 @@ import type { RemoveOutcome, Reply, Request } from '../../protocol/index.ts'
 import { cursorAt, placeAt, SET_BACK_MS } from '../../shared/cursor.ts'
 import { end } from '../dependencies/parent.ts'
 import { byId, change, missed, type Plan, read, write } from '../plan.ts'
-import { LOOKS_MAX, restless } from './control.ts'
+import { CONFLICT_RETRIES_MAX, keptChanging } from './control.ts'
 import { ENDING } from './finish.ts'
 import { type FoundRow, readState } from './row.ts'
 
 export function* remove({ ids }: Request<'job.remove'>): Plan<Reply<'job.remove'>> {
   const outcomes = new Map<JobId, RemoveOutcome>()
   let open: readonly JobId[] = [...new Set(ids)]
-  for (let look = 0; look < LOOKS_MAX && open.length > 0; look += 1) {
+  for (let tries = 0; tries < CONFLICT_RETRIES_MAX && open.length > 0; tries += 1) {
     const found = yield* read<FoundRow>('job_find', byId(open))
     const rows = new Map(found.map((row) => [row.id, row]))
     for (const id of open) if (!rows.has(id)) outcomes.set(id, 'not_found')
@@ -22,7 +22,7 @@ export function* remove({ ids }: Request<'job.remove'>): Plan<Reply<'job.remove'
     for (const id of yield* removeFound(found)) outcomes.set(id, 'removed')
     open = open.filter((id) => !outcomes.has(id))
   }
-  if (open.length > 0) throw restless(open.length, 'removed')
+  if (open.length > 0) throw keptChanging(open.length, 'removed')
   // A duplicate id finds the job already removed.
   const isGone = new Set<JobId>()
   return {
@@ -43,7 +43,7 @@ type Found = Pick<FoundRow, 'id' | 'state' | 'token'>
 function* removeFound(found: readonly Found[]): Plan<readonly JobId[]> {
   const ended = found.filter(({ id, state }) => isTerminal(readState(state, id)))
   const waiting = found.filter((row) => !ended.includes(row) && row.state !== 'running')
-  const forgotten = yield* write('archive_remove', byId(ended.map(({ id }) => id)))
+  const deleted = yield* write('archive_remove', byId(ended.map(({ id }) => id)))
   yield* change('parent_drop', byId(ended.map(({ id }) => id)))
   const plain = yield* write(
     'job_delete',
@@ -52,7 +52,7 @@ function* removeFound(found: readonly Found[]): Plan<readonly JobId[]> {
   const rest = missed(waiting, plain)
   const how = { ...ENDING, to: 'cancelled', keepMs: 0, isRemoval: true } as const
   const withdrawn = yield* end(rest.map(({ id, state, token }) => ({ ...how, id, from: state, token })))
-  const left = new Set([...missed(ended, forgotten), ...missed(rest, withdrawn)])
+  const left = new Set([...missed(ended, deleted), ...missed(rest, withdrawn)])
   return [...ended, ...waiting].flatMap((row) => (left.has(row) ? [] : [row.id]))
 }
 
@@ -68,7 +68,7 @@ interface ScannedRow extends Found {
  * Returns the scans of a purge: one for all live jobs, then one per terminal state. A job that finishes during the
  * first scan is found again by a later one.
  */
-const ordersOf = (states: readonly JobState[]): readonly JobState[] => [
+const scansOf = (states: readonly JobState[]): readonly JobState[] => [
   ...states.filter((state) => !isTerminal(state)).slice(0, 1),
   ...TERMINAL_STATES.filter((state) => states.includes(state)),
 ]
@@ -76,8 +76,8 @@ const ordersOf = (states: readonly JobState[]): readonly JobState[] => [
 export function* purge(request: Request<'queue.purge'>): Plan<Reply<'queue.purge'>> {
   const { queue, states, olderThanMs, limit } = request
   const { order, after } = placeAt(request.cursor)
-  const orders = ordersOf(states)
-  const state = orders[order]
+  const scans = scansOf(states)
+  const state = scans[order]
   if (state === undefined) return { removed: 0, cursor: null }
   const rows = yield* isTerminal(state)
     ? read<ScannedRow>('archive_scan', [{ queue, state, after, limit }])
@@ -89,5 +89,5 @@ export function* purge(request: Request<'queue.purge'>): Plan<Reply<'queue.purge
   const last = rows.at(-1)
   const isOver = last === undefined || rows.length < limit || last.enqueued_ms < olderThanMs - SET_BACK_MS
   const next = isOver ? { order: order + 1, after: 0 } : { order, after: last.seq }
-  return { removed: removed.length, cursor: next.order < orders.length ? cursorAt(next) : null }
+  return { removed: removed.length, cursor: next.order < scans.length ? cursorAt(next) : null }
 }

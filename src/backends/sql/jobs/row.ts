@@ -130,14 +130,14 @@ const readPayloadOrNull = (value: unknown, id: string, column: string): Payload 
 export const writeObject = (value: object | null): string | null => (value === null ? null : JSON.stringify(value))
 
 /** The lease that a claimed row has or is about to get. */
-export interface Granted {
+export interface ClaimLease {
   readonly token: string
   readonly attempt: number
   readonly now: number
 }
 
 /** Throws if the row is corrupt, so call it before writing the lease. */
-export function readClaimed(row: ClaimRow | TimedRow, { token, attempt, now }: Granted): ClaimedJob {
+export function readClaimed(row: ClaimRow | TimedRow, { token, attempt, now }: ClaimLease): ClaimedJob {
   const [, id, type, queue, payload, , maxAttempts, fixed, crashes, maxCrashes, retry, timeoutMs, deadlineAt] = row
   const job = {
     id,
@@ -220,7 +220,7 @@ export function readAttempt(row: AttemptRow, id: string): AttemptRecord {
 
 /** Creates the error for stored data that Holdfast would not have written. */
 export function corrupt(what: string, details: Readonly<Record<string, unknown>>, cause?: unknown): HoldfastError {
-  return new HoldfastError('STORE_CORRUPT', `the store holds a damaged ${what}`, {
+  return new HoldfastError('STORE_CORRUPT', `the store contains a corrupt ${what}`, {
     details: { ...details, outcome: 'refused' },
     cause,
   })

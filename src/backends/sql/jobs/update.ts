@@ -8,15 +8,15 @@ import { atomically, byId, change, missed, type Plan, type Row, read, write } fr
 import { addSteps } from '../steps/checkpoints.ts'
 import type { FoundRow } from './row.ts'
 
-type LeasedNote = LeaseRef & JobUpdate
+type LeasedUpdate = LeaseRef & JobUpdate
 
-export function* note({ notes }: Request<'job.update'>): Plan<Reply<'job.update'>> {
-  const hasSteps = notes.some(({ steps }) => steps !== undefined)
+export function* updateJobs({ notes: updates }: Request<'job.update'>): Plan<Reply<'job.update'>> {
+  const hasSteps = updates.some(({ steps }) => steps !== undefined)
   // The transaction prevents another worker from claiming the job between the lease check and the checkpoint writes.
-  const applied = yield* hasSteps ? atomically(() => store(notes)) : store(notes)
-  const without = notes.filter((_, index) => applied[index] !== true)
+  const applied = yield* hasSteps ? atomically(() => store(updates)) : store(updates)
+  const without = updates.filter((_, index) => applied[index] !== true)
   const known = yield* knownIds(without.map(({ id }) => id))
-  const ackResults = notes.map(({ id }, index): AckResult => {
+  const ackResults = updates.map(({ id }, index): AckResult => {
     if (applied[index] === true) return 'applied'
     return known.has(id) ? 'leaseLost' : 'gone'
   })
@@ -37,23 +37,23 @@ export function* storeFinalUpdates(acks: readonly Ack[]): Plan<void> {
 }
 
 /** Stores updates and returns, for each, whether its lease was still valid. */
-function* store(notes: readonly LeasedNote[]): Plan<readonly boolean[]> {
+function* store(updates: readonly LeasedUpdate[]): Plan<readonly boolean[]> {
   // A multi-row statement can change each job only once.
-  if (new Set(notes.map(leaseName)).size < notes.length) {
+  if (new Set(updates.map(leaseName)).size < updates.length) {
     const each: boolean[] = []
-    for (const one of notes) each.push(...(yield* store([one])))
+    for (const one of updates) each.push(...(yield* store([one])))
     return each
   }
-  const outcome = yield* write('job_update', notes.map(noteRow))
-  const refused = new Set(missed(notes, outcome))
-  const lines = notes.filter((one) => !refused.has(one)).flatMap(lineRows)
+  const outcome = yield* write('job_update', updates.map(updateRow))
+  const refused = new Set(missed(updates, outcome))
+  const lines = updates.filter((one) => !refused.has(one)).flatMap(lineRows)
   yield* change('log_add', lines)
-  yield* addSteps(notes.filter((one) => !refused.has(one)))
+  yield* addSteps(updates.filter((one) => !refused.has(one)))
   return outcome.written
 }
 
 /** Returns the parameters of `job_update`. `room` is the number of old log lines that remain. */
-function noteRow({ id, token, progress, lines, keepLines, steps }: LeasedNote): Row {
+function updateRow({ id, token, progress, lines, keepLines, steps }: LeasedUpdate): Row {
   return {
     id,
     token,
@@ -64,7 +64,7 @@ function noteRow({ id, token, progress, lines, keepLines, steps }: LeasedNote): 
   }
 }
 
-const lineRows = ({ id, token, lines, keepLines }: LeasedNote): readonly Row[] =>
+const lineRows = ({ id, token, lines, keepLines }: LeasedUpdate): readonly Row[] =>
   (keepLines === 0 ? [] : lines.slice(-keepLines)).map(({ number, text }) => ({ id, token, number, line: text }))
 
 interface LineRow {

@@ -41,10 +41,11 @@ function filledQueues<T extends MessageType>(
 }
 
 function releasedQueues(
-  { news }: Request<'dependency.notify'>,
+  { news: notifications }: Request<'dependency.notify'>,
   { outcomes }: Reply<'dependency.notify'>,
 ): readonly string[] {
-  return [...new Set(news.filter((_, index) => outcomes[index] === 'released').map(({ child }) => queueOf(child)))]
+  const released = notifications.filter((_, index) => outcomes[index] === 'released')
+  return [...new Set(released.map(({ child }) => queueOf(child)))]
 }
 
 function enqueuedQueues({ jobs }: Request<'job.enqueue'>, { results }: Reply<'job.enqueue'>): readonly string[] {

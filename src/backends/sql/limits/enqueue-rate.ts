@@ -5,7 +5,7 @@
 import type { JobDefinition } from '../../../core/job.ts'
 import type { EnqueueResult } from '../../protocol/index.ts'
 import { nextTokenInMs, taken, tokensAt } from '../../shared/limits.ts'
-import { atomically, change, type Plan, read } from '../plan.ts'
+import { atomically, byQueue, change, type Plan, read } from '../plan.ts'
 import { bucketOf, type GateRow, gateRateOf } from './policy-row.ts'
 
 export type Results = ReadonlyMap<JobDefinition, EnqueueResult>
@@ -18,24 +18,21 @@ export interface Stored {
 export const isForTopic = ({ keyHash }: JobDefinition): boolean => keyHash !== undefined
 
 /** The functions of `enqueue.ts` that insert new jobs and look up existing ones. */
-interface Ways {
+interface EnqueueSteps {
   store(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<Stored>
   findKnown(jobs: readonly JobDefinition[]): Plan<Results>
-  readonly isAnySent: boolean
+  readonly mayBeResend: boolean
 }
 
-export function admit(jobs: readonly JobDefinition[], ways: Ways): Plan<Results> {
+export function admit(jobs: readonly JobDefinition[], steps: EnqueueSteps): Plan<Results> {
   return atomically(function* () {
     const results = new Map<JobDefinition, EnqueueResult>()
     const queues = [...new Set(jobs.map(({ queue }) => queue))].sort()
-    const gates = yield* read<GateRow>(
-      'gate_lock',
-      queues.map((queue) => ({ queue })),
-    )
+    const gates = yield* read<GateRow>('gate_lock', byQueue(queues))
     for (const queue of queues) {
       const ofQueue = jobs.filter((job) => job.queue === queue)
       const gate = gates.find((row) => row.lane === queue)
-      for (const [job, result] of yield* admitTo(gate, ofQueue, ways)) results.set(job, result)
+      for (const [job, result] of yield* admitTo(gate, ofQueue, steps)) results.set(job, result)
     }
     return results
   })
@@ -45,7 +42,7 @@ export function admit(jobs: readonly JobDefinition[], ways: Ways): Plan<Results>
 function* admitTo(
   gate: GateRow | undefined,
   all: readonly JobDefinition[],
-  { store, findKnown, isAnySent }: Ways,
+  { store, findKnown, mayBeResend }: EnqueueSteps,
 ): Plan<Results> {
   const isTopic = (gate?.partitions ?? null) !== null
   const jobs = all.filter((job) => isForTopic(job) === isTopic)
@@ -56,7 +53,7 @@ function* admitTo(
   if (gate === undefined) {
     // The queue has no rate limit, so the insert must have conflicted on the id. An earlier send of this request
     // created the job, which has since run and been deleted.
-    const gone = isAnySent ? jobs.filter(({ idempotencyKey }) => idempotencyKey === null) : []
+    const gone = mayBeResend ? jobs.filter(({ idempotencyKey }) => idempotencyKey === null) : []
     for (const job of gone) results.set(job, { outcome: 'created', id: job.id, state: 'queued' })
     return results
   }

@@ -14,18 +14,18 @@ import type { JobId } from '../../../core/job.ts'
 import type { Claim, ClaimedJob, Throttle } from '../../protocol/index.ts'
 import type { Load } from '../../shared/claim-bytes.ts'
 import { allowanceOf, limitsClaims, mayGiveMore, nextTokenInMs, taken, throttleOf } from '../../shared/limits.ts'
-import { BEHIND_LABELS, isLabel, labelOf } from '../jobs/deferred-types.ts'
+import { AFTER_LABELS, isLabel, labelOf } from '../jobs/deferred-types.ts'
 import { change, type Plan, read } from '../plan.ts'
-import { holdersOf, isAnyParked } from './policy.ts'
+import { isAnyParked, runningCounts } from './policy.ts'
 import { bucketOf, type GateRow, gateRateOf, limitsOf, type QueueRow } from './policy-row.ts'
 
 /** The most keys with parked jobs that one claim checks. The next claim continues after the last one. */
 const KEYS_MAX = 250
 /** The most ready jobs that one claim scans, and therefore parks. */
-const LOOKED_MAX = 1_000
+const SCANNED_MAX = 1_000
 const BATCH = 100
 /** The most parked jobs that one claim reads. */
-const ASIDE_MAX = 5_000
+const PARKED_READ_MAX = 5_000
 
 export interface Candidate {
   readonly seq: number
@@ -69,48 +69,48 @@ const NOTHING: QueueClaimResult = { jobs: [], more: false, throttle: null, isLim
  */
 export function* claimMixed(
   queueClaim: QueueClaim,
-  grant: (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>,
+  lease: (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>,
 ): Plan<QueueClaimResult> {
   yield* change('queue_mix', [{ queue: queueClaim.queue }])
-  return yield* claimLimited(queueClaim, grant)
+  return yield* claimLimited(queueClaim, lease)
 }
 
 /** `lease` writes the leases for the picked jobs, in the order given. */
 export function* claimLimited(
   queueClaim: QueueClaim,
-  grant: (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>,
+  lease: (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>,
 ): Plan<QueueClaimResult> {
   const { queue, wanted } = queueClaim
   const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
   // The queue was paused or its limits were removed in the meantime. The next claim sees the new policy.
   if (row === undefined || row.paused === 1 || row.limited === 0) return { ...NOTHING, more: row?.paused !== 1 }
   const limits = limitsOf(row, undefined)
-  const { inFlight, keys } = yield* holdersOf(queue)
+  const { inFlight, keys } = yield* runningCounts(queue)
   const allowance = allowanceOf(limits, bucketOf(row), inFlight, row.now)
   const allowed = Math.min(wanted, allowance.slots, allowance.tokens)
-  const picking = new Picking(queueClaim, keys, limits.maxPerKey ?? Number.POSITIVE_INFINITY)
-  const after = allowed > 0 ? yield* picking.pick(allowed, row.parked_after) : row.parked_after
-  const jobs = picking.picked.length > 0 ? yield* grant(picking.picked, queueClaim) : []
+  const picker = new JobPicker(queueClaim, keys, limits.maxPerKey ?? Number.POSITIVE_INFINITY)
+  const after = allowed > 0 ? yield* picker.pick(allowed, row.parked_after) : row.parked_after
+  const jobs = picker.picked.length > 0 ? yield* lease(picker.picked, queueClaim) : []
   const isReady = (yield* read('ready_keys', [{ queue, limit: 1, offset: 0 }])).length > 0
-  const hasReady = isReady || picking.isCut
-  const hasParked = yield* isAnyParked(queue, BEHIND_LABELS)
-  const outcome = { wanted, granted: picking.picked.length, hasReady, hasParked }
+  const hasReady = isReady || picker.isTruncated
+  const hasParked = yield* isAnyParked(queue, AFTER_LABELS)
+  const outcome = { wanted, granted: picker.picked.length, hasReady, hasParked }
   let bucket = bucketOf(row)
   if (limits.rate !== null && jobs.length > 0) bucket = taken(limits.rate, bucket, row.now, jobs.length)
   const reason = throttleOf(allowance, outcome)
   if (reason !== null) yield* change('throttle_add', [{ queue, reason, count: 1 }])
   const staysLimited = limitsClaims(limits) || hasParked
-  if (!staysLimited && !(yield* isAnyParked(queue))) yield* tidy(queue)
+  if (!staysLimited && !(yield* isAnyParked(queue))) yield* dropUnusedRows(queue)
   else if (bucket.at !== row.rate_at || bucket.debt !== row.rate_debt || after !== row.parked_after)
     yield* change('limit_use', [{ queue, rate_debt: bucket.debt, rate_at: bucket.at, parked_after: after }])
   const inMs = reason === 'RATE_EXCEEDED' && limits.rate !== null ? nextTokenInMs(limits.rate, bucket, row.now) : null
   const throttle = reason === null ? null : { queue, reason, inMs }
-  const isLimited = staysLimited || picking.hadKeys
-  return { jobs, more: mayGiveMore(allowance, outcome), throttle, isLimited, isForOthers: picking.isForOthers }
+  const isLimited = staysLimited || picker.hadKeys
+  return { jobs, more: mayGiveMore(allowance, outcome), throttle, isLimited, isForOthers: picker.isForOthers }
 }
 
 /** Deletes the policy and throttle rows of a queue that has no limits and no parked jobs. */
-function* tidy(queue: string): Plan<void> {
+function* dropUnusedRows(queue: string): Plan<void> {
   yield* change('queue_drop', [{ queue }])
   const gates = yield* read<GateRow>('gate_list', [{}])
   if (!gates.some((gate) => gate.lane === queue && gateRateOf(gate) !== null))
@@ -118,7 +118,7 @@ function* tidy(queue: string): Plan<void> {
 }
 
 /** Picks the jobs for a claim in run order, and parks the jobs that it has to skip. */
-class Picking {
+class JobPicker {
   readonly picked: Candidate[] = []
   private readonly queue: string
   /** The job types that the worker handles. Null means all types. */
@@ -127,11 +127,11 @@ class Picking {
   private readonly max: number
   private readonly load: Load
   /** True if there may be more parked jobs than were read. */
-  isCut = false
+  isTruncated = false
   isForOthers = false
   /** True if jobs were parked under a concurrency key when the claim began. */
   hadKeys = false
-  private aside: Candidate[] = []
+  private parked: Candidate[] = []
   private readyPicked = 0
   private toPark: { readonly seq: number; readonly label: string | null }[] = []
 
@@ -145,25 +145,25 @@ class Picking {
 
   /** Picks up to `allowed` jobs, and returns the key after which the next claim continues. */
   *pick(allowed: number, after: string): Plan<string> {
-    const places = yield* this.parkedPlaces(after)
-    const isCut = places.length >= KEYS_MAX
-    this.hadKeys = places.some((place) => !isLabel(place))
-    yield* this.readAside(this.openPlaces(places, isCut), allowed)
-    for (let looked = 0; this.hasRoom(allowed) && looked < LOOKED_MAX; ) {
-      const limit = Math.min(allowed - this.picked.length + BATCH, LOOKED_MAX)
+    const keys = yield* this.parkedKeys(after)
+    const isTruncated = keys.length >= KEYS_MAX
+    this.hadKeys = keys.some((key) => !isLabel(key))
+    yield* this.readParked(this.eligibleKeys(keys, isTruncated), allowed)
+    for (let scanned = 0; this.hasRoom(allowed) && scanned < SCANNED_MAX; ) {
+      const limit = Math.min(allowed - this.picked.length + BATCH, SCANNED_MAX)
       const ready = yield* this.readReady(limit)
-      looked += ready.length
+      scanned += ready.length
       this.merge(ready, allowed)
-      if (ready.length < limit) this.takeAside(allowed, null)
+      if (ready.length < limit) this.takeParked(allowed, null)
       yield* this.park()
       if (ready.length < limit) break
     }
-    this.isCut ||= this.load.isFull || this.aside.some(({ place = '' }) => isLabel(place))
-    return isCut ? (places.at(-1) ?? '') : ''
+    this.isTruncated ||= this.load.isFull || this.parked.some(({ place = '' }) => isLabel(place))
+    return isTruncated ? (keys.at(-1) ?? '') : ''
   }
 
   /** Returns the keys and labels that have parked jobs, starting after `after` and wrapping around. */
-  private *parkedPlaces(after: string): Plan<readonly string[]> {
+  private *parkedKeys(after: string): Plan<readonly string[]> {
     const find = (from: string, limit: number): Plan<readonly { readonly key: string }[]> =>
       read<{ key: string }>('parked_keys', [{ queue: this.queue, after: from, limit }])
     const keys = (yield* find(after, KEYS_MAX)).map(({ key }) => key)
@@ -176,26 +176,26 @@ class Picking {
    * Drops the labels of types that the worker cannot handle. If the list was truncated, all of the worker's labels are
    * included, because any of them may have jobs.
    */
-  private openPlaces(places: readonly string[], isCut: boolean): readonly string[] {
-    if (this.types === null) return places
+  private eligibleKeys(keys: readonly string[], isTruncated: boolean): readonly string[] {
+    if (this.types === null) return keys
     const own = [...this.types].map(labelOf)
-    const seen = new Set(places)
-    return [...places.filter((place) => !isLabel(place)), ...own.filter((label) => isCut || seen.has(label))]
+    const seen = new Set(keys)
+    return [...keys.filter((key) => !isLabel(key)), ...own.filter((label) => isTruncated || seen.has(label))]
   }
 
   /** Reads as many parked jobs per key as the key has free slots. */
-  private *readAside(places: readonly string[], allowed: number): Plan<void> {
-    const most = Math.max(1, Math.floor(ASIDE_MAX / Math.max(1, places.length)))
-    const rows = places.flatMap((key) => {
-      const free = isLabel(key) ? allowed : Math.min(allowed, this.max - this.held(key))
-      this.isCut ||= free > most && !isLabel(key)
+  private *readParked(keys: readonly string[], allowed: number): Plan<void> {
+    const most = Math.max(1, Math.floor(PARKED_READ_MAX / Math.max(1, keys.length)))
+    const rows = keys.flatMap((key) => {
+      const free = isLabel(key) ? allowed : Math.min(allowed, this.max - this.running(key))
+      this.isTruncated ||= free > most && !isLabel(key)
       return free > 0 ? [{ queue: this.queue, key, limit: Math.min(free, most) }] : []
     })
     const found = yield* read<Omit<Candidate, 'isParked'>>('parked_first', rows)
-    this.aside = found.map((row) => ({ ...row, isParked: true })).sort(byReadiness)
+    this.parked = found.map((row) => ({ ...row, isParked: true })).sort(byReadiness)
     // A type may have more jobs than were read. Those remaining jobs must not be reported as throttled by a limit.
     const ofTypes = found.filter(({ place = '' }) => isLabel(place))
-    this.isCut ||= ofTypes.length >= Math.min(allowed, most)
+    this.isTruncated ||= ofTypes.length >= Math.min(allowed, most)
   }
 
   private *readReady(limit: number): Plan<readonly Candidate[]> {
@@ -207,7 +207,7 @@ class Picking {
   /** Merges ready and parked jobs in run order, until the claim is full or `ready` is exhausted. */
   private merge(ready: readonly Candidate[], allowed: number): void {
     for (const candidate of ready) {
-      this.takeAside(allowed, candidate)
+      this.takeParked(allowed, candidate)
       if (!this.hasRoom(allowed)) return
       this.take(candidate)
     }
@@ -223,32 +223,32 @@ class Picking {
   }
 
   /** Takes the parked jobs that run before `before`, or all of them if it is null. */
-  private takeAside(allowed: number, before: Candidate | null): void {
+  private takeParked(allowed: number, before: Candidate | null): void {
     while (this.hasRoom(allowed)) {
-      const [first] = this.aside
+      const [first] = this.parked
       if (first === undefined || (before !== null && byReadiness(before, first) < 0)) return
-      this.aside.shift()
+      this.parked.shift()
       this.take(first)
     }
   }
 
-  private held(key: string | null): number {
+  private running(key: string | null): number {
     return key === null ? 0 : (this.keys.get(key) ?? 0)
   }
 
   /** Picks the job, or parks it where a claim that can run it will find it. */
   private take({ seq, type, key, place, ...candidate }: Candidate): void {
-    const isStrange = this.types !== null && !this.types.has(type)
-    if (isStrange || (key !== null && this.held(key) >= this.max)) {
-      const label = isStrange ? labelOf(type) : null
+    const isUnhandled = this.types !== null && !this.types.has(type)
+    if (isUnhandled || (key !== null && this.running(key) >= this.max)) {
+      const label = isUnhandled ? labelOf(type) : null
       if (place === (label ?? key)) return
       // The job moves to another key or label. Its old one may have more jobs that were not read.
-      this.isCut ||= place !== undefined
-      this.isForOthers ||= isStrange
+      this.isTruncated ||= place !== undefined
+      this.isForOthers ||= isUnhandled
       this.toPark.push({ seq, label })
       return
     }
-    if (key !== null) this.keys.set(key, this.held(key) + 1)
+    if (key !== null) this.keys.set(key, this.running(key) + 1)
     if (!candidate.isParked) this.readyPicked += 1
     this.picked.push({ seq, type, key, ...candidate })
     this.load.add(candidate.bytes)

@@ -69,11 +69,11 @@ function* changeQueue(wanted: PolicyChange): Plan<void> {
   const after = changed(before, wanted)
   const isPaused = paused ?? row?.paused === 1
   const hasParked = row?.limited === 1 && (yield* isAnyParked(queue))
-  const mustLook = limitsClaims(after) || hasParked
-  if (isPaused || mustLook) {
+  const needsLimitedClaim = limitsClaims(after) || hasParked
+  if (isPaused || needsLimitedClaim) {
     const bucket = row === undefined ? FULL_BUCKET : bucketUnder(before.rate, after.rate, bucketOf(row))
     const policy = { queue, paused: isPaused, ...pauseAfter(row, wanted), ...after }
-    const set = { ...queueRow(policy, bucket), limited: mustLook ? 1 : 0 }
+    const set = { ...queueRow(policy, bucket), limited: needsLimitedClaim ? 1 : 0 }
     yield* change('queue_set', [set])
   } else if (row !== undefined) yield* change('queue_drop', [{ queue }])
   const isTopic = (gate?.partitions ?? null) !== null
@@ -90,14 +90,14 @@ export function* isAnyParked(queue: string, after = ''): Plan<boolean> {
   return (yield* read('parked_keys', [{ queue, after, limit: 1 }])).length > 0
 }
 
-interface HolderRow {
+interface RunningRow {
   readonly key: string | null
   readonly jobs: number
 }
 
 /** Counts the running jobs of a queue, in total and per concurrency key. */
-export function* holdersOf(queue: string): Plan<{ readonly inFlight: number; readonly keys: Map<string, number> }> {
-  const rows = yield* read<HolderRow>('holder_count', [{ queue }])
+export function* runningCounts(queue: string): Plan<{ readonly inFlight: number; readonly keys: Map<string, number> }> {
+  const rows = yield* read<RunningRow>('holder_count', [{ queue }])
   const keys = new Map<string, number>()
   for (const { key, jobs } of rows) if (key !== null) keys.set(key, jobs)
   return { inFlight: rows.reduce((sum, { jobs }) => sum + jobs, 0), keys }
@@ -112,8 +112,8 @@ interface ThrottleRow {
 
 function* usageOf(queue: string, row: QueueRow | undefined, gate: GateRow | undefined): Plan<QueueUsage> {
   const { rate, maxPerKey } = row === undefined ? NO_LIMITS : limitsOf(row, gate)
-  const { inFlight, keys } = yield* holdersOf(queue)
-  const full = [...keys].filter(([, held]) => maxPerKey !== null && held >= maxPerKey).map(([key]) => key)
+  const { inFlight, keys } = yield* runningCounts(queue)
+  const full = [...keys].filter(([, running]) => maxPerKey !== null && running >= maxPerKey).map(([key]) => key)
   const [parked] = yield* read<{ jobs: number }>('parked_count', [{ queue }])
   const enqueueRate = gate === undefined ? null : gateRateOf(gate)
   const throttles = yield* read<ThrottleRow>('throttle_list', [{ queue }])

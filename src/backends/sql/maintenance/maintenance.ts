@@ -11,7 +11,7 @@ import { isLabel, labelOf, typeIn } from '../jobs/deferred-types.ts'
 import { deadLetterExpired, promoteDue } from '../jobs/due.ts'
 import { ENDING } from '../jobs/finish.ts'
 import type { QueueRow } from '../limits/policy-row.ts'
-import { change, type Plan, read } from '../plan.ts'
+import { byQueue, change, type Plan, read } from '../plan.ts'
 import { pruneFeed } from '../streams/group.ts'
 import type { TopicLines } from '../topics/partition-queue.ts'
 import { listTopics, moveLate, readyHeads } from '../topics/topic.ts'
@@ -37,12 +37,9 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim): Plan<
   const deadlined = overdue.length
   const queues = yield* read<QueueRow>('queue_list', [{}])
   const topics = queues.some(({ is_topic }) => is_topic === 1) ? yield* listTopics() : []
-  yield* change(
-    'topic_close',
-    topics.map(({ queue }) => ({ queue })),
-  )
+  yield* change('topic_close', byQueue(topics.map(({ queue }) => queue)))
   for (const topic of topics) yield* moveLate(topic)
-  const aside = [...(yield* typesAside(queues)), ...(yield* typesOfHeads(topics))].slice(0, ASIDE_TYPES_MAX)
+  const deferred = [...(yield* deferredTypes(queues)), ...(yield* typesOfHeads(topics))].slice(0, ASIDE_TYPES_MAX)
   const now = (queues[0] ?? topics[0])?.now
   const { types } = request
   const unknownDead = types === undefined || now === undefined ? [] : yield* deadLetterUnknown(request, types, now)
@@ -50,23 +47,27 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim): Plan<
   const more =
     isFeedLong || [pruned + outputsDropped, promoted, deadlined, unknownDead.length].some((count) => count >= limit)
   return {
-    ...{ pruned, outputsDropped, promoted, deadlined, more },
+    pruned,
+    outputsDropped,
+    promoted,
+    deadlined,
+    more,
     ...(overdue.length > 0 && { overdue: overdue.sort() }),
-    ...(aside.length > 0 && { aside }),
+    ...(deferred.length > 0 && { aside: deferred }),
     ...(unknownDead.length > 0 && { unknownDead }),
   }
 }
 
 /** Lists the types that have deferred jobs. Only queues that are marked `limited` can have any. */
-function* typesAside(queues: readonly QueueRow[]): Plan<readonly QueueType[]> {
-  const aside: QueueType[] = []
+function* deferredTypes(queues: readonly QueueRow[]): Plan<readonly QueueType[]> {
+  const deferred: QueueType[] = []
   for (const { lane: queue, limited } of queues) {
-    const limit = ASIDE_TYPES_MAX - aside.length
+    const limit = ASIDE_TYPES_MAX - deferred.length
     if (limited === 0 || limit === 0) continue
     const keys = yield* read<{ key: string }>('parked_keys', [{ queue, after: '', limit }])
-    for (const { key } of keys) if (isLabel(key)) aside.push({ queue, type: typeIn(key) })
+    for (const { key } of keys) if (isLabel(key)) deferred.push({ queue, type: typeIn(key) })
   }
-  return aside
+  return deferred
 }
 
 /**
@@ -95,36 +96,29 @@ interface UnknownRow {
  * Records which job types have no worker. Dead-letters the jobs that have waited too long for one, and returns their
  * ids.
  */
-function* deadLetterUnknown(request: Request<'store.maintain'>, roll: TypeRoll, now: number): Plan<readonly JobId[]> {
+function* deadLetterUnknown(request: Request<'store.maintain'>, report: TypeRoll, now: number): Plan<readonly JobId[]> {
   yield* change(
     'type_drop',
-    roll.known.map(({ queue, type }) => ({ queue, type })),
+    report.known.map(({ queue, type }) => ({ queue, type })),
   )
-  if (roll.unknown.length === 0) return []
+  if (report.unknown.length === 0) return []
   const before = yield* read<UnknownRow>('type_list', [{}])
-  const rows = roll.unknown.map(({ queue, type }) => {
+  const rows = report.unknown.map(({ queue, type }) => {
     const last = before.find((row) => row.lane === queue && row.type === type)
-    return {
-      queue,
-      type,
-      since: last === undefined || now - last.said_at > roll.gapMs ? now : last.since,
-      said_at: now,
-    }
+    const since = last === undefined || now - last.said_at > report.gapMs ? now : last.since
+    return { queue, type, since, said_at: now }
   })
   yield* change('type_set', rows)
   const dead: JobId[] = []
-  for (const { queue, type, since } of rows)
-    if (now - since >= roll.deadAfterMs && dead.length < request.limit)
-      dead.push(
-        ...(yield* buryType({ queue, type }, request, {
-          before: now - roll.deadAfterMs,
-          limit: request.limit - dead.length,
-        })),
-      )
+  const cutoff = now - report.deadAfterMs
+  for (const row of rows) {
+    const limit = request.limit - dead.length
+    if (row.since <= cutoff && limit > 0) dead.push(...(yield* deadLetterType(row, request, { before: cutoff, limit })))
+  }
   return dead
 }
 
-function* buryType(
+function* deadLetterType(
   { queue, type }: QueueType,
   request: Request<'store.maintain'>,
   old: { readonly before: number; readonly limit: number },

@@ -36,11 +36,11 @@ export class Trim {
     return trimmed
   }
 
-  *#some(kept: Row, limit: number): Plan<number> {
-    const key = JSON.stringify(kept)
-    const range = this.#left.get(key) ?? (yield* surplusOf(kept))
+  *#some(rule: Row, limit: number): Plan<number> {
+    const key = JSON.stringify(rule)
+    const range = this.#left.get(key) ?? (yield* surplusOf(rule))
     if (range === undefined) return 0
-    const gone = yield* read<{ seq: number }>('archive_trim', [{ ...kept, ...range, limit }])
+    const gone = yield* read<{ seq: number }>('archive_trim', [{ ...rule, ...range, limit }])
     const after = gone.reduce((latest, { seq }) => Math.max(latest, seq), range.after)
     if (gone.length < limit) this.#left.delete(key)
     else this.#left.set(key, { after, last: range.last })
@@ -48,7 +48,7 @@ export class Trim {
   }
 }
 
-function* surplusOf(kept: Row): Plan<Range | undefined> {
-  const [found] = yield* read<{ seq: number }>('archive_surplus', [kept])
+function* surplusOf(rule: Row): Plan<Range | undefined> {
+  const [found] = yield* read<{ seq: number }>('archive_surplus', [rule])
   return found && { after: Number.MIN_SAFE_INTEGER, last: found.seq }
 }

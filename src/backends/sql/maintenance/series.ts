@@ -14,7 +14,9 @@ export function* addSeries(points: readonly SeriesPoint[]): Plan<void> {
     sums.map(({ queue, type, numbers }, index) => ({
       every_ms: everyMs,
       keep_ms: index === 0 ? keepMs : null,
-      ...{ queue, type, numbers: JSON.stringify(numbers) },
+      queue,
+      type,
+      numbers: JSON.stringify(numbers),
     })),
   )
   yield* change('series_add', rows)

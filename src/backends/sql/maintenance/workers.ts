@@ -2,22 +2,22 @@
 import type { Reply, Request } from '../../protocol/index.ts'
 import { readWorker, writeWorker } from '../../shared/worker-record.ts'
 import { byId, change, type Plan, read } from '../plan.ts'
-import { type NextLookRow, nextLookIn } from '../schedules/schedule.ts'
+import { type NextCheckRow, nextCheckIn } from '../schedules/schedule.ts'
 import { addSeries } from './series.ts'
 
-export function* beat({
+export function* heartbeat({
   workers,
   gone,
   forgetAfterMs,
   series = [],
 }: Request<'worker.heartbeat'>): Plan<Reply<'worker.heartbeat'>> {
   yield* change('worker_gone', byId(gone))
-  const rows = yield* read<NextLookRow>(
+  const rows = yield* read<NextCheckRow>(
     'worker_heartbeat',
     workers.map((worker) => ({ id: worker.id, info: writeWorker(worker), forget_ms: forgetAfterMs })),
   )
   if (series.length > 0) yield* addSeries(series)
-  const scheduleInMs = nextLookIn(rows.at(-1))
+  const scheduleInMs = nextCheckIn(rows.at(-1))
   return { noted: workers.length, ...(scheduleInMs !== null && { scheduleInMs }) }
 }
 

@@ -20,8 +20,8 @@ import { atomically, byId, change, type Plan, type Row, read, write } from '../p
 export function* changeSchedules({ changes }: Request<'schedule.change'>): Plan<Reply<'schedule.change'>> {
   const outcomes: ScheduleOutcome[] = []
   for (const batch of batchesOf(changes)) {
-    const together = yield* atomically(() => apply(batch))
-    if (together !== null) outcomes.push(...together)
+    const batchOutcomes = yield* atomically(() => apply(batch))
+    if (batchOutcomes !== null) outcomes.push(...batchOutcomes)
     else for (const one of batch) outcomes.push(...((yield* atomically(() => apply([one]))) ?? REFUSED))
   }
   return { outcomes }
@@ -31,16 +31,16 @@ const REFUSED: readonly ScheduleOutcome[] = ['refused']
 
 /** Must run in a transaction. Returns null, with nothing written, if a queue rejects any of the jobs. */
 function* apply(changes: readonly ScheduleChange[]): Plan<readonly ScheduleOutcome[] | null> {
-  const held = yield* read<{ id: string; revision: string }>('schedule_lock', byId(changes.map(({ id }) => id)))
-  const revisions = new Map(held.map(({ id, revision }) => [id, revision]))
+  const locked = yield* read<{ id: string; revision: string }>('schedule_lock', byId(changes.map(({ id }) => id)))
+  const revisions = new Map(locked.map(({ id, revision }) => [id, revision]))
   const revisionOf = ({ id }: ScheduleChange): string | null => revisions.get(id) ?? null
   const isDone = (one: ScheduleChange): boolean => revisionOf(one) === (one.to?.revision ?? null)
-  const meant = changes.filter((one) => !isDone(one) && revisionOf(one) === one.from)
-  const mayEnqueue = meant.some(({ jobs = [] }) => jobs.length > 0)
+  const applicable = changes.filter((one) => !isDone(one) && revisionOf(one) === one.from)
+  const mayEnqueue = applicable.some(({ jobs = [] }) => jobs.length > 0)
   if (mayEnqueue) yield* change('savepoint_set', [{}])
-  const written = new Set(yield* writeAll(meant))
+  const written = new Set(yield* writeAll(applicable))
   const jobs = [...written].flatMap((one) => one.jobs ?? [])
-  if (jobs.length > 0 && !(yield* areTaken(jobs))) {
+  if (jobs.length > 0 && !(yield* enqueueAll(jobs))) {
     // @guard sql-rejected-tick-rolls-back
     yield* change('savepoint_undo', [{}])
     return null
@@ -62,13 +62,13 @@ function* writeAll(changes: readonly ScheduleChange[]): Plan<readonly ScheduleCh
 
 const rowOf = (id: string, { revision, lookAt, body }: ScheduleRecord): Row => ({ id, revision, look_at: lookAt, body })
 
-function* areTaken(jobs: readonly JobDefinition[]): Plan<boolean> {
+function* enqueueAll(jobs: readonly JobDefinition[]): Plan<boolean> {
   const { results } = yield* enqueue({ jobs })
   return results.every(({ outcome }) => outcome === 'created' || outcome === 'deduplicated')
 }
 
 /** If no schedule matches, there is one row whose schedule columns are null. */
-interface PageRow extends NextLookRow {
+interface PageRow extends NextCheckRow {
   readonly id: string | null
   readonly revision: string
   readonly look_at: number | null
@@ -76,13 +76,13 @@ interface PageRow extends NextLookRow {
 }
 
 /** The earliest next check time of all schedules, and the store's time. */
-export interface NextLookRow {
+export interface NextCheckRow {
   readonly now: number
   readonly next_at: number | null
 }
 
 /** Returns the milliseconds until the next schedule check, or null if no schedule needs one. */
-export const nextLookIn = (row: NextLookRow | undefined): number | null =>
+export const nextCheckIn = (row: NextCheckRow | undefined): number | null =>
   row === undefined || row.next_at === null ? null : Math.max(0, row.next_at - row.now)
 
 export function* listSchedules(query: Request<'schedule.list'>): Plan<Reply<'schedule.list'>> {
@@ -92,7 +92,7 @@ export function* listSchedules(query: Request<'schedule.list'>): Plan<Reply<'sch
     id === null ? [] : [{ id, revision, lookAt, body: readPayload(body, id, 'body') }],
   )
   const schedules = query.ids === undefined ? found : amongNamed(found, query, nowMs)
-  return { schedules, nowMs, nextInMs: nextLookIn(rows[0]) }
+  return { schedules, nowMs, nextInMs: nextCheckIn(rows[0]) }
 }
 
 function page({ ids, due, after, limit }: ScheduleQuery): Plan<readonly PageRow[]> {

@@ -16,11 +16,11 @@ import {
   STEPS_PAGE,
 } from '../../protocol/index.ts'
 import { type FoundRow, readObject, readPayload } from '../jobs/row.ts'
-import { atomically, byId, change, type Plan, type Row, read, write } from '../plan.ts'
+import { atomically, byId, change, groupBy, type Plan, type Row, read, write } from '../plan.ts'
 
 /** Must run in the transaction of the job update that verified the lease. */
-export function* addSteps(notes: readonly (LeaseRef & JobUpdate)[]): Plan<void> {
-  const rows = notes.flatMap(({ id, token, steps = [] }) =>
+export function* addSteps(updates: readonly (LeaseRef & JobUpdate)[]): Plan<void> {
+  const rows = updates.flatMap(({ id, token, steps = [] }) =>
     steps.map(({ number, head, value, takes = null }): Row => ({ id, token, number, head, value, takes })),
   )
   yield* change('step_add', rows)
@@ -88,24 +88,14 @@ export function* steps({ queries }: Request<'job.steps'>): Plan<Reply<'job.steps
     const job = known.get(id)
     return job === undefined ? [] : { query, seq: job.seq, id, after, bytes, limit: STEPS_PAGE }
   })
-  const records = byQuery(yield* read<StepRow>('step_list', pages))
+  const records = groupBy(yield* read<StepRow>('step_list', pages), (row) => row.query)
   const signalled = pages.filter(({ id }) => known.get(id)?.signals !== 0)
-  const signals = byQuery(yield* read<SignalRow>('signal_list', signalled))
+  const signals = groupBy(yield* read<SignalRow>('signal_list', signalled), (row) => row.query)
   const jobs = queries.map(({ id }, query) => {
     const job = known.get(id)
     return job === undefined ? null : stepsOf(job, records.get(query) ?? [], signals.get(query) ?? [])
   })
   return { jobs, nowMs: found[0]?.now ?? 0 }
-}
-
-function byQuery<T extends { readonly query: number }>(rows: readonly T[]): ReadonlyMap<number, readonly T[]> {
-  const groups = new Map<number, T[]>()
-  for (const row of rows) {
-    const group = groups.get(row.query)
-    if (group === undefined) groups.set(row.query, [row])
-    else group.push(row)
-  }
-  return groups
 }
 
 function stepsOf(
@@ -118,7 +108,9 @@ function stepsOf(
     steps: rows.map(({ number, at, head, value }) => ({ number, at, head, value: readPayload(value, id, 'value') })),
     more: last !== undefined && last.number < last.last,
     signals: signals.map(({ number, at, name, value }) => ({
-      ...{ number, at, name },
+      number,
+      at,
+      name,
       value: readPayload(value, id, 'value'),
     })),
     signalled,
@@ -168,8 +160,8 @@ function* signalFinished(id: JobId, key: string): Plan<SignalOutcome> {
  */
 export function* wake(ids: readonly JobId[]): Plan<void> {
   const jobs = yield* read<LockedRow>('signal_lock', byId(ids))
-  const sleepers = jobs.filter(({ state, awaits }) => state === 'scheduled' && awaits !== null)
-  const rows = sleepers.map(({ seq, signals }): Row => {
+  const suspended = jobs.filter(({ state, awaits }) => state === 'scheduled' && awaits !== null)
+  const rows = suspended.map(({ seq, signals }): Row => {
     const number = signals + 1
     return { seq, number, key: `~${number}`, name: '', value: '', wakes: 0 }
   })

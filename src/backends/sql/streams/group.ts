@@ -4,7 +4,7 @@ import { FEED, type GroupChange, type Reply, type Request, type StreamGroup } fr
 import { changeGroup, positionOf, type StoredPosition } from '../../shared/group-changes.ts'
 import { feedPruning, Pruning } from '../../shared/stream-pruning.ts'
 import { atomically, change, type Plan, type Row, read, write } from '../plan.ts'
-import { listParts, type PartRow, placedParts, type StreamRow } from './partition.ts'
+import { listParts, listPartsWithOffsets, type PartRow, type StreamRow } from './partition.ts'
 
 interface GroupRow {
   readonly stream_id: number
@@ -17,9 +17,9 @@ interface GroupRow {
   readonly crash_record: string | null
 }
 
-const storedOf = ({ place, epoch, holder, held_until, crash_record }: GroupRow): StoredPosition => ({
-  ...{ offset: place, epoch, holder, until: held_until, crashRecord: crash_record },
-})
+function storedOf({ place, epoch, holder, held_until, crash_record }: GroupRow): StoredPosition {
+  return { offset: place, epoch, holder, until: held_until, crashRecord: crash_record }
+}
 
 interface FoundGroup {
   readonly stream_id: number
@@ -38,7 +38,8 @@ export function* groupsOf(streamIds: readonly number[]): Plan<readonly FoundGrou
     if (group?.stream_id !== stream_id || group.name !== name) {
       const positions: StoredPosition[] = []
       const shownAt = (now: number): StreamGroup => ({
-        ...{ group: name, positions: positions.map((position) => positionOf(position, now)) },
+        group: name,
+        positions: positions.map((position) => positionOf(position, now)),
       })
       group = { stream_id, name, positions, shownAt }
       groups.push(group)
@@ -53,10 +54,10 @@ type GroupReply = Reply<'stream.group'>
 
 export function* changeGroups(request: GroupRequest): Plan<GroupReply> {
   const { stream, group: name, changes } = request
-  if (!(yield* areKept(changes, { stream, name }))) {
+  if (!(yield* tryFastPath(changes, { stream, name }))) {
     const [found] = yield* read<StreamRow>('stream_find', [{ stream }])
-    if (found !== undefined) yield* placedParts([found.stream_id])
-    return yield* atomically(() => changeHeld(request))
+    if (found !== undefined) yield* listPartsWithOffsets([found.stream_id])
+    return yield* atomically(() => changeLocked(request))
   }
   const rows = yield* read<GroupRow & { readonly now: number }>('group_find', [{ stream, name }])
   return { outcomes: changes.map(() => 'done'), positions: rows.map((row) => positionOf(storedOf(row), row.now)) }
@@ -66,12 +67,12 @@ export function* changeGroups(request: GroupRequest): Plan<GroupReply> {
  * The fast path for acks and lease renewals, which consumers send constantly. It is a single statement, so a stalled
  * process cannot keep a lock. Returns false if a change was rejected or the request contains other kinds of changes.
  */
-function* areKept(changes: readonly GroupChange[], group: Row): Plan<boolean> {
-  const rows = keepingRows(changes)?.map((row) => ({ ...group, ...row }))
+function* tryFastPath(changes: readonly GroupChange[], group: Row): Plan<boolean> {
+  const rows = fastPathRows(changes)?.map((row) => ({ ...group, ...row }))
   return rows !== undefined && (yield* write('group_keep', rows)).written.every(Boolean)
 }
 
-interface KeepingRow {
+interface FastPathRow {
   readonly partition: number
   readonly epoch: number | null
   /** The offset to acknowledge, or null. */
@@ -85,8 +86,8 @@ interface KeepingRow {
  * Returns one row per partition, in partition order. Returns undefined if the changes do not fit the fast path or
  * depend on each other.
  */
-function keepingRows(changes: readonly GroupChange[]): readonly KeepingRow[] | undefined {
-  const rows = new Map<number, KeepingRow>()
+function fastPathRows(changes: readonly GroupChange[]): readonly FastPathRow[] | undefined {
+  const rows = new Map<number, FastPathRow>()
   for (const change of changes) {
     if (change.kind !== 'ack' && (change.kind !== 'hold' || change.epoch === null)) return undefined
     const { partition, epoch } = change
@@ -106,10 +107,10 @@ function keepingRows(changes: readonly GroupChange[]): readonly KeepingRow[] | u
 /**
  * Must run in a transaction. The stream lock blocks other group changes and pruning, and the group lock blocks acks.
  */
-function* changeHeld({ stream, group: name, changes }: GroupRequest): Plan<GroupReply> {
-  const [held] = yield* read<StreamRow>('stream_lock', [{ stream }])
-  if (held === undefined) return { outcomes: changes.map(() => 'unknown'), positions: [] }
-  const { stream_id, now } = held
+function* changeLocked({ stream, group: name, changes }: GroupRequest): Plan<GroupReply> {
+  const [locked] = yield* read<StreamRow>('stream_lock', [{ stream }])
+  if (locked === undefined) return { outcomes: changes.map(() => 'unknown'), positions: [] }
+  const { stream_id, now } = locked
   const rows = (yield* read<GroupRow>('group_lock', [{ stream_id, name }])).map(storedOf)
   const partitions = (yield* listParts([stream_id])).map(({ first, last }) => ({ first, end: last }))
   const before = rows.length === 0 ? null : rows
@@ -123,15 +124,14 @@ function* changeHeld({ stream, group: name, changes }: GroupRequest): Plan<Group
   return { outcomes, positions: (positions ?? []).map((position) => positionOf(position, now)) }
 }
 
-const rowOf = ({ offset, epoch, holder, until, crashRecord }: StoredPosition, place: Row): Row => ({
-  ...place,
-  ...{ place: offset, epoch, holder, held_until: until, crash_record: crashRecord },
-})
+function rowOf({ offset, epoch, holder, until, crashRecord }: StoredPosition, key: Row): Row {
+  return { ...key, place: offset, epoch, holder, held_until: until, crash_record: crashRecord }
+}
 
 export function* prune(request: Request<'stream.prune'>): Plan<Reply<'stream.prune'>> {
   const [found] = yield* read<StreamRow>('stream_find', [{ stream: request.stream }])
-  if (found !== undefined) yield* placedParts([found.stream_id])
-  return yield* atomically(() => pruneHeld(request))
+  if (found !== undefined) yield* listPartsWithOffsets([found.stream_id])
+  return yield* atomically(() => pruneLocked(request))
 }
 
 /** Prunes the job event feed. Returns true if more events remain to be pruned. */
@@ -142,23 +142,23 @@ export function* pruneFeed(): Plan<boolean> {
 }
 
 /** Must run in a transaction, so that no group can seek back to events that are being deleted. */
-function* pruneHeld(request: Request<'stream.prune'>): Plan<Reply<'stream.prune'>> {
+function* pruneLocked(request: Request<'stream.prune'>): Plan<Reply<'stream.prune'>> {
   const pruning = new Pruning(request)
-  const [held] = yield* read<StreamRow>('stream_lock', [{ stream: request.stream }])
-  if (held === undefined) return pruning.reply
-  const groups = yield* groupsOf([held.stream_id])
-  const parts = yield* listParts([held.stream_id])
+  const [locked] = yield* read<StreamRow>('stream_lock', [{ stream: request.stream }])
+  if (locked === undefined) return pruning.reply
+  const groups = yield* groupsOf([locked.stream_id])
+  const parts = yield* listParts([locked.stream_id])
   const young = yield* firstYoung(parts, request)
-  const going = parts.flatMap(({ part, partition, first, last }) => {
+  const expired = parts.flatMap(({ part, partition, first, last }) => {
     const offsets = groups.map(({ name, positions }) => ({ group: name, offset: positions[partition]?.offset ?? 0 }))
     const bounds = { partition, first, end: last, firstYoung: young.get(part) ?? first }
     const count = pruning.take({ ...bounds, groups: offsets })
     return count === 0 ? [] : [{ part, first, until: first + count }]
   })
-  yield* change('event_drop', going)
+  yield* change('event_drop', expired)
   yield* change(
     'part_first',
-    going.map(({ part, until }) => ({ part, first: until })),
+    expired.map(({ part, until }) => ({ part, first: until })),
   )
   return pruning.reply
 }

@@ -32,7 +32,7 @@ export const listParts = (streamIds: readonly number[]): Plan<readonly PartRow[]
  * Like `listParts`, but first assigns offsets to all committed events. Do not call it in a transaction that holds other
  * locks: publishers would wait for the whole transaction, or deadlock with it.
  */
-export function* placedParts(streamIds: readonly number[]): Plan<readonly PartRow[]> {
+export function* listPartsWithOffsets(streamIds: readonly number[]): Plan<readonly PartRow[]> {
   const parts = yield* listParts(streamIds)
   const waiting = parts.flatMap(({ part, waiting }) => (waiting === 0 ? [] : [part]))
   if (waiting.length === 0) return parts

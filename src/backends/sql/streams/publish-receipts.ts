@@ -12,7 +12,7 @@ export function firstsIn(text: string, stream: string): Firsts {
   try {
     return new Map(JSON.parse(text) as readonly (readonly [number, number])[])
   } catch (cause) {
-    throw corrupt('note of a publish', { stream, column: 'firsts' }, cause)
+    throw corrupt('publish receipt', { stream, column: 'firsts' }, cause)
   }
 }
 

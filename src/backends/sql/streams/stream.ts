@@ -3,9 +3,9 @@ import type { EventRead, EventsRead, Reply, Request, StoredEvent, Stream, Stream
 import { readPayload } from '../jobs/row.ts'
 import { atomically, change, type Plan, read } from '../plan.ts'
 import { groupsOf } from './group.ts'
-import { assignOffsets, placedParts, type StreamRow } from './partition.ts'
+import { assignOffsets, listPartsWithOffsets, type StreamRow } from './partition.ts'
 
-export function* lookAtStreams(
+export function* describeStreams(
   { changes, names }: Request<'stream.describe'>,
   fence: (() => Plan<unknown>) | null,
 ): Plan<Reply<'stream.describe'>> {
@@ -18,11 +18,12 @@ export function* lookAtStreams(
   const ids = [...new Set(rows.map(({ stream_id }) => stream_id))]
   // Read the groups before the partitions, so that no acknowledged offset appears to be past the end of its partition.
   const groups = yield* groupsOf(ids)
-  const parts = yield* placedParts(ids)
+  const parts = yield* listPartsWithOffsets(ids)
   const streams = rows.map(({ stream_id, stream, keep_ms, keep_events, now }): Stream => {
     const isOwn = (row: { readonly stream_id: number }): boolean => row.stream_id === stream_id
     return {
-      ...{ stream, keep: { ageMs: keep_ms, events: keep_events } },
+      stream,
+      keep: { ageMs: keep_ms, events: keep_events },
       partitions: parts.filter(isOwn).map(({ first, last }) => ({ first, end: last })),
       groups: groups.filter(isOwn).map((group) => group.shownAt(now)),
     }
@@ -36,9 +37,9 @@ function inOrder(streams: readonly Stream[], names: readonly string[]): readonly
 }
 
 function* apply({ stream, partitions, keep }: StreamChange): Plan<void> {
-  const kept = { keep_ms: keep?.ageMs ?? null, keep_events: keep?.events ?? null }
-  const added = yield* change('stream_add', [{ stream, partitions: partitions ?? 1, ...kept }])
-  if (added === 0 && keep !== null) yield* change('stream_keep', [{ stream, ...kept }])
+  const retention = { keep_ms: keep?.ageMs ?? null, keep_events: keep?.events ?? null }
+  const added = yield* change('stream_add', [{ stream, partitions: partitions ?? 1, ...retention }])
+  if (added === 0 && keep !== null) yield* change('stream_keep', [{ stream, ...retention }])
 }
 
 /**
@@ -74,9 +75,9 @@ type EventRow = readonly [
 ]
 
 export function* readEvents({ reads }: Request<'stream.read'>): Plan<Reply<'stream.read'>> {
-  const wanted = reads.map(({ stream, partition, after, limit, bytes }, i) => ({
-    ...{ i, stream, partition, limit, after: Math.max(0, after), bytes: bytes ?? null },
-  }))
+  const wanted = reads.map(({ stream, partition, after, limit, bytes = null }, i) => {
+    return { i, stream, partition, limit, after: Math.max(0, after), bytes }
+  })
   const rows = yield* read<EventRow>('event_list', wanted)
   const waiting = rows.flatMap((row) => (row[1] === null && row[8] > 0 ? [row[8]] : []))
   if (waiting.length === 0) return { parts: gather(reads, rows) }

@@ -14,7 +14,7 @@ import {
   throttleOf,
 } from '../../shared/limits.ts'
 import type { Candidate, QueueClaim } from '../limits/limited-claim.ts'
-import { holdersOf } from '../limits/policy.ts'
+import { runningCounts } from '../limits/policy.ts'
 import { bucketOf, type GateRow, limitsOf, type QueueRow } from '../limits/policy-row.ts'
 import { change, type Plan, read } from '../plan.ts'
 import { allLines, isOld, linesIn, linesOf, openHeads, partitionIn, type TopicLines } from './partition-queue.ts'
@@ -47,41 +47,41 @@ export const headsIn = (queue: string, lines: readonly number[]): Plan<readonly 
   )
 
 const NOTHING: HeadClaimResult = { jobs: [], more: false, throttle: null }
-const NOBODY = { inFlight: 0, keys: new Map<string, number>() }
+const NONE_RUNNING = { inFlight: 0, keys: new Map<string, number>() }
 
 /** `lease` writes the leases for the picked jobs, in the order given. */
 export function* claimHeads(
   queueClaim: QueueClaim,
-  grant: (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>,
+  lease: (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>,
 ): Plan<HeadClaimResult> {
   const { claim, queue, wanted, load } = queueClaim
   const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
   const topic = linesIn((yield* read<GateRow>('gate_lock', [{ queue }]))[0])
   if (topic === null || row?.paused === 1) return NOTHING
-  const ready = (yield* lookAt(topic, partitionsOf(claim, queue) ?? []))
+  const ready = (yield* eligibleHeads(topic, partitionsOf(claim, queue) ?? []))
     .filter(({ state, type }) => state === 'queued' && claim.types?.includes(type) !== false)
     .sort((a, b) => a.run_at - b.run_at || a.seq - b.seq)
   const limits = row === undefined ? NO_LIMITS : limitsOf(row, undefined)
-  const { inFlight, keys } = limitsClaims(limits) ? yield* holdersOf(queue) : NOBODY
+  const { inFlight, keys } = limitsClaims(limits) ? yield* runningCounts(queue) : NONE_RUNNING
   const bucket = bucketOf(row ?? { rate_debt: 0, rate_at: 0 })
   const allowance = allowanceOf(limits, bucket, inFlight, topic.now)
   const allowed = Math.min(wanted, allowance.slots, allowance.tokens)
   const picked: Candidate[] = []
-  let looked = 0
+  let scanned = 0
   for (const head of ready) {
     if (picked.length >= allowed || load.isFull) break
-    looked += 1
-    const held = head.key === null ? 0 : (keys.get(head.key) ?? 0)
+    scanned += 1
+    const running = head.key === null ? 0 : (keys.get(head.key) ?? 0)
     if (head.key !== null && limits.maxPerKey !== null) {
-      if (held >= limits.maxPerKey) continue
-      keys.set(head.key, held + 1)
+      if (running >= limits.maxPerKey) continue
+      keys.set(head.key, running + 1)
     }
     picked.push({ ...head, isParked: false })
     load.add(head.bytes)
   }
-  const jobs = picked.length > 0 ? yield* grant(picked, queueClaim) : []
-  const hasParked = looked > picked.length
-  const outcome = { wanted, granted: picked.length, hasReady: looked < ready.length, hasParked }
+  const jobs = picked.length > 0 ? yield* lease(picked, queueClaim) : []
+  const hasParked = scanned > picked.length
+  const outcome = { wanted, granted: picked.length, hasReady: scanned < ready.length, hasParked }
   const more = mayGiveMore(allowance, outcome)
   const reason = throttleOf(allowance, outcome)
   if (reason !== null) yield* change('throttle_add', [{ queue, reason, count: 1 }])
@@ -95,7 +95,7 @@ export function* claimHeads(
 }
 
 /** Returns the heads of these partitions that may start. Completes a repartition if the old partitions have drained. */
-function* lookAt(topic: TopicLines, wanted: readonly number[]): Plan<readonly HeadRow[]> {
+function* eligibleHeads(topic: TopicLines, wanted: readonly number[]): Plan<readonly HeadRow[]> {
   const { queue, partitions, before, firstLine } = topic
   if (before === null) return yield* headsIn(queue, linesOf(topic, wanted))
   const heads = yield* headsIn(queue, allLines(topic))

@@ -7,11 +7,11 @@ import { atomically, change, type Plan, read } from '../plan.ts'
 import { type HeadRow, headsIn } from './heads.ts'
 import { isLate, isOld, linesIn, nextLines, partitionIn, type TopicLines } from './partition-queue.ts'
 
-export function* lookAtTopics({ changes, lines }: Request<'topic.describe'>): Plan<Reply<'topic.describe'>> {
+export function* describeTopics({ changes, lines }: Request<'topic.describe'>): Plan<Reply<'topic.describe'>> {
   for (const one of changes) yield* atomically(() => (one.kind === 'register' ? register(one) : repartition(one)))
   const topics: Topic[] = []
   for (const topic of yield* listTopics())
-    topics.push(yield* show(topic, lines === null || lines.includes(topic.queue)))
+    topics.push(yield* describe(topic, lines === null || lines.includes(topic.queue)))
   return { topics }
 }
 
@@ -50,20 +50,20 @@ const countLines = (queue: string): Plan<readonly LineRow[]> => read<LineRow>('l
 /** Returns the partition queues that contain at least one job. */
 const linesOf = (queue: string) => read<Pick<LineRow, 'line'>>('line_numbers', [{ queue }])
 
-function* show(topic: TopicLines, isWanted: boolean): Plan<Topic> {
+function* describe(topic: TopicLines, isWanted: boolean): Plan<Topic> {
   const { queue, partitions, before } = topic
   const counts = isWanted ? yield* countLines(queue) : []
-  const held = isWanted || before === null ? counts : yield* linesOf(queue)
-  const isDraining = held.some(({ line }) => isOld(topic, line))
-  const shown = { topic: queue, partitions, partitionsBefore: isDraining ? before : null }
-  if (!isWanted) return shown
+  const occupied = isWanted || before === null ? counts : yield* linesOf(queue)
+  const isDraining = occupied.some(({ line }) => isOld(topic, line))
+  const summary = { topic: queue, partitions, partitionsBefore: isDraining ? before : null }
+  if (!isWanted) return summary
   const heads = yield* headsIn(
     queue,
     counts.map(({ line }) => line),
   )
   const depths = new Map(counts.map(({ line, depth }) => [line, depth]))
   const lines = heads.map((head) => lineOf(head, { isOld: isOld(topic, head.line), depth: depths.get(head.line) ?? 1 }))
-  return { ...shown, lines }
+  return { ...summary, lines }
 }
 
 function lineOf(head: HeadRow, line: Pick<PartitionLine, 'isOld' | 'depth'>): PartitionLine {

@@ -65,7 +65,7 @@ export class Connection {
   readonly versions: { readonly sqlite: string; readonly schema: number }
   /** The device and inode of the file, or null in memory. It detects that the path now refers to a different file. */
   private readonly identity: string | null
-  private isSpoilt = false
+  private isFileReplaced = false
   private readonly surroundings: Surroundings
   private readonly busyDeadlineMs: typeof BUSY_DEADLINE_MS
   private readonly begin: { readonly read: Database.Statement; readonly write: Database.Statement }
@@ -114,13 +114,8 @@ export class Connection {
     if (database.pragma('page_count', { simple: true }) === 0) database.pragma('auto_vacuum = INCREMENTAL')
     const mode = database.pragma('journal_mode = WAL', { simple: true })
     if (mode !== (this.isMemory ? 'memory' : 'wal')) {
-      throw new HoldfastError(
-        'STORE_UNAVAILABLE',
-        `the SQLite store ${this.path} refuses WAL: it answered ${String(mode)}`,
-        {
-          details: { path: this.path, outcome: 'refused' },
-        },
-      )
+      const problem = `could not enable WAL mode for the SQLite store ${this.path}: its journal mode is ${String(mode)}`
+      throw new HoldfastError('STORE_UNAVAILABLE', problem, { details: { path: this.path, outcome: 'refused' } })
     }
     // With the driver's default, NORMAL, a power failure could lose acknowledged commits.
     database.pragma('synchronous = FULL')
@@ -158,14 +153,14 @@ export class Connection {
 
   /** False if calls on this connection can only fail or be lost. The file must then be reopened. */
   get isUsable(): boolean {
-    return !this.isSpoilt && !this.database.inTransaction
+    return !this.isFileReplaced && !this.database.inTransaction
   }
 
   /** Throws if the file was deleted or replaced, because no other connection would ever see writes to the old file. */
   private requireSameFile(): void {
     // `identity` is still undefined while the constructor runs.
     if (this.identity === undefined || this.identity === null || identityOf(this.path) === this.identity) return
-    this.isSpoilt = true
+    this.isFileReplaced = true
     const problem = `the file of the SQLite store ${this.path} was deleted, moved or replaced while it was open`
     throw new HoldfastError('STORE_UNAVAILABLE', problem, { details: { path: this.path, outcome: 'notDone' } })
   }
@@ -237,7 +232,8 @@ export class Connection {
   /** Checkpoints the WAL as far as other connections allow, and closes the connection. */
   close(): void {
     try {
-      if (!this.isReadonly && !this.isSpoilt && this.database.open) this.database.pragma('wal_checkpoint(TRUNCATE)')
+      if (!this.isReadonly && !this.isFileReplaced && this.database.open)
+        this.database.pragma('wal_checkpoint(TRUNCATE)')
     } catch {
       // The WAL file remains, and the next connection recovers from it.
     } finally {

@@ -73,14 +73,14 @@ function adviceOn({ nodeVersion, manager, lacksCompiler }: Machine, unloadable: 
   const node = majorOf(nodeVersion)
   const hasBinaries = node >= NODE_WITH_BINARIES
   if (hasBinaries && unloadable !== 13)
-    return `Run: ${commandToAdd(`${NAME}@13`, manager)} (it brings its binaries for Node ${node}; nothing is compiled)`
+    return `Run: ${commandToAdd(`${NAME}@13`, manager)} (it ships prebuilt binaries for Node ${node})`
   const command = unloadable === 12 ? commandsToBuild(NAME, manager) : commandToReplace(NAME, '12', manager)
   if (!lacksCompiler) return `Run: ${command} (it is compiled for Node ${node}, which takes a minute or two)`
   const newer = hasBinaries
     ? ''
-    : `Take Node ${NODE_WITH_BINARIES} or later, for which version 13 brings its binaries. Or `
+    : `Use Node ${NODE_WITH_BINARIES} or later, for which version 13 ships prebuilt binaries. Or `
   const install = `${newer === '' ? 'Install' : 'install'} them (Debian: apt-get install build-essential python3)`
-  return `For Node ${node} it is compiled, and this machine lacks make, a C++ compiler or Python 3. ${newer}${install} and run: ${command}`
+  return `On Node ${node} it must be compiled, but this machine lacks make, a C++ compiler or Python 3. ${newer}${install} and run: ${command}`
 }
 
 function missing(problem: string, machine: Machine, unloadable: Unloadable, cause?: unknown): HoldfastError {
@@ -101,7 +101,7 @@ function checkDriverVersion(version: string, machine: Machine): void {
 export function checkSqliteVersion(version: string): void {
   const order = version.localeCompare(SQLITE_VERSION_MIN, 'en', { numeric: true })
   if (order >= 0) return
-  throw missing(`it brings SQLite ${version}; ${SQLITE_VERSION_MIN} or later is needed`, THIS_MACHINE, null)
+  throw missing(`it bundles SQLite ${version}; ${SQLITE_VERSION_MIN} or later is needed`, THIS_MACHINE, null)
 }
 
 /** Explains an error of the native module loader in plain words. */
@@ -110,7 +110,7 @@ function loadProblem(cause: unknown): string {
   if (/NODE_MODULE_VERSION/.test(text)) return 'it is installed, but was built for another version of Node'
   if (/bindings file|Cannot find module/.test(text))
     return 'it is installed, but was not built: its install script did not run, or failed'
-  return `it is installed, but its native part does not load (${text.split('\n', 1)[0]})`
+  return `it is installed, but its native addon failed to load (${text.split('\n', 1)[0]})`
 }
 
 /**

@@ -19,32 +19,32 @@ export function isBusy(error: unknown): boolean {
   return code === 'STORE_BUSY' || code.startsWith('SQLITE_BUSY') || code.startsWith('SQLITE_LOCKED')
 }
 
-const LOCKED = "stayed locked by another program, or a transaction that stays open; 'lsof' shows who has the file open"
+const LOCKED = "is locked by another program or a long transaction ('lsof' shows which processes have the file open)"
 
 /**
  * Maps SQLite result codes and errno names to error codes. The first matching prefix wins. See
  * https://www.sqlite.org/rescode.html
  */
-const RULES: readonly (readonly [prefix: string, code: ErrorCode, says: string])[] = [
+const RULES: readonly (readonly [prefix: string, code: ErrorCode, problem: string])[] = [
   ['SQLITE_BUSY', 'STORE_BUSY', LOCKED],
   ['SQLITE_LOCKED', 'STORE_BUSY', LOCKED],
   ['SQLITE_FULL', 'STORE_FULL', 'has no space left'],
   ['ENOSPC', 'STORE_FULL', 'has no space left'],
   ['SQLITE_READONLY', 'STORE_READONLY', 'cannot be written'],
-  ['SQLITE_PERM', 'STORE_READONLY', 'may not be written'],
-  ['SQLITE_AUTH', 'STORE_READONLY', 'may not be written'],
-  ['EACCES', 'STORE_READONLY', 'may not be opened for writing'],
-  ['EPERM', 'STORE_READONLY', 'may not be opened for writing'],
+  ['SQLITE_PERM', 'STORE_READONLY', 'is not writable'],
+  ['SQLITE_AUTH', 'STORE_READONLY', 'is not writable'],
+  ['EACCES', 'STORE_READONLY', 'cannot be opened for writing'],
+  ['EPERM', 'STORE_READONLY', 'cannot be opened for writing'],
   ['EROFS', 'STORE_READONLY', 'is on a read-only file system'],
   ['SQLITE_NOTADB', 'STORE_CORRUPT', 'is not a SQLite database'],
-  ['SQLITE_CORRUPT', 'STORE_CORRUPT', 'is damaged'],
-  ['SQLITE_FORMAT', 'STORE_CORRUPT', 'is damaged'],
+  ['SQLITE_CORRUPT', 'STORE_CORRUPT', 'is corrupt'],
+  ['SQLITE_FORMAT', 'STORE_CORRUPT', 'is corrupt'],
   ['SQLITE_CANTOPEN', 'STORE_UNAVAILABLE', 'cannot be opened'],
   ['SQLITE_IOERR', 'STORE_UNAVAILABLE', 'cannot be read or written'],
   ['SQLITE_PROTOCOL', 'STORE_UNAVAILABLE', 'cannot be locked'],
   ['SQLITE_NOMEM', 'STORE_UNAVAILABLE', 'ran out of memory'],
-  ['SQLITE_TOOBIG', 'PAYLOAD_TOO_LARGE', 'cannot keep a value of this size'],
-  ['E', 'STORE_UNAVAILABLE', 'cannot be reached'],
+  ['SQLITE_TOOBIG', 'PAYLOAD_TOO_LARGE', 'cannot store a value of this size'],
+  ['E', 'STORE_UNAVAILABLE', 'cannot be accessed'],
 ]
 
 function outcomeOf(code: ErrorCode, driverCode: string, stage: Stage): FailedCallOutcome {
@@ -66,8 +66,8 @@ export function storeError(error: unknown, path: string, stage: Stage): Holdfast
       cause: error,
     })
   }
-  const [, code, says] = rule
-  return new HoldfastError(code, `the SQLite store ${path} ${says}: ${textOf(error)}`, {
+  const [, code, problem] = rule
+  return new HoldfastError(code, `the SQLite store ${path} ${problem}: ${textOf(error)}`, {
     details: { path, outcome: outcomeOf(code, driverCode, stage), driverCode },
     cause: error,
   })

@@ -46,9 +46,9 @@ export class StoreHost {
       if ('reply' in answer) this.post({ kind: 'reply', id, reply: answer.reply })
       else this.post({ kind: 'error', id, error: toWire(answer.error) })
     })
-    const isDoubtful = answers.some((answer) => 'error' in answer && answer.error.details.outcome === 'unknown')
-    const isOver = isDoubtful || !store.connection.isUsable
-    if (isOver && this.options.path !== MEMORY_PATH) this.discard(store)
+    const hasUnknownOutcome = answers.some((answer) => 'error' in answer && answer.error.details.outcome === 'unknown')
+    const mustReopen = hasUnknownOutcome || !store.connection.isUsable
+    if (mustReopen && this.options.path !== MEMORY_PATH) this.discard(store)
     else if (calls.some(({ type }) => type === 'store.maintain')) this.housekeep(store)
   }
 
@@ -78,13 +78,13 @@ export class StoreHost {
   }
 
   /** Posts `changed` if another connection has committed since the last poll. */
-  look(): void {
+  poll(): void {
     if (this.store === null) return
     const version = this.versionOf(this.store)
     if (version === null) return
-    const isNews = this.seenVersion !== null && version !== this.seenVersion
+    const hasChanged = this.seenVersion !== null && version !== this.seenVersion
     this.seenVersion = version
-    if (isNews) this.post({ kind: 'changed' })
+    if (hasChanged) this.post({ kind: 'changed' })
   }
 
   /** Returns null if the version cannot be read. It is only used for wake-up hints, and real calls report the error. */

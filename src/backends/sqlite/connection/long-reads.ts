@@ -17,22 +17,22 @@ const LARGE_BYTES = 32 * 1024 * 1024
 /**
  * Thresholds for a count's `atMost`. A short count is negligible, and a medium one is faster than starting a thread.
  */
-const AT_MOST = { short: 1_000, middling: 10_000 } as const
+const AT_MOST = { short: 1_000, medium: 10_000 } as const
 
-type Length = 'short' | 'middling' | 'long'
+type Length = 'short' | 'medium' | 'long'
 
 function lengthOf({ type, request }: Call): Length {
   switch (type) {
     case 'queue.stats':
-      if (request.atMost === undefined || request.atMost > AT_MOST.middling) return 'long'
-      return request.atMost > AT_MOST.short ? 'middling' : 'short'
+      if (request.atMost === undefined || request.atMost > AT_MOST.medium) return 'long'
+      return request.atMost > AT_MOST.short ? 'medium' : 'short'
     case 'job.list':
-      return maySearch(request) ? 'middling' : 'short'
+      return maySearch(request) ? 'medium' : 'short'
     case 'topic.describe':
-      return request.changes.length === 0 && request.lines === null ? 'middling' : 'short'
+      return request.changes.length === 0 && request.lines === null ? 'medium' : 'short'
     case 'store.series':
       // One-minute buckets are retained for hours, and larger buckets for days.
-      return request.everyMs > 60_000 ? 'middling' : 'short'
+      return request.everyMs > 60_000 ? 'medium' : 'short'
     default:
       return 'short'
   }
@@ -52,7 +52,7 @@ export class LongReads {
   take(call: Call): Promise<Reply<MessageType>> | null {
     this.isWriter ||= !isRead(call.type, call.request)
     const length = lengthOf(call)
-    if (length === 'short' || (length === 'middling' && !this.isWriter) || !this.isLarge()) return null
+    if (length === 'short' || (length === 'medium' && !this.isWriter) || !this.isLarge()) return null
     return this.read(call)
   }
 
@@ -74,7 +74,7 @@ export class LongReads {
       if (this.thread === thread) this.thread = null
     }
     const events = { changed: () => {}, logPinned: () => {}, ended }
-    const thread = new StoreThread({ store: this.store, boards: [], originMs: 0 }, events)
+    const thread = new StoreThread({ store: this.store, leaseTables: [], originMs: 0 }, events)
     return thread
   }
 

@@ -23,24 +23,24 @@ function statOrNull(path: string): Stats | null {
   }
 }
 
-export interface PathWish {
+export interface PathOptions {
   readonly isReadonly: boolean
   /** If false, a missing file is an error. */
   readonly mayCreate: boolean
 }
 
 /** Throws unless the path can hold a store. If all checks pass, creates a missing file with mode 0600. */
-export function checkPath(path: string, { isReadonly, mayCreate }: PathWish): void {
+export function checkPath(path: string, { isReadonly, mayCreate }: PathOptions): void {
   const folder = dirname(path)
   const folderStats = statOrNull(folder)
   if (folderStats === null) throw refuse('STORE_UNAVAILABLE', path, `cannot be opened: the folder ${folder} is missing`)
-  if (!folderStats.isDirectory()) throw refuse('STORE_UNAVAILABLE', path, `cannot be opened: ${folder} is no folder`)
+  if (!folderStats.isDirectory()) throw refuse('STORE_UNAVAILABLE', path, `cannot be opened: ${folder} is not a folder`)
   refuseNetwork(path, folder)
   const stats = statOrNull(path)
   if (stats === null && (isReadonly || !mayCreate)) throw refuse('STORE_UNAVAILABLE', path, 'does not exist')
   // SQLite creates the WAL file in the same folder. A folder without any write permission is rejected even for root.
   if (!isReadonly && (folderStats.mode & 0o222) === 0)
-    throw refuse('STORE_READONLY', path, `cannot be written: nobody may write in the folder ${folder}`)
+    throw refuse('STORE_READONLY', path, `cannot be written: the folder ${folder} has no write permission`)
   if (stats === null) create(path)
   else checkFile(path, stats, isReadonly)
 }
@@ -49,8 +49,8 @@ function checkFile(path: string, stats: Stats, isReadonly: boolean): void {
   if (!stats.isFile())
     throw refuse('STORE_UNAVAILABLE', path, stats.isDirectory() ? 'is a folder, not a file' : 'is not a regular file')
   if (process.platform !== 'win32' && (stats.mode & 0o444) === 0)
-    throw refuse('STORE_READONLY', path, 'may not be read by anybody')
-  if (!isReadonly && (stats.mode & 0o222) === 0) throw refuse('STORE_READONLY', path, 'may not be written by anybody')
+    throw refuse('STORE_READONLY', path, 'has no read permission')
+  if (!isReadonly && (stats.mode & 0o222) === 0) throw refuse('STORE_READONLY', path, 'has no write permission')
   checkAccess(path, isReadonly)
   // Closing a file releases all of the process's locks on it, including those of its other connections. Another program
   // could then delete the WAL that they write to. A file that consists of whole pages is therefore not opened here, and

@@ -12,7 +12,7 @@ export interface ThreadData {
    * The leases to renew while the main thread is blocked. `originMs` is the offset between the monotonic clock that all
    * threads share and the client's clock.
    */
-  readonly boards: readonly LeaseTableMessage[]
+  readonly leaseTables: readonly LeaseTableMessage[]
   readonly originMs: number
 }
 

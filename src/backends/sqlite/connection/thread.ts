@@ -138,7 +138,7 @@ export class StoreThread {
   }
 
   private died(cause?: unknown): HoldfastError {
-    return new HoldfastError('STORE_UNAVAILABLE', `the thread of the SQLite store ${this.path} ended`, {
+    return new HoldfastError('STORE_UNAVAILABLE', `the thread of the SQLite store ${this.path} exited`, {
       details: { path: this.path, outcome: 'unknown' },
       cause,
     })

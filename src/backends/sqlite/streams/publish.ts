@@ -1,7 +1,7 @@
 /** Publishing on SQLite. The write lock makes it safe to assign offsets immediately, even in a caller's transaction. */
 import type { NewEvent, Reply, Request } from '../../protocol/index.ts'
 import { SENT_MS } from '../../rules.ts'
-import { change, type Plan, read } from '../../sql/plan.ts'
+import { change, groupBy, type Plan, read } from '../../sql/plan.ts'
 import type { StreamRow } from '../../sql/streams/partition.ts'
 import { type Firsts, firstsIn, offsetsFrom } from '../../sql/streams/publish-receipts.ts'
 
@@ -19,7 +19,7 @@ export function* publish({ stream, nonce, resend, events }: Request<'stream.publ
 /** Appends events. Their partitions must exist. */
 export function* append(stream_id: number, events: readonly NewEvent[]): Plan<Firsts> {
   const firsts = new Map<number, number>()
-  for (const [partition, some] of byPartition(events)) {
+  for (const [partition, some] of groupBy(events, (event) => event.partition)) {
     const wanted = { stream_id, partition, events: some.length }
     const [taken] = yield* read<{ part: number; before: number }>('event_take', [wanted])
     const { part, before } = taken ?? { part: 0, before: 0 }
@@ -37,14 +37,4 @@ export function* append(stream_id: number, events: readonly NewEvent[]): Plan<Fi
     )
   }
   return firsts
-}
-
-function byPartition(events: readonly NewEvent[]): ReadonlyMap<number, readonly NewEvent[]> {
-  const groups = new Map<number, NewEvent[]>()
-  for (const event of events) {
-    const group = groups.get(event.partition)
-    if (group === undefined) groups.set(event.partition, [event])
-    else group.push(event)
-  }
-  return groups
 }

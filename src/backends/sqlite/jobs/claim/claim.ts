@@ -12,7 +12,7 @@ import { applyAcks } from '../../../sql/jobs/ack.ts'
 import { deadLetterCorrupt } from '../../../sql/jobs/corrupt-rows.ts'
 import { deadLetterExpired, MOVED_PER_CLAIM_MAX, promoteDue } from '../../../sql/jobs/due.ts'
 import { alreadyClaimedBy } from '../../../sql/jobs/resent-claim.ts'
-import { type ClaimRow, type Granted, readClaimed } from '../../../sql/jobs/row.ts'
+import { type ClaimLease, type ClaimRow, readClaimed } from '../../../sql/jobs/row.ts'
 import { type Candidate, claimLimited, claimMixed, type QueueClaim } from '../../../sql/limits/limited-claim.ts'
 import { change, type Plan, type Row, read, write } from '../../../sql/plan.ts'
 import { claimHeads, partitionsOf } from '../../../sql/topics/heads.ts'
@@ -25,16 +25,18 @@ const FEW_QUEUES = 32
 const FIRST_QUEUES = 4
 
 /** `now` returns the store's time for the current message. */
-export function turnAt(now: () => number): (request: Request<'job.ackAndClaim'>) => Plan<Reply<'job.ackAndClaim'>> {
-  return function* turn({ acks, claims, resend }) {
+export function ackAndClaimAt(
+  now: () => number,
+): (request: Request<'job.ackAndClaim'>) => Plan<Reply<'job.ackAndClaim'>> {
+  return function* ackAndClaim({ acks, claims, resend }) {
     const { ackResults, endedParents } = yield* applyAcks(acks)
     const claimResults: ClaimResult[] = []
-    for (const claim of claims) claimResults.push(yield* grant(claim, { now: now(), resend }))
+    for (const claim of claims) claimResults.push(yield* claimJobs(claim, { now: now(), resend }))
     return { ackResults, claimResults, ...endedParentsField(endedParents) }
   }
 }
 
-function* grant(claim: Claim, { now, resend }: { now: number; resend: boolean }): Plan<ClaimResult> {
+function* claimJobs(claim: Claim, { now, resend }: { now: number; resend: boolean }): Plan<ClaimResult> {
   const jobs = resend ? yield* alreadyClaimedBy(claim) : []
   const limit = jobs.length > 0 ? jobs.length : claim.limit
   const load = new Load(claim.bytes)
@@ -56,24 +58,24 @@ function* grant(claim: Claim, { now, resend }: { now: number; resend: boolean })
     if (policy?.paused === 1) continue
     const firstDueAt = yield* nextDueAt(queue)
     if (firstDueAt !== null && firstDueAt <= now) yield* promoteDue([queue], MOVED_PER_CLAIM_MAX)
-    const burial = { queues: [queue], limit: MOVED_PER_CLAIM_MAX, keepDead: claim }
-    deadlined.push(...(yield* deadLetterExpired(burial)))
+    const expiry = { queues: [queue], limit: MOVED_PER_CLAIM_MAX, keepDead: claim }
+    deadlined.push(...(yield* deadLetterExpired(expiry)))
     if (partitionsOf(claim, queue) !== null) {
       const queueClaim = { claim, queue, wanted: limit - jobs.length, ordinal: jobs.length, load }
-      const given = yield* claimHeads(queueClaim, (picked, of) => leasePicked(picked, of, now))
-      jobs.push(...given.jobs)
-      if (given.throttle !== null) throttled.push(given.throttle)
-      more ||= given.more
+      const claimed = yield* claimHeads(queueClaim, (picked, of) => leasePicked(picked, of, now))
+      jobs.push(...claimed.jobs)
+      if (claimed.throttle !== null) throttled.push(claimed.throttle)
+      more ||= claimed.more
     }
     const isLimited = policy?.limited === 1
     if (isLimited || !(yield* claimReady({ claim, queue, now, limit, load }, jobs))) {
       const queueClaim = { claim, queue, wanted: limit - jobs.length, ordinal: jobs.length, load }
       const claimQueue = isLimited ? claimLimited : claimMixed
-      const given = yield* claimQueue(queueClaim, (picked, of) => leasePicked(picked, of, now))
-      jobs.push(...given.jobs)
-      if (given.isLimited) limited.push(queue)
-      if (given.throttle !== null) throttled.push(given.throttle)
-      more ||= given.more
+      const claimed = yield* claimQueue(queueClaim, (picked, of) => leasePicked(picked, of, now))
+      jobs.push(...claimed.jobs)
+      if (claimed.isLimited) limited.push(queue)
+      if (claimed.throttle !== null) throttled.push(claimed.throttle)
+      more ||= claimed.more
     } else more ||= (yield* read('ready_first', [{ queue }])).length > 0
     const queueDueAt = yield* nextDueAt(queue)
     if (queueDueAt !== null) dueAt = Math.min(dueAt ?? queueDueAt, queueDueAt)
@@ -161,9 +163,9 @@ function* lease(
 }
 
 /** Returns the job, or an error message if its row is corrupt. */
-function decode(row: ClaimRow, granted: Granted): ClaimedJob | string {
+function decode(row: ClaimRow, claimLease: ClaimLease): ClaimedJob | string {
   try {
-    return readClaimed(row, granted)
+    return readClaimed(row, claimLease)
   } catch (error) {
     if (!isHoldfastError(error)) throw error
     return error.message
