@@ -165,3 +165,18 @@ test('ctx.race returns the union of its branches, and rejects anything but funct
   await job.run()
   expect(await job.result()).toEqual(['now', 'INVALID_ARGUMENT', 'INVALID_ARGUMENT', 'INVALID_ARGUMENT'])
 })
+
+test('a ctx.race that has lost an outer race takes a signal only when it is awaited again', async () => {
+  const job = await scene(async (ctx) => {
+    const inner = ctx.race([async () => await ctx.waitFor('inner', { signal: 'paid', timeout: '1d' })])
+    await Promise.race([inner, ctx.sleep('pause', 500)])
+    return [await ctx.waitFor('next', { signal: 'paid', timeout: '1d' }), await inner]
+  })
+  await job.run()
+  await job.signal('paid')
+  await job.run()
+  expect((await job.steps()).find(({ name }) => name === 'next')?.outcome).toBe('done')
+  await job.signal('paid')
+  await job.run()
+  expect(await job.result()).toEqual(['paid', 'paid'])
+})

@@ -25,6 +25,15 @@ class Contest {
   }
 }
 
+/** A whole `ctx.race`, which can itself lose an outer race. It is open again if the handler awaits it again. */
+class OuterContest extends Contest {
+  setLost(hasLost: boolean): void {
+    if (hasLost === this.isOver) return
+    this.isOver = hasLost
+    for (const notify of [...this.members]) notify()
+  }
+}
+
 /** One `await` or `then`. */
 interface Subscription {
   /** The subscription is abandoned as soon as one of these is over. */
@@ -172,7 +181,7 @@ export class Awaited<T> extends Promise<T> {
 
   #enter(subscription: Subscription, contest: Contest): void {
     subscription.contests.push(contest)
-    contest.members.push(() => this.#report(false))
+    contest.members.push(() => this.#report(!contest.isOver))
   }
 
   #subscribe(subscription: Subscription): void {
@@ -194,7 +203,7 @@ export class Awaited<T> extends Promise<T> {
       if (interest === 'none' && wantsValue) interest = contests.length > 0 ? 'racing' : 'awaited'
       rank = Math.max(rank, INTERESTS.indexOf(interest))
       // A wait can lose a race in every round of a loop, so lost subscriptions are dropped. A derived promise can be awaited again.
-      const isDropped = interest === 'lost' && derived === undefined
+      const isDropped = derived === undefined && contests.some((each) => each.isOver && !(each instanceof OuterContest))
       this.#hasLost ||= isDropped
       return !isDropped
     })
@@ -203,8 +212,8 @@ export class Awaited<T> extends Promise<T> {
 }
 
 /** Settles like the first branch that settles. Whatever the other branches await, now or later, counts as lost. */
-function raceBranches(runs: readonly (() => unknown)[]): Promise<unknown> {
-  const outer = branches.getStore() ?? []
+function raceBranches(runs: readonly (() => unknown)[], whole: Contest): Promise<unknown> {
+  const outer = [...(branches.getStore() ?? []), whole]
   const contests: Contest[] = []
   const outcomes = runs.map((run) => {
     const own = new Contest()
@@ -224,10 +233,9 @@ const RACE_EXAMPLE = "ctx.race([() => ctx.waitFor('paid', { timeout: '7d' }), ()
 export function race(runs: unknown): Promise<never> {
   const isValid = Array.isArray(runs) && runs.length > 0 && [...runs].every((run) => typeof run === 'function')
   const problem = `expected an array of one or more functions, such as ${RACE_EXAMPLE}`
+  const whole = new OuterContest()
   const outcome = isValid
-    ? raceBranches(runs)
+    ? raceBranches(runs, whole)
     : Promise.reject(misuse('race', null, invalidArgument('branches', problem)))
-  // As with the other calls of `ctx`, a forgotten `await` must not end the process.
-  outcome.catch(() => undefined)
-  return outcome as Promise<never>
+  return Awaited.of(outcome as Promise<never>, (interest) => whole.setLost(interest === 'lost'))
 }

@@ -12,6 +12,7 @@ const races = {
       ),
     ),
   explicit: (ctx, waits) => ctx.race(waits.map((wait) => () => wrapped(wait))),
+  inner: (ctx, [paid, ...others]) => Promise.race([ctx.race([() => wrapped(paid)]), ctx.race(others)]),
   nested: (ctx, [paid, ...others]) =>
     ctx.race([async () => (await Promise.all([wrapped(paid)]))[0], () => ctx.race(others)]),
 }
