@@ -90,6 +90,20 @@ export function resumeSignalSuite({ capabilities, harness }: SuiteContext): void
       expect(await replay.result({ timeout: 0 })).toEqual(['new'])
     })
 
+    it('gives the descendants of a resumed job their signals too', async () => {
+      const hf = await harness().connect()
+      const parent = await hf.enqueue(order, 1)
+      const child = await hf.enqueue(order, 2, { after: parent })
+      await hf.signal(child.id, 'paid', 'early')
+      await run(hf, 0)
+      await hf.replay(parent.id, { resume: true, children: true })
+      await hf.signal(parent.id, 'paid', 'parent')
+      expect(await hf.signal(child.id, 'paid', 'late')).toBe('stored')
+      await run(hf)
+      const replay = (await hf.list({})).jobs.find(({ replayOf }) => replayOf === child.id)
+      expect(await hf.result(replay?.id ?? '', { timeout: 0 })).toEqual(['early', 'late'])
+    })
+
     it('rejects a signal to the original id after the original job is removed', async () => {
       const hf = await harness().connect()
       const { id } = await hf.enqueue(order, 1)

@@ -20,6 +20,7 @@ import { onceIdOf } from '../../core/replay-id.ts'
 import { BatchSizeGuard } from '../jobs/bulk-limit.ts'
 import { type EnqueueManyContext, storeJobs } from '../jobs/enqueue-many.ts'
 import { type ReplayContext, replayed } from '../jobs/replay.ts'
+import { inheritedSteps } from '../steps/replay-steps.ts'
 import { createDependencies } from './parents.ts'
 import { eachJob } from './relatives.ts'
 import { retainParents } from './replay-parents.ts'
@@ -46,8 +47,18 @@ export async function replayWithChildren(
   const existing = state === null ? undefined : ({ outcome: 'deduplicated', id: replay.id, state } as const)
   // Children of a failed replay would be cancelled at once. They are replayed together with that replay.
   if (isFailed(state)) return existing
+  // If the job continues its source, so do its descendants. They may have received signals while they were waiting.
+  const continued = async (jobs: readonly JobDefinition[]): Promise<readonly JobDefinition[]> => {
+    if (replay.steps === undefined) return jobs
+    const all: JobDefinition[] = []
+    for (const job of jobs)
+      all.push(
+        job.steps ? job : { ...job, ...(await inheritedSteps(sourceOf(job), { resume: true }, context.backend)) },
+      )
+    return all
+  }
   const store = async (jobs: readonly JobDefinition[]): Promise<readonly EnqueueResult[]> =>
-    storeJobs(await retainParents(jobs, context.backend, allowMissingParents), context)
+    storeJobs(await retainParents(await continued(jobs), context.backend, allowMissingParents), context)
   let plan = new ReplayPlan(source, replay, context)
   const jobs = await plan.build()
   const [result] = await store(existing === undefined ? jobs : jobs.slice(1))

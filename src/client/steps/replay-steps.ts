@@ -58,5 +58,8 @@ function before(stored: readonly StoredCheckpoint[], name: unknown): readonly St
   const place = names.indexOf(String(name))
   if (place >= 0) return stored.slice(0, place)
   const known = [...new Set(names)].slice(0, NAMES_MAX).join(', ')
-  throw invalidArgument('fromStep', `the job has no step ${show(name)}; it has ${known === '' ? 'none' : known}`)
+  throw invalidArgument(
+    'fromStep',
+    `the job has no step ${show(name)}; it has ${known === '' ? 'none' : known}. A step that failed is not stored; to continue at it, use resume: true`,
+  )
 }
