@@ -2,9 +2,7 @@
 import { type Consumer, type ConsumerEvents, type EventStream, type Holdfast, PermanentError, retry } from 'holdfast'
 import { expect, it } from 'vitest'
 import { codeOf, eventually, gate, within } from '../support/event.ts'
-import { consumerProtectionSuite } from './consumer-protection.suite.ts'
 import type { SuiteContext } from './harness.ts'
-import { streamTraceSuite } from './stream-trace.suite.ts'
 
 interface Orders {
   readonly created: number
@@ -28,8 +26,6 @@ const next = <E extends keyof ConsumerEvents>(consumer: Consumer, event: E): Pro
 export function consumeSuite(context: SuiteContext): void {
   const { capabilities, harness } = context
   if (!capabilities.streams) return
-  consumerProtectionSuite(context)
-  streamTraceSuite(context)
 
   it('111 a consumer is given events in order, old and new, and goes on where the group was', async () => {
     const orders = ordersOf(await harness().connect())

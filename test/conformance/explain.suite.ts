@@ -190,7 +190,13 @@ export function explainSuite({ harness }: SuiteContext): void {
       const { id } = await hf.enqueue(task, null)
       const never = await explainChecked(hf, id)
       expect(never.blockers).toEqual([
-        { kind: 'no_worker', queue: 'default', lastWorkerId: null, text: 'no live worker serves queue default' },
+        {
+          kind: 'no_worker',
+          queue: 'default',
+          lane: 'default',
+          lastWorkerId: null,
+          text: 'no live worker serves queue default',
+        },
       ])
       expect(never.summary).toBe('ready; no live worker serves queue default')
       expect(never.suggestedAction).toMatch(/start a worker/i)

@@ -37,6 +37,7 @@ import { withoutHints } from '../support/faulty-backend.ts'
 import { silent } from '../support/silent.ts'
 import { cancelSuite } from './cancel.suite.ts'
 import { consumeSuite } from './consume.suite.ts'
+import { consumerProtectionSuite } from './consumer-protection.suite.ts'
 import { crashSuite } from './crash.suite.ts'
 import { deadLetterSuite } from './dead-letter.suite.ts'
 import { explainSuite } from './explain.suite.ts'
@@ -75,6 +76,7 @@ import { stopSuite } from './stop.suite.ts'
 import { storeSuite } from './store.suite.ts'
 import { streamSuite } from './stream.suite.ts'
 import { streamClientSuite } from './stream-client.suite.ts'
+import { streamTraceSuite } from './stream-trace.suite.ts'
 import { topicSuite } from './topic.suite.ts'
 import { unknownTypeSuite } from './unknown-type.suite.ts'
 import { workerSuite } from './worker.suite.ts'
@@ -118,6 +120,8 @@ const SUITES = [
   streamSuite,
   streamClientSuite,
   consumeSuite,
+  consumerProtectionSuite,
+  streamTraceSuite,
   feedSuite,
   feedMovesSuite,
   stepSuite,

@@ -17,7 +17,7 @@ const usual = {
 
 describe('retention', () => {
   test('is a week, and for ever of dead letters, when nothing is said', () => {
-    expect(parseRetention({})).toEqual({ ...usual, queues: new Map() })
+    expect(parseRetention({})).toEqual({ ...usual, queues: new Map(), lanes: new Map() })
     expect(keepDeadOf(parseRetention({}))).toEqual({ keepDeadMs: null })
     expect(keepCountsOf(parseRetention({}))).toBeUndefined()
   })
@@ -36,7 +36,7 @@ describe('retention', () => {
       { cancelledMs: 60_000, deadCount: 9 as never },
     ],
   ])('%j', (options, expected) => {
-    expect(parseRetention(options)).toEqual({ ...usual, ...expected, queues: new Map() })
+    expect(parseRetention(options)).toEqual({ ...usual, ...expected, queues: new Map(), lanes: new Map() })
   })
 
   test('of a queue is that of all where it says nothing', () => {
@@ -73,10 +73,10 @@ describe('retention', () => {
     ],
     [{ retention: { completed: { number: 1 } } }, 'INVALID_ARGUMENT', /retention.completed.number: unknown/],
     [{ retention: { completed: null } }, 'INVALID_DURATION', /retention.completed/],
-    [{ retention: { queues: { 'a b': {} } } }, 'INVALID_NAME', /retention.lanes/],
-    [{ retention: { queues: { a: { dead: 'never' } } } }, 'INVALID_DURATION', /retention.lanes.a.dead/],
-    [{ retention: { queues: { a: { queues: {} } } } }, 'INVALID_ARGUMENT', /retention.lanes.a.lanes: unknown/],
-    [{ retention: { queues: null } }, 'INVALID_ARGUMENT', /retention.lanes: expected an object/],
+    [{ retention: { queues: { 'a b': {} } } }, 'INVALID_NAME', /retention.queues/],
+    [{ retention: { queues: { a: { dead: 'never' } } } }, 'INVALID_DURATION', /retention.queues.a.dead/],
+    [{ retention: { queues: { a: { queues: {} } } } }, 'INVALID_ARGUMENT', /retention.queues.a.queues: unknown/],
+    [{ retention: { queues: null } }, 'INVALID_ARGUMENT', /retention.queues: expected an object/],
     [{ retention: 5 }, 'INVALID_ARGUMENT', /retention: expected an object/],
     [{ keepDead: 'x' }, 'INVALID_DURATION', /keepDead/],
   ])('refuses %j', async (options, code, says) => {
