@@ -13,7 +13,7 @@ import { standInFor, withStandIns } from '../src/core/values/structured-clone.ts
 const DEPTH_MAX = 64
 
 /** Beyond this many parts, copies are memoized, because a value may refer to the same parts many times. */
-const FORGOTTEN_MAX = 10_000
+const MEMOIZE_FROM = 10_000
 
 /**
  * A part that cannot be sent, with its path. `is` tells it apart from anything that a getter throws, even a Proxy,
@@ -38,7 +38,7 @@ class Flaw {
 
   /** Prepends one level to the path of the flaw. */
   static in(place: string, thrown: unknown): Flaw {
-    const flaw = Flaw.is(thrown) ? thrown : new Flaw(`cannot leave the thread: ${toFailure(thrown).message}`)
+    const flaw = Flaw.is(thrown) ? thrown : new Flaw(`cannot be serialized: ${toFailure(thrown).message}`)
     flaw.#place = place + flaw.#place
     return flaw
   }
@@ -76,13 +76,13 @@ class Copier {
   copy(value: unknown, depth: number): unknown {
     if (typeof value === 'object') return value === null ? null : this.copyObject(value, depth)
     if (typeof value === 'function' || typeof value === 'symbol') {
-      throw new Flaw(`a ${typeof value} cannot leave the thread`)
+      throw new Flaw(`a ${typeof value} cannot be serialized`)
     }
     return value
   }
 
   private copyObject(value: object, depth: number): object {
-    if (types.isProxy(value)) throw new Flaw('cannot leave the thread: a Proxy')
+    if (types.isProxy(value)) throw new Flaw('a Proxy cannot be serialized')
     if (depth >= DEPTH_MAX) throw new Flaw(`nested deeper than ${DEPTH_MAX} levels, or refers to itself`)
     if (Array.isArray(value)) return this.copyArray(value, depth)
     if (isPlain(value)) return this.copyPlain(value, depth)
@@ -98,7 +98,7 @@ class Copier {
     const copy = this.copyLeaf(value) ?? this.copyCollection(value, depth) ?? errorData(value)
     if (copy === null) {
       const kinds = 'plain objects, arrays, Map, Set, Date, bigint, URL, typed arrays or errors'
-      throw new Flaw(`an instance of ${className(value)} cannot leave the thread; give ${kinds}`)
+      throw new Flaw(`an instance of ${className(value)} cannot be serialized; use ${kinds}`)
     }
     this.remember(value, copy)
     return copy
@@ -167,17 +167,20 @@ class Copier {
 
   private known(value: object, parts: number): object | undefined {
     this.parts += 1 + parts
-    return this.parts <= FORGOTTEN_MAX ? undefined : this.copies?.get(value)
+    return this.parts <= MEMOIZE_FROM ? undefined : this.copies?.get(value)
   }
 
   private remember(value: object, copy: object): void {
-    if (this.parts <= FORGOTTEN_MAX) return
+    if (this.parts <= MEMOIZE_FROM) return
     this.copies ??= new Map()
     this.copies.set(value, copy)
   }
 }
 
-/** The copy of `value`, named `root` in errors, that may be sent; `fromCloneable` of `src/core/values/structured-clone.ts` reads it. Throws INVALID_PAYLOAD with `details.path`. */
+/**
+ * Returns a copy of `value` that is safe to send. The receiver restores it with `fromCloneable`. Throws INVALID_PAYLOAD
+ * with `details.path`, which starts with `root`.
+ */
 export function sendable(value: unknown, root: string): unknown {
   // Fast path: most handlers return nothing or a primitive.
   if (value === undefined || typeof value === 'string' || typeof value === 'number') return value

@@ -20,7 +20,7 @@ type Sent = (error?: Error | null) => void
 const send = process.send?.bind(process) as ((message: unknown, sent?: Sent) => boolean) | undefined
 const exit = process.exit.bind(process)
 const parent = process.ppid
-let toLink: (message: MainMessage) => void = () => undefined
+let toChannel: (message: MainMessage) => void = () => undefined
 
 /**
  * Also restores the listeners, so that replies can be received. Every attempt ends with a message, so this runs after
@@ -34,21 +34,21 @@ function post(message: FromProcess | ThreadMessage, sent: Sent = () => undefined
 const port: MainPort = {
   postMessage: post,
   on: (_event, listener) => {
-    toLink = listener
+    toChannel = listener
   },
   // The channel must stay referenced, because it keeps an idle process alive.
   unref: () => undefined,
 }
 
-const link = new MainChannel(port)
-let runner = new ModuleRunner([], link)
+const channel = new MainChannel(port)
+let runner = new ModuleRunner([], channel)
 
 /** Sends the outcome. A few values can be cloned to a thread but not serialized to another process. */
 function reply(task: number, outcome: Extract<FromProcess, { type: 'reply' }>['reply']): void {
   try {
     post({ type: 'reply', task, reply: outcome })
   } catch (error) {
-    const why = `output: cannot leave the process: ${toFailure(error).message}`
+    const why = `output: cannot be sent to the main process: ${toFailure(error).message}`
     post({ type: 'reply', task, reply: [outcome[0], undefined, undefined, { why, isAll: true }] })
   }
 }
@@ -56,7 +56,7 @@ function reply(task: number, outcome: Extract<FromProcess, { type: 'reply' }>['r
 function receive(message: ProcessMessage): void {
   switch (message.type) {
     case 'modules':
-      runner = new ModuleRunner(message.modules, link)
+      runner = new ModuleRunner(message.modules, channel)
       return
     case 'load':
       void runner.tryLoad(message.position).then((problem) => post({ type: 'loaded', problem }))
@@ -70,7 +70,7 @@ function receive(message: ProcessMessage): void {
       return
     }
     default:
-      toLink(message)
+      toChannel(message)
   }
 }
 

@@ -114,7 +114,7 @@ export type StepAnswer = { readonly value: unknown } | { readonly hasThrown: tru
  */
 export type ThreadMessage =
   | { readonly type: 'started'; readonly task: number }
-  | { readonly type: 'unbegun'; readonly task: number }
+  | { readonly type: 'skipped'; readonly task: number }
   | { readonly type: 'progress'; readonly task: number; readonly call: number; readonly value: unknown }
   | { readonly type: 'parents'; readonly task: number; readonly call: number }
   | ({ readonly type: 'step'; readonly call: number } & ThreadStep)
@@ -122,10 +122,10 @@ export type ThreadMessage =
   /** The transaction `step` is about to write its checkpoint and needs a number for it. */
   | { readonly type: 'number'; readonly task: number; readonly call: number; readonly step: number }
   /** The handler has failed while its steps are still running. `lost` names the steps that have lost a race. */
-  | { readonly type: 'lastWords'; readonly task: number; readonly call: number; readonly lost: readonly string[] }
+  | { readonly type: 'drainSteps'; readonly task: number; readonly call: number; readonly lost: readonly string[] }
   /** The handler has finished without ever awaiting this step. */
   | { readonly type: 'unawaited'; readonly task: number; readonly name: string }
-  | { readonly type: 'turned'; readonly task: number }
+  | { readonly type: 'ticked'; readonly task: number }
   /** The function of the step has finished. It succeeded if `failure` is undefined. */
   | {
       readonly type: 'stepped'
@@ -195,7 +195,7 @@ export type MainMessage =
    * The thread replies with `ticked` after one tick of its event loop, when the handler has reacted to all earlier
    * messages.
    */
-  | { readonly type: 'turn'; readonly task: number }
+  | { readonly type: 'tick'; readonly task: number }
   | { readonly type: 'late'; readonly call: number; readonly reason: AbortReason }
   | { readonly type: 'resolve'; readonly call: number; readonly value: unknown }
   | { readonly type: 'reject'; readonly call: number; readonly error: ErrorMessage }

@@ -14,12 +14,12 @@ capOutput()
 
 const channel = new MessageChannel()
 const taken = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
-const link = new MainChannel(channel.port1, taken)
-const runner = new ModuleRunner((workerData as ThreadData).modules, link)
+const mainChannel = new MainChannel(channel.port1, taken)
+const runner = new ModuleRunner((workerData as ThreadData).modules, mainChannel)
 parentPort?.postMessage({ type: 'holdfast.port', port: channel.port2, taken } satisfies PortMessage, [channel.port2])
 if (parentPort !== null) capMessages(parentPort)
 // A handler may exit the thread while log lines are still buffered.
-process.once('exit', () => link.flush())
+process.once('exit', () => mainChannel.flush())
 
 /** piscina calls this for each task. */
 export function onTask(message: LoadMessage | RunMessage | VoidMessage): Promise<LoadReply | RunReply> {

@@ -32,7 +32,7 @@ async function openRenewer(place: LeasePlace, options: RenewerOptions): Promise<
 const NEXT_PASSWORD_MS = 1_000
 
 /** Connects to the store. It retries indefinitely while the store is unavailable, and throws on a permanent error. */
-async function reach(place: LeasePlace, options: RenewerOptions): Promise<Renewer> {
+async function connect(place: LeasePlace, options: RenewerOptions): Promise<Renewer> {
   for (;;) {
     try {
       return await openRenewer(place, options)
@@ -46,12 +46,12 @@ async function reach(place: LeasePlace, options: RenewerOptions): Promise<Renewe
 }
 
 function run(port: MessagePort, { place, originMs, boards, isAsking }: KeeperData): void {
-  const tell = (message: FromKeeper): void => port.postMessage(message)
+  const post = (message: FromKeeper): void => port.postMessage(message)
   const clock = { now: () => Date.now(), monotonic: () => sharedMonotonic() - originMs }
-  const remote = new RemoteLogin(() => tell({ kind: 'login' }), systemTimers)
+  const remote = new RemoteLogin(() => post({ kind: 'login' }), systemTimers)
   const login = isAsking ? { login: () => remote.read() } : {}
   const opening = delay(openAfterMs(boards.map(({ terms }) => terms)), systemTimers).then(() =>
-    reach(place, { clock, timers: systemTimers, random: systemRandom, ...login }),
+    connect(place, { clock, timers: systemTimers, random: systemRandom, ...login }),
   )
   let renewer: Renewer | null = null
   const standIn = new LeaseStandIn({
@@ -69,11 +69,11 @@ function run(port: MessagePort, { place, originMs, boards, isAsking }: KeeperDat
   opening.then(
     (opened) => {
       renewer = opened
-      tell({ kind: 'ready' })
+      post({ kind: 'ready' })
     },
     (error: unknown) => {
       if (!isHoldfastError(error)) throw error
-      tell({ kind: 'refused', message: error.message })
+      post({ kind: 'refused', message: error.message })
       process.exit()
     },
   )

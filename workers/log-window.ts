@@ -13,12 +13,12 @@ import type { LogLevel } from './handler-protocol.ts'
 /** The maximum number of unconsumed lines. Handling this many blocks the main thread for about 10 ms. */
 const WINDOW = 500
 /** Equal to `LIMITS.keepLogs`, the most lines that a job can retain. */
-const HELD_MAX = 1_000
-const HELD_BYTES_MAX = 1_000_000
+const BUFFER_MAX = 1_000
+const BUFFER_BYTES_MAX = 1_000_000
 /** How often to check for room while lines are buffered. */
-const LOOK_EVERY_MS = 20
+const POLL_MS = 20
 /** The minimum time between two warnings about dropped lines. The last warning of an attempt is exempt. */
-const TELL_EVERY_MS = 1_000
+const WARN_EVERY_MS = 1_000
 
 export interface Line extends LoggedLine {
   readonly level: LogLevel
@@ -28,10 +28,10 @@ export class LogWindow {
   readonly #taken: Int32Array
   readonly #send: (line: Line) => void
   #sent = 0
-  #held: Line[] = []
-  #heldBytes = 0
+  #buffered: Line[] = []
+  #bufferedBytes = 0
   #leftOut = 0
-  #toldAt = Number.NEGATIVE_INFINITY
+  #warnedAt = Number.NEGATIVE_INFINITY
   #timer: NodeJS.Timeout | undefined
 
   /** `taken` is the shared counter of the lines that the main thread has consumed. */
@@ -42,20 +42,20 @@ export class LogWindow {
   }
 
   write(line: Line): void {
-    if (this.#held.length > 0) this.#release()
-    if (this.#held.length === 0 && this.#room > 0) this.#post(line)
-    else this.#hold(line)
+    if (this.#buffered.length > 0) this.#release()
+    if (this.#buffered.length === 0 && this.#room > 0) this.#post(line)
+    else this.#buffer(line)
   }
 
   /** Sends all buffered lines regardless of the window. Called when the attempt or the thread ends. */
   flush(): void {
-    if (this.#timer === undefined && this.#held.length + this.#leftOut === 0) return
+    if (this.#timer === undefined && this.#buffered.length + this.#leftOut === 0) return
     clearTimeout(this.#timer)
     this.#timer = undefined
     this.#trim()
-    this.#tellLeftOut()
-    for (const line of this.#held.splice(0)) this.#post(line)
-    this.#heldBytes = 0
+    this.#warnDropped()
+    for (const line of this.#buffered.splice(0)) this.#post(line)
+    this.#bufferedBytes = 0
   }
 
   /** Both counters wrap around at 2^32. */
@@ -68,32 +68,32 @@ export class LogWindow {
     this.#send(line)
   }
 
-  #hold(line: Line): void {
-    this.#held.push(line)
-    this.#heldBytes += line.size
+  #buffer(line: Line): void {
+    this.#buffered.push(line)
+    this.#bufferedBytes += line.size
     // Trimming copies the array, so it is not done for every line.
-    if (this.#held.length >= HELD_MAX * 2 || this.#heldBytes >= HELD_BYTES_MAX * 2) this.#trim()
-    this.#timer ??= setTimeout(() => this.#look(), LOOK_EVERY_MS).unref()
+    if (this.#buffered.length >= BUFFER_MAX * 2 || this.#bufferedBytes >= BUFFER_BYTES_MAX * 2) this.#trim()
+    this.#timer ??= setTimeout(() => this.#poll(), POLL_MS).unref()
   }
 
   /** Drops the oldest lines until the buffer is within its limits. */
   #trim(): void {
-    let [from, bytes] = [this.#held.length, 0]
-    while (from > 0 && this.#held.length - from < HELD_MAX) {
-      const size = this.#held[from - 1]?.size ?? 0
-      if (bytes + size > HELD_BYTES_MAX) break
+    let [from, bytes] = [this.#buffered.length, 0]
+    while (from > 0 && this.#buffered.length - from < BUFFER_MAX) {
+      const size = this.#buffered[from - 1]?.size ?? 0
+      if (bytes + size > BUFFER_BYTES_MAX) break
       bytes += size
       from -= 1
     }
     this.#leftOut += from
-    this.#held = this.#held.slice(from)
-    this.#heldBytes = bytes
+    this.#buffered = this.#buffered.slice(from)
+    this.#bufferedBytes = bytes
   }
 
-  #look(): void {
+  #poll(): void {
     this.#timer = undefined
     this.#release()
-    if (this.#held.length > 0) this.#timer = setTimeout(() => this.#look(), LOOK_EVERY_MS).unref()
+    if (this.#buffered.length > 0) this.#timer = setTimeout(() => this.#poll(), POLL_MS).unref()
   }
 
   /** Sends as many buffered lines as the window allows, oldest first. */
@@ -101,24 +101,24 @@ export class LogWindow {
     const room = this.#room
     if (room <= 1) return
     this.#trim()
-    const isDue = this.#leftOut > 0 && performance.now() - this.#toldAt >= TELL_EVERY_MS
-    if (isDue) this.#tellLeftOut()
-    const lines = this.#held.splice(0, isDue ? room - 1 : room)
+    const isDue = this.#leftOut > 0 && performance.now() - this.#warnedAt >= WARN_EVERY_MS
+    if (isDue) this.#warnDropped()
+    const lines = this.#buffered.splice(0, isDue ? room - 1 : room)
     for (const line of lines) {
-      this.#heldBytes -= line.size
+      this.#bufferedBytes -= line.size
       this.#post(line)
     }
   }
 
-  #tellLeftOut(): void {
+  #warnDropped(): void {
     if (this.#leftOut === 0) return
     const fields = { left_out: this.#leftOut }
     this.#leftOut = 0
-    this.#toldAt = performance.now()
+    this.#warnedAt = performance.now()
     this.#post({
       level: 'warn',
       fields,
-      message: 'the handler logs faster than its lines are taken; some were left out',
+      message: 'the handler logs faster than the worker can process; some lines were dropped',
       size: 0,
     })
   }

@@ -24,11 +24,11 @@ export class TaskScope {
   /** Called before the outcome is sent, to report steps that were never awaited. */
   onStepsEnd: (() => void) | null = null
   /** Called when the job is suspended. The attempt is then over, whatever the handler still does. */
-  onLeave: (reason: HoldfastError) => void = () => undefined
+  onSuspend: (reason: HoldfastError) => void = () => undefined
   /** Called on abort, before the listeners of the signal. */
   onAbort: () => void = () => undefined
   /** Waits for the steps that are still running. Null if the handler has used no steps. */
-  lastWords: (() => Promise<unknown>) | null = null
+  drainSteps: (() => Promise<unknown>) | null = null
   #reason: HoldfastError | null = null
   #controller: AbortController | null = null
 
@@ -54,11 +54,11 @@ export class TaskScope {
     this.#reason = reason
     this.onAbort()
     this.#controller?.abort(reason)
-    if (this.isLeft) this.onLeave(reason)
+    if (this.isSuspended) this.onSuspend(reason)
   }
 
   /** True if the job was suspended. The handler's pending calls are then never answered. */
-  get isLeft(): boolean {
+  get isSuspended(): boolean {
     return this.#reason?.code === 'SUSPENDED'
   }
 }
@@ -75,7 +75,7 @@ export type StepOrder = Extract<MainMessage, { type: 'step' | 'commit' | 'late' 
 
 interface Call {
   readonly task: number
-  readonly told: ((order: StepOrder) => void) | undefined
+  readonly onOrder: ((order: StepOrder) => void) | undefined
   resolve(value: unknown): void
   reject(error: Error): void
 }
@@ -122,22 +122,28 @@ export class MainChannel {
     this.#current = null
     // Steps and waits that outlive their attempt may never be answered, and would count against CALLS_MAX forever.
     // They are dropped one attempt later, because a step that still runs must first receive its abort.
-    for (const [id, { task, told }] of this.#calls)
-      if (task === scope.task ? scope.isLeft : told !== undefined) this.#calls.delete(id)
+    for (const [id, { task, onOrder }] of this.#calls)
+      if (task === scope.task ? scope.isSuspended : onOrder !== undefined) this.#calls.delete(id)
   }
 
   /** Sends a request and resolves with its reply. `onOrder` receives the instructions that arrive before the reply. */
-  call(scope: TaskScope, build: (call: number) => ThreadMessage, told?: (order: StepOrder) => void): Promise<unknown> {
+  call(
+    scope: TaskScope,
+    build: (call: number) => ThreadMessage,
+    onOrder?: (order: StepOrder) => void,
+  ): Promise<unknown> {
     const promise = new Promise<unknown>((resolve, reject) => {
-      if (scope.isLeft) return
+      if (scope.isSuspended) return
       if (scope.isEnded) {
         reject(new HoldfastError('LEASE_LOST', 'the attempt that this context belongs to has ended'))
       } else if (this.#calls.size >= CALLS_MAX) {
-        reject(new HoldfastError('OVERLOADED', `more than ${CALLS_MAX} calls of this thread wait for an answer`))
+        reject(
+          new HoldfastError('OVERLOADED', `more than ${CALLS_MAX} ctx calls are pending in this thread; await them`),
+        )
       } else {
         this.#lastCall += 1
         this.#send(scope, build(this.#lastCall))
-        this.#calls.set(this.#lastCall, { task: scope.task, told, resolve, reject })
+        this.#calls.set(this.#lastCall, { task: scope.task, onOrder, resolve, reject })
       }
     })
     // The handler need not await the promise, so a rejection must not end the thread.
@@ -153,7 +159,7 @@ export class MainChannel {
   }
 
   /** Sends a message that needs no reply. */
-  tell(scope: TaskScope, message: ThreadMessage): void {
+  post(scope: TaskScope, message: ThreadMessage): void {
     if (!scope.isEnded) this.#send(scope, message)
   }
 
@@ -161,8 +167,8 @@ export class MainChannel {
     this.#send(scope, { type: 'started', task: scope.task })
   }
 
-  unbegun(scope: TaskScope): void {
-    this.#send(scope, { type: 'unbegun', task: scope.task })
+  skipped(scope: TaskScope): void {
+    this.#send(scope, { type: 'skipped', task: scope.task })
   }
 
   #sendLine({ level, fields, message }: Line): void {
@@ -185,15 +191,15 @@ export class MainChannel {
       case 'forget':
         this.#earlyAborts.delete(message.task)
         return
-      case 'turn':
+      case 'tick':
         systemTimers.defer(() => {
-          if (this.#current?.task === message.task) this.tell(this.#current, { type: 'turned', task: message.task })
+          if (this.#current?.task === message.task) this.post(this.#current, { type: 'ticked', task: message.task })
         })
         return
       case 'commit':
       case 'step':
       case 'late':
-        this.#calls.get(message.call)?.told?.(message)
+        this.#calls.get(message.call)?.onOrder?.(message)
         return
       case 'resolve':
         this.#take(message.call)?.resolve(message.value)

@@ -59,7 +59,7 @@ async function load(href: string): Promise<object> {
     return await importModule(href)
   } catch (error) {
     const isMissing = toFailure(error).code === 'ERR_MODULE_NOT_FOUND' && Reflect.get(Object(error), 'url') === href
-    throw invalid(href, isMissing ? 'the file does not exist' : `it does not load: ${messageOf(error)}`, error)
+    throw invalid(href, isMissing ? 'the file does not exist' : `failed to load: ${messageOf(error)}`, error)
   }
 }
 
@@ -70,7 +70,7 @@ function requireTime(scope: TaskScope, startBefore: number | null): void {
   // @guard thread-skips-aborted-attempt
   if (scope.reason !== null) throw scope.reason
   if (startBefore !== null && sharedMonotonic() >= startBefore) {
-    throw new HoldfastError('DEADLINE_EXCEEDED', 'the deadline of the job passed before its handler began')
+    throw new HoldfastError('DEADLINE_EXCEEDED', "the job's deadline passed before its handler started")
   }
 }
 
@@ -96,7 +96,7 @@ function readSalvaged(output: unknown): readonly [output: unknown, failure: unde
 function outputOf(scope: TaskScope, output: unknown): unknown {
   if (asObject(output) === null) return output
   return new Promise((resolve, reject) => {
-    scope.onLeave = reject
+    scope.onSuspend = reject
     // `resolve(output)` would lock the promise to `output`, and a suspension could no longer reject it.
     Promise.resolve(output).then(resolve, reject)
   })
@@ -121,12 +121,12 @@ function inputOf({ input, isEncoded }: RunRequest): unknown {
 /** Runs attempts with the modules of one thread or process. */
 export class ModuleRunner {
   readonly #modules: readonly string[]
-  readonly #link: MainChannel
+  readonly #channel: MainChannel
   readonly #loaded: LoadedModule[] = []
 
-  constructor(modules: readonly string[], link: MainChannel) {
+  constructor(modules: readonly string[], channel: MainChannel) {
     this.#modules = modules
-    this.#link = link
+    this.#channel = channel
   }
 
   async tryLoad(position: LoadMessage): Promise<LoadReply> {
@@ -139,27 +139,27 @@ export class ModuleRunner {
   }
 
   async run(request: RunRequest): Promise<RunReply> {
-    const scope = this.#link.begin(request.task, request.abort)
+    const scope = this.#channel.begin(request.task, request.abort)
     try {
       requireTime(scope, request.startBefore)
       const input = inputOf(request)
       const module = this.#loaded[request.module] ?? (await this.#loadFor(scope, request))
-      const context = createContext(scope, this.#link, request, module)
-      if (request.reportsStart) this.#link.started(scope)
+      const context = createContext(scope, this.#channel, request, module)
+      if (request.reportsStart) this.#channel.started(scope)
       const outcome = readOutput(await outputOf(scope, module.handler(input, context)))
-      this.#link.conclude(scope)
+      this.#channel.conclude(scope)
       return [scope.sent, ...outcome]
     } catch (error) {
       // Running steps may finish so that their results are stored, unless the attempt was aborted.
-      if (scope.lastWords !== null && scope.reason === null)
-        await Promise.allSettled([outputOf(scope, scope.lastWords())])
-      this.#link.conclude(scope)
+      if (scope.drainSteps !== null && scope.reason === null)
+        await Promise.allSettled([outputOf(scope, scope.drainSteps())])
+      this.#channel.conclude(scope)
       if (error instanceof NotLoaded) return [scope.sent, undefined, toFailure(error.cause), undefined, true]
       if (error instanceof NotDecoded) return [scope.sent, undefined, { ...toFailure(error), code: 'BAD_PAYLOAD' }]
       const failure = toFailure(error, (delay) => retryDelay(delay, systemClock))
       return [scope.sent, undefined, failure]
     } finally {
-      this.#link.end(scope)
+      this.#channel.end(scope)
     }
   }
 
@@ -168,7 +168,7 @@ export class ModuleRunner {
    * time.
    */
   async #loadFor(scope: TaskScope, request: RunRequest): Promise<LoadedModule> {
-    scope.onAbort = () => this.#link.unbegun(scope)
+    scope.onAbort = () => this.#channel.skipped(scope)
     const module = await this.#load(request.module).catch((cause: unknown) => {
       throw new NotLoaded('the module did not load', { cause })
     })
@@ -186,7 +186,7 @@ export class ModuleRunner {
    */
   async #load(position: number): Promise<LoadedModule> {
     const href = this.#modules[position]
-    if (href === undefined) throw new HoldfastError('INTERNAL', `no handler module has the position ${position}`)
+    if (href === undefined) throw new HoldfastError('INTERNAL', `no handler module has the index ${position}`)
     const namespace = await load(href)
     const handler = member(namespace, 'default')
     if (typeof handler !== 'function')

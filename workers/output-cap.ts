@@ -8,7 +8,7 @@ import type { MessagePort } from 'node:worker_threads'
 
 /** The limit per attempt for both streams together. */
 const BYTES_MAX = 64 * 1024
-const NOTE = `\n[the rest of what this attempt writes is left out: over ${BYTES_MAX} bytes]\n`
+const NOTE = `\n[output truncated: this attempt wrote more than ${BYTES_MAX} bytes]\n`
 
 /** The limit per attempt. */
 const MESSAGES_MAX = 1_000

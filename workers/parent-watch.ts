@@ -6,10 +6,10 @@
 import { workerData } from 'node:worker_threads'
 import { endGroup } from './process-group.ts'
 
-const LOOK_MS = 500
+const POLL_MS = 500
 
 const { parent } = workerData as { readonly parent: number }
 
 setInterval(() => {
   if (process.ppid !== parent && !endGroup()) process.kill(process.pid, 'SIGKILL')
-}, LOOK_MS)
+}, POLL_MS)

@@ -79,12 +79,12 @@ class StoreWorker {
         this.close()
         return
       }
-      this.obey(message)
+      this.handle(message)
     }
     this.host.run(calls)
   }
 
-  private obey(message: Exclude<ToThread, { readonly kind: 'call' | 'close' }>): void {
+  private handle(message: Exclude<ToThread, { readonly kind: 'call' | 'close' }>): void {
     switch (message.kind) {
       case 'watch':
         this.setWatch(message.isWatching)

@@ -12,15 +12,15 @@ const INTERVAL_MS = 250
 
 export class ThreadProgress {
   readonly #scope: TaskScope
-  readonly #link: MainChannel
+  readonly #channel: MainChannel
   #latest: { readonly value: unknown } | null = null
   #sentAt = Number.NEGATIVE_INFINITY
   #timer: NodeJS.Timeout | undefined
   #lost: HoldfastError | null = null
 
-  constructor(scope: TaskScope, link: MainChannel) {
+  constructor(scope: TaskScope, channel: MainChannel) {
     this.#scope = scope
-    this.#link = link
+    this.#channel = channel
     scope.onEnd = () => this.#flush()
   }
 
@@ -39,7 +39,7 @@ export class ThreadProgress {
     this.#latest = null
     this.#sentAt = performance.now()
     const { task } = this.#scope
-    const stored = this.#link.call(this.#scope, (call) => ({ type: 'progress', task, call, value })) as Promise<void>
+    const stored = this.#channel.call(this.#scope, (call) => ({ type: 'progress', task, call, value })) as Promise<void>
     stored.catch((error: HoldfastError) => {
       if (error.code === 'LEASE_LOST') this.#lost = error
     })

@@ -10,7 +10,7 @@ import { systemClock } from '../src/core/clock.ts'
 import { HoldfastError } from '../src/core/errors.ts'
 import { tagWithStep, toFailure } from '../src/core/failure.ts'
 import { Awaited } from '../src/core/steps/awaited.ts'
-import { checked, requireFunction, unkeptResult } from '../src/core/steps/misuse.ts'
+import { checked, requireFunction, unstorableResult } from '../src/core/steps/misuse.ts'
 import { Unawaited } from '../src/core/steps/unawaited.ts'
 import { retryDelay } from '../src/core/time/retry-delay.ts'
 import { fromCloneable } from '../src/core/values/structured-clone.ts'
@@ -22,7 +22,7 @@ import type { MainChannel, StepOrder, TaskScope } from './main-channel.ts'
 
 type StepFunction = (step: StepInfo) => unknown
 
-interface Asked {
+interface StepRequest {
   readonly type: 'step' | 'transaction'
   readonly name: string
   readonly run: unknown
@@ -45,21 +45,21 @@ const NO_ORDERS = (): void => undefined
 
 export class ThreadSteps implements StepTransport {
   readonly #scope: TaskScope
-  readonly #link: MainChannel
+  readonly #channel: MainChannel
   readonly #open: OpenTransaction | null
   readonly #unawaited = new Unawaited()
   #lastWait = 0
 
-  constructor(scope: TaskScope, link: MainChannel, open: OpenTransaction | null) {
+  constructor(scope: TaskScope, channel: MainChannel, open: OpenTransaction | null) {
     this.#open = open
     this.#scope = scope
-    this.#link = link
+    this.#channel = channel
     scope.onStepsEnd = () => {
-      for (const name of this.#unawaited.names) link.tell(scope, { type: 'unawaited', task: scope.task, name })
+      for (const name of this.#unawaited.names) channel.post(scope, { type: 'unawaited', task: scope.task, name })
     }
-    scope.lastWords = () => {
+    scope.drainSteps = () => {
       const lost = [...this.#unawaited.lost].filter((name) => typeof name === 'string')
-      return link.call(scope, (call) => ({ type: 'lastWords', task: scope.task, call, lost }))
+      return channel.call(scope, (call) => ({ type: 'drainSteps', task: scope.task, call, lost }))
     }
   }
 
@@ -85,7 +85,7 @@ export class ThreadSteps implements StepTransport {
         run,
         clock: systemClock,
         askNumber: () =>
-          this.#link.call(this.#scope, (call) => ({ type: 'number', task, call, step })) as Promise<number>,
+          this.#channel.call(this.#scope, (call) => ({ type: 'number', task, call, step })) as Promise<number>,
         inside: (call) => inNewCall(name, call),
       })
     }
@@ -108,16 +108,16 @@ export class ThreadSteps implements StepTransport {
    * returns a promise for the result to report, or null if there is nothing to report.
    */
   async #ask(
-    { type, name, run, options }: Asked,
-    obey: (order: StepOrder) => Promise<unknown> | null,
+    { type, name, run, options }: StepRequest,
+    execute: (order: StepOrder) => Promise<unknown> | null,
   ): Promise<unknown> {
     requireFunction(type, name, run)
     const { task } = this.#scope
     const named = checked(type, name, () => namedAs(name, options))
     let thrown: unknown
     let latest: Promise<unknown> | null = null
-    const told = (order: StepOrder): void => {
-      const work = obey(order)
+    const onOrder = (order: StepOrder): void => {
+      const work = execute(order)
       if (work === null) return
       latest = work
       void Promise.allSettled([work]).then(([end]) => {
@@ -127,7 +127,7 @@ export class ThreadSteps implements StepTransport {
         const isDone = end.status === 'fulfilled'
         if (!isDone) thrown = end.reason
         const failure = isDone ? undefined : toFailure(thrown, (delay) => retryDelay(delay, systemClock))
-        this.#link.tell(this.#scope, {
+        this.#channel.post(this.#scope, {
           type: 'stepped',
           task,
           step: order.call,
@@ -136,7 +136,7 @@ export class ThreadSteps implements StepTransport {
         })
       })
     }
-    const answer = await this.#link.call(this.#scope, (call) => ({ type, task, call, ...named }), told)
+    const answer = await this.#channel.call(this.#scope, (call) => ({ type, task, call, ...named }), onOrder)
     if ('hasThrown' in (answer as StepAnswer)) throw thrown
     return fromCloneable((answer as { readonly value: unknown }).value)
   }
@@ -155,19 +155,21 @@ export class ThreadSteps implements StepTransport {
       if (isAsked) return
       isAsked = true
       answer(
-        this.#link.call(this.#scope, (call) => ({ type: 'awaited', task, call, wait }), NO_ORDERS).then(fromCloneable),
+        this.#channel
+          .call(this.#scope, (call) => ({ type: 'awaited', task, call, wait }), NO_ORDERS)
+          .then(fromCloneable),
       )
     }
     try {
       const named = checked(isSleep ? 'sleep' : 'waitFor', name, () => namedAs(name, options))
-      this.#link.tell(this.#scope, { type: 'wait', task, wait, isSleep, ...named })
+      this.#channel.post(this.#scope, { type: 'wait', task, wait, isSleep, ...named })
     } catch (error) {
       isAsked = true
       answer(Promise.reject(error))
     }
     return Awaited.of(tagWithStep(name, answered), (interest, isNew) => {
       ask()
-      this.#link.tell(this.#scope, { type: 'interest', task, wait, interest, isNew })
+      this.#channel.post(this.#scope, { type: 'interest', task, wait, interest, isNew })
     })
   }
 }
@@ -177,7 +179,7 @@ async function resultOf(run: StepFunction, info: StepInfo): Promise<unknown> {
   try {
     return sendable(result, 'result')
   } catch (cause) {
-    throw unkeptResult(info.name, cause)
+    throw unstorableResult(info.name, cause)
   }
 }
 

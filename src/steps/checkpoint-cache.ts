@@ -172,14 +172,14 @@ export function requireRoom(name: string, bytes: number, payloadBytesMax: number
   if (bytes > PAYLOADS_MAX * payloadBytesMax) throw tooLarge(name, bytes)
 }
 
-const GO_ON = 'go on in a new job, which `ctx.enqueue` gives the state'
+const ADVICE = 'continue in a new job and pass the state to it with `ctx.enqueue`'
 
 const tooMany = (name: string) =>
-  badStep('too_many', name, `'${name}': the job has ${RECORDS_MAX} records of steps, which is the limit: ${GO_ON}`)
+  badStep('too_many', name, `'${name}': the job has reached the limit of ${RECORDS_MAX} checkpoints; ${ADVICE}`)
 
 const tooLarge = (name: string, bytes: number) =>
   badStep(
     'too_large',
     name,
-    `'${name}': the results of all steps of the job would have ${bytes} bytes, which is over the limit: ${GO_ON}, or store them elsewhere and return where`,
+    `'${name}': the job's step results would total ${bytes} bytes, which exceeds the limit; ${ADVICE}, or store them elsewhere and return a reference`,
   )

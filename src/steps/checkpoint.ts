@@ -52,7 +52,7 @@ export function headOf({ head }: Pick<StoredCheckpoint, 'head'>): StepHead {
   try {
     return JSON.parse(head) as StepHead
   } catch (cause) {
-    throw new HoldfastError('STORE_CORRUPT', 'a stored step cannot be read', { cause })
+    throw new HoldfastError('STORE_CORRUPT', 'a stored checkpoint cannot be decoded', { cause })
   }
 }
 

@@ -10,19 +10,19 @@ export const nameTaken = (name: string): HoldfastError =>
   badStep(
     'name_taken',
     name,
-    `a step named '${name}' was there before in this run: give each its own name, in a loop such as \`${name}:\${item.id}\``,
+    `the step name '${name}' was already used in this run; give each step a unique name, in a loop for example \`${name}:\${item.id}\``,
   )
 
 export const nested = (name: string, outer: string): HoldfastError =>
   badStep(
     'nested',
     name,
-    `'${name}' is inside of the step '${outer}': a step holds no others; call it before or behind`,
+    `'${name}' was called inside the step '${outer}'; steps cannot be nested, so call it before or after that step`,
   )
 
 export const otherKind = (name: string, was: string, is: string): HoldfastError =>
   badStep(
     'kind',
     name,
-    `'${name}' was stored as a ${was} by an earlier run and is a ${is} now: give what is new another name, and replay the job`,
+    `'${name}' was stored as a ${was} by an earlier run but is now a ${is}; rename the new call and replay the job`,
   )

@@ -19,26 +19,22 @@ const WAIT_MS_MAX = 10 * 366 * 86_400_000
 export function parseStepName(name: unknown): string {
   const isName = typeof name === 'string' && name !== '' && Buffer.byteLength(name) <= NAME_BYTES_MAX
   if (isName && name.isWellFormed()) return name
-  throw badStep(
-    'name',
-    show(name),
-    `the name of a step: expected text of 1 to ${NAME_BYTES_MAX} bytes; got ${show(name)}`,
-  )
+  throw badStep('name', show(name), `step name: expected a string of 1 to ${NAME_BYTES_MAX} bytes; got ${show(name)}`)
 }
 
-export interface StepTerms {
+export interface StepSettings {
   readonly retry: RetryPolicy | null
   readonly timeoutMs: number | null
 }
 
 const STEP_OPTIONS = new Set(['retry', 'timeout'])
 
-export function parseStepOptions(name: string, options: StepOptions): StepTerms {
+export function parseStepOptions(name: string, options: StepOptions): StepSettings {
   refuseUnknown(options, STEP_OPTIONS, 'options')
   const retry = options.retry === undefined ? null : parseRetryPolicy(options.retry, 'retry')
   if (retry !== null && longestDelay(retry) > RETRY_DELAY_MS_MAX) {
     const problem =
-      'a step is repeated after 2 minutes at most; for longer let the job retry: stored steps do not run again'
+      'the backoff of a step must not exceed 2 minutes; for longer delays let the job retry, which skips completed steps'
     throw badStep('retry', name, `'${name}': ${problem}`)
   }
   return { retry, timeoutMs: options.timeout === undefined ? null : parseDuration(options.timeout, 'timeout') || null }
@@ -60,7 +56,7 @@ function parseWaitEnd(value: unknown, field: string): WaitEnd {
 
 export function parseSleep(until: unknown): WaitEnd {
   if (until !== undefined && until !== null) return parseWaitEnd(until, 'until')
-  const problem = "until: a name comes first, then how long, up to 10 years: ctx.sleep('cool down', '1s')"
+  const problem = "until: expected a name and then a duration of up to 10 years, as in ctx.sleep('cool down', '1s')"
   throw new HoldfastError('INVALID_DURATION', problem, { details: { field: 'until', limitMs: WAIT_MS_MAX } })
 }
 
@@ -72,7 +68,7 @@ export function parseWaitFor(
 ): { readonly end: WaitEnd; readonly signal: string } {
   refuseUnknown(options ?? {}, WAIT_OPTIONS, 'options')
   if (options?.timeout === undefined)
-    throw invalidArgument('timeout', "it needs one, such as '7d': a job must not wait for ever")
+    throw invalidArgument('timeout', "required, for example '7d', so that the job cannot wait forever")
   const signal = options.signal === undefined ? name : parseStepName(options.signal)
   return { end: parseWaitEnd(options.timeout, 'timeout'), signal }
 }

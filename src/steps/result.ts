@@ -2,7 +2,7 @@
 import { encodeValue } from '../backends/codec.ts'
 import { isHoldfastError, PermanentError } from '../core/errors.ts'
 import type { Payload } from '../core/job.ts'
-import { unkeptResult } from '../core/steps/misuse.ts'
+import { unstorableResult } from '../core/steps/misuse.ts'
 
 /** Throws BAD_OUTPUT if the result is too large or cannot be serialized. */
 export function encodeResult(name: string, value: unknown, bytesMax: number): Payload {
@@ -10,9 +10,9 @@ export function encodeResult(name: string, value: unknown, bytesMax: number): Pa
     return encodeValue(value, 'result', bytesMax)
   } catch (cause) {
     const bytes = isHoldfastError(cause) && cause.code === 'PAYLOAD_TOO_LARGE' ? cause.details.bytes : null
-    if (bytes === null) throw unkeptResult(name, cause)
-    const advice = 'store it elsewhere and return where'
-    const problem = `the result of step '${name}' has ${bytes === undefined ? '' : `${String(bytes)} bytes, `}more than the ${bytesMax} that are kept: ${advice}`
+    if (bytes === null) throw unstorableResult(name, cause)
+    const size = bytes === undefined ? '' : ` (${String(bytes)} bytes)`
+    const problem = `the result of step '${name}'${size} exceeds the limit of ${bytesMax} bytes; store it elsewhere and return a reference`
     throw new PermanentError(problem, { code: 'BAD_OUTPUT', cause })
   }
 }

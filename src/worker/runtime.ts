@@ -57,7 +57,7 @@ export class Runtime {
   private readonly membership: HeartbeatSender
   private readonly shares: PartitionAssignment
   private readonly scheduler: Scheduler
-  private readonly notes: UpdateWriter
+  private readonly updates: UpdateWriter
   readonly unattended: UnattendedEvents
   private readonly parts: readonly Parameters<Supervisor['start']>[0][]
   private readonly pool: PoolActor | null
@@ -74,7 +74,7 @@ export class Runtime {
     this.unattended = new UnattendedEvents(engine, this.events, settings.id)
     const { backend, clock, timers, random, logger, warn, inContext, retention, unknownTypeMs } = engine
     const { leaseMs, maxBlockedMs, typeLeases, queues, keepLogs } = settings
-    this.notes = new UpdateWriter({ backend, clock, timers, warn, keepLines: keepLogs.lines })
+    this.updates = new UpdateWriter({ backend, clock, timers, warn, keepLines: keepLogs.lines })
     this.supervisor = new Supervisor({ clock, logger, onEscalate: (error) => this.escalated(error) })
     this.pool = newPool(engine, settings, { lost: this.slotsLost, onRetry: () => this.dispatcher.wake() })
     const { keeper, keepers } = makeKeepers({
@@ -119,7 +119,11 @@ export class Runtime {
     this.keeper = keeper
     this.shutdown = new Shutdown({ timers, dispatcher: this.dispatcher, keeper, killGraceMs: settings.killGraceMs })
     // A worker that is not claiming must not offer to own partitions, because they would stall.
-    const look = () => ({ ...this.present, ...this.shares.offered(this.isClaiming), ...env.steps.watch.told() })
+    const look = () => ({
+      ...this.present,
+      ...this.shares.offered(this.isClaiming),
+      ...env.steps.watch.heartbeatFields(),
+    })
     const onHeartbeat: MembershipOptions['onHeartbeat'] = (answer) => {
       void this.shares.refresh()
       if (answer?.scheduleInMs !== undefined) this.scheduler.next(answer.scheduleInMs)
@@ -130,14 +134,14 @@ export class Runtime {
   }
 
   private environment(): AttemptEnvironment {
-    const { settings, pool, slotsLost: lost, notes } = this
+    const { settings, pool, slotsLost: lost, updates } = this
     const { clock, timers, random, logger, warn, inContext, payloadBytesMax, retention, inspect } = this.engine
     const { backend, enqueue, publish, parents, spans, meter } = this.engine
     const { id: workerId, handlers, killGraceMs, retry: defaultRetry, queueRetry, context, keepLogs } = settings
     return {
       ...{ clock, timers, random, logger, warn, inContext, payloadBytesMax, retention, inspect },
       ...{ workerId, handlers, killGraceMs, defaultRetry, queueRetry, context, logLevel: keepLogs.level },
-      ...{ pool, lost, notes, enqueue, publish, parents, spans, transaction: settings.transaction },
+      ...{ pool, lost, updates, enqueue, publish, parents, spans, transaction: settings.transaction },
       steps: new CheckpointReader({ backend, timers, clock, meter, spans, isStopping: () => this.stopping !== null }),
       onProgress: ({ id: jobId, type, attempt }, progress) => {
         if (this.events.has('progress'))
@@ -172,7 +176,7 @@ export class Runtime {
   }
 
   private get mayClaim(): boolean {
-    return !this.isExhausted && this.pool?.trouble.isAll(this.settings.handlers) !== true
+    return !this.isExhausted && this.pool?.moduleFailures.blocksAll(this.settings.handlers) !== true
   }
 
   private get isClaiming(): boolean {
@@ -198,7 +202,7 @@ export class Runtime {
       ...this.dispatcher.pulse.read(),
       ...facts,
       lostSlots: this.lostSlots,
-      unloaded: this.pool?.trouble.problems ?? [],
+      unloaded: this.pool?.moduleFailures.problems ?? [],
       tooHeavy: this.dispatcher.claims.load.tooHeavy,
     })
   }
@@ -262,7 +266,7 @@ export class Runtime {
     if (this.dispatcher.isQuiet) this.leaveTopics()
     else this.membership.giveUpOnStore()
     this.unlisten()
-    this.notes.stop()
+    this.updates.stop()
     await this.supervisor.stop()
     await this.pool?.stop()
     await delay(0, this.engine.timers)

@@ -498,7 +498,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       await runAll(hf, (context) => context.step('list', () => 'x'.repeat(3_000)))
       const { lastFailure, state } = (await hf.get(job.id)) ?? {}
       expect([state, lastFailure?.code]).toEqual(['dlq', 'BAD_OUTPUT'])
-      expect(lastFailure?.message).toMatch(/^the result of step 'list' has 3002 bytes.*store it elsewhere/)
+      expect(lastFailure?.message).toMatch(/^the result of step 'list' \(3002 bytes\).*store it elsewhere/)
       expect(await hf.steps(job.id)).toEqual([])
     })
   })

@@ -31,7 +31,7 @@ it('copies a value with many shared references in bounded time', () => {
 
 it('finds an unsendable value after many other objects', () => {
   const many = Array.from({ length: 20_000 }, () => ({}))
-  expect(problemOf([many, many, { last: () => 1 }])).toBe('output[2].last: a function cannot leave the thread')
+  expect(problemOf([many, many, { last: () => 1 }])).toBe('output[2].last: a function cannot be serialized')
 })
 
 it('returns an equal copy that shares no mutable part with the value, without running its code', () => {
@@ -62,8 +62,8 @@ it('reports the path of a value that cannot be stored', () => {
   expect(problemOf([{ [Symbol('s')]: 1 }])).toBe('output[0]: symbol keys cannot be serialized')
   expect(problemOf({ a: JSON.parse('{"__proto__":1}') })).toContain('output.a.__proto__: the key __proto__')
   expect(problemOf({ a: new Headers() })).toContain('output.a: an instance of Headers')
-  expect(problemOf({ a: revoked() })).toBe('output.a: cannot leave the thread: a Proxy')
-  expect(problemOf({ a: hostile })).toContain('output.a.trap: cannot leave the thread')
+  expect(problemOf({ a: revoked() })).toBe('output.a: a Proxy cannot be serialized')
+  expect(problemOf({ a: hostile })).toContain('output.a.trap: cannot be serialized')
 })
 
 function revoked(): object {

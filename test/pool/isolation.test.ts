@@ -103,7 +103,7 @@ describe('a thread that cannot be terminated', () => {
     expect(failure(await run.outcome)).toEqual({
       kind: 'crashed',
       code: 'PANIC',
-      message: 'the handler thread could not be ended; its slot is lost',
+      message: 'the handler thread could not be terminated; its slot is lost',
     })
     expect(output(await next.outcome)).toBe('next')
     expect(changes).toEqual(['lost mail/01 thread 1 1'])
@@ -150,7 +150,7 @@ describe('a process', () => {
   })
 
   it.each([
-    ['SIGSEGV', { act: 'dies', signal: 'SIGSEGV' }, 'it was ended by SIGSEGV'],
+    ['SIGSEGV', { act: 'dies', signal: 'SIGSEGV' }, 'it was killed by SIGSEGV'],
     [
       'F6 an array that aborts a process with a thread of the same limit',
       { act: 'fillsArray' },
@@ -171,7 +171,7 @@ describe('a process', () => {
   it('is killed when a handler disconnects it and keeps it busy, and the attempt fails', async () => {
     const pool = await opened({ isolation: 'process' })
     const { kind, message } = failure(await within(pool.act('cutsItselfOff'), 'the attempt ends'))
-    expect([kind, message]).toEqual(['crashed', 'the handler process died: it was ended by SIGKILL'])
+    expect([kind, message]).toEqual(['crashed', 'the handler process died: it was killed by SIGKILL'])
     expect(output(await pool.act('echo', { value: 1 }))).toBe(1)
   })
 

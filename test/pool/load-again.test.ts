@@ -33,7 +33,7 @@ function moduleThatFails() {
 const left = Number(readFileSync(${JSON.stringify(count)}, 'utf8'))
 if (left > 0) {
   writeFileSync(${JSON.stringify(count)}, String(left - 1))
-  throw new Error('a passing trouble')
+  throw new Error('a transient failure')
 }
 export default (input) => {
   if (input === 'dies') process.exit(1)
@@ -74,8 +74,8 @@ it.each(['thread', 'process'] as const)(
       const health = await hf.health()
       return health.problems.join().includes('wait:') ? health : undefined
     })
-    expect(problems.join()).toContain("jobs of the type 'task' wait: handler module")
-    expect(problems.join()).toContain('a passing trouble')
+    expect(problems.join()).toContain("jobs of type 'task' are blocked: handler module")
+    expect(problems.join()).toContain('a transient failure')
     await (await hf.enqueue(other, 'at once')).result()
     expect(await hf.get(id)).toMatchObject({ state: 'queued', attempts: 0 })
     module.fail(0)

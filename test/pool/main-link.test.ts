@@ -7,11 +7,11 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import { MainChannel } from '#dist/workers/main-channel.js'
 
 let channel: MessageChannel
-let link: MainChannel
+let mainChannel: MainChannel
 
 beforeEach(() => {
   channel = new MessageChannel()
-  link = new MainChannel(channel.port1)
+  mainChannel = new MainChannel(channel.port1)
 })
 
 afterEach(() => {
@@ -21,23 +21,23 @@ afterEach(() => {
 
 /** Completes one round trip, so that all messages posted earlier have been received when it resolves. */
 async function received(): Promise<void> {
-  const scope = link.begin(0, null)
+  const scope = mainChannel.begin(0, null)
   let fence = 0
-  const answer = link.call(scope, (call) => {
+  const answer = mainChannel.call(scope, (call) => {
     fence = call
     return { type: 'progress', task: 0, call, value: null }
   })
   channel.port2.postMessage({ type: 'resolve', call: fence, value: null })
   channel.port1.ref()
   await answer
-  link.end(scope)
+  mainChannel.end(scope)
 }
 
 it('remembers an abort that arrives before its task, and applies it only to that task', async () => {
   channel.port2.postMessage({ type: 'abort', task: 5, reason: { code: 'TIMEOUT', message: 'too long' } })
   await received()
-  expect(link.begin(4, null).signal.aborted).toBe(false)
-  const { signal } = link.begin(5, null)
+  expect(mainChannel.begin(4, null).signal.aborted).toBe(false)
+  const { signal } = mainChannel.begin(5, null)
   expect(signal.aborted).toBe(true)
   expect(signal.reason).toMatchObject({ name: 'HoldfastError', code: 'TIMEOUT', message: 'too long' })
 })
@@ -46,7 +46,7 @@ it('discards an early abort on a forget message', async () => {
   channel.port2.postMessage({ type: 'abort', task: 5, reason: { code: 'TIMEOUT', message: 'too long' } })
   channel.port2.postMessage({ type: 'forget', task: 5 })
   await received()
-  expect(link.begin(5, null).signal.aborted).toBe(false)
+  expect(mainChannel.begin(5, null).signal.aborted).toBe(false)
 })
 
 it('does not count waits of finished attempts against the limit of open calls', async () => {

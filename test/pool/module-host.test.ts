@@ -1,7 +1,7 @@
 /** Tests how a module host handles a run when no thread or process can be created. */
 import { expect, test } from 'vitest'
 import { LostSlots } from '#dist/src/actors/pool/lost-slots.js'
-import { ModuleTrouble } from '#dist/src/actors/pool/module-failures.js'
+import { ModuleFailures } from '#dist/src/actors/pool/module-failures.js'
 import { ModuleHost } from '#dist/src/actors/pool/module-host.js'
 import type { PoolRun } from '#dist/src/actors/pool/thread-run.js'
 import { systemTimers } from '#dist/src/core/clock.js'
@@ -46,7 +46,7 @@ test('crashes a run for which no thread or process can be created, and frees its
     ...{ isolation, hrefs: [behaviour.href], slots: 2, timers: systemTimers },
     ...{
       lost: new LostSlots(),
-      trouble: new ModuleTrouble(systemTimers, () => undefined),
+      moduleFailures: new ModuleFailures(systemTimers, () => undefined),
       onIdleCrash: () => undefined,
     },
   })

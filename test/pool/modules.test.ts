@@ -83,12 +83,15 @@ describe.each(['thread', 'process'] as const)('a handler module in a %s', (kind)
     expect(await outputs(JAVASCRIPT.map(write))).toEqual(JAVASCRIPT.map(() => 2))
   })
 
-  it.each(MISTAKEN)('fails to load in a package of type %s as %s with the source %s', async (type, file, text, problem) => {
-    await expect(poolOf([write([type, file, text])]).start()).rejects.toMatchObject({
-      code: 'HANDLER_MODULE_INVALID',
-      message: expect.stringContaining(`type ${type}/${file}: it does not load: ${problem}`),
-    })
-  })
+  it.each(MISTAKEN)(
+    'fails to load in a package of type %s as %s with the source %s',
+    async (type, file, text, problem) => {
+      await expect(poolOf([write([type, file, text])]).start()).rejects.toMatchObject({
+        code: 'HANDLER_MODULE_INVALID',
+        message: expect.stringContaining(`type ${type}/${file}: failed to load: ${problem}`),
+      })
+    },
+  )
 
   it('can be CommonJS compiled from ES syntax, including setup()', async () => {
     expect(await outputs([handlerUrl('common-js.cjs')])).toEqual(['made by setup'])
@@ -103,9 +106,7 @@ describe.each(['thread', 'process'] as const)('a handler module in a %s', (kind)
     for (const module of modules) {
       await expect(poolOf([module]).start()).rejects.toMatchObject({
         code: 'HANDLER_MODULE_INVALID',
-        message: expect.stringMatching(
-          /\.[cm]?ts: it does not load: .*install tsx in the project, or build the module$/,
-        ),
+        message: expect.stringMatching(/\.[cm]?ts: failed to load: .*install tsx in the project, or build the module$/),
       })
     }
   })

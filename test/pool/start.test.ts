@@ -37,10 +37,10 @@ describe.each(['thread', 'process'] as const)('the start of a %s', (kind) => {
   const isolation = parseIsolation({ isolation: kind }, 'inThread')
   const broken = [
     ['load-missing-default.mjs', 'expected `export default` of a function'],
-    ['load-throws.mjs', 'it does not load: RangeError: thrown while loading'],
+    ['load-throws.mjs', 'failed to load: RangeError: thrown while loading'],
     [
       'load-exits.mjs',
-      `its ${kind} died while it loaded: ${kind === 'thread' ? 'worker exited with code: 5' : 'it exited with code 5'}`,
+      `its ${kind} died while loading it: ${kind === 'thread' ? 'worker exited with code: 5' : 'it exited with code 5'}`,
     ],
     ['load-setup-fails.mjs', 'its setup() failed: Error: no database here'],
     ['no-such-file.mjs', 'the file does not exist'],
@@ -119,10 +119,10 @@ describe.each(['thread', 'process'] as const)('the start of a %s', (kind) => {
     }
     await expect(
       poolOf([write('syntax.mjs', 'export default function ( {')], { isolation: kind }).start(),
-    ).rejects.toThrow(/syntax\.mjs: it does not load: SyntaxError/)
+    ).rejects.toThrow(/syntax\.mjs: failed to load: SyntaxError/)
     const needs = write('needs.mjs', "import './absent.mjs'\nexport default () => 1")
     await expect(poolOf([needs], { isolation: kind }).start()).rejects.toThrow(
-      /needs\.mjs: it does not load: .*absent\.mjs/,
+      /needs\.mjs: failed to load: .*absent\.mjs/,
     )
     const fine = write('fine.mjs', 'export default (input) => input + 1')
     const actor = poolOf([fine], { isolation: kind })

@@ -41,7 +41,7 @@ test.each(['inline', 'thread', 'process'] as const)('mistakes are named, and not
   for (const [mistake, dlqCode, said] of [
     ['timeout', 'INVALID_ARGUMENT', "ctx.waitFor('a'): timeout"],
     ['options', 'INVALID_ARGUMENT', "ctx.waitFor('a'): timeout"],
-    ['name', 'INVALID_DURATION', "ctx.sleep('1s'): until: a name comes first"],
+    ['name', 'INVALID_DURATION', "ctx.sleep('1s'): until: expected a name and then a duration"],
     ['span', 'INVALID_DURATION', 'to 10 years'],
     ['retry', 'INVALID_ARGUMENT', "ctx.step('a'): retry"],
     ['run', 'INVALID_ARGUMENT', "ctx.step('a'): run"],

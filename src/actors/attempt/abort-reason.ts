@@ -3,7 +3,7 @@ import type { ClaimedJob } from '../../backends/protocol/index.ts'
 import { type ErrorCode, HoldfastError } from '../../core/errors.ts'
 
 const deadlineExceeded = ({ id }: ClaimedJob): HoldfastError =>
-  new HoldfastError('DEADLINE_EXCEEDED', 'the deadline of the job passed while it ran', { details: { jobId: id } })
+  new HoldfastError('DEADLINE_EXCEEDED', "the job's deadline passed while it was running", { details: { jobId: id } })
 
 export const timedOut = ({ id, timeoutMs }: ClaimedJob): HoldfastError =>
   new HoldfastError('TIMEOUT', `the attempt ran longer than its timeout of ${timeoutMs} ms`, {

@@ -1,19 +1,19 @@
 /** The view of an attempt that a handler's `ctx` and its steps need. `JobActor` implements it. */
 import type { ClaimedJob } from '../../backends/protocol/index.ts'
 import { HoldfastError } from '../../core/errors.ts'
-import type { AttemptEnvironment, Leaving } from './attempt.ts'
+import type { AttemptEnvironment, Suspension } from './attempt.ts'
 import type { AttemptUpdates } from './attempt-updates.ts'
 
 export interface AttemptOwner {
   readonly job: ClaimedJob
   readonly env: AttemptEnvironment
   readonly isOver: boolean
-  readonly notes: AttemptUpdates
+  readonly updates: AttemptUpdates
   /** Why the attempt was aborted, or null if it was not. After LEASE_LOST, nothing more can be written for the job. */
   readonly abortedBy: HoldfastError | null
   signal(): AbortSignal
   /** Aborts the attempt. With `suspension`, the attempt ends immediately, without waiting for the handler. */
-  abort(reason: HoldfastError, leaving?: Leaving): void
+  abort(reason: HoldfastError, suspension?: Suspension): void
 }
 
 export function leaseEpochOf(job: ClaimedJob): number {
@@ -21,7 +21,7 @@ export function leaseEpochOf(job: ClaimedJob): number {
 }
 
 export function leaseLost(job: ClaimedJob, why: string): HoldfastError {
-  return new HoldfastError('LEASE_LOST', `the lease of ${job.id} is gone: ${why}`, {
+  return new HoldfastError('LEASE_LOST', `the lease on job ${job.id} was lost: ${why}`, {
     details: { jobId: job.id, attempt: job.attempt },
   })
 }

@@ -18,13 +18,13 @@ export interface Enqueued {
  * A promise for a pending write. All progress reports before a write share one, so a handler that never awaits them
  * costs only one promise per write.
  */
-interface Waiting {
+interface Deferred {
   readonly promise: Promise<void>
   resolve(): void
   reject(error: HoldfastError): void
 }
 
-function newWaiting(): Waiting {
+function newDeferred(): Deferred {
   let resolve = (): void => {}
   let reject = (_error: HoldfastError): void => {}
   const promise = new Promise<void>((resolved, rejected) => {
@@ -39,43 +39,43 @@ function newWaiting(): Waiting {
 }
 
 /** A checkpoint that is not stored yet, and the promise that resolves when it is. */
-interface Recorded {
+interface PendingCheckpoint {
   readonly entry: Checkpoint
-  readonly waiting: Waiting
+  readonly waiting: Deferred
   /** True if the handler cannot continue until the checkpoint is stored. */
   readonly isUrgent: boolean
 }
 
 /** The steps of the attempt, as seen by the code that ends it. */
-export interface StepsUnderWay {
+export interface RunningSteps {
   /** Calls `enqueue` unless an earlier call of the step has enqueued a job with this key. */
   enqueueOnce(step: string, key: string, enqueue: () => Promise<Enqueued>): Promise<Enqueued>
   /** Resolves when the running steps have finished or their grace period is over. Returns null if none is running. */
-  lastWords(): Promise<unknown> | null
+  drainSteps(): Promise<unknown> | null
   /** Called when the attempt ends, even if steps are still running. */
-  left(hasReturned: boolean): void
+  attemptEnded(hasReturned: boolean): void
 }
 
 /** The updates that one write contains. */
-interface Taken {
-  readonly steps: readonly Recorded[]
+interface Batch {
+  readonly steps: readonly PendingCheckpoint[]
   readonly progress: Payload | null
   readonly lines: readonly UpdateLine[]
-  readonly waiting: Waiting | null
+  readonly waiting: Deferred | null
 }
 
-const TAKEN = Promise.resolve()
+const RESOLVED = Promise.resolve()
 /** The approximate limit on checkpoint bytes in one write. Many large checkpoints are split across several writes. */
 export const STEP_BYTES_MAX = 4 * 1024 * 1024
-const NOTHING: Taken = { steps: [], progress: null, lines: [], waiting: null }
+const EMPTY_BATCH: Batch = { steps: [], progress: null, lines: [], waiting: null }
 
 export interface UpdateOwner {
   readonly keepLines: number
   /** Called when the buffer has something to write. */
-  changed(notes: AttemptUpdates): void
-  ended(notes: AttemptUpdates): void
+  changed(updates: AttemptUpdates): void
+  ended(updates: AttemptUpdates): void
   /** Returns false if this attempt has written too recently to write again. */
-  mayWrite(notes: AttemptUpdates): boolean
+  mayWrite(updates: AttemptUpdates): boolean
 }
 
 export class AttemptUpdates {
@@ -84,16 +84,16 @@ export class AttemptUpdates {
   writtenAt = Number.NEGATIVE_INFINITY
   changedAt = 0
   /** Null until the handler uses a step. */
-  steps: StepsUnderWay | null = null
+  steps: RunningSteps | null = null
   private readonly owner: UpdateOwner
   private readonly onLost: (error: HoldfastError) => void
   private progress: Payload | null = null
   private lines: UpdateLine[] = []
   private lastNumber = 0
-  private waiting: Waiting | null = null
-  private recorded: Recorded[] = []
+  private waiting: Deferred | null = null
+  private checkpoints: PendingCheckpoint[] = []
   private hasFailed = false
-  private underWay: Taken = NOTHING
+  private inFlight: Batch = EMPTY_BATCH
   private lost: HoldfastError | null = null
   private hasEnded = false
 
@@ -111,9 +111,9 @@ export class AttemptUpdates {
   report(progress: Payload): Promise<void> {
     if (this.lost !== null) throw this.lost
     this.progress = progress
-    if (this.waiting === null && this.owner.mayWrite(this)) this.waiting = newWaiting()
+    if (this.waiting === null && this.owner.mayWrite(this)) this.waiting = newDeferred()
     this.owner.changed(this)
-    return this.waiting?.promise ?? TAKEN
+    return this.waiting?.promise ?? RESOLVED
   }
 
   /**
@@ -123,9 +123,9 @@ export class AttemptUpdates {
    */
   record(entry: Checkpoint, isUrgent: boolean): Promise<void> {
     if (this.lost !== null) return Promise.reject(this.lost)
-    const waiting = newWaiting()
+    const waiting = newDeferred()
     if (this.hasEnded) return waiting.promise
-    this.recorded.push({ entry, waiting, isUrgent })
+    this.checkpoints.push({ entry, waiting, isUrgent })
     this.owner.changed(this)
     return waiting.promise
   }
@@ -134,7 +134,7 @@ export class AttemptUpdates {
    * True if the handler is waiting for the next write. After a failed write, checkpoints wait for the next interval.
    */
   get isUrgent(): boolean {
-    return this.waiting !== null || (!this.hasFailed && this.recorded.some(({ isUrgent }) => isUrgent))
+    return this.waiting !== null || (!this.hasFailed && this.checkpoints.some(({ isUrgent }) => isUrgent))
   }
 
   /** Buffers a log line. Only the newest `keepLines` lines are retained. */
@@ -160,9 +160,9 @@ export class AttemptUpdates {
     if (this.hasEnded || this.lost !== null) return null
     this.trim()
     const { progress, lines, waiting } = this
-    if (progress === null && lines.length === 0 && this.recorded.length === 0) return null
+    if (progress === null && lines.length === 0 && this.checkpoints.length === 0) return null
     const steps = this.takeSteps()
-    this.underWay = { steps, progress, lines, waiting }
+    this.inFlight = { steps, progress, lines, waiting }
     this.hasFailed = false
     this.progress = null
     this.lines = []
@@ -171,21 +171,21 @@ export class AttemptUpdates {
     return { id, token, progress, lines, keepLines: this.owner.keepLines, ...entriesOf(steps) }
   }
 
-  private takeSteps(): readonly Recorded[] {
+  private takeSteps(): readonly PendingCheckpoint[] {
     let bytes = 0
-    const end = this.recorded.findIndex(({ entry }, index) => {
+    const end = this.checkpoints.findIndex(({ entry }, index) => {
       bytes += entry.value.length
       return index > 0 && bytes > STEP_BYTES_MAX
     })
-    return this.recorded.splice(0, end < 0 ? this.recorded.length : end)
+    return this.checkpoints.splice(0, end < 0 ? this.checkpoints.length : end)
   }
 
   stored(): void {
-    const { steps, waiting } = this.underWay
-    this.underWay = NOTHING
+    const { steps, waiting } = this.inFlight
+    this.inFlight = EMPTY_BATCH
     waiting?.resolve()
     for (const step of steps) step.waiting.resolve()
-    if (this.recorded.length > 0 && !this.hasEnded) this.owner.changed(this)
+    if (this.checkpoints.length > 0 && !this.hasEnded) this.owner.changed(this)
   }
 
   /** The store has rejected the write because the lease is lost. All buffered updates are discarded. */
@@ -193,11 +193,11 @@ export class AttemptUpdates {
     // @guard rejected-write-reports-lost-lease
     this.onLost(error)
     this.lost ??= error
-    this.underWay.waiting?.reject(error)
+    this.inFlight.waiting?.reject(error)
     this.waiting?.reject(error)
-    for (const { waiting } of [...this.underWay.steps, ...this.recorded]) waiting.reject(error)
-    this.recorded = []
-    this.underWay = NOTHING
+    for (const { waiting } of [...this.inFlight.steps, ...this.checkpoints]) waiting.reject(error)
+    this.checkpoints = []
+    this.inFlight = EMPTY_BATCH
     this.waiting = null
     this.progress = null
     this.lines = []
@@ -208,16 +208,16 @@ export class AttemptUpdates {
    * are buffered again for the next write.
    */
   failed(error: HoldfastError, isFinal: boolean): void {
-    const { progress, lines, waiting, steps } = this.underWay
+    const { progress, lines, waiting, steps } = this.inFlight
     waiting?.reject(error)
-    this.underWay = NOTHING
+    this.inFlight = EMPTY_BATCH
     if (isFinal) for (const step of steps) step.waiting.reject(error)
     if (isFinal || this.hasEnded || this.lost !== null) return
     this.progress ??= progress
     // @guard failed-job-update-keeps-logs
     this.lines = [...lines, ...this.lines]
     this.trim()
-    this.recorded = [...steps, ...this.recorded]
+    this.checkpoints = [...steps, ...this.checkpoints]
     this.hasFailed = true
     this.owner.changed(this)
   }
@@ -228,20 +228,20 @@ export class AttemptUpdates {
    */
   end(hasReturned = false): JobUpdate | null {
     // This comes first, because the steps may add their last checkpoints.
-    this.steps?.left(hasReturned)
+    this.steps?.attemptEnded(hasReturned)
     this.hasEnded = true
     this.owner.ended(this)
     this.waiting?.resolve()
     this.waiting = null
     if (this.lost !== null) return null
-    const steps = [...this.underWay.steps, ...this.recorded]
+    const steps = [...this.inFlight.steps, ...this.checkpoints]
     const { keepLines } = this.owner
-    const progress = this.progress ?? this.underWay.progress
-    const lines = [...this.underWay.lines, ...this.lines].slice(-keepLines)
+    const progress = this.progress ?? this.inFlight.progress
+    const lines = [...this.inFlight.lines, ...this.lines].slice(-keepLines)
     if (progress === null && lines.length === 0 && steps.length === 0) return null
     return { progress, lines, keepLines, ...entriesOf(steps) }
   }
 }
 
-const entriesOf = (steps: readonly Recorded[]): Pick<JobUpdate, 'steps'> =>
+const entriesOf = (steps: readonly PendingCheckpoint[]): Pick<JobUpdate, 'steps'> =>
   steps.length === 0 ? {} : { steps: steps.map(({ entry }) => entry) }

@@ -54,7 +54,7 @@ export interface AttemptEnvironment {
   readonly inspect: Inspect | null
   readonly spans: SpanSwitch
   /** Stores the progress of jobs, and their log lines of `logLevel` or above. */
-  readonly notes: UpdateWriter
+  readonly updates: UpdateWriter
   readonly logLevel: LogLevel
   /** Reads the checkpoints that earlier runs have stored. */
   readonly steps: CheckpointReader
@@ -71,8 +71,8 @@ export interface AttemptEnvironment {
 }
 
 /** Returns the lowest level of log lines that are stored with a job, or null if logs are not stored. */
-export const storedFrom = ({ notes, logLevel }: AttemptEnvironment): LogLevel | null =>
-  notes.keepLines === 0 ? null : logLevel
+export const storedLogLevel = ({ updates, logLevel }: AttemptEnvironment): LogLevel | null =>
+  updates.keepLines === 0 ? null : logLevel
 
 /**
  * Returns the retry policy for a job that has none of its own: that of its job definition, else of its queue, else of
@@ -112,11 +112,11 @@ export async function resolvePolicy(
   if (typeof inherited !== 'function') return { policy: inherited }
   try {
     const chosen = await withDeadline(
-      askPolicy(inherited, env, { job, failure }),
+      callPolicy(inherited, env, { job, failure }),
       POLICY_DEADLINE_MS,
       env.timers,
       () => {
-        return new HoldfastError('INVALID_ARGUMENT', `the retry policy gave no answer within ${POLICY_DEADLINE_MS} ms`)
+        return new HoldfastError('INVALID_ARGUMENT', `the retry policy did not return within ${POLICY_DEADLINE_MS} ms`)
       },
     )
     return { policy: parseRetryPolicy(chosen, 'retry') }
@@ -127,7 +127,7 @@ export async function resolvePolicy(
   }
 }
 
-async function askPolicy(
+async function callPolicy(
   policy: Extract<RetryOption, (...args: never) => unknown>,
   env: AttemptEnvironment,
   { job, failure }: { readonly job: ClaimedJob; readonly failure: Failure },
@@ -160,20 +160,25 @@ export function ackRelease(
 }
 
 /** How a job continues when its attempt ends without waiting for the handler: it is either released or suspended. */
-export type Leaving =
+export type Suspension =
   | { readonly kind: 'release' }
   | { readonly kind: 'wait'; readonly delayMs: number; readonly awaits: readonly string[]; readonly seen: number }
 
-export function ackSuspension(env: AttemptEnvironment, job: ClaimedJob, leaving: Leaving, durationMs: number): Ack {
+export function ackSuspension(
+  env: AttemptEnvironment,
+  job: ClaimedJob,
+  suspension: Suspension,
+  durationMs: number,
+): Ack {
   const released = ackRelease(env, job, durationMs)
   const { id, token, keepMs } = released
-  return leaving.kind === 'release' ? released : { ...leaving, id, token, durationMs, keepMs }
+  return suspension.kind === 'release' ? released : { ...suspension, id, token, durationMs, keepMs }
 }
 
 /** Attaches the attempt's remaining updates to its ack, unless the job is finished and will not be retained. */
 export function withUpdate(ack: Ack | null, note: JobUpdate | null): Ack | null {
-  const isKept = ack?.keepMs !== 0 || isUnfinished(ack)
-  return ack === null || note === null || !isKept ? ack : { ...ack, note }
+  const isRetained = ack?.keepMs !== 0 || isUnfinished(ack)
+  return ack === null || note === null || !isRetained ? ack : { ...ack, note }
 }
 
 const isUnfinished = ({ kind }: Ack): boolean => kind === 'retry' || kind === 'release' || kind === 'wait'

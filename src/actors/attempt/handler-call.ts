@@ -10,12 +10,12 @@ import type { LeftOut } from '../../core/values/serializable-output.ts'
 import { toCloneable } from '../../core/values/structured-clone.ts'
 import type { Handler, InlineHandler, ThreadHandler } from '../../definitions/job-definition.ts'
 import type { ThreadRun, ThreadTask } from '../pool/thread-run.ts'
-import { storedFrom } from './attempt.ts'
+import { storedLogLevel } from './attempt.ts'
 import type { AttemptOwner } from './attempt-owner.ts'
 import { HandlerContext } from './handler-context.ts'
 import { InlineTransport, jobInfoOf } from './inline-transport.ts'
 import { lowestWanted } from './job-log.ts'
-import { keepOutput, tellLeftOut } from './output.ts'
+import { outputToStore, warnLeftOut } from './output.ts'
 import { AttemptServices } from './thread-services.ts'
 import { check, failureOf, isThenable, type Schema } from './user-values.ts'
 
@@ -139,10 +139,10 @@ export class HandlerCall {
       isolation,
       input: isEncoded ? input : toCloneable(input),
       isEncoded,
-      logFrom: lowestWanted(env.logger, storedFrom(env)),
+      logFrom: lowestWanted(env.logger, storedLogLevel(env)),
       startBefore: owner.deadlineInMs === null ? null : sharedMonotonic() + owner.deadlineInMs,
       onStart: job.timeoutMs === null ? null : () => owner.restartTimeout(),
-      onUnbegun: () => this.abortedWhileLoading(),
+      onSkipped: () => this.abortedWhileLoading(),
       job: jobInfoOf(owner),
     }
     this.thread = env.pool.run(task, new AttemptServices(owner))
@@ -177,12 +177,12 @@ export class HandlerCall {
   /** An output with a schema must be stored whole. Without a schema the job completes even if parts cannot be stored. */
   private complete(value: unknown, unsent: LeftOut | null, hasSchema: boolean): void {
     const { owner } = this
-    const { payload, leftOut } = keepOutput(owner.env, owner.job, { value, leftOut: unsent })
+    const { payload, leftOut } = outputToStore(owner.env, owner.job, { value, leftOut: unsent })
     if (leftOut !== null && hasSchema) {
       owner.fail({ code: 'BAD_OUTPUT', message: leftOut.why })
       return
     }
-    if (leftOut !== null) tellLeftOut(owner, leftOut)
+    if (leftOut !== null) warnLeftOut(owner, leftOut)
     owner.complete(payload)
   }
 }

@@ -10,7 +10,7 @@ import { commitStep } from '../../transactions/step-commit.ts'
 import type { JobInfo } from '../pool/run-message.ts'
 import { enqueueFrom, insideOf } from '../steps/step-call.ts'
 import { StepRun } from '../steps/step-run.ts'
-import { expectedAttempts, storedFrom } from './attempt.ts'
+import { expectedAttempts, storedLogLevel } from './attempt.ts'
 import { type AttemptOwner, leaseEpochOf, leaseLost } from './attempt-owner.ts'
 import type { Enqueued } from './attempt-updates.ts'
 import type { ContextTransport, StepTransport } from './handler-context.ts'
@@ -51,9 +51,9 @@ export class InlineTransport implements ContextTransport {
   }
 
   progress(value: unknown): Promise<void> {
-    const { env, job, notes } = this.#requireLease()
+    const { env, job, updates } = this.#requireLease()
     const progress = encodeValue(value, 'progress', env.payloadBytesMax)
-    const stored = notes.report(progress)
+    const stored = updates.report(progress)
     env.onProgress(job, progress)
     return stored
   }
@@ -77,7 +77,7 @@ export class InlineTransport implements ContextTransport {
     const { job, isOver, abortedBy } = this.#owner
     // @guard lost-lease-blocks-writes
     if (abortedBy?.code === 'LEASE_LOST') throw abortedBy
-    if (isOver) throw leaseLost(job, 'this attempt is over')
+    if (isOver) throw leaseLost(job, 'the attempt has ended')
     return this.#owner
   }
 }
@@ -104,9 +104,9 @@ function createLog(owner: AttemptOwner): JobLogger {
   const { env, job } = owner
   const { id, type, attempt, traceId } = job
   const child = env.logger.child({ job_id: id, type, attempt, worker_id: env.workerId, trace_id: traceId })
-  return createJobLog(child, storedFrom(env), (level, fields, message) => {
+  return createJobLog(child, storedLogLevel(env), (level, fields, message) => {
     // A line of a finished attempt cannot be stored, so it is not even formatted.
-    if (!owner.isOver) owner.notes.log(lineText({ at: env.clock.now(), level, attempt, fields, message }))
+    if (!owner.isOver) owner.updates.log(lineText({ at: env.clock.now(), level, attempt, fields, message }))
   })
 }
 

@@ -21,7 +21,7 @@ import {
   ackRelease,
   ackSuccess,
   ackSuspension,
-  type Leaving,
+  type Suspension,
   withUpdate,
 } from './attempt.ts'
 import type { AttemptUpdates } from './attempt-updates.ts'
@@ -54,7 +54,7 @@ export class JobActor implements CallOwner, Member {
   readonly job: ClaimedJob
   readonly env: AttemptEnvironment
   private startedAt: number
-  private phase: 'held' | 'checking' | 'begun' = 'held'
+  private phase: 'claimed' | 'validating' | 'running' = 'claimed'
   readonly lifecycle: Lifecycle
   /** The monotonic time just before the last successful claim or renewal was sent. The lease keeper maintains it. */
   leaseConfirmedAt: number
@@ -74,7 +74,7 @@ export class JobActor implements CallOwner, Member {
   private limit: { readonly reason: HoldfastError; readonly at: number } | null = null
   private call: HandlerCall | null = null
   private ranMs: number | null = null
-  private said: AttemptUpdates | null = null
+  private openUpdates: AttemptUpdates | null = null
 
   constructor(job: ClaimedJob, env: AttemptEnvironment, hooks: JobHooks) {
     this.job = job
@@ -100,9 +100,9 @@ export class JobActor implements CallOwner, Member {
   }
 
   /** Created on first use, because most handlers report nothing. */
-  get notes(): AttemptUpdates {
-    this.said ??= this.env.notes.open(this.job.id, this.job.token, (error) => this.abort(error))
-    return this.said
+  get updates(): AttemptUpdates {
+    this.openUpdates ??= this.env.updates.open(this.job.id, this.job.token, (error) => this.abort(error))
+    return this.openUpdates
   }
 
   /** How long the attempt has been running, or its final duration once it is over. */
@@ -111,7 +111,7 @@ export class JobActor implements CallOwner, Member {
   }
 
   start(startedAt: number): void {
-    this.phase = 'checking'
+    this.phase = 'validating'
     this.startedAt = startedAt
     // @guard cancelled-prefetched-job-never-starts
     if (this.abortReason !== null) {
@@ -120,7 +120,7 @@ export class JobActor implements CallOwner, Member {
     }
     const handler = this.env.handlers.get(this.job.type)
     if (handler === undefined) {
-      const message = `no handler for the job type '${this.job.type}' in ${this.env.workerId}`
+      const message = `worker ${this.env.workerId} has no handler for the job type '${this.job.type}'`
       this.fail({ code: 'UNKNOWN_JOB_TYPE', message })
       return
     }
@@ -155,13 +155,13 @@ export class JobActor implements CallOwner, Member {
       this.abort(this.limit.reason)
       return false
     }
-    this.phase = 'begun'
+    this.phase = 'running'
     return true
   }
 
   /** Releases the job without using an attempt if its input is still being validated, so that its handler is not called. */
   releaseIfValidating(): void {
-    if (this.phase === 'checking' && !this.isOver) this.end(ackRelease(this.env, this.job, null))
+    if (this.phase === 'validating' && !this.isOver) this.end(ackRelease(this.env, this.job, null))
   }
 
   signal(): AbortSignal {
@@ -176,12 +176,12 @@ export class JobActor implements CallOwner, Member {
    * Fires the abort signal. A handler that does not finish within the grace period is abandoned (inline) or terminated
    * (thread). With `suspension`, the attempt ends immediately, whatever the handler still does.
    */
-  abort(reason: HoldfastError, leaving?: Leaving): void {
+  abort(reason: HoldfastError, suspension?: Suspension): void {
     const isFirst = this.abortReason === null
-    if (this.isOver || (!isFirst && reason.code !== 'LEASE_LOST' && leaving === undefined)) return
+    if (this.isOver || (!isFirst && reason.code !== 'LEASE_LOST' && suspension === undefined)) return
     this.abortReason = reason
-    if (leaving !== undefined) {
-      this.end(ackSuspension(this.env, this.job, leaving, this.elapsed()))
+    if (suspension !== undefined) {
+      this.end(ackSuspension(this.env, this.job, suspension, this.elapsed()))
       this.controller?.abort(reason)
       // A thread accepts only one abort reason, so a thread that was already aborted has to be killed.
       if (isFirst) this.call?.thread?.abort({ code: 'SUSPENDED', message: reason.message })
@@ -189,9 +189,9 @@ export class JobActor implements CallOwner, Member {
       return
     }
     // A job that has not started yet fails as soon as `start` is called.
-    if (this.phase === 'held') return
+    if (this.phase === 'claimed') return
     // @guard aborted-attempt-never-starts
-    if (this.phase === 'checking') {
+    if (this.phase === 'validating') {
       this.failed(reason)
       return
     }
@@ -231,7 +231,7 @@ export class JobActor implements CallOwner, Member {
 
   /** Lets running steps finish first, so that their results are stored. An aborted attempt does not wait for them. */
   failed(error: unknown): void {
-    const steps = this.abortReason === null ? (this.said?.steps?.lastWords() ?? null) : null
+    const steps = this.abortReason === null ? (this.openUpdates?.steps?.drainSteps() ?? null) : null
     if (steps !== null) void steps.then(() => this.ended(failureOf(error, this.env.clock)))
     else if (!this.isOver) this.ended(failureOf(error, this.env.clock))
   }
@@ -253,9 +253,9 @@ export class JobActor implements CallOwner, Member {
     this.ranMs = this.elapsed()
     this.env.timers.clear(this.timer)
     ackFailure(this.env, this.job, { failure, durationMs: this.ranMs }).then(
-      (ack) => this.hooks.onOver(this, withUpdate(ack, this.said?.end() ?? null)),
+      (ack) => this.hooks.onOver(this, withUpdate(ack, this.openUpdates?.end() ?? null)),
       (error: unknown) => {
-        this.env.logger.error({ err: error, job_id: this.job.id }, 'the outcome of an attempt could not be decided')
+        this.env.logger.error({ err: error, job_id: this.job.id }, 'could not determine the outcome of an attempt')
         this.hooks.onOver(this, null)
       },
     )
@@ -265,7 +265,7 @@ export class JobActor implements CallOwner, Member {
     this.isOver = true
     this.ranMs = ack?.durationMs ?? this.elapsed()
     this.env.timers.clear(this.timer)
-    this.hooks.onOver(this, withUpdate(ack, this.said?.end(ack?.kind === 'complete') ?? null))
+    this.hooks.onOver(this, withUpdate(ack, this.openUpdates?.end(ack?.kind === 'complete') ?? null))
   }
 
   private elapsed(): number {

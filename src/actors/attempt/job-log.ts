@@ -37,9 +37,9 @@ function storing(child: Logger, how: Storing): JobLogger {
   const own = Object.fromEntries(
     LOG_LEVELS.map((level, index) => [
       level,
-      (...said: readonly unknown[]): void => {
-        costsTheLine(() => write(child, level, said))
-        if (index >= from) costsTheLine(() => store(level, said[0], said[1]))
+      (...args: readonly unknown[]): void => {
+        ignoreErrors(() => write(child, level, args))
+        if (index >= from) ignoreErrors(() => store(level, args[0], args[1]))
       },
     ]),
   )
@@ -52,7 +52,7 @@ function storing(child: Logger, how: Storing): JobLogger {
   }) as JobLogger
 }
 
-function costsTheLine(work: () => void): void {
+function ignoreErrors(work: () => void): void {
   try {
     work()
   } catch {
@@ -63,7 +63,7 @@ function costsTheLine(work: () => void): void {
 /** Arguments after the message fill its placeholders, such as `%s`. */
 function write(child: Logger, level: LogLevel, [first, second, ...rest]: readonly unknown[]): void {
   if (!child.isLevelEnabled(level)) return
-  const log = child[level].bind(child) as (...said: unknown[]) => void
+  const log = child[level].bind(child) as (...args: unknown[]) => void
   if (typeof first === 'string') {
     const more = second === undefined && rest.length === 0 ? [] : [second, ...rest].map(loggedValue)
     log(loggedText(first), ...more)

@@ -33,7 +33,7 @@ const EVENT_OF = {
 export const eventOf = (kind: Ack['kind']): JobEventType => EVENT_OF[kind]
 
 function illegal(state: JobState, event: JobEventType, id: string): HoldfastError {
-  return new HoldfastError('INTERNAL', `illegal move ${event} from ${state}`, { details: { id } })
+  return new HoldfastError('INTERNAL', `illegal transition '${event}' from state '${state}'`, { details: { id } })
 }
 
 class TableLifecycle implements Lifecycle {

@@ -26,8 +26,8 @@ export function lineText({ at, level, attempt, fields, message }: LineSource): s
   const head = { at, level, attempt }
   const isError = isErrorValue(fields)
   const own = isError ? { err: fields } : typeof fields === 'object' ? fields : {}
-  const said = message ?? (isError ? toFailure(fields).message : typeof fields === 'object' ? '' : fields)
-  const whole = typeof said === 'string' ? said : shownValue(said)
+  const logged = message ?? (isError ? toFailure(fields).message : typeof fields === 'object' ? '' : fields)
+  const whole = typeof logged === 'string' ? logged : shownValue(logged)
   const msg = boundedBytes(whole, MESSAGE_BYTES_MAX)
   const kept = asRecord(toPlain(own, FIELDS, shownError))
   const text = JSON.stringify({ ...head, msg, fields: kept })

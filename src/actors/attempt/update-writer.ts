@@ -16,7 +16,7 @@ import { AttemptUpdates, STEP_BYTES_MAX, type UpdateOwner } from './attempt-upda
  */
 const INTERVAL_MS = 250
 /** The maximum number of updates in one store call. */
-const NOTES_MAX = 100
+const UPDATES_MAX = 100
 
 export interface UpdateWriterOptions {
   readonly backend: BackendActor
@@ -33,7 +33,7 @@ export class UpdateWriter implements UpdateOwner {
   private readonly changes = new Set<AttemptUpdates>()
   private timer: TimerHandle = null
   private isArmed = false
-  private isGathering = false
+  private isWriteDeferred = false
   private isWriting = false
 
   constructor(options: UpdateWriterOptions) {
@@ -50,17 +50,17 @@ export class UpdateWriter implements UpdateOwner {
     return this.options.clock.monotonic() - writtenAt >= INTERVAL_MS
   }
 
-  changed(notes: AttemptUpdates): void {
-    if (!this.changes.has(notes)) {
-      notes.changedAt = this.options.clock.monotonic()
-      this.changes.add(notes)
+  changed(updates: AttemptUpdates): void {
+    if (!this.changes.has(updates)) {
+      updates.changedAt = this.options.clock.monotonic()
+      this.changes.add(updates)
     }
-    if (notes.isUrgent) this.gather()
+    if (updates.isUrgent) this.writeSoon()
     else this.arm()
   }
 
-  ended(notes: AttemptUpdates): void {
-    this.changes.delete(notes)
+  ended(updates: AttemptUpdates): void {
+    this.changes.delete(updates)
   }
 
   stop(): void {
@@ -68,11 +68,11 @@ export class UpdateWriter implements UpdateOwner {
   }
 
   /** Defers the write by one tick of the event loop, so that urgent updates share a call. */
-  private gather(): void {
-    if (this.isGathering || this.isWriting) return
-    this.isGathering = true
+  private writeSoon(): void {
+    if (this.isWriteDeferred || this.isWriting) return
+    this.isWriteDeferred = true
     this.options.timers.defer(() => {
-      this.isGathering = false
+      this.isWriteDeferred = false
       this.write()
     })
   }
@@ -97,42 +97,42 @@ export class UpdateWriter implements UpdateOwner {
    * A recent update that is not urgent can wait. Most attempts end soon, and then it is sent with the ack at no extra
    * cost.
    */
-  private isReady(notes: AttemptUpdates, now: number): boolean {
-    return notes.isUrgent || now - notes.changedAt >= INTERVAL_MS / 2
+  private isReady(updates: AttemptUpdates, now: number): boolean {
+    return updates.isUrgent || now - updates.changedAt >= INTERVAL_MS / 2
   }
 
   private write(): void {
     if (this.isWriting) return
     const now = this.options.clock.monotonic()
     const writing: AttemptUpdates[] = []
-    const notes: (LeaseRef & JobUpdate)[] = []
+    const batch: (LeaseRef & JobUpdate)[] = []
     let stepBytes = 0
     for (const each of this.changes) {
-      if (notes.length >= NOTES_MAX || stepBytes > STEP_BYTES_MAX) break
+      if (batch.length >= UPDATES_MAX || stepBytes > STEP_BYTES_MAX) break
       if (!this.isReady(each, now)) continue
       this.changes.delete(each)
-      const note = each.take()
-      if (note === null) continue
+      const update = each.take()
+      if (update === null) continue
       each.writtenAt = now
       writing.push(each)
-      notes.push(note)
-      for (const { value } of note.steps ?? []) stepBytes += value.length
+      batch.push(update)
+      for (const { value } of update.steps ?? []) stepBytes += value.length
     }
-    if (notes.length === 0) {
+    if (batch.length === 0) {
       this.arm()
       return
     }
     this.isWriting = true
-    this.options.backend.ask('job.update', { notes }).then(
+    this.options.backend.ask('job.update', { notes: batch }).then(
       ({ ackResults }) => this.written(writing, ackResults),
       (error: HoldfastError) => this.failed(writing, error),
     )
   }
 
   private written(writing: readonly AttemptUpdates[], ackResults: readonly AckResult[]): void {
-    writing.forEach((notes, index) => {
-      if (ackResults[index] === 'applied') notes.stored()
-      else notes.refused(noteLost(notes.lease.id))
+    writing.forEach((updates, index) => {
+      if (ackResults[index] === 'applied') updates.stored()
+      else updates.refused(leaseLostError(updates.lease.id))
     })
     this.next()
   }
@@ -140,7 +140,7 @@ export class UpdateWriter implements UpdateOwner {
   private failed(writing: readonly AttemptUpdates[], error: HoldfastError): void {
     const isFinal = !error.retryable
     this.isWriting = false
-    for (const notes of writing) notes.failed(error, isFinal)
+    for (const updates of writing) updates.failed(error, isFinal)
     if (error.code === 'CLOSED') return
     this.options.warn({ code: error.code, err: error.message }, 'progress and log lines of jobs could not be stored')
     this.next()
@@ -148,16 +148,16 @@ export class UpdateWriter implements UpdateOwner {
 
   private next(): void {
     this.isWriting = false
-    for (const notes of this.changes) {
-      if (!notes.isUrgent) continue
-      this.gather()
+    for (const updates of this.changes) {
+      if (!updates.isUrgent) continue
+      this.writeSoon()
       return
     }
     this.arm()
   }
 }
 
-const noteLost = (id: string): HoldfastError =>
-  new HoldfastError('LEASE_LOST', `the lease of ${id} is gone; what its handler said was not stored`, {
+const leaseLostError = (id: string): HoldfastError =>
+  new HoldfastError('LEASE_LOST', `the lease on job ${id} was lost, so its updates were not stored`, {
     details: { jobId: id },
   })

@@ -21,7 +21,7 @@ export async function check(
   value: unknown,
 ): Promise<{ readonly value: unknown } | { readonly problem: string }> {
   const result: unknown = await schema['~standard'].validate(value)
-  if (typeof result !== 'object' || result === null) throw new TypeError('the schema gave no result')
+  if (typeof result !== 'object' || result === null) throw new TypeError("the schema's validate() returned no result")
   const issues: unknown = Reflect.get(result, 'issues')
   if (issues === undefined) return { value: Reflect.get(result, 'value') }
   return { problem: toFailure(Array.isArray(issues) ? issues[0] : issues).message }

@@ -58,7 +58,7 @@ export class ClaimRequests {
       queues: this.queues.next(this.isMoreWorthHolding, topics !== undefined),
       ...this.load.next(Math.min(wanted, backend.backend.limits.claimJobs)),
       leaseMs,
-      types: env.pool?.trouble.startable(this.types) ?? this.types,
+      types: env.pool?.moduleFailures.startable(this.types) ?? this.types,
       ...this.keepDead,
       ...topics,
     }

@@ -16,7 +16,7 @@ import type { Isolation } from '../../definitions/isolation.ts'
 import { type WorkerRole, workerFile } from '../../worker-file.ts'
 import { isThreadMessage, serveMessage } from './module-calls.ts'
 import type { HostOptions } from './module-host.ts'
-import { OutputTap } from './output-forwarder.ts'
+import { OutputForwarder } from './output-forwarder.ts'
 import { handlerEnvironment, inheritedFlags } from './thread-environment.ts'
 import { type PoolRun, runMessage } from './thread-run.ts'
 
@@ -26,12 +26,12 @@ const HAS_GROUPS = process.platform !== 'win32'
  * Each tick of the event loop reads at least 64 KiB from the channel, or all of it, and the kernel buffers about 200
  * KiB. After this many ticks, everything that was sent earlier has been read.
  */
-const READ_TURNS = 16
+const READ_TICKS = 16
 
 export interface ProcessListener {
   onReply(child: HandlerProcess, run: PoolRun, reply: RunReply): void
   /** The IPC channel has closed. The process should now exit by itself. */
-  onCut(child: HandlerProcess): void
+  onDisconnect(child: HandlerProcess): void
   /** The process is gone. `run` is the run that it was working on, if any. */
   onGone(child: HandlerProcess, run: PoolRun | null, error: Failure): void
   /** A process that used to work is gone before it started `run`, so the run can safely go to another process. */
@@ -57,7 +57,7 @@ export class HandlerProcess {
   readonly #child: ChildProcess
   readonly #options: ProcessOptions
   readonly #listener: ProcessListener
-  readonly #output: OutputTap
+  readonly #output: OutputForwarder
   #run: PoolRun | null = null
   /**
    * True once the process has loaded a module or taken a job. From then on it should respond to messages immediately.
@@ -81,9 +81,9 @@ export class HandlerProcess {
       detached: HAS_GROUPS,
     })
     this.#child = child
-    this.#output = new OutputTap(child.stdout, child.stderr)
+    this.#output = new OutputForwarder(child.stdout, child.stderr)
     child.on('message', (message: unknown) => this.#receive(message))
-    child.once('disconnect', () => listener.onCut(this))
+    child.once('disconnect', () => listener.onDisconnect(this))
     this.gone = new Promise((resolve) => {
       const gone = (): void => {
         resolve()
@@ -188,9 +188,9 @@ export class HandlerProcess {
     this.#takeTimer = this.#options.timers.set(() => this.#whenRead(late), DEFAULTS.takeDeadlineMs, true)
   }
 
-  #whenRead(then: () => void, turns = READ_TURNS): void {
-    if (turns === 0) then()
-    else this.#options.timers.defer(() => this.#whenRead(then, turns - 1))
+  #whenRead(then: () => void, ticks = READ_TICKS): void {
+    if (ticks === 0) then()
+    else this.#options.timers.defer(() => this.#whenRead(then, ticks - 1))
   }
 
   #post(message: ProcessMessage): void {
@@ -239,7 +239,7 @@ export class HandlerProcess {
       return { code: 'OUT_OF_MEMORY', message: `it ran out of memory (${signalCode ?? exitCode})${limit}` }
     }
     if (this.#dying !== null) return this.#dying
-    const message = signalCode === null ? `it exited with code ${exitCode}` : `it was ended by ${signalCode}`
+    const message = signalCode === null ? `it exited with code ${exitCode}` : `it was killed by ${signalCode}`
     return { code: 'EXITED', message }
   }
 }

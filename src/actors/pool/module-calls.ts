@@ -16,7 +16,7 @@ export function isThreadMessage(value: unknown): value is ThreadMessage {
   if (typeof value !== 'object' || value === null || !('type' in value)) return false
   const fields = value as Readonly<Record<string, unknown>>
   if (typeof fields.task !== 'number') return false
-  if (fields.type === 'started' || fields.type === 'unbegun' || fields.type === 'turned') return true
+  if (fields.type === 'started' || fields.type === 'skipped' || fields.type === 'ticked') return true
   if (fields.type === 'log') {
     const isText = fields.message === undefined || typeof fields.message === 'string'
     return isText && LEVELS.has(fields.level) && typeof fields.fields === 'object' && fields.fields !== null
@@ -34,7 +34,7 @@ function isCall(fields: Readonly<Record<string, unknown>>, isNamed: boolean): bo
   return (
     fields.type === 'progress' ||
     fields.type === 'parents' ||
-    (fields.type === 'lastWords' && Array.isArray(fields.lost)) ||
+    (fields.type === 'drainSteps' && Array.isArray(fields.lost)) ||
     ((fields.type === 'step' || fields.type === 'transaction') && isNamed) ||
     (fields.type === 'number' && typeof fields.step === 'number') ||
     (fields.type === 'awaited' && typeof fields.wait === 'number') ||
@@ -64,13 +64,13 @@ type Post = (message: MainMessage) => void
 /** Serves one message of a run in flight. The reply is sent with `post`, whose recipient may be gone by then. */
 export function serveMessage(run: PoolRun, message: ThreadMessage, post: Post): void {
   if (message.type === 'started') run.parts.task.onStart?.()
-  else if (message.type === 'unbegun') run.parts.task.onUnbegun?.()
+  else if (message.type === 'skipped') run.parts.task.onSkipped?.()
   else if (message.type === 'log') log(run, message)
   else if (message.type === 'stepped') run.parts.services.steps.stepped(message.step, message.value, message.failure)
   else if (message.type === 'wait') run.parts.services.steps.wait(message.wait, message, message.isSleep, post)
   else if (message.type === 'interest') run.parts.services.steps.interest(message.wait, message.interest, message.isNew)
   else if (message.type === 'unawaited') run.parts.services.steps.unawaited(message.name)
-  else if (message.type === 'turned') run.parts.services.steps.turned()
+  else if (message.type === 'ticked') run.parts.services.steps.ticked()
   else answer(message.call, serve(run, message, post), post)
 }
 
@@ -86,7 +86,7 @@ async function serve(run: PoolRun, message: Extract<ThreadMessage, { call: numbe
   if (message.type === 'step') return run.parts.services.steps.step(message.call, message, post)
   if (message.type === 'transaction') return run.parts.services.steps.transaction(message.call, message, post)
   if (message.type === 'number') return run.parts.services.steps.number(message.step)
-  if (message.type === 'lastWords') return run.parts.services.steps.lastWords(message.lost)
+  if (message.type === 'drainSteps') return run.parts.services.steps.drainSteps(message.lost)
   if (message.type === 'awaited') return run.parts.services.steps.awaited(message.wait)
   if (message.type === 'progress') return run.parts.services.progress(fromCloneable(message.value))
   if (message.type === 'parents') return run.parts.services.parents()

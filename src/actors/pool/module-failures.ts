@@ -10,15 +10,15 @@ import type { Failure } from '../../core/job.ts'
 const FIRST_MS = 1_000
 const LONGEST_MS = 30_000
 
-interface Trouble {
+interface Backoff {
   readonly failure: Failure
   readonly failures: number
   /** The backoff timer, or null once the type may be tried again. */
   timer: TimerHandle | null
 }
 
-export class ModuleTrouble {
-  private readonly byType = new Map<string, Trouble>()
+export class ModuleFailures {
+  private readonly byType = new Map<string, Backoff>()
   private readonly timers: Timers
   private readonly onRetry: () => void
 
@@ -33,13 +33,13 @@ export class ModuleTrouble {
     // Runs that were already in flight do not extend the backoff.
     if (before !== undefined && before.timer !== null) return
     const failures = (before?.failures ?? 0) + 1
-    const trouble: Trouble = { failure, failures, timer: null }
+    const backoff: Backoff = { failure, failures, timer: null }
     const over = (): void => {
-      trouble.timer = null
+      backoff.timer = null
       this.onRetry()
     }
-    trouble.timer = this.timers.set(over, Math.min(LONGEST_MS, FIRST_MS * 2 ** Math.min(failures - 1, 10)), true)
-    this.byType.set(type, trouble)
+    backoff.timer = this.timers.set(over, Math.min(LONGEST_MS, FIRST_MS * 2 ** Math.min(failures - 1, 10)), true)
+    this.byType.set(type, backoff)
   }
 
   loaded(type: string): void {
@@ -49,24 +49,24 @@ export class ModuleTrouble {
   }
 
   /** Returns the failure that currently blocks the type, or null if its jobs may start. */
-  heldFor(type: string): Failure | null {
-    const trouble = this.byType.get(type)
-    return trouble === undefined || trouble.timer === null ? null : trouble.failure
+  blockedBy(type: string): Failure | null {
+    const backoff = this.byType.get(type)
+    return backoff === undefined || backoff.timer === null ? null : backoff.failure
   }
 
   /** Returns the types that may start. If no module has failed, this is the same array. */
   startable(types: readonly string[]): readonly string[] {
-    return this.byType.size === 0 ? types : types.filter((type) => this.heldFor(type) === null)
+    return this.byType.size === 0 ? types : types.filter((type) => this.blockedBy(type) === null)
   }
 
   /** Returns true if all of these types are blocked. */
-  isAll(types: ReadonlyMap<string, unknown>): boolean {
-    return this.byType.size >= types.size && [...types.keys()].every((type) => this.heldFor(type) !== null)
+  blocksAll(types: ReadonlyMap<string, unknown>): boolean {
+    return this.byType.size >= types.size && [...types.keys()].every((type) => this.blockedBy(type) !== null)
   }
 
   /** One message for each failed type. */
   get problems(): readonly string[] {
-    return [...this.byType].map(([type, { failure }]) => `jobs of the type '${type}' wait: ${failure.message}`)
+    return [...this.byType].map(([type, { failure }]) => `jobs of type '${type}' are blocked: ${failure.message}`)
   }
 
   stop(): void {

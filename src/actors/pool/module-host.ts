@@ -14,7 +14,7 @@ import { DEFAULTS } from '../../core/options/config.ts'
 import { fromCloneable } from '../../core/values/structured-clone.ts'
 import type { Isolation } from '../../definitions/isolation.ts'
 import type { LostSlots } from './lost-slots.ts'
-import type { ModuleTrouble } from './module-failures.ts'
+import type { ModuleFailures } from './module-failures.ts'
 import {
   crashOf,
   PoolRun,
@@ -23,7 +23,7 @@ import {
   type ThreadRun,
   type ThreadServices,
   type ThreadTask,
-  takenBack,
+  withdrawn,
 } from './thread-run.ts'
 
 /** Threads and processes beyond the warm ones exit after being idle for this long. */
@@ -38,7 +38,7 @@ export interface HostOptions {
   readonly slots: number
   readonly timers: Timers
   readonly lost: LostSlots
-  readonly trouble: ModuleTrouble
+  readonly moduleFailures: ModuleFailures
   /** Called when an idle thread or process dies, for example because of a timer that a handler left behind. */
   readonly onIdleCrash: (error: unknown) => void
 }
@@ -95,7 +95,7 @@ export abstract class ModuleHost implements RunOwner {
   drop(run: PoolRun): void {
     const index = this.queue.indexOf(run)
     if (index >= 0) this.queue.splice(index, 1)
-    this.settle(run, takenBack(run), 0)
+    this.settle(run, withdrawn(run), 0)
   }
 
   /**
@@ -149,7 +149,7 @@ export abstract class ModuleHost implements RunOwner {
       this.unloaded(run, failure, sent)
       return
     }
-    this.options.trouble.loaded(run.parts.task.job.type)
+    this.options.moduleFailures.loaded(run.parts.task.job.type)
     const outcome: ThreadOutcome =
       failure === undefined
         ? { kind: 'succeeded', output: fromCloneable(output), leftOut }
@@ -169,7 +169,7 @@ export abstract class ModuleHost implements RunOwner {
       this.give(run)
       return
     }
-    if (isWanted) this.options.trouble.failed(run.parts.task.job.type, failure)
+    if (isWanted) this.options.moduleFailures.failed(run.parts.task.job.type, failure)
     this.over(run, { kind: 'unloaded', failure }, sent)
   }
 

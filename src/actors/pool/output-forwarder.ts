@@ -10,7 +10,7 @@ import type { Readable } from 'node:stream'
 const BYTES_MAX = 256 * 1024
 const TAIL_CHARS = 4_096
 
-export class OutputTap {
+export class OutputForwarder {
   #tail = ''
   #bytes = 0
 
@@ -36,7 +36,6 @@ export class OutputTap {
     if (left <= 0) return
     this.#bytes += chunk.length
     to.write(chunk.length <= left ? chunk : chunk.subarray(0, left))
-    if (chunk.length >= left)
-      to.write(`\n[the rest of what this attempt writes is left out: over ${BYTES_MAX} bytes]\n`)
+    if (chunk.length >= left) to.write(`\n[output truncated: this attempt wrote more than ${BYTES_MAX} bytes]\n`)
   }
 }

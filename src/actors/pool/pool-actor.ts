@@ -10,7 +10,7 @@ import { toFailure } from '../../core/failure.ts'
 import type { Isolation } from '../../definitions/isolation.ts'
 import type { ThreadHandler } from '../../definitions/job-definition.ts'
 import { LostSlots } from './lost-slots.ts'
-import { ModuleTrouble } from './module-failures.ts'
+import { ModuleFailures } from './module-failures.ts'
 import type { ModuleHost } from './module-host.ts'
 import { ProcessHost } from './process-host.ts'
 import { ThreadHost } from './thread-host.ts'
@@ -32,14 +32,14 @@ export interface PoolOptions {
 }
 
 export class PoolActor {
-  readonly trouble: ModuleTrouble
+  readonly moduleFailures: ModuleFailures
   readonly #options: PoolOptions
   readonly #hosts = new Map<string, ModuleHost>()
   #state: 'new' | 'started' | 'stopped' = 'new'
 
   constructor(options: PoolOptions) {
     this.#options = options
-    this.trouble = new ModuleTrouble(options.timers, () => options.onRetry?.())
+    this.moduleFailures = new ModuleFailures(options.timers, () => options.onRetry?.())
   }
 
   /**
@@ -49,7 +49,10 @@ export class PoolActor {
   async start(): Promise<void> {
     const { timers } = this.#options
     this.#state = 'started'
-    const late = new HoldfastError('HANDLER_MODULE_INVALID', `handler modules did not load in ${LOAD_DEADLINE_MS} ms`)
+    const late = new HoldfastError(
+      'HANDLER_MODULE_INVALID',
+      `handler modules did not load within ${LOAD_DEADLINE_MS} ms`,
+    )
     try {
       this.#openHosts()
       const loads = Promise.all([...this.#hosts.values()].map((host) => host.load()))
@@ -66,7 +69,7 @@ export class PoolActor {
   }
 
   run(task: ThreadTask, services: ThreadServices): ThreadRun {
-    const failure = this.trouble.heldFor(task.job.type)
+    const failure = this.moduleFailures.blockedBy(task.job.type)
     if (failure !== null) return endedRun({ kind: 'unloaded', failure })
     return this.#hosts.get(task.isolation.key)?.run(task, services) ?? this.#refused(task)
   }
@@ -82,7 +85,7 @@ export class PoolActor {
    */
   async stop(): Promise<void> {
     this.#state = 'stopped'
-    this.trouble.stop()
+    this.moduleFailures.stop()
     const hosts = [...this.#hosts.values()]
     this.#hosts.clear()
     await Promise.all(hosts.map((host) => host.stop()))
@@ -97,7 +100,15 @@ export class PoolActor {
     }
     const { threads: slots, timers, lost = new LostSlots(), onIdleCrash = () => undefined } = this.#options
     for (const [key, { isolation, hrefs }] of kinds) {
-      const options = { isolation, hrefs: [...hrefs], slots, timers, lost, trouble: this.trouble, onIdleCrash }
+      const options = {
+        isolation,
+        hrefs: [...hrefs],
+        slots,
+        timers,
+        lost,
+        moduleFailures: this.moduleFailures,
+        onIdleCrash,
+      }
       this.#hosts.set(key, isolation.kind === 'thread' ? new ThreadHost(options) : new ProcessHost(options))
     }
   }
@@ -107,7 +118,7 @@ export class PoolActor {
       this.#state === 'started'
         ? new HoldfastError(
             'HANDLER_MODULE_INVALID',
-            `handler module ${task.module.href} with these limits was not given to the pool`,
+            `handler module ${task.module.href} is not registered with these isolation options`,
           )
         : new HoldfastError('CLOSED', 'the pool of handler threads is not running')
     return endedRun({ kind: 'failed', failure: toFailure(refusal) })

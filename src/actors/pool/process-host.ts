@@ -19,7 +19,7 @@ import {
 import { crashOf, type PoolRun } from './thread-run.ts'
 
 /** How long a disconnected process gets to exit before it is killed. */
-const CUT_MS = 1_000
+const EXIT_GRACE_MS = 1_000
 
 export class ProcessHost extends ModuleHost implements ProcessListener {
   readonly #children = new Set<HandlerProcess>()
@@ -47,7 +47,7 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
             child.load(position),
             child.gone.then(() => {
               const { message } = child.reason
-              throw moduleInvalid(path, `handler module ${path}: its process died while it loaded: ${message}`)
+              throw moduleInvalid(path, `handler module ${path}: its process died while loading it: ${message}`)
             }),
           ]),
         ),
@@ -75,7 +75,7 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
       return
     }
     // If this is the process's last job, its replacement loads the module while the job runs.
-    if (this.#isWorn(child)) this.#prepare(run)
+    if (this.#hasReachedMaxJobs(child)) this.#prepare(run)
   }
 
   protected end(run: PoolRun): Promise<void> | null {
@@ -104,7 +104,7 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
       if (this.#idle.includes(child)) this.#dismiss(child)
       else child.kill()
     }
-    const late = new HoldfastError('INTERNAL', 'a handler process does not end')
+    const late = new HoldfastError('INTERNAL', 'a handler process did not exit in time')
     const gone = Promise.all(children.map((child) => child.gone))
     await withDeadline(gone, STOP_DEADLINE_MS, this.options.timers, () => late).catch(() => {
       for (const child of children) child.kill()
@@ -113,13 +113,13 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
 
   onReply(child: HandlerProcess, run: PoolRun, reply: RunReply): void {
     const [, , , , isUnloaded] = reply
-    if (isUnloaded === true || this.#isStopped || this.#isWorn(child) || child.isEnding) child.end()
+    if (isUnloaded === true || this.#isStopped || this.#hasReachedMaxJobs(child) || child.isEnding) child.end()
     else this.#makeIdle(child)
     this.replied(run, reply)
   }
 
-  onCut(child: HandlerProcess): void {
-    this.#endForCertain(child)
+  onDisconnect(child: HandlerProcess): void {
+    this.#killIfStuck(child)
   }
 
   onGone(child: HandlerProcess, run: PoolRun | null, error: Failure): void {
@@ -152,7 +152,7 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
     return child
   }
 
-  #isWorn({ jobs }: HandlerProcess): boolean {
+  #hasReachedMaxJobs({ jobs }: HandlerProcess): boolean {
     const { maxJobs } = this.options.isolation
     return maxJobs !== null && jobs >= maxJobs
   }
@@ -188,8 +188,8 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
   /** Starts the idle timeout of a process. Call it only once the process has loaded its modules. */
   #arm(child: HandlerProcess): void {
     const { timers, isolation } = this.options
-    const isKept = isolation.idleTimeoutMs === null && this.#children.size <= this.warm
-    if (isKept || !this.#idle.includes(child)) return
+    const staysWarm = isolation.idleTimeoutMs === null && this.#children.size <= this.warm
+    if (staysWarm || !this.#idle.includes(child)) return
     const idleMs = isolation.idleTimeoutMs ?? IDLE_MS
     this.#timers.set(
       child,
@@ -203,9 +203,9 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
   }
 
   /** Kills a disconnected process that does not exit by itself, for example because a handler keeps it busy. */
-  #endForCertain(child: HandlerProcess): void {
+  #killIfStuck(child: HandlerProcess): void {
     const { timers } = this.options
-    const timer = timers.set(() => child.kill(), CUT_MS, true)
+    const timer = timers.set(() => child.kill(), EXIT_GRACE_MS, true)
     void child.gone.then(() => timers.clear(timer))
   }
 

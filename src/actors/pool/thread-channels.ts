@@ -14,7 +14,7 @@ import type { PoolRun } from './thread-run.ts'
  * The most messages to read from a dead thread, which may have flooded its port. It exceeds the number of log lines
  * that a thread can have in flight and buffered.
  */
-const LAST_WORDS_MAX = 2_000
+const DRAIN_MAX = 2_000
 /**
  * The delay before log lines are acknowledged. With the window of `workers/log-window.ts`, a thread that logs endlessly
  * takes a sixth of the event loop, 10 ms at a time (November 2026).
@@ -80,12 +80,12 @@ export class ThreadChannels {
     if (run.thread.received !== sent) this.#takeRest(run, sent)
     // The next attempt in this thread starts with the whole log window.
     const lines = run.thread.port === null ? undefined : this.#ports.get(run.thread.port)
-    if (lines !== undefined && lines.fresh > 0) tellTaken(lines)
+    if (lines !== undefined && lines.fresh > 0) acknowledgeLines(lines)
   }
 
   #takeRest(run: PoolRun, sent: number | null): void {
     for (const port of this.#portsOf(run)) {
-      for (let count = 0; run.thread.received !== sent && (sent !== null || count < LAST_WORDS_MAX); count += 1) {
+      for (let count = 0; run.thread.received !== sent && (sent !== null || count < DRAIN_MAX); count += 1) {
         const entry = receiveMessageOnPort(port)
         if (entry === undefined) break
         this.#receive(port, entry.message)
@@ -127,16 +127,16 @@ export class ThreadChannels {
     const lines = this.#ports.get(port)
     if (lines === undefined) return
     lines.fresh += 1
-    this.#timer ??= this.#timers.set(() => this.#tellTaken(), TAKEN_AFTER_MS, true)
+    this.#timer ??= this.#timers.set(() => this.#acknowledgeLines(), TAKEN_AFTER_MS, true)
   }
 
-  #tellTaken(): void {
+  #acknowledgeLines(): void {
     this.#timer = null
-    for (const lines of this.#ports.values()) tellTaken(lines)
+    for (const lines of this.#ports.values()) acknowledgeLines(lines)
   }
 }
 
-function tellTaken(lines: Lines): void {
+function acknowledgeLines(lines: Lines): void {
   if (lines.taken !== null) Atomics.add(lines.taken, 0, lines.fresh)
   lines.fresh = 0
 }

@@ -26,7 +26,7 @@ import {
 import type { RunMessage } from './run-message.ts'
 import { ThreadChannels } from './thread-channels.ts'
 import { handlerEnvironment, inheritedFlags } from './thread-environment.ts'
-import { crashOf, PoolRun, runMessage, takenBack } from './thread-run.ts'
+import { crashOf, PoolRun, runMessage, withdrawn } from './thread-run.ts'
 
 type Library = typeof import('piscina')
 type Balancer = NonNullable<ConstructorParameters<typeof Piscina>[0]>['loadBalancer'] & {}
@@ -44,18 +44,18 @@ export class ThreadHost extends ModuleHost {
   readonly #piscina: Piscina
   /** The symbol under which piscina passes a task's own data to the load balancer. */
   readonly #queueOptions: symbol
-  readonly #links: ThreadChannels
+  readonly #channels: ThreadChannels
   readonly #threadsWarm: number
   /** The job count of each thread, tracked only with `maxJobsPerThread`, and the last run of each retiring thread. */
   readonly #jobs = new Map<number, number>()
-  readonly #worn = new Map<number, PoolRun>()
+  readonly #retiring = new Map<number, PoolRun>()
   #onPort: () => void = () => undefined
 
   constructor(options: HostOptions) {
     super(options)
     const { isolation, hrefs } = options
     this.#threadsWarm = this.warm
-    this.#links = new ThreadChannels(this.runs, options.timers, () => this.#onPort())
+    this.#channels = new ThreadChannels(this.runs, options.timers, () => this.#onPort())
     const { Piscina, queueOptionsSymbol } = loadPiscina()
     this.#queueOptions = queueOptionsSymbol
     this.#piscina = new Piscina({
@@ -78,7 +78,7 @@ export class ThreadHost extends ModuleHost {
     })
     // piscina rereads its options each time, so from now on the threads that are already running can time out too.
     if (isolation.idleTimeoutMs !== null) this.#piscina.options.minThreads = 0
-    this.#piscina.on('message', (message: unknown) => this.#links.accept(message))
+    this.#piscina.on('message', (message: unknown) => this.#channels.accept(message))
     this.#piscina.on('error', (error: unknown) => {
       options.onIdleCrash(error)
       this.#rescue(error)
@@ -91,7 +91,7 @@ export class ThreadHost extends ModuleHost {
 
   async load(): Promise<void> {
     // Ports are counted as they arrive, because the first threads may time out before the last one has started.
-    let seen = this.#links.count
+    let seen = this.#channels.count
     const ports = new Promise<void>((resolve) => {
       this.#onPort = () => {
         seen += 1
@@ -105,11 +105,11 @@ export class ThreadHost extends ModuleHost {
   /** A run that is still in piscina's queue while a thread starts ends immediately, without waiting for that thread. */
   abort(run: PoolRun): void {
     if (run.thread.id !== null) {
-      this.#links.abort(run)
+      this.#channels.abort(run)
       return
     }
     run.endTask()
-    this.over(run, takenBack(run), 0)
+    this.over(run, withdrawn(run), 0)
   }
 
   protected send(run: PoolRun): void {
@@ -118,7 +118,7 @@ export class ThreadHost extends ModuleHost {
     try {
       this.#piscina.run(message, { signal: run }).then(
         (reply: RunReply) => {
-          this.#retireWorn(run)
+          this.#retire(run)
           this.replied(run, reply)
         },
         (error: unknown) => this.#onDeath(run, error),
@@ -139,8 +139,8 @@ export class ThreadHost extends ModuleHost {
 
   /** Tasks and service messages use different ports, so the remaining messages are handled before the outcome. */
   protected drain(run: PoolRun, sent: number | null): void {
-    this.#links.drain(run, sent)
-    if (run.abortReason !== null) this.#links.forget(run)
+    this.#channels.drain(run, sent)
+    if (run.abortReason !== null) this.#channels.forget(run)
   }
 
   /** If piscina has already given the thread its next run, the thread is left to finish that run. */
@@ -149,23 +149,23 @@ export class ThreadHost extends ModuleHost {
     const thread = id === null ? undefined : this.#threadOf(id)
     const isAtAnother = [...this.runs.values()].some((other) => other !== run && other.thread.id === id)
     if (thread === undefined || isAtAnother) return
-    this.#wearOut(thread, run)
+    this.#markRetiring(thread, run)
     void thread.terminate()
   }
 
   protected resized(): void {
     const { options } = this.#piscina
-    options.maxThreads = this.slots + this.#worn.size
+    options.maxThreads = this.slots + this.#retiring.size
     if (this.options.isolation.idleTimeoutMs === null) options.minThreads = this.warm
   }
 
   protected async endAll(): Promise<void> {
     const workers = this.#piscina.threads
-    const late = new HoldfastError('INTERNAL', 'a handler thread does not end')
+    const late = new HoldfastError('INTERNAL', 'a handler thread did not exit in time')
     await withDeadline(this.#piscina.destroy(), STOP_DEADLINE_MS, this.options.timers, () => late).catch(() => {
       for (const worker of workers) worker.unref()
     })
-    this.#links.close()
+    this.#channels.close()
   }
 
   /** Sends one load task per warm thread. All of them are idle, so each gets exactly one. */
@@ -175,7 +175,7 @@ export class ThreadHost extends ModuleHost {
       Array.from({ length: this.#threadsWarm }, () =>
         this.#piscina.run(position).catch((error: unknown) => {
           const { message } = toFailure(error)
-          throw moduleInvalid(path, `handler module ${path}: its thread died while it loaded: ${message}`, error)
+          throw moduleInvalid(path, `handler module ${path}: its thread died while loading it: ${message}`, error)
         }),
       ),
     )
@@ -189,7 +189,7 @@ export class ThreadHost extends ModuleHost {
 
   /** The load balancer: returns the thread for a task, or null if no thread is free. */
   readonly #choose: Balancer = (task, workers) => {
-    const free = workers.find((each) => each.currentUsage === 0 && !each.destroyed && !this.#worn.has(each.id))
+    const free = workers.find((each) => each.currentUsage === 0 && !each.destroyed && !this.#retiring.has(each.id))
     if (free === undefined) return null
     const run: unknown = Reflect.get(task, this.#queueOptions)
     if (run instanceof PoolRun) {
@@ -210,17 +210,17 @@ export class ThreadHost extends ModuleHost {
     this.#jobs.set(threadId, jobs)
     const thread = jobs < maxJobs ? undefined : this.#threadOf(threadId)
     if (thread === undefined) return
-    this.#wearOut(thread, run)
+    this.#markRetiring(thread, run)
     queueMicrotask(() => this.#piscina.run(run.parts.module).catch(() => undefined))
   }
 
   /** Gives the thread no more runs, and raises the thread limit so that a replacement can start. */
-  #wearOut(thread: Worker, run: PoolRun): void {
+  #markRetiring(thread: Worker, run: PoolRun): void {
     const { threadId } = thread
-    this.#worn.set(threadId, run)
+    this.#retiring.set(threadId, run)
     this.resized()
     thread.once('exit', () => {
-      this.#worn.delete(threadId)
+      this.#retiring.delete(threadId)
       this.#jobs.delete(threadId)
       this.resized()
     })
@@ -229,9 +229,9 @@ export class ThreadHost extends ModuleHost {
   /**
    * Terminates a retiring thread after its last run. piscina may assign that run before the previous one is reported.
    */
-  #retireWorn(run: PoolRun): void {
+  #retire(run: PoolRun): void {
     const { id } = run.thread
-    if (this.#worn.size === 0 || id === null || this.#worn.get(id) !== run) return
+    if (this.#retiring.size === 0 || id === null || this.#retiring.get(id) !== run) return
     void this.#threadOf(id)?.terminate()
   }
 
@@ -265,7 +265,7 @@ function loadPiscina(): Library {
   } catch (cause) {
     throw new HoldfastError(
       'DEPENDENCY_MISSING',
-      'handler threads need the package piscina, which a bundle does not hold. Run where it is: npm install piscina@5',
+      'handler threads need the package piscina, which is not bundled. Install it next to the bundle: npm install piscina@5',
       { details: { dependency: 'piscina', outcome: 'refused' }, cause },
     )
   }

@@ -35,7 +35,7 @@ export interface ThreadTask {
    * Called if the run is aborted while its module is loading. The handler will not be called, and the outcome follows
    * later.
    */
-  readonly onUnbegun?: () => void
+  readonly onSkipped?: () => void
 }
 
 /** The main thread's implementation of the `ctx` calls of a handler in a thread. */
@@ -56,10 +56,10 @@ export interface ThreadStepServices {
   transaction(call: number, step: ThreadStep, post: (message: MainMessage) => void): Promise<StepAnswer>
   /** Returns the number of the checkpoint that this transaction is about to write. */
   number(step: number): Promise<number>
-  turned(): void
+  ticked(): void
   unawaited(name: string): void
   /** Resolves when the running steps have finished or their grace period is over. */
-  lastWords(lost: readonly string[]): Promise<void>
+  drainSteps(lost: readonly string[]): Promise<void>
   /** Reports the result of a step's function. */
   stepped(step: number, value: unknown, failure: Failure | undefined): void
   wait(wait: number, step: ThreadStep, isSleep: boolean, post: (message: MainMessage) => void): void
@@ -185,7 +185,7 @@ export function runMessage(run: PoolRun): RunMessage {
 }
 
 /** Returns the outcome of a run that was withdrawn before it reached a thread or process. */
-export function takenBack(run: PoolRun): ThreadOutcome {
+export function withdrawn(run: PoolRun): ThreadOutcome {
   return run.abortReason === null ? crashOf(run, null) : { kind: 'failed', failure: run.abortReason }
 }
 
@@ -194,7 +194,7 @@ const EXITED = /^worker exited with code: (-?\d+)$/
 
 function crashMessage(run: PoolRun, error: Failure): string {
   const { kind, maxHeapMb } = run.parts.task.isolation
-  if (run.state === 'lost') return `the handler ${kind} could not be ended; its slot is lost`
+  if (run.state === 'lost') return `the handler ${kind} could not be terminated; its slot is lost`
   if (run.state === 'killed') return `the handler ${kind} was terminated`
   if (error.code === 'ERR_WORKER_OUT_OF_MEMORY') {
     const limit = maxHeapMb === null ? '' : `; maxHeapMb is ${maxHeapMb}`

@@ -7,7 +7,7 @@ import type { JobSteps, LeaseRef, StepQuery } from '../../backends/protocol/inde
 import type { RecordWrite } from '../../backends/transactional.ts'
 import type { Timers } from '../../core/clock.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
-import { StepWatch, type StepWatchOptions } from './step-observer.ts'
+import { StepObserver, type StepObserverOptions } from './step-observer.ts'
 
 export interface StepsRead {
   /** Null if the job does not exist. */
@@ -15,13 +15,13 @@ export interface StepsRead {
   readonly nowMs: number
 }
 
-interface Asked {
+interface PendingRead {
   readonly query: StepQuery
   readonly resolve: (read: StepsRead) => void
   readonly reject: (error: unknown) => void
 }
 
-export interface StepReaderOptions extends StepWatchOptions {
+export interface CheckpointReaderOptions extends StepObserverOptions {
   readonly backend: BackendActor
   readonly timers: Timers
   /** Returns true once the worker has stopped claiming jobs. No new step starts after that. */
@@ -30,18 +30,18 @@ export interface StepReaderOptions extends StepWatchOptions {
 
 export class CheckpointReader {
   readonly isStopping: () => boolean
-  readonly watch: StepWatch
-  readonly #options: StepReaderOptions
-  #asked: Asked[] = []
+  readonly watch: StepObserver
+  readonly #options: CheckpointReaderOptions
+  #pending: PendingRead[] = []
 
-  constructor(options: StepReaderOptions) {
+  constructor(options: CheckpointReaderOptions) {
     this.#options = options
-    this.watch = new StepWatch(options)
+    this.watch = new StepObserver(options)
     this.isStopping = options.isStopping
   }
 
   /** Throws UNSUPPORTED if the backend does not support steps. */
-  requireOffered(): void {
+  requireSupported(): void {
     refuseWithout('steps', this.#options.backend.backend, 'steps')
   }
 
@@ -59,28 +59,28 @@ export class CheckpointReader {
    * Checks that the lease is still valid by sending an empty job update. The update locks the job, so it returns only
    * after any open transaction that has written a checkpoint has ended.
    */
-  async isHeld({ id, token }: LeaseRef): Promise<boolean> {
-    const notes = [{ id, token, progress: null, lines: [], keepLines: 0 }]
-    const { ackResults } = await this.#options.backend.ask('job.update', { notes })
+  async isLeaseValid({ id, token }: LeaseRef): Promise<boolean> {
+    const updates = [{ id, token, progress: null, lines: [], keepLines: 0 }]
+    const { ackResults } = await this.#options.backend.ask('job.update', { notes: updates })
     return ackResults[0] === 'applied'
   }
 
   read(query: StepQuery): Promise<StepsRead> {
     return new Promise((resolve, reject) => {
-      this.#asked.push({ query, resolve, reject })
-      if (this.#asked.length === 1) this.#options.timers.defer(() => this.#ask())
+      this.#pending.push({ query, resolve, reject })
+      if (this.#pending.length === 1) this.#options.timers.defer(() => this.#ask())
     })
   }
 
   #ask(): void {
-    const asked = this.#asked
-    this.#asked = []
-    this.#options.backend.ask('job.steps', { queries: asked.map(({ query }) => query) }).then(
+    const pending = this.#pending
+    this.#pending = []
+    this.#options.backend.ask('job.steps', { queries: pending.map(({ query }) => query) }).then(
       ({ jobs, nowMs }) => {
-        for (const [index, { resolve }] of asked.entries()) resolve({ found: jobs[index] ?? null, nowMs })
+        for (const [index, { resolve }] of pending.entries()) resolve({ found: jobs[index] ?? null, nowMs })
       },
       (error: unknown) => {
-        for (const { reject } of asked) reject(error)
+        for (const { reject } of pending) reject(error)
       },
     )
   }

@@ -13,7 +13,7 @@ import { failedForGood, headOf, type StepHead } from '../../steps/checkpoint.ts'
 import { CheckpointCache, type Stored } from '../../steps/checkpoint-cache.ts'
 import { StoreTime } from '../../steps/store-time.ts'
 import { type AttemptOwner, leaseEpochOf, leaseLost } from '../attempt/attempt-owner.ts'
-import { InOrder } from './ordered-results.ts'
+import { OrderedResults } from './ordered-results.ts'
 
 /** The pause between two reads while the store is unavailable, in addition to the time that each call waits. */
 const PAUSE_MS = 250
@@ -33,8 +33,8 @@ export interface Reserved {
 
 export class Checkpoints {
   readonly owner: AttemptOwner
-  readonly book: CheckpointCache
-  readonly order: InOrder
+  readonly cache: CheckpointCache
+  readonly order: OrderedResults
   /** Valid after the first read from the store. */
   readonly time = new StoreTime()
   /** The total number of signals sent to the job, as of the last read. */
@@ -43,7 +43,7 @@ export class Checkpoints {
    * Set while a wait is about to end. Steps await it before they take a checkpoint number. Otherwise a loop of fast
    * steps would starve the wait.
    */
-  gate: Promise<void> | null = null
+  barrier: Promise<void> | null = null
   #signals: readonly StoredSignal[] = []
   readonly #taken = new Set<number>()
   #loading: Promise<void> | null = null
@@ -60,15 +60,15 @@ export class Checkpoints {
     const { payloadBytesMax } = owner.env
     this.owner = owner
     this.#leaseEpoch = leaseEpochOf(owner.job)
-    this.book = new CheckpointCache(payloadBytesMax)
-    this.order = new InOrder(defer)
+    this.cache = new CheckpointCache(payloadBytesMax)
+    this.order = new OrderedResults(defer)
   }
 
   /** Throws if the attempt is over or was aborted. */
-  requireHeld(): void {
+  requireActive(): void {
     const { abortedBy, isOver, job } = this.owner
     if (abortedBy !== null) throw abortedBy
-    if (isOver) throw leaseLost(job, 'this attempt is over')
+    if (isOver) throw leaseLost(job, 'the attempt has ended')
   }
 
   /**
@@ -76,22 +76,22 @@ export class Checkpoints {
    * forces the read anyway.
    */
   load(isNeeded: boolean): Promise<void> | null {
-    if (this.#loading === null && (isNeeded || this.owner.job.resumed === true)) this.#loading = this.look()
+    if (this.#loading === null && (isNeeded || this.owner.job.resumed === true)) this.#loading = this.refresh()
     return this.#loading
   }
 
   /** Reads the new checkpoints and the current signals. */
-  async look(): Promise<void> {
-    for (let more = true; more; ) more = await this.#patiently(() => this.#page())
+  async refresh(): Promise<void> {
+    for (let more = true; more; ) more = await this.#retryWhileUnavailable(() => this.#page())
   }
 
   /** Retries a store call for as long as the store is unavailable and the attempt is active. */
-  async #patiently<T>(ask: () => Promise<T>): Promise<T> {
+  async #retryWhileUnavailable<T>(ask: () => Promise<T>): Promise<T> {
     for (;;) {
       try {
         return await ask()
       } catch (error) {
-        this.requireHeld()
+        this.requireActive()
         if (!isHoldfastError(error) || !error.retryable) throw error
         await delay(PAUSE_MS, this.owner.env.timers)
       }
@@ -101,10 +101,10 @@ export class Checkpoints {
   async #page(): Promise<boolean> {
     const { env, job } = this.owner
     const at = env.clock.monotonic()
-    const { found, nowMs } = await env.steps.read({ id: job.id, after: this.book.last })
-    if (found === null) throw leaseLost(job, 'the job is not there any more')
+    const { found, nowMs } = await env.steps.read({ id: job.id, after: this.cache.last })
+    if (found === null) throw leaseLost(job, 'the job no longer exists')
     this.time.seen(nowMs, at, env.clock.monotonic())
-    this.book.read(found.steps)
+    this.cache.read(found.steps)
     this.#signals = found.signals
     this.signalled = found.signalled
     return found.more
@@ -125,14 +125,14 @@ export class Checkpoints {
    */
   async afterResults(decide: () => void): Promise<void> {
     let open = (): void => undefined
-    this.gate = new Promise((resolve) => {
+    this.barrier = new Promise((resolve) => {
       open = resolve
     })
     do {
       await this.#settled
       await this.order.whenEmpty()
     } while (this.#unsettled > 0 || !this.order.isEmpty)
-    this.gate = null
+    this.barrier = null
     decide()
     open()
   }
@@ -141,16 +141,16 @@ export class Checkpoints {
    * Stores a checkpoint. Resolves in checkpoint order with the decoded value, exactly as later runs will receive it.
    */
   async record(head: Omit<StepHead, 'leaseEpoch'>, value: Payload, takes?: number): Promise<unknown> {
-    const { notes } = this.owner
-    const entry = this.book.write(extended(head, { leaseEpoch: this.#leaseEpoch }), value, takes)
+    const { updates } = this.owner
+    const entry = this.cache.write(extended(head, { leaseEpoch: this.#leaseEpoch }), value, takes)
     // @guard step-waits-for-checkpoint
-    await this.#inLine(notes.record(entry, true))
-    await this.order.turnOf(entry.number)
-    return answerOf(head, value)
+    await this.#inOrder(updates.record(entry, true))
+    await this.order.whenNext(entry.number)
+    return resultOf(head, value)
   }
 
   /** Settles like `write`, but not before the writes of lower numbers. */
-  #inLine<T>(write: Promise<T>): Promise<T> {
+  #inOrder<T>(write: Promise<T>): Promise<T> {
     this.#warnOfLimit()
     const isFirst = this.#unsettled === 0
     if (!isFirst) write.catch(() => undefined)
@@ -164,22 +164,22 @@ export class Checkpoints {
   }
 
   #warnOfLimit(): void {
-    const { book, owner } = this
-    if (this.#hasWarned || book.fullness < WARNED_FROM) return
+    const { cache, owner } = this
+    if (this.#hasWarned || cache.fullness < WARNED_FROM) return
     this.#hasWarned = true
     owner.env.warn(
-      { code: 'STEPS_NEAR_LIMIT', job_id: owner.job.id, type: owner.job.type, records: book.last, bytes: book.bytes },
-      'a job has used 80 % of what it may store of its steps: go on in a new job',
+      { code: 'STEPS_NEAR_LIMIT', job_id: owner.job.id, type: owner.job.type, records: cache.last, bytes: cache.bytes },
+      'a job has used 80 % of its checkpoint limit; continue the work in a new job',
     )
   }
 
   reserve(name: string): Reserved {
-    const number = this.book.nextNumber(name)
+    const number = this.cache.nextNumber(name)
     let ask = (): void => undefined
     const isOver = new Promise<void>((resolve) => {
       ask = resolve
     })
-    const known = this.#inLine(isOver.then(() => this.#committed(number)))
+    const known = this.#inOrder(isOver.then(() => this.#committed(number)))
     return {
       number,
       settle: () => {
@@ -196,8 +196,8 @@ export class Checkpoints {
       if (stored !== undefined) return stored
       // A commit whose reply was lost may still be in progress.
       // @guard step-transaction-waits-for-commit
-      if (await this.#patiently(() => env.steps.isHeld(job))) return await this.#own(number)
-      throw leaseLost(job, 'a transaction of its handler came too late')
+      if (await this.#retryWhileUnavailable(() => env.steps.isLeaseValid(job))) return await this.#own(number)
+      throw leaseLost(job, 'it ended before the transaction committed')
     } catch (error) {
       // It is unknown whether the transaction committed, so this run must not retry it. The next run reads the result.
       if (isHoldfastError(error)) this.owner.abort(error)
@@ -210,37 +210,37 @@ export class Checkpoints {
    */
   async #own(number: number): Promise<Stored | undefined> {
     const { env, job } = this.owner
-    const { found } = await this.#patiently(() => env.steps.read({ id: job.id, after: number - 1 }))
+    const { found } = await this.#retryWhileUnavailable(() => env.steps.read({ id: job.id, after: number - 1 }))
     const step = found?.steps[0]
     if (step?.number !== number) return undefined
     const head = headOf(step)
     if (head.leaseEpoch !== this.#leaseEpoch) return undefined
-    this.book.count(step.value)
+    this.cache.count(step.value)
     return { step, head }
   }
 
   /** Stores the start of a wait together with the next write. */
   begin(head: Omit<StepHead, 'leaseEpoch'>): void {
-    const { notes } = this.owner
+    const { updates } = this.owner
     // A failure of this write surfaces when the wait ends.
-    notes.record(this.book.write(extended(head, { leaseEpoch: this.#leaseEpoch }), ''), false).catch(() => undefined)
+    updates.record(this.cache.write(extended(head, { leaseEpoch: this.#leaseEpoch }), ''), false).catch(() => undefined)
   }
 
   /** Stores a bookkeeping checkpoint if there is room. Nothing waits for the write. */
-  note(head: Omit<StepHead, 'leaseEpoch'>, value: Payload): void {
-    const entry = this.book.writeBookkeeping(extended(head, { leaseEpoch: this.#leaseEpoch }), value)
-    if (entry !== null) this.owner.notes.record(entry, true).catch(() => undefined)
+  writeBookkeeping(head: Omit<StepHead, 'leaseEpoch'>, value: Payload): void {
+    const entry = this.cache.writeBookkeeping(extended(head, { leaseEpoch: this.#leaseEpoch }), value)
+    if (entry !== null) this.owner.updates.record(entry, true).catch(() => undefined)
   }
 
   /** Delivers, in order, a result that an earlier run or a transaction has stored. */
   async recall({ step, head }: Stored): Promise<unknown> {
-    await this.order.turnOf(step.number)
-    return answerOf(head, step.value)
+    await this.order.whenNext(step.number)
+    return resultOf(head, step.value)
   }
 }
 
 /** Decodes a stored result. For a stored failure it throws STEP_FAILED, identically in every run. */
-function answerOf({ name, outcome, failure }: Omit<StepHead, 'leaseEpoch'>, value: Payload): unknown {
+function resultOf({ name, outcome, failure }: Omit<StepHead, 'leaseEpoch'>, value: Payload): unknown {
   if (outcome !== 'failed') return decodeValue(value)
   const why = failure?.message ?? 'no reason was stored'
   throw new HoldfastError('STEP_FAILED', failedForGood(name) + why, {

@@ -9,7 +9,7 @@ interface Waiting {
   readonly go: () => void
 }
 
-export class InOrder {
+export class OrderedResults {
   readonly #defer: Timers['defer']
   /** Sorted in descending order, so the next result is the last element. */
   readonly #waiting: Waiting[] = []
@@ -26,7 +26,7 @@ export class InOrder {
   }
 
   /** Resolves when the result with this number may be delivered. */
-  turnOf(number: number): Promise<void> {
+  whenNext(number: number): Promise<void> {
     return new Promise((resolve) => {
       this.#waiting.push({ number, go: resolve })
       this.#isSorted = this.#waiting.length === 1

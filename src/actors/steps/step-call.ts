@@ -11,7 +11,7 @@ import type { StepInfo } from '../../definitions/step.ts'
 import { EnqueueKeys, type StepEnqueue } from '../../steps/enqueue-key.ts'
 import { nested } from '../../steps/errors.ts'
 import { stepKey } from '../../steps/key.ts'
-import { RETRY_DELAY_MS_MAX, type StepTerms } from '../../steps/options.ts'
+import { RETRY_DELAY_MS_MAX, type StepSettings } from '../../steps/options.ts'
 import { encodeResult } from '../../steps/result.ts'
 import type { AttemptOwner } from '../attempt/attempt-owner.ts'
 import { failureOf } from '../attempt/user-values.ts'
@@ -51,14 +51,14 @@ export function enqueueFrom(owner: AttemptOwner, enqueue: StepEnqueue): ReturnTy
   if (ownKey === null) return env.enqueue(job, input, options)
   const key = `${stepKey(owner.job.id, scope.name)}:${ownKey}`
   const send = () => env.enqueue(job, input, { ...options, idempotencyKey: options.idempotencyKey ?? key })
-  return owner.notes.steps?.enqueueOnce(scope.name, key, send) ?? send()
+  return owner.updates.steps?.enqueueOnce(scope.name, key, send) ?? send()
 }
 
 export interface StepCallParts {
   readonly owner: AttemptOwner
   readonly name: string
   readonly run: StepFunction
-  readonly terms: StepTerms
+  readonly settings: StepSettings
 }
 
 /** The outcome of a step, to be stored as its checkpoint. */
@@ -74,20 +74,20 @@ export class StepCall {
   readonly #parts: StepCallParts
   readonly #own = new AbortController()
   /** Cuts short the backoff between two tries. */
-  #hurry: () => void = () => undefined
+  #skipBackoff: () => void = () => undefined
 
   constructor(parts: StepCallParts) {
     this.#parts = parts
   }
 
   get hasTimeout(): boolean {
-    return this.#parts.terms.timeoutMs !== null
+    return this.#parts.settings.timeoutMs !== null
   }
 
   /** Aborts the step's signal and prevents further tries. Called when the attempt ends. */
   stop(reason: HoldfastError): void {
     this.#own.abort(reason)
-    this.#hurry()
+    this.#skipBackoff()
   }
 
   /** Runs the step to its outcome. Rethrows the function's error if the failure is not to be stored as a checkpoint. */
@@ -99,7 +99,7 @@ export class StepCall {
         value = await owner.env.steps.watch.call(owner, { name, attempt }, () => this.#once(attempt))
       } catch (error) {
         const failure = failureOf(error, owner.env.clock)
-        const delayMs = this.#delayBehind(failure, attempt)
+        const delayMs = this.#backoffAfter(failure, attempt)
         if (delayMs === null) throw error
         if (delayMs === 'never') return { value: '', failure, tries: attempt }
         await this.#pause(delayMs)
@@ -118,12 +118,12 @@ export class StepCall {
    * Returns the backoff before the next try. Null means that the error goes to the handler without a checkpoint.
    * 'never' means that the step has failed permanently.
    */
-  #delayBehind(failure: Failure, attempt: number): number | 'never' | null {
-    const { owner, terms } = this.#parts
-    if (terms.retry === null || this.#stopped !== null || failure.code === 'BAD_STEP') return null
+  #backoffAfter(failure: Failure, attempt: number): number | 'never' | null {
+    const { owner, settings } = this.#parts
+    if (settings.retry === null || this.#stopped !== null || failure.code === 'BAD_STEP') return null
     const isPermanent = failure.permanent === true || failureClass(failure.code) === 'permanent'
-    if (isPermanent || attempt >= terms.retry.attempts) return 'never'
-    const delayMs = failure.retryAfterMs ?? retryDelayMs(terms.retry, attempt, owner.env.random)
+    if (isPermanent || attempt >= settings.retry.attempts) return 'never'
+    const delayMs = failure.retryAfterMs ?? retryDelayMs(settings.retry, attempt, owner.env.random)
     // A longer backoff would occupy the slot for too long, so the whole job retries instead.
     return delayMs > RETRY_DELAY_MS_MAX ? null : delayMs
   }
@@ -132,7 +132,7 @@ export class StepCall {
     const { timers } = this.#parts.owner.env
     return new Promise((resolve) => {
       const timer = timers.set(resolve, delayMs)
-      this.#hurry = () => {
+      this.#skipBackoff = () => {
         timers.clear(timer)
         resolve()
       }
@@ -140,17 +140,17 @@ export class StepCall {
   }
 
   #once(attempt: number): Promise<unknown> {
-    const { owner, name, run, terms } = this.#parts
+    const { owner, name, run, settings } = this.#parts
     const late = new AbortController()
     const signals = (): AbortSignal => AbortSignal.any([owner.signal(), this.#own.signal, late.signal])
     const info = new CalledStep({ name, key: stepKey(owner.job.id, name), attempt }, signals)
     const called = promiseOf(() => inside.run({ owner, name }, run, info))
-    const { timeoutMs } = terms
-    return timeoutMs === null ? called : this.#inTime(called, timeoutMs, late)
+    const { timeoutMs } = settings
+    return timeoutMs === null ? called : this.#withTimeout(called, timeoutMs, late)
   }
 
   /** Rejects when the timeout passes. A result that arrives later is ignored. */
-  #inTime(called: Promise<unknown>, timeoutMs: number, late: AbortController): Promise<unknown> {
+  #withTimeout(called: Promise<unknown>, timeoutMs: number, late: AbortController): Promise<unknown> {
     const { owner, name } = this.#parts
     const { timers } = owner.env
     let timer: TimerHandle = null

@@ -8,11 +8,11 @@ import type { MeterSwitch } from '../kernel/meter.ts'
 import type { SpanSwitch, StepTry } from '../kernel/spans.ts'
 
 /** Younger steps are left out of heartbeats, because they will probably finish before the heartbeat is read. */
-const TOLD_FROM_MS = 250
+const REPORTED_FROM_MS = 250
 /** The maximum number of steps in one heartbeat, which every other worker may read. */
-const TOLD_MAX = 50
+const REPORTED_MAX = 50
 
-export interface StepWatchOptions {
+export interface StepObserverOptions {
   readonly clock: Clock
   readonly meter: MeterSwitch
   readonly spans: SpanSwitch
@@ -23,12 +23,12 @@ interface Attempt {
   readonly isOver: boolean
 }
 
-export class StepWatch {
-  readonly #options: StepWatchOptions
+export class StepObserver {
+  readonly #options: StepObserverOptions
   /** The running steps, oldest first. */
   readonly #running = new Set<{ readonly of: Attempt; readonly name: string; readonly startedAt: number }>()
 
-  constructor(options: StepWatchOptions) {
+  constructor(options: StepObserverOptions) {
     this.#options = options
   }
 
@@ -46,14 +46,14 @@ export class StepWatch {
   }
 
   /** Lists the running steps for the worker's heartbeat, so that starting a step costs no write of its own. */
-  told(): Pick<Heartbeat, 'steps'> {
+  heartbeatFields(): Pick<Heartbeat, 'steps'> {
     const now = this.#options.clock.monotonic()
     // A step's function may never finish, for example in a thread that was terminated.
     for (const entry of this.#running) if (entry.of.isOver) this.#running.delete(entry)
     const steps = [...this.#running]
-      .slice(0, TOLD_MAX)
+      .slice(0, REPORTED_MAX)
       .map(({ of, name, startedAt }) => ({ id: of.job.id, name, forMs: Math.round(now - startedAt) }))
-      .filter(({ forMs }) => forMs >= TOLD_FROM_MS)
+      .filter(({ forMs }) => forMs >= REPORTED_FROM_MS)
     return steps.length === 0 ? {} : { steps }
   }
 }

@@ -19,20 +19,20 @@ const FLUSH_MS_MAX = 5_000
 const BATCH_MAX = 1_000
 
 export class StepReceipts {
-  readonly #memory: Checkpoints
+  readonly #checkpoints: Checkpoints
   /** Keys whose receipt is not written yet, by step. */
   readonly #unwritten = new Map<string, string[]>()
   readonly #inFlight = new Set<Promise<unknown>>()
   #timer: TimerHandle = null
   #flushMs = FLUSH_MS_MIN
 
-  constructor(memory: Checkpoints) {
-    this.#memory = memory
+  constructor(checkpoints: Checkpoints) {
+    this.#checkpoints = checkpoints
   }
 
   /** Calls `enqueue` unless an earlier call of the step has a receipt for this key. */
   async once(step: string, key: string, enqueue: () => Promise<Enqueued>): Promise<Enqueued> {
-    const known = this.#memory.book.receipts.get(key)
+    const known = this.#checkpoints.cache.receipts.get(key)
     if (known !== undefined) return { id: known, deduplicated: true }
     const pending = enqueue().then((job) => {
       this.#add(step, key, job.id)
@@ -47,14 +47,14 @@ export class StepReceipts {
   }
 
   #add(step: string, key: string, id: JobId): void {
-    const { book, owner } = this.#memory
+    const { cache, owner } = this.#checkpoints
     if (owner.isOver) return
-    book.receipts.set(key, id)
+    cache.receipts.set(key, id)
     const keys = this.#unwritten.get(step) ?? []
     keys.push(key)
     this.#unwritten.set(step, keys)
     // Half of the bookkeeping capacity is reserved for the ends of attempts, where receipts matter most.
-    if (this.#timer !== null || book.bookkeepingFullness >= 0.5) return
+    if (this.#timer !== null || cache.bookkeepingFullness >= 0.5) return
     this.#timer = owner.env.timers.set(() => this.flush(), this.#flushMs, true)
   }
 
@@ -69,19 +69,19 @@ export class StepReceipts {
   }
 
   clear(): void {
-    this.#memory.owner.env.timers.clear(this.#timer)
+    this.#checkpoints.owner.env.timers.clear(this.#timer)
     this.#timer = null
     this.#unwritten.clear()
   }
 
   flush(): void {
-    const { book } = this.#memory
+    const { cache } = this.#checkpoints
     const keys = [...this.#unwritten.values()].flat()
     this.clear()
     this.#flushMs = keys.length === 0 ? FLUSH_MS_MIN : Math.min(2 * this.#flushMs, FLUSH_MS_MAX)
     for (let from = 0; from < keys.length; from += BATCH_MAX) {
-      const batch = keys.slice(from, from + BATCH_MAX).map((key) => [key, book.receipts.get(key)])
-      this.#memory.note(RECEIPTS_HEAD, JSON.stringify(batch))
+      const batch = keys.slice(from, from + BATCH_MAX).map((key) => [key, cache.receipts.get(key)])
+      this.#checkpoints.writeBookkeeping(RECEIPTS_HEAD, JSON.stringify(batch))
     }
   }
 }

@@ -15,7 +15,7 @@ import type { Known } from '../../steps/checkpoint-cache.ts'
 import { parseSleep, parseStepName, parseStepOptions, parseWaitFor, type WaitEnd } from '../../steps/options.ts'
 import { abortReason } from '../attempt/abort-reason.ts'
 import type { AttemptOwner } from '../attempt/attempt-owner.ts'
-import type { Enqueued, StepsUnderWay } from '../attempt/attempt-updates.ts'
+import type { Enqueued, RunningSteps } from '../attempt/attempt-updates.ts'
 import { Checkpoints } from './checkpoints.ts'
 import { requireFlat, StepCall, type StepFunction } from './step-call.ts'
 import { StepReceipts } from './step-receipts.ts'
@@ -23,7 +23,7 @@ import { type Commit, StepTransaction } from './step-transaction.ts'
 import { isActive, type OpenWait, StepWaits, type WaitUse } from './step-waits.ts'
 
 /** A wait that ends within this time keeps its worker slot instead of suspending the job. */
-const SAT_OUT_MS = 1_000
+const WAIT_IN_SLOT_MS = 1_000
 /**
  * A wait that was awaited before the last result may have lost a race against a promise that Holdfast cannot see, and
  * the handler may be busy outside any step. Such a wait suspends the job only after the handler has been inactive for
@@ -45,19 +45,19 @@ interface Wait {
 
 const forever = (): Promise<never> => new Promise(() => undefined)
 
-export class StepRun implements StepsUnderWay {
+export class StepRun implements RunningSteps {
   readonly unawaited = new Unawaited()
   readonly #owner: AttemptOwner
-  readonly #memory: Checkpoints
+  readonly #checkpoints: Checkpoints
   readonly #receipts: StepReceipts
   readonly #waits: StepWaits
   readonly #running = new Map<string, StepCall | StepTransaction>()
   /** The number of calls that have not returned to the handler yet. */
-  #unanswered = 0
+  #pendingCalls = 0
   /** The number of calls that have returned, and the time of the handler's last call or result. */
-  #answered = 0
-  #heardAt = 0
-  #isLooking = false
+  #returnedCalls = 0
+  #activeAt = 0
+  #isChecking = false
   #hasChanged = false
   #quiet: TimerHandle = null
   /** Callbacks that wait until no step is running. */
@@ -69,10 +69,10 @@ export class StepRun implements StepsUnderWay {
 
   constructor(owner: AttemptOwner, defer: Timers['defer'] = (run) => owner.env.timers.defer(run)) {
     this.#owner = owner
-    this.#memory = new Checkpoints(owner, defer)
-    this.#waits = new StepWaits(this.#memory, () => this.#look())
-    this.#receipts = new StepReceipts(this.#memory)
-    owner.notes.steps = this
+    this.#checkpoints = new Checkpoints(owner, defer)
+    this.#waits = new StepWaits(this.#checkpoints, () => this.#checkIdle())
+    this.#receipts = new StepReceipts(this.#checkpoints)
+    owner.updates.steps = this
   }
 
   enqueueOnce(step: string, key: string, enqueue: () => Promise<Enqueued>): Promise<Enqueued> {
@@ -83,10 +83,10 @@ export class StepRun implements StepsUnderWay {
     const answer = this.#answer(async () => {
       parseStepName(name)
       requireFunction('step', name, run)
-      const terms = checked('step', name, () => parseStepOptions(name, options))
+      const settings = checked('step', name, () => parseStepOptions(name, options))
       const known = await this.#use(name, 'step', false)
-      if (known !== null && known.end !== null) return this.#memory.recall(known.end)
-      return this.#call(new StepCall({ owner: this.#owner, name, run, terms }), name)
+      if (known !== null && known.end !== null) return this.#checkpoints.recall(known.end)
+      return this.#call(new StepCall({ owner: this.#owner, name, run, settings }), name)
     })
     return tagWithStep(name, answer)
   }
@@ -95,17 +95,17 @@ export class StepRun implements StepsUnderWay {
     const answer = this.#answer(async () => {
       const write = checked('transaction', name, () => this.#owner.env.steps.recordWrite(this.#owner.job))
       const known = await this.#use(parseStepName(name), 'transaction', false)
-      if (known !== null && known.end !== null) return this.#memory.recall(known.end)
+      if (known !== null && known.end !== null) return this.#checkpoints.recall(known.end)
       if (this.#waits.size > 0) await this.#yieldToWaits()
-      const transaction = new StepTransaction(this.#memory, name)
+      const transaction = new StepTransaction(this.#checkpoints, name)
       this.#running.set(name, transaction)
       try {
         const { watch } = this.#owner.env.steps
         const stored = await watch.call(this.#owner, { name, attempt: 1 }, () => transaction.end(write, commit))
         this.#receipts.discard(name)
-        return this.#memory.recall(stored)
+        return this.#checkpoints.recall(stored)
       } catch (error) {
-        this.#memory.book.free(name)
+        this.#checkpoints.cache.free(name)
         throw error
       } finally {
         this.#ended(name)
@@ -116,7 +116,9 @@ export class StepRun implements StepsUnderWay {
 
   sleep(name: string, until: unknown): Promise<unknown> {
     return this.#wait(name, () => ({
-      ...{ name: parseStepName(name), kind: 'sleep', signal: null },
+      name: parseStepName(name),
+      kind: 'sleep',
+      signal: null,
       over: checked('sleep', name, () => parseSleep(until)),
     }))
   }
@@ -133,21 +135,21 @@ export class StepRun implements StepsUnderWay {
    * requested results have been delivered.
    */
   async #use(name: string, kind: StepKind, isLoadNeeded: boolean): Promise<Known | null> {
-    const { book, order } = this.#memory
-    this.#owner.env.steps.requireOffered()
+    const { cache, order } = this.#checkpoints
+    this.#owner.env.steps.requireSupported()
     requireFlat(this.#owner, name)
-    await this.#requireGoing()
-    const loading = this.#memory.load(isLoadNeeded)
+    await this.#requireRunnable()
+    const loading = this.#checkpoints.load(isLoadNeeded)
     if (loading !== null) await loading
-    const known = book.use(name, kind)
+    const known = cache.use(name, kind)
     if (known !== null && known.end !== null) return known
     try {
       // A wait of an earlier run opens immediately, so that a lost race is recorded. It cannot end before the pending
       // results are delivered.
-      if (known === null && (book.isReplaying || !order.isEmpty)) await order.whenEmpty()
-      await this.#requireGoing()
+      if (known === null && (cache.isReplaying || !order.isEmpty)) await order.whenEmpty()
+      await this.#requireRunnable()
     } catch (error) {
-      book.free(name)
+      cache.free(name)
       throw error
     }
     return known
@@ -157,21 +159,21 @@ export class StepRun implements StepsUnderWay {
    * On SQLite a transaction takes its checkpoint number when it starts, so a wait that is over must end before that.
    */
   async #yieldToWaits(): Promise<void> {
-    await this.#memory.order.whenEmpty()
-    await this.#memory.gate
-    await this.#requireGoing()
+    await this.#checkpoints.order.whenEmpty()
+    await this.#checkpoints.barrier
+    await this.#requireRunnable()
   }
 
   /**
    * Throws if the attempt is over or was aborted. If the worker is stopping, the handler gets no error: the job is
    * released, and the call never returns.
    */
-  async #requireGoing(): Promise<void> {
+  async #requireRunnable(): Promise<void> {
     const { abortedBy, isOver, env } = this.#owner
     if (this.#hasFailed) await forever()
     const isStopping = abortedBy === null ? env.steps.isStopping() : abortedBy.code === 'SHUTTING_DOWN'
-    if (isStopping && !isOver) await this.#giveBack()
-    this.#memory.requireHeld()
+    if (isStopping && !isOver) await this.#release()
+    this.#checkpoints.requireActive()
   }
 
   async #call(call: StepCall, name: string): Promise<unknown> {
@@ -181,16 +183,16 @@ export class StepRun implements StepsUnderWay {
     try {
       const { value, failure, tries = 1 } = await call.end()
       const durationMs = Math.round(clock.monotonic() - startedAt)
-      if (this.#memory.gate !== null) await this.#memory.gate
+      if (this.#checkpoints.barrier !== null) await this.#checkpoints.barrier
       const outcome = failure === null ? 'done' : 'failed'
       const head = { name, kind: 'step', outcome, durationMs, ...(failure !== null && { failure, tries }) } as const
-      const answer = this.#memory.record(head, value)
+      const answer = this.#checkpoints.record(head, value)
       this.#receipts.discard(name)
       this.#ended(name)
       return await answer
     } catch (error) {
       if (this.#running.has(name)) {
-        this.#memory.book.free(name)
+        this.#checkpoints.cache.free(name)
         this.#ended(name)
       }
       throw error
@@ -210,44 +212,44 @@ export class StepRun implements StepsUnderWay {
       const wait = read()
       const isLoadNeeded = wait.kind === 'signal' || 'until' in wait.over
       const known = await this.#use(wait.name, wait.kind, isLoadNeeded)
-      if (known !== null && known.end !== null) return this.#memory.recall(known.end)
+      if (known !== null && known.end !== null) return this.#checkpoints.recall(known.end)
       const stored = { isResumed: known !== null, isStoredAsLost: known?.isLost === true }
       open = { name: wait.name, signal: wait.signal, ...this.#begin(wait, known), ...stored, use }
-      return this.#sitOut(wait, open)
+      return this.#openWait(wait, open)
     })
     const forget = this.unawaited.add(name)
     return Awaited.of(tagWithStep(name, answer), (interest, isNew) => {
       forget()
       use.isReused ||= use.interest === 'lost' && interest !== 'lost'
       use.interest = interest
-      if (isNew) use.awaitedAt = this.#answered
+      if (isNew) use.awaitedAt = this.#returnedCalls
       if (open !== null) this.#waits.changed(open)
     })
   }
 
   /** Returns when the wait ends. The first run that reaches the wait stores its start. */
   #begin({ name, kind, over, signal }: Wait, known: Known | null): Pick<OpenWait, 'endsAt' | 'until'> {
-    const at = (until: number) => ({ endsAt: this.#memory.time.monotonicAt(until), until })
+    const at = (until: number) => ({ endsAt: this.#checkpoints.time.monotonicAt(until), until })
     // @guard step-wait-keeps-its-start
     if (known !== null && known.begin !== null) return at(endOf(known.begin.step, known.begin.head))
     const now = this.#owner.env.clock.monotonic()
     const named = signal === null || signal === name ? {} : { signal }
-    this.#memory.begin({ name, kind, outcome: 'open', durationMs: null, ...over, ...named })
+    this.#checkpoints.begin({ name, kind, outcome: 'open', durationMs: null, ...over, ...named })
     return 'until' in over ? at(over.until) : { endsAt: now + over.spanMs, until: null }
   }
 
-  #sitOut({ name, kind }: Wait, open: OpenWait): Promise<unknown> {
+  #openWait({ name, kind }: Wait, open: OpenWait): Promise<unknown> {
     const { clock, steps } = this.#owner.env
     const startedAt = clock.monotonic()
     return this.#waits.open(open, async (signal) => {
       const { abortedBy, isOver } = this.#owner
-      if (this.#hasFailed || abortedBy !== null || isOver || steps.isStopping()) await this.#requireGoing()
+      if (this.#hasFailed || abortedBy !== null || isOver || steps.isStopping()) await this.#requireRunnable()
       const isTimedOut = kind === 'signal' && signal?.name !== open.signal
       // The start was stored with some later write, so the duration cannot be derived from the times of the two
       // checkpoints.
       const durationMs = open.isResumed ? null : Math.round(clock.monotonic() - startedAt)
       const head = { name, kind, outcome: isTimedOut ? 'timed_out' : 'done', durationMs } as const
-      return this.#memory.record(head, signal?.value ?? '', signal?.number)
+      return this.#checkpoints.record(head, signal?.value ?? '', signal?.number)
     })
   }
 
@@ -255,8 +257,8 @@ export class StepRun implements StepsUnderWay {
    * Counts a call as pending until it returns. After a suspension or release, the handler's pending calls never return.
    */
   async #answer(call: () => Promise<unknown>): Promise<unknown> {
-    this.#unanswered += 1
-    this.#heard()
+    this.#pendingCalls += 1
+    this.#markActive()
     try {
       return await call()
     } catch (error) {
@@ -265,58 +267,58 @@ export class StepRun implements StepsUnderWay {
         await forever()
       throw error
     } finally {
-      this.#unanswered -= 1
-      this.#answered += 1
-      this.#heard()
-      this.#look()
+      this.#pendingCalls -= 1
+      this.#returnedCalls += 1
+      this.#markActive()
+      this.#checkIdle()
     }
   }
 
-  #heard(): void {
-    this.#heardAt = this.#owner.env.clock.monotonic()
+  #markActive(): void {
+    this.#activeAt = this.#owner.env.clock.monotonic()
   }
 
   /** Suspends the job if only waits are left, after a tick of the handler's event loop in which nothing has changed. */
-  #look(): void {
+  #checkIdle(): void {
     this.#hasChanged = true
-    if (this.#isLooking || this.#waits.size === 0) return
-    this.#isLooking = true
+    if (this.#isChecking || this.#waits.size === 0) return
+    this.#isChecking = true
     this.#hasChanged = false
-    void this.#memory.order.whenEmpty().then(() => {
-      this.#isLooking = false
+    void this.#checkpoints.order.whenEmpty().then(() => {
+      this.#isChecking = false
       this.#waits.storeLosses(false)
-      if (this.#hasChanged) this.#look()
-      else this.#putAway()
+      if (this.#hasChanged) this.#checkIdle()
+      else this.#suspendIfIdle()
     })
   }
 
-  #putAway(): void {
+  #suspendIfIdle(): void {
     if (this.#hasFailed) return
     const { isOver, abortedBy, env, job } = this.#owner
-    if (isOver || abortedBy !== null || this.#waits.isDeciding || this.#unanswered > this.#waits.size) return
+    if (isOver || abortedBy !== null || this.#waits.isDeciding || this.#pendingCalls > this.#waits.size) return
     const waits = this.#waits.list.filter(isActive)
     if (waits.length === 0) return
     const now = env.clock.monotonic()
     const delayMs = Math.min(...waits.map(({ endsAt }) => endsAt)) - now
-    if (delayMs <= SAT_OUT_MS) return
-    const quietMs = waits.some(({ use }) => use.awaitedAt === this.#answered) ? 0 : QUIET_MS
-    if (now - this.#heardAt < quietMs) {
-      this.#lookAgainIn(this.#heardAt + quietMs - now)
+    if (delayMs <= WAIT_IN_SLOT_MS) return
+    const quietMs = waits.some(({ use }) => use.awaitedAt === this.#returnedCalls) ? 0 : QUIET_MS
+    if (now - this.#activeAt < quietMs) {
+      this.#recheckIn(this.#activeAt + quietMs - now)
       return
     }
     const awaits = waits.flatMap(({ signal }) => (signal === null ? [] : [signal]))
-    const reason = abortReason('SUSPENDED', 'the job waits, and goes on in another run', job.id)
-    this.#owner.abort(reason, { kind: 'wait', delayMs: Math.ceil(delayMs), awaits, seen: this.#memory.signalled })
+    const reason = abortReason('SUSPENDED', 'the job is suspended and will resume in a later run', job.id)
+    this.#owner.abort(reason, { kind: 'wait', delayMs: Math.ceil(delayMs), awaits, seen: this.#checkpoints.signalled })
   }
 
-  #lookAgainIn(ms: number): void {
+  #recheckIn(ms: number): void {
     const { timers } = this.#owner.env
     timers.clear(this.#quiet)
-    this.#quiet = timers.set(() => this.#putAway(), ms, true)
+    this.#quiet = timers.set(() => this.#suspendIfIdle(), ms, true)
   }
 
   /** Releases the job as soon as no step is running. Called instead of starting a step while the worker is stopping. */
-  async #giveBack(): Promise<never> {
+  async #release(): Promise<never> {
     if (this.#running.size > 0) {
       await new Promise<void>((resolve) => {
         this.#idle.push(resolve)
@@ -327,7 +329,7 @@ export class StepRun implements StepsUnderWay {
     return forever()
   }
 
-  lastWords(): Promise<unknown> | null {
+  drainSteps(): Promise<unknown> | null {
     this.#hasFailed = true
     const enqueues = () => this.#receipts.settled()
     return this.#drain()?.then(enqueues) ?? enqueues()
@@ -351,7 +353,7 @@ export class StepRun implements StepsUnderWay {
     })
   }
 
-  left(hasReturned: boolean): void {
+  attemptEnded(hasReturned: boolean): void {
     this.#waits.storeLosses(true)
     const { env, job, abortedBy } = this.#owner
     if (hasReturned) this.#receipts.clear()
@@ -363,16 +365,16 @@ export class StepRun implements StepsUnderWay {
     if (unawaited.length > 0)
       env.warn(
         { code: 'STEPS_NOT_AWAITED', job_id: job.id, type: job.type, steps: unawaited },
-        'a handler returned without awaiting these steps or waits: its job is completed, though they failed or may not be over',
+        'a handler returned without awaiting these steps or waits: the job is completed, although they failed or may be unfinished',
       )
     if (this.#running.size === 0) return
     const names = [...this.#running.keys()].filter((name) => !unawaited.includes(name))
-    const reason = abortedBy ?? abortReason('LEASE_LOST', 'the handler has ended without this step', job.id)
+    const reason = abortedBy ?? abortReason('LEASE_LOST', 'the handler finished before this step did', job.id)
     for (const call of this.#running.values()) call.stop(reason)
     if (names.length === 0) return
     env.warn(
       { code: 'STEPS_LEFT', job_id: job.id, type: job.type, steps: names.slice(0, 10) },
-      'a handler ended while steps of it ran',
+      'a handler finished while its steps were still running',
     )
   }
 }

@@ -17,13 +17,13 @@ import type { Checkpoints, Reserved } from './checkpoints.ts'
 export type Commit = (order: CommitOrder, askNumber: () => Promise<number>) => Promise<unknown>
 
 export class StepTransaction {
-  readonly #memory: Checkpoints
+  readonly #checkpoints: Checkpoints
   readonly #name: string
   #reserved: Reserved | null = null
   #stopped: HoldfastError | null = null
 
-  constructor(memory: Checkpoints, name: string) {
-    this.#memory = memory
+  constructor(checkpoints: Checkpoints, name: string) {
+    this.#checkpoints = checkpoints
     this.#name = name
   }
 
@@ -35,11 +35,11 @@ export class StepTransaction {
    * Resolves when the transaction has committed and all earlier checkpoints are stored. Throws if it did not commit.
    */
   async end(write: RecordWrite, commit: Commit): Promise<Stored> {
-    const { book, owner } = this.#memory
+    const { cache, owner } = this.#checkpoints
     // A synchronous transaction in a thread cannot request a number later. SQLite has a single writer, so no other
     // checkpoint could be stored first anyway.
     const number = write.dialect === 'sqlite' ? this.#number() : null
-    const limits = { bytes: book.bytes, payloadBytesMax: owner.env.payloadBytesMax }
+    const limits = { bytes: cache.bytes, payloadBytesMax: owner.env.payloadBytesMax }
     const order = { name: this.#name, leaseEpoch: leaseEpochOf(owner.job), write, number, ...limits }
     const failed = await commit(order, async () => this.#number()).then(
       () => null,
@@ -48,16 +48,18 @@ export class StepTransaction {
     const stored = await this.#reserved?.settle()
     if (stored !== undefined) return stored
     if (failed === null)
-      throw refuse(`'${this.#name}' was not committed: call \`work\`, wait for it, commit, and let its errors pass`)
+      throw refuse(
+        `'${this.#name}' was not committed: the transaction function must await \`work\`, commit, and rethrow its errors`,
+      )
     // The store has just confirmed the lease, so the transaction must have run against a different database.
     if (this.#reserved !== null && toFailure(failed.error).code === 'LEASE_LOST')
-      throw misuse('transaction', this.#name, refuse('its database is not that of the store'))
+      throw misuse('transaction', this.#name, refuse('the transaction uses a different database than the store'))
     throw failed.error
   }
 
   #number(): number {
     if (this.#stopped !== null) throw this.#stopped
-    this.#reserved ??= this.#memory.reserve(this.#name)
+    this.#reserved ??= this.#checkpoints.reserve(this.#name)
     return this.#reserved.number
   }
 }

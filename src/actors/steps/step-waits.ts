@@ -9,7 +9,7 @@ import type { Interest } from '../../core/steps/awaited.ts'
 import type { Checkpoints } from './checkpoints.ts'
 
 /** How often a run that is not suspended polls for signals. */
-const LOOK_MS = 1_000
+const POLL_MS = 1_000
 /** The name of the signal that `retryNow` sends. */
 const WAKE = ''
 
@@ -52,15 +52,15 @@ export const isActive = ({ use }: OpenWait): boolean => use.interest === 'awaite
 export class StepWaits {
   /** True while a wait is about to end. */
   isDeciding = false
-  readonly #memory: Checkpoints
+  readonly #checkpoints: Checkpoints
   readonly #onChange: () => void
   readonly #open = new Map<OpenWait, Entry>()
-  #looking: TimerHandle = null
+  #pollTimer: TimerHandle = null
   #isListening = false
   #signalsChecked = 0
 
-  constructor(memory: Checkpoints, onChange: () => void) {
-    this.#memory = memory
+  constructor(checkpoints: Checkpoints, onChange: () => void) {
+    this.#checkpoints = checkpoints
     this.#onChange = onChange
   }
 
@@ -74,9 +74,9 @@ export class StepWaits {
 
   /** Opens a wait and resolves with the result of `finish`. `finish` must take its checkpoint number synchronously. */
   open(wait: OpenWait, finish: Finish): Promise<unknown> {
-    const { timers, clock } = this.#memory.owner.env
+    const { timers, clock } = this.#checkpoints.owner.env
     const leftMs = wait.endsAt - clock.monotonic()
-    const isDue = leftMs <= 0 && (wait.signal === null || this.#memory.time.seenMs >= this.#untilOf(wait))
+    const isDue = leftMs <= 0 && (wait.signal === null || this.#checkpoints.time.seenMs >= this.#untilOf(wait))
     this.#listen()
     return new Promise((resolve) => {
       const timer = isDue ? null : timers.set(() => void this.#expire(wait), leftMs)
@@ -94,7 +94,7 @@ export class StepWaits {
   changed(wait: OpenWait): void {
     if (!this.#open.has(wait)) return
     if (this.#canEnd(wait)) void this.#decide()
-    if (wait.signal !== null) this.#lookLater()
+    if (wait.signal !== null) this.#schedulePoll()
     this.#onChange()
   }
 
@@ -112,15 +112,15 @@ export class StepWaits {
 
   async #read(): Promise<void> {
     // If the attempt is over or the store fails permanently, the next call reports the error.
-    await this.#memory.look().catch(() => undefined)
+    await this.#checkpoints.refresh().catch(() => undefined)
     // Thousands of waits may expire together, and each of them reads. Only a new signal can end the others.
-    if (this.#memory.signalled === this.#signalsChecked) return
-    this.#signalsChecked = this.#memory.signalled
+    if (this.#checkpoints.signalled === this.#signalsChecked) return
+    this.#signalsChecked = this.#checkpoints.signalled
     if (this.list.some((wait) => this.#canEnd(wait))) void this.#decide()
   }
 
   #canEnd(wait: OpenWait): boolean {
-    const isWoken = wait.isResumed && this.#memory.findSignal(WAKE) !== null
+    const isWoken = wait.isResumed && this.#checkpoints.findSignal(WAKE) !== null
     return this.#endTime(wait) !== null || (isWoken && isActive(wait))
   }
 
@@ -134,7 +134,7 @@ export class StepWaits {
     if (this.isDeciding) return
     this.isDeciding = true
     // Any earlier result may decide a race, so the handler must see all of them before a wait takes a signal.
-    do await this.#memory.afterResults(() => this.#endReady())
+    do await this.#checkpoints.afterResults(() => this.#endReady())
     while (this.list.some((wait) => this.#canEnd(wait)))
     this.isDeciding = false
     this.#onChange()
@@ -142,7 +142,7 @@ export class StepWaits {
 
   /** Ends the waits that are over, earliest first. It stops at a racing wait that an earlier one may have beaten. */
   #endReady(): void {
-    const wake = this.#memory.findSignal(WAKE)
+    const wake = this.#checkpoints.findSignal(WAKE)
     const woken = wake === null ? undefined : this.#firstToExpire()
     if (woken !== undefined) {
       this.#end(woken, wake)
@@ -169,7 +169,7 @@ export class StepWaits {
   }
 
   #end(wait: OpenWait, signal: StoredSignal | null): void {
-    if (signal !== null) this.#memory.takeSignal(signal)
+    if (signal !== null) this.#checkpoints.takeSignal(signal)
     this.#open.get(wait)?.end(signal)
   }
 
@@ -177,18 +177,18 @@ export class StepWaits {
   #listen(): void {
     if (this.#isListening) return
     this.#isListening = true
-    const { owner } = this.#memory
+    const { owner } = this.#checkpoints
     owner.signal().addEventListener('abort', () => {
       if (!owner.isOver) for (const wait of this.list) this.#end(wait, null)
     })
   }
 
   #find(wait: OpenWait): StoredSignal | null {
-    return wait.signal === null ? null : this.#memory.findSignal(wait.signal, this.#untilOf(wait))
+    return wait.signal === null ? null : this.#checkpoints.findSignal(wait.signal, this.#untilOf(wait))
   }
 
   #untilOf({ until, endsAt }: OpenWait): number {
-    return until ?? this.#memory.time.storeAt(endsAt)
+    return until ?? this.#checkpoints.time.storeAt(endsAt)
   }
 
   /**
@@ -196,7 +196,7 @@ export class StepWaits {
    * are recorded only when the run ends.
    */
   storeLosses(isRunOver: boolean): void {
-    const now = this.#memory.owner.env.clock.monotonic()
+    const now = this.#checkpoints.owner.env.clock.monotonic()
     for (const wait of this.#open.keys()) {
       const { name, signal, until, endsAt, use } = wait
       const lost = use.interest === 'lost'
@@ -205,14 +205,14 @@ export class StepWaits {
       // The checkpoint repeats the start of the wait, so that a 0.2.0 worker reads it as a start.
       const over = until === null ? { spanMs: Math.ceil(endsAt - now) } : { until }
       const kind = signal === null ? ({ kind: 'sleep' } as const) : ({ kind: 'signal', signal } as const)
-      this.#memory.note({ name, ...kind, outcome: 'open', durationMs: null, ...over, lost }, '')
+      this.#checkpoints.writeBookkeeping({ name, ...kind, outcome: 'open', durationMs: null, ...over, lost }, '')
     }
   }
 
   /** Discards the open waits when the run is over. Their promises never settle. */
   clear(): void {
-    const { timers } = this.#memory.owner.env
-    timers.clear(this.#looking)
+    const { timers } = this.#checkpoints.owner.env
+    timers.clear(this.#pollTimer)
     for (const { timer } of this.#open.values()) timers.clear(timer)
     this.#open.clear()
   }
@@ -221,14 +221,14 @@ export class StepWaits {
     return this.list.some(({ signal, use }) => signal !== null && use.interest !== 'lost')
   }
 
-  #lookLater(): void {
-    if (this.#looking !== null || !this.#awaitsSignal) return
-    this.#looking = this.#memory.owner.env.timers.set(() => void this.#look(), LOOK_MS, true)
+  #schedulePoll(): void {
+    if (this.#pollTimer !== null || !this.#awaitsSignal) return
+    this.#pollTimer = this.#checkpoints.owner.env.timers.set(() => void this.#poll(), POLL_MS, true)
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     await this.#read()
-    this.#looking = null
-    if (!this.#memory.owner.isOver) this.#lookLater()
+    this.#pollTimer = null
+    if (!this.#checkpoints.owner.isOver) this.#schedulePoll()
   }
 }

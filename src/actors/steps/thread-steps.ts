@@ -17,7 +17,7 @@ import type { Commit } from './step-transaction.ts'
 type Post = (message: MainMessage) => void
 
 /** Stands in for an error that a step's function threw in the thread. */
-class ThrownThere extends Error {
+class ThreadError extends Error {
   readonly code: string
   readonly permanent: boolean
   readonly delay: number | undefined
@@ -34,7 +34,7 @@ class ThrownThere extends Error {
 
 interface Running {
   readonly resolve: (value: unknown) => void
-  readonly reject: (error: ThrownThere) => void
+  readonly reject: (error: ThreadError) => void
   /** Set only for a transaction. */
   readonly askNumber?: () => Promise<number>
 }
@@ -45,23 +45,23 @@ export class ThreadSteps {
   readonly #running = new Map<number, Running>()
   readonly #waits = new Map<number, Promise<unknown>>()
   readonly #scopes = new Map<number, StepScope>()
-  #askTurn: () => void = () => undefined
-  #afterTurn: (() => void) | null = null
+  #requestTick: () => void = () => undefined
+  #afterTick: (() => void) | null = null
 
   constructor(owner: AttemptOwner) {
     this.#owner = owner
     // Results are paced by the thread's event loop, not by this one. Otherwise a later result could overtake one that
     // the handler is about to request.
     this.#run = new StepRun(owner, (next) => {
-      this.#afterTurn = next
+      this.#afterTick = next
       // Deferred so that the request follows the last result, which has not been posted yet.
-      owner.env.timers.defer(this.#askTurn)
+      owner.env.timers.defer(this.#requestTick)
     })
   }
 
-  turned(): void {
-    if (this.#afterTurn !== null) this.#owner.env.timers.defer(this.#afterTurn)
-    this.#afterTurn = null
+  ticked(): void {
+    if (this.#afterTick !== null) this.#owner.env.timers.defer(this.#afterTick)
+    this.#afterTick = null
   }
 
   step(call: number, step: ThreadStep, post: Post): Promise<StepAnswer> {
@@ -88,7 +88,7 @@ export class ThreadSteps {
 
   async number(step: number): Promise<number> {
     const askNumber = this.#running.get(step)?.askNumber
-    if (askNumber === undefined) throw leaseLost(this.#owner.job, 'this transaction is over')
+    if (askNumber === undefined) throw leaseLost(this.#owner.job, 'the transaction has ended')
     return await askNumber()
   }
 
@@ -104,13 +104,13 @@ export class ThreadSteps {
     this.#run.unawaited.add(name)
   }
 
-  async lastWords(lost: readonly unknown[]): Promise<void> {
+  async drainSteps(lost: readonly unknown[]): Promise<void> {
     for (const name of lost) this.#run.unawaited.lost.add(name)
-    await this.#run.lastWords()
+    await this.#run.drainSteps()
   }
 
   #begin({ task, name, outer }: ThreadStep, post: Post, begin: (name: string) => Promise<unknown>): Promise<unknown> {
-    this.#askTurn = () => post({ type: 'turn', task })
+    this.#requestTick = () => post({ type: 'tick', task })
     return insideOf(this.#owner, outer, () => begin(name as string))
   }
 
@@ -118,7 +118,7 @@ export class ThreadSteps {
     try {
       return { value: toCloneable(await begun) }
     } catch (error) {
-      if (error instanceof ThrownThere) return { hasThrown: true }
+      if (error instanceof ThreadError) return { hasThrown: true }
       throw error
     } finally {
       this.#running.delete(call)
@@ -128,7 +128,7 @@ export class ThreadSteps {
   stepped(step: number, value: unknown, failure: Failure | undefined): void {
     const running = this.#running.get(step)
     if (failure === undefined) running?.resolve(fromCloneable(value))
-    else running?.reject(new ThrownThere(failure))
+    else running?.reject(new ThreadError(failure))
   }
 
   /** The thread asks for the result with `awaited`, and reports with `interest` whether the handler is waiting for it. */

@@ -30,14 +30,14 @@ export function checked<T>(call: StepCallName, name: unknown, check: () => T): T
 }
 
 export function requireFunction(call: StepCallName, name: unknown, run: unknown): void {
-  if (typeof run !== 'function') throw misuse(call, name, invalidArgument('run', 'expected a name, then a function'))
+  if (typeof run !== 'function') throw misuse(call, name, invalidArgument('run', 'expected a function after the name'))
 }
 
-export function unkeptResult(name: string, cause: unknown): PermanentError {
+export function unstorableResult(name: string, cause: unknown): PermanentError {
   const { message } = toFailure(cause)
   // `Result` is the class that `pg` returns from a query.
-  const advice = message.includes('an instance of Result ') ? '; of a query return its `.rows`' : ''
-  return new PermanentError(`the result of step '${name}' cannot be kept: ${message}${advice}`, {
+  const advice = message.includes('an instance of Result ') ? '; return the `.rows` of the query instead' : ''
+  return new PermanentError(`the result of step '${name}' cannot be stored: ${message}${advice}`, {
     code: 'BAD_OUTPUT',
     cause,
   })
