@@ -107,6 +107,7 @@ const OPTIONS = new Set([
   'id',
   'retry',
   'queues',
+  'lanes',
   'ordering',
   'poll',
   'reap',
