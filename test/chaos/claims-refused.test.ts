@@ -1,6 +1,6 @@
 /**
- * The store answers whoever asks how it is, and refuses the claims of a worker: `health()` is not ok and says why, and is ok again
- * when that is mended, without a restart.
+ * When the store rejects a worker's claims, `health()` reports the failure and its cause. It recovers without a restart
+ * once claims work again.
  */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -33,7 +33,7 @@ interface Denial {
   readonly code: RegExp
   deny(): Promise<void>
   allow(): Promise<void>
-  /** Whether the store answers meanwhile. */
+  /** Whether the store's own health check still passes while claims are rejected. */
   readonly isStoreOk: boolean
 }
 
@@ -62,7 +62,7 @@ describe('Redis', () => {
   })
   afterAll(() => server.stop())
 
-  it('does not permit its user to run scripts any more', async () => {
+  it('reports failing claims while the user may not run scripts, then recovers', async () => {
     const hf = await connect(`redis://app:pw@127.0.0.1:${server.port}`, { namespace: 'health', logger: silent })
     const permit = async (rule: string): Promise<void> => {
       await server.command('ACL', 'SETUSER', 'app', rule)
@@ -85,7 +85,7 @@ describe('PostgreSQL', () => {
   })
   afterAll(() => server.stop())
 
-  it('does not permit its role to change jobs any more', async () => {
+  it('reports failing claims while the role may not update jobs, then recovers', async () => {
     const database = await server.createDatabase()
     const owner = await connect(server.urlOf({ database }), { logger: silent })
     await owner.close()
@@ -108,7 +108,7 @@ describe('SQLite', () => {
   const folder = mkdtempSync(join(tmpdir(), 'holdfast-health-'))
   afterAll(() => rmSync(folder, { recursive: true }))
 
-  it('is locked by another process', async () => {
+  it('reports failing claims while another connection holds the write lock, then recovers', async () => {
     const path = join(folder, 'jobs.db')
     const backend = await SqliteBackend.open({ ...storeOptions('default'), path, busyDeadlineMs: 100 })
     const platform = { clock: systemClock, timers: systemTimers, random: systemRandom }

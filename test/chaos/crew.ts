@@ -1,4 +1,4 @@
-/** The processes of a chaos run: each can be killed, frozen and replaced, and is gone with the test. */
+/** The child processes of a chaos run. Each can be killed, frozen or replaced, and all of them end with the test. */
 import { setTimeout } from 'node:timers/promises'
 import type { SeededRandom } from '../simulation/random.ts'
 import { Child } from '../support/child.ts'
@@ -9,7 +9,7 @@ export interface Place {
   readonly ledger: string
 }
 
-/** A seat that one process has at a time. */
+/** A named role in the run, filled by one process at a time. */
 export class Member {
   readonly name: string
   readonly #start: () => Child
@@ -25,7 +25,7 @@ export class Member {
     return this.#child
   }
 
-  /** SIGKILL, and another process in its place at once. */
+  /** Kills the process with SIGKILL and starts a replacement immediately. */
   async replace(): Promise<void> {
     await this.#child.kill()
     this.#child = this.#start()
@@ -44,11 +44,11 @@ export interface Production {
   readonly to: number
   readonly batch: number
   readonly everyMs: number
-  /** Default: the default queue alone. */
+  /** Defaults to the default queue only. */
   readonly queues?: readonly string[]
-  /** Default: jobs of one type, some of which fail at first. */
+  /** Defaults to a single job type. Some of its jobs fail on their first attempt. */
   readonly types?: readonly string[]
-  /** Jobs of this topic, for so many customers in turn. */
+  /** Enqueues the jobs to this topic, rotating through `customers` keys. */
   readonly topic?: { readonly name: string; readonly customers: number }
 }
 
@@ -59,15 +59,15 @@ export function producer(name: string, place: Place, production: Production): Ch
 export interface Troubles {
   readonly random: SeededRandom
   readonly leaseMs: number
-  /** Of each kind, at least. */
+  /** Minimum number of kills, and of freezes. */
   readonly least: number
-  /** From one to the next, about. */
+  /** Average interval between faults. */
   readonly everyMs?: number
-  /** Whether it may end then. */
+  /** Returns true if the faults may stop once the minimum is reached. */
   readonly isEnough?: () => Promise<boolean>
 }
 
-/** Kills and freezes members at random, in turn. Resolves once nobody is frozen, with how many of each there were. */
+/** Alternately kills and freezes random members. Resolves with the counts once no member is frozen. */
 export async function trouble(
   crew: readonly Member[],
   { random, leaseMs, least, everyMs = 400, isEnough = async () => true }: Troubles,
@@ -88,9 +88,9 @@ export async function trouble(
     frozen.push(thaw)
     return undefined
   }
-  // A quick machine is done before all that is wanted has happened: then it happens to idle ones.
+  // A fast machine may finish the jobs before the minimum is reached. The remaining faults then hit idle processes.
   while (kills < least || freezes < least || !(await isEnough())) {
-    // The pace of the faults is part of the scenario; nothing is awaited by it.
+    // This delay paces the faults. It does not wait for a condition.
     await setTimeout(everyMs * (0.5 + random.next()))
     await strike()
   }

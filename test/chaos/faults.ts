@@ -1,4 +1,4 @@
-/** What befalls the one server of a long run: each fault begins, lasts as long as the test lets it, and heals. */
+/** Faults for the server of a long run. The test starts each fault, lets it last for a while, and heals it. */
 import { setTimeout } from 'node:timers/promises'
 import type { PostgresServer } from '../support/postgres-server.ts'
 import type { Fault, FaultProxy } from '../support/proxy.ts'
@@ -6,7 +6,7 @@ import type { RedisServer } from '../support/redis-server.ts'
 
 export interface Outage {
   readonly name: string
-  /** True: nothing gets through, so that `health()` must say so. */
+  /** True if no request gets through, so `health()` must report a failure. */
   readonly isTotal: boolean
   begin(): Promise<void>
   /** Resolves once the server can be reached again. */
@@ -69,16 +69,16 @@ export function postgresOutages(server: PostgresServer, proxy: FaultProxy): read
   ]
 }
 
-/** As whoever runs a server stops it: in order, and by force where that takes a minute, as on a disk that others keep busy. */
+/** Tries a clean shutdown, and kills the server if that takes over a minute, as it can on a busy disk. */
 const stopped = (server: PostgresServer): Promise<void> => server.shutDown('fast').catch(() => server.kill())
 
-/** Again and again until it is healed; between two the server may be well. */
+/** Repeats `act` until the outage is healed. The server may be healthy between repetitions. */
 function repeated(name: string, act: () => Promise<unknown>): Outage {
   let isOver = false
   let acting = Promise.resolve()
   const go = async (): Promise<void> => {
     while (!isOver) {
-      await act().catch(() => {}) // The server may be coming back from the time before.
+      await act().catch(() => {}) // The server may still be recovering from the previous repetition.
       await setTimeout(AGAIN_MS)
     }
   }
@@ -96,7 +96,9 @@ function repeated(name: string, act: () => Promise<unknown>): Outage {
   }
 }
 
-/** Of a connection of our own; the server then ends all others and recovers. */
+/**
+ * Kills the backend process of a new connection. PostgreSQL then ends all other connections and runs crash recovery.
+ */
 async function killBackend(server: PostgresServer): Promise<void> {
   const client = await server.connect()
   const { rows } = await client.query<{ pid: number }>('SELECT pg_backend_pid() AS pid')

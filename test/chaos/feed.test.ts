@@ -1,6 +1,9 @@
 /**
- * A listener of the feed leaves while workers run jobs of which nothing is kept; when it is back it knows how each has ended.
- * A slice has one store. HOLDFAST_CHAOS_JOBS says how many jobs, HOLDFAST_CHAOS_AWAY_MS over how long they come.
+ * A consumer of the job event feed disconnects while workers run jobs with zero retention. After reconnecting, it must
+ * receive the outcome of every job.
+ *
+ * A test slice covers one store. HOLDFAST_CHAOS_JOBS sets the number of jobs. HOLDFAST_CHAOS_AWAY_MS sets the period
+ * over which they are enqueued.
  */
 import { setTimeout } from 'node:timers/promises'
 import { connect, defineJob, handle, PermanentError } from 'holdfast'
@@ -42,7 +45,7 @@ async function play(url: string): Promise<void> {
   await round()
   await lookFor('the first end', async () => heard[0])
   await first.close()
-  // The pace of the load is part of the scenario; nothing is awaited by it.
+  // This delay paces the load. It does not wait for a condition.
   for (let done = 1; done < ROUNDS; done += 1) await Promise.all([round(), setTimeout(AWAY_MS / (ROUNDS - 1))])
   const second = await listen(url, heard)
   await lookFor('all ends', async () => heard[expected.length - 1])
@@ -52,7 +55,7 @@ async function play(url: string): Promise<void> {
 
 for (const [store, make] of someOf(Object.entries(FIELDS), 1))
   it(
-    `${store}: a listener that was away knows how each of ${EACH * ROUNDS} jobs has ended: E7`,
+    `${store}: a feed consumer that reconnects receives the outcome of all ${EACH * ROUNDS} jobs`,
     async () => {
       const field = await make()
       await play(field.url).finally(() => field.stop())

@@ -1,4 +1,4 @@
-/** Every store that processes share, by name, as a field for chaos. */
+/** Starts each store that several processes can share, by name. */
 import * as postgres from '../postgres/dump.ts'
 import * as redis from '../redis/stage.ts'
 import { miscounts } from '../sqlite/dump.ts'

@@ -1,15 +1,15 @@
 /**
- * A random graph of jobs, as data that its producers read: families that are stored in one call each, and late children of whatever has just started.
- * The same seed gives the same plan.
+ * Generates a random job graph as data for the producer processes. A plan holds either families, which are enqueued in
+ * one call each, or late children of jobs that have just started. The same seed gives the same plan.
  */
 import type { ParentPolicy } from '#dist/src/core/job.js'
 import type { SeededRandom } from '../simulation/random.ts'
 
 export interface PlannedJob {
-  /** Its number among those of its producer, by which others of its family wait for it. */
+  /** The job's sequence number within its producer. Other jobs of the family use it to name their parents. */
   readonly number: number
   readonly queue: string
-  /** Numbers; of a late child: how many starts ago its parents started. */
+  /** The numbers of the parents. For a late child, each entry counts back through the most recently started jobs. */
   readonly after: readonly number[]
   readonly onFailure: ParentPolicy
   readonly input: { readonly isBad: boolean; readonly failsFirst: boolean }
@@ -25,7 +25,7 @@ export const QUEUES = ['fetch', 'build', 'send'] as const
 const POLICIES: readonly ParentPolicy[] = ['cancel', 'run', 'wait']
 const BAD = 0.05
 
-/** For each job of a family, in order: the places of those that it waits for. */
+/** Returns the parent indexes of each job in a family. */
 type Shape = (size: number, random: SeededRandom) => readonly (readonly number[])[]
 
 const filled = (size: number, after: (place: number) => readonly number[]): readonly (readonly number[])[] =>
@@ -33,7 +33,7 @@ const filled = (size: number, after: (place: number) => readonly number[]): read
 
 const chain: Shape = (size) => filled(size, (place) => [place - 1])
 const wide: Shape = (size) => filled(size, () => [0])
-/** One, then several beside each other, then one that waits for all of these. */
+/** One root, several parallel children, and a last job that depends on all of those children. */
 const diamond: Shape = (size) =>
   filled(size, (place) => (place < size - 1 ? [0] : Array.from({ length: size - 2 }, (_, middle) => middle + 1)))
 const tangle: Shape = (size, random) =>
@@ -56,7 +56,10 @@ function familyOf(shape: readonly (readonly number[])[], from: number, random: S
   )
 }
 
-/** A bad parent with a child of each policy comes first, so that no run is without one, then a wide family with a third of all. */
+/**
+ * The first family is a failing parent with one child per failure policy, so that every run covers all policies. The
+ * second is a wide family with a third of all jobs.
+ */
 export function planFamilies(total: number, random: SeededRandom, everyMs: number): Plan {
   const [root, ...children] = familyOf(wide(1 + POLICIES.length, random), 0, random)
   if (root === undefined) throw new Error('a family has a root')
@@ -71,7 +74,7 @@ export function planFamilies(total: number, random: SeededRandom, everyMs: numbe
   return { isLate: false, everyMs, families }
 }
 
-/** A few at a time, all of which wait for one that has just started, and perhaps for others that started before it. */
+/** Plans small groups of jobs that depend on the most recently started job, and sometimes on earlier jobs too. */
 export function planLate(total: number, random: SeededRandom): Plan {
   const families: PlannedJob[][] = []
   for (let from = 0; from < total; from += families.at(-1)?.length ?? total) {

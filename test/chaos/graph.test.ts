@@ -1,7 +1,10 @@
 /**
- * A random graph of jobs in three queues, of which some fail, while its workers and producers are killed and frozen: at the end each job is where its policy
- * and the ends of its parents put it, none started before these had ended, and nobody waits for nothing. A slice has one store and a few hundred jobs.
- * HOLDFAST_CHAOS_SEED gives the same graph and victims again, HOLDFAST_CHAOS_JOBS says how many jobs.
+ * Runs a random job graph with some failing jobs across three queues, while workers and producers are killed and
+ * frozen. Each job must end in the state that its failure policy and its parents' outcomes imply. No job may start
+ * before its parents finish, or keep waiting without a reason.
+ *
+ * A test slice covers one store and a few hundred jobs. HOLDFAST_CHAOS_SEED reproduces the graph and the victims.
+ * HOLDFAST_CHAOS_JOBS sets the number of jobs.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -20,13 +23,15 @@ import type { Field } from './processes.suite.ts'
 import { Promises } from './promises.ts'
 
 const LEASE_MS = 1_000
-/** Of a process, on a machine that has much else to do. */
+/** Time allowed for a process to start on a busy machine. */
 const START_MS = 60_000
 const NAMESPACE = 'graph'
 const JOBS = Number(process.env.HOLDFAST_CHAOS_JOBS ?? (slice === null ? 5_000 : 400))
-/** Of each kind: about as long as jobs are made. */
+/** Number of kills, and of freezes. The faults last about as long as the producers run. */
 const FAULTS = Math.ceil(JOBS / 250)
-/** From one to the next, at least and at most. Where processes start slowly it is as long as one takes, so that they come to work. */
+/**
+ * Bounds for the interval between faults. The interval follows process startup time, so that replacements get to work.
+ */
 const FAULT_EVERY_MS = { least: 1_000, most: 4_000 }
 const FAMILY_EVERY_MS = 400
 const MAKING_MS = START_MS + 30 * JOBS
@@ -34,7 +39,7 @@ const WORKER = { lease: LEASE_MS, reap: 200, poll: 100, concurrency: 8, workMs: 
 const seed = seedFrom('HOLDFAST_CHAOS_SEED')
 
 it.each(someOf(Object.entries(FIELDS), 1))(
-  `%s: ${JOBS} jobs that wait for others end as promised under SIGKILL and SIGSTOP past the lease`,
+  `%s: ${JOBS} dependent jobs reach their expected states under SIGKILL and SIGSTOP past the lease`,
   async (_store, make) => {
     const field = await make()
     const folder = await ServerFolder.make('graph')
@@ -58,7 +63,7 @@ interface Scene {
   readonly folder: string
 }
 
-/** Producers begin when all of the crew is there, and whoever replaces one then goes on at once. */
+/** Producers start once all processes are ready. After that, a replacement producer continues immediately. */
 class Producers {
   readonly members: Member[] = []
   readonly #place: Place
@@ -92,7 +97,7 @@ async function play(hf: Holdfast, { field, crew, folder }: Scene): Promise<void>
   const random = new SeededRandom(seed)
   const place = { url: field.url, namespace: NAMESPACE, ledger: join(folder, 'ledger') }
   writeFileSync(place.ledger, '')
-  // No worker knows all queues.
+  // No single worker serves all queues.
   for (const queue of QUEUES)
     crew.push(workerMember(`not-${queue}`, place, { ...WORKER, queues: QUEUES.filter((each) => each !== queue) }))
   const late = Math.floor(JOBS / 5)
@@ -122,7 +127,9 @@ async function play(hf: Holdfast, { field, crew, folder }: Scene): Promise<void>
   expect(new Set(jobs.map(({ state }) => state))).toEqual(new Set(['completed', 'dlq', 'cancelled', 'waiting']))
 }
 
-/** All jobs, once each is where it was promised to be; rejects when nothing gets nearer to that for as long as a look lasts. */
+/**
+ * Returns all jobs once each is in its expected state. Rejects if there is no progress within the `lookFor` timeout.
+ */
 async function settled(hf: Holdfast, ledger: string): Promise<readonly JobRecord[]> {
   let [unfinished, left] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]
   for (;;) {

@@ -1,6 +1,6 @@
 /**
- * What the processes of a chaos run noted in their ledger, read back and held against what the store says at the end. The handler
- * returns the epoch of its lease, so that an outcome tells which run it came from.
+ * Reads the ledger file that the processes of a chaos run write, and compares it with the final state of the store. The
+ * handler returns its lease epoch, so a job's output identifies the run that produced it.
  */
 import { closeSync, openSync, readFileSync, readSync } from 'node:fs'
 import type { AttemptRecord, Holdfast, JobRecord } from 'holdfast'
@@ -11,11 +11,11 @@ export interface Run {
 }
 
 export interface Ledger {
-  /** By key, every id under which it was accepted. */
+  /** For each idempotency key, every job id that an enqueue returned. */
   readonly accepted: ReadonlyMap<string, ReadonlySet<string>>
-  /** By job, in the order of their starts. */
+  /** The runs of each job, in start order. */
   readonly runs: ReadonlyMap<string, readonly Run[]>
-  /** Enqueues that failed, by code and outcome. */
+  /** Counts of failed enqueues, by error code and call outcome. */
   readonly refused: ReadonlyMap<string, number>
 }
 
@@ -44,7 +44,7 @@ export function parseLedger(text: string): Ledger {
   return { accepted, runs, refused }
 }
 
-/** Reads on from where it was: who started runs meanwhile, and under which epoch. */
+/** Reads the ledger incrementally, and returns the pid and epoch of each run started since the last read. */
 export class LedgerTail {
   readonly #file: number
   readonly #buffer = Buffer.alloc(1 << 16)
@@ -73,13 +73,13 @@ export class LedgerTail {
   }
 }
 
-/** How far a producer came, so that the next process goes on from there. */
+/** Returns the first number that a producer has not enqueued yet, so that its replacement can continue there. */
 export function nextNumber({ accepted }: Ledger, name: string, to: number): number {
   for (let n = 0; n < to; n += 1) if (!accepted.has(`${name}-${n}`)) return n
   return to
 }
 
-/** The delay that the producer gives to a number. */
+/** The delay that the producer sets on job number `n`. */
 export const delayOf = (n: number): number => (n % 10 === 3 ? 100 + (n % 1_000) : 0)
 
 export async function everyJob(hf: Holdfast): Promise<readonly JobRecord[]> {
@@ -92,7 +92,7 @@ export async function everyJob(hf: Holdfast): Promise<readonly JobRecord[]> {
   }
 }
 
-/** What is wrong with the run as a whole, whose leases last so long; empty: nothing. */
+/** Returns the invariant violations of the whole run. */
 export async function violations(hf: Holdfast, ledger: Ledger, leaseMs: number): Promise<readonly string[]> {
   const jobs = await everyJob(hf)
   const found = [...lostOrTwice(jobs, ledger), ...(await miscounted(hf, jobs))]
@@ -152,7 +152,7 @@ interface History {
   readonly leaseMs: number
 }
 
-/** Of a job that ran, or was granted, more than once. */
+/** Checks the attempt history of a job that ran or was claimed more than once. */
 function badHistory(job: JobRecord, { attempts, output, runs, leaseMs }: History): readonly string[] {
   const found: string[] = []
   const say = (what: string): void => {
@@ -163,7 +163,7 @@ function badHistory(job: JobRecord, { attempts, output, runs, leaseMs }: History
   const last = attempts.at(-1)
   if (epochs.some((epoch, index) => index > 0 && epoch <= (epochs[index - 1] ?? 0))) say('I3 epochs do not grow')
   if (new Set(runs.map(({ epoch }) => epoch)).size !== runs.length) say('I3 a lease ran twice')
-  // One given back is on record and uncharged.
+  // A released attempt is recorded, but does not count as an attempt.
   if (attempts.filter(({ outcome }) => outcome !== 'released').length !== job.attempts)
     say(`I5 ${job.attempts} attempts were charged`)
   if (attempts.filter(({ outcome }) => outcome === 'succeeded').length !== 1) say('I5 not one success')
@@ -171,7 +171,7 @@ function badHistory(job: JobRecord, { attempts, output, runs, leaseMs }: History
     say(`I4 the outcome is of ${String(output)}`)
   if (runs.find(({ epoch }) => epoch === last?.leaseEpoch)?.hasEnded !== true) say('I4 the successful run did not end')
   if (runs.some(({ epoch }) => !epochs.includes(epoch))) say('I19 a run that no grant explains')
-  // Its worker lives, but its lease ran out: nobody may have the job before that. An epoch is a time in µs.
+  // The lease of a live worker expired. The job must not be claimed again before that expiry. Epochs are times in µs.
   const isLost = ({ outcome }: AttemptRecord, index: number): boolean =>
     outcome === 'released' && (epochs[index + 1] ?? 0) - (epochs[index] ?? 0) >= leaseMs * 1_000
   if (
@@ -185,14 +185,14 @@ function badHistory(job: JobRecord, { attempts, output, runs, leaseMs }: History
   return found
 }
 
-/** How many runs there were beyond one a job. */
+/** Counts the runs beyond the first of each job. */
 export function duplicatesOf({ runs }: Ledger): number {
   return [...runs.values()].reduce((sum, list) => sum + list.length - 1, 0)
 }
 
 /**
- * What is wrong with the order in which jobs of a topic started, by the text of a ledger; empty: nothing. In each partition those of
- * one producer, who numbers them, start in the order of their enqueues.
+ * Returns the ordering violations of a topic, given the ledger text. Within a partition, the jobs of each producer must
+ * start in enqueue order.
  */
 export function disorders(text: string, jobs: readonly JobRecord[]): readonly string[] {
   const found: string[] = []
@@ -205,7 +205,7 @@ export function disorders(text: string, jobs: readonly JobRecord[]): readonly st
     const [what, id = '', , epoch] = line.split(' ')
     const job = byId.get(id)
     if (job === undefined) continue
-    // Of several runs one counts.
+    // If a job ran several times, only the run with the stored epoch counts.
     if (what === 'end' && Number(epoch) === job.leaseEpoch) ended.add(id)
     if (what !== 'start' || started.has(id)) continue
     started.add(id)

@@ -1,8 +1,10 @@
 /**
- * Four workers and two producers as processes, which are killed and frozen at random while they do the jobs of many customers, each in its
- * order: every customer's first starts are in the order of its enqueues, no job of a partition starts before the one in front has ended,
- * nothing is lost, and each repeated run has a lost lease behind it. HOLDFAST_CHAOS_SEED chooses the victims, HOLDFAST_CHAOS_JOBS how many jobs.
- * HOLDFAST_CHAOS_RELEASE: a folder with the source and a build of a release, whose workers are there too and must get nothing.
+ * Four worker and two producer processes are killed and frozen at random while they process a topic with many keys.
+ * Each key's jobs must first start in enqueue order, and no job may start before its predecessor in the partition has
+ * finished. No job may be lost, and only a lost lease may cause a repeated run.
+ *
+ * HOLDFAST_CHAOS_SEED chooses the victims. HOLDFAST_CHAOS_JOBS sets the number of jobs. HOLDFAST_CHAOS_RELEASE names a
+ * folder with the source and build of an earlier release. Workers of that release then run too, and must claim nothing.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -19,22 +21,28 @@ import { disorders, duplicatesOf, everyJob, nextNumber, parseLedger, readLedger,
 import type { Field } from './processes.suite.ts'
 
 const LEASE_MS = 1_000
-/** Of a process, and of the last jobs to be made, on a machine that has much else to do. */
+/** Time allowed on a busy machine for a process to start, or for the last jobs to be enqueued. */
 const START_MS = 60_000
 const NAMESPACE = 'ordered'
 const JOBS = Number(process.env.HOLDFAST_CHAOS_JOBS ?? shareOf(6_000))
 const IS_LONG = JOBS > 10_000
 const PARTITIONS = IS_LONG ? 128 : 32
 const WORKER = { queues: ['orders'], lease: LEASE_MS, reap: 200, poll: 100, concurrency: PARTITIONS / 4, workMs: 2 }
-/** Of each kind: about as long as jobs are made. In a long run they are for workers alone, one a second. */
+/**
+ * Number of kills, and of freezes. They last about as long as the producers run. Long runs hit only workers, once a
+ * second.
+ */
 const FAULTS = IS_LONG ? 100 : Math.ceil(JOBS / 500)
-/** Customers are those of each of the two producers; odd, since every fiftieth job fails at first and those are not to be of a few. */
+/**
+ * `customers` is the number of keys per producer. It is odd so that the jobs that fail once (every 50th) spread over
+ * many keys.
+ */
 const TOPIC = { name: 'orders', customers: 2 * Math.round(Math.max(50, JOBS / 200) / 2) + 1 }
 const RELEASE = process.env.HOLDFAST_CHAOS_RELEASE
 const seed = seedFrom('HOLDFAST_CHAOS_SEED')
 
 export function orderedSuite(store: string, make: () => Promise<Field>): void {
-  const title = `${store}: ${JOBS} jobs of a topic run in order under SIGKILL and SIGSTOP past the lease: K1 I1 I3 I4 I5 I12 I18 I19`
+  const title = `${store}: ${JOBS} jobs of a topic run in order under SIGKILL and SIGSTOP past the lease`
   it(title, () => staged(make), 180_000 + 30 * JOBS)
 }
 
@@ -51,13 +59,13 @@ async function staged(make: () => Promise<Field>): Promise<void> {
   }
 }
 
-/** One after the other: a busy machine would take long for the first of many. */
+/** Starts the processes one at a time, because a busy machine is slow to start many at once. */
 async function startMembers(members: Member[], place: Place): Promise<void> {
   const enter = (member: Member): Promise<string> => {
     members.push(member)
     return member.child.line('ready', START_MS)
   }
-  // The next process in a seat has the name of the one before, and so its partitions.
+  // A replacement reuses its predecessor's worker id, so it takes over the same partitions.
   for (const id of ['w1', 'w2', 'w3', 'w4']) await enter(workerMember(id, place, { ...WORKER, id }))
   for (const name of ['p1', 'p2']) {
     const start = () => {
@@ -69,7 +77,7 @@ async function startMembers(members: Member[], place: Place): Promise<void> {
   }
 }
 
-/** Workers of the release that take the queue as they know it. */
+/** Starts workers of the earlier release, which treat the topic as a plain queue. */
 function startEarlier({ url, namespace, ledger }: Place): readonly Child[] {
   if (RELEASE === undefined) return []
   const script = String(pathToFileURL(join(RELEASE, 'test/support/children/crew.mjs')))

@@ -1,4 +1,4 @@
-/** Jobs in strict order by key under SIGKILL and SIGSTOP, on every store that processes share; a slice has one of them. */
+/** Tests strict per-key ordering under SIGKILL and SIGSTOP on every shared store. A test slice covers one store. */
 import { someOf } from '../../scripts/slice.mjs'
 import { FIELDS } from './fields.ts'
 import { orderedSuite } from './ordered.suite.ts'

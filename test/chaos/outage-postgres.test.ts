@@ -1,11 +1,10 @@
-/** One PostgreSQL that comes and goes: its own ways first, then those of its network. */
+/** Runs repeated outages against one PostgreSQL server: server faults first, then network faults. */
 import { miscounts } from '../postgres/dump.ts'
 import { PostgresServer } from '../support/postgres-server.ts'
 import { postgresOutages } from './faults.ts'
 import { outageSuite } from './outage.suite.ts'
 
 outageSuite({
-  faults: 'F11-F17 F22 F31 F32 C046',
   seconds: 120,
   ground: async () => {
     const server = await PostgresServer.start()

@@ -1,11 +1,10 @@
-/** One Redis that comes and goes for three minutes. */
+/** Runs repeated outages against one Redis server for three minutes. */
 import { miscounts } from '../redis/stage.ts'
 import { RedisServer } from '../support/redis-server.ts'
 import { redisOutages } from './faults.ts'
 import { outageSuite } from './outage.suite.ts'
 
 outageSuite({
-  faults: 'F11-F18 F22',
   seconds: 180,
   ground: async () => {
     const server = await RedisServer.start({ appendOnly: true, appendFsync: 'always' })

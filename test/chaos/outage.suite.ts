@@ -1,6 +1,7 @@
 /**
- * One server that is cut off, silenced, delayed, frozen and restarted again and again under load, for HOLDFAST_OUTAGE_SECONDS. After
- * each fault both workers claim again within five seconds, `health()` tells the truth, and at the end nothing is missing.
+ * One server is repeatedly disconnected, black-holed, delayed, frozen and restarted under load, for
+ * HOLDFAST_OUTAGE_SECONDS. After each fault, both workers must claim again within five seconds and `health()` must be
+ * accurate. No job may be lost.
  */
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
@@ -18,27 +19,25 @@ import { duplicatesOf, LedgerTail, readLedger, violations } from './ledger.ts'
 const seed = seedFrom('HOLDFAST_CHAOS_SEED')
 const WORKER = { lease: 2_000, reap: 500, poll: 500, concurrency: 4, workMs: 30 }
 const RESUMES_MS = 5_000
-/** When `health()` is asked and well again, all the rest of a busy machine included. */
+/** Time allowed for `health()` to recover after a fault, including slack for a busy machine. */
 const WELL_MS = 8_000
-/** `health()` answers within 2 s; the rest is for a busy machine. */
+/** `health()` returns within 2 s. The rest is slack for a busy machine. */
 const HEALTH_MS = 4_000
 const NAMESPACE = 'outage'
 
-/** A server that goes away and comes back. */
+/** The server that suffers the outages. */
 export interface Ground {
   readonly url: string
   readonly port: number
   urlBehind(proxy: FaultProxy): string
   readonly outages: (proxy: FaultProxy) => readonly Outage[]
-  /** What a recount of all that it has finds wrong; empty: nothing. */
+  /** Recounts the stored data and returns any inconsistencies. */
   miscounts(namespace: string): Promise<readonly string[]>
   stop(): Promise<void>
 }
 
 export interface Outages {
-  /** What befalls it, by number. */
-  readonly faults: string
-  /** Of a whole run; HOLDFAST_OUTAGE_SECONDS has the last word. */
+  /** Duration of a full run. HOLDFAST_OUTAGE_SECONDS overrides it. */
   readonly seconds: number
   readonly ground: () => Promise<Ground>
 }
@@ -48,7 +47,7 @@ let proxy: FaultProxy
 let folder: ServerFolder
 const children: { kill(): Promise<void> }[] = []
 
-export function outageSuite({ faults, seconds: wanted, ground: make }: Outages): void {
+export function outageSuite({ seconds: wanted, ground: make }: Outages): void {
   const seconds = Number(process.env.HOLDFAST_OUTAGE_SECONDS ?? shareOf(wanted))
   beforeAll(async () => {
     ground = await make()
@@ -63,7 +62,7 @@ export function outageSuite({ faults, seconds: wanted, ground: make }: Outages):
   })
 
   it(
-    `${faults} a server that comes and goes: claiming resumes, nothing is lost or early: I1 I3 I4 I5 I10 I12 I16 I18 I19`,
+    'workers resume claiming after each outage, and no job is lost or starts early',
     () => play(seconds),
     seconds * 1_000 + 120_000,
   )
@@ -76,7 +75,7 @@ interface Scene {
   readonly random: SeededRandom
 }
 
-/** One fault; resolves with how long after its end the last worker claimed again. */
+/** Runs one fault. Resolves with the milliseconds from its end until every worker had claimed again. */
 async function suffer(outage: Outage, { hf, tail, workers, random }: Scene): Promise<number> {
   const lastsMs = outage.isTotal ? 2_500 + 3_500 * random.next() : 1_000 + 4_000 * random.next()
   const lasts = setTimeout(lastsMs)
@@ -117,11 +116,11 @@ async function play(seconds: number): Promise<void> {
   const kinds = ground.outages(proxy)
   const until = performance.now() + seconds * 1_000
   const resumed: [string, number][] = []
-  // A slice has time for some of the faults; the next one begins elsewhere.
+  // A test slice has time for only some of the faults, so each slice starts with a different one.
   for (let turn = slice ?? 0; performance.now() < until; turn += 1) {
     const outage = kinds[turn % kinds.length] as Outage
     resumed.push([outage.name, await suffer(outage, scene)])
-    // Some work between two faults.
+    // Let the workers make progress between faults.
     await setTimeout(500 + 1_000 * random.next())
   }
   source.tell('stop')

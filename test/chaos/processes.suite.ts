@@ -1,7 +1,6 @@
 /**
- * Four workers and two producers as processes, which are killed and frozen at random while they do thousands of jobs, on any store that
- * several processes can share. The seed is printed; HOLDFAST_CHAOS_SEED gives the same choices of victims again, though not the same
- * moments.
+ * Four worker and two producer processes are killed and frozen at random while they process thousands of jobs on a
+ * shared store. The test prints its seed. HOLDFAST_CHAOS_SEED reproduces the choice of victims, but not the timing.
  */
 import { join } from 'node:path'
 import { connect } from 'holdfast'
@@ -15,26 +14,26 @@ import { duplicatesOf, nextNumber, readLedger, violations } from './ledger.ts'
 
 const LEASE_MS = 1_000
 const WORKER = { lease: LEASE_MS, reap: 200, poll: 100, concurrency: 8, workMs: 4 }
-/** After the last fault: the leases of the dead, the next look at them, then what is left to do. */
+/**
+ * Time allowed after the last fault for leases to expire, the reaper to recover them, and the remaining jobs to run.
+ */
 const DRAIN_MS = 15_000
-/** Of each kind. */
+/** Minimum number of kills, and of freezes. */
 const FAULTS_MIN = 3
 const seed = seedFrom('HOLDFAST_CHAOS_SEED')
 
 const NAMESPACE = 'chaos'
 
-/** A store under chaos. */
+/** The store that a chaos run uses. */
 export interface Field {
   readonly url: string
-  /** What a recount of all that it has finds wrong; empty: nothing. */
+  /** Recounts the stored data and returns any inconsistencies. */
   miscounts(namespace: string): Promise<readonly string[]>
   stop(): Promise<void>
 }
 
 export interface Chaos {
-  /** Faults and cases, by number. */
-  readonly faults: string
-  /** Of a whole run. */
+  /** Number of jobs in a full run. */
   readonly jobs: number
   readonly field: () => Promise<Field>
 }
@@ -55,7 +54,7 @@ function startMembers(place: Place, jobsEach: number): readonly Member[] {
   return members
 }
 
-export function processesSuite({ faults, jobs: wanted, field: make }: Chaos): void {
+export function processesSuite({ jobs: wanted, field: make }: Chaos): void {
   const jobs = shareOf(wanted)
   beforeAll(async () => {
     field = await make()
@@ -68,7 +67,7 @@ export function processesSuite({ faults, jobs: wanted, field: make }: Chaos): vo
   })
 
   it(
-    `${faults}: ${jobs} jobs are done under SIGKILL, SIGSTOP past the lease and restarts: I1 I3 I4 I5 I10 I12 I16 I18 I19`,
+    `completes ${jobs} jobs under SIGKILL, SIGSTOP past the lease and restarts`,
     () => play(jobs),
     90_000,
   )
@@ -84,7 +83,7 @@ async function play(total: number): Promise<void> {
   const completed = async (): Promise<number> => (await hf.stats()).counts.completed
   const isEnough = async (): Promise<boolean> => (await completed()) >= 0.8 * total
   const { kills, freezes } = await trouble(crew, { random, leaseMs: LEASE_MS, least: FAULTS_MIN, isEnough })
-  // A killed producer left its numbers to the next one.
+  // The replacement of a killed producer enqueues the remaining jobs.
   for (const each of crew.slice(4)) await each.child.line('done')
   const healedAt = performance.now()
   await lookFor('all jobs have ended', async () => ((await completed()) === total ? true : undefined))

@@ -1,6 +1,6 @@
 /**
- * What was promised to each job of a graph, worked out from what the handlers noted in the ledger and from the policies alone, and held against what the
- * store says. A job carries in its metadata what it waits for, as keys or ids, and its policy.
+ * Derives the expected state of each job in a graph from the ledger and the failure policies alone, and compares it
+ * with the store. Each job's metadata holds its policy and its parents, as keys or ids.
  */
 import type { JobRecord, JobState } from 'holdfast'
 import type { ParentPolicy } from '#dist/src/core/job.js'
@@ -15,7 +15,7 @@ interface Report {
   readonly isBad: boolean
 }
 
-/** By job: the line and epoch of its first start, and how each of its runs ended, by epoch. */
+/** The ledger entries of one job: its first start, and the outcome of each run by epoch. */
 interface Told {
   readonly start: { readonly line: number; readonly epoch: number }
   readonly reports: Map<number, Report>
@@ -54,12 +54,12 @@ export class Promises {
     })
   }
 
-  /** Of several runs the one counts whose lease the store knows. */
+  /** If a job ran several times, only the run with the stored epoch counts. */
   #reportOf({ id, leaseEpoch }: JobRecord): Report | undefined {
     return leaseEpoch === null ? undefined : this.#told.get(id)?.reports.get(leaseEpoch)
   }
 
-  /** `queued`: it is to run, and no handler has said how that ended. */
+  /** Returns the expected state. `queued` means that the job should run but no handler has reported an outcome yet. */
   promisedTo(job: JobRecord): JobState {
     const known = this.#promised.get(job.id)
     if (known !== undefined) return known
@@ -74,7 +74,7 @@ export class Promises {
     return promised
   }
 
-  /** Jobs that are not yet, or not at all, where they should be at the end. */
+  /** Lists the jobs that are not in their expected final state. They may still reach it. */
   unkept(): readonly string[] {
     return this.#jobs.flatMap((job) => {
       const promised = this.promisedTo(job)
@@ -82,7 +82,7 @@ export class Promises {
     })
   }
 
-  /** What no time mends: runs that should not have been, or came too early, and ends without their reason. */
+  /** Lists permanent violations: runs that were forbidden or too early, and cancellations with the wrong reason. */
   broken(): readonly string[] {
     return this.#jobs.flatMap((job) => [...this.#badStart(job), ...this.#badReason(job)])
   }
@@ -93,7 +93,7 @@ export class Promises {
     const promised = this.promisedTo(job)
     if (promised === 'cancelled' || promised === 'waiting') return [`${job.id} ran, promised ${promised}`]
     return this.#parentsOf(job).flatMap((parent) => {
-      // A cancelled one has no run. An epoch is a time of the store in µs.
+      // A cancelled parent has no run. An epoch is a store timestamp in µs.
       const hasReported = parent.state === 'cancelled' || (this.#reportOf(parent)?.line ?? start.line) < start.line
       const hasEnded = parent.finishedAt !== null && parent.finishedAt * 1_000 <= start.epoch
       return hasReported && hasEnded ? [] : [`${job.id} started before its parent ${parent.id} had ended`]

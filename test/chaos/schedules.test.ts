@@ -1,6 +1,8 @@
 /**
- * Three processes that say the same schedules at every start, and are killed at random: each tick has one job, and only those have none that were
- * counted as missed. A slice has one store. HOLDFAST_CHAOS_SECONDS makes it longer, HOLDFAST_CHAOS_SEED gives the same victims again.
+ * Three processes declare the same schedules on every start and are killed at random. Each tick must create exactly one
+ * job, unless it was counted as missed.
+ *
+ * A test slice covers one store. HOLDFAST_CHAOS_SECONDS sets the duration. HOLDFAST_CHAOS_SEED reproduces the victims.
  */
 import { setTimeout } from 'node:timers/promises'
 import { connect, type Holdfast } from 'holdfast'
@@ -16,12 +18,12 @@ import type { Field } from './processes.suite.ts'
 
 const SECONDS = Number(process.env.HOLDFAST_CHAOS_SECONDS ?? 8)
 const NAMESPACE = 'schedules'
-/** From one death to the next, about. */
+/** Average interval between kills. */
 const PACE_MS = 1_200
 const seed = seedFrom('HOLDFAST_CHAOS_SEED')
 
 it.each(someOf(Object.entries(FIELDS), 1))(
-  `%s: each tick has one job while its processes are killed for ${SECONDS} s`,
+  `%s: each tick creates one job while processes are killed for ${SECONDS} s`,
   async (_store, make) => {
     const field = await make()
     const start = (): Child => new Child('scheduled.mjs', [field.url, NAMESPACE])
@@ -45,7 +47,7 @@ async function play(hf: Holdfast, field: Field, crew: readonly Member[]): Promis
   await allReady()
   let kills = 0
   for (const until = performance.now() + SECONDS * 1_000; performance.now() < until; kills += 1) {
-    // The pace of the deaths is part of the scenario; nothing is awaited by it.
+    // This delay paces the kills. It does not wait for a condition.
     await setTimeout(PACE_MS * (0.5 + random.next()))
     await crew[random.integer(0, crew.length - 1)]?.replace()
   }

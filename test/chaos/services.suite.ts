@@ -1,7 +1,7 @@
 /**
- * What happens to every team in its first weeks: two services with different handlers on one queue, a rolling deploy that brings a new
- * type, a store that is away for longer than the leases, a thread that dies and a module that does not load once. With nothing but
- * defaults no job is lost, and none is a dead letter.
+ * Combines common production events: two services with different handlers on one queue, a rolling deploy that adds a
+ * job type, store outages longer than the lease, a thread that dies, and a module that fails to load once. With default
+ * settings, no job may be lost or dead-lettered.
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -21,11 +21,11 @@ const NAMESPACE = 'services'
 const MODULE = new URL('../support/handlers/noted.mjs', import.meta.url).href
 
 export interface Neighbourhood {
-  /** What the services and producers open. */
+  /** The URL that services and producers connect to. */
   readonly url: string
-  /** Reached also while the store is away for them. */
+  /** A URL that bypasses the fault proxy, if there is one. */
   readonly directUrl: string
-  /** Nobody gets an answer from the store until the promise that `begin` gives back is called. */
+  /** Makes the store unavailable until the returned function is called. */
   begin(): Promise<() => Promise<void>>
   stop(): Promise<void>
 }
@@ -47,7 +47,7 @@ export function servicesSuite(store: string, make: () => Promise<Neighbourhood>)
     })
 
     it(
-      `two services, a rolling deploy, three outages and a bad import: ${JOBS} jobs, none lost or dead`,
+      `completes ${JOBS} jobs across two services, a rolling deploy, three outages and a failed import`,
       () => play(place, folder.path),
       180_000,
     )
@@ -89,7 +89,7 @@ async function play(place: Neighbourhood, folder: string): Promise<void> {
   await lookFor('work goes on', async () => ((await completed()) > JOBS / 20 ? true : undefined))
   await outage()
 
-  // Jobs of the new type are there before the first process that knows it.
+  // Jobs of the new type arrive before any process has a handler for them.
   const second = produce('p2', JOBS / 2 - 1, ['report.build', 'mail.send'])
   await second.line('ready')
   for (const old of mailers) {
@@ -103,7 +103,7 @@ async function play(place: Neighbourhood, folder: string): Promise<void> {
   const last = await hf.enqueue('image.resize', { endsThread: true }, { idempotencyKey: 'p3-0' })
   await outage()
   await Promise.all([first, second].map((child) => child.line('done')))
-  // Tenth by tenth: a standstill fails, and a busy machine does not.
+  // Wait for each tenth separately, so that a stall times out but a slow machine does not.
   for (let tenths = 1; tenths <= 10; tenths += 1) {
     await lookFor(`${tenths} tenths of the jobs have ended`, async () => {
       const { counts, total } = await hf.stats()

@@ -1,4 +1,4 @@
-/** The first weeks of two services, on every store that processes share; a slice has one of them. */
+/** Runs the two-service scenario on every shared store. A test slice covers one store. */
 import Database from 'better-sqlite3'
 import { someOf } from '../../scripts/slice.mjs'
 import { freshPath } from '../sqlite/support.ts'
@@ -7,7 +7,7 @@ import { FaultProxy } from '../support/proxy.ts'
 import { RedisServer } from '../support/redis-server.ts'
 import { type Neighbourhood, servicesSuite } from './services.suite.ts'
 
-/** A server that is cut off now and then. */
+/** Puts a server behind a proxy that can cut it off. */
 async function behindProxy(
   server: { readonly port: number; readonly url: string; stop(): Promise<void> },
   urlOf: (proxy: FaultProxy) => string,
@@ -28,7 +28,7 @@ async function behindProxy(
   }
 }
 
-/** A file that another program locks now and then. */
+/** Uses a SQLite file that another connection can lock. */
 async function onFile(): Promise<Neighbourhood> {
   const path = freshPath()
   const url = `sqlite:${path}`

@@ -1,4 +1,4 @@
-/** The stores of a long run: where each is, what may befall it, and how many connections its server counts. */
+/** The stores of the soak test: how to reach each one, which faults apply to it, and how to count its connections. */
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import { miscounts } from '../redis/stage.ts'
@@ -9,16 +9,16 @@ import { type Outage, postgresOutages, redisOutages } from './faults.ts'
 
 export interface SoakStage {
   readonly url: string
-  /** Past the faults of the network. */
+  /** A URL that bypasses the fault proxy. */
   readonly directUrl: string
-  /** Other processes can work on it. */
+  /** Whether other processes can use the store. */
   readonly isShared: boolean
   readonly faults: readonly Outage[]
-  /** Most of the server's connections that one client may have, where it opens them as it needs them; 0: it has all from the start. */
+  /** Maximum connections per client, if it opens them on demand. 0 means that it opens all of them at startup. */
   readonly connectionsMax: number
-  /** Clients that the server counts; 0 where there is no server. */
+  /** Counts the connections on the server. Returns 0 if there is no server. */
   connections(): Promise<number>
-  /** What the store's own indexes and counters get wrong. */
+  /** Returns any inconsistencies in the store's indexes and counters. */
   miscounts(namespace: string): Promise<readonly string[]>
   close(): Promise<void>
 }
@@ -38,7 +38,7 @@ async function openMemory(): Promise<SoakStage> {
   }
 }
 
-/** Another program holds the write lock, or all of the file. */
+/** Another connection holds a write lock or an exclusive lock on the file. */
 function locked(path: string, how: 'IMMEDIATE' | 'EXCLUSIVE'): Outage {
   let db: Database.Database | null = null
   return {
@@ -99,7 +99,7 @@ async function openPostgres(_folder: string, seed: number): Promise<SoakStage> {
     directUrl: server.url,
     isShared: true,
     faults: postgresOutages(server, proxy),
-    // Its pool, the one that listens, and that of the thread which renews leases.
+    // The pool, the LISTEN connection, and the connection of the lease renewal thread.
     connectionsMax: 4 + 1 + 1,
     connections: async () => {
       const [row] = await server.query<{ n: number }>(

@@ -1,7 +1,9 @@
 /**
- * Every store, or that of the slice, for minutes under random faults (HOLDFAST_SOAK_SECONDS; `npm run soak` for an hour): one process lives through all
- * of it while others are killed beside it. At the end nothing is lost or wrong, and memory, open files, timers, sockets and
- * the server's connections are what they were after the first half minute.
+ * Runs each store under random faults for minutes. One process survives the whole run while another is killed
+ * repeatedly. No job may be lost or end in the wrong state. Memory, open files, timers, sockets and server connections
+ * must stay at their level after warm-up.
+ *
+ * A test slice covers one store. HOLDFAST_SOAK_SECONDS sets the duration, and `npm run soak` runs for an hour.
  */
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
@@ -19,18 +21,21 @@ import { type SoakStage, STAGES } from './soak-stages.ts'
 const SECONDS = Number(process.env.HOLDFAST_SOAK_SECONDS ?? (slice === null ? 180 : 60))
 const ONLY = process.env.HOLDFAST_SOAK_STORE ?? (slice === null ? undefined : STAGES[slice % STAGES.length]?.name)
 const seed = seedFrom('HOLDFAST_CHAOS_SEED')
-/** Until caches, pools and threads are what they will be. */
+/** Time for caches, pools and threads to reach a steady state. */
 const WARM_UP_MS = 25_000
 const WORKER = { lease: 2_000, reap: 500, poll: 500, concurrency: 4 }
 const NAMESPACE = 'soak'
-/** Two of the process that stays, one of the one beside it. */
+/** Two clients in the surviving process, and one in the process that gets killed. */
 const CLIENTS = 3
 const MEBIBYTE = 2 ** 20
-/** What a collection may find more than before: code that was compiled meanwhile, buffers of the pool. */
+/** Allowed heap growth after garbage collection, for newly compiled code and pooled buffers. */
 const HEAP_SLACK = 12 * MEBIBYTE
-/** The allocator keeps what it once had, and threads that were replaced leave their arenas. */
+/** Allowed RSS growth. The allocator does not return memory, and replaced threads leave their arenas behind. */
 const RSS_SLACK = 160 * MEBIBYTE
-/** Two threads of handlers, with four files and a port each, may have been down when the first count was taken: one that died comes back when it is needed. */
+/**
+ * Dead threads restart on demand, so the first measurement may miss two handler threads. Each has four files and a
+ * port.
+ */
 const THREADS = 2
 const FILES_SLACK = 2 + THREADS * 4
 const MEASURE_MS = 60_000
@@ -53,7 +58,7 @@ async function measured(soaker: Child, turn: number): Promise<Measure> {
   return JSON.parse((await soaker.line(start)).slice(start.length)) as Measure
 }
 
-/** One fault after another: of the store, of the process that stays, or of the one beside it. */
+/** Runs one random fault: a store outage, a freeze of the surviving process, or a kill of the other process. */
 async function suffer(stage: SoakStage, soaker: Child, victim: Member | null, random: SeededRandom): Promise<string> {
   const kinds = [...stage.faults, ...(victim === null ? ['freeze'] : ['freeze', 'kill'])]
   const kind = kinds[random.integer(0, kinds.length - 1)] as (typeof kinds)[number]
@@ -78,7 +83,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   loops: ['dlq'],
 }
 
-/** Of the jobs that end badly on purpose: every one ended, and in a way that its act allows. */
+/** Checks that each deliberately misbehaving job finished in a state that its behaviour allows. */
 async function wildViolations(url: string, path: string): Promise<readonly string[]> {
   const { readFileSync } = await import('node:fs')
   const hf = await connect(url, { namespace: `${NAMESPACE}-wild` })
@@ -89,7 +94,7 @@ async function wildViolations(url: string, path: string): Promise<readonly strin
     const job = await hf.get(id)
     if (job === null) found.push(`I1 ${id} is gone`)
     else if (ALLOWED[act]?.includes(job.state) !== true) found.push(`I5 ${id} (${act}) is ${job.state}`)
-    // A lost lease may end one that would have completed, but then its history says so.
+    // Lost leases can dead-letter a healthy job, but only with one of these codes.
     else if (
       act === 'echo' &&
       job.state === 'dlq' &&
@@ -116,7 +121,7 @@ describe.concurrent.each(STAGES.filter(({ name }) => ONLY === undefined || ONLY 
   '$name',
   ({ name, open }) => {
     it(
-      `F2 F3 F5 F7 F11-F18 minutes of faults on ${name} leave nothing lost, wrong or held: I1 I3 I4 I5 I10 I12 I16 I18 I19 I24`,
+      `loses no jobs and leaks no resources during minutes of faults on ${name}`,
       async () => {
         const random = new SeededRandom(seed)
         const folder = await ServerFolder.make(`soak-${name}`)
@@ -144,7 +149,7 @@ describe.concurrent.each(STAGES.filter(({ name }) => ONLY === undefined || ONLY 
           expect(leaks(first, last)).toEqual([])
           expect(last.accepted.task).toBeGreaterThan(first.accepted.task)
           const most = Math.max(connections, CLIENTS * stage.connectionsMax)
-          // A server may not have noticed yet that the last faults cost it some.
+          // The server may not have noticed yet that the last faults closed some connections.
           await lookFor(`at most ${most} connections`, async () =>
             (await stage.connections()) <= most ? true : undefined,
           )

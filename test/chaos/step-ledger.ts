@@ -1,12 +1,18 @@
-/** What the steps of a chaos run did outside, held against what their store has of them. A run is known by the epoch of its lease, which is also the result of its steps. */
+/**
+ * Compares the side effects of the steps in a chaos run with the stored checkpoints. The lease epoch identifies a run,
+ * and is also the result of each step in that run.
+ */
 import type { StepRecord } from 'holdfast'
 
 export class StepLedger {
-  /** By kind, job and step: runs that had its `effect`, and runs whose result a handler was `given`. */
+  /**
+   * Epochs by kind, job and step. `effect` lists the runs that executed the step. `given` lists the results that
+   * handlers received.
+   */
   readonly #epochs = new Map<string, number[]>()
-  /** Effects of runs that ended before the result was stored; of the jobs that were judged. */
+  /** Number of side effects whose run ended before the checkpoint was stored, over the jobs checked so far. */
   unstored = 0
-  /** Results that were given again in a later run; the same. */
+  /** Number of results that a later run read from a checkpoint, over the jobs checked so far. */
   recalled = 0
 
   constructor(text: string) {
@@ -18,7 +24,10 @@ export class StepLedger {
     return this.#epochs.get(key) ?? []
   }
 
-  /** Empty: each of so many steps had its effect, in order, and none in a run after the one that stored it. */
+  /**
+   * Returns the violations of one job. All `count` steps must have run in order, and none after its checkpoint was
+   * stored.
+   */
   judge(id: string, records: readonly StepRecord[], count: number): readonly string[] {
     const steps = records.filter(({ kind }) => kind === 'step')
     if (steps.length !== count || steps.some(({ name }, step) => name !== `step:${step}`))

@@ -1,7 +1,10 @@
 /**
- * Jobs of 20 steps, each an effect that is counted outside, of which some sleep or wait for a signal half-way, while their workers are killed and frozen: no step
- * whose result was stored runs again, and none is skipped. A slice has one store and a few seconds.
- * HOLDFAST_CHAOS_SEED gives the same victims again, HOLDFAST_CHAOS_JOBS says how many jobs: they come at a steady pace, 2,000 in 3 minutes.
+ * Runs jobs of 20 steps while their workers are killed and frozen. Each step has a side effect that is counted outside
+ * the store, and some jobs sleep or wait for a signal halfway. No checkpointed step may run again, and no step may be
+ * skipped.
+ *
+ * A test slice covers one store for a few seconds. HOLDFAST_CHAOS_SEED reproduces the victims. HOLDFAST_CHAOS_JOBS sets
+ * the number of jobs, which arrive at a steady 2,000 per 3 minutes.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -22,11 +25,16 @@ const JOBS = Number(process.env.HOLDFAST_CHAOS_JOBS ?? (slice === null ? 400 : 8
 const STEPS = 20
 const JOB_EVERY_MS = 90
 const LEASE_MS = 1_000
-/** Of a process, on a machine that has much else to do. */
+/** Time allowed for a process to start on a busy machine. */
 const START_MS = 60_000
-/** From one to the next, at least and at most. Where processes start slowly it is longer, so that they come to work. */
+/**
+ * Bounds for the interval between faults. The interval follows process startup time, so that replacements get to work.
+ */
 const FAULT_EVERY_MS = { least: 1_500, most: 4_000 }
-/** So many jobs after its own a signal is sent, at most: before the first run, in one, or to a sleeper. */
+/**
+ * A job's signal is sent up to this many enqueues later, so it can arrive before a run, during a run, or while the job
+ * is suspended.
+ */
 const SIGNAL_LAG = 40
 const WORKER = { lease: LEASE_MS, reap: 200, poll: 100, concurrency: 32 }
 const seed = seedFrom('HOLDFAST_CHAOS_SEED')
@@ -35,7 +43,7 @@ const task = defineJob<{ steps: number; workMs: number; sleepMs: number; awaits:
 const awaitsSignal = (number: number): boolean => number % 5 === 1
 
 it.each(someOf(Object.entries(FIELDS), 1))(
-  `%s: of ${JOBS} jobs no stored step runs again and none is skipped under SIGKILL and SIGSTOP past the lease`,
+  `%s: ${JOBS} jobs neither repeat a checkpointed step nor skip a step under SIGKILL and SIGSTOP past the lease`,
   async (_store, make) => {
     const field = await make()
     const folder = await ServerFolder.make('steps')
@@ -57,7 +65,7 @@ it.each(someOf(Object.entries(FIELDS), 1))(
   180_000 + 3 * JOB_EVERY_MS * JOBS,
 )
 
-/** The ids of the jobs, once all have completed. */
+/** Returns the job ids once all jobs have completed. */
 async function play(hf: Holdfast, crew: readonly Member[]): Promise<readonly string[]> {
   console.log(`seed ${seed}`)
   const random = new SeededRandom(seed)
@@ -85,7 +93,7 @@ async function produce(hf: Holdfast, random: SeededRandom): Promise<readonly str
   const signals: { readonly id: string; readonly behind: number }[] = []
   const begunAt = performance.now()
   for (let number = 0; number < JOBS; number += 1) {
-    // The pace is part of the scenario; nothing is awaited by it.
+    // This delay paces the load. It does not wait for a condition.
     await setTimeout(Math.max(0, begunAt + number * JOB_EVERY_MS - performance.now()))
     const input = { steps: STEPS, workMs: 150, sleepMs: number % 5 === 0 ? 1_500 : 0, awaits: awaitsSignal(number) }
     const { id } = await hf.enqueue(task, input, { maxAttempts: 100, maxCrashes: 100 })

@@ -1,6 +1,7 @@
 /**
- * What the producers and consumers of a stream noted in their ledger, held against the events that the store has at the end. Each group begins an
- * event once all before it in its partition have ended, never after it was acknowledged, and again only where a lease was lost or a process died.
+ * Compares the ledger of a stream's producers and consumers with the stored events. A group may start an event only
+ * after all earlier events of the partition were handled, and never after acknowledging it. An event may be redelivered
+ * only if a lease was lost or a process died.
  */
 import type { EventStream } from 'holdfast'
 
@@ -9,12 +10,15 @@ export interface Numbered {
   readonly n: number
 }
 
-/** Of each partition its events in order, such as `p1-17`, whose key is that of one producer's customer. */
+/**
+ * The events of each partition in order. `p1-17` is event 17 of producer p1, and its key is one of that producer's
+ * customers.
+ */
 export type Log = readonly (readonly string[])[]
 
 const PAGE = 1_000
 
-/** Throws where offsets have a gap, or one comes twice. */
+/** Reads all events. Throws if an offset is missing or repeated. */
 export async function readLog(stream: EventStream<{ numbered: Numbered }>, partitions: number): Promise<Log> {
   const log: string[][] = []
   for (let partition = 0; partition < partitions; partition += 1) {
@@ -32,7 +36,7 @@ export async function readLog(stream: EventStream<{ numbered: Numbered }>, parti
   return log
 }
 
-/** How far a producer came, so that the next process goes on from there. */
+/** Returns the number of a producer's next event, so that its replacement can continue there. */
 export function nextEvent(text: string, name: string): number {
   const line = text.slice(0, text.lastIndexOf('\n')).split('\n')
   const [, , from, ...places] = line.findLast((each) => each.startsWith(`published ${name} `))?.split(' ') ?? []
@@ -47,18 +51,18 @@ interface Run {
 
 interface Repeat {
   readonly offset: number
-  /** The process whose handler had ended well. */
+  /** The pid of the process that had already handled the event successfully. */
   readonly former: number
 }
 
-/** One group in one partition, told line by line. */
+/** The history of one group in one partition, built from the ledger line by line. */
 class History {
   readonly faults: string[] = []
   readonly repeats: Repeat[] = []
   readonly #events: readonly string[]
   readonly #endedBy: number[] = []
   readonly #lostBy = new Set<number>()
-  /** The last of each process under each epoch. */
+  /** The latest run for each epoch and process. */
   readonly #runs = new Map<string, Run>()
   #ended = 0
   #acked = { epoch: 0, offset: 0 }
@@ -75,7 +79,8 @@ class History {
     if (expected.join() !== entries.join()) this.faults.push(`${entries.join()} was given, the log has ${expected}`)
     if (first > this.#ended + 1) this.faults.push(`${first} began when only ${this.#ended} had ended`)
     const { epoch: ackEpoch, offset: ackOffset } = this.#acked
-    // Who was frozen between its last look at the lease and the handler may begin one that others are done with.
+    // A process frozen between its lease check and the handler call may start an event that a newer owner has
+    // acknowledged.
     if (epoch >= ackEpoch && first <= ackOffset)
       this.faults.push(`${first} began under ${epoch}, and ${ackOffset} was acknowledged under ${ackEpoch}`)
     const before = this.#runs.get(`${epoch} ${pid}`)
@@ -97,7 +102,9 @@ class History {
     if (epoch >= this.#acked.epoch) this.#acked = { epoch, offset: Math.max(offset, this.#acked.offset) }
   }
 
-  /** It may get the same epoch again where nobody else had the partition meanwhile. */
+  /**
+   * Records a lost lease. The process may get the same epoch again if no other consumer held the partition in between.
+   */
   lost(pid: number): void {
     this.#lostBy.add(pid)
     for (const key of this.#runs.keys()) if (key.endsWith(` ${pid}`)) this.#runs.delete(key)
@@ -113,16 +120,16 @@ class History {
 
 export interface Found {
   readonly faults: readonly string[]
-  /** Batches that were begun again after a handler had ended well. */
+  /** Number of batches that were redelivered after a handler had succeeded. */
   readonly repeats: number
-  /** Events that are in the log more than once, since their producer died before it was answered. */
+  /** Number of duplicate events, published again because the producer died before it got a reply. */
   readonly twice: number
 }
 
 interface Circumstances {
   readonly log: Log
   readonly groups: readonly string[]
-  /** Processes that were never killed. */
+  /** The pids of processes that were never killed. */
   readonly survivors: ReadonlySet<number>
   readonly customers: number
 }
@@ -167,7 +174,10 @@ function misplaced(log: Log, { name, from, places }: Published): readonly string
   })
 }
 
-/** The first time that each event is there counts: those of a key are in one partition, in the order in which they were published. */
+/**
+ * Checks that the events of each key are in one partition, in publish order. Duplicates are counted and otherwise
+ * ignored.
+ */
 function disorders(log: Log, customers: number): { readonly faults: readonly string[]; readonly twice: number } {
   const faults: string[] = []
   const seen = new Set<string>()

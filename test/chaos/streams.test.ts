@@ -1,7 +1,9 @@
 /**
- * Two producers and four consumers of a stream as processes, which are killed and frozen at random: every group is given every event that was published, in
- * order and without a gap, and again only where a lease was lost. A slice has one store. HOLDFAST_CHAOS_SEED chooses the victims,
- * HOLDFAST_CHAOS_JOBS how many events.
+ * Two producer and four consumer processes of a stream are killed and frozen at random. Every group must receive every
+ * event in order and without gaps. Only a lost lease may cause a redelivery.
+ *
+ * A test slice covers one store. HOLDFAST_CHAOS_SEED chooses the victims. HOLDFAST_CHAOS_JOBS sets the number of
+ * events.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -18,23 +20,23 @@ import type { Field } from './processes.suite.ts'
 import { judge, type Numbered, nextEvent, readLog } from './stream-ledger.ts'
 
 const LEASE_MS = 1_000
-/** Of a process, and of the last events to be published, on a machine that has much else to do. */
+/** Time allowed on a busy machine for a process to start, or for the last events to be published. */
 const START_MS = 60_000
 const NAMESPACE = 'streams'
 const EVENTS = 2 * Math.ceil(Number(process.env.HOLDFAST_CHAOS_JOBS ?? shareOf(10_000)) / 2)
 const IS_LONG = EVENTS > 10_000
 const STREAM = 'orders'
 const PARTITIONS = 8
-/** Each with the size of its batches. */
+/** The batch size of each group. */
 const GROUPS = { billing: 1, search: 10, archive: 100 }
 const CUSTOMERS = 101
-/** Of each kind. In a long run they are for consumers alone, one a second. */
+/** Number of kills, and of freezes. Long runs hit only consumers, once a second. */
 const FAULTS = IS_LONG ? 40 : Math.ceil(EVENTS / 1_000)
 const PRODUCTION = IS_LONG ? { batch: 200, everyMs: 100 } : { batch: 20, everyMs: 40 }
 const seed = seedFrom('HOLDFAST_CHAOS_SEED')
 
 for (const [store, make] of someOf(Object.entries(FIELDS), 1)) {
-  const title = `${store}: ${EVENTS} events reach every group in order under SIGKILL and SIGSTOP past the lease: E1 E2 E5`
+  const title = `${store}: ${EVENTS} events reach every group in order under SIGKILL and SIGSTOP past the lease`
   it(title, () => staged(make), 180_000 + 10 * EVENTS)
 }
 
@@ -51,7 +53,10 @@ async function staged(make: () => Promise<Field>): Promise<void> {
   }
 }
 
-/** Those with an id have the partitions of the process before at once; what others leave behind goes to whoever lives. */
+/**
+ * A consumer with a fixed id takes over its predecessor's partitions immediately. Other partitions go to any live
+ * consumer.
+ */
 function consumer(name: string, { url, namespace, ledger }: Place): Member {
   const own = IS_LONG && name > 'c2' ? {} : { id: name }
   // Random kills are not the fault of an event, so none may count as poison.
@@ -94,7 +99,7 @@ async function play(
   const { kills, freezes } = await trouble(IS_LONG ? crew.slice(0, 4) : crew, {
     ...{ random: new SeededRandom(seed), leaseMs: IS_LONG ? 5 * LEASE_MS : LEASE_MS, least: FAULTS },
     everyMs: IS_LONG ? 1_000 : 400,
-    // In a long run for as long as events come.
+    // In a long run, the faults continue until all events are published.
     isEnough: async () => !IS_LONG || (await published(hf)) >= EVENTS,
   })
   for (const { child } of crew.slice(4)) await child.line('done', START_MS)

@@ -1,4 +1,4 @@
-/** Cancellation of jobs that wait and of jobs that run. Assertions 63–65. */
+/** Tests cancellation of pending and running jobs. */
 import { defineJob, type HoldfastError, handle, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { codeOf, gate, nextEvent, within } from '../support/event.ts'
@@ -23,7 +23,7 @@ const task = defineJob<unknown>('task')
 
 export function cancelSuite({ harness }: SuiteContext): void {
   describe('cancel', () => {
-    it('63 a cancelled job that waited never runs', async () => {
+    it('never runs a job that was cancelled while queued, scheduled or waiting to retry', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const queued = await hf.enqueue(task, 'queued')
@@ -46,7 +46,7 @@ export function cancelSuite({ harness }: SuiteContext): void {
       expect((await hf.stats()).counts).toMatchObject({ cancelled: 3, queued: 0, scheduled: 0, retry_wait: 0 })
     })
 
-    it('63 of a cancellation and a claim that race exactly one wins', async () => {
+    it('lets exactly one side win a race between cancel and claim', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const wins = { cancelled: 0, requested: 0 }
@@ -69,7 +69,7 @@ export function cancelSuite({ harness }: SuiteContext): void {
       expect((await grantOf(raw)).jobs).toEqual([])
     })
 
-    it('64 force is true or false and nothing else', async () => {
+    it('rejects a force option that is not a boolean', async () => {
       const hf = await harness().connect()
       const { id } = await hf.enqueue(task, 1)
       const refused = { code: 'INVALID_ARGUMENT', details: { field: 'force' } }
@@ -77,7 +77,7 @@ export function cancelSuite({ harness }: SuiteContext): void {
       expect(await hf.get(id)).toMatchObject({ state: 'queued' })
     })
 
-    it('64 cancelling a running job asks its owner, and takes nothing from it', async () => {
+    it('requests cancellation of a running job without revoking its lease', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       await put(raw)
@@ -95,12 +95,12 @@ export function cancelSuite({ harness }: SuiteContext): void {
         finishedAt: null,
       })
       expect(await renew(raw, lease)).toBe('cancelRequested')
-      // What the handler has done is not reported as undone.
+      // A handler that completes anyway keeps its result.
       expect(await settle(raw, complete(lease))).toBe('applied')
       expect(await hf.get(lease.id)).toMatchObject({ state: 'completed', output: 'done' })
     })
 
-    it('64 a job whose cancellation was requested is not run again', async () => {
+    it('does not rerun a job whose cancellation was requested', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       for (const give of [(lease: Parameters<typeof release>[0]) => retryIn(lease, 0), release]) {
@@ -119,7 +119,7 @@ export function cancelSuite({ harness }: SuiteContext): void {
       await put(raw)
       const overtaken = await claimOne(raw, { leaseMs: 60_000 })
       await harness().advance(60_001)
-      // The reaper has decided to requeue when the request comes.
+      // The cancel request arrives after the reaper has decided to requeue the job.
       expect(await hf.cancel(overtaken.id)).toBe('requested')
       const { ackResults } = await raw.call('lease.reap', { decisions: [requeue(overtaken)], limit: 1 })
       expect(ackResults).toEqual(['cancelled'])
@@ -128,7 +128,7 @@ export function cancelSuite({ harness }: SuiteContext): void {
       expect(await claim(raw, { limit: 10 })).toEqual([])
     })
 
-    it('64 the owner in another process learns of the request with its next renewal', async () => {
+    it('delivers a cancel request to a worker on another client by its next lease renewal', async () => {
       const owner = await harness().connect()
       const other = await harness().connect()
       const started = gate()
@@ -150,10 +150,10 @@ export function cancelSuite({ harness }: SuiteContext): void {
     })
 
     for (const [how, queue, hints] of [
-      ['where hints arrive', 'told', true],
-      ['where none does', 'looked', false],
+      ['with notifications', 'told', true],
+      ['by polling', 'looked', false],
     ] as const) {
-      it(`64 the owner in another process learns of it long before its next renewal, ${how}`, async () => {
+      it(`delivers a cancel request to a worker on another client long before its next renewal, ${how}`, async () => {
         const owner = await harness().connect({ hints })
         const other = await harness().connect()
         const begun = [gate(), gate()] as const
@@ -178,7 +178,7 @@ export function cancelSuite({ harness }: SuiteContext): void {
       })
     }
 
-    it('65 a cancelled attempt is closed as cancelled', async () => {
+    it('records the attempt of a cancelled job as cancelled', async () => {
       const hf = await harness().connect()
       const started = gate()
       const job = await hf.enqueue(task, null, { retry: retry.immediate(5) })
@@ -199,7 +199,7 @@ export function cancelSuite({ harness }: SuiteContext): void {
       expect(attempts[0]?.finishedAt).toBe(record?.finishedAt)
     })
 
-    it('65 an attempt cancelled by force is closed at once, and its owner is fenced off', async () => {
+    it('closes the attempt immediately on a forced cancel and fences off its worker', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       await put(raw)

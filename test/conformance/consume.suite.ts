@@ -1,4 +1,4 @@
-/** Consumers of streams: groups whose members share the partitions, each under a lease. Assertions 111, 112, 115, 116. */
+/** Tests stream consumers. The members of a group share the partitions, and hold a lease on each. */
 import { type Consumer, type ConsumerEvents, type EventStream, type Holdfast, PermanentError, retry } from 'holdfast'
 import { expect, it } from 'vitest'
 import { codeOf, eventually, gate, within } from '../support/event.ts'
@@ -27,7 +27,7 @@ export function consumeSuite(context: SuiteContext): void {
   const { capabilities, harness } = context
   if (!capabilities.streams) return
 
-  it('111 a consumer is given events in order, old and new, and goes on where the group was', async () => {
+  it("delivers existing and new events in order, and resumes from the group's offset", async () => {
     const orders = ordersOf(await harness().connect())
     await publish(orders, 5)
     const seen: number[] = []
@@ -63,7 +63,7 @@ export function consumeSuite(context: SuiteContext): void {
     await third.stop()
   })
 
-  it('111 events that fail are tried again, then their partition stands still, until somebody moves the group', async () => {
+  it('retries a failing event, then stops its partition until the group seeks past it', async () => {
     const orders = ordersOf(await harness().connect())
     await publish(orders, 3)
     const seen: string[] = []
@@ -90,7 +90,7 @@ export function consumeSuite(context: SuiteContext): void {
     await again.stop()
   })
 
-  it('111 with onPoison skip an event that fails alone becomes a dead letter, whose replay gives it to the consumer again', async () => {
+  it("dead-letters a failing event with onPoison 'skip', and redelivers it on replay", async () => {
     const hf = await harness().connect()
     const orders = ordersOf(hf)
     await publish(orders, 4)
@@ -118,7 +118,7 @@ export function consumeSuite(context: SuiteContext): void {
     await consumer.stop()
   })
 
-  it('111 a stop lets handlers end, or aborts them at its deadline: then their events come again', async () => {
+  it('waits for stream handlers on stop, and leaves their events unacknowledged if the deadline aborts them', async () => {
     const orders = ordersOf(await harness().connect())
     await publish(orders, 2)
     const [begun, end] = [gate(), gate()]
@@ -152,7 +152,7 @@ export function consumeSuite(context: SuiteContext): void {
     expect(await orders.groups()).toMatchObject([{ lag: 1, partitions: [{ consumer: null }] }])
   })
 
-  it('111 the events of a group as a loop: each is acknowledged when the next is asked for', async () => {
+  it('acknowledges each event of an each() loop when the next one is requested', async () => {
     const hf = await harness().connect()
     const orders = ordersOf(hf)
     await publish(orders, 5)
@@ -170,7 +170,7 @@ export function consumeSuite(context: SuiteContext): void {
     expect(seen).toEqual([1, 2, 3, 3, 4, 5])
   })
 
-  it('111 a group that was dropped does not begin anew: its consumer stops', async () => {
+  it('stops the consumer of a dropped group instead of recreating the group', async () => {
     const orders = ordersOf(await harness().connect())
     await publish(orders, 2)
     const seen: number[] = []
@@ -184,7 +184,7 @@ export function consumeSuite(context: SuiteContext): void {
     expect([seen, await orders.groups()]).toEqual([[1, 2], []])
   })
 
-  it('112 a consumer is told of events that were removed before it had them', async () => {
+  it('reports to a consumer how many events were pruned before it read them', async () => {
     const orders = ordersOf(await harness().connect())
     await orders.readNext('billing')
     await publish(orders, 5)
@@ -203,7 +203,7 @@ export function consumeSuite(context: SuiteContext): void {
     await consumer.stop()
   })
 
-  it('115 a consumer that has lost its partition is told by its signal, and acknowledges nothing', async () => {
+  it('aborts the signal of a consumer that loses its partition, and does not acknowledge its event', async () => {
     const [one, two] = [ordersOf(await harness().connect()), ordersOf(await harness().connect())]
     await publish(one, 3)
     const [begun, end] = [gate(), gate()]
@@ -218,7 +218,7 @@ export function consumeSuite(context: SuiteContext): void {
         begun.open()
         await end.passed
       },
-      // It asks for its lease every 50 ms.
+      // With this lease, the consumer renews every 50 ms.
       { ...quick, lease: 300 },
     )
     await begun.passed
@@ -233,7 +233,7 @@ export function consumeSuite(context: SuiteContext): void {
     expect(await two.lag('billing')).toBe(0)
   })
 
-  it('116 consumers of one group share the partitions, and keys stay in order; what one leaves another takes over', async () => {
+  it('shares partitions within a group, keeps keys in order, and rebalances when a consumer stops', async () => {
     const hf = await harness().connect()
     const orders = ordersOf(hf, 8)
     const seen: { readonly by: string; readonly partition: number; readonly value: number }[] = []

@@ -17,12 +17,12 @@ describe('conformance suites', () => {
     }
   })
 
-  it('no suite asks which store it runs on', () => {
+  it('no suite checks which store it runs on', () => {
     const telling = /['"`](memory|sqlite|postgres|redis)['"`]|Memory(Backend|Store)|Sqlite/
     expect(suites.filter((file) => telling.test(read(file)))).toEqual([])
   })
 
-  it('every runner is made by the harness', () => {
+  it('every backend test file uses the harness', () => {
     const runners = files.filter((name) => name.endsWith('.test.ts') && name !== 'coverage.test.ts')
     expect(runners).toEqual([
       'memory.test.ts',

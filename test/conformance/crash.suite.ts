@@ -1,4 +1,4 @@
-/** Processes that die, or stand still, while they hold jobs or make them. Assertions 31–34, 70. */
+/** Tests processes that are killed or frozen while they hold or enqueue jobs. */
 import { appendFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -8,9 +8,9 @@ import { eventually, within } from '../support/event.ts'
 import { isSharedByProcesses, type SuiteContext } from './harness.ts'
 
 const task = defineJob<unknown>('task')
-/** Of a process that is killed: no accident ends it, and the clock that is moved does. */
+/** Lease of a process that gets killed. It is long enough to expire only when the test advances the clock. */
 const LEASE_MS = 60_000
-/** Of one that stands still and must know by itself that its lease is over. */
+/** Lease of a frozen process, which must detect the expiry with its own clock. */
 const FROZEN_MS = 700
 
 function effectFile(): { path: string; lines(): string[] } {
@@ -27,7 +27,7 @@ function effectFile(): { path: string; lines(): string[] } {
   }
 }
 
-/** Moments at which processes are killed, spread over what they do and others in each run; printed when the test fails. */
+/** Picks random points at which to kill a process. They differ between runs and appear in failure messages. */
 const moments = (count: number, spread: number): number[] =>
   Array.from({ length: count }, () => Math.floor(Math.random() * spread))
 
@@ -36,7 +36,7 @@ export function crashSuite(context: SuiteContext): void {
   const { harness } = context
 
   describe('crash', () => {
-    it('31 a job whose process is killed before its handler ran goes to another worker after the lease', async () => {
+    it('hands a job to another worker after the lease if its process is killed before the handler runs', async () => {
       const hf = await harness().connect()
       const job = await hf.enqueue(task, 'x')
       const child = harness().spawn('claim.mjs', String(LEASE_MS))
@@ -53,7 +53,7 @@ export function crashSuite(context: SuiteContext): void {
       expect((second?.startedAt ?? 0) - (first?.startedAt ?? 0)).toBeGreaterThanOrEqual(LEASE_MS)
     })
 
-    it('32 a job whose process is killed between effect and acknowledgement runs again', async () => {
+    it('reruns a job whose process is killed between the side effect and the ack', async () => {
       const hf = await harness().connect()
       const effects = effectFile()
       const job = await hf.enqueue(task, 'x')
@@ -67,7 +67,7 @@ export function crashSuite(context: SuiteContext): void {
       expect(effects.lines()).toEqual([job.id, job.id])
     })
 
-    it('32 a process killed at any moment of its work loses no effect', async () => {
+    it('loses no side effect when a worker process is killed at a random point', async () => {
       const COUNT = 200
       const hf = await harness().connect()
       const effects = effectFile()
@@ -79,13 +79,13 @@ export function crashSuite(context: SuiteContext): void {
         })),
       )
       for (const moment of moments(2, 15)) {
-        // A fast store may have let the child before end everything.
+        // On a fast store, the previous child may have finished all jobs.
         if ((await hf.stats()).counts.completed === COUNT) break
         const child = harness().spawn('work.mjs', String(LEASE_MS), effects.path, 'go')
         await child.line('effect')
         await eventually(() => child.lines.length > moment || effects.lines().length >= COUNT, `${moment} more effects`)
         await harness().killHolder(child, LEASE_MS)
-        // What it held is for the next one.
+        // Recover the child's leases so that the next child can claim those jobs.
         while ((await hf.maintain()).reaped > 0);
       }
       const handler = handle(task, (_input, ctx) => appendFileSync(effects.path, `${ctx.jobId}\n`))
@@ -95,7 +95,7 @@ export function crashSuite(context: SuiteContext): void {
       expect((await hf.stats()).counts.completed).toBe(COUNT)
     })
 
-    it('33 a process frozen past its lease and woken can write nothing', async () => {
+    it('rejects all writes of a process that resumes after its lease expired', async () => {
       const hf = await harness().connect()
       const job = await hf.enqueue(task, 'x')
       const child = harness().spawn('claim.mjs', String(LEASE_MS))
@@ -112,7 +112,7 @@ export function crashSuite(context: SuiteContext): void {
       expect(await hf.attempts(job.id)).toHaveLength(2)
     })
 
-    it('33 a worker frozen past its lease and woken tells its handler and stores no outcome', async () => {
+    it('reports the lost lease and stores no result when a frozen worker resumes', async () => {
       const hf = await harness().connect()
       const effects = effectFile()
       const job = await hf.enqueue(task, 'x')
@@ -128,7 +128,7 @@ export function crashSuite(context: SuiteContext): void {
       expect(child.lines).not.toContain(`completed ${job.id}`)
     })
 
-    it('34 a connection that is lost while it claims leaves every job unclaimed or recoverable', async () => {
+    it('leaves every job unclaimed or recoverable when a process is killed while claiming', async () => {
       const hf = await harness().connect()
       const options = { maxAttempts: 999, maxCrashes: 999 }
       const jobs = await hf.enqueueMany(Array.from({ length: 200 }, (_, n) => ({ job: task, input: n, options })))
@@ -146,7 +146,7 @@ export function crashSuite(context: SuiteContext): void {
       expect((await hf.stats()).counts).toMatchObject({ completed: 200 })
     })
 
-    it('70 a process killed at any moment of an enqueue leaves no key without its job', async () => {
+    it('leaves no idempotency key without its job when a producer is killed at a random point', async () => {
       const hf = await harness().connect()
       for (const [round, moment] of moments(2, 40).entries()) {
         const child = harness().spawn('enqueue.mjs', `round-${round}`)
@@ -157,7 +157,7 @@ export function crashSuite(context: SuiteContext): void {
         for (const [, key = '', id = ''] of acknowledged) {
           expect([moment, await hf.get(id)]).toMatchObject([moment, { id, idempotencyKey: key, state: 'queued' }])
         }
-        // Those that were under way when the process died: either there with their job, or free.
+        // For enqueues in flight at the kill, the key must either belong to a stored job or be free.
         for (let n = 0; n < acknowledged.length + 20; n += 1) {
           const key = `round-${round}-${n}`
           const again = await hf.enqueue('task', null, { idempotencyKey: key })

@@ -1,4 +1,4 @@
-/** What is kept of a dead job, and how it is run again. Assertions 58–62. */
+/** Tests what is retained for a dead-lettered job, and how it is replayed. */
 import { defineJob, handle, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { codeOf } from '../support/event.ts'
@@ -21,7 +21,7 @@ export function deadLetterSuite({ harness, capabilities }: SuiteContext): void {
   }
 
   describe('dead letter', () => {
-    it('58 of a job that fails for days the first and the newest attempts are kept, and how many were between', async () => {
+    it('retains the first and latest attempts of a long history, and counts the omitted attempts', async () => {
       const [raw, hf] = [await harness().raw(), await harness().connect()]
       const { id } = await put(raw, { maxAttempts: 1_000 })
       let job = await claimOne(raw)
@@ -45,7 +45,7 @@ export function deadLetterSuite({ harness, capabilities }: SuiteContext): void {
       expect(omitted).toEqual([expect.objectContaining({ attempt: 23, omittedBefore: 12 })])
     })
 
-    it('58 everything about a dead job can be read', async () => {
+    it('exposes the input, failure and attempts of a dead-lettered job', async () => {
       const hf = await harness().connect()
       const before = Math.floor(harness().now())
       const { id } = await hf.enqueue(task, INPUT, {
@@ -81,7 +81,7 @@ export function deadLetterSuite({ harness, capabilities }: SuiteContext): void {
       expect(jobs).toMatchObject([{ id, dlqCode: 'MAX_ATTEMPTS_EXCEEDED', finishedAt: job?.finishedAt }])
     })
 
-    it('59 a replay is a new job, and its source stays as it was', async () => {
+    it('creates a new job on replay and leaves the source unchanged', async () => {
       const { hf, id } = await deadJob({
         idempotencyKey: 'once',
         priority: 4,
@@ -128,7 +128,7 @@ export function deadLetterSuite({ harness, capabilities }: SuiteContext): void {
       expect(await picture(raw, id)).toEqual(before)
     })
 
-    it('59 completed and cancelled jobs can be replayed, living ones cannot', async () => {
+    it('replays completed and cancelled jobs, but rejects unfinished jobs', async () => {
       const hf = await harness().connect()
       const done = await hf.enqueue(task, 1)
       await hf.runUntilEmpty({ handlers: [handle(task, () => 1)] })
@@ -140,7 +140,7 @@ export function deadLetterSuite({ harness, capabilities }: SuiteContext): void {
       expect((await hf.stats()).total).toBe(5)
     })
 
-    it('60 a replay goes where and when, and with what, it is told', async () => {
+    it('overrides the queue, run time and input on replay', async () => {
       const { hf, id } = await deadJob()
       const runAt = Math.floor(harness().now()) + 3_600_000
       const replayed = await hf.replay(id, { queue: 'second-chance', runAt, input: { mended: true } })
@@ -157,7 +157,7 @@ export function deadLetterSuite({ harness, capabilities }: SuiteContext): void {
       expect(await codeOf(hf.replay(id, { when: 1 } as object))).toBe('INVALID_ARGUMENT')
     })
 
-    it('60 a deadline that has passed is not copied, one that has not is', async () => {
+    it('copies the deadline to a replay only if it has not passed', async () => {
       const deadline = Math.floor(harness().now()) + 3_600_000
       const { hf, id } = await deadJob({ deadline })
       expect((await hf.get((await hf.replay(id)).id))?.deadlineAt).toBe(deadline)
@@ -165,7 +165,7 @@ export function deadLetterSuite({ harness, capabilities }: SuiteContext): void {
       expect(await hf.get((await hf.replay(id)).id)).toMatchObject({ deadlineAt: null, state: 'queued' })
     })
 
-    it('61 two replays of one source are two jobs', async () => {
+    it('creates a separate job for each replay of the same source', async () => {
       const { hf, id } = await deadJob({ idempotencyKey: 'once' })
       const replays = await Promise.all([hf.replay(id), hf.replay(id), hf.replay(id)])
       expect(new Set(replays.map((replay) => replay.id)).size).toBe(3)
@@ -177,7 +177,7 @@ export function deadLetterSuite({ harness, capabilities }: SuiteContext): void {
       expect(calls.sort()).toEqual(replays.map((replay) => replay.id).sort())
     })
 
-    it('62 a replay of a scheduled occurrence makes that one job and no schedule', async () => {
+    it('replays a delayed job once and creates no schedule', async () => {
       const hf = await harness().connect()
       const { id } = await hf.enqueue(task, INPUT, { delay: '1h', retry: retry.none() })
       await harness().advance(3_600_001)

@@ -1,4 +1,4 @@
-/** The explanation of a job agrees with its record and its attempts, in every state. Assertion 128. */
+/** Tests that `explain()` agrees with the job record and its attempts in every state. */
 import { defineJob, type Explanation, type Holdfast, handle, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { HoldfastError } from '#dist/src/core/errors.js'
@@ -8,7 +8,7 @@ import type { SuiteContext } from './harness.ts'
 
 const task = defineJob<unknown>('task')
 
-/** What must hold between the explanation of any job and what is stored of it. */
+/** Explains a job and asserts that the explanation is consistent with the stored data. */
 async function explainChecked(hf: Holdfast, id: string): Promise<Explanation> {
   const [explained, job, attempts] = [await hf.explain(id), await hf.get(id), await hf.attempts(id)]
   if (explained === null || job === null) throw new Error(`no job ${id}`)
@@ -46,7 +46,7 @@ async function explainChecked(hf: Holdfast, id: string): Promise<Explanation> {
 
 export function explainSuite({ harness }: SuiteContext): void {
   describe('explain', () => {
-    it('128 a job that waits is explained', async () => {
+    it('explains queued and scheduled jobs', async () => {
       const hf = await harness().connect()
       const queued = await hf.enqueue(task, null, { metadata: { traceId: 'trace-m' } })
       const scheduled = await hf.enqueue(task, null, { delay: '1h' })
@@ -60,7 +60,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       expect(later.summary).toMatch(/not due/)
     })
 
-    it('128 the first event has the state in which a job was enqueued, also when it has run', async () => {
+    it('shows the initial state in the first event, even after the job has run', async () => {
       const hf = await harness().connect()
       const firstOf = async (id: string) => (await explainChecked(hf, id)).events[0]
       const [plain, later] = [await hf.enqueue(task, null), await hf.enqueue(task, null, { delay: '10s' })]
@@ -80,7 +80,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       if (child !== null) expect(await firstOf(child.id)).toMatchObject({ state: 'waiting' })
     })
 
-    it('128 a running job names its owner and the end of its lease', async () => {
+    it('names the worker and lease expiry of a running job', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       await put(raw)
@@ -102,7 +102,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       })
     })
 
-    it('128 a job with a past is explained from its attempts', async () => {
+    it('explains crashes, retries and replays from the attempt history', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const job = await hf.enqueue(task, null, { traceId: 'trace-1', retry: retry.fixed(3, '10s') })
@@ -129,7 +129,7 @@ export function explainSuite({ harness }: SuiteContext): void {
         traceId: 'trace-1',
         nextAction: { kind: 'replayable' },
       })
-      // The first one lasted for a minute of which nobody knows how much was spent in its handler.
+      // The first attempt lasted a minute, but its handler time is unknown because the worker crashed.
       expect(dead.durations.totalMs).toBeGreaterThanOrEqual(70_002)
       expect(dead.durations.processingMs).toBeLessThan(60_000)
       expect(dead.suggestedAction).toMatch(/replay/)
@@ -141,7 +141,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       expect((await hf.explain(job.id))?.replayedAs).toEqual({ id: one.id, state: 'queued' })
     })
 
-    it('128 jobs that ended are explained', async () => {
+    it('explains completed, dead-lettered and cancelled jobs', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const done = await hf.enqueue(task, 'done')
@@ -169,7 +169,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       expect(await explainChecked(hf, lease.id)).toMatchObject({ state: 'cancelled', attempts: 1 })
     })
 
-    it('128 an attempt that was given back is told among the others', async () => {
+    it('lists a released attempt among the events', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       await put(raw)
@@ -184,7 +184,7 @@ export function explainSuite({ harness }: SuiteContext): void {
   describe('why a job does not run', () => {
     const kindsOf = ({ blockers }: Explanation) => blockers.map(({ kind }) => kind)
 
-    it('128 no live worker serves its queue', async () => {
+    it('reports that no live worker serves the queue', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const { id } = await hf.enqueue(task, null)
@@ -215,7 +215,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       )
     })
 
-    it('128 no live worker of the queue has a handler for its type; one is enough', async () => {
+    it('reports a missing handler only if no live worker of the queue has one', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const { id } = await hf.enqueue(task, null)
@@ -233,7 +233,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       expect(kindsOf(await explainChecked(hf, id))).toEqual([])
     })
 
-    it('128 its queue is paused', async () => {
+    it('reports a paused queue', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       await announce(raw, [beatOf('a')])
@@ -249,7 +249,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       expect(kindsOf(await explainChecked(hf, id))).toEqual([])
     })
 
-    it('128 it is not due, for the first time or again; its deadline has passed', async () => {
+    it('reports a pending delay, a pending retry and a passed deadline', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       await announce(raw, [beatOf('a')])
@@ -269,7 +269,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       expect(kindsOf(await explainChecked(hf, late.id))).toEqual(['deadline_passed', 'paused'])
     })
 
-    it('128 others are ahead of it, and all slots are taken', async () => {
+    it('reports the queue position and that all worker slots are busy', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       await announce(raw, [beatOf('a', { running: 3 }), beatOf('b', { running: 3, queues: ['default', 'x'] })])
@@ -296,7 +296,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       expect(ahead).toEqual([2, null, 0, null])
     })
 
-    it('128 its worker is not heard of any more, or its lease has run out', async () => {
+    it("reports missed heartbeats of the job's worker and an expired lease", async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       await announce(raw, [beatOf('owner')])
@@ -322,11 +322,11 @@ export function explainSuite({ harness }: SuiteContext): void {
       await hf.maintain()
       const ended = await explainChecked(hf, id)
       expect(ended).toMatchObject({ state: 'cancelled', blockers: [], summary: 'cancelled after 1 attempt' })
-      // Nobody knows how long it ran.
+      // The handler time of the crashed attempt is unknown.
       expect(ended.durations.processingMs).toBe(0)
     })
 
-    it('128 a job that nobody started in time is advised upon as one that came too late', async () => {
+    it('suggests an action for a job that missed its deadline before starting', async () => {
       const hf = await harness().connect()
       const { id } = await hf.enqueue(task, null, { deadline: new Date(Date.now() + 5_000) })
       await harness().advance(10_000)
@@ -335,7 +335,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       expect(late.suggestedAction).toMatch(/missed its deadline/)
     })
 
-    it('128 a store that refuses to tell of workers and queues still explains the job', async () => {
+    it('still explains a job when the store denies reading workers and queues', async () => {
       const refuse = new HoldfastError('STORE_DENIED', 'not yours', { details: { outcome: 'refused' } })
       const types = ['worker.list', 'queue.policy', 'job.position']
       const hf = await harness().connect({

@@ -1,4 +1,4 @@
-/** What becomes of a failed attempt: codes, classes, crashes, decisions. Assertions 11, 43–47, 56, 57. */
+/** Tests how failed attempts are handled: failure codes and classes, crashes, and retry decisions. */
 import fc from 'fast-check'
 import { defineJob, type Handler, type Holdfast, handle, inThread, PermanentError, RetryAfter, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
@@ -23,7 +23,7 @@ export function failureSuite({ harness }: SuiteContext): void {
   }
 
   describe('failure', () => {
-    it('11 an input that its schema refuses is dead after one attempt, and no handler sees it', async () => {
+    it('dead-letters a job with invalid input after one attempt, without calling the handler', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const strict = defineJob('strict', { input: z.object({ n: z.number() }) })
@@ -51,7 +51,7 @@ export function failureSuite({ harness }: SuiteContext): void {
       expect((await hf.get(right.id))?.state).toBe('completed')
     })
 
-    it('56 a NUL character or half a surrogate pair in any text hides nothing of a job, live or ended', async () => {
+    it('keeps a job readable when its texts contain NUL characters or lone surrogates', async () => {
       const hf = await harness().connect()
       const odd = ['a\u0000b', '\ud800', 'C:\\u0000', '\\\\\u0000\\', '"\\"\n\b\\b']
       const metadata = { traceId: 'a\u0000', odd }
@@ -75,7 +75,7 @@ export function failureSuite({ harness }: SuiteContext): void {
       expect(await hf.attempts(dead.id)).toHaveLength(2)
     })
 
-    it('43 a permanent failure is dead after one attempt, however it is said', async () => {
+    it('dead-letters a job after one attempt for every form of permanent failure', async () => {
       const hf = await harness().connect()
       const permanents: readonly (readonly [unknown, string])[] = [
         [new PermanentError('no use'), 'PERMANENT_ERROR'],
@@ -93,13 +93,13 @@ export function failureSuite({ harness }: SuiteContext): void {
       }
     })
 
-    it('43 a permanent error with a code of its own is dead after one attempt', async () => {
+    it('dead-letters a job after one attempt for a PermanentError with a custom code', async () => {
       const hf = await harness().connect()
       const { job } = await runOnce(hf, new PermanentError('declined', { code: 'CARD_DECLINED' }))
       expect(job).toMatchObject({ state: 'dlq', attempts: 1, lastFailure: { code: 'CARD_DECLINED' } })
     })
 
-    it('44 the letter case of a code does not matter', async () => {
+    it('treats failure codes as case-insensitive', async () => {
       const hf = await harness().connect()
       const mixed = (text: string) => [...text].map((c, n) => (n % 2 === 0 ? c.toLowerCase() : c)).join('')
       for (const [code, kind] of Object.entries(FAILURE_CLASSES)) {
@@ -117,7 +117,7 @@ export function failureSuite({ harness }: SuiteContext): void {
       expect(limited.job).toMatchObject({ state: 'retry_wait', lastFailure: { code: 'RATE_LIMIT' } })
     })
 
-    it('45 a code that nobody knows is tried again', async () => {
+    it('retries a failure with an unknown code', async () => {
       const hf = await harness().connect()
       for (const [thrown, code] of [
         [Object.assign(new Error('socket hang up'), { code: 'ECONNRESET' }), 'ECONNRESET'],
@@ -130,7 +130,7 @@ export function failureSuite({ harness }: SuiteContext): void {
       }
     })
 
-    it('46 failures of the system are told apart and tried again', async () => {
+    it('classifies system failures and retries them', async () => {
       const hf = await harness().connect()
       for (const code of [
         'DEPENDENCY_DOWN',
@@ -146,7 +146,7 @@ export function failureSuite({ harness }: SuiteContext): void {
       }
     })
 
-    it('47 whatever a handler throws is recorded, and the process lives', async () => {
+    it('records any value that a handler throws, without crashing the process', async () => {
       const hostile = {
         get message(): string {
           throw new Error('do not read me')
@@ -206,7 +206,7 @@ export function failureSuite({ harness }: SuiteContext): void {
       }
     })
 
-    it('47 F5 a handler that ends its thread fails with PANIC, three in a row are dead, and all else lives', async () => {
+    it('fails with PANIC when a handler exits its thread, dead-letters after three, and spares other jobs', async () => {
       const hf = await harness().connect()
       const job = await hf.enqueue('thread', { act: 'exit' }, { retry: retry.immediate(50) })
       const neighbour = await hf.enqueue('thread', { act: 'echo', value: 'alive' })
@@ -224,7 +224,7 @@ export function failureSuite({ harness }: SuiteContext): void {
       expect(worker.activeJobs).toBe(0)
     })
 
-    it('47 a handler that ends its process fails with PANIC, as often as the contract says, and all else lives', async () => {
+    it('fails with PANIC when a handler crashes its process, up to maxCrashes, and spares other jobs', async () => {
       const hf = await harness().connect()
       const contract = defineJob<unknown>('isolated', { maxCrashes: 2 })
       const job = await hf.enqueue(contract, { act: 'segfault' }, { retry: retry.immediate(50) })
@@ -240,7 +240,7 @@ export function failureSuite({ harness }: SuiteContext): void {
       expect(worker.activeJobs).toBe(0)
     })
 
-    it('47 two crashes and then a success leave no trace in the count of crashes', async () => {
+    it('completes a job that succeeds after two crashes', async () => {
       const hf = await harness().connect()
       const job = await hf.enqueue('thread', { act: 'exitUntil', attempt: 3 }, { retry: retry.immediate(50) })
       await harness().worker(hf, { handlers: [inThread(defineJob<unknown>('thread'), THREAD_MODULE)], concurrency: 1 })
@@ -248,7 +248,7 @@ export function failureSuite({ harness }: SuiteContext): void {
       expect((await hf.attempts(job.id)).map(({ outcome }) => outcome)).toEqual(['crashed', 'crashed', 'succeeded'])
     })
 
-    it('56 every failed attempt has a code and a message', async () => {
+    it('records a code and a message for every failed attempt', async () => {
       const hf = await harness().connect()
       const cases = [
         new Error(''),
@@ -257,7 +257,7 @@ export function failureSuite({ harness }: SuiteContext): void {
         null,
         undefined,
         {},
-        // Long enough that the attempts are counted before the next one.
+        // The delay is long enough that no retry starts before the attempts are counted.
         new RetryAfter(600_000),
         new PermanentError(''),
       ]
@@ -269,7 +269,7 @@ export function failureSuite({ harness }: SuiteContext): void {
       }
     })
 
-    it('57 the same failure and budget always lead to the same state', () => {
+    it('decides the same next state for the same failure and attempt counts, regardless of jitter', () => {
       const code = fc.oneof(
         fc.constantFrom(...Object.keys(FAILURE_CLASSES)),
         fc.string({ minLength: 1, maxLength: 20 }),
@@ -294,7 +294,7 @@ export function failureSuite({ harness }: SuiteContext): void {
       )
     })
 
-    it('57 jobs that fail alike end alike', async () => {
+    it('moves jobs with the same failure and max attempts to the same state', async () => {
       const hf = await harness().connect()
       const jobs = await hf.enqueueMany(
         Array.from({ length: 12 }, (_, n) => ({

@@ -1,4 +1,6 @@
-/** The feed with `changes: 'all'`: each state that a job enters is written once and in order, by whoever changes it. Assertion 113. */
+/**
+ * Tests the feed with `changes: 'all'`. Every state change is written once and in order, by the process that makes it.
+ */
 import { defineJob, type Holdfast, handle, type JobChanges, retry } from 'holdfast'
 import { expect, it } from 'vitest'
 import { eventually } from '../support/event.ts'
@@ -10,10 +12,10 @@ const task = defineJob<string>('task', { queue: 'work' })
 const ordered = defineJob<string>('ordered', { topic: 'orders', key: (input) => input })
 const WELL = 'queued 0, running 1, completed 1'
 
-/** Of each job the states and attempts that the group has not seen yet. */
+/** Returns the unread states and attempt numbers of each job. */
 async function ways(hf: Holdfast): Promise<Record<string, string>> {
   const jobs = hf.stream<JobChanges>('$jobs')
-  // On Redis this fetches what other processes have left in their queues.
+  // On Redis, this call collects the events that other processes have left in their queues.
   await jobs.groups()
   const events = await jobs.readNext('audit', 1_000)
   const found: Record<string, string> = {}
@@ -34,7 +36,7 @@ export function feedMovesSuite({ capabilities, harness }: SuiteContext): void {
     ['a queue with limits', task],
     ['a topic', ordered],
   ] as const)
-    it(`113 with all changes the feed has the whole way of each job of ${where}`, async () => {
+    it(`writes every state change to the feed for jobs of ${where}`, async () => {
       const hf = await harness().connect({ ...ALL, topics: { orders: { partitions: 1 } } })
       if (where === 'a queue with limits')
         await hf.setPolicy('work', { maxInFlight: 2, enqueueRate: { limit: 1_000, per: '1s' } })
@@ -70,7 +72,7 @@ export function feedMovesSuite({ capabilities, harness }: SuiteContext): void {
       expect(await ways(hf)).toEqual(expected)
     })
 
-  it('113 with all changes the feed has what is made due by upkeep, given back or taken back, and nothing that is sent again', async () => {
+  it('writes promotions, releases and reaped leases to the feed, but not resent requests', async () => {
     const [hf, raw] = [await harness().connect(ALL), await harness().raw()]
     const sent = await put(raw, { delayMs: 1_000 })
     await raw.call('job.enqueue', { jobs: [sent], resend: true })
@@ -88,7 +90,7 @@ export function feedMovesSuite({ capabilities, harness }: SuiteContext): void {
   })
 
   if (capabilities.transactionalEnqueue)
-    it('113 with all changes the feed has the job of a transaction that commits, and none of one that does not', async () => {
+    it('writes a job to the feed only if its transaction commits', async () => {
       const hf = await harness().connect(ALL)
       const { transact } = harness().store
       if (transact === undefined) throw new Error('the runner of this store opens no transactions')
@@ -105,7 +107,7 @@ export function feedMovesSuite({ capabilities, harness }: SuiteContext): void {
     })
 
   if (capabilities.steps)
-    it('113 with all changes the feed has a job that waits for a signal and is woken', async () => {
+    it('writes to the feed when a job suspends for a signal and resumes', async () => {
       const hf = await harness().connect(ALL)
       const handlers = [handle(task, async (_input, ctx) => void (await ctx.waitFor('go', { timeout: '1h' })))]
       const { id } = await hf.enqueue(task, 'x')
@@ -116,7 +118,7 @@ export function feedMovesSuite({ capabilities, harness }: SuiteContext): void {
       expect(await ways(hf)).toEqual({ [id]: `queued 0, running 1, scheduled 0, ${WELL}` })
     })
 
-  it('113 all changes are written to the feed by every process, until somebody asks for ends or for nothing', async () => {
+  it("writes all changes from every client until the feed is set to 'ends' or disabled", async () => {
     const other = await harness().connect()
     for (const [feed, way] of [
       [true, 'completed 1'],

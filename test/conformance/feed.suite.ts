@@ -1,4 +1,4 @@
-/** The stream of how jobs end: each end is written once, in the step that ends the job, by whoever does that. Assertions 111, 112, 113. */
+/** Tests the job event feed. Each outcome is written once, atomically with the change that finishes the job. */
 import { defineJob, type Holdfast, handle, PermanentError, retry, type StreamEvent } from 'holdfast'
 import { expect, it } from 'vitest'
 import { codeOf, eventually, gate, rejection } from '../support/event.ts'
@@ -8,7 +8,7 @@ import type { SuiteContext } from './harness.ts'
 const task = defineJob<string>('task', { queue: 'work' })
 const FEED = '$jobs'
 
-/** What the group has not seen yet, by the id of the job. */
+/** Returns the group's unread events by job id, and acknowledges them. */
 async function news(hf: Holdfast, group = 'audit') {
   const jobs = hf.stream(FEED)
   const found = new Map<string, string>()
@@ -29,7 +29,7 @@ export function feedSuite({ capabilities, harness }: SuiteContext): void {
   if (!capabilities.streams) return
 
   for (const keep of ['forever', 0] as const)
-    it(`113 whatever ends a job is in the feed once, with jobs kept ${keep === 0 ? 'not at all' : 'for ever'}`, async () => {
+    it(`writes each way of finishing a job to the feed once, with ${keep === 0 ? 'zero' : 'unlimited'} retention`, async () => {
       const kept = { keepCompleted: keep, keepCancelled: keep, keepDead: keep }
       const hf = await harness().connect({ feed: true, topics: { orders: { partitions: 1 } }, ...kept })
       const expected = new Map<string, string>()
@@ -85,7 +85,7 @@ export function feedSuite({ capabilities, harness }: SuiteContext): void {
       expect(await news(hf)).toEqual(new Map())
     })
 
-  it('113 jobs that no worker knows are in the feed when they are given up', async () => {
+  it('writes to the feed when a job of an unknown type is dead-lettered', async () => {
     const [hf, raw] = [await harness().connect({ feed: true }), await harness().raw()]
     const { id } = await put(raw, { type: 'nobody' })
     await raw.call('job.ackAndClaim', {
@@ -101,7 +101,7 @@ export function feedSuite({ capabilities, harness }: SuiteContext): void {
     expect(await news(hf)).toEqual(new Map([[id, 'dlq default nobody 0 UNKNOWN_JOB_TYPE']]))
   })
 
-  it('113 all processes write it once connect has resolved, also those that did not ask, until somebody ends it', async () => {
+  it('enables the feed for all clients once connect resolves, until a client disables it', async () => {
     const [other, raw] = [await harness().connect(), await harness().raw()]
     await harness().worker(other, { handlers: [handle(task, () => {})], concurrency: 20 })
     const enqueue = (count: number) =>
@@ -131,7 +131,7 @@ export function feedSuite({ capabilities, harness }: SuiteContext): void {
     expect([...(await news(hf)).keys()]).toEqual([last])
   })
 
-  it('112 the feed is bounded whoever has not read it, and a late group is told what it missed', async () => {
+  it('caps the feed despite unread events, and reports the missed count to a lagging group', async () => {
     const hf = await harness().connect({ feed: { max: 8 } })
     await hf.stream(FEED).readNext('audit')
     await hf.enqueueMany(Array.from({ length: 100 }, () => ({ job: task, input: 'x' })))
@@ -145,7 +145,7 @@ export function feedSuite({ capabilities, harness }: SuiteContext): void {
     expect(batch.missed).toBe(92)
   })
 
-  it('111 a consumer hears of an end at once, and sees what happened while it was away', async () => {
+  it('delivers outcomes to a feed consumer without polling, including those from before it started', async () => {
     const hf = await harness().connect({ feed: true })
     const seen: StreamEvent[] = []
     const consume = () =>
@@ -164,7 +164,7 @@ export function feedSuite({ capabilities, harness }: SuiteContext): void {
     await consumer.stop()
   })
 
-  it('113 what cannot be is refused: other writers, options of a stream, and a feed that nobody asked for', async () => {
+  it('rejects publishing to the feed, invalid feed options, and reading a disabled feed', async () => {
     const hf = await harness().connect()
     const jobs = hf.stream(FEED)
     expect(await codeOf(jobs.readNext('audit'))).toBe('INVALID_STATE')

@@ -1,4 +1,4 @@
-/** Jobs that wait for others, as an application uses them. Assertions 91–94. */
+/** Tests job dependencies through the public API. */
 import {
   defineJob,
   type Holdfast,
@@ -29,7 +29,7 @@ const errorOf = (work: Promise<unknown>): Promise<HoldfastError> =>
     (error: HoldfastError) => error,
   )
 
-/** Runs what can run; gives what started, in order. Pages called `bad` fail for good. */
+/** Runs all runnable jobs and returns their inputs in start order. The page `bad` always fails. */
 async function run(hf: Holdfast): Promise<readonly string[]> {
   const started: string[] = []
   await hf.runUntilEmpty({
@@ -54,7 +54,7 @@ async function run(hf: Holdfast): Promise<readonly string[]> {
 
 export function graphSuite({ capabilities, harness }: SuiteContext): void {
   if (!capabilities.continuations) {
-    it('91 a store where no job can wait for another refuses it by name', async () => {
+    it('rejects dependencies with UNSUPPORTED on a store without them', async () => {
       const hf = await harness().connect()
       const { id } = await hf.enqueue(fetchPage, 'a')
       expect(await codeOf(hf.enqueue(fetchPage, 'b', { after: id }))).toBe('UNSUPPORTED')
@@ -64,7 +64,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
   }
 
   describe('graph', () => {
-    it('91 a job starts when the one that it waits for has ended well, and reads its output', async () => {
+    it('starts a child after its parent completes, and passes it the output', async () => {
       const hf = await harness().connect()
       const page = await hf.enqueue(fetchPage, 'a')
       const child = await hf.enqueue(publish, 'b', { after: page, metadata: { own: 1 } })
@@ -80,7 +80,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       expect(await hf.get(page.id)).toMatchObject({ children })
     })
 
-    it('93 a parent that ended before the call: the child is queued at once', async () => {
+    it('queues a child immediately if its parent has already completed', async () => {
       const hf = await harness().connect()
       const page = await hf.enqueue(fetchPage, 'a')
       await run(hf)
@@ -90,7 +90,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       expect(await child.result()).toMatchObject([{ output: '<a>' }])
     })
 
-    it('93 a parent that ends while its child is on its way to the store is found without any worker', async () => {
+    it("detects a parent that finishes during the child's enqueue, without a worker", async () => {
       const raw = await harness().raw()
       const end = (ids: readonly string[]) => raw.call('job.cancel', { ids, force: false, keepMs: null })
       const slow = (backend: Backend): Backend =>
@@ -107,7 +107,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       expect((await errorOf(child.result({ timeout: '10s' }))).code).toBe('JOB_CANCELLED')
     })
 
-    it('93 an unknown id is refused by name before anything is stored, with a word on jobs that are not kept', async () => {
+    it('rejects an unknown parent id before storing anything, and mentions retention', async () => {
       const hf = await harness().connect({ keepCompleted: 0 })
       const gone = await hf.enqueue(fetchPage, 'a')
       await run(hf)
@@ -118,7 +118,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       expect((await hf.stats()).total).toBe(0)
     })
 
-    it('94 a parent that fails cancels its children, all the way down, and says so', async () => {
+    it('cancels all descendants of a failed parent and reports the reason', async () => {
       const hf = await harness().connect()
       const worker = await harness().worker(hf, { handlers: [handle(inspect, () => null)] })
       const cancelled = nextEvent(worker, 'cancelled')
@@ -139,7 +139,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       expect((await errorOf(late.result())).code).toBe('JOB_CANCELLED')
     })
 
-    it('94 by the policy run a child starts whatever has become of its parents, and reads how they failed', async () => {
+    it("runs the child of a failed parent with onParentFailure 'run', and passes it the failure", async () => {
       const hf = await harness().connect()
       const page = await hf.enqueue(fetchPage, 'bad', { retry: retry.none() })
       const child = await hf.enqueue(publish, 'b', { after: page, onParentFailure: 'run' })
@@ -149,7 +149,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       ])
     })
 
-    it('94 by the policy wait a child waits for a replay, and reads the output of that', async () => {
+    it("waits for a replay of a failed parent with onParentFailure 'wait', and passes on its output", async () => {
       const hf = await harness().connect()
       const page = await hf.enqueue(fetchPage, 'bad', { retry: retry.none() })
       const child = await hf.enqueue(publish, 'b', { after: page, onParentFailure: 'wait' })
@@ -160,7 +160,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       expect(await child.result()).toMatchObject([{ id: page.id, state: 'dlq', output: '<good>' }])
     })
 
-    it('94 a cancelled job cancels its children at once, without a worker', async () => {
+    it('cancels the children of a cancelled job immediately, without a worker', async () => {
       const hf = await harness().connect()
       const page = await hf.enqueue(fetchPage, 'a')
       const child = await hf.enqueue(publish, 'b', { after: page })
@@ -168,7 +168,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       expect((await errorOf(child.result())).code).toBe('JOB_CANCELLED')
     })
 
-    it('91 a graph is stored in one call, and each job starts after those that it names', async () => {
+    it('enqueues a graph in one call and starts each job after its parents', async () => {
       const hf = await harness().connect()
       const [first] = [await hf.enqueue(fetchPage, 'first')]
       const jobs = await hf.enqueueMany([
@@ -185,7 +185,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       expect(await jobs[0]?.result()).toMatchObject([{ output: 100 }, { output: 900 }])
     })
 
-    it('91 C144 circles, names that nobody has and names that two have are refused before anything is stored', async () => {
+    it('rejects a graph with a cycle, an unknown name or a duplicate name before storing anything', async () => {
       const hf = await harness().connect()
       const entry = (as: string, after: string) => ({ job: fetchPage, input: as, as, options: { after } })
       const circle = [{ job: fetchPage, input: 'x' }, entry('a', 'c'), entry('b', 'a'), entry('c', 'b')]
@@ -197,13 +197,13 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       expect(await codeOf(hf.enqueueMany([page, page]))).toBe('INVALID_ARGUMENT')
       expect(await codeOf(hf.enqueue(publish, 'b', { after: 'a' }))).toBe('INVALID_ARGUMENT')
       expect(await codeOf(hf.enqueue(publish, 'b', { onParentFailure: 'run' }))).toBe('INVALID_ARGUMENT')
-      // As it is written without `await`.
+      // Simulates a missing `await`.
       const after = Promise.resolve(page) as unknown as JobHandle
       expect((await errorOf(hf.enqueue(publish, 'b', { after }))).message).toContain('a promise (missing await?)')
       expect((await hf.stats()).total).toBe(0)
     })
 
-    it('91 a job whose key is taken is waited for under the id that it has', async () => {
+    it('makes a child depend on the existing job when its parent is deduplicated', async () => {
       const hf = await harness().connect()
       const known = await hf.enqueue(fetchPage, 'a', { idempotencyKey: 'page' })
       const requests = [
@@ -216,7 +216,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       expect(await child?.result()).toMatchObject([{ id: known.id, output: '<a>' }])
     })
 
-    it('91 a queue that refuses a part of a graph has nothing of it', async () => {
+    it('stores no part of a graph that exceeds the enqueue rate limit', async () => {
       const hf = await harness().connect()
       await hf.setPolicy('default', { enqueueRate: { limit: 2, per: '1h' } })
       const chain = ['a', 'b', 'c'].map((as, index) => ({
@@ -229,7 +229,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
     })
 
     if (capabilities.transactionalEnqueue) {
-      it('93 a job that a transaction has stored waits for its parent, and finds one that ended before the commit', async () => {
+      it('makes a job enqueued in a transaction wait for its parent, and releases it by polling', async () => {
         const hf = await harness().connect()
         const page = await hf.enqueue(fetchPage, 'a')
         const children: JobHandle[] = []
@@ -239,7 +239,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
         const [child] = children
         expect(await hf.get(child?.id ?? '')).toMatchObject({ state: 'waiting', parents: [{ id: page.id }] })
         expect(await run(hf)).toContain('a')
-        // Nothing was noted under the parent where nobody said that the transaction had ended: then the child asks.
+        // The client was not notified of the commit, so the child is not registered with its parent and must poll it.
         await harness().advance(2_000)
         await hf.maintain()
         await run(hf)
@@ -247,7 +247,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       })
     }
 
-    it('94 a replay with children makes all of the family anew, and each waits for the new ones', async () => {
+    it('replays a job with its descendants, which then depend on the new jobs', async () => {
       const hf = await harness().connect()
       const other = await hf.enqueue(fetchPage, 'other')
       const page = await hf.enqueue(fetchPage, 'bad', { retry: retry.none() })
@@ -263,7 +263,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
     })
 
     for (const children of [false, true])
-      it(`94 a replay ${children ? 'with' : 'without'} children that fails is replayed with them, and each runs once`, async () => {
+      it(`runs each descendant once when a failed replay ${children ? 'with' : 'without'} children is replayed with them`, async () => {
         const hf = await harness().connect()
         const page = await hf.enqueue(fetchPage, 'bad', { retry: retry.none() })
         await hf.enqueue(publish, 'b', { after: page })
@@ -276,7 +276,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
         expect((await hf.list({ type: 'publish' })).jobs).toHaveLength(children ? 3 : 2)
       })
 
-    it('91 explain names what a job waits for, and how many wait for one', async () => {
+    it('explains which parents a job waits for, and how many children wait for a job', async () => {
       const hf = await harness().connect()
       const page = await hf.enqueue(fetchPage, 'a')
       const child = await hf.enqueue(publish, 'b', { after: page })
@@ -291,7 +291,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       })
     })
 
-    it('92 C144 a chain of 300 and a job with 300 children end in their order', async () => {
+    it('runs a chain of 300 jobs and a fan-out of 300 children in order', async () => {
       const hf = await harness().connect()
       const chain = Array.from({ length: 300 }, (_, index) => ({
         ...{ job: fetchPage, input: String(index), as: `j${index}` },
@@ -303,7 +303,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       expect(await run(hf)).toEqual(expected)
     })
 
-    it('91 a handler in a thread reads its parents, and enqueues jobs that wait', async () => {
+    it('lets a handler in a thread read its parents and enqueue dependent jobs', async () => {
       const hf = await harness().connect()
       const module = new URL('../support/handlers/parents.mjs', import.meta.url)
       const page = await hf.enqueue(fetchPage, 'a')

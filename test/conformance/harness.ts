@@ -1,9 +1,9 @@
 /**
- * What every store must pass: registers all suites against a store, and gives them clients, raw access to the protocol, a
- * clock that can be moved, restarts and child processes. A store differs from another only by its capability flags.
+ * The conformance harness, which every store must pass. It registers all suites and gives them clients, raw protocol
+ * access, an adjustable clock, restarts and child processes. Suites may distinguish stores only by capability flags.
  *
- * Assertion 131: no test relies on completion order, fairness or exact start time of parallel workers; they assert lower
- * bounds and end states, and wait for events or conditions with a deadline.
+ * Tests must not rely on the completion order, fairness or exact start times of parallel workers. They assert lower
+ * bounds and final states, and wait for events or conditions with a deadline.
  */
 import { resolve } from 'node:path'
 import { afterEach, beforeEach, describe } from 'vitest'
@@ -150,7 +150,10 @@ const SUITES = [
 const suiteFile = process.env.HOLDFAST_SUITE
 const selected: unknown[] | null = suiteFile ? Object.values(await import(resolve(suiteFile))) : null
 
-/** Handlers that do their worst: they try the worker, which is the same on every store. Of these a slice has each on some of the stores. */
+/**
+ * These suites test the worker against misbehaving handlers. The worker is the same on every store, so a test slice
+ * runs each suite on only some stores.
+ */
 const OF_WORKERS: ReadonlySet<(typeof SUITES)[number]> = new Set([
   hostileCodeSuite,
   casesSuite,
@@ -162,40 +165,40 @@ const OF_WORKERS: ReadonlySet<(typeof SUITES)[number]> = new Set([
 const STORES = ['memory', 'sqlite', 'postgres', 'redis', 'redis cluster']
 const PARTS = 3
 
-/** What a store may keep for those who look on. */
+/** The optional monitoring data that a store can record. */
 export type SeeingPart = 'pauses' | 'series' | 'waits'
 
-/** One fresh store, as its runner opens it. */
+/** A fresh store, opened by the backend's test file. */
 export interface OpenedStore {
-  /** How other processes reach it; null: they cannot. */
+  /** The URL for other processes, or null if they cannot reach the store. */
   readonly url: string | null
-  /** Where one server serves many tests: the namespace that stands for the default one in this test. */
+  /** Replaces the default namespace in this test when several tests share a server. */
   readonly namespace?: string
   backend(options: BackendOptions): Promise<Backend>
-  /** Called when all clients are closed: the same data again, or none where nothing is kept. */
+  /** Reopens the store after all clients have closed. A store that is not durable comes back empty. */
   reopen(): Promise<void>
-  /** Where the store has a clock of its own: moves it, so that it goes with the clock that clients are given. */
+  /** Advances the store's own clock, if it has one, to match the clock of the clients. */
   advance?(ms: number): Promise<void>
-  /** Where the store writes through callers' transactions: does the work in one that is its own, and rolls it back when that rejects. */
+  /** Runs `work` in a transaction and rolls back if it rejects. Only stores with transactional enqueue provide this. */
   transact?(work: (transaction: Transaction) => Promise<unknown>): Promise<void>
-  /** Writes a state that no release knows into the record of a job; null: nothing can be damaged. */
+  /** Writes an invalid state into a job record. Null if the store cannot be corrupted this way. */
   readonly damageState: ((jobId: string, state: string) => Promise<void>) | null
   remove(): Promise<void>
 }
 
 export interface StoreUnderTest {
   readonly name: string
-  /** Its column in docs/backends.md, where that has another name. */
+  /** The store's column in docs/backends.md, if it differs from `name`. */
   readonly column?: string
-  /** What the store must declare; the suites ask these flags and nothing else. */
+  /** The capabilities that the store must declare. Suites select their tests by these flags. */
   readonly capabilities: Capabilities
-  /** What it keeps so far for those who look on. */
+  /** The optional monitoring data that this store records. */
   readonly sees?: readonly SeeingPart[]
   open(): Promise<OpenedStore>
 }
 
 export interface HarnessConnectOptions extends ConnectOptions {
-  /** False: this client hears of nothing and can only poll. */
+  /** If false, the client receives no notifications and can only poll. */
   readonly hints?: boolean
   readonly wrap?: (backend: Backend) => Backend
 }
@@ -218,7 +221,7 @@ export class Harness {
     return this.#clock.now()
   }
 
-  /** Moves the store's clock; timers stay as they are. */
+  /** Advances the store's clock. Timers are not affected. */
   async advance(ms: number): Promise<void> {
     this.#offsetMs += ms
     await this.store.advance?.(ms)
@@ -239,14 +242,14 @@ export class Harness {
     return client
   }
 
-  /** The protocol itself, on a connection of its own. */
+  /** Opens a backend on its own connection, for direct protocol calls. */
   async raw(namespace?: string): Promise<Backend> {
     const backend = await this.#open(this.#namespace(namespace))
     this.#raws.push(backend)
     return backend
   }
 
-  /** What a test calls `name`, as the store knows it. */
+  /** Maps a test's namespace name to the name used in the store. */
   #namespace(name = 'default'): string {
     const { namespace } = this.store
     if (namespace === undefined) return name
@@ -258,7 +261,7 @@ export class Harness {
     return this.store.backend({ ...platform, namespace, warn: () => {}, openDeadlineMs: 10_000 })
   }
 
-  /** A worker that looks often and is stopped with the harness. */
+  /** Starts a worker that polls frequently and stops with the harness. */
   async worker<Context = AppContext>(
     client: Holdfast,
     options: WorkerOptions<Context> & NeedsContext<Context>,
@@ -283,7 +286,7 @@ export class Harness {
     return child
   }
 
-  /** Ends the process and then the leases that it held, which the store's clock brings about without a wait. */
+  /** Kills the process, then advances the clock so that its leases expire without a real wait. */
   async killHolder(child: Child, leaseMs: number): Promise<void> {
     await child.kill()
     await this.advance(leaseMs)
@@ -306,9 +309,11 @@ export class Harness {
   }
 }
 
-/** What a suite is given: the flags while it registers its tests, a fresh harness inside each. */
+/**
+ * The argument of each suite. The flags are available while tests are registered, and `harness()` only inside a test.
+ */
 export interface SuiteContext {
-  /** Of the store in docs/backends.md. */
+  /** The store's column in docs/backends.md. */
   readonly column: string
   readonly capabilities: Capabilities
   readonly sees: readonly SeeingPart[]

@@ -1,4 +1,4 @@
-/** One key, one job: within a queue, as long as the job is kept. Assertions 66–69, 72. */
+/** Tests idempotency keys. A key identifies one job within a queue for as long as that job is retained. */
 import { defineJob, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { put } from '../support/protocol.ts'
@@ -8,7 +8,7 @@ const task = defineJob<unknown>('task')
 
 export function idempotencySuite({ harness, capabilities }: SuiteContext): void {
   describe('idempotency', () => {
-    it('66 a hundred enqueues at once with one key are one job', async () => {
+    it('creates one job for 100 concurrent enqueues with the same key', async () => {
       const clients = await Promise.all(Array.from({ length: 5 }, () => harness().connect()))
       const [hf] = clients as [(typeof clients)[0]]
       const handles = await Promise.all(
@@ -20,7 +20,7 @@ export function idempotencySuite({ harness, capabilities }: SuiteContext): void 
       expect(await hf.runUntilEmpty({ handlers: [handle(task, () => 1)] })).toBe(1)
     })
 
-    it('66 one batch may repeat its own keys', async () => {
+    it('deduplicates repeated keys within a batch', async () => {
       const hf = await harness().connect()
       const batch = Array.from({ length: 60 }, (_, n) => ({
         job: task,
@@ -33,7 +33,7 @@ export function idempotencySuite({ harness, capabilities }: SuiteContext): void 
       expect((await hf.stats()).total).toBe(3)
     })
 
-    it('66 the same request sent again after a lost reply creates nothing twice', async () => {
+    it('creates no duplicate when a request is resent after a lost reply', async () => {
       const raw = await harness().raw()
       const job = await put(raw, { idempotencyKey: 'order-1' })
       const { results } = await raw.call('job.enqueue', { jobs: [job, job] })
@@ -44,7 +44,7 @@ export function idempotencySuite({ harness, capabilities }: SuiteContext): void 
       expect((await raw.call('queue.stats', { queues: null })).queues[0]?.counts.queued).toBe(1)
     })
 
-    it('67 the key of an ended job still answers with it while it is kept', async () => {
+    it('deduplicates against a completed job for as long as it is retained', async () => {
       const hf = await harness().connect({ keepCompleted: '1h' })
       let calls = 0
       const handlers = [handle(task, () => ++calls)]
@@ -65,7 +65,7 @@ export function idempotencySuite({ harness, capabilities }: SuiteContext): void 
       expect(calls).toBe(2)
     })
 
-    it('67 the keys of dead and cancelled jobs answer with them too', async () => {
+    it('deduplicates against dead-lettered and cancelled jobs', async () => {
       const hf = await harness().connect()
       const dead = await hf.enqueue(task, 1, { idempotencyKey: 'dead', maxAttempts: 1 })
       await hf.runUntilEmpty({ handlers: [handle(task, () => Promise.reject(new Error('no')))] })
@@ -80,7 +80,7 @@ export function idempotencySuite({ harness, capabilities }: SuiteContext): void 
       }
     })
 
-    it('68 within its queue a key counts whatever else differs; another queue is another scope', async () => {
+    it('scopes a key to its queue and namespace, and ignores all other options', async () => {
       const hf = await harness().connect()
       const elsewhere = await harness().connect({ namespace: 'elsewhere' })
       const key = { idempotencyKey: 'order-1' }
@@ -107,19 +107,19 @@ export function idempotencySuite({ harness, capabilities }: SuiteContext): void 
       }
     })
 
-    it('69 without a key every enqueue is a job', async () => {
+    it('creates a job for every enqueue without a key', async () => {
       const hf = await harness().connect()
       const options = [{}, { idempotencyKey: null }, {}, { idempotencyKey: null }]
       const handles = await Promise.all(options.map((each) => hf.enqueue(task, 'same', each)))
       expect(new Set(handles.map(({ id }) => id)).size).toBe(4)
       expect(handles.map(({ deduplicated }) => deduplicated)).toEqual([false, false, false, false])
-      // A text is a key, also one that looks like nothing.
+      // The string 'null' is an ordinary key.
       expect((await hf.enqueue(task, 1, { idempotencyKey: 'null' })).deduplicated).toBe(false)
       expect((await hf.enqueue(task, 1, { idempotencyKey: 'null' })).deduplicated).toBe(true)
     })
 
     if (!capabilities.durableJobs) {
-      it('72 a restart forgets the key, as the capabilities say', async () => {
+      it('forgets keys on restart if the store is not durable', async () => {
         const hf = await harness().connect()
         expect(hf.capabilities.durability).toBe('none')
         const first = await hf.enqueue(task, 1, { idempotencyKey: 'order-1' })

@@ -1,4 +1,4 @@
-/** Who gets which job: exclusion, order, isolation of queues, repeated turns. Assertions 16–18, 29, 30, 36, 37. */
+/** Tests claiming: mutual exclusion, order, queue isolation and resent requests. */
 import { randomBytes } from 'node:crypto'
 import { connect, defineJob, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
@@ -13,7 +13,7 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
   const raws = (count: number) => Promise.all(Array.from({ length: count }, () => harness().raw()))
 
   describe('job claim', () => {
-    it('16 of 50 claimers of one job exactly one gets it', async () => {
+    it('gives a job to exactly one of 50 concurrent claimers', async () => {
       const stores = await raws(5)
       for (let round = 0; round < 5; round += 1) {
         const { id } = await put(stores[0] as (typeof stores)[0])
@@ -26,7 +26,7 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
       }
     })
 
-    it('17 claimers that come at once are never given the same job', async () => {
+    it('never gives the same job to two concurrent claimers', async () => {
       const stores = await raws(4)
       const hf = await harness().connect()
       const enqueued = await hf.enqueueMany(Array.from({ length: 300 }, (_, n) => ({ job: 'task', input: n })))
@@ -46,7 +46,7 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
       expect((await hf.stats()).counts).toMatchObject({ running: 300, queued: 0 })
     })
 
-    it('18 a job with a live lease is given to nobody else until the lease has expired', async () => {
+    it('does not hand out a leased job until its lease has expired', async () => {
       const [a, b] = (await raws(2)) as [Awaited<ReturnType<Harness['raw']>>, Awaited<ReturnType<Harness['raw']>>]
       const hf = await harness().connect()
       const { id } = await put(a)
@@ -62,7 +62,7 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
       expect(second.token).not.toBe(first.token)
     })
 
-    it('29 jobs come by priority, then time, then order of arrival', async () => {
+    it('claims jobs by priority, then run time, then enqueue order', async () => {
       const raw = await harness().raw()
       const now = harness().now()
       const specs = [
@@ -87,7 +87,7 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
       expect([single, ...batch, ...rest].map((job) => job?.id)).toEqual(wanted)
     })
 
-    it('29 a claim takes no more inputs than it has bytes for, and one at least', async () => {
+    it('limits a claim by input bytes, but returns at least one job', async () => {
       const raw = await harness().raw()
       await raw.call('queue.policy', { changes: [{ queue: 'limited', maxInFlight: 50 }] })
       for (const queue of ['plain', 'limited']) {
@@ -96,14 +96,14 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
         const two = await grantOf(raw, { queues: [queue], limit: 9, bytes: 350_000 })
         const one = await grantOf(raw, { queues: [queue], limit: 1, bytes: 1 })
         const rest = await grantOf(raw, { queues: [queue], limit: 9 })
-        // A store may look at four at a time.
+        // A store may check the byte limit only every four jobs.
         expect([queue, two.jobs.length >= 1 && two.jobs.length <= 4, two.more]).toEqual([queue, true, true])
         expect(one.jobs).toHaveLength(1)
         expect(two.jobs.length + 1 + rest.jobs.length).toBe(9)
       }
     })
 
-    it('30 an order that the store does not offer is refused when the worker is made', async () => {
+    it('rejects an unsupported ordering when the worker is created', async () => {
       const hf = await harness().connect()
       const worker = (ordering: unknown) =>
         harness().worker(hf, { handlers: [handle(task, () => 1)], ordering: ordering as 'fifo' })
@@ -114,7 +114,7 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
       for (const ordering of offered) expect((await worker(ordering)).activeJobs).toBe(0)
     })
 
-    it('36 queues of any legal name are apart', async () => {
+    it('isolates queues with any valid name from each other', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const long = 'x'.repeat(128)
@@ -151,7 +151,7 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
       expect((await claim(raw, { queues, limit: 100 })).map(({ queue }) => queue)).toEqual(['a'])
     })
 
-    it('36 names with other characters are refused wherever a name is taken', async () => {
+    it('rejects an invalid queue or namespace name in every API that takes one', async () => {
       const hf = await harness().connect()
       const handlers = [handle(task, () => 1)]
       for (const name of [
@@ -187,7 +187,7 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
       expect((await hf.stats()).total).toBe(0)
     })
 
-    it('37 a turn sent again gives the same jobs once more, charged once', async () => {
+    it('returns the same jobs for a resent claim, and counts one attempt', async () => {
       const raw = await harness().raw()
       for (let n = 0; n < 5; n += 1) await put(raw)
       const same = claimOf({ limit: 3 })
@@ -207,7 +207,7 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
       expect(await history(raw, ended.id)).toHaveLength(1)
     })
 
-    it('37 a worker whose every reply is lost once still calls each handler once', async () => {
+    it('calls each handler once when every claim reply is lost once', async () => {
       let turns = 0
       const wrap = (backend: Parameters<typeof losingReplies>[0]) =>
         losingReplies(backend, (type) => type === 'job.ackAndClaim' && ++turns % 2 === 1)
@@ -221,7 +221,7 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
       expect((await calm.list()).jobs.map(({ attempts }) => attempts)).toEqual(Array(20).fill(1))
     })
 
-    it('37 a hint for a job that is not queued any more calls no handler', async () => {
+    it('calls no handler for a notification about a job that is no longer queued', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       let calls = 0

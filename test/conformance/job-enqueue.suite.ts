@@ -1,4 +1,4 @@
-/** What a store makes of an enqueue: defaults, times, refusals, ids. Assertions 1–4, 14, 15. */
+/** Tests enqueueing: defaults, run times, validation and ids. */
 import { runInNewContext } from 'node:vm'
 import { describe, expect, it } from 'vitest'
 import { codeOf, rejection } from '../support/event.ts'
@@ -9,7 +9,7 @@ const HOUR = 3_600_000
 
 export function jobEnqueueSuite({ harness }: SuiteContext): void {
   describe('job enqueue', () => {
-    it('1 a job without options has the documented defaults', async () => {
+    it('applies the documented defaults to a job without options', async () => {
       const hf = await harness().connect()
       const before = harness().now()
       const handle = await hf.enqueue('greet', { name: 'World' })
@@ -49,7 +49,7 @@ export function jobEnqueueSuite({ harness }: SuiteContext): void {
       expect(await hf.attempts(handle.id)).toEqual([])
     })
 
-    it('1 what the options say is what is stored', async () => {
+    it('stores the given options', async () => {
       const hf = await harness().connect()
       const deadline = harness().now() + HOUR
       const { id } = await hf.enqueue('greet', [1], {
@@ -74,7 +74,7 @@ export function jobEnqueueSuite({ harness }: SuiteContext): void {
       })
     })
 
-    it('1 instants and metadata are taken as people have them', async () => {
+    it('accepts common forms of timestamps and metadata, and rejects metadata that JSON would lose', async () => {
       const hf = await harness().connect()
       const at = Date.UTC(2100, 0, 31, 8)
       const metadata = { at: new Date(at), none: undefined, list: [undefined], home: new URL('https://a.example/') }
@@ -90,7 +90,7 @@ export function jobEnqueueSuite({ harness }: SuiteContext): void {
         expect(await codeOf(hf.enqueue('task', 1, { metadata: { lost } }))).toBe('INVALID_PAYLOAD')
     })
 
-    it('2 a job of the future is scheduled and is not given out', async () => {
+    it('stores a future job as scheduled and does not hand it out', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const delayed = await hf.enqueue('later', 1, { delay: '1h' })
@@ -103,7 +103,7 @@ export function jobEnqueueSuite({ harness }: SuiteContext): void {
       expect(grant.dueInMs).toBeLessThanOrEqual(HOUR)
     })
 
-    it('3 a scheduled job can be claimed once its time has come, and not before', async () => {
+    it('makes a scheduled job claimable at its run time and not before', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const { id } = await hf.enqueue('later', 1, { delay: '1h' })
@@ -114,7 +114,7 @@ export function jobEnqueueSuite({ harness }: SuiteContext): void {
       expect(await hf.get(id)).toMatchObject({ state: 'running', attempts: 1 })
     })
 
-    it('4 a job of the past can be claimed at once', async () => {
+    it('makes a job with a past run time claimable immediately', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const old = await hf.enqueue('late', 1, { runAt: new Date(0) })
@@ -126,7 +126,7 @@ export function jobEnqueueSuite({ harness }: SuiteContext): void {
       )
     })
 
-    it('4 C077 however long ago, the past means now: all run in the order of their arrival', async () => {
+    it('treats any past run time as now, so such jobs run in enqueue order', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const times = [undefined, -5, new Date(-8.64e15), '0001-01-01T00:00:00Z', 0, -1e12, -1e13, harness().now() - 1e9]
@@ -145,7 +145,7 @@ export function jobEnqueueSuite({ harness }: SuiteContext): void {
       expect((await claim(raw, { limit: 10 })).map((job) => job.id)).toEqual([again.id])
     })
 
-    it('14 what is wrong is refused with a code of its own, and nothing is stored', async () => {
+    it('rejects invalid arguments with a specific error code and stores nothing', async () => {
       const hf = await harness().connect({ payloadBytesMax: 100 })
       const refused = [
         ['INVALID_NAME', '', 1, {}],
@@ -182,7 +182,7 @@ export function jobEnqueueSuite({ harness }: SuiteContext): void {
       expect((await hf.enqueue('task', 'x'.repeat(98))).deduplicated).toBe(false)
     })
 
-    it('14 one wrong entry of a batch leaves all of it out', async () => {
+    it('stores nothing of a batch that has one invalid entry', async () => {
       const hf = await harness().connect()
       const entries = [0, 1, 2].map((n) => ({ job: n === 1 ? '' : 'task', input: n }))
       const error = await rejection(hf.enqueueMany(entries))
@@ -190,7 +190,7 @@ export function jobEnqueueSuite({ harness }: SuiteContext): void {
       expect((await hf.stats()).total).toBe(0)
     })
 
-    it('15 ids sort as text in the order in which they were made, also when the clock goes back', async () => {
+    it('generates ids that sort in creation order, even if the clock goes back', async () => {
       const hf = await harness().connect()
       const ids: string[] = []
       for (let round = 0; round < 4; round += 1) {

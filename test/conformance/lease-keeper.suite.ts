@@ -1,6 +1,6 @@
 /**
- * Leases while the main loop of their worker cannot renew them, each in a process of its own beside a second one that waits for the
- * job. Assertions 33, 35.
+ * Tests leases while a worker's event loop cannot renew them. The worker runs in a child process, and a second worker
+ * waits to take over its job.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -16,11 +16,11 @@ const LEASE_MS = 600
 interface Scene {
   readonly hf: Holdfast
   readonly job: JobHandle<string>
-  /** Its handler has started. */
+  /** The child process, whose handler has already started. */
   readonly child: Child
-  /** The file that the handler of `spinUntil` waits for. */
+  /** Creates the file that the `spinUntil` handler waits for. */
   readonly free: () => void
-  /** Runs of the job in the second worker. */
+  /** Counts the runs of the job in the second worker. */
   readonly ownRuns: () => number
 }
 
@@ -35,7 +35,7 @@ export function leaseKeeperSuite(context: SuiteContext): void {
   if (!isSharedByProcesses(context)) return
   const { harness } = context
 
-  /** A child that holds the only job, and a worker of this process that would take it. */
+  /** Starts a child that holds the only job, and a worker in this process that would claim it. */
   async function scene({ how, spinMs, worker = {}, job: options = {} }: SceneOptions): Promise<Scene> {
     const folder = mkdtempSync(join(tmpdir(), 'holdfast-keeper-'))
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
@@ -60,7 +60,7 @@ export function leaseKeeperSuite(context: SuiteContext): void {
     (await hf.attempts(id)).map(({ outcome, failure }) => failure?.code ?? outcome ?? 'runs')
 
   describe('lease keeper', () => {
-    it('35 F4 C001 a main loop blocked for three leases keeps its job, and says for how long it was blocked', async () => {
+    it('keeps a job while the event loop is blocked for three lease periods, and reports the duration', async () => {
       const { hf, job, child, ownRuns } = await scene({ how: 'spin', spinMs: 3 * LEASE_MS })
       expect(await job.result()).toBe('of the child')
       expect([ownRuns(), await outcomes(hf, job)]).toEqual([0, ['succeeded']])
@@ -71,7 +71,7 @@ export function leaseKeeperSuite(context: SuiteContext): void {
       expect(await child.line('threads')).toBe('threads 0')
     })
 
-    it('35 F4 blocked for longer than maxBlocked a job is given up, runs elsewhere, and its first run stores nothing', async () => {
+    it('gives up a job after maxBlocked, runs it elsewhere, and discards the first result', async () => {
       const maxBlocked = 1.5 * LEASE_MS
       const { hf, job, child, free } = await scene({ how: 'spinUntil', worker: { maxBlocked } })
       expect(await job.result()).toBe('of the second')
@@ -83,7 +83,7 @@ export function leaseKeeperSuite(context: SuiteContext): void {
       expect(await outcomes(hf, job)).toEqual(['LEASE_EXPIRED', 'succeeded'])
     })
 
-    it('35 F4 blocked beyond its own timeout a job is given up, however long a block may be', async () => {
+    it('gives up a job that blocks past its timeout, regardless of maxBlocked', async () => {
       const { hf, job, child, free } = await scene({
         how: 'spinUntil',
         worker: { maxBlocked: '1h' },
@@ -95,15 +95,16 @@ export function leaseKeeperSuite(context: SuiteContext): void {
       expect(await outcomes(hf, job)).toEqual(['LEASE_EXPIRED', 'succeeded'])
     })
 
-    it('35 a worker without a thread for its leases loses them while it is blocked', async () => {
+    it('loses leases during a block if the renewal thread is disabled', async () => {
       const { hf, job, free } = await scene({ how: 'spinUntil', worker: { maxBlocked: 0 } })
       expect(await job.result()).toBe('of the second')
       free()
       expect(await outcomes(hf, job)).toEqual(['LEASE_EXPIRED', 'succeeded'])
     })
 
-    // A stop falls where it falls: once in some 150 times between the look at the clock and the call that was then made. A second try tells that from a fault.
-    it('33 F3 a process stopped past its lease renews before anything else, and what it lost can write nothing', {
+    // In about 1 run of 150, SIGSTOP lands between the clock check and the next call. The retry separates that from a
+    // real bug.
+    it('renews first after resuming from SIGSTOP, and rejects writes under the lost lease', {
       retry: 1,
     }, async () => {
       const { hf, job, child } = await scene({ how: 'wait', worker: { killGrace: '1h', concurrency: 2 } })

@@ -1,4 +1,4 @@
-/** What a worker does when a lease is lost under it, and how it keeps those it has. Assertions 27, 28, 35. */
+/** Tests how a worker keeps its leases, and what it does when it loses one. */
 import { defineJob, type HoldfastError, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { block } from '../support/block.mjs'
@@ -10,7 +10,7 @@ const task = defineJob<string, string>('task')
 
 export function leaseLossSuite({ harness }: SuiteContext): void {
   describe('lease loss', () => {
-    it('27 a lease lost at renewal fires the signal, and the outcome is not stored', async () => {
+    it('aborts the signal and discards the result when a renewal finds the lease lost', async () => {
       const hf = await harness().connect()
       const other = await harness().connect()
       const job = await hf.enqueue(task, 'x')
@@ -29,7 +29,7 @@ export function leaseLossSuite({ harness }: SuiteContext): void {
       const completed = nextEvent(worker, 'completed')
       const lost = nextEvent(worker, 'lost')
       await started.passed
-      // Its owner renews all the time, so expiry and reaping must fall between two renewals.
+      // The worker renews continuously, so retry until expiry and reaping fall between two renewals.
       await eventually(async () => {
         await harness().advance(10_000)
         return (await other.maintain()).reaped === 1
@@ -41,7 +41,7 @@ export function leaseLossSuite({ harness }: SuiteContext): void {
       expect((await hf.attempts(job.id)).map(({ outcome }) => outcome)).toEqual(['crashed', 'succeeded'])
     })
 
-    it('27 a lease that a write finds lost is lost for the whole attempt: signal, writes, outcome', async () => {
+    it('aborts the signal and rejects later writes and the result once a write finds the lease lost', async () => {
       const hf = await harness().connect()
       const other = await harness().connect()
       const started = gate()
@@ -70,7 +70,7 @@ export function leaseLossSuite({ harness }: SuiteContext): void {
       expect((await hf.stats()).total).toBe(1)
     })
 
-    it('27 F46 a handler that ignores its signal after the loss costs its slot for the grace, and stores nothing', async () => {
+    it('frees the slot after the grace period if a handler ignores a lost lease, and stores nothing', async () => {
       const hf = await harness().connect()
       const other = await harness().connect()
       const started = gate()
@@ -81,7 +81,7 @@ export function leaseLossSuite({ harness }: SuiteContext): void {
         if (input !== 'deaf') return input
         started.open()
         await mayEnd.passed
-        // F47: from a timer, after its end, and twice.
+        // Write twice from a timer after the attempt has ended.
         for (const value of [1, 2]) {
           await new Promise((resolve) => setTimeout(resolve, 1))
           await ctx.progress(value).catch(({ code }: HoldfastError) => late.push(code))
@@ -105,7 +105,7 @@ export function leaseLossSuite({ harness }: SuiteContext): void {
       expect(await hf.get(deaf.id)).toEqual(before)
     })
 
-    it('28 a lease lost at the end costs that outcome only; the worker goes on', async () => {
+    it("discards only that job's result when the ack finds the lease lost, and keeps working", async () => {
       const hf = await harness().connect()
       const other = await harness().connect()
       const raw = await harness().raw()
@@ -128,14 +128,14 @@ export function leaseLossSuite({ harness }: SuiteContext): void {
       const done = nextEvent(worker, 'completed')
       const next = await hf.enqueue(task, 'second')
       expect(await next.result()).toBe('second')
-      // Whoever reads the store may know of it before the worker has its answer.
+      // A client can read the result from the store before the worker receives its ack reply.
       await done
       expect(completed.map(({ jobId }) => jobId)).toEqual([next.id])
       expect(await stored(raw, first.id)).toMatchObject({ state: 'cancelled', output: null })
       expect((await hf.health()).ok).toBe(true)
     })
 
-    it('35 a main loop that stood still is told of, and the lease that was not taken meanwhile is kept', async () => {
+    it('reports a blocked event loop, and keeps a lease that was not reaped in the meantime', async () => {
       const hf = await harness().connect()
       const handler = handle(task, async () => {
         block(1_300)
@@ -148,7 +148,7 @@ export function leaseLossSuite({ harness }: SuiteContext): void {
       expect(await job.result()).toBe('done')
     })
 
-    it('35 slow handlers beside fast ones keep their leases', async () => {
+    it('keeps the leases of slow handlers that run next to fast handlers', async () => {
       const leaseMs = 1_000
       const hf = await harness().connect()
       const other = await harness().connect()

@@ -1,4 +1,4 @@
-/** How long a job stays its owner's, and what becomes of it after. Assertions 19–26. */
+/** Tests lease renewal, expiry, fencing and reaping. */
 import { defineJob, type Holdfast, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Ack } from '#dist/src/backends/protocol/index.js'
@@ -31,7 +31,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
   }
 
   describe('lease', () => {
-    it('19 a lease renewed in time outlives its first length', async () => {
+    it('extends a lease that is renewed in time', async () => {
       const raw = await harness().raw()
       const hf = await harness().connect()
       await put(raw)
@@ -47,7 +47,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
       expect(await history(raw, lease.id)).toHaveLength(1)
     })
 
-    it('20 the old owner of a reaped lease cannot renew it', async () => {
+    it('rejects renewal of a reaped lease by its old owner', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       await put(raw)
@@ -55,14 +55,14 @@ export function leaseSuite({ harness }: SuiteContext): void {
       expect(await expireAndReap(hf)).toBe(1)
       const before = await picture(raw, lease.id)
       expect(await renew(raw, lease)).toBe('leaseLost')
-      // Nor is any ending of it taken, or taken for one that was applied before.
+      // Every kind of ack is rejected too, and none is mistaken for a resend.
       for (const make of Object.values(SETTLEMENTS)) expect(await settle(raw, make(lease))).toBe('leaseLost')
       expect(await picture(raw, lease.id)).toEqual(before)
       expect((await claim(raw, { workerId: 'other' })).map(({ id }) => id)).toEqual([lease.id])
       expect(await renew(raw, lease)).toBe('leaseLost')
     })
 
-    it('21 a reaped job waits again, and its attempt is closed under its old owner', async () => {
+    it('requeues a reaped job and records the crashed attempt under its old owner', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       await put(raw)
@@ -87,7 +87,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
       expect(closed[0]?.finishedAt).toBeGreaterThan((open?.startedAt ?? 0) + LEASE_MS)
     })
 
-    it('22 reaping leaves a lease that has not expired alone, whatever it is told', async () => {
+    it('does not reap an unexpired lease, even when asked to', async () => {
       const raw = await harness().raw()
       const hf = await harness().connect()
       await put(raw)
@@ -100,7 +100,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
       expect(await picture(raw, lease.id)).toEqual(before)
     })
 
-    it('22 a lease renewed between being seen as expired and being reaped stays', async () => {
+    it('does not reap a lease that was renewed after the reaper saw it expired', async () => {
       const raw = await harness().raw()
       await put(raw)
       const lease = await claimOne(raw, { leaseMs: LEASE_MS })
@@ -113,7 +113,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
       expect(await settle(raw, complete(lease))).toBe('applied')
     })
 
-    it('23 once another worker has the job, nothing of the first is accepted', async () => {
+    it('rejects all acks of the first worker once another worker has claimed the job', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       await put(raw)
@@ -132,16 +132,16 @@ export function leaseSuite({ harness }: SuiteContext): void {
       ])
     })
 
-    it('24 two grants to one worker id are two leases', async () => {
+    it('issues distinct leases for two claims by the same worker id', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       await put(raw)
       const first = await claimOne(raw, { workerId: 'same' })
       expect(await settle(raw, release(first))).toBe('applied')
-      // At once, so that no passing of time helps to tell them apart.
+      // Claim again immediately, so that the tokens cannot differ by elapsed time alone.
       const second = await claimOne(raw, { workerId: 'same', leaseMs: LEASE_MS })
       expect(second.id).toBe(first.id)
-      // What was given back is not charged.
+      // A release does not use an attempt.
       expect([first.attempt, second.attempt]).toEqual([1, 1])
       expect(await expireAndReap(hf)).toBe(1)
       const third = await claimOne(raw, { workerId: 'same' })
@@ -154,8 +154,8 @@ export function leaseSuite({ harness }: SuiteContext): void {
       expect(await settle(raw, complete(third))).toBe('applied')
     })
 
-    // With nothing on record and nothing to keep a store may take a shorter way, which must ask for the token all the same.
-    it('24 a claim that was given back unstarted ends nothing, whether the job is to be kept or not', async () => {
+    // A store may take a fast path for a job with no history and zero retention. That path must still check the token.
+    it('rejects the token of a claim that was released unstarted, with any retention', async () => {
       const raw = await harness().raw()
       for (const keepMs of [null, 60_000, 0]) {
         for (const claims of [[], [claimOf({ queues: ['none'] })]]) {
@@ -172,20 +172,20 @@ export function leaseSuite({ harness }: SuiteContext): void {
       }
     })
 
-    it('24 a grant after the clock went back is newer than the one before', async () => {
+    it('issues a higher epoch even after the clock goes back', async () => {
       const raw = await harness().raw()
       await put(raw)
       const first = await claimOne(raw, { workerId: 'same' })
       expect(await settle(raw, release(first))).toBe('applied')
       await harness().advance(-3_600_000)
-      // The job became ready at a time that is in the future now; an hour later it is ready again.
+      // The time at which the job became ready is now an hour in the future.
       const second = await claimOne(raw, { workerId: 'same' })
       expect(Number(second.token.split(':')[0])).toBeGreaterThan(Number(first.token.split(':')[0]))
       expect(await settle(raw, complete(first))).toBe('leaseLost')
       expect(await settle(raw, complete(second))).toBe('applied')
     })
 
-    it('25 a job that outlives none of its n attempts is dead after n, never run again', async () => {
+    it('dead-letters a job whose lease expires on every one of its attempts', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const { id } = await put(raw, { maxAttempts: 3, maxCrashes: 100 })
@@ -208,7 +208,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
       ])
     })
 
-    it('25 a job that crashes its workers is dead after maxCrashes, whatever its budget', async () => {
+    it('dead-letters a job after maxCrashes, regardless of remaining attempts', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const { id } = await put(raw, { maxAttempts: 1_000, maxCrashes: 3 })
@@ -220,7 +220,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
       expect(await claim(raw, { limit: 10 })).toEqual([])
     })
 
-    it('25 a lease that a living worker could not renew costs its job nothing, however often; a worker started anew has died', async () => {
+    it("counts no attempt or crash when a live worker's lease expires, but does if the worker restarted", async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const { id } = await put(raw, { maxAttempts: 2, maxCrashes: 2 })
@@ -239,7 +239,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
       expect(await stored(raw, id)).toMatchObject({ state: 'queued', attempts: 1, crashes: 1 })
     })
 
-    it('25 a job that dies with its worker, or waits past its deadline, is told of once, by a live worker', async () => {
+    it('emits one dead event from a live worker for a job that crashed or missed its deadline', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const handlers = [handle(defineJob('task', { queue: 'other' }), () => {})]
@@ -263,7 +263,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
       expect(told.slice(1)).toEqual([[late.id, 'task', 'dlq', 'DEADLINE_EXCEEDED', 'DEADLINE_EXCEEDED']])
     })
 
-    it('25 what dies in an upkeep that the application asked for is told by its worker', async () => {
+    it("emits dead events on the client's worker for jobs that maintain() dead-letters", async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const worker = await harness().worker(hf, { handlers: [handle(defineJob('task', { queue: 'other' }), () => {})] })
@@ -277,7 +277,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
       expect(told.map(({ jobId }) => jobId).sort()).toEqual([id, late.id].sort())
     })
 
-    it('26 of several reapers at once each expired job is taken back by one', async () => {
+    it('recovers each expired job once with several concurrent reapers', async () => {
       const raw = await harness().raw()
       const clients = await Promise.all(Array.from({ length: 4 }, () => harness().connect()))
       for (let n = 0; n < 150; n += 1) await put(raw)
@@ -294,7 +294,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
       expect(await claim(raw, { limit: 1_000 })).toHaveLength(150)
     })
 
-    it('26 a decision of a reaper that was overtaken changes nothing', async () => {
+    it('ignores a stale reaper decision', async () => {
       const [one, two] = [await harness().raw(), await harness().raw()]
       await put(one)
       const lease = await claimOne(one, { leaseMs: LEASE_MS })

@@ -1,4 +1,4 @@
-/** The states of a job and the moves between them, asked of the protocol itself. Assertions 5–10, 13. */
+/** Tests job states and transitions at the protocol level. */
 import { defineJob, handle, JOB_STATES, type JobState, jobMachine } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
@@ -26,7 +26,7 @@ import {
 } from '../support/protocol.ts'
 import type { SuiteContext } from './harness.ts'
 
-/** The table of architecture.md, section 2, written out a second time so that the machine is held to it. */
+/** The transition table of docs/architecture.md, duplicated here to check the state machine against it. */
 const LEGAL: Readonly<Record<JobState | 'new', readonly JobState[]>> = {
   new: ['waiting', 'scheduled', 'queued'],
   waiting: ['queued', 'scheduled', 'cancelled', 'dlq'],
@@ -41,7 +41,7 @@ const LEGAL: Readonly<Record<JobState | 'new', readonly JobState[]>> = {
 
 const FORGED = '9007199254740991:worker-a:0123456789abcdef01234567.0'
 
-/** A job brought into a state, with the last token it was given out under; forged where there was none. */
+/** Creates a job in the given state. Returns its last lease token, or a forged token if it was never claimed. */
 async function inState(raw: Backend, state: JobState): Promise<LeaseRef> {
   const queue = `lane-${ulid()}`
   const after = { parents: [`${queue}/${ulid()}`], onFailure: 'cancel' } as const
@@ -62,7 +62,7 @@ async function inState(raw: Backend, state: JobState): Promise<LeaseRef> {
   return { id, token: lease.token }
 }
 
-/** Every request of the protocol that would bring a job into a state. What it answers must not say that it did. */
+/** The protocol requests that could move a job into each state. */
 const REQUESTS: Readonly<Record<JobState, readonly ((raw: Backend, ref: LeaseRef) => Promise<unknown>)[]>> = {
   waiting: [],
   scheduled: [
@@ -92,7 +92,7 @@ const REFUSALS: readonly unknown[] = ['leaseLost', 'alreadyApplied', 'invalid_st
 
 export function lifecycleSuite({ harness, capabilities }: SuiteContext): void {
   describe('lifecycle', () => {
-    it('5 a handler that resolves completes the job with exactly one succeeded attempt', async () => {
+    it('completes a job with exactly one succeeded attempt when its handler resolves', async () => {
       const hf = await harness().connect()
       const job = await hf.enqueue('sum', [1, 2])
       let calls = 0
@@ -110,7 +110,7 @@ export function lifecycleSuite({ harness, capabilities }: SuiteContext): void {
     })
 
     for (const state of ['completed', 'cancelled', 'dlq'] as const) {
-      it(`6 nothing changes a job that is ${state}`, async () => {
+      it(`never changes a job that is ${state}`, async () => {
         const hf = await harness().connect()
         const raw = await harness().raw()
         const lease = await inState(raw, state)
@@ -131,7 +131,7 @@ export function lifecycleSuite({ harness, capabilities }: SuiteContext): void {
       })
     }
 
-    it('7 the machine has the moves of the table and no other', () => {
+    it('allows exactly the transitions of the documented table', () => {
       const events = new Set(Object.values(jobMachine.states).flatMap(({ transitions }) => [...transitions.keys()]))
       for (const from of ['new', ...JOB_STATES] as const) {
         const reached = [...events].map((event) => nextState(from, event as 'claim')).filter((to) => to !== null)
@@ -141,7 +141,7 @@ export function lifecycleSuite({ harness, capabilities }: SuiteContext): void {
 
     for (const from of JOB_STATES) {
       if (from === 'waiting' && !capabilities.continuations) continue
-      it(`7 no illegal move out of ${from} is made`, async () => {
+      it(`makes no illegal transition from ${from}`, async () => {
         const raw = await harness().raw()
         for (const to of JOB_STATES) {
           if (LEGAL[from].includes(to)) continue
@@ -149,7 +149,7 @@ export function lifecycleSuite({ harness, capabilities }: SuiteContext): void {
             const ref = await inState(raw, from)
             const before = await picture(raw, ref.id)
             const answer = await request(raw, ref)
-            // Sending an enqueue again answers with the state as it is.
+            // A resent enqueue returns the job's current state.
             expect([to, ...REFUSALS, from]).toContain(answer)
             expect([from, to, await picture(raw, ref.id)]).toEqual([from, to, before])
           }
@@ -157,7 +157,7 @@ export function lifecycleSuite({ harness, capabilities }: SuiteContext): void {
       })
     }
 
-    it('8 a worker without the lease can do nothing to a running job', async () => {
+    it('rejects every write to a running job without its lease token', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       await put(raw)
@@ -190,7 +190,7 @@ export function lifecycleSuite({ harness, capabilities }: SuiteContext): void {
       expect((await hf.get(lease.id))?.state).toBe('completed')
     })
 
-    it('9 a stored state that no release knows is an error, never a default', async () => {
+    it('raises an error for an unknown stored state instead of using a default', async () => {
       const { damageState } = harness().store
       const hf = await harness().connect()
       const raw = await harness().raw()
@@ -211,7 +211,7 @@ export function lifecycleSuite({ harness, capabilities }: SuiteContext): void {
       expect((await claim(raw, { limit: 10 })).map(({ id }) => id)).toEqual([healthy.id])
     })
 
-    it('10 both spellings of a state mean the same', async () => {
+    it('accepts the aliases of state names', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       await inState(raw, 'completed')
@@ -230,7 +230,7 @@ export function lifecycleSuite({ harness, capabilities }: SuiteContext): void {
       expect(both.jobs.map((job) => job.state).sort()).toEqual(['cancelled', 'completed'])
     })
 
-    it('13 an unknown id reads as null and cannot be acted on', async () => {
+    it('returns null for an unknown id and rejects actions on it', async () => {
       const hf = await harness().connect()
       await hf.enqueue('task', 1)
       for (const id of [`default/${ulid()}`, `other/${ulid()}`, 'default/', 'nonsense', '', "' OR 1=1 --"]) {

@@ -1,4 +1,4 @@
-/** Time-outs of attempts and deadlines of jobs. Assertions 48–51. */
+/** Tests attempt timeouts and job deadlines. */
 import { defineJob, type HoldfastError, handle, inThread, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { codeOf, nextEvent } from '../support/event.ts'
@@ -11,7 +11,7 @@ const HOUR = 3_600_000
 
 export function limitSuite({ harness }: SuiteContext): void {
   describe('limit', () => {
-    it('48 a handler that outlives its timeout is aborted with TIMEOUT and tried again', async () => {
+    it('aborts a handler with TIMEOUT when it exceeds its timeout, and retries the job', async () => {
       const hf = await harness().connect()
       const job = await hf.enqueue(task, null, { timeout: 60, retry: retry.immediate(3) })
       const reasons: HoldfastError[] = []
@@ -30,7 +30,7 @@ export function limitSuite({ harness }: SuiteContext): void {
       expect(second?.outcome).toBe('succeeded')
     })
 
-    it('48 F46 a handler that ignores its signal gives its slot up after the grace', async () => {
+    it('frees the slot after the grace period if a handler ignores its signal', async () => {
       const hf = await harness().connect()
       const deaf = await hf.enqueue(task, 'deaf', { timeout: 40, retry: retry.none() })
       const handler = handle(task, (input) => (input === 'deaf' ? new Promise(() => {}) : 'next'))
@@ -42,12 +42,12 @@ export function limitSuite({ harness }: SuiteContext): void {
       expect(await hf.get(deaf.id)).toMatchObject({ state: 'dlq', dlqCode: 'MAX_ATTEMPTS_EXCEEDED' })
     })
 
-    it('48 F7 a handler in a thread that never yields is terminated and tried again', async () => {
+    it('terminates a thread whose handler never yields, and retries the job', async () => {
       const hf = await harness().connect()
       const options = { timeout: 300, retry: retry.immediate(20) }
       const job = await hf.enqueue('thread', { act: 'loopUntil', attempt: 2 }, options)
       await harness().worker(hf, { handlers: [inThread(defineJob<unknown>('thread'), THREAD_MODULE)], concurrency: 1 })
-      // On a busy machine the time of a later attempt may be over before its thread has come up.
+      // On a busy machine, a later attempt may also time out before its thread has started.
       expect(await job.result()).toMatch(/^attempt /)
       const attempts = await hf.attempts(job.id)
       const [last, ...stopped] = attempts.toReversed()
@@ -56,13 +56,13 @@ export function limitSuite({ harness }: SuiteContext): void {
       for (const { outcome, failure } of stopped) expect([outcome, failure?.code]).toEqual(['failed', 'TIMEOUT'])
     })
 
-    it('49 a timeout of 0 is none, whatever the contract has; a negative one is refused', async () => {
+    it('treats a timeout of 0 as none, overriding the job definition, and rejects a negative timeout', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const brief = defineJob<null>('task', { timeout: '1s' })
       expect(defineJob('task', { timeout: 0 }).timeoutMs).toBeNull()
       const { id } = await hf.enqueue(brief, null, { timeout: 0 })
-      // As version 0.1.0 has stored it.
+      // Version 0.1.0 stored the 0 as it was given.
       const old = await put(raw, { type: 'task', timeoutMs: 0 })
       await hf.runUntilEmpty({ handlers: [handle(brief, (_input, ctx) => ctx.signal.aborted)] })
       expect(await hf.get(id)).toMatchObject({ state: 'completed', output: false, timeoutMs: null })
@@ -72,7 +72,7 @@ export function limitSuite({ harness }: SuiteContext): void {
       expect((await hf.stats()).total).toBe(2)
     })
 
-    it('50 a job whose deadline passes before it starts is dead, and no handler is called', async () => {
+    it('dead-letters a job whose deadline passes before it starts, without calling the handler', async () => {
       const hf = await harness().connect()
       const now = harness().now()
       const queued = await hf.enqueue(task, null, { deadline: now + HOUR })
@@ -98,7 +98,7 @@ export function limitSuite({ harness }: SuiteContext): void {
       expect((await hf.get(later.id))?.state).toBe('completed')
     })
 
-    it('50 maintenance finds a passed deadline without any worker', async () => {
+    it('dead-letters a job past its deadline during maintenance, without a worker', async () => {
       const hf = await harness().connect()
       const { id } = await hf.enqueue(task, null, { deadline: harness().now() + HOUR, queue: 'nobody-works-here' })
       expect((await hf.maintain()).deadlined).toBe(0)
@@ -107,7 +107,7 @@ export function limitSuite({ harness }: SuiteContext): void {
       expect(await hf.get(id)).toMatchObject({ state: 'dlq', dlqCode: 'DEADLINE_EXCEEDED' })
     })
 
-    it('50 a deadline that passes during the run fires the signal and is the end of the job', async () => {
+    it('aborts the signal and dead-letters the job when the deadline passes during a run', async () => {
       const hf = await harness().connect()
       const handler = handle(task, async (_input, ctx) => {
         await new Promise((resolve) => ctx.signal.addEventListener('abort', resolve))
@@ -120,7 +120,7 @@ export function limitSuite({ harness }: SuiteContext): void {
       expect(await hf.get(id)).toMatchObject({ state: 'dlq', dlqCode: 'DEADLINE_EXCEEDED', attempts: 1 })
     })
 
-    it('51 a deadline that passes while the job waits for its retry is the end of it', async () => {
+    it('dead-letters a job whose deadline passes while it waits to retry', async () => {
       const hf = await harness().connect()
       const deadline = harness().now() + HOUR
       const beforeDue = await hf.enqueue(task, null, { deadline, retry: retry.fixed(5, '2h') })

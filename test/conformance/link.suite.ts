@@ -1,4 +1,4 @@
-/** Jobs that wait for others, asked of the protocol itself. Assertions 91–95, 98. */
+/** Tests job dependencies at the protocol level. */
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import {
@@ -30,7 +30,7 @@ const HOUR = 3_600_000
 const stateOf = async (raw: Backend, { id }: { readonly id: string }): Promise<string | null | undefined> =>
   (await raw.call('job.states', { ids: [id] })).states[0]
 
-/** Claims the only job that is ready and ends its attempt; gives the reply. */
+/** Claims the only ready job, acknowledges it, and returns the reply. */
 async function endNext(raw: Backend, make: typeof complete, changes: object = {}): Promise<Reply<'job.ackAndClaim'>> {
   const acks = [{ ...make(await claimOne(raw)), ...changes }]
   const reply = await raw.call('job.ackAndClaim', { acks, claims: [], resend: false })
@@ -47,8 +47,8 @@ const dependenciesDue = async (raw: Backend): Promise<boolean> =>
 export function linkSuite({ capabilities, harness }: SuiteContext): void {
   if (!capabilities.continuations) return
 
-  describe('link', () => {
-    it('91 a job that waits is claimed by nobody and made ready by nobody, and says what it waits for', async () => {
+  describe('dependency protocol', () => {
+    it('neither claims nor promotes a waiting job, and lists its open parents', async () => {
       const raw = await harness().raw()
       const parents = [await put(raw, { queue: 'a' }), await put(raw, { queue: 'b' })]
       const child = await putAfter(raw, parents)
@@ -63,7 +63,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       expect((await raw.call('job.list', listOfWaiting)).jobs.map(({ id }) => id)).toEqual([child.id])
     })
 
-    it('92 the reply that ends a parent badly names its children, and link.due does until they were told', async () => {
+    it("lists a failed parent's children in the ack reply, and as due until they are notified", async () => {
       const raw = await harness().raw()
       const parent = await put(raw)
       const child = await putAfter(raw, [parent], { onFailure: 'run' })
@@ -80,7 +80,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       expect(await dependenciesDue(raw)).toBe(false)
     })
 
-    it('92 a parent that completes releases its children, in the same step or by what is told of it', async () => {
+    it('releases the children of a completed parent, either atomically or by notification', async () => {
       const raw = await harness().raw()
       const parents = [await put(raw), await put(raw)]
       const children = [await putAfter(raw, parents), await putAfter(raw, parents, { queue: 'elsewhere' })]
@@ -97,7 +97,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       expect(await claimOne(raw)).toMatchObject({ id: children[0]?.id, attempt: 1 })
     })
 
-    it('92 whatever ends a parent tells of its children', async () => {
+    it('creates a pending notification for every way a parent can fail or be cancelled', async () => {
       const raw = await harness().raw()
       const endedBy = async (end: (parent: JobDefinition) => Promise<unknown>, overrides = {}): Promise<unknown> => {
         const parent = await put(raw, { queue: 'parents', ...overrides })
@@ -141,7 +141,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       expect(await endedBy(({ id }) => raw.call('job.remove', { ids: [id] }))).toBe('cancelled')
     })
 
-    it('93 a parent that ended between the note and the child is found by the second question', async () => {
+    it('detects on the second check a parent that finished between registering and enqueueing the child', async () => {
       const raw = await harness().raw()
       const parent = await put(raw)
       const child = definition({ after: { parents: [parent.id], onFailure: 'cancel' } })
@@ -160,7 +160,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       { onFailure: 'run', outcome: 'released', state: 'queued' },
       { onFailure: 'wait', outcome: 'waits', state: 'waiting' },
     ] as const) {
-      it(`94 a bad end by the policy '${onFailure}': the child is ${state}`, async () => {
+      it(`leaves the child of a failed parent ${state} with the policy '${onFailure}'`, async () => {
         const raw = await harness().raw()
         const parent = await put(raw)
         const child = await putAfter(raw, [parent], { onFailure })
@@ -174,7 +174,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       })
     }
 
-    it('94 a child that is cancelled with its parent names its own children, and is kept as long as it is said', async () => {
+    it('lists the children of a child that was cancelled with its parent, and applies its retention', async () => {
       const raw = await harness().raw()
       const parent = await put(raw)
       const child = await putAfter(raw, [parent])
@@ -193,7 +193,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       expect(await stateOf(raw, brief)).toBe(null)
     })
 
-    it('95 a parent that is tried again has not ended', async () => {
+    it('does not notify children when their parent is retried', async () => {
       const raw = await harness().raw()
       const child = await putAfter(raw, [await put(raw)])
       for (const make of [release, (job: Parameters<typeof retryIn>[0]) => retryIn(job, 0)]) {
@@ -208,7 +208,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       expect(await stateOf(raw, child)).toBe('waiting')
     })
 
-    it('92 a child starts when its last parent has ended, and its delay begins then', async () => {
+    it('releases a child when its last parent finishes, and starts its delay then', async () => {
       const raw = await harness().raw()
       const parents = [await put(raw, { queue: 'a' }), await put(raw, { queue: 'b' })] as const
       const child = await putAfter(raw, parents, { delayMs: HOUR })
@@ -228,7 +228,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       expect((await claim(raw, { limit: 5 })).map(({ id }) => id)).toEqual([child.id])
     })
 
-    it('92 every message may come twice', async () => {
+    it('handles every dependency message idempotently', async () => {
       const raw = await harness().raw()
       const child = definition()
       const parent = await put(raw, { children: [child.id] })
@@ -252,7 +252,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       expect(await stateOf(raw, child)).toBe('queued')
     })
 
-    it('93 a child asks after 2 s, then after twice as long each time, up to an hour, and no more once it is released', async () => {
+    it('polls parents after 2 s, doubles the interval up to an hour, and stops once the child is released', async () => {
       const raw = await harness().raw()
       const parents = [await put(raw, { queue: 'a' }), await put(raw, { queue: 'b' })] as const
       const child = await putAfter(raw, parents)
@@ -268,7 +268,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       expect([await dependenciesDue(raw), (await due(raw)).questions]).toEqual([false, []])
     })
 
-    it('94 C139 a parent that is not there: nothing is noted, and the child is a dead letter after a minute of that', async () => {
+    it('registers nothing with a missing parent, and dead-letters the child after a minute', async () => {
       const raw = await harness().raw()
       const [gone] = [definition()]
       const child = await putAfter(raw, [gone], { onFailure: 'run' })
@@ -284,7 +284,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       expect((await stored(raw, gone.id)).children).toBeUndefined()
     })
 
-    it('91 a job that waits is cancelled, removed and past its deadline like any other', async () => {
+    it('cancels, removes and expires a waiting job like any other', async () => {
       const raw = await harness().raw()
       const parent = await put(raw, { queue: 'a' })
       const [first, second] = [await putAfter(raw, [parent]), await putAfter(raw, [parent])]
@@ -303,12 +303,12 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
     })
 
     for (const { why, changes, keepCounts } of [
-      { why: 'it is not kept at all', changes: { keepMs: 0 } },
-      { why: 'its time is over', changes: { keepMs: 1_000 } },
-      { why: 'the time of its output is over', changes: { keepOutputMs: 1_000 } },
-      { why: 'it is one too many', changes: {}, keepCounts: { completed: 0, cancelled: 0, dlq: 0 } },
+      { why: 'its retention is zero', changes: { keepMs: 0 } },
+      { why: 'its retention has expired', changes: { keepMs: 1_000 } },
+      { why: 'its output retention has expired', changes: { keepOutputMs: 1_000 } },
+      { why: 'it exceeds the count limit', changes: {}, keepCounts: { completed: 0, cancelled: 0, dlq: 0 } },
     ]) {
-      it(`93 C140 an ended parent stays with its output while somebody waits for it, though ${why}`, async () => {
+      it(`retains a finished parent and its output while a child waits, although ${why}`, async () => {
         const raw = await harness().raw()
         const retention = keepCounts === undefined ? {} : { keepCounts: { all: keepCounts, queues: {} } }
         const parent = await put(raw)
@@ -355,7 +355,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       expect(await stateOf(raw, parent)).toBe(null)
     })
 
-    it('94 C140 a person removes a parent all the same, and its children are told how it ended', async () => {
+    it('lets an operator remove a parent, and still notifies its children of the outcome', async () => {
       const raw = await harness().raw()
       const parent = await put(raw)
       const child = await putAfter(raw, [parent], { onFailure: 'run' })
@@ -368,7 +368,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       expect(await due(raw, { told: ended })).toEqual({ ended: [], questions: [], leaving: [] })
     })
 
-    it('94 a replay that ends well makes its source good, also one of a replay that failed', async () => {
+    it('resolves a failed parent when its replay completes, or a replay of that replay', async () => {
       const raw = await harness().raw()
       const source = await put(raw)
       const [waits, runs] = [await putAfter(raw, [source], { onFailure: 'wait' }), await putAfter(raw, [source])]
@@ -391,7 +391,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       expect(await stored(raw, source.id)).toMatchObject({ state: 'dlq', dlqCode: 'PERMANENT_ERROR' })
     })
 
-    it('93 who notes a child under a job that was made good before hears of it', async () => {
+    it('reports an earlier resolution by replay when a child is registered', async () => {
       const raw = await harness().raw()
       const source = await put(raw)
       await endNext(raw, dead)
@@ -404,7 +404,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       })
     })
 
-    it('92 C144 a parent of many children names a part of them at a time, and all of them by page', async () => {
+    it('returns the children of a large parent in bounded pages', async () => {
       const raw = await harness().raw()
       const ids = Array.from({ length: 2 * CHILDREN_MAX + 7 }, () => definition().id).sort()
       const parent = await put(raw, { children: ids })
@@ -429,7 +429,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
     })
 
     if (capabilities.partitions) {
-      it('98 a head that waits for another job blocks its partition', async () => {
+      it('blocks a partition while its head waits for a parent', async () => {
         const raw = await harness().raw()
         await raw.call('topic.describe', {
           changes: [{ topic: 'orders', partitions: 1, kind: 'register' }],
@@ -453,7 +453,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
     }
 
     for (const isLossy of [false, true]) {
-      it(`93 of 1,000 children none waits for a parent that has ended${isLossy ? ', whatever step is lost' : ''}`, async () => {
+      it(`leaves none of 1,000 children waiting for a finished parent${isLossy ? ', even if messages are lost' : ''}`, async () => {
         const seed = Math.floor(Math.random() * 2 ** 31)
         const random = new SeededRandom(seed)
         const isLost = (): boolean => isLossy && random.chance(0.5)
@@ -509,7 +509,7 @@ function inParts<T>(all: readonly T[], random: SeededRandom): readonly (readonly
   return parts
 }
 
-/** Asks how the parents stand, and tells the children of those that have ended. */
+/** Checks the state of the parents, and notifies the children of completed parents. */
 async function answer(raw: Backend, links: readonly Link[]): Promise<void> {
   const { parents } = await raw.call('dependency.create', { links })
   const news = links.flatMap(({ parent, child }, index) =>
