@@ -1,34 +1,34 @@
-// An hour of a shop on a memory store, lived in seconds: jobs there go by `Date`, which is moved on from minute to minute. Its new release lacks a handler,
-// and then its mail provider goes down.
+// Simulates an hour of an online shop on a memory store in a few seconds, by advancing `Date.now` one minute at a time.
+// A new release lacks a handler, and then the mail provider goes down.
 import { setTimeout as pause } from 'node:timers/promises'
 import { pino } from 'pino'
 import { connect, defineJob, handle, retry } from '../dist/src/index.js'
 
 const MINUTE_MS = 60_000
 const MINUTES = 64
-/** When the picture is taken: the same each time, and in the middle of a minute. */
+/** A fixed time for the screenshot, in the middle of a minute. */
 const END = Date.UTC(2027, 0, 12, 14, 2, 25)
 const RELEASE_AT = 37
 const MAIL_DOWN_AT = 45
 const MAIL_PAUSED_AT = 48
-/** Until each worker has said once more that it is there. */
-const BEAT_MS = 6_000
+/** Long enough for every worker to send another heartbeat. */
+const HEARTBEAT_MS = 6_000
 
 const send = defineJob('mail.send', { queue: 'mail', retry: retry.none() })
 const sync = defineJob('crm.sync', { queue: 'crm', retry: retry.none() })
 const thumbnail = defineJob('thumbnail', { queue: 'files' })
 const pdf = defineJob('pdf', { queue: 'files' })
 const report = defineJob('report', { queue: 'reports' })
-/** Of 16 slots. */
+/** Long-running jobs that occupy most of the 16 slots. */
 const REPORTS = 11
 
 export async function openShop() {
   const realNow = Date.now
   let minute = 0
-  let aheadMs = 0
-  Date.now = () => realNow() + aheadMs
+  let offsetMs = 0
+  Date.now = () => realNow() + offsetMs
   const moveTo = (time) => {
-    aheadMs = time - realNow()
+    offsetMs = time - realNow()
   }
   moveTo(END - MINUTES * MINUTE_MS)
 
@@ -53,33 +53,33 @@ export async function openShop() {
     return client
   }
 
-  /** `share` of a minute's jobs, which wait a little before a worker comes. */
-  const enqueue = async (share = 1) => {
-    const some = (job, count, swing, inputOf) => {
+  /** Enqueues a fraction of one minute's jobs, then advances the clock to simulate queue latency. */
+  const enqueue = async (fraction = 1) => {
+    const batchOf = (job, count, swing, inputOf) => {
       const wave = Math.sin(minute / 7) + 0.4 * Math.sin(minute * 1.9)
-      return Array.from({ length: Math.round(share * (count + swing * wave)) }, (_, index) => ({
+      return Array.from({ length: Math.round(fraction * (count + swing * wave)) }, (_, index) => ({
         job,
         input: inputOf(index),
       }))
     }
     const requests = [
-      ...some(send, 290, 70, (user) => ({ user })),
-      ...some(sync, 210, 40, (customer) => ({ customer })),
-      ...some(thumbnail, 70, 30, (image) => ({ image })),
-      ...some(pdf, 9, 3, (image) => ({ image })),
+      ...batchOf(send, 290, 70, (user) => ({ user })),
+      ...batchOf(sync, 210, 40, (customer) => ({ customer })),
+      ...batchOf(thumbnail, 70, 30, (image) => ({ image })),
+      ...batchOf(pdf, 9, 3, (image) => ({ image })),
     ]
     const handles = await shop.enqueueMany(requests)
-    aheadMs += 220 + 160 * Math.sin(minute / 5) + 60 * Math.sin(minute * 2.3)
-    const waits = new Set([minute >= MAIL_PAUSED_AT && send, minute >= RELEASE_AT && pdf])
-    return handles.filter((_, index) => !waits.has(requests[index].job)).map((handle) => handle.result())
+    offsetMs += 220 + 160 * Math.sin(minute / 5) + 60 * Math.sin(minute * 2.3)
+    const blocked = new Set([minute >= MAIL_PAUSED_AT && send, minute >= RELEASE_AT && pdf])
+    return handles.filter((_, index) => !blocked.has(requests[index].job)).map((handle) => handle.result())
   }
 
   for (; minute < MINUTES; minute += 1) {
     moveTo(END - (MINUTES - minute) * MINUTE_MS)
     if (minute === MAIL_PAUSED_AT) await shop.pause('mail', { by: 'anna', reason: 'the provider is down' })
-    const ends = await enqueue()
+    const results = await enqueue()
     const worker = await startWorker()
-    await Promise.allSettled(ends)
+    await Promise.allSettled(results)
     await dashboard(new Request('http://localhost/api/overview'))
     await worker.close()
   }
@@ -87,7 +87,7 @@ export async function openShop() {
   const worker = await startWorker()
   await Promise.allSettled(await enqueue((END % MINUTE_MS) / MINUTE_MS))
   await shop.enqueueMany(Array.from({ length: REPORTS }, (_, month) => ({ job: report, input: { month } })))
-  await pause(BEAT_MS)
+  await pause(HEARTBEAT_MS)
   return {
     dashboard,
     async close() {

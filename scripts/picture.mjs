@@ -1,4 +1,4 @@
-// Takes the pictures of the dashboard that README.md and docs/dashboard.md show, in both themes: node scripts/picture.mjs
+// Takes the dashboard screenshots for README.md and docs/dashboard.md, in both themes: node scripts/picture.mjs
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
@@ -18,12 +18,12 @@ const { module: support } = await runnerImport(`${root}test/support/chromium.ts`
 const browser = await support.launchChromium()
 try {
   await takePictures('demo', await openDemo())
-  await takePictures('dashboard', { ...(await openShop()), path: '/', drawn: '.chart canvas' })
+  await takePictures('dashboard', { ...(await openShop()), path: '/', readySelector: '.chart canvas' })
 } finally {
   await browser.close()
 }
 
-/** The job of the demo whose thread dies. */
+/** Runs the demo, and returns the page of the job that crashes its thread. */
 async function openDemo() {
   const folder = mkdtempSync(join(tmpdir(), 'holdfast-picture-'))
   const url = `sqlite:${join(folder, 'holdfast-demo.db')}`
@@ -32,7 +32,7 @@ async function openDemo() {
   const { jobs } = await hf.list({ state: 'dlq' })
   return {
     path: `/jobs/${jobs.find(({ attempts }) => attempts > 0).id}`,
-    drawn: '.attempts',
+    readySelector: '.attempts',
     dashboard: hf.dashboard({ authorize: () => 'act' }),
     close: () => hf.close().finally(() => rmSync(folder, { recursive: true })),
   }
@@ -44,11 +44,12 @@ async function takePictures(name, scene) {
   try {
     const page = await browser.newPage(WINDOW)
     await page.goto(`http://127.0.0.1:${server.address().port}${scene.path}`)
-    await page.locator(scene.drawn).first().waitFor()
+    await page.locator(scene.readySelector).first().waitFor()
     for (const colorScheme of ['light', 'dark']) {
       await page.emulateMedia({ colorScheme })
       const packed = await toWebp(await page.screenshot())
-      if (packed.length > BYTES_MAX) throw new Error(`the ${colorScheme} picture has ${packed.length} bytes`)
+      if (packed.length > BYTES_MAX)
+        throw new Error(`the ${colorScheme} picture has ${packed.length} bytes; the limit is ${BYTES_MAX}`)
       writeFileSync(`${root}docs/${name}-${colorScheme}.webp`, packed)
     }
   } finally {
@@ -58,7 +59,7 @@ async function takePictures(name, scene) {
   }
 }
 
-/** The browser is the only program here that can write it. */
+/** Encodes in the browser, to avoid a dependency on an image library. */
 async function toWebp(png) {
   const page = await browser.newPage()
   const text = await page.evaluate(

@@ -1,4 +1,8 @@
-/** `holdfast/express`: `app.use('/jobs', dashboard(hf, { authorize: (_, req) => (req.user?.isAdmin ? 'act' : null) }))`. */
+/**
+ * `holdfast/express`: mounts the dashboard in Express.
+ *
+ * `app.use('/jobs', dashboard(hf, { authorize: (_, req) => (req.user?.isAdmin ? 'act' : null) }))`
+ */
 import type { ServerResponse } from 'node:http'
 import { connectStyle, type HasDashboard, type MountedRequest, type MountOptions } from './mount.ts'
 

@@ -1,4 +1,8 @@
-/** `holdfast/fastify`: `app.register(dashboard(hf, { authorize }), { prefix: '/jobs' })`, behind the hooks that the application has around it. */
+/**
+ * `holdfast/fastify`: mounts the dashboard as a Fastify plugin. The application's hooks also run for its routes.
+ *
+ * `app.register(dashboard(hf, { authorize }), { prefix: '/jobs' })`
+ */
 import type { IncomingMessage, OutgoingHttpHeader, ServerResponse } from 'node:http'
 import { Readable } from 'node:stream'
 import { callHandler, disconnectSignal, headersOf } from './http-exchange.ts'
@@ -6,12 +10,12 @@ import { type HasDashboard, type MountOptions, mount, originOf } from './mount.t
 
 export type { MountOptions } from './mount.ts'
 
-/** Of a `FastifyRequest`, what is needed here. */
+/** The parts of a `FastifyRequest` that the adapter uses. */
 export interface FastifyIncoming {
   readonly raw: IncomingMessage
   readonly protocol: string
   readonly host: string
-  /** Where logins leave who asks. */
+  /** Authentication plugins commonly store the current user here. */
   readonly user?: unknown
   readonly session?: unknown
 }
@@ -24,7 +28,7 @@ interface FastifyOutgoing {
   send(payload?: unknown): unknown
 }
 
-/** Of a `FastifyInstance`. */
+/** The parts of a `FastifyInstance` that the adapter uses. */
 interface Scope<Incoming> {
   readonly prefix: string
   removeAllContentTypeParsers(): unknown
@@ -32,22 +36,22 @@ interface Scope<Incoming> {
   all(path: string, handler: (request: Incoming, reply: FastifyOutgoing) => Promise<unknown>): unknown
 }
 
-/** The dashboard has its own limit, which is not higher. */
+/** Matches the dashboard's own body limit, so that Fastify's lower default does not apply. */
 const BODY_BYTES_MAX = 16 * 1024 * 1024
 
 export function dashboard<Incoming extends FastifyIncoming = FastifyIncoming>(
   hf: HasDashboard,
   options: MountOptions<Incoming> = {},
 ): (scope: Scope<Incoming>) => Promise<void> {
-  const at = mount(hf, options)
+  const handlerFor = mount(hf, options)
   return async (scope) => {
-    // Here alone: the dashboard reads bodies itself.
+    // The dashboard parses request bodies itself. Removing the parsers affects only this plugin's scope.
     scope.removeAllContentTypeParsers()
     scope.addContentTypeParser('*', { bodyLimit: BODY_BYTES_MAX }, async () => null)
     for (const path of ['/', '/*'])
       scope.all(path, async (incoming, reply) => {
         const origin = originOf(`${incoming.protocol}://${incoming.host}`)
-        const handler = at({ incoming, basePath: scope.prefix, origin })
+        const handler = handlerFor({ incoming, basePath: scope.prefix, origin })
         const response = await callHandler(handler, incoming.raw, { signal: disconnectSignal(reply.raw) })
         // Unread body bytes would block the next request on this connection.
         incoming.raw.resume()

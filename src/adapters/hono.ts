@@ -1,19 +1,23 @@
-/** `holdfast/hono`: `app.all('/jobs/*', dashboard(hf, { authorize: (_, c) => (c.get('user')?.isAdmin ? 'act' : null) }))`. */
+/**
+ * `holdfast/hono`: mounts the dashboard in Hono.
+ *
+ * `app.all('/jobs/*', dashboard(hf, { authorize: (_, c) => (c.get('user')?.isAdmin ? 'act' : null) }))`
+ */
 import { beforeWildcard, type HasDashboard, type MountOptions, mount } from './mount.ts'
 
 export type { MountOptions } from './mount.ts'
 
-/** Of a `Context` of Hono, what is needed here. */
+/** The parts of a Hono `Context` that the adapter uses. */
 export interface HonoContext {
   readonly req: {
     readonly raw: Request
     readonly path: string
-    /** Of the route that this answers, such as `/jobs/*`. */
+    /** The pattern of the matched route, such as `/jobs/*`. */
     readonly routePath: string
     text(): Promise<string>
   }
   readonly env: unknown
-  /** Where the login of the application leaves who asks. */
+  /** Reads a context variable, such as the user that authentication middleware has set. */
   get(key: string): unknown
 }
 
@@ -21,25 +25,25 @@ export function dashboard<Context extends HonoContext = HonoContext>(
   hf: HasDashboard,
   options: MountOptions<Context> = {},
 ): (context: Context) => Promise<Response> {
-  const at = mount(hf, options)
+  const handlerFor = mount(hf, options)
   return async (context) => {
     const { raw, path, routePath } = context.req
     const basePath = beforeWildcard(path, routePath)
     const request = raw.bodyUsed ? await readAgain(context.req) : raw
-    return at({ incoming: context, basePath })(request, {
+    return handlerFor({ incoming: context, basePath })(request, {
       address: addressIn(context.env),
       compress: writesToSocket(context.env),
     })
   }
 }
 
-/** What a handler before has read is kept by Hono. */
+/** Rebuilds a request whose body earlier middleware has consumed. Hono caches the body. */
 async function readAgain(request: HonoContext['req']): Promise<Request> {
   const { url, method, headers, signal } = request.raw
   return new Request(url, { method, headers, signal, body: await request.text() })
 }
 
-/** Where `@hono/node-server` leaves it. */
+/** Returns the client's IP address, which `@hono/node-server` provides in `env`. */
 function addressIn(env: unknown): string | undefined {
   const { incoming } = (env ?? {}) as { incoming?: { socket?: { remoteAddress?: string } } }
   return incoming?.socket?.remoteAddress

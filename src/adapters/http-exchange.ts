@@ -1,4 +1,4 @@
-/** Requests and responses of `node:http` as those of the web, and back. */
+/** Converts between `node:http` requests and responses and their Fetch API counterparts. */
 import { once } from 'node:events'
 import type { IncomingMessage, OutgoingHttpHeader, ServerResponse } from 'node:http'
 
@@ -20,49 +20,56 @@ export function disconnectSignal(outgoing: ServerResponse): AbortSignal {
 export async function callHandler(
   handler: WebHandler,
   incoming: IncomingMessage,
-  { signal, passed }: { readonly signal: AbortSignal; readonly passed?: Passed },
+  { signal, fields }: { readonly signal: AbortSignal; readonly fields?: FrameworkFields },
 ): Promise<Response> {
   let request: Request
   try {
-    request = toRequest(incoming, signal, passed)
+    request = toRequest(incoming, signal, fields)
   } catch {
     return new Response(null, { status: 400 })
   }
   return handler(request, { address: incoming.socket.remoteAddress, compress: true })
 }
 
-/** The signal fires when whoever asked has gone. Throws a TypeError where the address or a header is none. */
-function toRequest(incoming: IncomingMessage & Passed, signal: AbortSignal, passed: Passed = incoming): Request {
+/**
+ * Builds a `Request` whose signal aborts when the client disconnects. Throws a TypeError if the URL or a header is
+ * invalid.
+ */
+function toRequest(
+  incoming: IncomingMessage & FrameworkFields,
+  signal: AbortSignal,
+  fields: FrameworkFields = incoming,
+): Request {
   const { method = 'GET', headers, socket } = incoming
-  const { originalUrl: url = incoming.url ?? '/', body: parsed } = passed
+  const { originalUrl: url = incoming.url ?? '/', body: parsed } = fields
   const scheme = 'encrypted' in socket && socket.encrypted === true ? 'https' : 'http'
   const host = headers[':authority'] ?? headers.host ?? 'localhost'
-  // A proxy is asked with a whole URL.
+  // Requests that are sent to a proxy carry an absolute URL instead of a path.
   const path = url.startsWith('/') ? url : `/${url.replace(/^\w+:\/\/[^/]*\/?/, '')}`
-  const named = Object.entries(headers).flatMap(([name, value]) =>
+  const headerPairs = Object.entries(headers).flatMap(([name, value]) =>
     name.startsWith(':') || value === undefined ? [] : [[name, [value].flat().join(', ')] as [string, string]],
   )
   const hasBody = method !== 'GET' && method !== 'HEAD'
   return new Request(`${scheme}://${String(host)}${path}`, {
-    ...{ method, headers: named, signal },
-    ...(hasBody && { body: isRead(incoming, parsed) ? written(parsed) : bodyOf(incoming), duplex: 'half' }),
+    ...{ method, headers: headerPairs, signal },
+    ...(hasBody && { body: isRead(incoming, parsed) ? serialize(parsed) : bodyOf(incoming), duplex: 'half' }),
   })
 }
 
-/** What frameworks add: the address before they cut it where a handler is mounted, and what a parser has made of the body. */
-interface Passed {
+/** Fields that frameworks add to a request: the URL before the mount path was stripped, and the parsed body. */
+interface FrameworkFields {
   readonly originalUrl?: string
   readonly body?: unknown
 }
 
 const isRead = ({ readableEnded }: IncomingMessage, parsed: unknown): boolean => readableEnded && parsed !== undefined
 
-const written = (parsed: unknown): string | Uint8Array<ArrayBuffer> =>
+const serialize = (parsed: unknown): string | Uint8Array<ArrayBuffer> =>
   typeof parsed === 'string' || parsed instanceof Uint8Array
     ? (parsed as string | Uint8Array<ArrayBuffer>)
     : JSON.stringify(parsed)
 
-/** Whoever stops to read leaves the connection as it is, since the response still has to go over it. */
+/** Cancelling the stream does not destroy the socket, because the response still has to be sent on it. */
 function bodyOf(incoming: IncomingMessage): ReadableStream<Uint8Array> {
   const chunks = incoming.iterator({ destroyOnReturn: false })
   return new ReadableStream({
@@ -85,12 +92,12 @@ export function headersOf(response: Response, vary: OutgoingHttpHeader | undefin
   return headers
 }
 
-/** Writes as fast as the other side reads, and ends early when it has gone. */
-export async function send(response: Response, outgoing: ServerResponse, gone: AbortSignal): Promise<void> {
+/** Streams the response with backpressure, and stops if the client disconnects. */
+export async function send(response: Response, outgoing: ServerResponse, disconnected: AbortSignal): Promise<void> {
   outgoing.writeHead(response.status, headersOf(response, outgoing.getHeader('vary')))
   for await (const chunk of response.body ?? []) {
-    if (gone.aborted) return
-    if (!outgoing.write(chunk)) await once(outgoing, 'drain', { signal: gone })
+    if (disconnected.aborted) return
+    if (!outgoing.write(chunk)) await once(outgoing, 'drain', { signal: disconnected })
   }
   outgoing.end()
 }

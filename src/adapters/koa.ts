@@ -1,11 +1,16 @@
-/** `holdfast/koa`: `app.use(dashboard(hf, { basePath: '/jobs', authorize }))`; other paths go on to what follows. Below `koa-mount` it finds its path itself. */
+/**
+ * `holdfast/koa`: mounts the dashboard as Koa middleware. Requests for other paths go to the next middleware. Under
+ * `koa-mount`, `basePath` is detected automatically.
+ *
+ * `app.use(dashboard(hf, { basePath: '/jobs', authorize }))`
+ */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { callHandler, disconnectSignal, send } from './http-exchange.ts'
 import { type HasDashboard, type MountOptions, mount, originOf } from './mount.ts'
 
 export type { MountOptions } from './mount.ts'
 
-/** Of a `Context` of Koa, what is needed here. */
+/** The parts of a Koa `Context` that the adapter uses. */
 export interface KoaContext {
   readonly req: IncomingMessage
   readonly res: ServerResponse
@@ -13,7 +18,7 @@ export interface KoaContext {
   readonly protocol: string
   readonly host: string
   readonly request: object
-  /** Where the login of the application leaves who asks. */
+  /** Authentication middleware commonly stores the current user here. */
   readonly state: Readonly<Record<string, unknown>>
   status: number
   respond?: boolean
@@ -23,7 +28,7 @@ export function dashboard<Context extends KoaContext = KoaContext>(
   hf: HasDashboard,
   options: MountOptions<Context> = {},
 ): (context: Context, next: () => Promise<unknown>) => Promise<void> {
-  const at = mount(hf, options)
+  const handlerFor = mount(hf, options)
   return async (context, next) => {
     const { req, res, originalUrl, protocol, host } = context
     const mountPath: unknown = Reflect.get(context, 'mountPath')
@@ -35,9 +40,10 @@ export function dashboard<Context extends KoaContext = KoaContext>(
     const signal = disconnectSignal(res)
     const body: unknown = Reflect.get(context.request, 'body')
     // Do not use `context.origin`: in Koa 3 it is the Origin header of the request, which would match itself.
-    const handler = at({ incoming: context, basePath, origin: originOf(`${protocol}://${host}`) })
-    const response = await callHandler(handler, req, { signal, passed: { originalUrl, body } })
-    // Koa would log whoever closes the page; what stands around this sees the status.
+    const handler = handlerFor({ incoming: context, basePath, origin: originOf(`${protocol}://${host}`) })
+    const response = await callHandler(handler, req, { signal, fields: { originalUrl, body } })
+    // Send the response directly, because Koa would log an error whenever a client disconnects. The status is still set
+    // for outer middleware.
     context.respond = false
     context.status = response.status
     await send(response, res, signal).catch(() => res.destroy())

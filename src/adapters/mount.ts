@@ -1,34 +1,37 @@
 /**
- * What all adapters share: the dashboard below the path at which a framework has mounted it, for those whom the application lets in. `authorize` is given
- * the framework's own request too, on which the login of the application has left who asks.
+ * The code that all framework adapters share. It derives `basePath` and `origin` from each request, and passes the
+ * framework's own request object to `authorize`, which can read the current user from it.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { DashboardAccess, DashboardOptions, Holdfast } from '../index.ts'
 import { toNodeHandler } from './node-handler.ts'
 
-/** Options of `hf.dashboard`; `basePath` need only be said where the framework does not know it. */
+/** The options of `hf.dashboard`. `basePath` is needed only if the framework does not report the mount path. */
 export interface MountOptions<Incoming> extends Omit<DashboardOptions, 'authorize'> {
-  /** Who may see and do what, asked for each request, which comes as the web and as the framework has it. Without it only this machine is answered. */
+  /**
+   * Returns the permissions for a request. It receives both the web `Request` and the framework's request object. If
+   * omitted, only local requests are allowed.
+   */
   readonly authorize?: (request: Request, incoming: Incoming) => DashboardAccess | Promise<DashboardAccess>
 }
 
 export type HasDashboard = Pick<Holdfast, 'dashboard'>
 
-/** What a framework knows of a request. */
-export interface Asked<Incoming> {
+/** What the framework reports about a request. */
+export interface RequestInfo<Incoming> {
   readonly incoming: Incoming
   readonly basePath: string
-  /** What browsers call the server, as far as the framework trusts a proxy to say so. */
+  /** The server's public origin. It reflects proxy headers only if the framework trusts the proxy. */
   readonly origin?: string | undefined
 }
 
-/** Gives the dashboard for one request. Throws at once for options that are wrong. */
+/** Returns a function that creates the dashboard handler for one request. Invalid options throw immediately. */
 export function mount<Incoming>(
   hf: HasDashboard,
   options: MountOptions<Incoming>,
-): (asked: Asked<Incoming>) => ReturnType<Holdfast['dashboard']> {
+): (info: RequestInfo<Incoming>) => ReturnType<Holdfast['dashboard']> {
   const { authorize, ...others } = options
-  const toOptions = ({ incoming, basePath, origin }: Partial<Asked<Incoming>>): DashboardOptions => ({
+  const toOptions = ({ incoming, basePath, origin }: Partial<RequestInfo<Incoming>>): DashboardOptions => ({
     ...(basePath !== undefined && { basePath }),
     ...(origin !== undefined && { origin }),
     ...others,
@@ -37,7 +40,7 @@ export function mount<Incoming>(
   })
   if (authorize !== undefined && typeof authorize !== 'function') hf.dashboard({ authorize })
   hf.dashboard(toOptions({}))
-  return (asked) => hf.dashboard(toOptions(asked))
+  return (info) => hf.dashboard(toOptions(info))
 }
 
 /** True if the framework has put a prefix before the configured path, as `setGlobalPrefix` does in Nest. */
@@ -46,29 +49,29 @@ function isPrefixed(mounted: string, configured = ''): boolean {
   return path !== '' && mounted.endsWith(path) && !mounted.startsWith(`${path}/`)
 }
 
-/** A request as Connect, Express and what follows them pass it on: `url` begins where the handler was mounted. */
+/** A Connect or Express request. Its `url` is relative to the mount path. */
 export interface MountedRequest extends IncomingMessage {
   readonly originalUrl?: string
   readonly protocol?: string
   readonly host?: string
-  /** Where logins leave who asks. */
+  /** Authentication middleware commonly stores the current user here. */
   readonly user?: unknown
   readonly session?: unknown
 }
 
-/** A handler for `app.use(path, …)`, for a route, and for `createServer`. */
+/** Returns a handler for `app.use(path, …)`, for a route, or for `createServer`. */
 export function connectStyle<Incoming extends MountedRequest>(
   hf: HasDashboard,
   options: MountOptions<Incoming>,
 ): (incoming: Incoming, outgoing: ServerResponse) => void {
-  const at = mount(hf, options)
+  const handlerFor = mount(hf, options)
   return (incoming, outgoing) => {
     const { protocol } = incoming
     const host = hostOf(incoming)
     const origin = protocol === undefined || host === undefined ? undefined : originOf(`${protocol}://${host}`)
     // `req.route` can be left over from an earlier handler, so it is used only to extend a configured `basePath`.
     const routed = options.basePath === undefined ? undefined : routedAt(incoming)
-    const handler = at({ incoming, basePath: routed ?? mountedAt(incoming), origin })
+    const handler = handlerFor({ incoming, basePath: routed ?? mountedAt(incoming), origin })
     toNodeHandler(handler)(incoming, outgoing)
   }
 }
@@ -96,7 +99,7 @@ export function beforeWildcard(path: string, route: string): string {
   return path.split('/').slice(0, depth).join('/')
 }
 
-/** undefined: it is none. */
+/** Returns undefined if `url` is invalid. */
 export const originOf = (url: string): string | undefined => (URL.canParse(url) ? new URL(url).origin : undefined)
 
 const pathOf = (url: string): string => url.replace(/[?#].*$/s, '')

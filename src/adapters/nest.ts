@@ -1,4 +1,7 @@
-/** `holdfast/nest`: `app.use('/jobs', dashboard(hf, { authorize }))` in `main.ts`, or a route of a controller with guards of its own. */
+/**
+ * `holdfast/nest`: mounts the dashboard in NestJS. Call `app.use('/jobs', dashboard(hf, { authorize }))` in `main.ts`,
+ * or call the handler from a controller to put it behind guards.
+ */
 import type { ServerResponse } from 'node:http'
 import { connectStyle, type HasDashboard, type MountedRequest, type MountOptions } from './mount.ts'
 

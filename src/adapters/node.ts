@@ -1,4 +1,4 @@
-/** `holdfast/node`: the dashboard for servers of `node:http`, such as `createServer(dashboard(hf))`, and for whatever takes a function of their requests. */
+/** `holdfast/node`: serves the dashboard from `node:http` and compatible servers: `createServer(dashboard(hf))`. */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { connectStyle, type HasDashboard, type MountOptions } from './mount.ts'
 

@@ -3,8 +3,8 @@ import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { Clock } from '../core/clock.ts'
 import type { Logger } from '../core/telemetry.ts'
 import { VERSION } from '../core/version.ts'
-import type { Served, ServedCalls } from '../dashboard/server/client.ts'
 import { type DashboardClient, dashboards } from '../dashboard/server/dashboard.ts'
+import type { ClientMethods, DataSource } from '../dashboard/server/data-source.ts'
 import { readHeads } from '../explain/step-summaries.ts'
 import { toRecords } from '../steps/checkpoint.ts'
 import { polledCounts } from './cached-counts.ts'
@@ -19,10 +19,13 @@ interface Engine {
 }
 
 /** Adds `dashboard()` and the stubs for other libraries' methods, and freezes the client. */
-export const finalizeClient = <Calls extends ServedCalls>(engine: Engine, calls: Calls): Calls & DashboardClient =>
-  Object.freeze(withForeignCalls({ ...calls, dashboard: dashboards(served(calls, engine), engine.logger) }))
+export const finalizeClient = <Calls extends ClientMethods>(engine: Engine, calls: Calls): Calls & DashboardClient =>
+  Object.freeze(withForeignCalls({ ...calls, dashboard: dashboards(dataSourceOf(calls, engine), engine.logger) }))
 
-export const served = (calls: ServedCalls, { backend, clock, payloadBytesMax }: Omit<Engine, 'logger'>): Served => ({
+export const dataSourceOf = (
+  calls: ClientMethods,
+  { backend, clock, payloadBytesMax }: Omit<Engine, 'logger'>,
+): DataSource => ({
   ...calls,
   replayOnce: (ids, options) => replayOnce(ids, options, { backend, clock, payloadBytesMax }),
   stepHeads: async (job) => (calls.capabilities.steps ? toRecords((await readHeads(job, backend)).steps) : []),

@@ -1,14 +1,14 @@
 /**
- * What the page and its server say to each other, under `BASE/api/`: shapes only. Values are JSON as the command line writes it (`$bigint`, `$bytes`),
- * times are epoch milliseconds on the store's clock, and every reply tells that clock as `nowMs`.
+ * The request and response types of the data API under `BASE/api/`. Values use the CLI's JSON encoding (`$bigint`,
+ * `$bytes`). Times are epoch milliseconds on the store's clock, and every response includes that clock as `nowMs`.
  */
 import type { QueuePolicy, QueueStats, QueueUsage } from '../backends/protocol/index.ts'
 import type { JobId, JobState } from '../core/job.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
-import type { Answer, CauseInfo, Count, JobRow } from './job-api.ts'
-import type { ServedGroup, ServedStream } from './server/stream-types.ts'
+import type { ApiResponse, CauseInfo, Count, JobRow } from './job-api.ts'
+import type { GroupData, StreamData } from './server/stream-types.ts'
 
-/** What somebody may do; `read` is what everybody may who is let in at all. */
+/** The permissions that `authorize` can grant. Every authorized user can read. */
 export const ABILITIES = [
   'replay',
   'cancel',
@@ -22,7 +22,7 @@ export const ABILITIES = [
 ] as const
 export type Ability = (typeof ABILITIES)[number]
 
-/** Every error, whatever the route: the product's codes. */
+/** The body of every error response. `code` is a Holdfast error code. */
 export interface Problem {
   readonly error: {
     readonly code: string
@@ -32,17 +32,17 @@ export interface Problem {
   }
 }
 
-/** `GET session`: asked once, when the page opens. */
-export interface Session extends Answer {
+/** `GET session`: the store, its features and the current user's permissions. */
+export interface Session extends ApiResponse {
   readonly namespace: string
   /** `memory`, `sqlite`, `postgres` or `redis`. */
   readonly store: string
   readonly version: string
   readonly name: string | null
   readonly can: readonly Ability[]
-  /** Whether inputs and outputs may be seen. */
+  /** Whether the user may see job inputs and outputs. */
   readonly inputs: boolean
-  /** Only these queues are shown; null: all. */
+  /** The queues that the user may see, or null for all queues. */
   readonly queues: readonly string[] | null
   readonly has: {
     readonly schedules: boolean
@@ -51,12 +51,14 @@ export interface Session extends Answer {
     readonly limits: boolean
     readonly graphs: boolean
   }
-  /** Where a trace is shown, with `{traceId}` in it. */
+  /** The URL template for trace links. It contains `{traceId}`. */
   readonly traceUrl: string | null
 }
 
-/** Something that somebody should do something about, worst first. */
-export interface Verdict {
+/**
+ * A problem that needs an operator's attention. Responses list findings under the key `verdicts`, most severe first.
+ */
+export interface Finding {
   readonly level: 'bad' | 'warn'
   readonly kind:
     | 'paused'
@@ -69,21 +71,21 @@ export interface Verdict {
     | 'head_stuck'
     | 'schedule_held'
     | 'schedule_skipping'
-  /** The queue, topic, worker or schedule that it is about; of failures in many queues, such as `Across 29 queues`. */
+  /** The affected queue, topic, worker or schedule. For failures in many queues, a text such as `Across 29 queues`. */
   readonly subject: string
-  /** One sentence, without the subject in front. */
+  /** A one-line description that does not repeat the subject. */
   readonly text: string
-  readonly acts: readonly VerdictAct[]
+  readonly acts: readonly FindingAction[]
 }
 
-/** `open`: a place in the page, such as `/queues/mail`. */
-export type VerdictAct =
+/** A suggested action. `open` links to a dashboard path, such as `/queues/mail`. */
+export type FindingAction =
   | { readonly kind: 'resume'; readonly queue: string }
   | { readonly kind: 'open'; readonly label: string; readonly to: string }
 
 export type Counts = Readonly<Record<JobState, Count>>
 
-/** Lines of a chart. Each has a number for every step, null where nothing is known. */
+/** Time-series data. Each line has one value per interval, or null where there is no data. */
 export interface Chart {
   readonly from: number
   readonly everyMs: number
@@ -91,24 +93,24 @@ export interface Chart {
 }
 
 /** `GET overview?hours=1|6|24|168` */
-export interface Overview extends Answer {
-  /** When the store was looked at; older than a few seconds: it does not answer. */
+export interface Overview extends ApiResponse {
+  /** When the store was last queried. If this is more than a few seconds old, the store is not responding. */
   readonly lookedAt: number
-  readonly verdicts: readonly Verdict[]
+  readonly verdicts: readonly Finding[]
   readonly counts: Counts
   readonly ready: number
   readonly slots: { readonly used: number; readonly all: number }
   readonly perSecond: { readonly completed: number; readonly failed: number }
   readonly waitP95Ms: number | null
   readonly charts: {
-    /** A second: `completed`, `failed` (attempts), `dead letters`. */
+    /** Throughput per second: `completed`, `failed` (attempts) and `dead letters`. */
     readonly ended: Chart
-    /** Milliseconds until a start: `p50`, `p95`. */
+    /** Queue latency in milliseconds: `p50` and `p95`. */
     readonly wait: Chart
-    /** The deepest queues by name, since this process has looked. */
+    /** Ready jobs in the largest queues, for the time that this process has been sampling them. */
     readonly ready: Chart
   }
-  /** When workers of another release were first seen. */
+  /** When the first worker of each release started. */
   readonly releases: readonly { readonly name: string; readonly at: number }[]
   readonly causes: readonly (CauseInfo & Count)[]
   readonly slowest: readonly {
@@ -127,30 +129,34 @@ export interface QueueRow {
   readonly ready: Count
   readonly oldestReadyMs: QueueStats['oldestReadyMs']
   readonly policy: QueuePolicy
-  /** Live workers that take its jobs, and their slots. */
+  /** The number of live workers that serve this queue. `slots` is their total concurrency. */
   readonly workers: number
   readonly slots: number
-  /** Jobs of other queues hold all of these slots, and those that wait here have for a while. */
+  /** True if jobs have been waiting for a while because other queues occupy all of those slots. */
   readonly isCrowdedOut: boolean
-  /** In the last minutes; null: nothing is known. */
+  /** Jobs finished per second in the last 5 minutes, or null if there is no data. */
   readonly perSecond: number | null
-  /** Until nothing is ready, at this pace; null: it grows, stands, or nobody knows. */
+  /** The estimated time to drain the ready jobs. Null if the queue is not shrinking or the rate is unknown. */
   readonly doneInMs: number | null
-  /** Ready jobs that it gains a second; null: not known yet. */
+  /** The change in ready jobs per second, or null if there are too few samples. */
   readonly growth: number | null
   readonly lastHour: readonly (number | null)[]
 }
 
 /** `GET queues` */
-export interface Queues extends Answer {
-  /** Those that need somebody first. */
+export interface Queues extends ApiResponse {
+  /** Queues that need attention come first. */
   readonly queues: readonly QueueRow[]
+  /** The overview's findings about queues and topics. */
+  readonly verdicts: readonly Finding[]
 }
 
 /** `GET queues/:queue` */
-export interface QueueDetail extends Answer {
+export interface QueueDetail extends ApiResponse {
   readonly queue: QueueRow
-  /** null: the store has no limits. */
+  /** The overview's findings about this queue. */
+  readonly verdicts: readonly Finding[]
+  /** Null if the store does not support limits. */
   readonly usage: QueueUsage | null
   readonly workers: readonly WorkerInfo[]
   readonly types: readonly {
@@ -162,8 +168,8 @@ export interface QueueDetail extends Answer {
   readonly chart: Chart
 }
 
-/** `POST queues/:queue`: what is not named stays as it is. Limits as `hf.setPolicy` takes them. */
-export interface QueueAct {
+/** `POST queues/:queue`. Omitted fields are unchanged. `limits` has the format of `hf.setPolicy`. */
+export interface QueueUpdate {
   readonly requestId: string
   readonly paused?: boolean
   readonly reason?: string
@@ -171,12 +177,12 @@ export interface QueueAct {
 }
 
 /** `GET workers` */
-export interface Workers extends Answer {
+export interface Workers extends ApiResponse {
   readonly workers: readonly (WorkerInfo & { readonly jobs: readonly JobRow[] })[]
 }
 
 /** `GET schedules`; `POST schedules/:id/run|pause|resume`. */
-export interface Schedules extends Answer {
+export interface Schedules extends ApiResponse {
   readonly schedules: readonly {
     readonly id: string
     readonly type: string
@@ -191,13 +197,13 @@ export interface Schedules extends Answer {
     readonly next: readonly number[]
     readonly skipped: number
     readonly missed: number
-    /** The last run that is still there. */
+    /** The most recent run, if it is still stored. */
     readonly last: JobRow | null
   }[]
 }
 
 /** `GET topics`; `POST topics/:topic/fail-head` with `{ partition, id, reason, requestId }`. */
-export interface Topics extends Answer {
+export interface Topics extends ApiResponse {
   readonly topics: readonly {
     readonly topic: string
     readonly partitions: readonly {
@@ -210,14 +216,16 @@ export interface Topics extends Answer {
   }[]
 }
 
-export interface StreamGroupRow extends ServedGroup {
-  /** The partition that has stopped, else the one that is furthest behind; null: all is read. */
+export interface StreamGroupRow extends GroupData {
+  /**
+   * A stopped partition if there is one, otherwise the partition with the highest lag. Null if the group is caught up.
+   */
   readonly worst: number | null
-  /** When the next event of that partition was published; null: nobody has looked. */
+  /** When the next unread event of that partition was published, or null if that was not queried. */
   readonly nextAt: number | null
 }
 
 /** `GET streams` */
-export interface Streams extends Answer {
-  readonly streams: readonly (Omit<ServedStream, 'groups'> & { readonly groups: readonly StreamGroupRow[] })[]
+export interface Streams extends ApiResponse {
+  readonly streams: readonly (Omit<StreamData, 'groups'> & { readonly groups: readonly StreamGroupRow[] })[]
 }

@@ -1,6 +1,7 @@
 /**
- * Which dead letters failed alike: the same code, name of the error and first own frame, and the same message but for numbers, ids and quoted
- * words. Pure.
+ * Groups dead letters by cause. Two failures have the same cause if their code, error name and first application stack
+ * frame are equal, and their messages differ only in numbers, IDs and quoted strings. The UI calls a cause an "error
+ * group".
  */
 import { createHash } from 'node:crypto'
 import type { Failure, JobRecord } from '../core/job.ts'
@@ -12,38 +13,42 @@ export interface Cause {
   readonly frame: string | null
 }
 
-/** Longer messages differ in what they tell of their data. */
+/** Messages are truncated, because the tail of a long message usually contains job-specific data. */
 const MESSAGE_CHARS = 300
 
 const WORDS = /[\p{L}\p{N}_@.:/\\#%+~$-]+/gu
 const QUOTED = /(?<![\p{L}\p{N}])(?:'[^']*'|"[^"]*"|`[^`]*`|“[^”]*”|«[^»]*»)(?![\p{L}\p{N}])/gu
-/** Names that have a number in them and are none. */
-const NAMED = /^(?:s3|ec2|k8s|http[123]|h2|ipv[46]|utf-?(?:8|16)|sha-?\d+|md5|base64|x509|oauth2|i18n|postgres\d*)$/i
+/** Technical terms that contain digits but must not be replaced like numbers. */
+const TERMS_WITH_DIGITS =
+  /^(?:s3|ec2|k8s|http[123]|h2|ipv[46]|utf-?(?:8|16)|sha-?\d+|md5|base64|x509|oauth2|i18n|postgres\d*)$/i
 
-/** The first line without what differs from job to job. */
-export function likeness(message: string): string {
+/** Returns the first line of a message, with placeholders for the parts that vary between jobs. */
+export function normalizeMessage(message: string): string {
   const line = message.trim().split('\n', 1)[0] ?? ''
-  return line.slice(0, MESSAGE_CHARS).replace(QUOTED, '‹…›').replace(WORDS, generalWord).replace(/\s+/g, ' ').trim()
+  return line.slice(0, MESSAGE_CHARS).replace(QUOTED, '‹…›').replace(WORDS, maskWord).replace(/\s+/g, ' ').trim()
 }
 
-function generalWord(word: string): string {
+function maskWord(word: string): string {
   const end = /[.:/]*$/.exec(word)?.[0] ?? ''
   const body = word.slice(0, word.length - end.length)
   if (/.@./.test(body)) return `‹…›${end}`
-  return /\p{N}/u.test(body) && !NAMED.test(body) ? `‹n›${end}` : word
+  return /\p{N}/u.test(body) && !TERMS_WITH_DIGITS.test(body) ? `‹n›${end}` : word
 }
 
 const FRAME = /^\s*at (?:(?:async )?(.*?) \()?(.*?)(?::\d+)?(?::\d+)?\)?$/
 const FRAME_CHARS = 400
-const FOREIGN = /node_modules|^node:|^native$|<anonymous>|^internal\//
-/** What bundlers put into the names of their files. */
+const LIBRARY_FRAME = /node_modules|^node:|^native$|<anonymous>|^internal\//
+/** The content hash that bundlers add to file names. */
 const HASH_IN_NAME = /[-.](?=[A-Za-z0-9_]*\d)[A-Za-z0-9_]{6,}(?=\.\w+$)/
 
-/** Function and file, without the line, which moves with every release. */
-export function ownFrame(stack: string | undefined): string | null {
+/**
+ * Returns the function and file of the first application frame. The line number is omitted, because it changes between
+ * releases.
+ */
+export function applicationFrame(stack: string | undefined): string | null {
   for (const line of stack?.split('\n') ?? []) {
     const [, called, file] = FRAME.exec(line.slice(0, FRAME_CHARS)) ?? []
-    if (file === undefined || FOREIGN.test(file)) continue
+    if (file === undefined || LIBRARY_FRAME.test(file)) continue
     const name = (file.split(/[/\\]/).at(-1) ?? file).replace(HASH_IN_NAME, '')
     return called === undefined || called === '' ? name : `${called} (${name})`
   }
@@ -52,25 +57,28 @@ export function ownFrame(stack: string | undefined): string | null {
 
 const PLAIN_NAMES = new Set(['', 'Error'])
 
-const withName = (said: string, name: string): string =>
-  PLAIN_NAMES.has(name) || said.startsWith(name) ? said : `${name}: ${said}`
+const withName = (line: string, name: string): string =>
+  PLAIN_NAMES.has(name) || line.startsWith(name) ? line : `${name}: ${line}`
 
-/** The first line as it is, for a cause whose jobs all say the same: numbers such as that of an answer tell much. */
-export const ownWords = ({ name = '', message }: Failure): string =>
+/**
+ * Returns the first line unchanged. Used if all jobs of a cause have the same message, because numbers such as status
+ * codes are informative.
+ */
+export const exactMessage = ({ name = '', message }: Failure): string =>
   withName((message.trim().split('\n', 1)[0] ?? '').slice(0, MESSAGE_CHARS), name)
 
 export function causeOf({ code, name = '', message, stack }: Failure): Cause {
-  const said = likeness(message)
-  const text = withName(said, name)
-  const frame = ownFrame(stack)
+  const pattern = normalizeMessage(message)
+  const text = withName(pattern, name)
+  const frame = applicationFrame(stack)
   const id = createHash('sha256')
-    .update(JSON.stringify([code, name, said, frame]))
+    .update(JSON.stringify([code, name, pattern, frame]))
     .digest('hex')
     .slice(0, 16)
   return { id, code, text, frame }
 }
 
-/** null: the job is no dead letter. */
+/** Returns null if the job is not a dead letter. */
 export function causeOfJob({ state, lastFailure, dlqCode }: Pick<JobRecord, 'state' | 'lastFailure' | 'dlqCode'>) {
   if (state !== 'dlq') return null
   return causeOf(lastFailure ?? { code: dlqCode ?? 'UNKNOWN', message: '' })

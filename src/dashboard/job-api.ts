@@ -1,20 +1,20 @@
-/** What page and server say to each other about jobs, as in `api.ts`. */
+/** The request and response types of the data API for jobs. The conventions in `api.ts` apply. */
 
 import type { AttemptRecord, JobId, JobRecord, JobRelative, JobState } from '../core/job.ts'
 import type { StepRecord } from '../definitions/step.ts'
 import type { Explanation } from '../explain/explain.ts'
 
-export interface Answer {
+export interface ApiResponse {
   readonly nowMs: number
 }
 
-/** A count of jobs; `isMore`: there are more than that. */
+/** A job count. `isMore` means that counting stopped at `count`. */
 export interface Count {
   readonly count: number
   readonly isMore: boolean
 }
 
-/** A job as a list shows it. */
+/** One row of a job list. */
 export type JobRow = Pick<
   JobRecord,
   | 'id'
@@ -32,15 +32,16 @@ export type JobRow = Pick<
   | 'dlqCode'
   | 'replayOf'
 > & {
-  /** Of the last failure, on one line. */
+  /** The last error, on one line. */
   readonly failure: string | null
-  /** Between 0 and 1, or a text; null: it said nothing. */
+  /** A fraction from 0 to 1, a text, or null if the handler has not reported progress. */
   readonly progress: number | string | null
 }
 
 /**
- * What jobs are chosen by, as parameters of an address: `state` (several with commas), `queue`, `type`, `key`, `cause`, `worker`, `text` (in id, key,
- * metadata and failure), `meta.NAME`, `since` and `until` (epoch milliseconds, or a duration such as `2h` ago) of their enqueueing.
+ * A job filter. Its query parameters are `state` (comma-separated), `queue`, `type`, `key`, `cause`, `worker`, `text`,
+ * `meta.NAME`, `since` and `until`. `text` searches the ID, type, keys, metadata and error message. `since` and `until`
+ * bound the enqueue time, in epoch milliseconds or as a duration before now, such as `2h`.
  */
 export interface JobFilter {
   readonly states?: readonly JobState[]
@@ -55,68 +56,76 @@ export interface JobFilter {
   readonly until?: number
 }
 
-/** `GET jobs?FILTER&limit=50&cursor=…`, the newest first. */
-export interface Jobs extends Answer {
+/** `GET jobs?FILTER&limit=50&cursor=…`, newest first. */
+export interface Jobs extends ApiResponse {
   readonly jobs: readonly JobRow[]
-  /** null: there are no more. */
+  /** Null on the last page. */
   readonly cursor: string | null
-  /** Jobs that were held against the filter, on this page. */
+  /** The number of jobs that were checked against the filter for this page. */
   readonly looked: number
-  /** Of all that match, where a counter knows it. */
+  /** The total number of matches, or null if the store has no counter for this filter. */
   readonly total: Count | null
 }
 
-/** `GET jobs/:queue/:id`. 404 with JOB_NOT_FOUND says when such jobs are removed. */
-export interface Job extends Answer {
+/** `GET jobs/:queue/:id`. Responds with 404 and JOB_NOT_FOUND if the job does not exist. */
+export interface Job extends ApiResponse {
   readonly job: Omit<JobRecord, 'progress'> & { readonly progress: unknown }
   readonly attempts: readonly AttemptRecord[]
   readonly explanation: Explanation
   readonly parents: readonly JobRelative[]
   readonly children: { readonly count: number; readonly first: readonly JobRelative[] }
-  /** The moves of `jobMachine` that it made, in order. */
+  /** The `jobMachine` transitions that the job has taken, in order. */
   readonly way: readonly Move[]
   readonly cause: string | null
   readonly hasOutput: boolean
 }
 
-/** `times`: how often. `from` null: it was enqueued. */
+/** A state transition and how often it was taken. `from` is null for the enqueue. */
 export interface Move {
   readonly from: JobState | null
   readonly to: JobState
   readonly times: number
 }
 
-/** `GET jobs/:queue/:id/values`: 403 unless inputs may be seen. */
-export interface JobValues extends Answer {
+/** `GET jobs/:queue/:id/values`. Responds with 403 unless the user may see inputs. */
+export interface JobValues extends ApiResponse {
   readonly input: unknown
   readonly output: unknown
   readonly hasOutput: boolean
-  /** Parts that are too long to be shown; `GET …/values?part=input&as=file` gives them whole. */
+  /** The parts that are too large to display. `GET …/values?part=input&as=file` downloads a part in full. */
   readonly tooLong: readonly ('input' | 'output')[]
 }
 
-/** `run`: 1, 2, 3 … of those that stored something; 0: a replay took it over. */
+/**
+ * `run` numbers the runs that recorded a step, from 1. It is 0 for steps that a replay copied from the original job.
+ */
 export type StepRow = Omit<StepRecord, 'value'> & { readonly run: number }
 
-/** `GET jobs/:queue/:id/steps?name=…&failed=1&from=0&limit=50`, by number; without `from` the last ones. */
-export interface JobSteps extends Answer {
+/**
+ * `GET jobs/:queue/:id/steps?name=…&failed=1&from=0&limit=50`, ordered by step number. Without `from`, returns the last
+ * steps.
+ */
+export interface JobSteps extends ApiResponse {
   readonly steps: readonly StepRow[]
-  /** How many of those that match stand before these. */
+  /** The offset of this page among the matching steps. */
   readonly from: number
   readonly matching: number
   readonly total: number
   readonly failed: number
 }
 
-/** `GET jobs/:queue/:id/steps/:number`: 403 unless inputs may be seen. `?as=file` gives one that is too long. */
-export interface StepValue extends Answer {
+/**
+ * `GET jobs/:queue/:id/steps/:number`. Responds with 403 unless the user may see inputs. `?as=file` downloads a value
+ * that is too large to display.
+ */
+export interface StepValue extends ApiResponse {
   readonly value: unknown
   readonly hasValue: boolean
   readonly isTooLong: boolean
 }
 
 /** `GET jobs/:queue/:id/logs?after=…` */
-export interface JobLines extends Answer {
+export interface JobLogs extends ApiResponse {
   readonly lines: readonly {
     readonly attempt: number | null
     readonly at: number | null
@@ -124,79 +133,82 @@ export interface JobLines extends Answer {
     readonly text: string
     readonly fields: Readonly<Record<string, unknown>>
   }[]
-  /** Give it back as `after` for what comes next. */
+  /** Pass this cursor as `after` to get the next lines. */
   readonly after: string | null
 }
 
-/** `POST jobs/:queue/:id/replay|cancel|retry|signal|remove`. `requestId`: the same again acts once. */
-export interface JobAct {
+/** `POST jobs/:queue/:id/replay|cancel|retry|signal|remove`. Requests with the same `requestId` act once. */
+export interface JobActionRequest {
   readonly requestId: string
-  /** Of `replay`: in place of the source's. */
+  /** For `replay`: replaces the input of the original job. */
   readonly input?: unknown
   readonly queue?: string
   readonly runAt?: number
   readonly fromStep?: string
   readonly resume?: boolean
   readonly once?: boolean
-  /** Of `signal`. */
+  /** For `signal`: the signal name. */
   readonly name?: string
   readonly value?: unknown
-  /** Of `cancel`: takes it from its worker. */
+  /** For `cancel`: revokes the lease of a running job. */
   readonly force?: boolean
 }
 
-export interface JobActed extends Answer {
+export interface JobActionResult extends ApiResponse {
   readonly outcome: string
-  /** Of the job that a replay made. */
+  /** The ID of the new job after a replay. Null for other actions. */
   readonly id: JobId | null
 }
 
-/** Dead letters that failed alike: the same code, name and first own frame, and the same message but for numbers, ids and quoted words. */
+/** A group of dead letters with the same cause. See `causes.ts` for the grouping rules. */
 export interface CauseInfo {
   readonly id: string
   readonly code: string
   readonly text: string
-  /** The first own frame of the stack. */
+  /** The first application frame of the stack trace. */
   readonly frame: string | null
   readonly types: readonly string[]
   readonly count: number
   readonly firstAt: number
   readonly lastAt: number
-  /** First seen within the last day, while others are older. */
+  /** True if this cause first appeared in the last 24 hours and at least one other cause is older. */
   readonly isNew: boolean
-  /** The newest one. */
+  /** The most recent dead letter. */
   readonly sample: JobId
-  /** Deaths in each hour of the last day. */
+  /** The number of dead letters in each of the last 24 hours. */
   readonly lastDay: readonly number[]
 }
 
 /** `GET causes?queue=…&type=…` */
-export interface Causes extends Answer {
-  /** By count. */
+export interface Causes extends ApiResponse {
+  /** The largest group comes first. */
   readonly causes: readonly CauseInfo[]
-  /** Dead letters that were looked at so far; `isOver` false: more come with the next looks. */
+  /** The number of dead letters scanned so far. While `isOver` is false, later responses include more. */
   readonly looked: number
   readonly isOver: boolean
 }
 
-/** `POST operations`: acts on all that match, as they were at `asOf`. 409 where the number that is found is not about `expect`. */
-export interface OperationWish {
+/**
+ * `POST operations`: acts on all jobs that matched at `asOf`. Responds with 409 if their number differs from `expect`
+ * by 10 % or more.
+ */
+export interface OperationRequest {
   readonly requestId: string
   readonly action: 'replay' | 'cancel' | 'retry' | 'remove'
   readonly filter: JobFilter
   readonly ids?: readonly JobId[]
   readonly asOf: number
   readonly expect: number | null
-  /** Spreads replays over so long; 0: at once. */
+  /** Spreads the start of replays over this duration. 0 starts them all immediately. */
   readonly overMs: number
   /** Also replays the jobs that were cancelled because these dead letters failed. */
   readonly children?: boolean
 }
 
-/** `GET operations/:id`; `DELETE` stops it. The reply to `POST operations` is the same. */
-export interface Operation extends Answer {
+/** The response of `POST operations`, `GET operations/:id` and `DELETE operations/:id`, which stops the operation. */
+export interface Operation extends ApiResponse {
   readonly id: JobId
-  readonly action: OperationWish['action']
+  readonly action: OperationRequest['action']
   readonly state: 'waiting' | 'running' | 'done' | 'stopped' | 'failed'
   readonly done: number
   readonly skipped: number

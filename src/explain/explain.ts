@@ -191,7 +191,15 @@ function adviceOn(blockers: readonly Blocker[]): string | null {
   // Once the lease has expired, the state of its worker no longer matters.
   const isExpired = blockers.some(({ kind }) => kind === 'lease_expired')
   const left = isExpired ? blockers.filter(({ kind }) => kind !== 'owner_silent') : blockers
-  return left.map(({ kind }) => ADVICE[kind]).find((advice) => advice !== undefined) ?? null
+  return left.map(adviceFor).find((advice) => advice !== undefined) ?? null
+}
+
+/** Waiting for a parent needs no action, unless that parent has failed. */
+function adviceFor(blocker: Blocker): string | undefined {
+  if (blocker.kind !== 'waiting_for_parent') return ADVICE[blocker.kind]
+  return blocker.parents.some(({ state }) => state === 'dlq' || state === 'cancelled')
+    ? 'Fix the parent that failed, then replay it. This job keeps waiting until that replay completes.'
+    : undefined
 }
 
 function nextActionOf(job: JobRecord, { workers, steps }: ExplainContext): NextAction {

@@ -1,4 +1,4 @@
-/** The examples of docs/dashboard.md show the page from the packed package as they are printed, but for the login that they leave to the application. */
+/** Runs the examples in docs/dashboard.md against the packed package. Only the login check is replaced. */
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -31,9 +31,9 @@ beforeAll(() => {
   writeFileSync(join(folder, 'app.module.js'), module)
 }, 60_000)
 
-it('there is one for each adapter', () => expect(examples).toHaveLength(6))
+it('the docs have one example for each adapter', () => expect(examples).toHaveLength(6))
 
-it.each(examples)('%s', async (name, code) => {
+it.each(examples)('the %s example serves the dashboard', async (name, code) => {
   const port = await freePort()
   const file = `${name?.replace(':', '-')}.js`
   const loggedIn =

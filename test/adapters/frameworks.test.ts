@@ -1,4 +1,4 @@
-/** The dashboard in each framework, behind the login and the body parsers that the application has anyway. */
+/** Mounts the dashboard in each framework, behind the application's own authentication and body parsers. */
 import 'reflect-metadata'
 import { createServer, type RequestListener, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -22,7 +22,7 @@ import { ANNA, mayDo, userOf } from '../support/login.ts'
 
 const WRITE = { 'content-type': 'application/json', 'x-holdfast': '1' }
 
-type Shown = Pick<Holdfast, 'dashboard'>
+type HasDashboard = Pick<Holdfast, 'dashboard'>
 interface Running {
   readonly server: Server
   readonly stop?: () => Promise<unknown>
@@ -34,19 +34,19 @@ async function listening(listener: RequestListener): Promise<Running> {
   return { server }
 }
 
-async function nestController(hf: Shown, prefix: string, path: string): Promise<Running> {
-  const board = nestDashboard(hf, { basePath: path, authorize: () => mayDo('anna') })
+async function nestController(hf: HasDashboard, prefix: string, path: string): Promise<Running> {
+  const handler = nestDashboard(hf, { basePath: path, authorize: () => mayDo('anna') })
   class Guard implements CanActivate {
     canActivate(context: ExecutionContext): boolean {
       return userOf(context.switchToHttp().getRequest().headers.cookie) === 'anna'
     }
   }
   class Jobs {
-    show(...args: Parameters<typeof board>): void {
-      board(...args)
+    show(...args: Parameters<typeof handler>): void {
+      handler(...args)
     }
   }
-  // What the decorators of a controller do.
+  // Apply the controller's decorators by hand.
   All(['', '*path'])(Jobs.prototype, 'show', Object.getOwnPropertyDescriptor(Jobs.prototype, 'show') ?? {})
   Req()(Jobs.prototype, 'show', 0)
   Res()(Jobs.prototype, 'show', 1)
@@ -60,8 +60,8 @@ async function nestController(hf: Shown, prefix: string, path: string): Promise<
   return { server: app.getHttpServer(), stop: () => app.close() }
 }
 
-/** Each mounts the dashboard at `/admin/jobs`. */
-const FRAMEWORKS: Readonly<Record<string, (hf: Shown) => Promise<Running>>> = {
+/** Each application mounts the dashboard at `/admin/jobs`. */
+const FRAMEWORKS: Readonly<Record<string, (hf: HasDashboard) => Promise<Running>>> = {
   express: (hf) => {
     const app = express()
     app.use(express.json(), (req, _res, next) => {
@@ -117,8 +117,8 @@ const FRAMEWORKS: Readonly<Record<string, (hf: Shown) => Promise<Running>>> = {
     ),
 }
 
-/** In place of the dashboard: says what it was asked. */
-function echo(onGone: () => void): Shown {
+/** A stand-in for the dashboard that echoes the request. */
+function echo(onGone: () => void): HasDashboard {
   return {
     dashboard:
       ({ basePath } = {}) =>
@@ -153,9 +153,9 @@ describe.each(Object.entries(FRAMEWORKS))('%s', (_name, start) => {
     await hf.close()
   })
 
-  it('shows the page where it is mounted, with its files and data, to whoever the application lets in', async () => {
+  it('serves the page, its assets and the API at the mount path to authorized users', async () => {
     const base = `${at.shown}/admin/jobs`
-    for (const path of ['', '/', '/lanes/mail?since=2h']) {
+    for (const path of ['', '/', '/queues/mail?since=2h']) {
       const response = await fetch(base + path, { headers: ANNA })
       expect(response.status, path).toBe(200)
       const page = await response.text()
@@ -167,13 +167,13 @@ describe.each(Object.entries(FRAMEWORKS))('%s', (_name, start) => {
   })
 
   it('adds X-Forwarded-Prefix to the links of the page', async () => {
-    const response = await fetch(`${at.shown}/admin/jobs/lanes`, {
+    const response = await fetch(`${at.shown}/admin/jobs/queues`, {
       headers: { ...ANNA, 'x-forwarded-prefix': '/billing' },
     })
     expect(await response.text()).toContain('<base href="/billing/admin/jobs/">')
   })
 
-  it('compresses the files of the page', async () => {
+  it('compresses assets', async () => {
     const page = await (await fetch(`${at.shown}/admin/jobs`, { headers: ANNA })).text()
     const file = await fetch(`${at.shown}/admin/jobs/${/src="([^"]+)"/.exec(page)?.[1]}`, { headers: ANNA })
     expect(file.headers.get('content-encoding')).toBe('gzip')
@@ -184,7 +184,7 @@ describe.each(Object.entries(FRAMEWORKS))('%s', (_name, start) => {
     const post = async (origin: string): Promise<number> => {
       const headers = { ...ANNA, ...WRITE, origin, 'x-forwarded-host': 'other.example' }
       const body = JSON.stringify({ requestId: origin, paused: true })
-      return (await fetch(`${at.shown}/admin/jobs/api/lanes/mail`, { method: 'POST', headers, body })).status
+      return (await fetch(`${at.shown}/admin/jobs/api/queues/mail`, { method: 'POST', headers, body })).status
     }
     expect([await post('http://other.example'), await post(at.shown)]).toEqual([403, 200])
   })
@@ -197,11 +197,11 @@ describe.each(Object.entries(FRAMEWORKS))('%s', (_name, start) => {
     expect((await fetch(url, { method: 'POST', headers, body })).status).toBe(400)
   })
 
-  it('refuses everybody else', async () => {
+  it('rejects unauthorized users', async () => {
     for (const path of ['', '/api/session']) expect((await fetch(`${at.shown}/admin/jobs${path}`)).status).toBe(403)
   })
 
-  it('has the whole address, and the body that a parser has read before', async () => {
+  it('passes on the full URL, and a body that a parser has already read', async () => {
     const body = JSON.stringify({ reason: 'provider down' })
     const headers = { ...ANNA, 'content-type': 'application/json' }
     const url = `${at.echoed}/admin/jobs/admin/jobs?a=1`
@@ -209,7 +209,7 @@ describe.each(Object.entries(FRAMEWORKS))('%s', (_name, start) => {
     expect(await response.json()).toEqual({ basePath: '/admin/jobs', url, body })
   })
 
-  it('hears that whoever asked has gone', async () => {
+  it("aborts the request's signal when the client disconnects", async () => {
     const leaving = new AbortController()
     const response = await fetch(`${at.echoed}/admin/jobs/slow`, { headers: ANNA, signal: leaving.signal })
     await response.body?.getReader().read()
@@ -218,8 +218,8 @@ describe.each(Object.entries(FRAMEWORKS))('%s', (_name, start) => {
   })
 })
 
-it('koa goes on to what follows for other paths, also one that begins alike', async () => {
-  const { server } = await (FRAMEWORKS.koa as (hf: Shown) => Promise<Running>)(echo(() => {}))
+it('koa passes other paths to the next middleware, even if they share a prefix', async () => {
+  const { server } = await (FRAMEWORKS.koa as (hf: HasDashboard) => Promise<Running>)(echo(() => {}))
   const { port } = server.address() as AddressInfo
   for (const path of ['/', '/admin/jobsite'])
     expect(await (await fetch(`http://127.0.0.1:${port}${path}`)).text()).toBe('the application')
@@ -246,7 +246,7 @@ it('express takes the origin from a trusted proxy without reading req.host, whic
   const app = express().set('trust proxy', 'loopback')
   const host = vi.fn()
   Object.defineProperty(app.request, 'host', { get: host })
-  const shown: Shown = { dashboard: (options) => async () => Response.json(options?.origin) }
+  const shown: HasDashboard = { dashboard: (options) => async () => Response.json(options?.origin) }
   const { server } = await listening(app.use(expressDashboard(shown)))
   onTestFinished(() => void server.close())
   const headers = { 'x-forwarded-host': 'ops.example.com:8443, inner', 'x-forwarded-proto': 'https' }

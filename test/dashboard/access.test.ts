@@ -1,4 +1,4 @@
-/** Who is let in, who may do what, and what never leaves the process. */
+/** Tests authorization, CSRF protection and redaction. */
 import {
   connect,
   type DashboardAction,
@@ -32,7 +32,8 @@ interface Sent {
 async function statusOf(options: DashboardOptions, sent: Sent = {}): Promise<number> {
   const { path = '/api/session', host = 'localhost:3000', address, headers, method = 'GET', body } = sent
   const request = new Request(`http://${host}${path}`, {
-    ...{ method, headers: { host, ...headers } },
+    method,
+    headers: { host, ...headers },
     ...(body !== undefined && { body }),
   })
   return (await hf.dashboard(options)(request, { address })).status
@@ -40,18 +41,22 @@ async function statusOf(options: DashboardOptions, sent: Sent = {}): Promise<num
 
 describe('without authorize', () => {
   test.each<[string, Sent, number]>([
-    ['this machine by its name', { address: '127.0.0.1' }, 200],
-    ['this machine by its address', { host: '127.0.0.1:3000', address: '::ffff:127.0.0.1' }, 200],
-    ['this machine on IPv6', { host: '[::1]:3000', address: '::1' }, 200],
-    ['another machine', { address: '10.0.0.7' }, 403],
-    ['a name that only points here', { host: 'evil.example', address: '127.0.0.1' }, 403],
-    ['a proxy on this machine', { address: '127.0.0.1', headers: { 'x-forwarded-for': '10.0.0.7' } }, 403],
+    ['allows localhost', { address: '127.0.0.1' }, 200],
+    ['allows 127.0.0.1', { host: '127.0.0.1:3000', address: '::ffff:127.0.0.1' }, 200],
+    ['allows the IPv6 loopback address', { host: '[::1]:3000', address: '::1' }, 200],
+    ['denies a remote address', { address: '10.0.0.7' }, 403],
+    ['denies another host name that resolves to this machine', { host: 'evil.example', address: '127.0.0.1' }, 403],
+    [
+      'denies a request through a local proxy',
+      { address: '127.0.0.1', headers: { 'x-forwarded-for': '10.0.0.7' } },
+      403,
+    ],
   ])('%s', async (_what, sent, status) => {
     for (const path of ['/', '/api/session', '/api/jobs', '/assets/main.js'])
       expect([path, (await statusOf({}, { ...sent, path })) === 403]).toEqual([path, status === 403])
   })
 
-  test('where nobody says who asks, only while an application is being made', async () => {
+  test('allows a request from an unknown address only outside production', async () => {
     expect(await statusOf({})).toBe(200)
     vi.stubEnv('NODE_ENV', 'production')
     expect(await statusOf({})).toBe(403)
@@ -60,25 +65,27 @@ describe('without authorize', () => {
 })
 
 describe('authorize', () => {
-  test('answers a browser that is not let in with a sentence, and scripts with data', async () => {
-    const board = hf.dashboard({ authorize: () => null })
+  test('denies browsers with plain text and API clients with JSON', async () => {
+    const handler = hf.dashboard({ authorize: () => null })
     const [page, api] = await Promise.all(
-      ['text/html,*/*', '*/*'].map((accept) => board(new Request('http://ops.example.com/', { headers: { accept } }))),
+      ['text/html,*/*', '*/*'].map((accept) =>
+        handler(new Request('http://ops.example.com/', { headers: { accept } })),
+      ),
     )
     expect([page?.status, api?.status]).toEqual([403, 403])
-    expect(await page?.text()).toMatch(/^You may not see this dashboard: sign in .*\.\n$/)
+    expect(await page?.text()).toMatch(/^Access denied: sign in .*\.\n$/)
     expect(await api?.json()).toMatchObject({ error: { code: 'FORBIDDEN' } })
   })
 
-  test('is asked for everything, and what it throws lets nobody in', async () => {
-    const asked: string[] = []
+  test('is called for every path, and denies access if it throws', async () => {
+    const seen: string[] = []
     const authorize = (request: Request): null => {
-      asked.push(new URL(request.url).pathname)
+      seen.push(new URL(request.url).pathname)
       return null
     }
-    const paths = ['/', '/lanes/mail', '/api/session', '/api/nothing', '/assets/main.js']
+    const paths = ['/', '/queues/mail', '/api/session', '/api/nothing', '/assets/main.js']
     for (const path of paths) expect(await statusOf({ authorize }, { path })).toBe(403)
-    expect(asked).toEqual(paths)
+    expect(seen).toEqual(paths)
     const broken = (): never => {
       throw new Error('secret of the login')
     }
@@ -96,7 +103,7 @@ describe('authorize', () => {
     [{ authorize: () => ({ can: ['replay'] }) }, false],
     [{ authorize: () => ({ inputs: true }) }, true],
     [{ authorize: () => ({ inputs: true }), showInputs: false }, false],
-  ])('says who sees inputs (%#)', async (options, inputs) => {
+  ])('determines who can see inputs (%#)', async (options, inputs) => {
     const session = await (await hf.dashboard(options)(new Request('http://localhost/api/session'))).json()
     expect(session).toMatchObject({ inputs })
   })
@@ -106,42 +113,50 @@ describe('a write', () => {
   const json = { 'content-type': 'application/json' }
   const own = { ...json, 'x-holdfast': '1' }
   test.each<[string, Readonly<Record<string, string>>, number]>([
-    ['of the page', { ...own, 'sec-fetch-site': 'same-origin' }, 200],
-    ['of the page on plain http', { ...own, origin: 'http://localhost:3000' }, 200],
-    ['of the page behind a proxy', { ...own, origin: 'https://ops.example.com' }, 200],
-    ['of a script with a key', { ...own, authorization: 'Bearer k' }, 200],
-    ['of a form', { 'content-type': 'text/plain', 'sec-fetch-site': 'same-origin' }, 403],
-    ['of another site', { ...own, 'sec-fetch-site': 'cross-site', origin: 'https://ops.example.com' }, 403],
-    ['of another origin', { ...own, origin: 'http://evil.example' }, 403],
-    ['of nobody knows whom', own, 403],
-    ['that is no JSON', { 'x-holdfast': '1', 'content-type': 'text/plain', 'sec-fetch-site': 'same-origin' }, 400],
+    ['is accepted from the page', { ...own, 'sec-fetch-site': 'same-origin' }, 200],
+    ['is accepted from the page over plain HTTP', { ...own, origin: 'http://localhost:3000' }, 200],
+    ['is accepted from the page behind a proxy', { ...own, origin: 'https://ops.example.com' }, 200],
+    ['is accepted from a script with a bearer token', { ...own, authorization: 'Bearer k' }, 200],
+    ['is rejected from a form', { 'content-type': 'text/plain', 'sec-fetch-site': 'same-origin' }, 403],
+    [
+      'is rejected from another site',
+      { ...own, 'sec-fetch-site': 'cross-site', origin: 'https://ops.example.com' },
+      403,
+    ],
+    ['is rejected from another origin', { ...own, origin: 'http://evil.example' }, 403],
+    ['is rejected without an origin or a token', own, 403],
+    [
+      'is rejected unless it is JSON',
+      { 'x-holdfast': '1', 'content-type': 'text/plain', 'sec-fetch-site': 'same-origin' },
+      400,
+    ],
   ])('%s', async (_what, headers, status) => {
     const options: DashboardOptions = { authorize: () => 'act', origin: 'https://ops.example.com' }
-    const sent = { path: '/api/lanes/mail', method: 'POST', headers, body: '{"requestId":"a","paused":true}' }
+    const sent = { path: '/api/queues/mail', method: 'POST', headers, body: '{"requestId":"a","paused":true}' }
     expect(await statusOf(options, sent)).toBe(status)
     expect((await hf.policies()).length).toBe(status === 200 ? 1 : 0)
   })
 
-  test('is told to the application, once for a request that comes twice', async () => {
-    const told: DashboardAction[] = []
+  test('is reported to onAction once, even if the request is repeated', async () => {
+    const actions: DashboardAction[] = []
     const options: DashboardOptions = {
       authorize: () => ({ name: 'anna', can: ['pause'] }),
-      onAction: (action) => told.push(action),
+      onAction: (action) => actions.push(action),
     }
     const handler = hf.dashboard(options)
     const headers = { ...own, 'sec-fetch-site': 'same-origin' }
     const request = (): Request =>
-      new Request('http://localhost/api/lanes/mail', {
+      new Request('http://localhost/api/queues/mail', {
         method: 'POST',
         headers,
         body: '{"requestId":"a","paused":true}',
       })
     await Promise.all([handler(request()), handler(request())])
-    expect(told).toEqual([{ action: 'pause', subject: 'mail', by: 'anna' }])
+    expect(actions).toEqual([{ action: 'pause', subject: 'mail', by: 'anna' }])
   })
 })
 
-test('what redact takes away is in no answer', async () => {
+test('redacted values appear in no response', async () => {
   const job = defineJob<{ card: string }, string>('pay', { queue: 'money' })
   const secret = 'S3CRET'
   const worker = await hf.worker({
@@ -160,7 +175,7 @@ test('what redact takes away is in no answer', async () => {
   const hide = (value: unknown): unknown => JSON.parse(JSON.stringify(value).replaceAll(secret, '***'))
   const handler = hf.dashboard({ redact: hide })
   const paths = [
-    ...['session', 'overview', 'lanes', 'lanes/money', 'workers', 'schedules', 'topics', 'streams', 'jobs', 'causes'],
+    ...['session', 'overview', 'queues', 'queues/money', 'workers', 'schedules', 'topics', 'streams', 'jobs', 'causes'],
     ...['', '/values', '/logs'].map((part) => `jobs/${id}${part}`),
   ]
   const texts = await Promise.all(
@@ -178,7 +193,7 @@ test.each<[DashboardOptions, string]>([
   [{ traceUrl: 'https://traces.example.com/' }, 'traceUrl'],
   [{ origin: 'https://ops.example.com/path' }, 'origin'],
   [{ readonly: true } as never, 'options.readonly'],
-])('refuses options that mean nothing (%#)', (options, field) => {
+])('rejects invalid options (%#)', (options, field) => {
   expect(() => hf.dashboard(options)).toThrow(
     expect.objectContaining({ code: 'INVALID_ARGUMENT', details: expect.objectContaining({ field }) }),
   )

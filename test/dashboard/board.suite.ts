@@ -1,4 +1,4 @@
-/** The dashboard says the same of every store. */
+/** Checks that the dashboard reports the same data on every backend. */
 import { defineJob, handle, PermanentError } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Overview, Queues } from '#dist/src/dashboard/api.js'
@@ -9,7 +9,7 @@ const send = defineJob<{ isBad: boolean }>('send', { queue: 'mail' })
 
 export function boardSuite({ harness }: SuiteContext): void {
   describe('dashboard', () => {
-    it('counts what is there, draws what ended, and says who has to do what', async () => {
+    it('reports job counts, throughput and findings', async () => {
       const hf = await harness().connect()
       const handler = hf.dashboard()
       const get = async <T>(path: string): Promise<T> =>
@@ -20,7 +20,7 @@ export function boardSuite({ harness }: SuiteContext): void {
       }
       const worker = await hf.worker({ handlers: [handle(send, refuse)] })
       await eventually(async () => (await hf.stats('mail')).counts.completed === 2, 'two jobs have completed')
-      await eventually(async () => (await hf.stats('mail')).counts.dlq === 1, 'one job is dead')
+      await eventually(async () => (await hf.stats('mail')).counts.dlq === 1, 'one job is dead-lettered')
       await worker.stop()
       await hf.pause('mail')
       await hf.enqueue(send, { isBad: false })
@@ -34,7 +34,7 @@ export function boardSuite({ harness }: SuiteContext): void {
         )
       expect(sumOf('completed')).toBeGreaterThan(0)
       expect(sumOf('dead letters')).toBeGreaterThan(0)
-      expect((await get<Queues>('lanes')).queues).toMatchObject([
+      expect((await get<Queues>('queues')).queues).toMatchObject([
         { queue: 'mail', policy: { paused: true }, workers: 0 },
       ])
     })

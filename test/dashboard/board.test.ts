@@ -1,4 +1,5 @@
-/** What the dashboard says of queues, workers, schedules, topics and streams, over its data API on the memory store. */
+/** Tests the data API for queues, workers, schedules, topics and streams on the memory store. */
+
 import { connect, defineJob, type Holdfast, handle } from 'holdfast'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
@@ -7,7 +8,7 @@ import { systemClock, systemTimers } from '#dist/src/core/clock.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { systemRandom } from '#dist/src/core/random.js'
 import type { Overview, QueueDetail, Queues, Schedules, Streams, Topics, Workers } from '#dist/src/dashboard/api.js'
-import { gate } from '../support/event.ts'
+import { eventually, gate } from '../support/event.ts'
 import { over } from '../support/faulty-backend.ts'
 import { silent } from '../support/silent.ts'
 
@@ -19,7 +20,7 @@ afterEach(async () => hf.close())
 
 const WRITE = { 'content-type': 'application/json', 'x-holdfast': '1', 'sec-fetch-site': 'same-origin' }
 
-function asker(options?: Parameters<Holdfast['dashboard']>[0]) {
+function apiClient(options?: Parameters<Holdfast['dashboard']>[0]) {
   const handler = hf.dashboard(options)
   const url = (path: string): string => `http://localhost/api/${path}`
   return {
@@ -33,10 +34,10 @@ function asker(options?: Parameters<Holdfast['dashboard']>[0]) {
 }
 
 describe('a queue', () => {
-  test('is paused with a name and a reason, which the overview says, and resumed', async () => {
+  test('can be paused and resumed, and the overview shows who paused it and why', async () => {
     await hf.enqueue('mail.send', {}, { queue: 'mail' })
-    const { get, post } = asker({ authorize: () => ({ name: 'anna', can: ['pause'] }) })
-    expect(await post('lanes/mail', { requestId: 'a', paused: true, reason: 'provider down' })).toMatchObject({
+    const { get, post } = apiClient({ authorize: () => ({ name: 'anna', can: ['pause'] }) })
+    expect(await post('queues/mail', { requestId: 'a', paused: true, reason: 'provider down' })).toMatchObject({
       status: 200,
     })
     const { verdicts, counts, ready } = await get<Overview>('overview')
@@ -47,61 +48,64 @@ describe('a queue', () => {
         subject: 'mail',
         acts: [
           { kind: 'resume', queue: 'mail' },
-          { kind: 'open', to: '/lanes/mail' },
+          { kind: 'open', to: '/queues/mail' },
         ],
       },
     ])
-    expect(verdicts[0]?.text).toMatch(/^paused for .* by anna: “provider down”; 1 waits/)
-    await post('lanes/mail', { requestId: 'b', paused: false })
-    const { queues } = await get<Queues>('lanes')
+    expect(verdicts[0]?.text).toMatch(/^paused for .* by anna: “provider down”; 1 job ready/)
+    await post('queues/mail', { requestId: 'b', paused: false })
+    const { queues } = await get<Queues>('queues')
     expect(queues.find(({ queue }) => queue === 'mail')).toMatchObject({ policy: { paused: false } })
   })
 
-  test('is given limits by who may do that, and by nobody else', async () => {
+  test('accepts new limits only from users with the limit permission', async () => {
     const limits = { maxInFlight: 3 }
-    const reader = asker({ authorize: () => ({ can: ['pause'] }) })
-    expect(await reader.post('lanes/mail', { requestId: 'a', limits })).toMatchObject({
+    const reader = apiClient({ authorize: () => ({ can: ['pause'] }) })
+    expect(await reader.post('queues/mail', { requestId: 'a', limits })).toMatchObject({
       status: 403,
       body: { error: { code: 'FORBIDDEN' } },
     })
-    const { get, post } = asker()
-    expect((await post('lanes/mail', { requestId: 'a', limits })).status).toBe(200)
-    expect(await get<QueueDetail>('lanes/mail')).toMatchObject({ queue: { policy: limits }, usage: { inFlight: 0 } })
+    const { get, post } = apiClient()
+    expect((await post('queues/mail', { requestId: 'a', limits })).status).toBe(200)
+    expect(await get<QueueDetail>('queues/mail')).toMatchObject({ queue: { policy: limits }, usage: { inFlight: 0 } })
   })
 })
 
-test('while the store is away the last figures stay with their age; who opens the page then is told', async () => {
-  let isAway = false
-  const [clock, ahead] = [systemClock, { ms: 0 }]
-  const away = new HoldfastError('STORE_UNAVAILABLE', 'the store is away', { details: { outcome: 'refused' } })
+test('serves cached data with its age while the store is unavailable, and 503 if nothing is cached', async () => {
+  let isUnavailable = false
+  const [clock, offset] = [systemClock, { ms: 0 }]
+  const outage = new HoldfastError('STORE_UNAVAILABLE', 'the store is unavailable', { details: { outcome: 'refused' } })
   const options = { namespace: 'away', clock, random: systemRandom, warn: () => {}, openDeadlineMs: 1_000 }
   const memory = new MemoryBackend('away', options)
   const backend = over(memory, {
-    call: (type, request) => (isAway ? Promise.reject(away) : memory.call(type, request)),
+    call: (type, request) => (isUnavailable ? Promise.reject(outage) : memory.call(type, request)),
   })
   const client = connectWith({
-    ...{ backend, timers: systemTimers, random: systemRandom, options: { logger: silent, callDeadline: 300 } },
-    clock: { now: () => clock.now() + ahead.ms, monotonic: () => clock.monotonic() },
+    backend,
+    timers: systemTimers,
+    random: systemRandom,
+    options: { logger: silent, callDeadline: 300 },
+    clock: { now: () => clock.now() + offset.ms, monotonic: () => clock.monotonic() },
   })
   await client.enqueue('send', {}, { queue: 'mail' })
-  const watched = client.dashboard()
-  const ask = (): Promise<Response> => watched(new Request('http://localhost/api/overview'))
-  isAway = true
+  const handler = client.dashboard()
+  const ask = (): Promise<Response> => handler(new Request('http://localhost/api/overview'))
+  isUnavailable = true
   const refused = await ask()
   expect([refused.status, refused.headers.get('retry-after')]).toEqual([503, '2'])
-  isAway = false
-  ahead.ms += 10_000
+  isUnavailable = false
+  offset.ms += 10_000
   const before = (await (await ask()).json()) as Overview
-  isAway = true
-  ahead.ms += 60_000
+  isUnavailable = true
+  offset.ms += 60_000
   const after = (await (await ask()).json()) as Overview
   expect(after).toMatchObject({ ready: 1, counts: before.counts })
   expect(after.nowMs - after.lookedAt).toBeGreaterThanOrEqual(60_000)
-  isAway = false
+  isUnavailable = false
   await client.close()
 })
 
-test('a worker is shown with what it runs', async () => {
+test('lists each worker with its running jobs', async () => {
   const [started, over] = [gate(), gate()]
   const job = defineJob('slow', { queue: 'mail' })
   await hf.worker({
@@ -115,14 +119,14 @@ test('a worker is shown with what it runs', async () => {
   })
   const { id } = await hf.enqueue(job, {})
   await started.passed
-  const { workers } = await asker().get<Workers>('workers')
+  const { workers } = await apiClient().get<Workers>('workers')
   expect(workers).toMatchObject([{ id: 'w-1', isAlive: true, jobs: [{ id, state: 'running' }] }])
   over.open()
 })
 
-test('a schedule runs once for a request that comes twice', async () => {
+test('runs a schedule once if the request is repeated', async () => {
   await hf.schedule('nightly', 'report', { secret: 1 }, { cron: '0 3 * * *', queue: 'reports' })
-  const { get, post } = asker()
+  const { get, post } = apiClient()
   const first = await post('schedules/nightly/run', { requestId: 'x' })
   expect(first).toMatchObject({ status: 200, body: { id: expect.stringMatching(/^reports\//) } })
   expect(await post('schedules/nightly/run', { requestId: 'x' })).toMatchObject({
@@ -136,20 +140,20 @@ test('a schedule runs once for a request that comes twice', async () => {
   expect((await post('schedules/none/run', { requestId: 'z' })).status).toBe(404)
 })
 
-test('the head of a topic is failed only if it is the one that was seen', async () => {
+test('dead-letters the head of a partition only if its ID matches', async () => {
   const one = await hf.enqueue('order', {}, { topic: 'orders', key: 'a' })
   const two = await hf.enqueue('order', {}, { topic: 'orders', key: 'a' })
-  const { get, post } = asker()
+  const { get, post } = apiClient()
   const { topics } = await get<Topics>('topics')
   const partition = topics[0]?.partitions.find(({ depth }) => depth === 2)
   expect(partition).toMatchObject({ head: { id: one.id, state: 'queued' } })
-  const wish = { partition: partition?.partition, reason: 'poison' }
-  expect((await post('topics/orders/fail-head', { ...wish, requestId: 'a', id: two.id })).status).toBe(409)
-  expect((await post('topics/orders/fail-head', { ...wish, requestId: 'b', id: one.id })).status).toBe(200)
+  const params = { partition: partition?.partition, reason: 'poison' }
+  expect((await post('topics/orders/fail-head', { ...params, requestId: 'a', id: two.id })).status).toBe(409)
+  expect((await post('topics/orders/fail-head', { ...params, requestId: 'b', id: one.id })).status).toBe(200)
   expect(await hf.get(one.id)).toMatchObject({ state: 'dlq', lastFailure: { message: 'poison' } })
 })
 
-test('a stream says how far each group is behind, where most, and since when', async () => {
+test("reports each consumer group's lag, slowest partition and oldest unread event", async () => {
   const stream = hf.stream('orders', { partitions: 2 })
   const before = Date.now()
   const publish = (key: string) => stream.publish('placed', 'S3CRET', { key })
@@ -157,7 +161,7 @@ test('a stream says how far each group is behind, where most, and since when', a
   await publish('a')
   await stream.ack('mails', await stream.readNext('mails'))
   await stream.readNext('billing')
-  const { streams, nowMs } = await asker().get<Streams>('streams')
+  const { streams, nowMs } = await apiClient().get<Streams>('streams')
   expect(streams[0]?.partitions[partition]).toEqual({ partition, first: 1, end: 2 })
   expect(streams[0]?.groups).toMatchObject([
     { group: 'billing', lag: 2, worst: partition },
@@ -165,6 +169,41 @@ test('a stream says how far each group is behind, where most, and since when', a
   ])
   const nextAt = streams[0]?.groups[0]?.nextAt ?? 0
   expect(nextAt >= before && nextAt <= nowMs).toBe(true)
-  const others = asker({ authorize: () => ({ can: [], queues: ['mail'] }) })
+  const others = apiClient({ authorize: () => ({ can: [], queues: ['mail'] }) })
   expect((await others.get<Streams>('streams')).streams).toEqual([])
+})
+
+test('the queue routes report a missing handler exactly as the overview does', async () => {
+  const old = await hf.worker({ queues: ['files'], handlers: [handle(defineJob('pdf'), () => {})] })
+  await (await hf.enqueue('pdf', {}, { queue: 'files' })).result()
+  await old.stop()
+  await hf.worker({ queues: ['files'], handlers: [handle(defineJob('thumbnail'), () => {})] })
+  await hf.enqueue('pdf', {}, { queue: 'files' })
+  const { get } = apiClient()
+  const findings = await eventually(async () => {
+    const { verdicts } = await get<Overview>('overview')
+    return verdicts.length > 0 && verdicts
+  }, 'the overview has a finding')
+  expect(findings).toMatchObject([{ kind: 'no_handler', subject: 'files' }])
+  expect((await get<Queues>('queues')).verdicts).toEqual(findings)
+  expect((await get<QueueDetail>('queues/files')).verdicts).toEqual(findings)
+  expect((await get<QueueDetail>('queues/mail')).verdicts).toEqual([])
+})
+
+test('the deprecated lane routes, parameters and keys still work', async () => {
+  const { id } = await hf.enqueue('send', {}, { queue: 'mail' })
+  await hf.enqueue('sync', {}, { queue: 'crm' })
+  const { get, post } = apiClient()
+  expect((await post('lanes/mail', { requestId: 'a', paused: true })).status).toBe(200)
+  const row = { queue: 'mail', lane: 'mail', policy: { paused: true } }
+  for (const route of ['lanes', 'queues']) {
+    const rows = [row, { lane: 'crm' }, { lane: 'orders' }]
+    expect(await get(route)).toMatchObject({ queues: rows, lanes: rows })
+    expect(await get(`${route}/mail`)).toMatchObject({ queue: row, lane: row })
+  }
+  expect(await get('jobs?lane=mail')).toMatchObject({ jobs: [{ id, queue: 'mail', lane: 'mail' }] })
+  const cancel = { requestId: 'b', action: 'cancel', filter: { lane: 'mail' }, asOf: Date.now() + 1_000 }
+  expect(await post('operations', cancel)).toMatchObject({ status: 200, body: { total: 1 } })
+  const restricted = apiClient({ authorize: () => ({ lanes: ['crm'] }) })
+  expect(await restricted.get('lanes')).toMatchObject({ lanes: [{ lane: 'crm' }] })
 })

@@ -1,14 +1,14 @@
-/** Which dead letters failed alike, and how the dashboard counts them. */
+/** Tests how dead letters are grouped by cause and counted. */
 import { defineJob, type Failure, handle } from 'holdfast'
 import { describe, expect, test } from 'vitest'
-import { causeOf, likeness, ownFrame } from '#dist/src/dashboard/causes.js'
+import { applicationFrame, causeOf, normalizeMessage } from '#dist/src/dashboard/causes.js'
 import type { Causes, Jobs } from '#dist/src/dashboard/job-api.js'
-import { CauseCount } from '#dist/src/dashboard/server/dead-letters/cause-count.js'
-import { ask, board } from '../support/dashboard.ts'
+import { CauseCounter } from '#dist/src/dashboard/server/dead-letters/cause-count.js'
+import { ask, createFixture } from '../support/dashboard.ts'
 import { eventually } from '../support/event.ts'
 import * as protocol from '../support/protocol.ts'
 
-describe('messages are alike but for numbers, ids and quoted words', () => {
+describe('normalizeMessage replaces numbers, IDs and quoted strings', () => {
   test.each([
     ['ECONNREFUSED smtp for user 4711', 'ECONNREFUSED smtp for user ‹n›'],
     ['connect ECONNREFUSED 127.0.0.1:5432', 'connect ECONNREFUSED ‹n›'],
@@ -21,14 +21,14 @@ describe('messages are alike but for numbers, ids and quoted words', () => {
     ['S3 said 503 over HTTP2', 'S3 said ‹n› over HTTP2'],
     ['took 3 ms\nand then more', 'took ‹n› ms'],
     ['', ''],
-  ])('%s', (message, alike) => expect(likeness(message)).toBe(alike))
+  ])('%s', (message, normalized) => expect(normalizeMessage(message)).toBe(normalized))
 })
 
-test('a frame is the first that is neither of a package nor of Node, without its line', () => {
+test('applicationFrame returns the first frame outside packages and Node, without its line number', () => {
   const stack = (...frames: string[]): string =>
     ['TypeError: x', ...frames.map((frame) => `    at ${frame}`)].join('\n')
   expect(
-    ownFrame(
+    applicationFrame(
       stack(
         'get (node:internal/url:9:1)',
         'parse (/app/node_modules/zod/x.js:1:2)',
@@ -36,10 +36,10 @@ test('a frame is the first that is neither of a package nor of Node, without its
       ),
     ),
   ).toBe('syncOne (crm.js)')
-  expect(ownFrame(stack('file:///app/dist/crm.js:10:5'))).toBe('crm.js')
-  expect(ownFrame(stack('run (/app/worker-4F2A91BC.js:1:22)'))).toBe('run (worker.js)')
-  expect(ownFrame(stack('new Promise (<anonymous>)'))).toBeNull()
-  expect(ownFrame(undefined)).toBeNull()
+  expect(applicationFrame(stack('file:///app/dist/crm.js:10:5'))).toBe('crm.js')
+  expect(applicationFrame(stack('run (/app/worker-4F2A91BC.js:1:22)'))).toBe('run (worker.js)')
+  expect(applicationFrame(stack('new Promise (<anonymous>)'))).toBeNull()
+  expect(applicationFrame(undefined)).toBeNull()
 })
 
 const failures: readonly ((id: number) => Failure)[] = [
@@ -58,8 +58,8 @@ const failures: readonly ((id: number) => Failure)[] = [
   }),
 ]
 
-test('2,000 dead letters of three errors are three causes, which choose their jobs', async () => {
-  const { client, served, store } = board()
+test('groups 2,000 dead letters with three errors into three causes that can filter the job list', async () => {
+  const { client, source, store } = createFixture()
   const jobs = Array.from({ length: 2_000 }, (_, index) => protocol.definition({ type: `t${index % 2}` }))
   await store.call('job.enqueue', { jobs })
   const claimed = await protocol.claim(store, { limit: 2_000 })
@@ -70,10 +70,10 @@ test('2,000 dead letters of three errors are three causes, which choose their jo
   await store.call('job.ackAndClaim', { acks, claims: [], resend: false })
   const reply = await eventually(
     async () => {
-      const causes = await ask<Causes>(served, 'GET causes')
+      const causes = await ask<Causes>(source, 'GET causes')
       return causes.isOver && causes
     },
-    'all are looked at',
+    'the scan is complete',
     25_000,
   )
   expect(reply.looked).toBe(2_000)
@@ -82,18 +82,18 @@ test('2,000 dead letters of three errors are three causes, which choose their jo
     ['HANDLER_ERROR', 'TypeError: cannot read ‹…›', 500, expect.stringMatching(/^[fg] \(b\.js\)$/)],
     ['HANDLER_ERROR', 'TypeError: cannot read ‹…›', 500, expect.stringMatching(/^[fg] \(b\.js\)$/)],
   ])
-  expect(reply.causes[0]?.lastDay.reduce((sum, deaths) => sum + deaths, 0)).toBe(1_000)
+  expect(reply.causes[0]?.lastDay.reduce((sum, count) => sum + count, 0)).toBe(1_000)
   const [, second] = reply.causes
   let chosen = 0
   for (let cursor: string | null = ''; cursor !== null; ) {
-    const page: Jobs = await ask(served, 'GET jobs', { query: { cause: second?.id ?? '', limit: '200', cursor } })
+    const page: Jobs = await ask(source, 'GET jobs', { query: { cause: second?.id ?? '', limit: '200', cursor } })
     chosen += page.jobs.length
     cursor = page.cursor
   }
   expect(chosen).toBe(500)
-  const hidden = await ask<Causes>(served, 'GET causes', { access: { queues: ['crm'] } })
+  const hidden = await ask<Causes>(source, 'GET causes', { access: { queues: ['crm'] } })
   expect(hidden.causes).toEqual([])
-  const types = await ask<Causes>(served, 'GET causes', { query: { type: 't1' }, redact: () => 'hidden' })
+  const types = await ask<Causes>(source, 'GET causes', { query: { type: 't1' }, redact: () => 'hidden' })
   expect(types.causes.map(({ count, text }) => [count, text])).toEqual([
     [500, 'hidden'],
     [500, 'hidden'],
@@ -101,8 +101,8 @@ test('2,000 dead letters of three errors are three causes, which choose their jo
   await client.close()
 })
 
-test('there are at most 1,000 causes, and the rest is counted together', () => {
-  const count = new CauseCount()
+test('keeps at most 1,000 causes and counts the rest as other', () => {
+  const count = new CauseCounter()
   const name = (index: number): string =>
     index.toString(26).replace(/\d/g, (digit) => 'qrstuvwxyz'[Number(digit)] ?? '')
   const base = { ...protocol.definition(), state: 'dlq', finishedAt: 5, dlqCode: 'X' } as never as Parameters<
@@ -113,26 +113,26 @@ test('there are at most 1,000 causes, and the rest is counted together', () => {
       ...base,
       lastFailure: { code: 'X', message: `${name(index)} ${'ab'.repeat(index % 60)}${'c'.repeat(index % 50)}` },
     })
-  const causes = count.told({ isVisible: () => true, type: null, nowMs: 5 })
+  const causes = count.list({ isVisible: () => true, type: null, nowMs: 5 })
   expect(causes.length).toBeLessThanOrEqual(1_001)
   expect(causes[0]).toMatchObject({ id: 'other', count: 2_000 })
   expect(causes.reduce((sum, cause) => sum + cause.count, 0)).toBe(3_000)
 })
 
-test('a cause whose jobs all say the same says it in their words, numbers too', async () => {
-  const { client, served } = board()
+test('shows the exact message if it is identical for all jobs of a cause', async () => {
+  const { client, source } = createFixture()
   const refused = handle(defineJob('mail'), () => Promise.reject(new Error('SMTP: 554 5.7.1 denied')))
   await client.enqueueMany([1, 2].map((input) => ({ job: 'mail', input, options: { maxAttempts: 1 } })))
   await client.runUntilEmpty({ handlers: [refused] })
   const { causes } = await eventually(async () => {
-    const found = await ask<Causes>(served, 'GET causes')
+    const found = await ask<Causes>(source, 'GET causes')
     return found.isOver && found
-  }, 'all are looked at')
+  }, 'the scan is complete')
   expect(causes.map(({ text, count }) => [text, count])).toEqual([['SMTP: 554 5.7.1 denied', 2]])
   await client.close()
 })
 
-test('the same failure is the same cause in every process', () => {
+test('derives the cause ID only from the normalized failure', () => {
   expect(causeOf({ code: 'A', message: 'no 1' })).toEqual(causeOf({ code: 'A', message: 'no 2' }))
   expect(causeOf({ code: 'A', message: 'no 1' }).id).not.toBe(causeOf({ code: 'B', message: 'no 1' }).id)
 })

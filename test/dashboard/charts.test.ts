@@ -1,8 +1,8 @@
-/** The charts of the dashboard, from what workers have counted. */
+/** Tests the chart data that is built from worker statistics. */
 import { expect, test } from 'vitest'
 import type { SeriesBucket } from '#dist/src/backends/protocol/index.js'
 import { countAttempt, type SeriesOutcome } from '#dist/src/core/series.js'
-import { byQueue, chartsOf, endedAt, stepsUntil } from '#dist/src/dashboard/server/overview/series-sum.js'
+import { byQueue, chartsOf, finishedPerInterval, stepsUntil } from '#dist/src/dashboard/server/overview/series-sum.js'
 
 const MINUTE = 60_000
 const point = (queue: string, outcomes: readonly SeriesOutcome[], waitMs = 10) => {
@@ -22,7 +22,7 @@ const buckets: readonly SeriesBucket[] = [
 const now = 4 * MINUTE + 10_000
 const steps = stepsUntil(now, MINUTE, 5 * MINUTE)
 
-test('what is not known is a gap, what did not happen is 0, and the last minute counts by what has passed of it', () => {
+test('uses null for missing data and 0 for no activity, and scales the last interval by its elapsed time', () => {
   expect(steps).toEqual({ from: 0, everyMs: MINUTE, count: 5 })
   const { ended, wait } = chartsOf({ buckets, steps, knownFrom: 2 * MINUTE }, now)
   expect(ended.lines).toEqual([
@@ -37,8 +37,14 @@ test('what is not known is a gap, what did not happen is 0, and the last minute 
   expect(wait.lines[0]?.values[4]).toBeGreaterThan(2_000)
 })
 
-test('a queue has its own, and shares what is known', () => {
+test('splits the series by queue and keeps the same range of known data', () => {
   const own = byQueue(buckets)
   expect([...own.keys()]).toEqual(['mail', 'crm'])
-  expect(endedAt({ buckets: own.get('crm') ?? [], steps, knownFrom: 2 * MINUTE })).toEqual([null, null, 6, 0, 0])
+  expect(finishedPerInterval({ buckets: own.get('crm') ?? [], steps, knownFrom: 2 * MINUTE })).toEqual([
+    null,
+    null,
+    6,
+    0,
+    0,
+  ])
 })

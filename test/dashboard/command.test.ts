@@ -1,4 +1,4 @@
-/** `holdfast dashboard` as its user meets it. */
+/** Runs `holdfast dashboard` as a child process. */
 
 import type { AddressInfo } from 'node:net'
 import { createServer } from 'node:net'
@@ -16,15 +16,15 @@ afterEach(async () => {
 async function start(): Promise<{ readonly dashboard: CliProcess; readonly link: string }> {
   const dashboard = startCli(['dashboard', '--url', 'memory:', '--port', '0'])
   running.push(dashboard)
-  let told = ''
+  let output = ''
   dashboard.child.stdout?.on('data', (text: string) => {
-    told += text
+    output += text
   })
   await dashboard.said('Ctrl-C')
-  return { dashboard, link: told.split('\n', 1)[0] ?? '' }
+  return { dashboard, link: output.split('\n', 1)[0] ?? '' }
 }
 
-test('lets in whoever has the link, by a cookie, and takes the key out of the address', async () => {
+test('exchanges the key in the link for a cookie and removes it from the URL', async () => {
   const { dashboard, link } = await start()
   const { origin } = new URL(link)
   expect(await (await fetch(origin, { headers: { accept: 'text/html' } })).text()).toMatch(/^Open the link printed/)
@@ -42,7 +42,7 @@ test('lets in whoever has the link, by a cookie, and takes the key out of the ad
   expect(await dashboard.ended).toMatchObject({ code: 0, signal: null, stderr: '' })
 })
 
-test('says that a port is taken', async () => {
+test('reports a port that is in use', async () => {
   const other = createServer()
   await new Promise<void>((resolve) => other.listen(0, '127.0.0.1', resolve))
   const { port } = other.address() as AddressInfo

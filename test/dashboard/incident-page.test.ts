@@ -1,4 +1,4 @@
-/** The dashboard in a real browser after something went wrong a while ago: the clock of the store is set back for that. */
+/** Tests the dashboard in Chromium after a past incident, which is set up by turning back the store's clock. */
 
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest'
@@ -31,7 +31,7 @@ beforeAll(async () => {
   const attempt = await protocol.claimOne(store)
   agoMs -= 2_000
   await protocol.settle(store, { ...protocol.dead(attempt), durationMs: 2_000 })
-  // The last worker of a queue has all its slots taken, and is never heard of again.
+  // The only worker of the queue fills its slots, then stops sending heartbeats.
   agoMs = 18_000
   await protocol.announce(store, [protocol.beatOf('worker-a', { queues: ['mail'], concurrency: 1, running: 1 })])
   ids.orphan = (await protocol.put(store, { queue: 'mail' })).id
@@ -53,7 +53,7 @@ beforeEach(async () => {
 
 afterEach(() => page.close())
 
-test('a worker that died is said to be gone and never busy, and what it left behind leads to the cure', async () => {
+test('reports a dead worker as missing and not as busy, and links its jobs to the workers screen', async () => {
   await page.goto(base)
   await page.getByText('no live worker').waitFor()
   for (const [id, why] of [
@@ -63,36 +63,36 @@ test('a worker that died is said to be gone and never busy, and what it left beh
   ] as const) {
     await page.goto(`${base}/jobs/${id}`)
     expect(await page.locator('.why').innerText()).not.toMatch(/busy|slots? .* taken/)
-    await page.locator('.why li', { hasText: why }).getByRole('link', { name: 'Workers' }).click()
-    await page.getByText('will be taken back when the leases end').waitFor()
+    await page.locator('.why li', { hasText: why }).getByRole('link', { name: 'View workers' }).click()
+    await page.getByText('will be recovered after lease expiry').waitFor()
     await page.locator('main').getByText('worker-a').first().waitFor()
   }
 })
 
-test('an attempt of 2 s is readable beside a wait of an hour', async () => {
+test('keeps a 2 s attempt visible next to a one-hour wait', async () => {
   await page.goto(`${base}/jobs/${ids.patient}`)
   const attempts = page.getByRole('region', { name: 'Attempts' })
   const widthOf = async (part: string) => (await attempts.locator(part).boundingBox())?.width ?? 0
   for (const width of [390, 1280]) {
     await page.setViewportSize({ width, height: 844 })
-    expect(await attempts.locator('.took').innerText()).toMatch(/^2 s\s+waited 60 min/)
+    expect(await attempts.locator('.duration').innerText()).toMatch(/^2 s\s+waited 60 min/)
     expect(await widthOf('.run')).toBeGreaterThan(80)
     expect(await widthOf('.wait')).toBeLessThanOrEqual((await widthOf('.run')) + 1)
   }
-  await attempts.getByRole('button', { name: 'Waits in full length' }).click()
+  await attempts.getByRole('button', { name: 'Show waits to scale' }).click()
   await expect.poll(() => widthOf('.run')).toBeLessThan(10)
 })
 
-test('by thumb a dead letter is found and replayed, once for a double press; its input of 1 MiB stays out of the page', async () => {
+test('on a phone, a double tap replays a dead letter once, and its 1 MiB input is not loaded', async () => {
   await page.goto(base)
   await page.getByRole('navigation').getByRole('link', { name: 'Dead' }).tap()
   await page.locator('tbody .row-link', { hasText: 'no use' }).tap()
-  await page.getByRole('link', { name: 'Open it' }).tap()
+  await page.getByRole('link', { name: 'Open job' }).tap()
   await page.getByText('Dead-lettered with').waitFor()
   await page.getByRole('tab', { name: 'Input' }).tap()
   const values = page.waitForResponse(/\/values$/)
   await page.getByRole('button', { name: 'Show input' }).tap()
-  await page.getByRole('link', { name: 'Save it as a file' }).waitFor()
+  await page.getByRole('link', { name: 'Download as JSON' }).waitFor()
   expect((await (await values).body()).length).toBeLessThan(1_000)
   const replay = page.getByRole('button', { name: 'Replay', exact: true })
   expect((await replay.boundingBox())?.height).toBeGreaterThanOrEqual(44)
@@ -103,7 +103,7 @@ test('by thumb a dead letter is found and replayed, once for a double press; its
   await page.getByRole('link', { name: 'Open the replay' }).waitFor()
 })
 
-test('a hidden page asks nothing, and goes on when it is seen again', async () => {
+test('stops polling while the tab is hidden and resumes when it is visible', async () => {
   const hide = (isHidden: boolean) =>
     page.evaluate(`Object.defineProperty(document, 'hidden', { value: ${isHidden}, configurable: true })
       document.dispatchEvent(new Event('visibilitychange'))`)
@@ -111,19 +111,21 @@ test('a hidden page asks nothing, and goes on when it is seen again', async () =
   await page.goto(base)
   await page.locator('.figure').first().waitFor()
   await hide(true)
-  await page.evaluate('{ const ask = fetch; window.asked = 0; window.fetch = (...all) => (asked++, ask(...all)) }')
+  await page.evaluate(
+    '{ const ask = fetch; window.requests = 0; window.fetch = (...all) => (requests++, ask(...all)) }',
+  )
   await page.clock.fastForward(120_000)
-  expect(await page.evaluate('asked')).toBe(0)
+  expect(await page.evaluate('requests')).toBe(0)
   await hide(false)
-  await expect.poll(() => page.evaluate('asked')).toBeGreaterThan(0)
+  await expect.poll(() => page.evaluate('requests')).toBeGreaterThan(0)
 })
 
-test('a reader sees no input and no action; a page of another origin changes nothing', async () => {
+test('hides inputs and actions from read-only users, and rejects writes from another origin', async () => {
   await page.goto(`${await serve(hf.dashboard({ authorize: () => 'read' }))}/jobs/${ids.patient}`)
   await page.getByRole('tab', { name: 'Input' }).click()
-  await page.getByText('You may not see inputs').waitFor()
+  await page.getByText('You do not have permission to view inputs').waitFor()
   expect(await page.getByRole('button', { name: /replay|remove/i }).count()).toBe(0)
-  const queue = `${base}/api/lanes/mail`
+  const queue = `${base}/api/queues/mail`
   const form = `<form method="post" enctype="text/plain" action="${queue}"><input name='{"paused":true,"requestId":"' value='"}'><button>Go`
   await page.goto(await serve(async () => new Response(form, { headers: { 'content-type': 'text/html' } })))
   const write = {

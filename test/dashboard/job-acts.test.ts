@@ -1,20 +1,20 @@
-/** What somebody does to one job from the dashboard: once, and only with the right to it. */
+/** Tests the actions on a single job: idempotency and permissions. */
 import { afterAll, describe, expect, test } from 'vitest'
-import type { JobActed } from '#dist/src/dashboard/job-api.js'
-import { ask, board } from '../support/dashboard.ts'
+import type { JobActionResult } from '#dist/src/dashboard/job-api.js'
+import { ask, createFixture } from '../support/dashboard.ts'
 import { failureOf } from '../support/failure-of.ts'
 import * as protocol from '../support/protocol.ts'
 
-const { client, served, store } = board('acts')
+const { client, source, store } = createFixture('acts')
 afterAll(() => client.close())
 
-const act = (what: string, job: string, body: object = {}, wish = {}): Promise<JobActed> =>
-  ask(served, `POST jobs/:lane/:id/${what}`, { job, body: { requestId: 'r1', ...body }, ...wish })
+const act = (what: string, job: string, body: object = {}, overrides = {}): Promise<JobActionResult> =>
+  ask(source, `POST jobs/:queue/:id/${what}`, { job, body: { requestId: 'r1', ...body }, ...overrides })
 
 let queues = 0
 
 async function deadJob(input: unknown): Promise<string> {
-  const queue = `lane-${++queues}`
+  const queue = `queue-${++queues}`
   const { id } = await client.enqueue('task', input, { queue })
   await protocol.settle(store, protocol.dead(await protocol.claimOne(store, { queues: [queue] })))
   return id
@@ -23,26 +23,26 @@ async function deadJob(input: unknown): Promise<string> {
 const replaysOf = async (id: string): Promise<number> =>
   (await client.list({ limit: 500 })).jobs.filter(({ replayOf }) => replayOf === id).length
 
-describe('POST jobs/:lane/:id', () => {
-  test('a replay that is asked for twice is one, also of another process', async () => {
+describe('POST jobs/:queue/:id', () => {
+  test('replays once if the request is repeated, even by another process', async () => {
     const id = await deadJob({ n: 1 })
-    const told: unknown[] = []
-    const wish = { told: (action: unknown) => told.push(action) }
-    const [first, second] = await Promise.all([act('replay', id, {}, wish), act('replay', id, {}, wish)])
-    const other = board('acts')
-    const third = await ask<JobActed>(other.served, 'POST jobs/:lane/:id/replay', {
+    const actions: unknown[] = []
+    const overrides = { audit: (action: unknown) => actions.push(action) }
+    const [first, second] = await Promise.all([act('replay', id, {}, overrides), act('replay', id, {}, overrides)])
+    const other = createFixture('acts')
+    const third = await ask<JobActionResult>(other.source, 'POST jobs/:queue/:id/replay', {
       job: id,
       body: { requestId: 'r1' },
     })
     await other.client.close()
     expect([second?.id, third.id]).toEqual([first?.id, first?.id])
     expect(await replaysOf(id)).toBe(1)
-    expect(told).toEqual([{ action: 'replay', subject: id }])
+    expect(actions).toEqual([{ action: 'replay', subject: id }])
     await act('replay', id, { requestId: 'r2' })
     expect(await replaysOf(id)).toBe(2)
   })
 
-  test('an edited input keeps what was hidden and left as it was shown', async () => {
+  test('restores redacted values that were not changed in an edited input', async () => {
     const at = new Date('2030-01-01')
     const id = await deadJob({ at, card: '4711', to: 'anna', many: 2n })
     const redact = (value: unknown): unknown => ({ ...(value as object), card: '***' })
@@ -51,7 +51,7 @@ describe('POST jobs/:lane/:id', () => {
     expect((await client.get(replay.id ?? ''))?.input).toEqual({ at, card: '4711', to: 'ben', many: 3n })
   })
 
-  test('waiting jobs are made ready, cancelled and removed', async () => {
+  test('retries, cancels and removes a scheduled job', async () => {
     const { id } = await client.enqueue('later', null, { delay: '1h' })
     expect(await act('retry', id)).toMatchObject({ outcome: 'ready', id: null })
     expect(await act('cancel', id)).toMatchObject({ outcome: 'cancelled' })
@@ -60,7 +60,7 @@ describe('POST jobs/:lane/:id', () => {
     expect(await client.get(id)).toBeNull()
   })
 
-  test('refuses who may not, what is not there and what does not fit', async () => {
+  test('rejects missing permissions, hidden jobs, wrong states and invalid bodies', async () => {
     const { id } = await client.enqueue('later', null, { delay: '1h' })
     const failures = [
       act('cancel', id, {}, { access: { can: new Set(['replay']) } }),

@@ -1,24 +1,29 @@
-/** Lists of jobs as the dashboard asks for them. */
+/** Tests the job list route. */
 import { afterEach, describe, expect, test } from 'vitest'
 import type { Jobs } from '#dist/src/dashboard/job-api.js'
-import { ask, type Board, board } from '../support/dashboard.ts'
+import { ask, createFixture, type Fixture } from '../support/dashboard.ts'
 import { eventually } from '../support/event.ts'
 import { failureOf } from '../support/failure-of.ts'
 import * as protocol from '../support/protocol.ts'
 
-const { client, served, store }: Board = board()
+const { client, source, store }: Fixture = createFixture()
 afterEach(async () => {
   for (const { id } of (await client.list({ limit: 500 })).jobs) await client.cancel(id).then(() => client.remove(id))
 })
 
-const list = (query: Readonly<Record<string, string>> = {}, wish = {}): Promise<Jobs> =>
-  ask(served, 'GET jobs', { query, ...wish })
-/** Of a client whose counts nobody has asked for yet. A store that is busy counts too late for the first answers. */
-const totalOf = (query: Readonly<Record<string, string>>, wish = {}) => {
-  const unseen = { ...served }
-  return eventually(async () => (await ask<Jobs>(unseen, 'GET jobs', { query, ...wish })).total, 'they are counted')
+const list = (query: Readonly<Record<string, string>> = {}, overrides = {}): Promise<Jobs> =>
+  ask(source, 'GET jobs', { query, ...overrides })
+/**
+ * Returns the total from a fresh cache. It polls, because a busy store can miss the time limit of the first responses.
+ */
+const totalOf = (query: Readonly<Record<string, string>>, overrides = {}) => {
+  const uncached = { ...source }
+  return eventually(
+    async () => (await ask<Jobs>(uncached, 'GET jobs', { query, ...overrides })).total,
+    'they are counted',
+  )
 }
-const numbersOf = ({ jobs }: Jobs): readonly string[] => jobs.map(({ type }) => type)
+const typesOf = ({ jobs }: Jobs): readonly string[] => jobs.map(({ type }) => type)
 
 async function fill(count: number): Promise<void> {
   await client.enqueueMany(
@@ -31,7 +36,7 @@ async function fill(count: number): Promise<void> {
 }
 
 describe('GET jobs', () => {
-  test('gives every job once over its pages, whatever the filter', async () => {
+  test('returns each job exactly once across pages, for every filter', async () => {
     await fill(450)
     for (const [query, count] of [
       [{}, 450],
@@ -58,24 +63,24 @@ describe('GET jobs', () => {
     }
   })
 
-  test('finds a job by its id at once, with its queue or without', async () => {
+  test('finds a job by ID without a scan, with or without its queue', async () => {
     await fill(300)
     const { id } = await client.enqueue('first', null, { queue: 'crm' })
     const [, ulid = ''] = id.split('/')
     for (const text of [id, ulid, ulid.toLowerCase()]) {
       const found = await list({ text })
-      expect([numbersOf(found), found.looked]).toEqual([['first'], 1])
+      expect([typesOf(found), found.looked]).toEqual([['first'], 1])
     }
-    expect(numbersOf(await list({ text: ulid, queue: 'mail' }))).toEqual([])
+    expect(typesOf(await list({ text: ulid, queue: 'mail' }))).toEqual([])
   })
 
-  test('counts where a counter knows it', async () => {
+  test('returns a total only for filters that have a counter', async () => {
     await fill(10)
     expect(await totalOf({ queue: 'mail' })).toEqual({ count: 5, isMore: false })
     expect((await list({ queue: 'mail', type: 'rare' })).total).toBeNull()
   })
 
-  test('shows only queues that may be seen', async () => {
+  test('returns only jobs in queues that the user may see', async () => {
     await fill(10)
     const access = { queues: ['crm', 'x'] }
     const seen = await list({}, { access })
@@ -84,7 +89,7 @@ describe('GET jobs', () => {
     expect(await list({ queue: 'mail' }, { access })).toMatchObject({ jobs: [], cursor: null, total: null })
   })
 
-  test('refuses what it does not understand, and names it', async () => {
+  test('rejects an invalid parameter by name', async () => {
     for (const [field, value] of [
       ['state', 'gone'],
       ['since', 'soon'],
@@ -96,14 +101,14 @@ describe('GET jobs', () => {
       })
   })
 
-  test('hides what is to be hidden, and finds nothing by it', async () => {
+  test('redacts jobs, and does not match searches against redacted text', async () => {
     await protocol.put(store, { type: 'a', metadata: { mail: 'anna@example.com' }, idempotencyKey: 'anna-1' })
     await protocol.settle(store, { ...protocol.dead(await protocol.claimOne(store)), ...deadOfAnna })
     const redact = (value: unknown): unknown => JSON.parse(JSON.stringify(value).replaceAll('anna', '***'))
     const shown = await list({ text: 'no user' }, { redact })
     expect(shown.jobs[0]?.failure).toBe('E_USER: no user *** (and more)')
-    expect(numbersOf(await list({ text: 'anna' }))).toEqual(['a'])
-    expect(numbersOf(await list({ text: 'anna' }, { redact }))).toEqual([])
+    expect(typesOf(await list({ text: 'anna' }))).toEqual(['a'])
+    expect(typesOf(await list({ text: 'anna' }, { redact }))).toEqual([])
   })
 })
 

@@ -1,4 +1,4 @@
-/** The dashboard's screens of jobs in a real browser, against real jobs. */
+/** Tests the job screens in Chromium with real jobs. */
 import { readFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
 import { createRequire } from 'node:module'
@@ -65,7 +65,7 @@ afterAll(async () => {
 
 let context: BrowserContext
 let page: Page
-/** Dialogs that a script opened, and what the page's own rules refused. */
+/** Script dialogs, page errors and Content Security Policy violations. */
 let alarms: string[]
 
 beforeEach(async () => {
@@ -91,7 +91,7 @@ afterEach(async () => {
 
 const rows = (): Promise<string[]> => page.locator('tbody .row-link').allInnerTexts()
 
-test('by keyboard alone a dead letter is found, understood and replayed', async () => {
+test('a dead letter can be found, inspected and replayed with the keyboard alone', async () => {
   isDown = false
   await page.goto(base)
   await page.locator('nav.side').waitFor()
@@ -102,7 +102,7 @@ test('by keyboard alone a dead letter is found, understood and replayed', async 
   while ((await wanted.count()) === 0) await page.keyboard.press('j')
   expect(await page.evaluate<string>('getComputedStyle(document.activeElement).outlineStyle')).not.toBe('none')
   await page.keyboard.press('Enter')
-  await page.getByRole('heading', { name: 'Its jobs' }).waitFor()
+  await page.getByRole('heading', { name: 'Affected jobs' }).waitFor()
   await page.getByRole('link', { name: 'mail.send' }).first().waitFor()
   await page.keyboard.press('j')
   await page.keyboard.press('Enter')
@@ -115,18 +115,18 @@ test('by keyboard alone a dead letter is found, understood and replayed', async 
   expect(replay).toMatchObject({ state: 'completed', replayOf: source.replace('/jobs/', '') })
 })
 
-test('markup that users wrote is text on every screen', async () => {
+test('renders user-supplied markup as text on every screen', async () => {
   const shown = async (): Promise<void> => {
     expect(await page.locator('.evil').count()).toBe(0)
     expect(await page.locator('main').innerText()).toContain(MARKUP)
   }
-  for (const place of ['/jobs', `/jobs?lane=${encodeURIComponent(MARKUP)}`, '/dead']) {
-    await page.goto(`${base}${place}`)
+  for (const path of ['/jobs', `/jobs?queue=${encodeURIComponent(MARKUP)}`, '/dead']) {
+    await page.goto(`${base}${path}`)
     await page.locator('main').getByText('onerror').first().waitFor()
     await shown()
   }
   await page.goto(`${base}/jobs/${oddId}`)
-  for (const tab of ['Failure', 'Log', 'Input', 'Everything']) {
+  for (const tab of ['Errors', 'Logs', 'Input', 'Fields']) {
     await page.getByRole('tab', { name: tab }).click()
     if (tab === 'Input') await page.getByRole('button', { name: 'Show input' }).click()
     await page.getByRole('tabpanel').getByText('onerror').first().waitFor()
@@ -134,30 +134,30 @@ test('markup that users wrote is text on every screen', async () => {
   }
 })
 
-test('the document asks for the data of its screen, and the script takes that answer', async () => {
-  const plain = ['/', '/?hours=6', '/lanes', '/lanes/mail', '/workers', '/schedules', '/topics', '/streams']
+test('preloads the first request of each screen, and the script reuses the response', async () => {
+  const plain = ['/', '/?hours=6', '/queues', '/queues/mail', '/workers', '/schedules', '/topics', '/streams']
   const ofJobs = ['/jobs?x=1&type=mail.send&state=dlq,completed', `/jobs/${oddId}`, `/operations/${oddId}`]
-  // Nothing is asked a second time while the clock stands.
+  // Pause the clock, so that nothing is polled.
   await page.clock.pauseAt(Date.now() + 60_000)
-  const asked: string[] = []
-  const note = ({ url = '' }): void => {
-    if (url.startsWith('/api/')) asked.push(url.slice(1))
+  const requested: string[] = []
+  const record = ({ url = '' }): void => {
+    if (url.startsWith('/api/')) requested.push(url.slice(1))
   }
-  server.on('request', note)
-  for (const place of [...plain, ...ofJobs, `/dead?type=${encodeURIComponent(MARKUP)}`, '/dead/none']) {
-    await page.goto(`${base}${place}`)
-    await page.locator('main :is(.figure, tbody tr, .why, .empty, .trouble)').first().waitFor()
+  server.on('request', record)
+  for (const path of [...plain, ...ofJobs, `/dead?type=${encodeURIComponent(MARKUP)}`, '/dead/none']) {
+    await page.goto(`${base}${path}`)
+    await page.locator('main :is(.figure, tbody tr, .why, .empty, .error-notice)').first().waitFor()
     const named = await page.locator('link[as=fetch]').getAttribute('href')
-    // But for what a screen asks once it has that answer.
+    // Ignore the follow-up requests that a screen makes after its first response.
     expect(
-      asked.splice(0).filter((path) => !/\/logs|limit=\d+$/.test(path)),
-      place,
+      requested.splice(0).filter((url) => !/\/logs|limit=\d+$/.test(url)),
+      path,
     ).toEqual([named])
   }
-  server.off('request', note)
+  server.off('request', record)
 })
 
-test('markup in the name of the viewer stays within the session of the document', async () => {
+test("escapes markup in the user's name in the embedded session", async () => {
   const name = `"> &amp; ${MARKUP}`
   const own = await browser.newPage()
   await own.goto(await serve(hf.dashboard({ authorize: () => ({ name }) })))
@@ -166,43 +166,43 @@ test('markup in the name of the viewer stays within the session of the document'
   await own.close()
 })
 
-test('the address is the view: reload, Back and a copy of it show the same rows', async () => {
+test('stores filters in the URL, so that reload, Back and a copied link show the same rows', async () => {
   await page.goto(`${base}/jobs`)
   await page.locator('tbody tr').first().waitFor()
   const all = await rows()
   await page.getByRole('button', { name: 'dead letter' }).click()
   await page.waitForURL(/state=dlq/)
-  await page.getByRole('button', { name: '+ filter' }).click()
+  await page.getByRole('button', { name: '+ Add filter' }).click()
   await page.getByRole('textbox', { name: 'Type' }).fill('mail.send')
   await page.keyboard.press('Enter')
   await page.waitForURL(/type=mail\.send/)
-  await page.getByText('there are no more').waitFor()
+  await page.getByText('end of list').waitFor()
   const found = await rows()
   expect(found.length).toBeGreaterThan(0)
   expect(found.length).toBeLessThan(all.length)
   await page.reload()
-  await page.getByText('there are no more').waitFor()
+  await page.getByText('end of list').waitFor()
   expect(await rows()).toEqual(found)
   await page.locator('tbody .row-link').first().click()
   await page.getByText('Dead-lettered with').waitFor()
   await page.goBack()
-  await page.getByText('there are no more').waitFor()
+  await page.getByText('end of list').waitFor()
   expect(await rows()).toEqual(found)
   const copy = page.url()
   page = await context.newPage()
   await page.goto(copy)
-  await page.getByText('there are no more').waitFor()
+  await page.getByText('end of list').waitFor()
   expect(await rows()).toEqual(found)
 })
 
-/** What makes a page hard to use for some, as far as a machine can tell. */
-const hardships = (rules: string): Promise<string[]> =>
+/** Returns the accessibility violations that axe finds. */
+const violations = (rules: string): Promise<string[]> =>
   page.evaluate<string[]>(`axe.run(document, ${rules}).then(({ violations }) => violations
     .map(({ id, nodes }) => id + ' ' + nodes.map(({ target }) => target).join(', ')))`)
 
-test('each screen fits a telephone and can be used by everybody, light and dark', { timeout: 90_000 }, async () => {
+test('every job screen fits a phone and passes accessibility checks in both themes', { timeout: 90_000 }, async () => {
   await context.close()
-  // Axe is a script of ours that the page itself would refuse.
+  // The page's Content Security Policy would block the injected axe script.
   context = await browser.newContext({
     viewport: { width: 390, height: 844 },
     bypassCSP: true,
@@ -211,48 +211,66 @@ test('each screen fits a telephone and can be used by everybody, light and dark'
   page = await context.newPage()
   await page.goto(`${base}/dead`)
   const cause = await page.locator('tbody .row-link', { hasText: 'onerror' }).getAttribute('href')
-  for (const place of ['/jobs', '/dead', cause, `/jobs/${oddId}`]) {
+  for (const path of ['/jobs', '/dead', cause, `/jobs/${oddId}`]) {
     await page.emulateMedia({ colorScheme: 'light' })
-    await page.goto(`${base}${place}`)
+    await page.goto(`${base}${path}`)
     await page.locator('main').getByText('onerror').first().waitFor()
     const isTooWide = await page.evaluate<boolean>('document.documentElement.scrollWidth > innerWidth')
     await page.evaluate(AXE)
-    const light = await hardships('{}')
+    const light = await violations('{}')
     await page.emulateMedia({ colorScheme: 'dark' })
-    const dark = await hardships("{ runOnly: ['color-contrast'] }")
-    expect({ place, isTooWide, light, dark }).toEqual({ place, isTooWide: false, light: [], dark: [] })
+    const dark = await violations("{ runOnly: ['color-contrast'] }")
+    expect({ path, isTooWide, light, dark }).toEqual({ path, isTooWide: false, light: [], dark: [] })
   }
 })
 
-test('steps are seen, a signal is sent, and the job is replayed from a step and woken', async () => {
+test('shows steps, sends a signal, replays from a step and wakes the job', async () => {
   const press = (name: string | RegExp) => page.getByRole('button', { name }).click()
   const id = await stepped(hf, 'approval')
   await page.goto(`${base}/jobs/${id}`)
   await press(/^look up done/)
   expect(await page.content()).not.toContain('card 4242')
-  await press('Show its value')
+  await press('Show result')
   await page.getByText('card 4242').waitFor()
   await page.evaluate(AXE)
-  expect(await hardships('{}')).toEqual([])
+  expect(await violations('{}')).toEqual([])
 
   await press('Send signal…')
-  await page.getByLabel('Value, as JSON').fill('{"by":"ada"}')
-  await press('Send it')
-  await page.getByText('Delivered').waitFor()
+  await page.getByLabel('Value (JSON').fill('{"by":"ada"}')
+  await page.getByRole('button', { name: 'Send', exact: true }).click()
+  await page.getByText('Signal delivered').waitFor()
   await runOrders(hf)
   expect(await hf.result(id)).toEqual({ by: 'ada' })
 
   await page.reload()
   await press(/^answer received/)
   await press('Replay from here…')
-  await press('Replay from there')
-  await page.getByText('Taken over from').waitFor()
+  await press('Replay from step')
+  await page.getByText('Copied from the original job').waitFor()
   await runOrders(hf)
   await page.reload()
   await press('Wake…')
-  await press('Wake it')
-  await page.getByText('It is ready').waitFor()
+  await press('Wake job')
+  await page.getByText('The job is ready').waitFor()
   await runOrders(hf)
   const steps = await hf.steps(page.url().slice(`${base}/jobs/`.length))
   expect(steps.at(-1)).toMatchObject({ name: 'answer', outcome: 'timed_out' })
+})
+
+test('states each blocker once, and gives a next step for a job whose parent is dead-lettered', async () => {
+  const status = async (id: string): Promise<string> => {
+    await page.goto(`${base}/jobs/${id}`)
+    return page.locator('.why').innerText()
+  }
+  const unserved = await hf.enqueue('report', {}, { queue: 'reports' })
+  expect((await status(unserved.id)).match(/no live worker/gi)).toHaveLength(1)
+  const delayed = await hf.enqueue(send, { to: 'ada' }, { delay: '1h' })
+  expect((await status(delayed.id)).match(/in 60 min/g)).toHaveLength(1)
+
+  const child = await hf.enqueue(send, { to: 'ada' }, { after: oddId, onParentFailure: 'wait' })
+  const text = await status(child.id)
+  expect(text.split(oddId)).toHaveLength(2)
+  expect(text).toMatch(/Next step\s+Fix the parent that failed, then replay it/)
+  await page.getByRole('link', { name: 'Open parent' }).click()
+  await page.waitForURL(`${base}/jobs/${oddId}`)
 })

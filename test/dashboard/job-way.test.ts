@@ -1,4 +1,7 @@
-/** The way of a job that the dashboard draws, held against the machine: the memory store goes every trail, and its records tell it again. */
+/**
+ * Runs every path of the state machine on the memory store, and checks that the state history is reconstructed from the
+ * stored records.
+ */
 import { expect, test } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
@@ -14,12 +17,15 @@ import * as protocol from '../support/protocol.ts'
 
 type Trail = readonly JobEventType[]
 
-/** Every way to an end on which no event comes more than twice, but for sleeps: no attempt tells of those. */
-function trailsFrom(state: MachineState, behind: Trail): readonly Trail[] {
-  if (state !== 'new' && isTerminal(state)) return [behind]
+/**
+ * Returns every path to a terminal state on which no event occurs more than twice. Suspensions are excluded, because
+ * attempts do not record them.
+ */
+function trailsFrom(state: MachineState, prefix: Trail): readonly Trail[] {
+  if (state !== 'new' && isTerminal(state)) return [prefix]
   return (Object.keys(TRANSITIONS[state]) as JobEventType[])
-    .filter((event) => event !== 'wait' && behind.filter((each) => each === event).length < 2)
-    .flatMap((event) => trailsFrom(nextState(state, event) as JobState, [...behind, event]))
+    .filter((event) => event !== 'wait' && prefix.filter((each) => each === event).length < 2)
+    .flatMap((event) => trailsFrom(nextState(state, event) as JobState, [...prefix, event]))
 }
 
 function movesOf(trail: Trail): readonly Move[] {
@@ -46,8 +52,8 @@ const ATTEMPT_ENDS = {
 }
 const isEnd = (event: JobEventType): event is keyof typeof ATTEMPT_ENDS => event in ATTEMPT_ENDS
 
-/** What the records of a job tell that went the trail on a store of its own, each event a second after the one before. */
-async function told(trail: Trail): Promise<readonly Move[]> {
+/** Runs a job through `trail` on a new store, one event per second, and returns its reconstructed transitions. */
+async function reconstruct(trail: Trail): Promise<readonly Move[]> {
   let now = Date.parse('2030-01-01T00:00:00Z')
   const clock = { now: () => now, monotonic: () => now }
   const given = { clock, random: new SeededRandom(1), namespace: 'way', openDeadlineMs: 1_000, warn: () => {} }
@@ -76,17 +82,17 @@ async function told(trail: Trail): Promise<readonly Move[]> {
 
 const dead = { code: 'HEAD_FAILED', message: 'by hand' }
 
-/** A record keeps one time, which is not that of the first wait any more. */
-const isTold = (trail: Trail): boolean =>
+/** A record has only one `runAt`, so the initial delay is lost after a retry or a dependency wait. */
+const isRecoverable = (trail: Trail): boolean =>
   !trail.includes('schedule') || (!trail.includes('retry') && !trail.includes('hold'))
 
-test('a job that has ended tells the moves that it made, on every way there', async () => {
-  const trails = trailsFrom('new', []).filter(isTold)
+test('reconstructs the transitions of a finished job on every path', async () => {
+  const trails = trailsFrom('new', []).filter(isRecoverable)
   expect(trails.length).toBeGreaterThan(100)
-  for (const trail of trails) expect(await told(trail), trail.join(' ')).toEqual(movesOf(trail))
+  for (const trail of trails) expect(await reconstruct(trail), trail.join(' ')).toEqual(movesOf(trail))
 })
 
-test('attempts that are no longer kept are counted', () => {
+test('counts attempts that are no longer retained', () => {
   const attempt = { workerId: 'w', leaseEpoch: 1, startedAt: 1, finishedAt: 2, durationMs: 1 }
   const failed = { ...attempt, outcome: 'failed', failure: { code: 'TIMEOUT', message: 'late' } } as const
   const way = wayOf({ state: 'completed', createdAt: 0, runAt: 0, finishedAt: 9, lastFailure: failed.failure }, [

@@ -1,4 +1,4 @@
-/** What moves on the dashboard's screens of jobs, and what must not, in a real browser. */
+/** Tests live updates of the job screens in Chromium. */
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import {
@@ -17,8 +17,8 @@ import { launchChromium } from '../support/chromium.ts'
 import { eventually, gate } from '../support/event.ts'
 import { silent } from '../support/silent.ts'
 
-/** Beyond the pause between two looks at a list. */
-const LOOK_MS = 6_000
+/** Longer than the polling interval of a job list. */
+const POLL_MS = 6_000
 
 const send = defineJob<{ to: number }>('mail.send', { queue: 'mail' })
 const talk = defineJob('talk', { queue: 'talks' })
@@ -26,7 +26,7 @@ const hold = defineJob('hold')
 const ship = defineJob<{ order: number }>('order.ship', { topic: 'orders', key: ({ order }) => String(order) })
 
 const end = gate()
-const told = gate<JobContext>()
+const started = gate<JobContext>()
 let browser: Browser
 let hf: Holdfast
 let server: Server
@@ -56,12 +56,12 @@ beforeEach(async () => {
 
 afterEach(() => page.close())
 
-test('rows stay under the pointer, ticked, scrolled and selected, while hundreds arrive', async () => {
+test('keeps row position, selection and scroll offset while hundreds of jobs arrive', async () => {
   const enqueue = (count: number) =>
     hf.enqueueMany(Array.from({ length: count }, (_, to) => ({ job: send, input: { to } })))
   await enqueue(60)
   await page.clock.install()
-  await page.goto(`${base}/jobs?lane=mail`)
+  await page.goto(`${base}/jobs?queue=mail`)
   const row = page.locator('tbody tr').nth(30)
   await row.getByRole('checkbox').check()
   await row.hover()
@@ -72,10 +72,10 @@ test('rows stay under the pointer, ticked, scrolled and selected, while hundreds
     })()`)
   await page.evaluate(`getSelection().selectAllChildren(document.querySelector('tbody tr:hover td:nth-child(2)'))`)
   const before = await seen()
-  for (let look = 0; look < 3; look += 1) {
+  for (let poll = 0; poll < 3; poll += 1) {
     await enqueue(100)
     const answered = page.waitForResponse(/api\/jobs\?/)
-    await page.clock.runFor(LOOK_MS)
+    await page.clock.runFor(POLL_MS)
     await answered
   }
   const newer = page.getByRole('button', { name: 'newer' })
@@ -85,22 +85,22 @@ test('rows stay under the pointer, ticked, scrolled and selected, while hundreds
   await newer.waitFor({ state: 'detached' })
 })
 
-test('a type that is not found says how far was looked, and that there is none only at the end', async () => {
+test('reports scan progress, and reports no matches only once the scan is complete', async () => {
   const STEP = 100_000
-  // As a store answers whose time is over after each tenth of a million.
+  // Simulate a store that reaches its time limit after every 100,000 jobs.
   await page.route('**/api/jobs?*', (route) => {
     const seen = Number(new URL(route.request().url()).searchParams.get('cursor')) + STEP
     const cursor = seen < 10 * STEP ? String(seen) : null
     return route.fulfill({ json: { nowMs: Date.now(), jobs: [], looked: STEP, cursor, total: null } })
   })
   await page.goto(`${base}/jobs?type=rare`)
-  await page.getByText('None among the newest 600,000 jobs').waitFor()
+  await page.getByText('No match in the newest 600,000 jobs').waitFor()
   expect(await page.locator('.empty').count()).toBe(0)
-  await page.getByRole('button', { name: 'Look further' }).click()
-  await page.getByText('No job matches').waitFor()
+  await page.getByRole('button', { name: 'Search older jobs' }).click()
+  await page.getByText('No matching jobs').waitFor()
 })
 
-test('of an input with a long list only a part is drawn; a time is told whole to whoever points at it', async () => {
+test('renders a long array in parts, and shows the full time on hover', async () => {
   const { id } = await hf.enqueue('large', Array(50_000).fill(1), { queue: 'large' })
   await page.goto(`${base}/jobs/${id}`)
   await page.getByRole('tab', { name: 'Input' }).click()
@@ -113,7 +113,7 @@ test('of an input with a long list only a part is drawn; a time is told whole to
   expect(await time.getAttribute('title')).toMatch(/\d{4}, \d\d:\d\d:\d\d \w+/)
 })
 
-test('each reason why a job does not run leads to its cure', async () => {
+test('offers a working link or button for each blocker', async () => {
   const in5Min = { delay: '5m' } as const
   const handlers = [handle(hold, () => end.passed), handle(ship, () => end.passed)]
   await hf.worker({ queues: ['free', 'few', 'slow', 'keys', 'paused', 'orders'], handlers, concurrency: 20 })
@@ -127,25 +127,25 @@ test('each reason why a job does not run leads to its cure', async () => {
   )
   const head = await hf.enqueue(ship, { order: 1 })
   const parent = await hf.enqueue(hold, null, { queue: 'free', ...in5Min })
-  await eventually(async () => (await hf.stats()).counts.running >= 5, 'the places are taken')
+  await eventually(async () => (await hf.stats()).counts.running >= 5, 'the slots are in use')
   const at = async (queue: string, options: EnqueueOptions = {}) => hf.enqueue(hold, null, { queue, ...options })
-  const held: readonly [JobHandle<unknown>, RegExp, string][] = [
-    [await at('nobody'), /no live worker serves/, 'Workers'],
-    [await hf.enqueue(send, { to: 1 }, { queue: 'free' }), /no live worker has a handler/, 'Workers'],
-    [await at('few'), /concurrency limit of 1/, 'Lane'],
-    [await at('slow'), /rate limited to 1 per/, 'Lane'],
+  const blocked: readonly [JobHandle<unknown>, RegExp, string][] = [
+    [await at('nobody'), /no live worker serves/, 'View workers'],
+    [await hf.enqueue(send, { to: 1 }, { queue: 'free' }), /no live worker has a handler/, 'View workers'],
+    [await at('few'), /concurrency limit of 1/, 'View queue'],
+    [await at('slow'), /rate limited to 1 per/, 'View queue'],
     [await at('keys', { concurrencyKey: 'acme' }), /key acme .* concurrency limit of 1/, '…'],
-    [await at('full'), /slots are in use/, 'What runs'],
-    [await at('full'), /ahead of it/, 'What is ready'],
+    [await at('full'), /slots are in use/, 'View running jobs'],
+    [await at('full'), /ahead of it/, 'View ready jobs'],
     [await at('free', { after: parent }), /waiting for/, `…${parent.id.slice(-6)}`],
     [await hf.enqueue(ship, { order: 1 }), /blocked by orders/, `…${head.id.slice(-6)}`],
     [await at('paused'), /paused for .* by anna: deploy/, 'Resume'],
-    [parent, /due in/, 'Run it now'],
+    [parent, /due in/, 'Run now'],
   ]
   await page.goto(base)
   await page.locator('nav.side').waitFor()
-  for (const [job, why, cure] of held) {
-    // Within the page, which is not loaded anew.
+  for (const [job, why, action] of blocked) {
+    // Navigate through the page's router, without a reload.
     await page.evaluate(`{
       const link = Object.assign(document.createElement('a'), { href: '/jobs/${job.id}' })
       document.body.append(link)
@@ -153,30 +153,30 @@ test('each reason why a job does not run leads to its cure', async () => {
       link.remove()
     }`)
     const reason = page.locator('.why li').filter({ hasText: why })
-    const link = reason.locator('a, button').filter({ hasText: cure })
+    const link = reason.locator('a, button').filter({ hasText: action })
     await link.click()
-    if (cure === 'Resume' || cure === 'Run it now') await page.locator('h1 .state.is-running').waitFor()
+    if (action === 'Resume' || action === 'Run now') await page.locator('h1 .state.is-running').waitFor()
     else await page.waitForURL((url) => url.pathname !== `/jobs/${job.id}`)
   }
 })
 
-test('lines and progress of a running job are there within 2 s; scrolling up stops the following', async () => {
+test('shows logs and progress within 2 s, and stops following when the user scrolls up', async () => {
   await hf.worker({
     queues: ['talks'],
     handlers: [
       handle(talk, async (_, ctx) => {
-        told.open(ctx)
+        started.open(ctx)
         await end.passed
       }),
     ],
   })
   const { id } = await hf.enqueue(talk, null)
-  const ctx = await told.passed
-  const say = (line: string) => ctx.log.info(line)
+  const ctx = await started.passed
+  const writeLog = (line: string) => ctx.log.info(line)
   await page.goto(`${base}/jobs/${id}`)
   await page.getByRole('tab', { name: 'Log' }).click()
   const log = page.getByRole('log')
-  for (let line = 1; line <= 60; line += 1) say(`line ${line} of many`)
+  for (let line = 1; line <= 60; line += 1) writeLog(`line ${line} of many`)
   await log.getByText('line 60 of many').waitFor({ timeout: 2_000 })
   await ctx.progress(0.4)
   await page.getByRole('region', { name: 'Progress' }).getByText('40 %').waitFor({ timeout: 2_000 })
@@ -184,7 +184,7 @@ test('lines and progress of a running job are there within 2 s; scrolling up sto
   expect(await top()).toBeGreaterThan(0)
   await log.evaluate((box) => box.scrollTo({ top: 40 }))
   await page.getByRole('button', { name: 'Follow' }).waitFor()
-  say('one more')
+  writeLog('one more')
   await log.getByText('one more').waitFor({ state: 'attached', timeout: 2_000 })
   expect(await top()).toBe(40)
 })

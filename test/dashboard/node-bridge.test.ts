@@ -1,4 +1,4 @@
-/** Web requests and responses over `node:http`, whatever answers them. */
+/** Tests the conversion between `node:http` and Fetch API requests and responses. */
 import { createServer, request, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { toNodeHandler, type WebHandler } from 'holdfast/node'
@@ -20,11 +20,11 @@ async function serve(handler: WebHandler): Promise<string> {
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
 }
 
-test('passes on method, address, headers and body, and who asks', async () => {
-  const base = await serve(async (asked, { address }) => {
-    const { method, url, headers } = asked
-    const told = { method, url, address, custom: headers.get('x-custom'), body: await asked.text() }
-    const response = Response.json(told, { status: 201 })
+test('passes on the method, URL, headers, body and client address', async () => {
+  const base = await serve(async (req, { address }) => {
+    const { method, url, headers } = req
+    const received = { method, url, address, custom: headers.get('x-custom'), body: await req.text() }
+    const response = Response.json(received, { status: 201 })
     response.headers.append('set-cookie', 'a=1')
     response.headers.append('set-cookie', 'b=2')
     return response
@@ -36,12 +36,15 @@ test('passes on method, address, headers and body, and who asks', async () => {
   })
   expect([response.status, response.headers.getSetCookie()]).toEqual([201, ['a=1', 'b=2']])
   expect(await response.json()).toEqual({
-    ...{ method: 'PUT', url: `${base}//evil.example/x?y=1`, address: '127.0.0.1', custom: 'c' },
+    method: 'PUT',
+    url: `${base}//evil.example/x?y=1`,
+    address: '127.0.0.1',
+    custom: 'c',
     body: 'ö'.repeat(100_000),
   })
 })
 
-test('tells a handler when whoever asked has gone, and stops what it sends', async () => {
+test('aborts the signal and cancels the response stream when the client disconnects', async () => {
   const [aborted, cancelled] = [gate(), gate()]
   const base = await serve(async ({ signal }) => {
     signal.addEventListener('abort', () => aborted.open())
@@ -51,16 +54,16 @@ test('tells a handler when whoever asked has gone, and stops what it sends', asy
     })
     return new Response(endless)
   })
-  const asked = request(base, (response) => response.once('data', () => asked.destroy()))
-  asked.on('error', () => {}).end()
+  const req = request(base, (response) => response.once('data', () => req.destroy()))
+  req.on('error', () => {}).end()
   await within(Promise.all([aborted.passed, cancelled.passed]), 'the end of the response')
 })
 
-test('answers what is no request, and a handler that fails', async () => {
+test('responds with 500 if the handler rejects, and with 400 for an invalid request', async () => {
   const base = await serve(() => Promise.reject(new Error('broken')))
   expect((await fetch(base)).status).toBe(500)
-  const asked = request(base, { headers: { host: 'a b' } })
-  const status = new Promise((resolve) => asked.once('response', (response) => resolve(response.statusCode)))
-  asked.end()
+  const req = request(base, { headers: { host: 'a b' } })
+  const status = new Promise((resolve) => req.once('response', (response) => resolve(response.statusCode)))
+  req.end()
   expect(await status).toBe(400)
 })

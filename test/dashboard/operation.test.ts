@@ -1,4 +1,4 @@
-/** Acts on many jobs from the dashboard: each of those that were seen once, and none that came after. */
+/** Tests bulk operations. Each job that the user saw is processed once, and later jobs are left alone. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -9,23 +9,23 @@ import { systemRandom } from '#dist/src/core/random.js'
 import type { Jobs, Operation } from '#dist/src/dashboard/job-api.js'
 import { Child } from '../support/child.ts'
 import { launchChromium } from '../support/chromium.ts'
-import { ask, type Board, board, boardOn, serve } from '../support/dashboard.ts'
+import { ask, createFixture, type Fixture, fixtureOn, serve } from '../support/dashboard.ts'
 import { eventually } from '../support/event.ts'
 import { failureOf } from '../support/failure-of.ts'
 import * as protocol from '../support/protocol.ts'
 
 let requests = 0
 
-const operate = ({ served }: Board, body: object, wish = {}): Promise<Operation> =>
-  ask(served, 'POST operations', {
-    body: { requestId: `r${++requests}`, asOf: served.now(), expect: null, overMs: 0, filter: {}, ...body },
-    ...wish,
+const operate = ({ source }: Fixture, body: object, params = {}): Promise<Operation> =>
+  ask(source, 'POST operations', {
+    body: { requestId: `r${++requests}`, asOf: source.now(), expect: null, overMs: 0, filter: {}, ...body },
+    ...params,
   })
 
-const ended = ({ served }: Board, { id }: { readonly id: string }): Promise<Operation> =>
+const finished = ({ source }: Fixture, { id }: { readonly id: string }): Promise<Operation> =>
   eventually(
     async () => {
-      const operation = await ask<Operation>(served, 'GET operations/:id', { params: { id } })
+      const operation = await ask<Operation>(source, 'GET operations/:id', { params: { id } })
       return !['waiting', 'running'].includes(operation.state) && operation
     },
     `operation ${id} ends`,
@@ -33,7 +33,7 @@ const ended = ({ served }: Board, { id }: { readonly id: string }): Promise<Oper
   )
 
 async function deadLetters(
-  { store }: Pick<Board, 'store'>,
+  { store }: Pick<Fixture, 'store'>,
   count: number,
   queue = 'default',
 ): Promise<readonly string[]> {
@@ -46,8 +46,8 @@ async function deadLetters(
   return jobs.map(({ id }) => id)
 }
 
-/** By source. */
-async function replaysIn({ client }: Board): Promise<ReadonlyMap<string, number>> {
+/** Returns the number of replays of each original job. */
+async function replaysIn({ client }: Fixture): Promise<ReadonlyMap<string, number>> {
   const counts = new Map<string, number>()
   let cursor: string | null = null
   do {
@@ -58,24 +58,24 @@ async function replaysIn({ client }: Board): Promise<ReadonlyMap<string, number>
   return counts
 }
 
-/** A moment after which whatever comes is later. */
-async function passed({ served }: Board): Promise<number> {
-  const now = served.now()
-  await eventually(() => served.now() > now, 'the clock goes on')
+/** Returns the current time after waiting for the clock to move past it. */
+async function pastInstant({ source }: Fixture): Promise<number> {
+  const now = source.now()
+  await eventually(() => source.now() > now, 'the clock goes on')
   return now
 }
 
 describe('POST operations', () => {
-  const here = board()
-  afterAll(() => here.client.close())
+  const fixture = createFixture()
+  afterAll(() => fixture.client.close())
 
-  test('replays what was seen, spread over a time, once, and is in no list', async () => {
-    const ids = await deadLetters(here, 700, 'mail')
-    const dying = await protocol.put(here.store, { queue: 'mail' })
-    const asOf = await passed(here)
-    await protocol.settle(here.store, protocol.dead(await protocol.claimOne(here.store, { queues: ['mail'] })))
-    const late = [dying.id, ...(await deadLetters(here, 1, 'mail'))]
-    const wish = {
+  test('replays each job that matched at asOf once, spreads the replays, and hides its own job from lists', async () => {
+    const ids = await deadLetters(fixture, 700, 'mail')
+    const dying = await protocol.put(fixture.store, { queue: 'mail' })
+    const asOf = await pastInstant(fixture)
+    await protocol.settle(fixture.store, protocol.dead(await protocol.claimOne(fixture.store, { queues: ['mail'] })))
+    const late = [dying.id, ...(await deadLetters(fixture, 1, 'mail'))]
+    const params = {
       requestId: 'same',
       action: 'replay',
       filter: { queue: 'mail' },
@@ -83,9 +83,9 @@ describe('POST operations', () => {
       expect: 690,
       overMs: 3_600_000,
     }
-    const [first, second] = [await operate(here, wish), await operate(here, wish)]
+    const [first, second] = [await operate(fixture, params), await operate(fixture, params)]
     expect(second.id).toBe(first.id)
-    expect(await ended(here, first)).toMatchObject({
+    expect(await finished(fixture, first)).toMatchObject({
       state: 'done',
       done: 700,
       skipped: 0,
@@ -93,78 +93,88 @@ describe('POST operations', () => {
       total: 700,
       by: 'anna',
     })
-    const replays = await replaysIn(here)
+    const replays = await replaysIn(fixture)
     expect(ids.every((id) => replays.get(id) === 1)).toBe(true)
     expect(late.filter((id) => replays.has(id))).toEqual([])
-    const waiting = (await here.client.list({ queue: 'mail', state: 'scheduled', limit: 500 })).jobs.map(
+    const waiting = (await fixture.client.list({ queue: 'mail', state: 'scheduled', limit: 500 })).jobs.map(
       ({ runAt }) => runAt,
     )
     expect(Math.max(...waiting) - Math.min(...waiting)).toBeGreaterThan(1_800_000)
-    const jobs = await ask<Jobs>(here.served, 'GET jobs', { query: { text: 'holdfast.operation' } })
+    const jobs = await ask<Jobs>(fixture.source, 'GET jobs', { query: { text: 'holdfast.operation' } })
     expect(jobs.jobs).toEqual([])
   })
 
-  test('replays no dead letter again that was replayed so before, and the replay that died too', async () => {
-    const [id = ''] = await deadLetters(here, 1, 'twice')
-    await passed(here)
-    const wish = { action: 'replay', filter: { queue: 'twice', states: ['dlq'] } }
-    expect(await ended(here, await operate(here, wish))).toMatchObject({ done: 1, skipped: 0 })
-    await passed(here)
-    expect(await ended(here, await operate(here, wish))).toMatchObject({ done: 0, skipped: 1 })
-    const again = await protocol.claimOne(here.store, { queues: ['twice'] })
-    await protocol.settle(here.store, protocol.dead(again))
-    await passed(here)
-    expect(await ended(here, await operate(here, wish))).toMatchObject({ done: 1, skipped: 1 })
-    const replays = await replaysIn(here)
+  test('skips dead letters that an earlier operation replayed, but replays a replay that was dead-lettered', async () => {
+    const [id = ''] = await deadLetters(fixture, 1, 'twice')
+    await pastInstant(fixture)
+    const params = { action: 'replay', filter: { queue: 'twice', states: ['dlq'] } }
+    expect(await finished(fixture, await operate(fixture, params))).toMatchObject({ done: 1, skipped: 0 })
+    await pastInstant(fixture)
+    expect(await finished(fixture, await operate(fixture, params))).toMatchObject({ done: 0, skipped: 1 })
+    const again = await protocol.claimOne(fixture.store, { queues: ['twice'] })
+    await protocol.settle(fixture.store, protocol.dead(again))
+    await pastInstant(fixture)
+    expect(await finished(fixture, await operate(fixture, params))).toMatchObject({ done: 1, skipped: 1 })
+    const replays = await replaysIn(fixture)
     expect([replays.get(id), replays.get(again.id)]).toEqual([1, 1])
   })
 
-  test('skips a dead letter that was replayed alone with once, whose explanation names the replay', async () => {
-    const { client } = here
-    const [id = '', other = ''] = await deadLetters(here, 2, 'alone')
+  test('skips a dead letter that was replayed with once, and its explanation names the replay', async () => {
+    const { client } = fixture
+    const [id = '', other = ''] = await deadLetters(fixture, 2, 'alone')
     const once = () => client.replay(id, { once: true })
     const [first] = await Promise.all([once(), once()])
     expect(await once()).toMatchObject({ id: first.id, deduplicated: true })
-    const asked = { params: { queue: 'alone', id: id.slice(-26) }, body: { requestId: 'alone', once: true } }
-    expect(await ask(here.served, 'POST jobs/:lane/:id/replay', asked)).toMatchObject({ id: first.id })
+    const options = { params: { queue: 'alone', id: id.slice(-26) }, body: { requestId: 'alone', once: true } }
+    expect(await ask(fixture.source, 'POST jobs/:queue/:id/replay', options)).toMatchObject({ id: first.id })
     expect(await client.explain(id)).toMatchObject({
       replayedAs: { id: first.id, state: 'queued' },
       suggestedAction: expect.stringContaining(first.id),
     })
     expect(await client.explain(other)).not.toHaveProperty('replayedAs')
-    await passed(here)
-    const wish = { action: 'replay', filter: { queue: 'alone', states: ['dlq'] } }
-    expect(await ended(here, await operate(here, wish))).toMatchObject({ done: 1, skipped: 1 })
+    await pastInstant(fixture)
+    const params = { action: 'replay', filter: { queue: 'alone', states: ['dlq'] } }
+    expect(await finished(fixture, await operate(fixture, params))).toMatchObject({ done: 1, skipped: 1 })
     await Promise.all([client.replay(other), client.replay(other)])
-    const replays = await replaysIn(here)
+    const replays = await replaysIn(fixture)
     expect([replays.get(id), replays.get(other)]).toEqual([1, 3])
     expect(await failureOf(client.replay(id, { once: true, queue: 'x' }))).toMatchObject({ code: 'INVALID_ARGUMENT' })
   })
 
-  test('cancels, makes ready and removes by filter or by id', async () => {
-    const wait = (type: string) => here.client.enqueue(type, null, { queue: 'later', delay: '1h' })
+  test('cancels, retries and removes jobs by filter or by ID', async () => {
+    const wait = (type: string) => fixture.client.enqueue(type, null, { queue: 'later', delay: '1h' })
     const jobs = await Promise.all([wait('a'), wait('a'), wait('b')])
-    const states = async () => await Promise.all(jobs.map(async ({ id }) => (await here.client.get(id))?.state))
+    const states = async () => await Promise.all(jobs.map(async ({ id }) => (await fixture.client.get(id))?.state))
     const filter = { queue: 'later', type: 'a' }
-    await ended(here, await operate(here, { action: 'retry', ids: [jobs[0]?.id] }))
+    await finished(fixture, await operate(fixture, { action: 'retry', ids: [jobs[0]?.id] }))
     expect(await states()).toEqual(['queued', 'scheduled', 'scheduled'])
-    expect(await ended(here, await operate(here, { action: 'cancel', filter, expect: 2 }))).toMatchObject({ done: 2 })
+    expect(await finished(fixture, await operate(fixture, { action: 'cancel', filter, expect: 2 }))).toMatchObject({
+      done: 2,
+    })
     expect(await states()).toEqual(['cancelled', 'cancelled', 'scheduled'])
-    await passed(here)
-    await ended(here, await operate(here, { action: 'remove', filter }))
+    await pastInstant(fixture)
+    await finished(fixture, await operate(fixture, { action: 'remove', filter }))
     expect(await states()).toEqual([undefined, undefined, 'scheduled'])
   })
 
-  test('refuses what was not seen so, and whoever may not', async () => {
-    await deadLetters(here, 20, 'off')
-    await passed(here)
-    const wish = { action: 'replay', filter: { queue: 'off' } }
-    expect(await failureOf(operate(here, { ...wish, expect: 10 }))).toMatchObject({ code: 'INVALID_STATE', total: 20 })
-    expect(await failureOf(operate(here, wish, { access: { can: new Set() } }))).toMatchObject({ code: 'FORBIDDEN' })
-    expect(await failureOf(operate(here, { ...wish, action: 'drop' }))).toMatchObject({ field: 'action' })
-    const elsewhere = await ended(here, await operate(here, wish, { access: { queues: ['mail'] } }))
+  test('rejects an unexpected count, a missing permission and an unknown action', async () => {
+    await deadLetters(fixture, 20, 'off')
+    await pastInstant(fixture)
+    const params = { action: 'replay', filter: { queue: 'off' } }
+    expect(await failureOf(operate(fixture, { ...params, expect: 10 }))).toMatchObject({
+      code: 'INVALID_STATE',
+      total: 20,
+    })
+    expect(await failureOf(operate(fixture, params, { access: { can: new Set() } }))).toMatchObject({
+      code: 'FORBIDDEN',
+    })
+    expect(await failureOf(operate(fixture, { ...params, action: 'drop' }))).toMatchObject({ field: 'action' })
+    const elsewhere = await finished(fixture, await operate(fixture, params, { access: { queues: ['mail'] } }))
     expect(elsewhere).toMatchObject({ done: 0, total: 0 })
-    const hidden = ask(here.served, 'GET operations/:id', { params: { id: elsewhere.id }, access: { queues: ['off'] } })
+    const hidden = ask(fixture.source, 'GET operations/:id', {
+      params: { id: elsewhere.id },
+      access: { queues: ['off'] },
+    })
     expect(await failureOf(hidden)).toMatchObject({ code: 'JOB_NOT_FOUND' })
   })
 })
@@ -172,19 +182,19 @@ describe('POST operations', () => {
 const REPLAYS = Number(process.env.HOLDFAST_REPLAYS ?? 2_000)
 
 test(
-  'the replay of a cause whose process is killed half way is finished by another, and each has exactly one',
+  'another process finishes a bulk replay after a crash, and each job is replayed exactly once',
   async () => {
     const folder = mkdtempSync(join(tmpdir(), 'holdfast-operation-'))
     const url = `sqlite:${join(folder, 'jobs.db')}`
     const given = { clock: systemClock, random: systemRandom, warn: () => {}, openDeadlineMs: 10_000 }
-    const here = boardOn(await openBackend(url, { ...given, namespace: 'test' }))
-    // The oldest job, so that the operation comes to it after it has died.
-    await protocol.put(here.store, { queue: 'late' })
-    const ids = await deadLetters(here, REPLAYS)
+    const fixture = fixtureOn(await openBackend(url, { ...given, namespace: 'test' }))
+    // The oldest job, so that the operation reaches it only after it has been dead-lettered.
+    await protocol.put(fixture.store, { queue: 'late' })
+    const ids = await deadLetters(fixture, REPLAYS)
     const child = new Child('operator.mjs', [url, 'test', String(REPLAYS / 2 + 100)])
     const browser = await launchChromium()
     onTestFinished(async () => {
-      await Promise.all([browser.close(), child.kill(), here.client.close()])
+      await Promise.all([browser.close(), child.kill(), fixture.client.close()])
       rmSync(folder, { recursive: true })
     })
     const page = await browser.newPage()
@@ -193,19 +203,19 @@ test(
     await page.getByRole('dialog').getByRole('button', { name: 'Replay' }).click()
     await page.waitForURL(/operations/)
     await child.exited
-    await protocol.settle(here.store, protocol.dead(await protocol.claimOne(here.store, { queues: ['late'] })))
-    const before = (await replaysIn(here)).size
+    await protocol.settle(fixture.store, protocol.dead(await protocol.claimOne(fixture.store, { queues: ['late'] })))
+    const before = (await replaysIn(fixture)).size
     expect(before).toBeGreaterThan(REPLAYS / 2)
     expect(before).toBeLessThan(REPLAYS)
 
-    // Any screen of another process will do.
-    const [operation, base] = [new URL(page.url()).pathname, await serve(here.client.dashboard())]
+    // Opening any screen of another process resumes the operation.
+    const [operation, base] = [new URL(page.url()).pathname, await serve(fixture.client.dashboard())]
     await page.goto(`${base}/workers`)
-    await here.client.result(operation.replace('/operations/', ''))
+    await fixture.client.result(operation.replace('/operations/', ''))
     await page.goto(`${base}${operation}`)
     await page.getByRole('heading', { name: `${REPLAYS.toLocaleString('en')} jobs replayed` }).waitFor()
     expect(await page.locator('.tally dd').allInnerTexts()).toEqual([REPLAYS.toLocaleString('en'), '0', '0'])
-    const replays = await replaysIn(here)
+    const replays = await replaysIn(fixture)
     expect([...new Set(ids.map((each) => replays.get(each)))]).toEqual([1])
     expect(replays.size).toBe(REPLAYS)
   },

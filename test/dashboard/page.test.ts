@@ -1,4 +1,4 @@
-/** The screens of the dashboard about queues, workers, schedules, topics and streams, in a real browser and over real jobs. */
+/** Tests the screens for queues, workers, schedules, topics and streams in Chromium with real jobs. */
 import { readFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
 import { createRequire } from 'node:module'
@@ -12,9 +12,9 @@ import { eventually, gate } from '../support/event.ts'
 import { silent } from '../support/silent.ts'
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
-/** So that the step that fails is told, and not the test. */
+/** Shorter than the test timeout, so that a failure names the step that hung. */
 const STEP_MS = 10_000
-const SCREENS = ['/', '/lanes', '/lanes/mail', '/workers', '/schedules', '/topics', '/streams'] as const
+const SCREENS = ['/', '/queues', '/queues/mail', '/workers', '/schedules', '/topics', '/streams'] as const
 
 const send = defineJob<{ to: string }>('mail.send', { queue: 'mail', retry: retry.none() })
 const ship = defineJob<{ order: number }>('order.ship', { topic: 'orders', key: ({ order }) => String(order) })
@@ -60,7 +60,7 @@ afterAll(async () => {
 })
 
 let context: BrowserContext
-/** Whatever the browser complained of. */
+/** Page errors, console warnings and unexpected requests. */
 let complaints: string[] = []
 
 async function open(options: BrowserContextOptions = {}): Promise<Page> {
@@ -82,7 +82,7 @@ afterEach(async () => {
   expect(found).toEqual([])
 })
 
-test.each(SCREENS)('%s fits every window, and can be used by everybody', async (place) => {
+test.each(SCREENS)('%s fits desktop and phone widths and passes accessibility checks', async (place) => {
   const page = await open({ reducedMotion: 'reduce' })
   await page.goto(`${base}${place}`)
   await page.locator('main h1').waitFor()
@@ -105,7 +105,7 @@ test.each(SCREENS)('%s fits every window, and can be used by everybody', async (
 })
 
 describe('the overview', () => {
-  test('names queue, person and reason of a pause within 6 s, and resumes it', async () => {
+  test('shows a paused queue with the user and reason within 6 s, and can resume it', async () => {
     await hf.resume('mail')
     const page = await open()
     await page.goto(base)
@@ -126,7 +126,7 @@ describe('the overview', () => {
     expect(pause.reason).toBe('the provider is away')
   })
 
-  test('keeps its figures when the server is gone, and says how old they are', async () => {
+  test('keeps showing the last data with its age when the server is unreachable', async () => {
     const page = await open()
     await page.clock.install()
     await page.goto(base)
@@ -135,11 +135,25 @@ describe('the overview', () => {
     const before = await figure.innerText()
     await page.route('**/api/**', (route) => route.abort())
     await page.clock.runFor(12_000)
-    await page.getByRole('alert').filter({ hasText: 'These are the figures of' }).waitFor()
+    await page.getByRole('alert').filter({ hasText: 'Showing data from' }).waitFor()
     expect(await figure.innerText()).toBe(before)
     await page.unroute('**/api/**')
     await page.clock.runFor(12_000)
     await page.getByRole('alert').waitFor({ state: 'detached' })
     complaints = complaints.filter((text) => !text.includes('ERR_FAILED'))
   })
+})
+
+test('bookmarks with the deprecated lane route and parameter open the same screens', async () => {
+  const page = await open()
+  await page.goto(`${base}/lanes`)
+  await page.getByRole('table', { name: 'Queues' }).waitFor()
+  expect(page.url()).toBe(`${base}/queues`)
+  await page.goto(`${base}/lanes/mail`)
+  await page.getByRole('heading', { name: 'Limits' }).waitFor()
+  expect(page.url()).toBe(`${base}/queues/mail`)
+  await page.goto(`${base}/jobs?lane=orders`)
+  await page.getByText('end of list').waitFor()
+  expect(page.url()).toBe(`${base}/jobs?queue=orders`)
+  expect(new Set(await page.locator('tbody .job-name .muted').allInnerTexts())).toEqual(new Set(['orders']))
 })

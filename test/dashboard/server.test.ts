@@ -1,4 +1,4 @@
-/** The dashboard as a function from a request to its response, and over `node:http`. */
+/** Tests the dashboard's request handler, both directly and over `node:http`. */
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
@@ -7,7 +7,7 @@ import { connect, type DashboardOptions, type Holdfast } from 'holdfast'
 import { toNodeHandler } from 'holdfast/node'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { routesOf } from '#dist/src/dashboard/server/server.js'
-import { board } from '../support/dashboard.ts'
+import { createFixture } from '../support/dashboard.ts'
 
 let hf: Holdfast
 beforeEach(async () => {
@@ -19,7 +19,7 @@ const at = (path: string, headers: Readonly<Record<string, string>> = {}): Reque
   new Request(`http://localhost${path}`, { headers })
 
 describe('the page', () => {
-  test('is loaded by the first request and not before', () => {
+  test('is not loaded until the first request', () => {
     const script = `
       import { readFileSync } from 'node:fs'
       import { Session } from 'node:inspector'
@@ -42,13 +42,13 @@ describe('the page', () => {
     expect(execFileSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' })).toBe('0 2\n')
   })
 
-  test('is the same document at each of its addresses, but for what it asks first, with the files of the build', async () => {
+  test('is the same document on every path except for its preload link, and references the built assets', async () => {
     const handler = hf.dashboard({ basePath: '/admin/jobs' })
-    const page = await (await handler(at('/admin/jobs/lanes/mail'))).text()
+    const page = await (await handler(at('/admin/jobs/queues/mail'))).text()
     expect(page).toContain('<base href="/admin/jobs/">')
     const timeless = (text: string): string => text.replace(/\d{13}/, '')
     const overview = await (await handler(at('/admin/jobs'))).text()
-    expect(timeless(overview)).toBe(timeless(page).replace('"api/lanes/mail"', '"api/overview?hours=1"'))
+    expect(timeless(overview)).toBe(timeless(page).replace('"api/queues/mail"', '"api/overview?hours=1"'))
     const names = [...page.matchAll(/(?:href|src)="(assets\/[^"]+)"/g)].map(([, name]) => name)
     expect(names.length).toBeGreaterThan(1)
     for (const name of names) {
@@ -70,12 +70,12 @@ describe('behind a proxy that strips a prefix', () => {
   }
 
   test.each([
-    [{}, '/lanes', '/billing', '/billing/'],
+    [{}, '/queues', '/billing', '/billing/'],
     [{ basePath: '/jobs' }, '/jobs', '/billing/', '/billing/jobs/'],
     [{ basePath: '/jobs' }, '/jobs', '/eu, /billing', '/eu/billing/jobs/'],
-    [{ basePath: '/jobs' }, '/lanes', '/jobs', '/jobs/'],
+    [{ basePath: '/jobs' }, '/queues', '/jobs', '/jobs/'],
     [{ basePath: '/billing/jobs' }, '/billing/jobs', '/billing', '/billing/jobs/'],
-    [{ basePath: '/jobs', publicPath: '/ops/queue' }, '/jobs/lanes', '/billing', '/ops/queue/'],
+    [{ basePath: '/jobs', publicPath: '/ops/queue' }, '/jobs/queues', '/billing', '/ops/queue/'],
     [{ basePath: '/jobs', publicPath: '/' }, '/jobs', '', '/'],
   ])('with %j, %s and the prefix %j link to %s', async (options, path, prefix, base) => {
     expect(await baseOf(options, path, prefix)).toBe(base)
@@ -123,22 +123,27 @@ describe('the data API', () => {
     expect((await replay(JSON.stringify(`"${'['.repeat(1_000)}`))).status).toBe(200)
   })
 
-  test('says what the store is and what its user may do', async () => {
+  test("describes the store and the user's permissions", async () => {
     const handler = hf.dashboard({ authorize: () => ({ name: 'anna', can: ['pause'], queues: ['mail'] }) })
     const session = await (await handler(at('/api/session'))).json()
     expect(session).toMatchObject({
-      ...{ store: 'memory', namespace: 'default', name: 'anna', can: ['pause'], queues: ['mail'], inputs: false },
+      store: 'memory',
+      namespace: 'default',
+      name: 'anna',
+      can: ['pause'],
+      queues: ['mail'],
+      inputs: false,
       has: { schedules: true, topics: true, streams: true, limits: true, graphs: true },
     })
   })
 
-  test('is documented whole', () => {
+  test('has every route documented', () => {
     const page = readFileSync(new URL('../../docs/dashboard-api.md', import.meta.url), 'utf8')
     const named = [...page.matchAll(/`((?:GET|POST|DELETE) [a-z][\w/:-]*)`/g)].map(([, route]) => route)
-    expect(named.sort()).toEqual(Object.keys(routesOf(board().served)).sort())
+    expect(named.sort()).toEqual(Object.keys(routesOf(createFixture().source)).sort())
   })
 
-  test('finds a job also where a proxy has decoded its id', async () => {
+  test('finds a job even if a proxy has decoded the slash in its ID', async () => {
     const { id } = await hf.enqueue('send', {}, { queue: 'mail' })
     for (const path of [`jobs/${id}`, `operations/${id}`, `operations/${encodeURIComponent(id)}`]) {
       const text = await (await hf.dashboard()(at(`/api/${path}`))).text()
@@ -146,7 +151,7 @@ describe('the data API', () => {
     }
   })
 
-  test('says that an address is none', async () => {
+  test('responds with 404 for an unknown route', async () => {
     const response = await hf.dashboard()(at('/api/nothing'))
     expect(response.status).toBe(404)
     expect(await response.json()).toMatchObject({ error: { code: 'INVALID_ARGUMENT', retryable: false } })
@@ -166,8 +171,8 @@ describe('over node:http', () => {
     await new Promise((resolve) => server.close(resolve))
   })
 
-  test('answers with status, headers and body', async () => {
-    const page = await fetch(`${base}/lanes`)
+  test('sends the status, headers and body', async () => {
+    const page = await fetch(`${base}/queues`)
     expect(page.headers.get('content-security-policy')).toContain("default-src 'none'")
     const script = /src="([^"]+)"/.exec(await page.text())?.[1]
     const file = await fetch(`${base}/${script}`)
@@ -177,9 +182,10 @@ describe('over node:http', () => {
     expect((await fetch(`${base}/api/session`, { method: 'HEAD' })).status).toBe(200)
   })
 
-  test('takes bodies, refuses those that are too large, and goes on', async () => {
+  test('rejects an oversized body and keeps serving requests', async () => {
     const headers = { 'content-type': 'application/json', 'x-holdfast': '1', origin: base }
-    const post = (body: string): Promise<Response> => fetch(`${base}/api/lanes/mail`, { method: 'POST', headers, body })
+    const post = (body: string): Promise<Response> =>
+      fetch(`${base}/api/queues/mail`, { method: 'POST', headers, body })
     const large = await post(`{"reason":"${'x'.repeat(17 * 1024 * 1024)}"}`)
     expect([large.status, await large.json()]).toMatchObject([413, { error: { code: 'PAYLOAD_TOO_LARGE' } }])
     expect((await post('{"requestId":"a","paused":true')).status).toBe(400)

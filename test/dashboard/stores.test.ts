@@ -1,10 +1,10 @@
-/** What the dashboard asks of jobs, on the stores with a server of their own: lists by cause, one job, and an operation on all of a cause. */
+/** Tests error groups, job details and a bulk replay on PostgreSQL and Redis. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { openBackend } from '#dist/src/backends/open.js'
 import { systemClock } from '#dist/src/core/clock.js'
 import { systemRandom } from '#dist/src/core/random.js'
 import type { Causes, Job, Jobs, Operation } from '#dist/src/dashboard/job-api.js'
-import { ask, boardOn } from '../support/dashboard.ts'
+import { ask, fixtureOn } from '../support/dashboard.ts'
 import { eventually } from '../support/event.ts'
 import { PostgresServer } from '../support/postgres-server.ts'
 import * as protocol from '../support/protocol.ts'
@@ -26,9 +26,9 @@ afterAll(async () => {
 
 const FAILURE = { code: 'E_SMTP', message: 'no user 4711', stack: 'Error: no user\n    at send (/app/mail.js:3:1)' }
 
-test.each(['postgres', 'redis'])('on %s', async (name) => {
+test.each(['postgres', 'redis'])('groups dead letters and replays one group on %s', async (name) => {
   const given = { clock: systemClock, random: systemRandom, warn: () => {}, openDeadlineMs: 10_000, namespace: 'board' }
-  const { client, served, store } = boardOn(await openBackend(urls[name] ?? '', given))
+  const { client, source, store } = fixtureOn(await openBackend(urls[name] ?? '', given))
   const jobs = Array.from({ length: 60 }, () => protocol.definition())
   await store.call('job.enqueue', { jobs })
   const acks = (await protocol.claim(store, { limit: 60 })).map((job, index) => {
@@ -37,25 +37,25 @@ test.each(['postgres', 'redis'])('on %s', async (name) => {
   })
   await store.call('job.ackAndClaim', { acks, claims: [], resend: false })
   const { causes } = await eventually(async () => {
-    const reply = await ask<Causes>(served, 'GET causes')
+    const reply = await ask<Causes>(source, 'GET causes')
     return reply.isOver && reply
-  }, 'all are looked at')
+  }, 'the scan is complete')
   expect(causes.map(({ code, frame, count }) => [code, frame, count])).toEqual([
     ['E_SMTP', 'send (mail.js)', 40],
     ['TIMEOUT', null, 20],
   ])
   const cause = causes[0]?.id ?? ''
-  const detail = await ask<Job>(served, 'GET jobs/:lane/:id', { job: causes[0]?.sample ?? '' })
+  const detail = await ask<Job>(source, 'GET jobs/:queue/:id', { job: causes[0]?.sample ?? '' })
   expect(detail).toMatchObject({ cause, way: [{ to: 'queued' }, { to: 'running' }, { to: 'dlq' }] })
-  const now = served.now() + 1_000
+  const now = source.now() + 1_000
   const body = { requestId: 'r', action: 'replay', filter: { cause }, asOf: now, expect: 40 }
-  const { id } = await ask<Operation>(served, 'POST operations', { body })
+  const { id } = await ask<Operation>(source, 'POST operations', { body })
   const operation = await eventually(async () => {
-    const reply = await ask<Operation>(served, 'GET operations/:id', { params: { id } })
+    const reply = await ask<Operation>(source, 'GET operations/:id', { params: { id } })
     return reply.state === 'done' && reply
   }, 'the operation ends')
   expect(operation).toMatchObject({ done: 40, total: 40, failed: 0 })
-  const list = (): Promise<Jobs> => ask(served, 'GET jobs', { query: { state: 'queued' } })
+  const list = (): Promise<Jobs> => ask(source, 'GET jobs', { query: { state: 'queued' } })
   const total = await eventually(async () => (await list()).total, 'they are counted')
   expect(total).toEqual({ count: 40, isMore: false })
   await client.close()

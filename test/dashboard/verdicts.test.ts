@@ -1,11 +1,16 @@
-/** What the dashboard says is wrong, from what is known of queues, workers, topics and schedules. */
+/**
+ * Tests the findings that are derived from queues, workers, topics and schedules, and that the screens agree with them.
+ */
 import type { WorkerInfo } from 'holdfast'
 import { expect, test } from 'vitest'
 import type { SeriesBucket } from '#dist/src/backends/protocol/index.js'
 import { countAttempt, type SeriesOutcome } from '#dist/src/core/series.js'
-import type { Verdict } from '#dist/src/dashboard/api.js'
-import { type Facts, verdictsOf } from '#dist/src/dashboard/server/overview/findings.js'
-import { queueRows, type Situation } from '#dist/src/dashboard/server/queues/queue-rows.js'
+import type { Finding } from '#dist/src/dashboard/api.js'
+import { partitionHealth } from '#dist/src/dashboard/health.js'
+import { type Facts, findingsOf } from '#dist/src/dashboard/server/overview/findings.js'
+import { queueRows, type Snapshot } from '#dist/src/dashboard/server/queues/queue-rows.js'
+import { queueState, queuesHeadline } from '../../src/dashboard/ui/queue-state.ts'
+import { topicSummary, topicsHeadline } from '../../src/dashboard/ui/topic-state.ts'
 
 const NOW = 1_800_000_000_000
 const MINUTE = 60_000
@@ -31,11 +36,11 @@ interface Given extends Partial<Pick<Facts, 'topics' | 'schedules' | 'workers' |
   readonly dead?: number
   readonly held?: number
   readonly oldestMs?: number
-  readonly policy?: Partial<Situation['policies'][number]>
+  readonly policy?: Partial<Snapshot['policies'][number]>
   readonly growth?: number
 }
 
-function said(given: Given): readonly Verdict[] {
+function findingsFor(given: Given): readonly Finding[] {
   const {
     queued = 0,
     retrying = 0,
@@ -55,12 +60,12 @@ function said(given: Given): readonly Verdict[] {
     oldestReadyMs: queued > 0 ? oldestMs : null,
   }
   const queues = queueRows({ nowMs: NOW, queues: [stats], policies, workers, minutes, growth: () => growth })
-  return verdictsOf({
+  return findingsOf({
     nowMs: NOW,
     queues,
     workers,
     minutes,
-    heldBy: ({ running }) => given.held ?? running,
+    leasedBy: ({ running }) => given.held ?? running,
     topics: given.topics ?? [],
     schedules: given.schedules ?? [],
   })
@@ -99,115 +104,125 @@ const head = (given: object): Facts['topics'] => [
 const pause = { by: 'anna', reason: 'provider down', since: NOW - 3 * 60 * MINUTE }
 
 test.each<[string, Given, string | null]>([
-  ['nothing waits', {}, null],
-  ['jobs wait and run', { queued: 9, oldestMs: MINUTE }, null],
-  ['a pause that holds nothing up', { policy: { paused: true, pause } }, null],
+  ['ignores an empty queue', {}, null],
+  ['ignores a backlog that has a live worker', { queued: 9, oldestMs: MINUTE }, null],
+  ['ignores a paused queue without ready jobs', { policy: { paused: true, pause } }, null],
   [
-    'a pause',
+    'reports a paused queue with ready jobs',
     { queued: 8_210, oldestMs: 2 * MINUTE, policy: { paused: true, pause } },
-    'warn paused mail: paused for 3 h by anna: “provider down”; 8,210 wait, the oldest for 2 min',
+    'warn paused mail: paused for 3 h by anna: “provider down”; 8,210 jobs ready, oldest 2 min',
   ],
   [
-    'a pause of an earlier release, for long',
+    'reports a long pause as severe, even without pause details',
     { queued: 1, oldestMs: 120 * MINUTE, policy: { paused: true } },
-    'bad paused mail: paused; 1 waits, the oldest for 2 h',
+    'bad paused mail: paused; 1 job ready, oldest 2 h',
   ],
-  ['no worker, for a moment', { queued: 1, oldestMs: 5_000, workers: [] }, null],
-  ['no worker', { queued: 212, oldestMs: MINUTE, workers: [] }, 'bad no_worker mail: no live worker; 212 wait'],
+  ['ignores a worker that is only briefly missing', { queued: 1, oldestMs: 5_000, workers: [] }, null],
   [
-    'no worker any more',
+    'reports a queue without workers',
+    { queued: 212, oldestMs: MINUTE, workers: [] },
+    'bad no_worker mail: no live worker; 212 jobs ready',
+  ],
+  [
+    'names the last worker of a queue',
     { queued: 212, oldestMs: MINUTE, workers: [worker({ isAlive: false, lastBeatMs: 4 * MINUTE })] },
-    'bad no_worker mail: no live worker; w-1 was last heard of 4 min ago; 212 wait',
+    'bad no_worker mail: no live worker; w-1 sent its last heartbeat 4 min ago; 212 jobs ready',
   ],
   [
-    'a release that lacks a handler',
+    'reports a release that lacks a handler',
     { queued: 5, oldestMs: 1_000, minutes: [ended('resize', { completed: 1 })] },
-    'bad no_handler mail: no live worker has a handler for resize, which ran here within the hour; 5 wait',
+    'bad no_handler mail: no live worker has a handler for resize, which ran in the last hour; 5 jobs ready',
   ],
   [
-    'a queue that grows',
+    'reports a growing backlog',
     { queued: 894, oldestMs: 12 * MINUTE, growth: 4.04 },
-    'warn growing mail: grows by 4 a second; 894 wait, the oldest for 12 min',
+    'warn growing mail: backlog is growing by 4 jobs/s; 894 jobs ready, oldest 12 min',
   ],
   [
-    'a queue whose workers are busy with others',
+    'reports a queue whose workers are busy with other queues',
     { queued: 485, oldestMs: MINUTE, workers: [worker({ running: 5 })] },
-    'warn crowded_out mail: jobs of other queues hold all 5 slots of its workers; 485 wait, the oldest for 60 s',
+    'warn crowded_out mail: other queues are using all 5 worker slots; 485 jobs ready, oldest 60 s',
   ],
-  ['a queue that grows and is young', { queued: 894, oldestMs: 1_000, growth: 4 }, null],
+  ['ignores a growing backlog of recent jobs', { queued: 894, oldestMs: 1_000, growth: 4 }, null],
   [
-    'most attempts fail',
+    'reports a queue in which most attempts fail',
     { minutes: [ended('send', { completed: 10, failed: 20, dlq: 10 })] },
-    'bad failing mail: 30 of 40 attempts failed within 10 min',
+    'bad failing mail: 30 of 40 attempts failed in the last 10 min',
   ],
   [
-    'all of a few jobs die',
+    'reports a low-volume queue whose jobs are all dead-lettered',
     { dead: 4, minutes: [ended('send', { dlq: 4 })] },
-    'warn failing mail: 4 of 4 jobs failed for good within 10 min',
+    'warn failing mail: 4 of 4 jobs dead-lettered in the last 10 min',
   ],
-  ['a few died, and their replays completed', { dead: 4, minutes: [ended('send', { dlq: 4, completed: 4 })] }, null],
-  ['some attempts fail', { minutes: [ended('send', { completed: 30, failed: 10 })] }, null],
   [
-    'a worker that died at work',
+    'ignores dead letters whose replays completed',
+    { dead: 4, minutes: [ended('send', { dlq: 4, completed: 4 })] },
+    null,
+  ],
+  ['ignores a minority of failed attempts', { minutes: [ended('send', { completed: 30, failed: 10 })] }, null],
+  [
+    'reports a dead worker with running jobs',
     { workers: [worker({ isAlive: false, running: 2, lastBeatMs: MINUTE })] },
-    'warn worker_silent w-1: not heard of for 60 s; the 2 jobs that it ran are taken back by the next worker that starts',
+    'warn worker_silent w-1: no heartbeat for 60 s; 2 running jobs will be recovered by the next worker that starts',
   ],
   [
-    'a worker that died at work beside another',
+    'reports a dead worker whose jobs a live worker will recover',
     { workers: [worker(), worker({ id: 'w-2', isAlive: false, running: 1, lastBeatMs: MINUTE })] },
-    'warn worker_silent w-2: not heard of for 60 s; the 1 job that it ran is taken back when the leases end',
+    'warn worker_silent w-2: no heartbeat for 60 s; 1 running job will be recovered after lease expiry',
   ],
   [
-    'a worker that died and whose jobs run elsewhere',
+    'ignores a dead worker whose jobs were recovered',
     { workers: [worker({ isAlive: false, running: 2 })], held: 0 },
     null,
   ],
   [
-    'jobs that failed, and nobody who tries them again',
+    'reports pending retries without a worker',
     { workers: [], retrying: 3 },
-    'warn no_worker mail: no live worker; 3 wait for another attempt',
+    'warn no_worker mail: no live worker; 3 jobs waiting to retry',
   ],
-  ['jobs that failed, and a worker that beats', { retrying: 3 }, null],
+  ['ignores pending retries with a live worker', { retrying: 3 }, null],
   [
-    'a head that fails again and again',
+    'reports a head job that keeps failing',
     { topics: head({}) },
-    'bad head_stuck orders: partition 3 waits for a job that fails again and again since 9 min; 9 wait behind it',
+    'bad head_stuck orders: partition 3 is blocked by a job that keeps failing (enqueued 9 min ago); 9 jobs behind it',
   ],
-  ['a head that runs', { topics: head({ state: 'running' }) }, null],
+  ['ignores a running head job', { topics: head({ state: 'running' }) }, null],
   [
-    'a tick that waits',
+    'reports an overdue schedule',
     { schedules: [schedule({ nextAt: NOW - 5 * MINUTE })] },
-    'warn schedule_held nightly: should have run 5 min ago; it waits for its last run to end',
+    'warn schedule_held nightly: overdue by 5 min; the previous run has not finished',
   ],
   [
-    'a tick that waits where no worker is',
+    'reports an overdue schedule without workers',
     { workers: [], schedules: [schedule({ nextAt: NOW - 5 * MINUTE })] },
-    'warn schedule_held nightly: should have run 5 min ago; no live worker is there, and only workers start it',
+    'warn schedule_held nightly: overdue by 5 min; schedules need a live worker, and there is none',
   ],
   [
     'reports a schedule that skipped a tick recently',
     { schedules: [schedule({ skipped: 14, lastSkippedAt: NOW - 5 * MINUTE, lastAt: NOW - MINUTE })] },
-    'warn schedule_skipping nightly: skipped a tick 5 min ago because the previous run had not finished; 14 skipped in total',
+    'warn schedule_skipping nightly: skipped a run 5 min ago because the previous run had not finished; 14 skipped in total',
   ],
   [
     'reports an old skipped tick if the schedule has not run since',
     { schedules: [schedule({ skipped: 1, lastSkippedAt: NOW - 300 * MINUTE, lastAt: NOW - 900 * MINUTE })] },
-    'warn schedule_skipping nightly: skipped a tick 5 h ago because the previous run had not finished; 1 skipped in total',
+    'warn schedule_skipping nightly: skipped a run 5 h ago because the previous run had not finished; 1 skipped in total',
   ],
   [
     'ignores an old skipped tick if the schedule has run since',
     { schedules: [schedule({ skipped: 1, lastSkippedAt: NOW - 300 * MINUTE, lastAt: NOW - MINUTE })] },
     null,
   ],
-  ['a schedule that is paused', { schedules: [schedule({ isPaused: true, nextAt: null })] }, null],
+  ['ignores a paused schedule', { schedules: [schedule({ isPaused: true, nextAt: null })] }, null],
 ])('%s', (_what, given, text) => {
-  const lines = said(given).map((verdict) => `${verdict.level} ${verdict.kind} ${verdict.subject}: ${verdict.text}`)
+  const lines = findingsFor(given).map(
+    (finding) => `${finding.level} ${finding.kind} ${finding.subject}: ${finding.text}`,
+  )
   expect(lines).toEqual(text === null ? [] : [text])
 })
 
-test('the worst comes first', () => {
+test('sorts the most severe findings first', () => {
   const topics = [...head({}), ...head({}).map((topic) => ({ ...topic, topic: 'mails' }))]
-  const kinds = said({ topics, queued: 5_000, oldestMs: MINUTE, policy: { paused: true, pause } }).map(
+  const kinds = findingsFor({ topics, queued: 5_000, oldestMs: MINUTE, policy: { paused: true, pause } }).map(
     ({ kind, subject }) => `${kind} ${subject}`,
   )
   expect(kinds).toEqual(['head_stuck mails', 'head_stuck orders', 'paused mail'])
@@ -216,13 +231,55 @@ test('the worst comes first', () => {
 test.each([
   [17, ['Across 29 queues 17 of 29 attempts failed']],
   [12, []],
-])('%i of 29 jobs die, each in a queue of its own', (dead, expected) => {
+])('aggregates failures across queues when %i of 29 single-job queues fail', (dead, expected) => {
   const points = Array.from({ length: 29 }).flatMap((_, n) =>
-    ended('send', n < dead ? { dlq: 1 } : { completed: 1 }).points.map((point) => ({ ...point, queue: `lane-${n}` })),
+    ended('send', n < dead ? { dlq: 1 } : { completed: 1 }).points.map((point) => ({ ...point, queue: `queue-${n}` })),
   )
   const known = { nowMs: NOW, workers: [], minutes: [{ at: NOW - 2 * MINUTE, points }] }
   const stats = points.map(({ queue }) => ({ queue, paused: false, counts: NONE, oldestReadyMs: null }))
   const queues = queueRows({ ...known, queues: stats, policies: [], growth: () => null })
-  const verdicts = verdictsOf({ ...known, queues, heldBy: () => 0, topics: [], schedules: [] })
-  expect(verdicts.map(({ subject, text }) => `${subject} ${text.split(' within')[0]}`)).toEqual(expected)
+  const findings = findingsOf({ ...known, queues, leasedBy: () => 0, topics: [], schedules: [] })
+  expect(findings.map(({ subject, text }) => `${subject} ${text.split(' in the last')[0]}`)).toEqual(expected)
+})
+
+test.each([
+  ['healthy', { state: 'running', ageMs: 35_000 }, 'All topics are healthy'],
+  ['retrying', { ageMs: 35_000 }, 'orders is waiting for a retry'],
+  ['unassigned', { state: 'queued' }, 'orders is waiting for a worker'],
+  ['blocked', {}, 'orders is blocked by a failing job'],
+])('the topics screen and the overview agree about a partition that is %s', (health, given, headline) => {
+  const topics = head(given)
+  const partitions = topics.flatMap((topic) => topic.partitions)
+  expect(partitions.map(partitionHealth)).toEqual([health])
+  expect(topicsHeadline(topics)).toBe(headline)
+  const problem = health === 'healthy' ? '' : ` ${headline.replace('orders', '1 partition')}.`
+  expect(topicSummary(partitions)).toBe(`10 jobs in 1 partition.${problem}`)
+  expect(findingsFor({ topics }).map(({ kind }) => kind)).toEqual(health === 'blocked' ? ['head_stuck'] : [])
+})
+
+test.each<[string, Given]>([
+  ['missing handler', { queued: 5, oldestMs: 1_000, minutes: [ended('resize', { completed: 1 })] }],
+  ['jobs failing', { minutes: [ended('send', { completed: 10, failed: 30 })] }],
+  ['no live worker', { workers: [], retrying: 3 }],
+  ['no free slots', { queued: 485, oldestMs: MINUTE, workers: [worker({ running: 5 })] }],
+  ['backlog growing', { queued: 894, oldestMs: 12 * MINUTE, growth: 4 }],
+  ['paused', { queued: 1, oldestMs: MINUTE, policy: { paused: true, pause } }],
+  ['partition blocked', { topics: head({}).map((topic) => ({ ...topic, topic: 'mail' })) }],
+])('the queue screens show the finding of the overview as "%s"', (text, given) => {
+  const findings = findingsFor(given)
+  const stats = { queue: 'mail', paused: false, counts: { ...NONE, running: 1 }, oldestReadyMs: null }
+  const rows = queueRows({
+    nowMs: NOW,
+    queues: [stats],
+    policies: [],
+    workers: [worker()],
+    minutes: [],
+    growth: () => 0,
+  })
+  expect(rows.map((row) => queueState(row, [], NOW))).toMatchObject([{ level: 'good', text: 'active' }])
+  expect(rows.map((row) => queueState(row, findings, NOW))).toMatchObject([{ level: findings[0]?.level, text }])
+  expect([queuesHeadline(rows, []), queuesHeadline(rows, findings)]).toEqual([
+    'No problems detected',
+    'mail needs attention',
+  ])
 })

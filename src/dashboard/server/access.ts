@@ -1,26 +1,30 @@
 /**
- * Who may see and do what. Without `authorize` only this machine is answered: the name in the address has to be one of its own, which keeps pages
- * of others out that let their name point here, and whoever asks must neither come from elsewhere nor through a proxy.
+ * Authorization and CSRF protection. Without `authorize`, only local requests are allowed: the host name must be a
+ * loopback name, which prevents DNS rebinding, and the request must come from a loopback address without passing
+ * through a proxy.
  */
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { ABILITIES, type Ability } from '../api.ts'
 import type { Access } from './context.ts'
 import type { DashboardPerson, DashboardSettings } from './options.ts'
 
-/** null: nobody who is let in. Rejects when `authorize` does, or gives what it should not. */
+/**
+ * Returns the permissions for a request, or null if access is denied. Rejects if `authorize` throws or returns an
+ * invalid value.
+ */
 export async function accessOf(
   request: Request,
   { authorize, showInputs }: DashboardSettings,
   address: string | null,
 ): Promise<Access | null> {
-  if (authorize === null) return isOfThisMachine(request, address) ? toAccess('act', showInputs) : null
-  const given: unknown = await authorize(request)
-  if (given === null || given === undefined || given === false) return null
-  return toAccess(given, showInputs)
+  if (authorize === null) return isLocalRequest(request, address) ? toAccess('act', showInputs) : null
+  const result: unknown = await authorize(request)
+  if (result === null || result === undefined || result === false) return null
+  return toAccess(result, showInputs)
 }
 
-function toAccess(given: unknown, showInputs: boolean | null): Access {
-  const person = personOf(given)
+function toAccess(result: unknown, showInputs: boolean | null): Access {
+  const person = personOf(result)
   const { name = null, can = [], queues = null, inputs = can === 'all' || showInputs === true } = person
   return {
     name,
@@ -30,12 +34,12 @@ function toAccess(given: unknown, showInputs: boolean | null): Access {
   }
 }
 
-const WANTED = "expected 'read', 'act', null or { name, can, queues, inputs }"
+const EXPECTED = "expected 'read', 'act', null or { name, can, queues, inputs }"
 
-function personOf(given: unknown): DashboardPerson {
-  if (given === 'read') return {}
-  if (given === 'act') return { can: 'all' }
-  if (typeof given !== 'object' || given === null) throw invalidArgument('authorize', WANTED)
+function personOf(result: unknown): DashboardPerson {
+  if (result === 'read') return {}
+  if (result === 'act') return { can: 'all' }
+  if (typeof result !== 'object' || result === null) throw invalidArgument('authorize', EXPECTED)
   // Read by name: the object may be a class instance with getters, and a lost restriction would grant access.
   const {
     name,
@@ -43,49 +47,54 @@ function personOf(given: unknown): DashboardPerson {
     queues: named,
     lanes: queues = named,
     inputs,
-  } = given as Readonly<Record<keyof DashboardPerson, unknown>>
-  const isFit =
-    isOr(name, (value) => typeof value === 'string') &&
-    isOr(can, (value) => value === 'all' || (Array.isArray(value) && value.every(isAbility))) &&
-    isOr(queues, (value) => Array.isArray(value) && value.every((queue) => typeof queue === 'string')) &&
-    isOr(inputs, (value) => typeof value === 'boolean')
-  if (!isFit) throw invalidArgument('authorize', `${WANTED}; can is 'all' or some of ${ABILITIES.join(', ')}`)
+  } = result as Readonly<Record<keyof DashboardPerson, unknown>>
+  const isValid =
+    isOptional(name, (value) => typeof value === 'string') &&
+    isOptional(can, (value) => value === 'all' || (Array.isArray(value) && value.every(isAbility))) &&
+    isOptional(queues, (value) => Array.isArray(value) && value.every((queue) => typeof queue === 'string')) &&
+    isOptional(inputs, (value) => typeof value === 'boolean')
+  if (!isValid)
+    throw invalidArgument('authorize', `${EXPECTED}; can must be 'all' or an array of ${ABILITIES.join(', ')}`)
   return { name, can, queues, inputs } as DashboardPerson
 }
 
-const isOr = (value: unknown, isFit: (value: unknown) => boolean): boolean => value === undefined || isFit(value)
+const isOptional = (value: unknown, isValid: (value: unknown) => boolean): boolean =>
+  value === undefined || isValid(value)
 const isAbility = (value: unknown): value is Ability => ABILITIES.some((ability) => ability === value)
 
 const LOOPBACK_NAME = /^(?:localhost|[\w-]+\.localhost|127(?:\.\d{1,3}){3}|\[::1\])$/i
 const LOOPBACK_ADDRESS = /^(?:::ffff:)?127(?:\.\d{1,3}){3}$|^::1$/i
-const OF_PROXIES = ['forwarded', 'via', 'x-forwarded-for', 'x-forwarded-host', 'x-forwarded-prefix', 'x-real-ip']
+const PROXY_HEADERS = ['forwarded', 'via', 'x-forwarded-for', 'x-forwarded-host', 'x-forwarded-prefix', 'x-real-ip']
 
-function isOfThisMachine({ url, headers }: Request, address: string | null): boolean {
+function isLocalRequest({ url, headers }: Request, address: string | null): boolean {
   const host = headers.get('host')
   const names = [new URL(url).hostname, ...(host === null ? [] : [hostnameOf(host)])]
   if (!names.every((name) => LOOPBACK_NAME.test(name))) return false
-  if (OF_PROXIES.some((name) => headers.has(name))) return false
-  // Anybody can write `Host: localhost`: where nobody says who asks, that is enough only while an application is being made.
+  if (PROXY_HEADERS.some((name) => headers.has(name))) return false
+  // Any client can send `Host: localhost`. If the client's address is unknown, trust the host name only outside
+  // production.
   return address === null ? process.env.NODE_ENV !== 'production' : LOOPBACK_ADDRESS.test(address)
 }
 
 const hostnameOf = (host: string): string => (URL.canParse(`http://${host}`) ? new URL(`http://${host}`).hostname : '')
 
 /**
- * Throws FORBIDDEN for a write that a page of somebody else may have sent: browsers let none of them set this header, and say where a request
- * comes from. Scripts without a browser show a key instead.
+ * Throws FORBIDDEN for a write that another site may have sent. Browsers do not let other origins set the `x-holdfast`
+ * header, and they report the origin of each request. Scripts send a bearer token instead of an origin.
  */
-export function requireOwnPage({ url, headers }: Request, own: string | null): void {
-  if (headers.get('x-holdfast') !== '1') throw foreign('the header x-holdfast: 1')
+export function requireSameOrigin({ url, headers }: Request, ownOrigin: string | null): void {
+  if (headers.get('x-holdfast') !== '1') throw crossSiteError('the header x-holdfast: 1')
   const site = headers.get('sec-fetch-site')
   if (site === 'same-origin') return
   const origin = headers.get('origin')
   const host = headers.get('host') ?? new URL(url).host
   if (site === null && origin === null && /^bearer /i.test(headers.get('authorization') ?? '')) return
-  const isOwn = origin !== null && URL.canParse(origin) && (origin === own || new URL(origin).host === host)
+  const isOwn = origin !== null && URL.canParse(origin) && (origin === ownOrigin || new URL(origin).host === host)
   if (site !== null || !isOwn)
-    throw foreign("an Origin that is this server; where a proxy changes the Host header, say 'origin' in the options")
+    throw crossSiteError(
+      "an Origin header that matches this server; if a proxy rewrites the Host header, set the 'origin' option",
+    )
 }
 
-const foreign = (lacks: string): HoldfastError =>
-  new HoldfastError('FORBIDDEN', `only the page of this dashboard may do this: the request lacks ${lacks}`)
+const crossSiteError = (requirement: string): HoldfastError =>
+  new HoldfastError('FORBIDDEN', `rejected a possible cross-site request: writes require ${requirement}`)

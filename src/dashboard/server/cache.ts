@@ -1,165 +1,181 @@
-/** What the dashboards of a client know of its store: one look at each thing for all viewers, none while nobody views. */
+/**
+ * Caches the store queries behind the dashboard. All viewers of one client share each query, and no query runs while
+ * there are no viewers.
+ */
 import type { QueuePolicy, QueueStats, SeriesBucket, SeriesEveryMs } from '../../backends/protocol/index.ts'
 import { JOB_STATES, type JobRecord, type JobState } from '../../core/job.ts'
 import type { WorkerInfo } from '../../worker/worker-list.ts'
-import type { Served } from './client.ts'
+import type { DataSource } from './data-source.ts'
 import { OPERATIONS_QUEUE } from './jobs/job-access.ts'
 import { COUNT_MAX, ReadyHistory } from './overview/ready-history.ts'
 import type { chartsOf } from './overview/series-sum.ts'
 import type { CountedQueue } from './queues/queue-rows.ts'
-import { Look } from './shared-query.ts'
+import { SharedQuery } from './shared-query.ts'
 
 const EVERY_MS = {
-  ...{ queues: 2_000, workers: 5_000, running: 5_000, policies: 10_000, series: 10_000 },
-  whole: 20_000,
+  queues: 2_000,
+  workers: 5_000,
+  running: 5_000,
+  policies: 10_000,
+  series: 10_000,
+  fullCount: 20_000,
 } as const
-/** Of what most stores have none of. */
-const RARE_MS = { some: 60_000, none: 300_000 } as const
-/** The first count ends here, and goes on at once only where so few are deeper. */
-const FIRST = { atMost: 1_000, deep: 4 } as const
+/** Refresh intervals for topics and schedules. The longer one applies if the store has none, which is common. */
+const SLOW_MS = { some: 60_000, none: 300_000 } as const
+/** The first count stops at `atMost`. It is repeated with the normal cap only if at most `deep` counts were capped. */
+const FIRST_COUNT = { atMost: 1_000, deep: 4 } as const
 const HOUR_MS = 3_600_000
 export const RUNNING_MAX = 200
 const RELEASES_MAX = 20
 
-/** Of one kind of buckets, as far back as is shown. */
+/** Buckets of one resolution that cover a chart's time range. */
 type Series = readonly SeriesBucket[]
 
 type Charts = ReturnType<typeof chartsOf>
 
-export type Topics = Awaited<ReturnType<Served['topics']>>
-export type Schedules = Awaited<ReturnType<Served['schedules']>>
+export type Topics = Awaited<ReturnType<DataSource['topics']>>
+export type Schedules = Awaited<ReturnType<DataSource['schedules']>>
 
-const boards = new WeakMap<Served, Board>()
+const caches = new WeakMap<DataSource, DashboardCache>()
 
-/** The one of a client. */
-export function boardOf(served: Served): Board {
-  const board = boards.get(served) ?? new Board(served)
-  boards.set(served, board)
-  return board
+/** Returns the cache of a client, and creates it on first use. */
+export function cacheOf(source: DataSource): DashboardCache {
+  const cache = caches.get(source) ?? new DashboardCache(source)
+  caches.set(source, cache)
+  return cache
 }
 
-export class Board {
-  readonly #served: Served
-  readonly queues: Look<readonly CountedQueue[]>
-  readonly policies: Look<readonly QueuePolicy[]>
-  readonly workers: Look<readonly WorkerInfo[]>
-  /** Up to `RUNNING_MAX`, the newest of them. */
-  readonly running: Look<readonly JobRecord[]>
-  readonly topics: Look<Topics>
-  readonly schedules: Look<Schedules>
+export class DashboardCache {
+  readonly #source: DataSource
+  readonly queues: SharedQuery<readonly CountedQueue[]>
+  readonly policies: SharedQuery<readonly QueuePolicy[]>
+  readonly workers: SharedQuery<readonly WorkerInfo[]>
+  /** The newest running jobs, up to `RUNNING_MAX`. */
+  readonly running: SharedQuery<readonly JobRecord[]>
+  readonly topics: SharedQuery<Topics>
+  readonly schedules: SharedQuery<Schedules>
   readonly ready = new ReadyHistory()
   readonly #releases = new Map<string, number>()
-  readonly #whole: Look<readonly QueueStats[]>
-  readonly #minutes: Look<Series>
-  readonly #day: Look<Series>
-  readonly #week: Look<Series>
-  readonly #drawn = new WeakMap<Series, Map<string, Charts>>()
-  /** How far the store's clock is ahead. */
-  #aheadMs = 0
+  readonly #fullCount: SharedQuery<readonly QueueStats[]>
+  readonly #minutes: SharedQuery<Series>
+  readonly #day: SharedQuery<Series>
+  readonly #week: SharedQuery<Series>
+  readonly #memoizedCharts = new WeakMap<Series, Map<string, Charts>>()
+  /** The store's clock minus the local clock. */
+  #clockOffsetMs = 0
 
-  constructor(served: Served) {
-    this.#served = served
-    const look = <T>(ask: (before: T | null) => Promise<T>, everyMs: number | ((value: T) => number)) =>
-      new Look(ask, everyMs, () => served.now())
-    const rarely = ({ length }: readonly unknown[]): number => (length > 0 ? RARE_MS.some : RARE_MS.none)
-    const { schedules: hasSchedules, partitions: hasTopics } = served.capabilities
-    this.queues = look<readonly CountedQueue[]>(
-      (before) => (before === null ? this.#countFirst() : this.#lookAtQueues()),
+  constructor(source: DataSource) {
+    this.#source = source
+    const query = <T>(load: (before: T | null) => Promise<T>, everyMs: number | ((value: T) => number)) =>
+      new SharedQuery(load, everyMs, () => source.now())
+    const slowInterval = ({ length }: readonly unknown[]): number => (length > 0 ? SLOW_MS.some : SLOW_MS.none)
+    const { schedules: hasSchedules, partitions: hasTopics } = source.capabilities
+    this.queues = query<readonly CountedQueue[]>(
+      (before) => (before === null ? this.#countFirst() : this.#loadQueues()),
       EVERY_MS.queues,
     )
-    this.#whole = look(() => this.#countWhole(), EVERY_MS.whole)
-    this.policies = look(() => served.policies(), EVERY_MS.policies)
-    this.workers = look(() => this.#lookAtWorkers(), EVERY_MS.workers)
-    this.running = look(
-      async () => (await served.list({ state: 'running', limit: RUNNING_MAX })).jobs,
+    this.#fullCount = query(() => this.#countAll(), EVERY_MS.fullCount)
+    this.policies = query(() => source.policies(), EVERY_MS.policies)
+    this.workers = query(() => this.#loadWorkers(), EVERY_MS.workers)
+    this.running = query(
+      async () => (await source.list({ state: 'running', limit: RUNNING_MAX })).jobs,
       EVERY_MS.running,
     )
-    this.topics = look(async () => (hasTopics ? served.topics() : []), rarely)
-    this.schedules = look(async () => (hasSchedules ? served.schedules({ next: 5 }) : []), rarely)
-    this.#minutes = look((before) => this.#series(before, 60_000, 2 * HOUR_MS), EVERY_MS.series)
-    this.#day = look((before) => this.#series(before, 600_000, 24 * HOUR_MS), RARE_MS.some)
-    this.#week = look((before) => this.#series(before, 600_000, 168 * HOUR_MS), RARE_MS.some)
+    this.topics = query(async () => (hasTopics ? source.topics() : []), slowInterval)
+    this.schedules = query(async () => (hasSchedules ? source.schedules({ next: 5 }) : []), slowInterval)
+    this.#minutes = query((before) => this.#series(before, 60_000, 2 * HOUR_MS), EVERY_MS.series)
+    this.#day = query((before) => this.#series(before, 600_000, 24 * HOUR_MS), SLOW_MS.some)
+    this.#week = query((before) => this.#series(before, 600_000, 168 * HOUR_MS), SLOW_MS.some)
   }
 
-  /** On the store's clock. */
+  /** The current time on the store's clock. */
   now(): number {
-    return this.#served.now() + this.#aheadMs
+    return this.#source.now() + this.#clockOffsetMs
   }
 
-  /** Of what was seen then. */
+  /** The time since `at`, a timestamp on the local clock. */
   ageOf(at: number): number {
-    return this.#served.now() - at
+    return this.#source.now() - at
   }
 
-  /** When workers of each release were first seen, the first one first. */
+  /** When the first worker of each release started, oldest release first. */
   get releases(): readonly { readonly name: string; readonly at: number }[] {
     return [...this.#releases].map(([name, at]) => ({ name, at })).sort((a, b) => a.at - b.at)
   }
 
-  /** As `queues` show them: a queue that was paused or resumed since the last look at policies is looked at again. */
+  /**
+   * Returns policies that agree with `queues`. If a queue was paused or resumed since they were cached, they are
+   * fetched again.
+   */
   async policiesOf(queues: readonly QueueStats[]): Promise<readonly QueuePolicy[]> {
     const { value } = await this.policies.latest()
     const paused = new Set(value.flatMap((policy) => (policy.paused ? [policy.queue] : [])))
     if (queues.every((stats) => stats.paused === paused.has(stats.queue))) return value
-    this.policies.renew()
+    this.policies.invalidate()
     return (await this.policies.latest()).value
   }
 
-  /** Buckets that reach back at least so far. */
+  /** Returns buckets that cover at least `spanMs`. */
   async series(spanMs: number): Promise<Series> {
-    const look = spanMs <= HOUR_MS ? this.#minutes : spanMs <= 24 * HOUR_MS ? this.#day : this.#week
-    // Charts are not worth the rest: a user of the store may lack the right to read them.
-    return look.latest().then(
+    const query = spanMs <= HOUR_MS ? this.#minutes : spanMs <= 24 * HOUR_MS ? this.#day : this.#week
+    // A failure here must not fail the whole response: the database user may lack permission to read the series.
+    return query.latest().then(
       ({ value }) => value,
       () => [],
     )
   }
 
-  /** Charts of a week are much to add up: those who see the same are given the same until there is more to draw. */
-  drawn(series: Series, key: string, draw: () => Charts): Charts {
-    const known = this.#drawn.get(series) ?? new Map<string, Charts>()
-    this.#drawn.set(series, known)
-    const charts = known.get(key) ?? draw()
-    known.set(key, charts)
+  /** Memoizes charts until the series changes, because summing a week of buckets is expensive. */
+  memoizedCharts(series: Series, key: string, draw: () => Charts): Charts {
+    const memo = this.#memoizedCharts.get(series) ?? new Map<string, Charts>()
+    this.#memoizedCharts.set(series, memo)
+    const charts = memo.get(key) ?? draw()
+    memo.set(key, charts)
     return charts
   }
 
-  /** A blank page waits for this one. No whole count begins yet: on SQLite all else that the page asks would stand behind it. */
+  /**
+   * The first paint waits for this count. It does not start a full count, because on SQLite that would block the page's
+   * other queries.
+   */
   async #countFirst(): Promise<readonly CountedQueue[]> {
-    const { atMost } = FIRST
-    const first = await this.#served.stats({ atMost })
+    const { atMost } = FIRST_COUNT
+    const first = await this.#source.stats({ atMost })
     const deep = first.flatMap(({ counts }) => Object.values(counts)).filter((count) => count === atMost + 1).length
-    if (deep > FIRST.deep) return first.map((stats) => ({ ...stats, atMost }))
-    const queues = deep === 0 ? first : await this.#served.stats({ atMost: COUNT_MAX })
-    this.#keepReady(queues)
+    if (deep > FIRST_COUNT.deep) return first.map((stats) => ({ ...stats, atMost }))
+    const queues = deep === 0 ? first : await this.#source.stats({ atMost: COUNT_MAX })
+    this.#recordReady(queues)
     return queues
   }
 
-  async #lookAtQueues(): Promise<readonly QueueStats[]> {
-    const queues = await this.#served.stats({ atMost: COUNT_MAX })
-    this.#keepReady(queues)
-    if (!queues.some(({ counts }) => Object.values(counts).some(isCut))) return queues
-    const whole = this.#whole.glance()?.value ?? []
-    return queues.map((stats) => withWhole(stats, whole.find(({ queue }) => queue === stats.queue)?.counts))
+  async #loadQueues(): Promise<readonly QueueStats[]> {
+    const queues = await this.#source.stats({ atMost: COUNT_MAX })
+    this.#recordReady(queues)
+    if (!queues.some(({ counts }) => Object.values(counts).some(isCapped))) return queues
+    const fullCount = this.#fullCount.peek()?.value ?? []
+    return queues.map((stats) => withFullCount(stats, fullCount.find(({ queue }) => queue === stats.queue)?.counts))
   }
 
-  /** Takes a store that counts job by job a while: nobody waits for it. One that took too long for an answer is given its rest like any other. */
-  async #countWhole(): Promise<readonly QueueStats[]> {
-    const queues = await this.#served.stats({ atMost: Number.MAX_SAFE_INTEGER - 1 }).catch(() => null)
-    if (queues !== null) this.#keepReady(queues)
+  /**
+   * Counts without a cap, in the background, because some stores must scan every job. A timeout returns an empty
+   * result, so that the normal refresh interval applies instead of a quick retry.
+   */
+  async #countAll(): Promise<readonly QueueStats[]> {
+    const queues = await this.#source.stats({ atMost: Number.MAX_SAFE_INTEGER - 1 }).catch(() => null)
+    if (queues !== null) this.#recordReady(queues)
     return queues ?? []
   }
 
-  #keepReady(queues: readonly QueueStats[]): void {
+  #recordReady(queues: readonly QueueStats[]): void {
     const depths = queues
       .filter(({ queue }) => queue !== OPERATIONS_QUEUE)
-      .map(({ queue, counts: { queued } }) => [queue, isCut(queued) ? Number.POSITIVE_INFINITY : queued] as const)
+      .map(({ queue, counts: { queued } }) => [queue, isCapped(queued) ? Number.POSITIVE_INFINITY : queued] as const)
     this.ready.add(this.now(), new Map(depths))
   }
 
-  async #lookAtWorkers(): Promise<readonly WorkerInfo[]> {
-    const all = await this.#served.workers()
-    // Those of dashboards have no slots for anybody else.
+  async #loadWorkers(): Promise<readonly WorkerInfo[]> {
+    const all = await this.#source.workers()
+    // Hide the workers that only run the dashboard's bulk operations.
     const workers = all.filter(({ queues }) => queues.some((queue) => queue !== OPERATIONS_QUEUE))
     for (const { release, startedAt } of workers)
       if (release !== undefined)
@@ -168,26 +184,28 @@ export class Board {
     return workers
   }
 
-  /** Of what was there before only the newest buckets can have changed. */
+  /** Fetches only the newest buckets, because older cached buckets cannot change. */
   async #series(before: Series | null, everyMs: SeriesEveryMs, spanMs: number): Promise<Series> {
     const from = this.now() - spanMs
     const newest = before?.at(-1)?.at ?? from
     const since = Math.max(from, newest - everyMs)
-    const { buckets, nowMs } = await this.#served.series({ everyMs, since })
-    this.#aheadMs = nowMs - this.#served.now()
+    const { buckets, nowMs } = await this.#source.series({ everyMs, since })
+    this.#clockOffsetMs = nowMs - this.#source.now()
     return [...(before ?? []).filter(({ at }) => at >= from && at < since), ...buckets]
   }
 }
 
-/** Nobody counted further. */
-const isCut = (count: number): boolean => count === COUNT_MAX + 1
+/** True if the store stopped counting at the cap. */
+const isCapped = (count: number): boolean => count === COUNT_MAX + 1
 
-const withWhole = (stats: QueueStats, whole: QueueStats['counts'] | undefined): QueueStats =>
-  whole === undefined
+const withFullCount = (stats: QueueStats, fullCount: QueueStats['counts'] | undefined): QueueStats =>
+  fullCount === undefined
     ? stats
     : {
         ...stats,
-        counts: mapCounts(stats.counts, (count, state) => (isCut(count) ? Math.max(count, whole[state]) : count)),
+        counts: mapCounts(stats.counts, (count, state) =>
+          isCapped(count) ? Math.max(count, fullCount[state]) : count,
+        ),
       }
 
 const mapCounts = (

@@ -1,38 +1,41 @@
-/** What every route of the data API is given, and who asked. */
+/** The context that every route of the data API receives. */
 import type { Ability } from '../api.ts'
-import type { Served } from './client.ts'
+import type { DataSource } from './data-source.ts'
 
-/** What somebody may see and do. */
+/** The permissions of the current user. */
 export interface Access {
   readonly name: string | null
   readonly can: ReadonlySet<Ability>
-  /** Inputs and outputs. */
+  /** Whether the user may see inputs and outputs. */
   readonly inputs: boolean
-  /** Only these; null: all queues. */
+  /** The queues that the user may see, or null for all queues. */
   readonly queues: readonly string[] | null
 }
 
-/** What a value is a part of when it goes to the page. */
+/** The part of a job that a value passed to `redact` comes from. */
 export type ShownPart = 'input' | 'output' | 'progress' | 'metadata' | 'key' | 'failure' | 'log'
 
-export interface Asked {
-  readonly served: Served
+export interface RouteContext {
+  readonly source: DataSource
   readonly access: Access
-  /** Of the address, decoded: `{ queue: 'mail', id: '01J…' }`. */
+  /** The decoded path parameters: `{ queue: 'mail', id: '01J…' }`. */
   readonly params: Readonly<Record<string, string>>
   readonly query: URLSearchParams
-  /** Of a `POST`; null otherwise. */
+  /** The parsed JSON body of a write, or null for a read. */
   readonly body: Readonly<Record<string, unknown>> | null
-  /** What an application wants hidden is hidden here, before it leaves the process. */
+  /** Applies the application's `redact` function. All user data must pass through it before it leaves the process. */
   readonly redact: (value: unknown, about: { readonly type: string; readonly part: ShownPart }) => unknown
-  /** Tells the application and the log who did what. */
-  readonly told: (action: { readonly action: string; readonly subject: string; readonly count?: number }) => void
-  /** Where a trace is shown, with `{traceId}` in it. */
+  /** Logs a user's action and passes it to `onAction`. */
+  readonly audit: (action: { readonly action: string; readonly subject: string; readonly count?: number }) => void
+  /** The URL template for trace links. It contains `{traceId}`. */
   readonly traceUrl: string | null
 }
 
-/** Gives what is sent as JSON, with the status 200, or a whole Response, such as a file; refusals are thrown as HoldfastErrors. */
-export type Route = (asked: Asked) => Promise<object>
+/**
+ * Returns either a value to send as JSON with status 200, or a complete Response such as a download. Throws a
+ * HoldfastError on failure.
+ */
+export type Route = (ctx: RouteContext) => Promise<object>
 
-/** By method and path below `api/`, such as `GET jobs/:queue/:id`. */
+/** Routes by method and path under `api/`, such as `GET jobs/:queue/:id`. */
 export type Routes = Readonly<Record<string, Route>>

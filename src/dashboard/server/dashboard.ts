@@ -1,35 +1,37 @@
 /**
- * `hf.dashboard()`: checks its options and gives a function from a web request to its response. Page and routes are loaded with the first
- * request; all dashboards of a client share them, and one look at the store.
+ * Implements `hf.dashboard()`, which validates its options and returns a request handler. The server code and UI bundle
+ * are loaded on the first request. All dashboards of a client share them and one query cache.
  */
 import type { Logger } from '../../core/telemetry.ts'
-import type { Served } from './client.ts'
+import type { DataSource } from './data-source.ts'
 import { type DashboardOptions, parseDashboardOptions } from './options.ts'
 import type { DashboardServer } from './server.ts'
 
 /**
- * Answers a request of the dashboard. It never rejects. `from.address` is the address of whoever asks, where the server knows it; what frameworks
- * give beside a request does no harm. Responses are not compressed unless `from.compress` is true, as it is in the adapters.
+ * Handles a dashboard request, and never rejects. `from.address` is the client's IP address, if known. Other values
+ * that frameworks pass as a second argument are ignored. Responses are compressed only if `from.compress` is true, as
+ * it is in the adapters.
  */
 export type DashboardHandler = (request: Request, from?: unknown) => Promise<Response>
 
 export interface DashboardClient {
   /**
-   * The dashboard of this store as a function from a web request to its response, for `toNodeHandler` of `holdfast/node` and for every framework
-   * that has such requests. Throws INVALID_ARGUMENT naming the option. Without `authorize` only this machine is answered.
+   * Returns the dashboard as a handler from a web `Request` to a `Response`. Use it with `toNodeHandler` from
+   * `holdfast/node`, or in any framework that uses the Fetch API. Throws INVALID_ARGUMENT for an invalid option.
+   * Without `authorize`, only local requests are allowed.
    */
   dashboard(options?: DashboardOptions): DashboardHandler
 }
 
-export function dashboards(served: Served, logger: Logger): DashboardClient['dashboard'] {
+export function dashboards(source: DataSource, logger: Logger): DashboardClient['dashboard'] {
   let server: Promise<DashboardServer> | null = null
   return (options = {}) => {
     const settings = parseDashboardOptions(options)
     return async (request, from) => {
-      server ??= import('./server.ts').then((module) => new module.DashboardServer(served, logger))
+      server ??= import('./server.ts').then((module) => new module.DashboardServer(source, logger))
       // Some frameworks, such as Next.js, drop the Content-Encoding header of a response and keep its bytes.
       const compress = typeof from === 'object' && from !== null && 'compress' in from && from.compress === true
-      return (await server).answer(request, { settings, address: addressIn(from), compress })
+      return (await server).handle(request, { settings, address: addressIn(from), compress })
     }
   }
 }

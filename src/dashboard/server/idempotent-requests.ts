@@ -1,27 +1,30 @@
-/** Lets a request that comes twice, by a double click or after an answer that was lost, act once: the second is given what the first did. */
+/**
+ * Deduplicates writes by `requestId`. A repeated request, after a double click or a lost response, gets the result of
+ * the first.
+ */
 import { parseText } from '../../core/options/config.ts'
-import type { Asked } from './context.ts'
+import type { RouteContext } from './context.ts'
 
 const REQUEST_ID_CHARS = 128
-/** The latest of this process. */
-const DONE_MAX = 1_000
+/** The number of recent requests that this process remembers. */
+const RESULTS_MAX = 1_000
 
-export const requestIdOf = ({ body }: Pick<Asked, 'body'>): string =>
+export const requestIdOf = ({ body }: Pick<RouteContext, 'body'>): string =>
   parseText(body?.requestId, 'requestId', REQUEST_ID_CHARS)
 
-export class Requests {
-  readonly #done = new Map<string, Promise<unknown>>()
+export class RequestDeduplicator {
+  readonly #results = new Map<string, Promise<unknown>>()
 
-  /** `what`: the same id does something else there. */
-  once<T>(asked: Pick<Asked, 'body'>, what: readonly string[], act: () => Promise<T>): Promise<T> {
-    const key = JSON.stringify([requestIdOf(asked), ...what])
-    const before = this.#done.get(key) as Promise<T> | undefined
-    if (before !== undefined) return before
-    const acted = act()
-    this.#done.set(key, acted)
-    // One that failed may be tried again.
-    acted.catch(() => this.#done.delete(key))
-    for (const oldest of this.#done.keys()) if (this.#done.size > DONE_MAX) this.#done.delete(oldest)
-    return acted
+  /** Runs `action` once per request ID and scope. The same ID in another `scope` is a different request. */
+  once<T>(ctx: Pick<RouteContext, 'body'>, scope: readonly string[], action: () => Promise<T>): Promise<T> {
+    const key = JSON.stringify([requestIdOf(ctx), ...scope])
+    const previous = this.#results.get(key) as Promise<T> | undefined
+    if (previous !== undefined) return previous
+    const result = action()
+    this.#results.set(key, result)
+    // Forget a failed request, so that it can be retried.
+    result.catch(() => this.#results.delete(key))
+    for (const oldest of this.#results.keys()) if (this.#results.size > RESULTS_MAX) this.#results.delete(oldest)
+    return result
   }
 }

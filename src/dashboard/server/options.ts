@@ -1,4 +1,4 @@
-/** What an application says when it offers the dashboard, and the one place where that is checked. */
+/** The options of `hf.dashboard()` and their validation. */
 
 import { invalidArgument } from '../../core/errors.ts'
 import { parseFlag, parseText, refuseUnknown } from '../../core/options/config.ts'
@@ -6,55 +6,63 @@ import type { Ability } from '../api.ts'
 import type { ShownPart } from './context.ts'
 import { isPlainPath } from './public-path.ts'
 
-/** `read`: sees all but inputs and outputs. `act`: sees and may do everything. null: nobody who is let in. */
+/**
+ * The result of `authorize`. `'read'` allows viewing everything except inputs and outputs. `'act'` allows everything.
+ * `null` denies access.
+ */
 export type DashboardAccess = 'read' | 'act' | null | DashboardPerson
 
-/** Somebody who may do some of it. */
+/** A user with specific permissions. */
 export interface DashboardPerson {
-  /** Kept with what they do, such as the pause of a queue. */
+  /** The name that is recorded with the user's actions, such as pausing a queue. */
   readonly name?: string
-  /** What they may do beside looking. Default: nothing. */
+  /** The actions that the user may perform. Default: none (read-only). */
   readonly can?: readonly Ability[] | 'all'
-  /** They see these queues alone. Default: all. */
+  /** The queues that the user may see. Default: all queues. */
   readonly queues?: readonly string[]
   /** @deprecated Use `queues`. */
   readonly lanes?: readonly string[]
-  /** Whether they see inputs and outputs. Default: who may do all does. */
+  /** Whether the user may see inputs and outputs. Default: true if `can` is `'all'` or `showInputs` is true. */
   readonly inputs?: boolean
 }
 
-/** What somebody did. */
+/** An action that a user performed in the dashboard. */
 export interface DashboardAction {
-  /** Such as `replay` or `pause`. */
+  /** The name of the action, such as `replay` or `pause`. */
   readonly action: string
-  /** The job, queue, schedule or topic. */
+  /** The affected job, queue, schedule or topic. */
   readonly subject: string
-  /** Of jobs, where there were several. */
+  /** The number of jobs, for bulk actions. */
   readonly count?: number
-  /** As `authorize` called them. */
+  /** The user's name, as returned by `authorize`. */
   readonly by: string | null
 }
 
 /** Options of `hf.dashboard`. */
 export interface DashboardOptions {
-  /** The path that it is mounted at, such as `/admin/jobs`. Default: the root. */
+  /** The path at which the dashboard is mounted, such as `/admin/jobs`. Default: the root. */
   readonly basePath?: string
   /**
    * The path at which browsers reach the dashboard, such as `/billing/jobs`, if a proxy strips a prefix. Default: the
    * `X-Forwarded-Prefix` header, if any, followed by `basePath`.
    */
   readonly publicPath?: string
-  /** Who may see and do what, asked for each request. Without it only this machine is answered, and may do everything. */
+  /** Returns the permissions for each request. If omitted, only local requests are allowed, with all permissions. */
   readonly authorize?: (request: Request) => DashboardAccess | Promise<DashboardAccess>
-  /** `false`: nobody sees inputs and outputs, whatever `authorize` says. `true`: also who may only look. */
+  /**
+   * `false` hides inputs and outputs from all users, regardless of `authorize`. `true` also shows them to read-only
+   * users.
+   */
   readonly showInputs?: boolean
-  /** Gives what is shown in place of a value, whatever part of a job it is. */
+  /** Returns the value to display in place of a job's input, output, progress, metadata, key, failure or log line. */
   readonly redact?: (value: unknown, about: { readonly type: string; readonly part: ShownPart }) => unknown
-  /** Where a trace is shown, with `{traceId}` in it. */
+  /** The URL template for links to your tracing UI. It must contain `{traceId}`. */
   readonly traceUrl?: string
-  /** What browsers call the server, such as `https://ops.example.com`, where a proxy changes the `Host` header. */
+  /**
+   * The public origin of the server, such as `https://ops.example.com`. Set it if a proxy rewrites the `Host` header.
+   */
   readonly origin?: string
-  /** Told of everything that somebody did. It is logged too. */
+  /** Called after each action that a user performs, for example to write an audit log. Actions are also logged. */
   readonly onAction?: (action: DashboardAction) => void
 }
 
@@ -71,7 +79,7 @@ const OPTIONS = new Set([
 const URL_CHARS = 2_000
 
 export interface DashboardSettings {
-  /** Without a slash at its end; empty: the root. */
+  /** Has no trailing slash, and is empty for the root. */
   readonly basePath: string
   readonly publicPath: string | null
   readonly authorize: NonNullable<DashboardOptions['authorize']> | null
@@ -82,7 +90,7 @@ export interface DashboardSettings {
   readonly onAction: NonNullable<DashboardOptions['onAction']> | null
 }
 
-/** Throws INVALID_ARGUMENT naming the option. */
+/** Throws INVALID_ARGUMENT with the name of the invalid option. */
 export function parseDashboardOptions(options: DashboardOptions): DashboardSettings {
   refuseUnknown(options, OPTIONS, 'options')
   const { basePath = '', publicPath, showInputs, traceUrl, origin } = options
@@ -112,7 +120,7 @@ function parseFunction<T>(value: T | undefined, field: string): T | null {
 
 function parseTraceUrl(value: string): string {
   const text = parseText(value, 'traceUrl', URL_CHARS)
-  if (!text.includes('{traceId}') || !isWeb(text))
+  if (!text.includes('{traceId}') || !isHttpUrl(text))
     throw invalidArgument(
       'traceUrl',
       "expected an http or https URL with {traceId} in it, such as 'https://traces.example.com/{traceId}'",
@@ -122,9 +130,9 @@ function parseTraceUrl(value: string): string {
 
 function parseOrigin(value: string): string {
   const text = parseText(value, 'origin', URL_CHARS)
-  if (!isWeb(text) || new URL(text).origin !== text.replace(/\/$/, ''))
+  if (!isHttpUrl(text) || new URL(text).origin !== text.replace(/\/$/, ''))
     throw invalidArgument('origin', "expected scheme and host, such as 'https://ops.example.com'")
   return new URL(text).origin
 }
 
-const isWeb = (text: string): boolean => URL.canParse(text) && /^https?:$/.test(new URL(text).protocol)
+const isHttpUrl = (text: string): boolean => URL.canParse(text) && /^https?:$/.test(new URL(text).protocol)

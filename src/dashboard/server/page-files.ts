@@ -1,10 +1,13 @@
-/** The page: its document, which says who looks and what to ask for first, and the files that the build made. */
+/**
+ * Serves the UI: the HTML document, which embeds the session and preloads the first API request, and the bundled
+ * assets.
+ */
 import { gunzipSync } from 'node:zlib'
 import type { Session } from '../api.ts'
 import { ASSETS } from './assets.js'
 import { HEADERS } from './reply.ts'
 
-const POLICY = [
+const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
   "script-src 'self'",
   "style-src 'self'",
@@ -17,23 +20,23 @@ const POLICY = [
   "require-trusted-types-for 'script'",
 ].join('; ')
 
-/** Of what the page begins with; the rest is loaded by that. */
-const namesOf = (kind: string): string[] =>
-  Object.keys(ASSETS).filter((name) => /^(main|icon)-/.test(name) && name.endsWith(kind))
+/** Returns the entry files with an extension. They load the remaining assets. */
+const entryFiles = (extension: string): string[] =>
+  Object.keys(ASSETS).filter((name) => /^(main|icon)-/.test(name) && name.endsWith(extension))
 
-/** What the script imports, which a browser would ask for only when it has read that. */
+/** The chunks that the entry script imports. Preloading them saves a round trip. */
 const SHARED = Object.keys(ASSETS).filter((name) => name.startsWith('chunk-'))
 
-const escaped = (text: string): string => text.replace(/[&"<>]/g, (sign) => `&#${sign.charCodeAt(0)};`)
+const escapeHtml = (text: string): string => text.replace(/[&"<>]/g, (char) => `&#${char.charCodeAt(0)};`)
 
-/** `basePath` holds nothing that would need to be escaped. `data`: a path of the data API. */
+/** Renders the HTML document. `basePath` must be safe in HTML without escaping. `data` is the API path to preload. */
 export function pageAt(basePath: string, session: Session, data: string | null): Response {
   const links = [
-    ...namesOf('.svg').map((name) => `<link rel="icon" type="image/svg+xml" href="assets/${name}">`),
-    ...namesOf('.css').map((name) => `<link rel="stylesheet" href="assets/${name}">`),
+    ...entryFiles('.svg').map((name) => `<link rel="icon" type="image/svg+xml" href="assets/${name}">`),
+    ...entryFiles('.css').map((name) => `<link rel="stylesheet" href="assets/${name}">`),
     ...SHARED.map((name) => `<link rel="modulepreload" href="assets/${name}">`),
-    ...namesOf('.js').map((name) => `<script type="module" src="assets/${name}"></script>`),
-    ...(data === null ? [] : [`<link rel="preload" as="fetch" crossorigin href="api/${escaped(data)}">`]),
+    ...entryFiles('.js').map((name) => `<script type="module" src="assets/${name}"></script>`),
+    ...(data === null ? [] : [`<link rel="preload" as="fetch" crossorigin href="api/${escapeHtml(data)}">`]),
   ]
   const text = `<!doctype html>
 <html lang="en">
@@ -43,17 +46,24 @@ export function pageAt(basePath: string, session: Session, data: string | null):
 <title>Holdfast</title>
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
-<meta name="holdfast-session" content="${escaped(JSON.stringify(session))}">
+<meta name="holdfast-session" content="${escapeHtml(JSON.stringify(session))}">
 ${links.join('\n')}
 </head>
 <body></body>
 </html>
 `
-  const headers = { ...HEADERS, 'content-type': 'text/html; charset=utf-8', 'content-security-policy': POLICY }
+  const headers = {
+    ...HEADERS,
+    'content-type': 'text/html; charset=utf-8',
+    'content-security-policy': CONTENT_SECURITY_POLICY,
+  }
   return new Response(text, { headers })
 }
 
-/** null: there is none of this name. Its name changes with what is in it, so it is kept for a year. */
+/**
+ * Returns an asset, or null if it does not exist. File names contain a content hash, so browsers may cache them for a
+ * year.
+ */
 export function fileOf(name: string, { gzip }: { readonly gzip: boolean }): Response | null {
   const file = Object.hasOwn(ASSETS, name) ? ASSETS[name] : undefined
   if (file === undefined) return null

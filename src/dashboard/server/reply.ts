@@ -1,4 +1,6 @@
-/** Responses of the dashboard: JSON, errors as `Problem` with the status that fits, and the headers that all of them have. */
+/**
+ * Builds the dashboard's HTTP responses: JSON bodies, errors with a matching status, and the common security headers.
+ */
 
 import { type ErrorCategory, type ErrorCode, HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import { withLaneKeys } from '../../core/lane-aliases.ts'
@@ -39,18 +41,23 @@ const STATUS_OF_CATEGORY: Readonly<Record<ErrorCategory, number>> = {
   internal: 500,
 }
 
-/** `status` where the code does not say it. What is no HoldfastError is a mistake of ours, and its text stays here. */
-export function refusal(error: unknown, status?: number): Response {
-  const known = isHoldfastError(error) ? error : new HoldfastError('INTERNAL', 'the dashboard failed; the log says how')
+/**
+ * Builds an error response. `status` overrides the status for the error code. Errors other than HoldfastError are bugs,
+ * and their message is not sent.
+ */
+export function errorResponse(error: unknown, status?: number): Response {
+  const known = isHoldfastError(error)
+    ? error
+    : new HoldfastError('INTERNAL', 'internal dashboard error; see the server log for details')
   const { code, message, retryable, category, details } = known
   const problem: Problem = { error: { code, message, retryable, details } }
   const chosen = status ?? STATUS_OF[code] ?? STATUS_OF_CATEGORY[category]
   return reply(problem, chosen, chosen === 503 ? { 'retry-after': '2' } : {})
 }
 
-/** The same, as text for somebody who opens the page in a browser. */
-export function refusalFor({ headers }: Request, error: HoldfastError): Response {
-  const problem = refusal(error)
+/** Like `errorResponse`, but sends plain text to a browser that asked for HTML. */
+export function errorResponseFor({ headers }: Request, error: HoldfastError): Response {
+  const problem = errorResponse(error)
   if (!/\btext\/html\b/.test(headers.get('accept') ?? '')) return problem
   const text = error.message.charAt(0).toUpperCase() + error.message.slice(1)
   const type = { 'content-type': 'text/plain; charset=utf-8' }

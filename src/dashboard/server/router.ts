@@ -1,7 +1,7 @@
-/** Finds the route of a method and a path in a table such as `{ 'GET jobs/:queue/:id': … }`. */
+/** Matches a method and path against a route table such as `{ 'GET jobs/:queue/:id': … }`. */
 import type { Route, Routes } from './context.ts'
 
-interface Line {
+interface Entry {
   readonly method: string
   readonly parts: readonly string[]
   readonly route: Route
@@ -13,40 +13,45 @@ export interface FoundRoute {
 }
 
 export class Router {
-  readonly #lines: readonly Line[]
+  readonly #entries: readonly Entry[]
 
   constructor(routes: Routes) {
-    this.#lines = Object.entries(routes).map(([key, route]) => {
+    this.#entries = Object.entries(routes).map(([key, route]) => {
       const [method = '', path = ''] = key.split(' ')
       return { method, parts: path.split('/'), route }
     })
   }
 
-  /** `parts` are decoded. Else the methods that the path has, none when there is no such path. */
+  /**
+   * Returns the route for the decoded path segments `parts`. If there is none, returns the methods that the path
+   * supports, which is empty for an unknown path.
+   */
   find(method: string, parts: readonly string[]): FoundRoute | readonly string[] {
-    const exact = this.#lines.filter((line) => fits(line.parts, parts)).sort(byNames)
-    // A proxy may have decoded the slash in the id of a job, which always comes last there.
-    const fitting =
-      exact.length > 0 ? exact : this.#lines.filter((line) => fits(line.parts, joined(parts, line.parts.length)))
-    const line = fitting.find((each) => each.method === method)
-    if (line === undefined) return fitting.map((each) => each.method)
-    const values = joined(parts, line.parts.length)
-    const named = line.parts.flatMap((part, index) =>
+    const exact = this.#entries.filter((entry) => matches(entry.parts, parts)).sort(literalsFirst)
+    // A proxy may have decoded the slash in a job ID. The ID is always the last parameter of such a route.
+    const candidates =
+      exact.length > 0
+        ? exact
+        : this.#entries.filter((entry) => matches(entry.parts, joinTail(parts, entry.parts.length)))
+    const entry = candidates.find((each) => each.method === method)
+    if (entry === undefined) return candidates.map((each) => each.method)
+    const values = joinTail(parts, entry.parts.length)
+    const named = entry.parts.flatMap((part, index) =>
       part.startsWith(':') ? [[part.slice(1), values[index] ?? '']] : [],
     )
-    return { route: line.route, params: Object.fromEntries(named) }
+    return { route: entry.route, params: Object.fromEntries(named) }
   }
 }
 
-/** All behind the last of `length` parts belongs to it. */
-const joined = (parts: readonly string[], length: number): readonly string[] =>
+/** Joins surplus segments into the last one, so that at most `length` segments remain. */
+const joinTail = (parts: readonly string[], length: number): readonly string[] =>
   parts.length <= length ? parts : [...parts.slice(0, length - 1), parts.slice(length - 1).join('/')]
 
-const fits = (pattern: readonly string[], parts: readonly string[]): boolean =>
+const matches = (pattern: readonly string[], parts: readonly string[]): boolean =>
   pattern.length === parts.length && pattern.every((part, index) => part.startsWith(':') || part === parts[index])
 
-/** A word before a parameter in the same place. */
-function byNames(a: Line, b: Line): number {
-  const place = a.parts.findIndex((part, index) => part.startsWith(':') !== b.parts[index]?.startsWith(':'))
-  return place === -1 ? 0 : a.parts[place]?.startsWith(':') ? 1 : -1
+/** Sorts literal segments before parameters in the same position. */
+function literalsFirst(a: Entry, b: Entry): number {
+  const position = a.parts.findIndex((part, index) => part.startsWith(':') !== b.parts[index]?.startsWith(':'))
+  return position === -1 ? 0 : a.parts[position]?.startsWith(':') ? 1 : -1
 }

@@ -1,97 +1,97 @@
 /**
- * Answers requests of the dashboard: who asks, then the data API below `api/`, the files of the page below `assets/`, and the page itself for every
- * other address, since it has a router of its own. Loaded with the first request.
+ * The dashboard's request handler, loaded on the first request. It authorizes the request, then serves the data API
+ * under `api/`, assets under `assets/`, and the HTML document for every other path, because the UI has its own router.
  */
 
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import { currentName, withCurrentParams } from '../../core/lane-aliases.ts'
 import type { Logger } from '../../core/telemetry.ts'
-import { accessOf, requireOwnPage } from './access.ts'
-import { boardOf } from './cache.ts'
-import type { Served } from './client.ts'
-import type { Access, Asked, Routes } from './context.ts'
-import { firstData } from './first-data.ts'
-import { Requests } from './idempotent-requests.ts'
+import { accessOf, requireSameOrigin } from './access.ts'
+import { cacheOf } from './cache.ts'
+import type { Access, RouteContext, Routes } from './context.ts'
+import type { DataSource } from './data-source.ts'
+import { RequestDeduplicator } from './idempotent-requests.ts'
 import { JOB_ROUTES } from './jobs/job-routes.ts'
 import type { DashboardSettings } from './options.ts'
 import { overviewRoutes } from './overview/overview.ts'
 import { fileOf, pageAt } from './page-files.ts'
+import { firstData } from './preload.ts'
 import { isUnder, publicPathOf } from './public-path.ts'
 import { queueRoutes } from './queues/queue-routes.ts'
-import { refusal, refusalFor, reply } from './reply.ts'
+import { errorResponse, errorResponseFor, reply } from './reply.ts'
 import { Router } from './router.ts'
 import { scheduleRoutes } from './schedules/schedule-routes.ts'
 import { SESSION_ROUTES, sessionOf } from './session-routes.ts'
-import { forgetPages } from './shared-pages.ts'
+import { clearSharedPages } from './shared-pages.ts'
 import { streamRoutes } from './streams/stream-routes.ts'
 
 export interface Mounted {
   readonly settings: DashboardSettings
-  /** Of whoever asks; null: not known. */
+  /** The client's IP address, or null if it is unknown. */
   readonly address: string | null
   /** The caller sends the response as it is, so the body may be compressed. */
   readonly compress: boolean
 }
 
-/** An input may have 1 MiB, unless the client says otherwise, and grows a little in JSON. */
+/** Job inputs are limited to 1 MiB by default. This leaves room for a higher limit and for JSON overhead. */
 const BODY_BYTES_MAX = 16 * 1024 * 1024
 /** A job input has at most 64 levels, and a Map takes three levels in JSON. */
 const BODY_DEPTH_MAX = 256
 const HEALTH_EVERY_MS = 1_000
 
 export class DashboardServer {
-  readonly #served: Served
+  readonly #source: DataSource
   readonly #logger: Logger
   readonly #router: Router
-  #asked: { readonly at: number; readonly health: ReturnType<Served['health']> }
+  #lastHealthCheck: { readonly at: number; readonly health: ReturnType<DataSource['health']> }
 
-  constructor(served: Served, logger: Logger) {
-    this.#served = served
+  constructor(source: DataSource, logger: Logger) {
+    this.#source = source
     this.#logger = logger
-    this.#asked = { at: Number.NEGATIVE_INFINITY, health: Promise.resolve({ ok: false }) }
-    this.#router = new Router(routesOf(served))
+    this.#lastHealthCheck = { at: Number.NEGATIVE_INFINITY, health: Promise.resolve({ ok: false }) }
+    this.#router = new Router(routesOf(source))
   }
 
-  async answer(request: Request, mounted: Mounted): Promise<Response> {
+  async handle(request: Request, mounted: Mounted): Promise<Response> {
     try {
-      const response = await this.#answer(request, mounted)
+      const response = await this.#route(request, mounted)
       return request.method === 'HEAD' ? new Response(null, response) : response
     } catch (error) {
       if (!(error instanceof HoldfastError) || error.category === 'internal')
-        this.#logger.error({ err: toFailure(error) }, 'a request of the dashboard failed')
-      return refusal(error)
+        this.#logger.error({ err: toFailure(error) }, 'dashboard request failed')
+      return errorResponse(error)
     }
   }
 
-  async #answer(request: Request, { settings, address, compress }: Mounted): Promise<Response> {
+  async #route(request: Request, { settings, address, compress }: Mounted): Promise<Response> {
     const parts = withCurrentRoute(partsOf(request.url, settings.basePath))
     const [first, ...rest] = parts
     const isRead = request.method === 'GET' || request.method === 'HEAD'
     if (first === 'health' && rest.length === 0 && isRead) return this.#health()
     const access = await accessOf(request, settings, address).catch((error: unknown) => {
-      this.#logger.error({ err: toFailure(error) }, 'the authorize function of the dashboard failed; nobody is let in')
+      this.#logger.error({ err: toFailure(error) }, 'the authorize function of the dashboard failed; access was denied')
       return undefined
     })
-    if (access === undefined) return refusalFor(request, UNDECIDED)
-    if (access === null) return refusalFor(request, settings.authorize === null ? STRANGER : NOBODY)
+    if (access === undefined) return errorResponseFor(request, AUTHORIZE_FAILED)
+    if (access === null) return errorResponseFor(request, settings.authorize === null ? NOT_LOCAL : DENIED)
     if (first === 'api') return this.#call(request, { settings, access, parts: rest })
-    if (!isRead) return refusal(invalidArgument('method', `expected GET; got ${request.method}`), 405)
+    if (!isRead) return errorResponse(invalidArgument('method', `expected GET; got ${request.method}`), 405)
     if (first === 'assets') {
       const gzip = compress && /\bgzip\b/.test(request.headers.get('accept-encoding') ?? '')
-      return fileOf(rest.join('/'), { gzip }) ?? refusal(invalidArgument('path', 'there is no such file'), 404)
+      return fileOf(rest.join('/'), { gzip }) ?? errorResponse(invalidArgument('path', 'asset not found'), 404)
     }
-    const session = sessionOf({ served: this.#served, access, traceUrl: settings.traceUrl })
+    const session = sessionOf({ source: this.#source, access, traceUrl: settings.traceUrl })
     const publicPath = settings.publicPath ?? publicPathOf(request, settings.basePath)
     return pageAt(publicPath, session, firstData(parts, withCurrentParams(new URL(request.url).searchParams)))
   }
 
-  /** Anybody may ask, as often as they like: the store is not asked for each. */
+  /** This endpoint needs no authorization, so the result is cached to protect the store. */
   async #health(): Promise<Response> {
-    const now = this.#served.now()
-    if (now - this.#asked.at >= HEALTH_EVERY_MS || now < this.#asked.at)
-      this.#asked = { at: now, health: this.#served.health() }
-    const { ok } = await this.#asked.health
+    const now = this.#source.now()
+    if (now - this.#lastHealthCheck.at >= HEALTH_EVERY_MS || now < this.#lastHealthCheck.at)
+      this.#lastHealthCheck = { at: now, health: this.#source.health() }
+    const { ok } = await this.#lastHealthCheck.health
     return reply({ ok }, ok ? 200 : 503)
   }
 
@@ -99,38 +99,40 @@ export class DashboardServer {
     const method = request.method === 'HEAD' ? 'GET' : request.method
     const found = this.#router.find(method, parts)
     if (!('route' in found)) {
-      const problem = invalidArgument('path', `there is no ${method} ${parts.join('/')} in the data API`)
-      return refusal(problem, found.length === 0 ? 404 : 405)
+      const problem = invalidArgument('path', `the data API has no route ${method} ${parts.join('/')}`)
+      return errorResponse(problem, found.length === 0 ? 404 : 405)
     }
-    if (method !== 'GET') requireOwnPage(request, settings.origin)
-    const asked = {
-      ...{ served: this.#served, access, params: found.params },
+    if (method !== 'GET') requireSameOrigin(request, settings.origin)
+    const ctx = {
+      source: this.#source,
+      access,
+      params: found.params,
       query: withCurrentParams(new URL(request.url).searchParams),
       body: method === 'GET' ? null : await bodyOf(request),
       redact: this.#redact(settings),
-      told: this.#told(settings, access),
+      audit: this.#audit(settings, access),
       traceUrl: settings.traceUrl,
     }
-    const value = await found.route(asked)
-    if (method !== 'GET') forgetPages(this.#served)
+    const value = await found.route(ctx)
+    if (method !== 'GET') clearSharedPages(this.#source)
     return value instanceof Response ? value : reply(value)
   }
 
-  #redact({ redact }: DashboardSettings): Asked['redact'] {
+  #redact({ redact }: DashboardSettings): RouteContext['redact'] {
     if (redact === null) return (value) => value
     return (value, about) => {
       try {
         return redact(value, about)
       } catch (error) {
-        this.#logger.error({ err: toFailure(error) }, 'the redact function failed; nothing of the value is shown')
+        this.#logger.error({ err: toFailure(error) }, 'the redact function failed; the value was hidden')
         return '(hidden)'
       }
     }
   }
 
-  #told({ onAction }: DashboardSettings, { name }: Access): Asked['told'] {
+  #audit({ onAction }: DashboardSettings, { name }: Access): RouteContext['audit'] {
     return (action) => {
-      this.#logger.info({ ...action, by: name }, 'somebody acted in the dashboard')
+      this.#logger.info({ ...action, by: name }, 'dashboard action performed')
       try {
         onAction?.({ ...action, by: name })
       } catch (error) {
@@ -140,16 +142,16 @@ export class DashboardServer {
   }
 }
 
-/** The whole data API. */
-export function routesOf(served: Served): Routes {
-  const board = boardOf(served)
-  const requests = new Requests()
+/** Returns all routes of the data API. */
+export function routesOf(source: DataSource): Routes {
+  const cache = cacheOf(source)
+  const requests = new RequestDeduplicator()
   return {
     ...SESSION_ROUTES,
-    ...overviewRoutes(board),
-    ...queueRoutes(board, requests),
-    ...scheduleRoutes(board, requests),
-    ...streamRoutes(served),
+    ...overviewRoutes(cache),
+    ...queueRoutes(cache, requests),
+    ...scheduleRoutes(cache, requests),
+    ...streamRoutes(source),
     ...JOB_ROUTES,
   }
 }
@@ -157,20 +159,20 @@ export function routesOf(served: Served): Routes {
 interface Call {
   readonly settings: DashboardSettings
   readonly access: Access
-  /** Of the path below `api/`. */
+  /** The path segments after `api/`. */
   readonly parts: readonly string[]
 }
 
-const STRANGER = new HoldfastError(
+const NOT_LOCAL = new HoldfastError(
   'FORBIDDEN',
-  "you may not see this dashboard; without 'authorize' in its options only this machine may, by a name such as localhost",
+  "access denied: without the 'authorize' option, the dashboard accepts only local requests to a host such as localhost",
 )
-const NOBODY = new HoldfastError(
+const DENIED = new HoldfastError(
   'FORBIDDEN',
-  'you may not see this dashboard: sign in to the application that it belongs to, with an account that may, and load this page again',
+  'access denied: sign in to the application with an account that can view this dashboard, then reload the page',
 )
 
-const UNDECIDED = new HoldfastError('INTERNAL', 'who may see this dashboard could not be told; the log says why')
+const AUTHORIZE_FAILED = new HoldfastError('INTERNAL', 'the authorize function failed; see the server log for details')
 
 /** Replaces the deprecated route `lanes`, of the page or the data API. A queue that is named `lanes` keeps its name. */
 function withCurrentRoute(parts: readonly string[]): readonly string[] {
@@ -178,7 +180,7 @@ function withCurrentRoute(parts: readonly string[]): readonly string[] {
   return parts.map((part, index) => (index === at ? currentName(part) : part))
 }
 
-/** The path below `basePath`, decoded; a proxy may have taken that away already. */
+/** Returns the decoded path segments after `basePath`. A proxy may already have stripped `basePath`. */
 function partsOf(url: string, basePath: string): readonly string[] {
   const { pathname } = new URL(url)
   const path = isUnder(pathname, basePath) ? pathname.slice(basePath.length) : pathname
@@ -188,7 +190,7 @@ function partsOf(url: string, basePath: string): readonly string[] {
       .split('/')
       .map(decodeURIComponent)
   } catch {
-    throw invalidArgument('path', 'it is not encoded as an address is')
+    throw invalidArgument('path', 'expected valid URL encoding')
   }
 }
 
@@ -223,7 +225,7 @@ function parseJson(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {
-    throw invalidArgument('body', 'it is no valid JSON')
+    throw invalidArgument('body', 'expected valid JSON')
   }
 }
 
@@ -235,7 +237,7 @@ async function textOf({ body }: Request): Promise<string> {
   for await (const chunk of body) {
     bytes += chunk.byteLength
     if (bytes > BODY_BYTES_MAX)
-      throw new HoldfastError('PAYLOAD_TOO_LARGE', `the body has more than ${BODY_BYTES_MAX} bytes`)
+      throw new HoldfastError('PAYLOAD_TOO_LARGE', `the request body exceeds the limit of ${BODY_BYTES_MAX} bytes`)
     text += decoder.decode(chunk, { stream: true })
   }
   return text + decoder.decode()

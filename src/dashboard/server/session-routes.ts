@@ -1,12 +1,19 @@
-/** What the page is told when it opens: what this store is, and what its user may do. */
+/** `GET session`: describes the store and the current user's permissions. */
 import type { Session } from '../api.ts'
-import type { Asked, Routes } from './context.ts'
+import type { RouteContext, Routes } from './context.ts'
 
-export function sessionOf({ served, access, traceUrl }: Pick<Asked, 'served' | 'access' | 'traceUrl'>): Session {
-  const { capabilities, namespace, store, version } = served
+export function sessionOf({ source, access, traceUrl }: Pick<RouteContext, 'source' | 'access' | 'traceUrl'>): Session {
+  const { capabilities, namespace, store, version } = source
   const { name, can, inputs, queues } = access
   return {
-    ...{ namespace, store, version, name, inputs, queues, traceUrl, can: [...can] },
+    namespace,
+    store,
+    version,
+    name,
+    inputs,
+    queues,
+    traceUrl,
+    can: [...can],
     has: {
       schedules: capabilities.schedules,
       topics: capabilities.partitions,
@@ -14,8 +21,8 @@ export function sessionOf({ served, access, traceUrl }: Pick<Asked, 'served' | '
       limits: capabilities.rateLimits,
       graphs: capabilities.continuations,
     },
-    nowMs: served.now(),
+    nowMs: source.now(),
   }
 }
 
-export const SESSION_ROUTES: Routes = { 'GET session': async (asked) => sessionOf(asked) }
+export const SESSION_ROUTES: Routes = { 'GET session': async (ctx) => sessionOf(ctx) }

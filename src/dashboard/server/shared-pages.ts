@@ -1,23 +1,26 @@
-/** First pages of jobs that all who watch the same list are given together, until somebody here changes something or they are too old. */
-import type { Served } from './client.ts'
+/**
+ * Caches the first page of each job list for all of its viewers. An entry is dropped when it expires or when this
+ * process handles a write.
+ */
+import type { DataSource } from './data-source.ts'
 
-/** Each viewer asks every 5 s. */
-const KEPT_MS = 4_000
+/** Slightly shorter than the UI's polling interval of 5 s. */
+const TTL_MS = 4_000
 const PAGES_MAX = 100
 
-interface Shared {
+interface Entry {
   readonly at: number
   readonly page: Promise<unknown>
 }
 
-const shared = new WeakMap<Served, Map<string, Shared>>()
+const shared = new WeakMap<DataSource, Map<string, Entry>>()
 
-export function sharedPage<T>(served: Served, key: string, look: () => Promise<T>): Promise<T> {
-  const pages = shared.get(served) ?? new Map<string, Shared>()
-  shared.set(served, pages)
-  const [at, known] = [served.now(), pages.get(key)]
-  if (known !== undefined && Math.abs(at - known.at) < KEPT_MS) return known.page as Promise<T>
-  const page = look()
+export function sharedPage<T>(source: DataSource, key: string, load: () => Promise<T>): Promise<T> {
+  const pages = shared.get(source) ?? new Map<string, Entry>()
+  shared.set(source, pages)
+  const [at, cached] = [source.now(), pages.get(key)]
+  if (cached !== undefined && Math.abs(at - cached.at) < TTL_MS) return cached.page as Promise<T>
+  const page = load()
   pages.delete(key)
   pages.set(key, { at, page })
   page.catch(() => pages.delete(key))
@@ -25,4 +28,4 @@ export function sharedPage<T>(served: Served, key: string, look: () => Promise<T
   return page
 }
 
-export const forgetPages = (served: Served): boolean => shared.delete(served)
+export const clearSharedPages = (source: DataSource): boolean => shared.delete(source)

@@ -1,80 +1,85 @@
 /**
- * One look at the store that all viewers share. It is taken when somebody asks and the last one is old enough, so that a process without a viewer asks
- * nothing; and never again before 20 times its duration has passed, so that looking costs a slow store a twentieth of its time at most. While the
- * store is away the old one stays, with its age.
+ * A cached store query that all viewers share. It refreshes on demand, so a process without viewers sends no queries.
+ * The refresh interval is at least 20 times the query's duration, which limits the load on a slow store to 5 %. While
+ * the store is unavailable, the last value is served with its timestamp.
  */
 
-const SHARE = 20
-/** Whoever asks gets the old one when the new one takes longer. */
-const PATIENCE_MS = 300
+const INTERVAL_FACTOR = 20
+/** If a refresh takes longer than this, callers get the previous value. */
+const REFRESH_WAIT_MS = 300
 
-export interface Seen<T> {
+export interface Cached<T> {
   readonly value: T
-  /** When it was asked for, by `now`. */
+  /** When the query started. */
   readonly at: number
 }
 
-export class Look<T> {
-  readonly #ask: (before: T | null) => Promise<T>
+export class SharedQuery<T> {
+  readonly #load: (before: T | null) => Promise<T>
   readonly #everyMs: (value: T) => number
   readonly #now: () => number
-  #seen: Seen<T> | null = null
-  #problem: unknown = null
+  #cached: Cached<T> | null = null
+  #error: unknown = null
   #running: Promise<void> | null = null
   #nextAt = Number.NEGATIVE_INFINITY
   #startedAt = Number.NEGATIVE_INFINITY
-  #isChanged = false
+  #isStale = false
 
-  constructor(ask: (before: T | null) => Promise<T>, everyMs: number | ((value: T) => number), now: () => number) {
-    this.#ask = ask
+  constructor(load: (before: T | null) => Promise<T>, everyMs: number | ((value: T) => number), now: () => number) {
+    this.#load = load
     this.#everyMs = typeof everyMs === 'number' ? () => everyMs : everyMs
     this.#now = now
   }
 
-  /** Rejects only while the store has never answered. */
-  async latest(): Promise<Seen<T>> {
-    this.glance()
-    if (this.#seen === null) await this.#running
-    else if (this.#running !== null) await inTime(this.#running)
-    // What has just ended began before the change.
-    if (this.#isChanged && this.#running === null) await inTime(this.#start())
-    if (this.#seen === null) throw this.#problem
-    return this.#seen
+  /** Returns the value, and refreshes it if it is due. Rejects only if the query has never succeeded. */
+  async latest(): Promise<Cached<T>> {
+    this.peek()
+    if (this.#cached === null) await this.#running
+    else if (this.#running !== null) await waitBriefly(this.#running)
+    // The refresh that just finished started before the invalidation, so its result may be stale.
+    if (this.#isStale && this.#running === null) await waitBriefly(this.#start())
+    if (this.#cached === null) throw this.#error
+    return this.#cached
   }
 
-  /** What is there now, without waiting for anything newer; null: nothing yet. */
-  glance(): Seen<T> | null {
+  /** Returns the cached value without waiting, or null if there is none. Starts a background refresh if one is due. */
+  peek(): Cached<T> | null {
     if (this.#running === null && this.#isDue()) void this.#start()
-    return this.#seen
+    return this.#cached
   }
 
-  /** Somebody changed what it shows: whoever asks next sees that. */
-  renew(): void {
-    this.#isChanged = true
+  /** Marks the value as stale, so that the next caller triggers a refresh. */
+  invalidate(): void {
+    this.#isStale = true
   }
 
-  /** Also when the clock went back. */
+  /** Stores a value that the caller has just fetched itself. */
+  set(value: T): void {
+    this.#cached = { value, at: this.#now() }
+  }
+
+  /** A refresh is also due if the clock went backwards. */
   #isDue(): boolean {
     const now = this.#now()
-    return this.#isChanged || now >= this.#nextAt || now < this.#startedAt
+    return this.#isStale || now >= this.#nextAt || now < this.#startedAt
   }
 
   #start(): Promise<void> {
     const at = this.#now()
     this.#startedAt = at
-    this.#isChanged = false
-    const ended = (everyMs: number): void => {
-      this.#nextAt = at + Math.max(everyMs, SHARE * (this.#now() - at))
+    this.#isStale = false
+    const finish = (everyMs: number): void => {
+      this.#nextAt = at + Math.max(everyMs, INTERVAL_FACTOR * (this.#now() - at))
       this.#running = null
     }
-    this.#running = this.#ask(this.#seen?.value ?? null).then(
+    this.#running = this.#load(this.#cached?.value ?? null).then(
       (value) => {
-        this.#seen = { value, at }
-        ended(this.#everyMs(value))
+        this.#cached = { value, at }
+        finish(this.#everyMs(value))
       },
       (error: unknown) => {
-        this.#problem = error
-        // What took long was waiting for a store that is away: it is asked again soon.
+        this.#error = error
+        // The time was spent waiting for an unavailable store, so retry soon instead of scaling the interval.
         this.#nextAt = this.#now() + RETRY_MS
         this.#running = null
       },
@@ -85,9 +90,9 @@ export class Look<T> {
 
 const RETRY_MS = 2_000
 
-function inTime(work: Promise<void>): Promise<void> {
+function waitBriefly(work: Promise<void>): Promise<void> {
   return new Promise((resolve) => {
-    const timer = setTimeout(resolve, PATIENCE_MS)
+    const timer = setTimeout(resolve, REFRESH_WAIT_MS)
     void work.then(() => {
       clearTimeout(timer)
       resolve()

@@ -1,7 +1,10 @@
-/** Streams as a client tells of them and the page is told: shapes only, which need nothing of a server. */
+/** The stream types that the server and the UI share. This file has no imports, so that the UI can use it. */
 
-/** Where a group is in a partition: `lag` events behind, `missed` are gone before it. */
-export interface ServedPlace {
+/**
+ * A consumer group's position in a partition. `lag` counts unread events, and `missed` counts events that retention
+ * removed before the group read them.
+ */
+export interface GroupPosition {
   readonly partition: number
   readonly offset: number
   readonly lag: number
@@ -10,15 +13,15 @@ export interface ServedPlace {
   readonly isStopped: boolean
 }
 
-export interface ServedGroup {
+export interface GroupData {
   readonly group: string
   readonly lag: number
-  readonly partitions: readonly ServedPlace[]
+  readonly partitions: readonly GroupPosition[]
 }
 
-export interface ServedStream {
+export interface StreamData {
   readonly stream: string
   readonly keep: { readonly ageMs: number | null; readonly events: number | null }
   readonly partitions: readonly { readonly partition: number; readonly first: number; readonly end: number }[]
-  readonly groups: readonly ServedGroup[]
+  readonly groups: readonly GroupData[]
 }

@@ -1,23 +1,24 @@
-/** The frame around every screen: who looks, where they are, how fresh the figures are, and what is said to them in between. */
+/** The root component: loads the session, then renders the header, navigation, current screen, dialog and toasts. */
 
 import { useEffect } from 'preact/hooks'
-// Its index imports what renders on a server, for which the build would make a second file of Preact.
+// Import the router directly. The package index also imports server-side rendering, which would make the build emit a
+// second Preact chunk.
 import { ErrorBoundary } from 'preact-iso/lazy'
 import { LocationProvider, Route, Router, useLocation } from 'preact-iso/router'
 import type { Session } from '../api.ts'
 import { Freshness } from './frame/freshness.tsx'
-import { useGlobalKeys } from './frame/help.tsx'
-import { Bottom, Side } from './frame/navigation.tsx'
-import { Top } from './frame/top.tsx'
+import { Header } from './frame/header.tsx'
+import { useGlobalShortcuts } from './frame/help.tsx'
+import { BottomBar, Sidebar } from './frame/navigation.tsx'
 import { Dialog } from './parts/dialog.tsx'
-import { Empty, Loading, Trouble } from './parts/notice.tsx'
-import { Toasts, tellError } from './parts/toast.tsx'
-import { BASE, session, useAnswer } from './requests.ts'
-import { go, routeBy } from './routes.ts'
+import { Empty, ErrorNotice, Loading } from './parts/notice.tsx'
+import { showError, Toasts } from './parts/toast.tsx'
+import { BASE, session, useResource } from './requests.ts'
+import { go, setNavigator } from './routes.ts'
 import { SCREENS } from './screens.ts'
 
 const SESSION_EVERY_MS = 60_000
-/** Links that lead out of the page's folder are the browser's. */
+/** The router handles links under the base path. The browser handles all other links. */
 const SCOPE = new RegExp(`^${BASE.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}(/|$)`)
 
 export function App() {
@@ -31,33 +32,39 @@ export function App() {
 }
 
 function Frame() {
-  routeBy(useLocation().route)
-  const look = useAnswer<Session>('session', { everyMs: SESSION_EVERY_MS })
-  // Before the screens are drawn, which ask what their viewer may do.
-  if (look.data !== null && session.peek() !== look.data) session.value = look.data
-  useGlobalKeys()
+  setNavigator(useLocation().route)
+  const resource = useResource<Session>('session', { everyMs: SESSION_EVERY_MS })
+  // Set the session before the screens render, because they check the user's permissions.
+  if (resource.data !== null && session.peek() !== resource.data) session.value = resource.data
+  useGlobalShortcuts()
   return (
     <div class="frame">
-      <button type="button" class="skip" onClick={toMain}>
-        To the content
+      <button type="button" class="skip" onClick={focusMain}>
+        Skip to content
       </button>
-      <Top />
-      <Side />
+      <Header />
+      <Sidebar />
       <main tabIndex={-1}>
         <Freshness />
-        {look.data !== null ? <Screens /> : look.error === null ? <Loading /> : <Trouble look={look} />}
+        {resource.data !== null ? (
+          <Screens />
+        ) : resource.error === null ? (
+          <Loading />
+        ) : (
+          <ErrorNotice resource={resource} />
+        )}
       </main>
-      <Bottom />
+      <BottomBar />
     </div>
   )
 }
 
-const toMain = (): void => document.querySelector('main')?.focus()
+const focusMain = (): void => document.querySelector('main')?.focus()
 
 const NotFound = () => (
-  <Empty title="There is nothing at this address">
+  <Empty title="Page not found">
     <button type="button" class="button is-plain" onClick={() => go('/')}>
-      To the overview
+      Go to the overview
     </button>
   </Empty>
 )
@@ -69,8 +76,8 @@ function Screens() {
     document.title = [...names.reverse(), 'Holdfast'].join(' · ')
   }, [path])
   return (
-    <ErrorBoundary onError={tellError}>
-      <Router onRouteChange={toMain}>
+    <ErrorBoundary onError={showError}>
+      <Router onRouteChange={focusMain}>
         {SCREENS.map((screen) => (
           <Route key={screen.path} path={`${BASE}${screen.path}`} component={screen.component} />
         ))}

@@ -1,23 +1,33 @@
-/** The store's clock, by which all times of the page are reckoned: each answer tells it, and it goes on between them. */
+/**
+ * Tracks the store's clock, which all displayed times use. Every API response carries the store's time, and the
+ * browser's clock fills the gaps.
+ */
 import { signal } from '@preact/signals'
 
-let aheadMs: number | null = null
+let offsetMs: number | null = null
 
-/** Epoch milliseconds of the store, once a second, for what shows an age. Null until the first answer. */
-export const second = signal<number | null>(null)
+/**
+ * The store's time in epoch milliseconds, updated every second for components that show an age. Null until the first
+ * response.
+ */
+export const storeTime = signal<number | null>(null)
 
-export const storeNow = (): number => Date.now() + (aheadMs ?? 0)
+export const storeNow = (): number => Date.now() + (offsetMs ?? 0)
 
-/** What an answer said; one that took long says too little, so that the latest time that was told holds. */
-export function keepTime(nowMs: number): void {
+/**
+ * Updates the clock offset from a response. A slow response underestimates the store's time, so the largest offset
+ * wins.
+ */
+export function syncClock(nowMs: number): void {
   if (!Number.isFinite(nowMs)) return
-  const isFirst = aheadMs === null
-  const found = nowMs - Date.now()
-  // A clock that was set back is believed too, though not for the few milliseconds of a slow answer.
-  if (aheadMs === null || found > aheadMs || found < aheadMs - 5_000) aheadMs = found
-  if (isFirst) second.value = storeNow()
+  const isFirst = offsetMs === null
+  const measuredMs = nowMs - Date.now()
+  // Accept a smaller offset only if it differs by more than 5 s. That indicates a clock that was set back, not a slow
+  // response.
+  if (offsetMs === null || measuredMs > offsetMs || measuredMs < offsetMs - 5_000) offsetMs = measuredMs
+  if (isFirst) storeTime.value = storeNow()
 }
 
 setInterval(() => {
-  if (aheadMs !== null && !document.hidden) second.value = storeNow()
+  if (offsetMs !== null && !document.hidden) storeTime.value = storeNow()
 }, 1_000)

@@ -1,14 +1,14 @@
-/** The usual crons in words, such as `every day at 03:00`. Null where words would be longer than the cron itself. Pure. */
+/** Describes common cron expressions in words, such as `every day at 03:00`. Returns null for complex expressions. */
 
 const DAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'] as const
 const DAY_NAMES: Readonly<Record<string, number>> = { SUN: 0, MON: 1, TUE: 2, WED: 3, THU: 4, FRI: 5, SAT: 6 }
 
 const isNumber = (field: string): boolean => /^\d+$/.test(field)
-const two = (field: string): string => field.padStart(2, '0')
+const twoDigits = (field: string): string => field.padStart(2, '0')
 
 export function cronWords(cron: string): string | null {
   const fields = cron.trim().split(/\s+/)
-  // A sixth one in front says seconds.
+  // In a six-field expression, the first field is the second.
   const [minute, hour, day, month, weekday] = fields.length === 6 && fields[0] === '0' ? fields.slice(1) : fields
   if (weekday === undefined || minute === undefined || hour === undefined || day === undefined || month !== '*')
     return null
@@ -17,10 +17,10 @@ export function cronWords(cron: string): string | null {
   if (isDaily && hour === '*') {
     if (minute === '*') return 'every minute'
     if (steps !== undefined) return `every ${steps} minutes`
-    return isNumber(minute) ? `every hour at ${two(minute)} past` : null
+    return isNumber(minute) ? `every hour at :${twoDigits(minute)}` : null
   }
   if (!isNumber(minute) || !isNumber(hour)) return null
-  const time = `at ${two(hour)}:${two(minute)}`
+  const time = `at ${twoDigits(hour)}:${twoDigits(minute)}`
   if (isDaily) return `every day ${time}`
   if (weekday === '*') return isNumber(day) ? `on day ${day} of each month ${time}` : null
   const named = day === '*' ? weekdays(weekday) : null
@@ -28,9 +28,9 @@ export function cronWords(cron: string): string | null {
 }
 
 function weekdays(field: string): string | null {
-  const folded = field.toUpperCase()
-  if (folded === '1-5' || folded === 'MON-FRI') return 'on weekdays'
-  const names = folded
+  const upper = field.toUpperCase()
+  if (upper === '1-5' || upper === 'MON-FRI') return 'on weekdays'
+  const names = upper
     .split(',')
     .map((each) => DAYS[(DAY_NAMES[each] ?? (isNumber(each) ? Number(each) : Number.NaN)) % 7])
   return names.includes(undefined) ? null : `every ${names.join(', ')}`

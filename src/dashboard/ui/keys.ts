@@ -1,30 +1,33 @@
-/** Keys that do something: single letters, or `g` and a letter. Whoever is on the screen says which, so that `?` can list them. */
+/**
+ * Keyboard shortcuts: single keys, or `g` followed by a letter. Mounted components register their shortcuts, and `?`
+ * lists them.
+ */
 import { useEffect } from 'preact/hooks'
-import { letters } from './settings.ts'
+import { shortcuts } from './settings.ts'
 
-export interface Key {
-  readonly says: string
-  readonly does: () => void
+export interface Shortcut {
+  readonly description: string
+  readonly run: () => void
 }
 
-/** By what is pressed: `r`, `/`, `Escape`, or `g l` for two after each other. */
-export type Keys = Readonly<Record<string, Key>>
+/** Shortcuts by key, such as `r`, `/` or `Escape`. A sequence of two keys is written as `g q`. */
+export type Shortcuts = Readonly<Record<string, Shortcut>>
 
-const TWO_WITHIN_MS = 1_500
+const SEQUENCE_TIMEOUT_MS = 1_500
 
-/** Those that came last win. */
-const all: Keys[] = []
+/** Later registrations override earlier ones. */
+const registered: Shortcuts[] = []
 let first = { key: '', at: 0 }
 
-/** Every key that does something now. */
-export const knownKeys = (): Keys => Object.assign({}, ...all)
+/** Returns all active shortcuts. */
+export const activeShortcuts = (): Shortcuts => Object.assign({}, ...registered)
 
-/** The keys of what is on the screen, as long as it is there. */
-export function useKeys(keys: Keys): void {
+/** Registers shortcuts for as long as the component is mounted. */
+export function useShortcuts(keys: Shortcuts): void {
   useEffect(() => {
-    all.push(keys)
+    registered.push(keys)
     return () => {
-      all.splice(all.indexOf(keys), 1)
+      registered.splice(registered.indexOf(keys), 1)
     }
   })
 }
@@ -37,17 +40,17 @@ addEventListener('keydown', (event) => {
   const { key, ctrlKey, metaKey, altKey, target } = event
   if (ctrlKey || metaKey || altKey || event.defaultPrevented || isField(target)) return
   if (document.querySelector('dialog[open], :popover-open') !== null) return
-  if (key.length === 1 && key !== '/' && letters.value === 'off') return
-  const known = knownKeys()
-  const isSecond = first.key !== '' && event.timeStamp - first.at < TWO_WITHIN_MS
+  if (key.length === 1 && key !== '/' && shortcuts.value === 'off') return
+  const known = activeShortcuts()
+  const isSecond = first.key !== '' && event.timeStamp - first.at < SEQUENCE_TIMEOUT_MS
   const found = (isSecond ? known[`${first.key} ${key}`] : undefined) ?? known[key]
   first = { key: key === 'g' ? key : '', at: event.timeStamp }
   if (found === undefined) return
   event.preventDefault()
-  found.does()
+  found.run()
 })
 
-/** Moves the focus to the link of the next row, or of the one before. */
+/** Moves the focus to the link of the next or previous row. */
 export function stepRow(by: 1 | -1): void {
   const rows = [...document.querySelectorAll<HTMLElement>('main .row-link')]
   const at = rows.findIndex((row) => row.closest('tr')?.contains(document.activeElement))
@@ -56,6 +59,6 @@ export function stepRow(by: 1 | -1): void {
   next?.scrollIntoView({ block: 'nearest' })
 }
 
-/** Ticks the row that has the focus. */
-export const tickRow = (): void =>
+/** Toggles the checkbox of the focused row. */
+export const selectRow = (): void =>
   document.activeElement?.closest('tr')?.querySelector<HTMLElement>('input[type=checkbox]')?.click()

@@ -1,9 +1,9 @@
-/** Where the page begins. */
+/** The entry point of the browser bundle. */
 import { withCurrentParams } from '../../core/lane-aliases.ts'
 import './style.css'
 import { render } from 'preact'
 import { App } from './app.tsx'
-import { BASE, told } from './requests.ts'
+import { BASE, seedResource } from './requests.ts'
 
 // Bookmarks may still use the deprecated `/lanes` route and `lane` parameter.
 const address = new URL(location.href)
@@ -12,5 +12,5 @@ if (address.searchParams.has('lane')) address.search = String(withCurrentParams(
 if (address.href !== location.href) history.replaceState(null, '', address)
 
 const session = document.querySelector<HTMLMetaElement>('meta[name="holdfast-session"]')
-if (session !== null) told('session', JSON.parse(session.content))
+if (session !== null) seedResource('session', JSON.parse(session.content))
 render(<App />, document.body)

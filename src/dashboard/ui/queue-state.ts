@@ -1,70 +1,80 @@
-/** What a queue does in a few words, and how much somebody should look at it. Pure. */
-import type { QueueRow } from '../api.ts'
-import { age, count, rate, span } from './parts/format.ts'
-
-export type QueueKind = 'paused' | 'no-worker' | 'crowded' | 'at-limit' | 'growing' | 'works' | 'idle'
+/**
+ * The status of a queue. Only the server's findings make a queue a warning or an error, so the queue screens report
+ * the same problems as the overview.
+ */
+import type { Finding, QueueRow } from '../api.ts'
+import { age, count, listed, plural, rate, span } from './parts/format.ts'
 
 export interface QueueState {
-  readonly kind: QueueKind
-  readonly level: 'bad' | 'warn' | 'good' | 'quiet'
+  readonly level: Finding['level'] | 'good' | 'quiet'
+  /** A short label for the list of queues. */
   readonly text: string
+  /** Full sentences for the queue's own screen, with the next step if there is a problem. */
+  readonly description: string
 }
 
-/** Less than this a second is noise. */
+/** Slower growth, in jobs per second, is noise. */
 const GROWTH_MIN = 0.05
 
-export function queueState(queue: QueueRow, nowMs: number): QueueState {
-  const { policy, counts, ready, workers, growth } = queue
-  const waits = ready.count > 0
-  const grows = growth !== null && growth > GROWTH_MIN
+const PROBLEMS: Partial<Record<Finding['kind'], readonly [label: string, nextStep: string]>> = {
+  paused: ['paused', 'No jobs start until the queue is resumed.'],
+  no_worker: ['no live worker', 'Start a worker for this queue.'],
+  no_handler: ['missing handler', 'Deploy a worker that has the handler.'],
+  crowded_out: ['no free slots', 'Raise the concurrency of the workers, or give this queue its own workers.'],
+  growing: ['backlog growing', 'Add workers or raise the concurrency.'],
+  failing: ['jobs failing', 'Check the errors of the failed jobs.'],
+  head_stuck: ['partition blocked', 'Fix the failing job, or dead-letter it on the Topics screen.'],
+}
+
+/** `findings` must be sorted with the most severe first, as the API returns them. */
+export function queueState(queue: QueueRow, findings: readonly Finding[], nowMs: number): QueueState {
+  const own = findings.filter(({ subject }) => subject === queue.queue)
+  const [worst] = own
+  if (worst === undefined) return normalState(queue, nowMs)
+  const sentences = own.map(
+    ({ kind, text }) => `${text.charAt(0).toUpperCase()}${text.slice(1)}. ${PROBLEMS[kind]?.[1] ?? ''}`,
+  )
+  const labels = new Set(own.map(({ kind }) => PROBLEMS[kind]?.[0] ?? kind))
+  if (queue.policy.paused) labels.add('paused')
+  return { level: worst.level, text: [...labels].join(', '), description: sentences.join(' ') }
+}
+
+function normalState(queue: QueueRow, nowMs: number): QueueState {
+  const { policy, counts, ready, oldestReadyMs, workers, perSecond } = queue
+  const oldest = oldestReadyMs === null ? '' : `, oldest ${span(oldestReadyMs)}`
+  const backlog = ready.count === 0 ? 'No jobs are ready.' : `Ready jobs: ${count(ready)}${oldest}.`
+  const state = (level: QueueState['level'], text: string, sentence: string): QueueState => ({
+    level,
+    text,
+    description: `${sentence} ${backlog}`,
+  })
   if (policy.paused) {
-    const since = policy.pause === undefined ? '' : ` for ${age(nowMs - policy.pause.since)}`
-    return { kind: 'paused', level: waits ? 'bad' : 'warn', text: `paused${since}` }
+    const { pause } = policy
+    const since = pause === undefined ? '' : ` for ${age(nowMs - pause.since)}`
+    const by = pause?.by ? ` by ${pause.by}` : ''
+    return state('quiet', 'paused', `Paused${since}${by}${pause?.reason ? `: “${pause.reason}”` : ''}.`)
   }
-  if (waits && workers === 0) return { kind: 'no-worker', level: 'bad', text: 'no live worker' }
-  if (waits && queue.isCrowdedOut) return { kind: 'crowded', level: 'warn', text: 'no free slot' }
-  if (waits && policy.maxInFlight !== null && counts.running.count >= policy.maxInFlight)
-    return { kind: 'at-limit', level: grows ? 'warn' : 'good', text: 'at its limit' }
-  if (waits && grows) return { kind: 'growing', level: 'warn', text: `grows by ${rate(growth)} a second` }
-  return waits || counts.running.count > 0 || (queue.perSecond ?? 0) > 0
-    ? { kind: 'works', level: 'good', text: 'working' }
-    : { kind: 'idle', level: 'quiet', text: 'idle' }
+  if (ready.count > 0 && workers === 0) return state('quiet', 'no live worker', 'No live worker serves this queue.')
+  if (ready.count > 0 && policy.maxInFlight !== null && counts.running.count >= policy.maxInFlight)
+    return state('good', 'at concurrency limit', `The queue is at its concurrency limit of ${policy.maxInFlight}.`)
+  if (counts.running.count > 0 || (workers > 0 && (perSecond ?? 0) > 0))
+    return state('good', 'active', `Workers are processing jobs at ${rate(perSecond ?? 0)} jobs/s.`)
+  return state('quiet', ready.count > 0 ? 'waiting' : 'idle', 'No jobs are running.')
 }
 
-/** When nothing will be ready any more, as far as that can be told. */
-export function doneIn(queue: QueueRow, { kind }: QueueState): string {
-  if (queue.ready.count === 0) return '–'
-  if (kind === 'paused' || kind === 'no-worker') return 'never'
-  if (queue.doneInMs !== null) return queue.doneInMs < 1_000 ? 'at once' : span(queue.doneInMs)
-  return queue.growth !== null && queue.growth > GROWTH_MIN ? 'grows' : 'not known'
+/** The estimated time until no jobs are ready, or why there is no estimate. */
+export function timeToDrain({ ready, policy, workers, doneInMs, growth }: QueueRow): string {
+  if (ready.count === 0) return '–'
+  if (policy.paused || workers === 0) return 'stalled'
+  if (doneInMs !== null) return doneInMs < 1_000 ? '< 1 s' : span(doneInMs)
+  return growth !== null && growth > GROWTH_MIN ? 'growing' : 'unknown'
 }
 
-/** Sentences for the page of a queue: what it does, why, and what helps. */
-export function queueStory(queue: QueueRow, nowMs: number): string {
-  const { policy, ready, oldestReadyMs } = queue
-  const state = queueState(queue, nowMs)
-  const oldest = oldestReadyMs === null ? '' : `, the oldest for ${span(oldestReadyMs)}`
-  const waiting = ready.count === 0 ? 'Nothing waits.' : `${count(ready)} jobs are ready${oldest}.`
-  switch (state.kind) {
-    case 'paused': {
-      const by = policy.pause?.by ? ` by ${policy.pause.by}` : ''
-      const why = policy.pause?.reason ? `: “${policy.pause.reason}”` : ''
-      return `It is ${state.text}${by}${why}. ${waiting} Nothing starts until somebody resumes it.`
-    }
-    case 'no-worker':
-      return `No live worker takes its jobs. ${waiting} Start one that names this queue.`
-    case 'crowded':
-      return `Jobs of other queues hold all slots of its workers. ${waiting} More slots help, or workers for this queue alone.`
-    case 'at-limit':
-      return `As many jobs run as its limit of ${policy.maxInFlight} allows. ${waiting} A higher limit or faster jobs empty it sooner.`
-    case 'growing':
-      return `More comes than its workers get done: it ${state.text}. ${waiting} More workers or slots help.`
-    case 'works':
-      if (ready.count === 0) return 'Jobs start as they come, and none waits.'
-      return queue.doneInMs === null ? waiting : `${waiting} At this pace they have started in ${span(queue.doneInMs)}.`
-    case 'idle':
-      return 'Nothing is ready and nothing runs.'
-    default:
-      return state.kind satisfies never
-  }
+export function queuesHeadline(queues: readonly QueueRow[], findings: readonly Finding[]): string {
+  if (queues.length === 0) return 'Queues'
+  const names = queues.map(({ queue }) => queue).filter((queue) => findings.some(({ subject }) => subject === queue))
+  // The only finding that names no single queue is the one about failures across many queues.
+  if (names.length === 0) return findings.length === 0 ? 'No problems detected' : 'Jobs are failing across queues'
+  const others = names.length > 3 ? [plural(names.length - 3, 'more queue')] : []
+  return `${listed([...names.slice(0, 3), ...others])} ${names.length === 1 ? 'needs' : 'need'} attention`
 }

@@ -1,28 +1,29 @@
 /**
- * Asks the server. A *look* is one path that is asked for again and again for all who watch it: one request at a time, the next when the last has
- * ended and its pause is over, none in a hidden tab or while the page is frozen. What was answered stays until a newer answer comes.
+ * The client for the data API. A *resource* is an API path that is polled on behalf of all components that use it. Each
+ * resource has at most one request in flight. Polling stops while the tab is hidden or live updates are off, and the
+ * last response stays available until a newer one arrives.
  */
 import { signal } from '@preact/signals'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import type { Ability, Problem, Session } from '../api.ts'
-import type { Answer } from '../job-api.ts'
-import { keepTime } from './clock.ts'
-import { answered } from './opening.ts'
+import type { ApiResponse } from '../job-api.ts'
+import { syncClock } from './clock.ts'
+import { onFirstResponse } from './first-paint.ts'
 
-/** Where the page is mounted, without a slash at the end: `` or `/holdfast`. */
+/** The path at which the dashboard is mounted, without a trailing slash: an empty string or `/holdfast`. */
 export const BASE = new URL(document.baseURI).pathname.replace(/\/+$/, '')
 
-const DEADLINE_MS = 30_000
-/** After an answer that will not change by asking again. */
-const REFUSED_PAUSE_MS = 30_000
-const FAILED_PAUSE_MS = 2_000
-const KEPT_LOOKS = 40
+const TIMEOUT_MS = 30_000
+/** The polling interval after a non-retryable error. */
+const NON_RETRYABLE_DELAY_MS = 30_000
+const RETRY_DELAY_MS = 2_000
+const CACHE_SIZE = 40
 
-/** What the server refused, with the product's codes, or `UNREACHABLE`. */
-export class AskError extends Error {
+/** An API error with a Holdfast error code, or with `UNREACHABLE` or `NO_ANSWER` if there was no valid response. */
+export class ApiError extends Error {
   readonly code: string
   readonly isRetryable: boolean
-  /** Of HTTP; 0: there was no answer. */
+  /** The HTTP status, or 0 if there was no response. */
   readonly status: number
   readonly details: Readonly<Record<string, unknown>>
 
@@ -35,192 +36,199 @@ export class AskError extends Error {
   }
 }
 
-const unreachable = new AskError(
-  { error: { code: 'UNREACHABLE', message: 'The server of this page does not answer.', retryable: true } },
+const unreachable = new ApiError(
+  { error: { code: 'UNREACHABLE', message: 'Could not reach the dashboard server.', retryable: true } },
   0,
 )
 
 const isProblem = (value: unknown): value is Problem =>
   typeof value === 'object' && value !== null && typeof (value as Partial<Problem>).error?.message === 'string'
 
-async function request<T extends Answer>(path: string, init: RequestInit = {}): Promise<T> {
-  const asked = { ...init, signal: AbortSignal.timeout(DEADLINE_MS) }
-  const response = await fetch(`${BASE}/api/${path}`, asked).catch(() => {
+async function request<T extends ApiResponse>(path: string, init: RequestInit = {}): Promise<T> {
+  const options = { ...init, signal: AbortSignal.timeout(TIMEOUT_MS) }
+  const response = await fetch(`${BASE}/api/${path}`, options).catch(() => {
     throw unreachable
   })
   const body: unknown = await response.json().catch(() => null)
-  if (isProblem(body)) throw new AskError(body, response.status)
+  if (isProblem(body)) throw new ApiError(body, response.status)
   if (!response.ok || body === null) {
-    const message = `The server of this page answered with the status ${response.status}.`
-    throw new AskError({ error: { code: 'NO_ANSWER', message, retryable: response.status >= 500 } }, response.status)
+    const message = `The dashboard server responded with HTTP status ${response.status}.`
+    throw new ApiError({ error: { code: 'NO_ANSWER', message, retryable: response.status >= 500 } }, response.status)
   }
-  const answer = body as T
-  keepTime(answer.nowMs)
-  return answer
+  const result = body as T
+  syncClock(result.nowMs)
+  return result
 }
 
-export interface Look<T> {
-  /** null: nothing was answered yet. */
+export interface Resource<T> {
+  /** Null until the first successful response. */
   readonly data: T | null
-  /** Of the last request; null: it went well. */
-  readonly error: AskError | null
-  /** Asks at once. */
-  readonly again: () => void
+  /** The error of the latest request, or null if it succeeded. */
+  readonly error: ApiError | null
+  /** Fetches the resource immediately. */
+  readonly refetch: () => void
 }
 
-/** Live: looks are repeated. Frozen: what is on the screen stays as it is. */
+/** Whether resources are polled. When false, the displayed data is frozen. */
 export const isLive = signal(true)
 
-type Pause<T> = number | ((data: T | null) => number)
+type Interval<T> = number | ((data: T | null) => number)
 
-class Watched<T extends Answer> {
+class PolledResource<T extends ApiResponse> {
   readonly #path: string
-  readonly #pauses = new Map<symbol, () => number>()
-  readonly state = signal<{ data: T | null; error: AskError | null }>({ data: null, error: null })
+  readonly #intervals = new Map<symbol, () => number>()
+  readonly state = signal<{ data: T | null; error: ApiError | null }>({ data: null, error: null })
   #timer = 0
-  #endedAt: number | null = null
-  #isAsking = false
+  #finishedAt: number | null = null
+  #isFetching = false
 
   constructor(path: string) {
     this.#path = path
   }
 
   get isWatched(): boolean {
-    return this.#pauses.size > 0
+    return this.#intervals.size > 0
   }
 
-  watch(everyMs: Pause<T>): () => void {
+  watch(everyMs: Interval<T>): () => void {
     const key = Symbol()
-    this.#pauses.set(key, () => (typeof everyMs === 'number' ? everyMs : everyMs(this.state.peek().data)))
-    this.plan()
+    this.#intervals.set(key, () => (typeof everyMs === 'number' ? everyMs : everyMs(this.state.peek().data)))
+    this.schedule()
     return () => {
-      this.#pauses.delete(key)
-      this.plan()
+      this.#intervals.delete(key)
+      this.schedule()
     }
   }
 
-  /** Sets the time of the next request, which may be now or never. */
-  plan(): void {
+  /** Schedules the next request, sends it immediately if it is due, or stops polling. */
+  schedule(): void {
     clearTimeout(this.#timer)
-    if (!this.isWatched || this.#isAsking) return
+    if (!this.isWatched || this.#isFetching) return
     const { data } = this.state.peek()
     if (data !== null && (document.hidden || !isLive.peek())) return
-    const pauseMs = this.#endedAt === null ? 0 : this.#endedAt + this.#pauseMs() - performance.now()
-    if (pauseMs <= 0) void this.ask()
-    else if (Number.isFinite(pauseMs)) this.#timer = window.setTimeout(() => void this.ask(), pauseMs)
+    const delayMs = this.#finishedAt === null ? 0 : this.#finishedAt + this.#delayMs() - performance.now()
+    if (delayMs <= 0) void this.fetch()
+    else if (Number.isFinite(delayMs)) this.#timer = window.setTimeout(() => void this.fetch(), delayMs)
   }
 
-  async ask(): Promise<void> {
-    if (this.#isAsking) return
+  async fetch(): Promise<void> {
+    if (this.#isFetching) return
     clearTimeout(this.#timer)
-    this.#isAsking = true
+    this.#isFetching = true
     try {
       this.state.value = { data: await request<T>(this.#path), error: null }
     } catch (error) {
-      this.state.value = { data: this.state.peek().data, error: error instanceof AskError ? error : unreachable }
+      this.state.value = { data: this.state.peek().data, error: error instanceof ApiError ? error : unreachable }
     }
-    answered()
-    this.#isAsking = false
-    this.#endedAt = performance.now()
-    this.plan()
+    onFirstResponse()
+    this.#isFetching = false
+    this.#finishedAt = performance.now()
+    this.schedule()
   }
 
-  /** As if it had just been answered. */
-  take(data: T): void {
-    keepTime(data.nowMs)
+  /** Stores `data` as if it had just been fetched. */
+  seed(data: T): void {
+    syncClock(data.nowMs)
     this.state.value = { data, error: null }
-    this.#endedAt = performance.now()
+    this.#finishedAt = performance.now()
   }
 
-  #pauseMs(): number {
+  #delayMs(): number {
     const { error } = this.state.peek()
-    const pauseMs = Math.min(...[...this.#pauses.values()].map((pause) => pause()))
-    if (error === null) return pauseMs
-    return error.isRetryable ? Math.min(Math.max(pauseMs, FAILED_PAUSE_MS), REFUSED_PAUSE_MS) : REFUSED_PAUSE_MS
+    const delayMs = Math.min(...[...this.#intervals.values()].map((interval) => interval()))
+    if (error === null) return delayMs
+    return error.isRetryable
+      ? Math.min(Math.max(delayMs, RETRY_DELAY_MS), NON_RETRYABLE_DELAY_MS)
+      : NON_RETRYABLE_DELAY_MS
   }
 }
 
-/** The newest last, so that somebody who comes back to a screen sees at once what was there. */
-const looks = new Map<string, Watched<Answer>>()
+/** An LRU cache of resources, so that returning to a screen shows its previous data immediately. */
+const resources = new Map<string, PolledResource<ApiResponse>>()
 
-function lookAt<T extends Answer>(path: string): Watched<T> {
-  const found = looks.get(path) ?? new Watched<Answer>(path)
-  looks.delete(path)
-  looks.set(path, found)
-  for (const [old, look] of looks) {
-    if (looks.size <= KEPT_LOOKS) break
-    if (!look.isWatched) looks.delete(old)
+function resourceFor<T extends ApiResponse>(path: string): PolledResource<T> {
+  const found = resources.get(path) ?? new PolledResource<ApiResponse>(path)
+  resources.delete(path)
+  resources.set(path, found)
+  for (const [old, resource] of resources) {
+    if (resources.size <= CACHE_SIZE) break
+    if (!resource.isWatched) resources.delete(old)
   }
-  return found as unknown as Watched<T>
+  return found as unknown as PolledResource<T>
 }
 
-/** An answer that came with the document. */
-export const told = (path: string, answer: Answer): void => lookAt(path).take(answer)
+/** Fills the cache with a response that was embedded in the HTML document. */
+export const seedResource = (path: string, result: ApiResponse): void => resourceFor(path).seed(result)
 
-const planAll = (): void => {
-  for (const look of looks.values()) look.plan()
+const scheduleAll = (): void => {
+  for (const resource of resources.values()) resource.schedule()
 }
-document.addEventListener('visibilitychange', planAll)
-isLive.subscribe(planAll)
+document.addEventListener('visibilitychange', scheduleAll)
+isLive.subscribe(scheduleAll)
 
-/** Asks for all that is on the screen, such as after an action. */
-export async function lookAgain(): Promise<void> {
-  await Promise.all([...looks.values()].filter((look) => look.isWatched).map((look) => look.ask()))
-}
-
-export interface AnswerOptions<T> {
-  /** From the end of one answer to the next request; absent: asked once. A function is given what was answered last. */
-  readonly everyMs?: Pause<T>
-  /** While another path of the same kind is asked for the first time, shows what the one before gave. */
-  readonly keeps?: boolean
-  /** Asks nothing for now, and shows what others are answered. */
-  readonly waits?: boolean
-}
-
-/** What `GET BASE/api/PATH` answers, as long as the component is there. */
-export function useAnswer<T extends Answer>(
-  path: string,
-  { everyMs = Infinity, keeps = false, waits = false }: AnswerOptions<T> = {},
-): Look<T> {
-  const look = lookAt<T>(path)
-  const last = useRef<T | null>(null)
-  // Not after the next frame is drawn, as an effect would.
-  useLayoutEffect(
-    () => (waits ? undefined : look.watch(everyMs)),
-    [look, waits, typeof everyMs === 'number' ? everyMs : 'by what it is'],
+/** Refetches all resources that are in use, for example after an action. */
+export async function refetchAll(): Promise<void> {
+  await Promise.all(
+    [...resources.values()].filter((resource) => resource.isWatched).map((resource) => resource.fetch()),
   )
-  const { data, error } = look.state.value
-  last.current = data ?? (keeps ? last.current : null)
-  return { data: last.current, error, again: () => void look.ask() }
 }
 
-/** Something that was not seen before, for each press of a button. Works on plain http too, where `randomUUID` is missing. */
+export interface ResourceOptions<T> {
+  /**
+   * The delay between a response and the next request, or a function of the latest data. If omitted, the path is
+   * fetched once.
+   */
+  readonly everyMs?: Interval<T>
+  /** Keeps showing the previous data while a new path loads. */
+  readonly keepPrevious?: boolean
+  /** Does not fetch, but still returns data that other components have fetched. */
+  readonly isDeferred?: boolean
+}
+
+/** Fetches `GET BASE/api/PATH`, and keeps it up to date while the component is mounted. */
+export function useResource<T extends ApiResponse>(
+  path: string,
+  { everyMs = Infinity, keepPrevious = false, isDeferred = false }: ResourceOptions<T> = {},
+): Resource<T> {
+  const resource = resourceFor<T>(path)
+  const last = useRef<T | null>(null)
+  // A layout effect starts the request before the next paint. A normal effect would start it afterwards.
+  useLayoutEffect(
+    () => (isDeferred ? undefined : resource.watch(everyMs)),
+    [resource, isDeferred, typeof everyMs === 'number' ? everyMs : 'dynamic'],
+  )
+  const { data, error } = resource.state.value
+  last.current = data ?? (keepPrevious ? last.current : null)
+  return { data: last.current, error, refetch: () => void resource.fetch() }
+}
+
+/** Returns a random request ID. `crypto.randomUUID` is not used, because it is unavailable over plain HTTP. */
 const newRequestId = (): string =>
   [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, '0')).join('')
 
 /**
- * Does something: `POST BASE/api/PATH`, then looks again at all that is on the screen. An answer that was lost is asked for once more under the same
- * id, so that nothing happens twice. Throws an AskError.
+ * Sends a write to `BASE/api/PATH`, then refetches all resources in use. If the response is lost, the request is
+ * retried once with the same request ID, so that the action runs only once. Throws an `ApiError`.
  */
-export async function act<T extends Answer>(path: string, body: object = {}, method = 'POST'): Promise<T> {
+export async function mutate<T extends ApiResponse>(path: string, body: object = {}, method = 'POST'): Promise<T> {
   const init = {
     method,
     headers: { 'content-type': 'application/json', 'x-holdfast': '1' },
     body: JSON.stringify({ requestId: newRequestId(), ...body }),
   }
-  const answer = await request<T>(path, init).catch((error) => {
+  const result = await request<T>(path, init).catch((error) => {
     if (error === unreachable) return request<T>(path, init)
     throw error
   })
-  void lookAgain()
-  return answer
+  void refetchAll()
+  return result
 }
 
-/** Asks once, outside a screen. */
-export const askOnce = <T extends Answer>(path: string): Promise<T> => request<T>(path)
+/** Fetches a path once, without caching or polling. */
+export const fetchOnce = <T extends ApiResponse>(path: string): Promise<T> => request<T>(path)
 
-/** Who looks at the page and what they may do; null until it is known. */
+/** The current user and their permissions. Null until the session has loaded. */
 export const session = signal<Session | null>(null)
 
-/** Whether a button for it is shown at all. */
-export const may = (ability: Ability): boolean => session.value?.can.includes(ability) ?? false
+/** Returns whether the current user has a permission. Controls for other actions are hidden. */
+export const isAllowed = (ability: Ability): boolean => session.value?.can.includes(ability) ?? false

@@ -1,32 +1,32 @@
-/** Addresses within the page: links carry the folder that it is mounted at, and those who have no link go somewhere by `go`. */
+/** Helpers for links and navigation within the dashboard. They add the base path at which it is mounted. */
 import { BASE } from './requests.ts'
 
-/** What a screen is given by its address. */
+/** The route parameters and query string that a screen receives. */
 export interface ScreenProps {
   readonly params: Readonly<Record<string, string>>
   readonly query: Readonly<Record<string, string>>
 }
 
-type Go = (url: string, replace?: boolean) => void
+type Navigate = (url: string, replace?: boolean) => void
 
-let route: Go = (url) => location.assign(url)
+let route: Navigate = (url) => location.assign(url)
 
-/** Called by the router once it is there. */
-export const routeBy = (given: Go): void => {
-  route = given
+/** Registers the router's navigation function once the router has mounted. */
+export const setNavigator = (navigate: Navigate): void => {
+  route = navigate
 }
 
-/** `/queues/mail` as the browser needs it. */
+/** Adds the base path to a dashboard path such as `/queues/mail`. */
 export const to = (path: string): string => `${BASE}${path}`
 
-/** Names in an address: `path('queues', queue)` is `/queues/a%2Fb`. */
+/** Builds a path from URL-encoded segments: `path('queues', 'a/b')` is `/queues/a%2Fb`. */
 export const path = (...names: readonly string[]): string => `/${names.map(encodeURIComponent).join('/')}`
 
-/** The page of a job by its id, `<queue>/<ulid>`. */
+/** Returns the path of a job's page. A job ID has the form `<queue>/<ulid>`. */
 export function jobPath(id: string): string {
   const slash = id.lastIndexOf('/')
   return path('jobs', id.slice(0, slash), id.slice(slash + 1))
 }
 
-/** Opens a place of the page; `isSame` puts it in place of this one, so that Back does not stop there. */
-export const go = (place: string, { isSame = false } = {}): void => route(to(place), isSame)
+/** Navigates to a dashboard path. `replace` replaces the current history entry. */
+export const go = (target: string, { replace = false } = {}): void => route(to(target), replace)

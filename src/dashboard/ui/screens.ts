@@ -1,4 +1,7 @@
-/** The screens of the page and where they are. All come in one file: a request, which `authorize` is asked for, costs more than their bytes. */
+/**
+ * The route table. All screens are in one bundle, because an extra request, which must pass `authorize`, costs more
+ * than their size.
+ */
 import type { FunctionComponent } from 'preact'
 import type { IconName } from './parts/icon.tsx'
 import type { ScreenProps } from './routes.ts'
@@ -18,7 +21,7 @@ import { WorkersScreen } from './screens/workers.tsx'
 export interface Screen {
   readonly path: string
   readonly component: FunctionComponent<ScreenProps>
-  /** In the navigation: its name, its sign, and the letter after `g`. */
+  /** The screen's navigation entry: its label, its icon and the shortcut letter that follows `g`. */
   readonly nav?: { readonly name: string; readonly icon: IconName; readonly letter: string }
 }
 

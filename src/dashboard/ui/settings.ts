@@ -1,29 +1,29 @@
-/** What a viewer has chosen for this browser: kept in cookies, which the server can read before the page is there. */
+/** User preferences for this browser, stored in cookies. */
 import { effect, signal } from '@preact/signals'
 import { BASE } from './requests.ts'
 
 const YEAR_S = 31_536_000
 
-function stored<T extends string>(name: string, known: readonly T[]) {
+function cookieSetting<T extends string>(name: string, known: readonly T[]) {
   const cookie = document.cookie.split('; ').find((entry) => entry.startsWith(`holdfast-${name}=`))
-  let kept = cookie?.slice(cookie.indexOf('=') + 1) ?? known[0]
-  const chosen = signal<T>(known.find((each) => each === kept) ?? (known[0] as T))
+  let saved = cookie?.slice(cookie.indexOf('=') + 1) ?? known[0]
+  const chosen = signal<T>(known.find((each) => each === saved) ?? (known[0] as T))
   effect(() => {
-    if (chosen.value === kept) return
-    kept = chosen.value
+    if (chosen.value === saved) return
+    saved = chosen.value
     // biome-ignore lint/suspicious/noDocumentCookie: cookieStore is missing on plain http
     document.cookie = `holdfast-${name}=${chosen.value}; path=${BASE}/; max-age=${YEAR_S}; samesite=strict`
   })
   return chosen
 }
 
-export const theme = stored('theme', ['system', 'light', 'dark'])
-export const zone = stored('zone', ['local', 'UTC'])
-/** Whether single letters do something. */
-export const letters = stored('keys', ['on', 'off'])
+export const theme = cookieSetting('theme', ['system', 'light', 'dark'])
+export const zone = cookieSetting('zone', ['local', 'UTC'])
+/** Whether single-key shortcuts are enabled. */
+export const shortcuts = cookieSetting('keys', ['on', 'off'])
 
 const dark = matchMedia('(prefers-color-scheme: dark)')
-/** What the theme `system` is now: some change it by the time of day. */
+/** Whether the operating system is in dark mode. This can change while the page is open. */
 export const isSystemDark = signal(dark.matches)
 dark.addEventListener('change', () => {
   isSystemDark.value = dark.matches

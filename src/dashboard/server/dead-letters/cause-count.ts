@@ -1,4 +1,4 @@
-/** Dead letters counted by their causes, within bounds whatever they say. Pure. */
+/** Counts dead letters by cause. Memory use is bounded, however many distinct errors there are. */
 import type { Failure, JobId, JobRecord } from '../../../core/job.ts'
 import { type Cause, causeOfJob } from '../../causes.ts'
 import type { CauseInfo } from '../../job-api.ts'
@@ -10,7 +10,10 @@ export const OTHER: Cause = { id: 'other', code: 'OTHER', text: 'other causes', 
 const HOUR = 3_600_000
 const HOURS = 24
 
-/** Those of one queue and type, so that each viewer is told of the queues that he may see. */
+/**
+ * The dead letters of one cause, queue and job type. Keeping queues separate lets each user see only their permitted
+ * queues.
+ */
 interface Group {
   readonly cause: Cause
   readonly queue: string
@@ -19,11 +22,11 @@ interface Group {
   firstAt: number
   lastAt: number
   sample: JobId
-  /** Of the sample; null: it has none. */
+  /** The failure of the sample job, or null if it has none. */
   failure: Failure | null
-  /** All of them say the same, numbers too. */
+  /** True if all messages in the group are identical, including their numbers. */
   isSame: boolean
-  /** Deaths by the number of the hour. */
+  /** The number of dead letters per hour, keyed by hours since the epoch. */
   readonly hours: Map<number, number>
 }
 
@@ -33,10 +36,10 @@ export interface CauseFilter {
   readonly nowMs: number
 }
 
-/** What is known of a cause beside its text, which depends on what may be seen. */
+/** A cause with its raw failure. The displayed text is derived from the failure later, after redaction. */
 export type CountedCause = CauseInfo & { readonly failure: Failure | null; readonly isSame: boolean }
 
-export class CauseCount {
+export class CauseCounter {
   looked = 0
   readonly #causes = new Set<string>()
   readonly #groups = new Map<string, Group>()
@@ -52,7 +55,7 @@ export class CauseCount {
     if (at >= group.lastAt) Object.assign(group, { lastAt: at, sample: job.id, failure: job.lastFailure })
     const hour = Math.floor(at / HOUR)
     group.hours.set(hour, (group.hours.get(hour) ?? 0) + 1)
-    if (group.hours.size > HOURS * 2) for (const each of group.hours.keys()) forget(group.hours, each)
+    if (group.hours.size > HOURS * 2) for (const each of group.hours.keys()) pruneHour(group.hours, each)
   }
 
   #bounded(cause: Cause): Cause {
@@ -62,20 +65,27 @@ export class CauseCount {
   }
 
   #groupOf(cause: Cause, { id, queue, type }: JobRecord, at: number): Group {
-    const named = this.#groups.size < GROUPS_MAX ? { cause, type } : { cause: OTHER, type: '…' }
+    const target = this.#groups.size < GROUPS_MAX ? { cause, type } : { cause: OTHER, type: '…' }
     const key = JSON.stringify([cause.id, queue, type])
-    const known = this.#groups.get(key) ?? this.#groups.get(JSON.stringify([named.cause.id, queue, named.type]))
+    const known = this.#groups.get(key) ?? this.#groups.get(JSON.stringify([target.cause.id, queue, target.type]))
     if (known !== undefined) return known
     const group: Group = {
-      ...{ ...named, queue, sample: id, failure: null, isSame: true, count: 0, firstAt: at, lastAt: at },
+      ...target,
+      queue,
+      sample: id,
+      failure: null,
+      isSame: true,
+      count: 0,
+      firstAt: at,
+      lastAt: at,
       hours: new Map(),
     }
-    this.#groups.set(JSON.stringify([named.cause.id, queue, named.type]), group)
+    this.#groups.set(JSON.stringify([target.cause.id, queue, target.type]), group)
     return group
   }
 
-  /** By count. */
-  told({ isVisible, type, nowMs }: CauseFilter): readonly CountedCause[] {
+  /** Returns the causes that match the filter, largest first. */
+  list({ isVisible, type, nowMs }: CauseFilter): readonly CountedCause[] {
     const causes = new Map<string, Group[]>()
     for (const group of this.#groups.values())
       if (isVisible(group.queue) && (type === null || type === group.type))
@@ -89,8 +99,8 @@ export class CauseCount {
   }
 }
 
-/** All but the latest day that it knows. */
-function forget(hours: Map<number, number>, hour: number): void {
+/** Deletes `hour` if it is at least 24 hours older than the newest entry. */
+function pruneHour(hours: Map<number, number>, hour: number): void {
   if (hour <= Math.max(...hours.keys()) - HOURS) hours.delete(hour)
 }
 
@@ -99,7 +109,7 @@ function infoOf(groups: readonly Group[], nowMs: number): CountedCause {
   const newest = groups.reduce((one, other) => (other.lastAt > one.lastAt ? other : one))
   const { cause, sample, failure, lastAt } = newest
   const last = Math.floor(nowMs / HOUR)
-  const deathsIn = (hour: number): number => groups.reduce((sum, { hours }) => sum + (hours.get(hour) ?? 0), 0)
+  const countIn = (hour: number): number => groups.reduce((sum, { hours }) => sum + (hours.get(hour) ?? 0), 0)
   return {
     ...cause,
     types: [...new Set(byCount.map(({ type }) => type))],
@@ -108,7 +118,7 @@ function infoOf(groups: readonly Group[], nowMs: number): CountedCause {
     lastAt,
     isNew: false,
     sample,
-    lastDay: Array.from({ length: HOURS }, (_, index) => deathsIn(last - HOURS + 1 + index)),
+    lastDay: Array.from({ length: HOURS }, (_, index) => countIn(last - HOURS + 1 + index)),
     failure,
     isSame: groups.every((group) => group.isSame && group.failure?.message === failure?.message),
   }

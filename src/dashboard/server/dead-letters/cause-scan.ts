@@ -1,125 +1,137 @@
 /**
- * `GET causes`: looks through the dead letters for all viewers of a process together, the newest first, in steps, and for a twentieth of the time at
- * most. It begins when somebody asks, rests when nobody does, and starts anew a while after it has seen all; what was seen is shown until then.
+ * `GET causes`. One background scan per client reads the dead letters in pages, newest first, and uses at most 5 % of
+ * the time. The scan starts on a request and stops when requests stop. After a full pass it waits and starts over, and
+ * serves the previous result in the meantime.
  */
 
-import { setImmediate as nextTurn, setTimeout as pause } from 'node:timers/promises'
-import { causeOf, ownWords } from '../../causes.ts'
+import { setTimeout as pause, setImmediate as yieldToEventLoop } from 'node:timers/promises'
+import { causeOf, exactMessage } from '../../causes.ts'
 import type { CauseInfo, Causes } from '../../job-api.ts'
-import type { Served } from '../client.ts'
-import type { Asked } from '../context.ts'
-import { maySee } from '../jobs/job-access.ts'
-import { shownFailure } from '../jobs/job-view.ts'
-import { CauseCount, type CountedCause } from './cause-count.ts'
+import type { RouteContext } from '../context.ts'
+import type { DataSource } from '../data-source.ts'
+import { canView } from '../jobs/job-access.ts'
+import { redactFailure } from '../jobs/job-view.ts'
+import { CauseCounter, type CountedCause } from './cause-count.ts'
 
-const STEP = 200
-/** A blank page waits for the first step. Behind it the look makes way for that page, which is often drawn on this very machine. */
-const FIRST = { step: 50, restMs: 200 } as const
-/** So long it looks at a time, and so many steps at least: most stores have no more dead letters. */
-const SPELL_MS = 500
-const SPELL_STEPS = 12
-/** Whoever asks first waits so long for the first step. */
-const ANSWER_MS = 150
-/** Rest for each time that was spent. */
-const REST = 19
-const WANTED_MS = 30_000
-/** What was seen so long ago is not shown to whoever comes then. */
-const OLD_MS = 60_000
-/** From the end of one round to the next, and for each call that it took: an open page costs a store next to nothing. */
-const FRESH_MS = 15_000
-const FRESH_MS_EACH = 2_000
+const PAGE_SIZE = 200
+/**
+ * The first paint waits for the first page, so it is small. The scan then pauses, because the browser often runs on the
+ * same machine.
+ */
+const FIRST = { size: 50, pauseMs: 200 } as const
+/**
+ * One burst lasts at least this long and reads at least this many pages, which covers all dead letters of most stores.
+ */
+const BURST_MS = 500
+const BURST_PAGES = 12
+/** How long a request waits for the first page of a scan. */
+const FIRST_PAGE_WAIT_MS = 150
+/** The scan sleeps for this multiple of the time that it worked. */
+const IDLE_FACTOR = 19
+const KEEP_SCANNING_MS = 30_000
+/** A result older than this is discarded when the scan restarts. */
+const STALE_MS = 60_000
+/** The pause between passes: a base, plus an amount per page read. It keeps the cost of an open dashboard low. */
+const RESCAN_MS = 15_000
+const RESCAN_MS_PER_PAGE = 2_000
 
-class CauseLook {
-  readonly #served: Served
-  #shown = new CauseCount()
+class CauseScanner {
+  readonly #source: DataSource
+  #published = new CauseCounter()
   #isOver = false
-  #round = this.#shown
+  #pass = this.#published
   #cursor: string | null = null
-  #wantedUntil = 0
-  #lookedAt = 0
+  #activeUntil = 0
+  #scannedAt = 0
   #work: Promise<void> | null = null
-  /** The first step since it rested. */
+  /** The first page since the scan was last started. */
   #first: Promise<unknown> | null = null
 
-  constructor(served: Served) {
-    this.#served = served
+  constructor(source: DataSource) {
+    this.#source = source
   }
 
-  async read(): Promise<{ readonly count: CauseCount; readonly isOver: boolean }> {
+  async read(): Promise<{ readonly count: CauseCounter; readonly isOver: boolean }> {
     const now = performance.now()
-    this.#wantedUntil = now + WANTED_MS
-    if (this.#work === null && now - this.#lookedAt > OLD_MS) this.#beginAnew()
-    this.#work ??= this.#go().finally(() => {
+    this.#activeUntil = now + KEEP_SCANNING_MS
+    if (this.#work === null && now - this.#scannedAt > STALE_MS) this.#reset()
+    this.#work ??= this.#run().finally(() => {
       this.#work = null
       this.#first = null
     })
-    // Who asks is told when the store does not answer; later looks are tried again by whoever asks next.
+    // A failure of the first page reaches the caller through `#first`. After a later failure, the next request restarts
+    // the scan.
     this.#work.catch(() => {})
-    await Promise.race([this.#first, rest(ANSWER_MS)])
-    return { count: this.#shown, isOver: this.#isOver }
+    await Promise.race([this.#first, sleep(FIRST_PAGE_WAIT_MS)])
+    return { count: this.#published, isOver: this.#isOver }
   }
 
-  #beginAnew(): void {
-    this.#round = new CauseCount()
-    this.#shown = this.#round
+  #reset(): void {
+    this.#pass = new CauseCounter()
+    this.#published = this.#pass
     this.#isOver = false
     this.#cursor = null
   }
 
-  async #go(): Promise<void> {
-    const first = this.#step(FIRST.step)
+  async #run(): Promise<void> {
+    const first = this.#scanPage(FIRST.size)
     this.#first = first
-    await rest((await first) ? FRESH_MS : FIRST.restMs)
-    while (performance.now() < this.#wantedUntil) {
+    await sleep((await first) ? RESCAN_MS : FIRST.pauseMs)
+    while (performance.now() < this.#activeUntil) {
       const startedAt = performance.now()
-      const isEnd = await this.#spell(startedAt + SPELL_MS)
-      const spentMs = this.#lookedAt - startedAt
-      await rest(Math.max(spentMs * REST, isEnd ? FRESH_MS + (this.#shown.looked / STEP) * FRESH_MS_EACH : 0))
+      const isEnd = await this.#scanBurst(startedAt + BURST_MS)
+      const spentMs = this.#scannedAt - startedAt
+      await sleep(
+        Math.max(
+          spentMs * IDLE_FACTOR,
+          isEnd ? RESCAN_MS + (this.#published.looked / PAGE_SIZE) * RESCAN_MS_PER_PAGE : 0,
+        ),
+      )
     }
   }
 
-  /** Gives whether a round has ended. */
-  async #spell(until: number): Promise<boolean> {
-    for (let steps = 0; steps < SPELL_STEPS || performance.now() < until; steps += 1) {
-      if (await this.#step(STEP)) return true
-      // The memory store answers without a turn of the event loop: the process would stand still for the whole spell.
-      await nextTurn()
+  /** Scans for one burst. Returns true if it completed a pass. */
+  async #scanBurst(until: number): Promise<boolean> {
+    for (let pages = 0; pages < BURST_PAGES || performance.now() < until; pages += 1) {
+      if (await this.#scanPage(PAGE_SIZE)) return true
+      // The memory store resolves without yielding, so the event loop would be blocked for the whole burst.
+      await yieldToEventLoop()
     }
     return false
   }
 
-  /** Gives whether a round has ended. */
-  async #step(limit: number): Promise<boolean> {
-    const page = await this.#served.list({ state: 'dlq', limit, cursor: this.#cursor, within: SPELL_MS })
-    for (const job of page.jobs) this.#round.add(job)
+  /** Scans one page. Returns true if it completed a pass. */
+  async #scanPage(limit: number): Promise<boolean> {
+    const page = await this.#source.list({ state: 'dlq', limit, cursor: this.#cursor, within: BURST_MS })
+    for (const job of page.jobs) this.#pass.add(job)
     this.#cursor = page.cursor
-    this.#lookedAt = performance.now()
+    this.#scannedAt = performance.now()
     if (this.#cursor !== null) return false
-    this.#shown = this.#round
+    this.#published = this.#pass
     this.#isOver = true
-    this.#round = new CauseCount()
+    this.#pass = new CauseCounter()
     return true
   }
 }
 
-/** Keeps no process alive. */
-const rest = (ms: number): Promise<void> => pause(ms, undefined, { ref: false })
+/** Sleeps without keeping the process alive. */
+const sleep = (ms: number): Promise<void> => pause(ms, undefined, { ref: false })
 
-const looks = new WeakMap<Served, CauseLook>()
+const scanners = new WeakMap<DataSource, CauseScanner>()
 
-export async function showCauses({ served, access, query, redact }: Asked): Promise<Causes> {
-  const look = looks.get(served) ?? new CauseLook(served)
-  looks.set(served, look)
-  const { count, isOver } = await look.read()
-  const nowMs = served.now()
+export async function showCauses({ source, access, query, redact }: RouteContext): Promise<Causes> {
+  const scanner = scanners.get(source) ?? new CauseScanner(source)
+  scanners.set(source, scanner)
+  const { count, isOver } = await scanner.read()
+  const nowMs = source.now()
   const queue = query.get('queue') || null
-  const isVisible = (each: string): boolean => maySee(access, each) && (queue === null || queue === each)
-  const causes = count.told({ isVisible, type: query.get('type') || null, nowMs })
-  return { nowMs, causes: causes.map((cause) => shown(cause, redact)), looked: count.looked, isOver }
+  const isVisible = (each: string): boolean => canView(access, each) && (queue === null || queue === each)
+  const causes = count.list({ isVisible, type: query.get('type') || null, nowMs })
+  return { nowMs, causes: causes.map((cause) => toCauseInfo(cause, redact)), looked: count.looked, isOver }
 }
 
-function shown({ failure, isSame, ...cause }: CountedCause, redact: Asked['redact']): CauseInfo {
+function toCauseInfo({ failure, isSame, ...cause }: CountedCause, redact: RouteContext['redact']): CauseInfo {
   if (failure === null || cause.id === 'other') return cause
-  const seen = shownFailure(failure, cause.types[0] ?? '', redact)
-  return { ...cause, text: isSame ? ownWords(seen) : causeOf(seen).text }
+  const redacted = redactFailure(failure, cause.types[0] ?? '', redact)
+  return { ...cause, text: isSame ? exactMessage(redacted) : causeOf(redacted).text }
 }

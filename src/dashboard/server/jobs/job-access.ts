@@ -1,44 +1,51 @@
-/** Which jobs somebody may see, and what is said of all others. */
+/** Access checks and request parsing that the job routes share. */
 import { HoldfastError, invalidArgument } from '../../../core/errors.ts'
 import type { JobId } from '../../../core/job.ts'
 import type { Ability } from '../../api.ts'
-import type { Access, Asked } from '../context.ts'
+import type { Access, RouteContext } from '../context.ts'
 
-/** Where the dashboard keeps what it does for people, as jobs of its own. */
+/** The internal queue in which bulk operations run as jobs. */
 export const OPERATIONS_QUEUE = 'holdfast.operations'
-/** `holdfast doctor` tries there whether it may write; some stores remember the queue. */
+/** `holdfast doctor` tests write access in this queue, and some stores keep listing it afterwards. */
 const DOCTOR_QUEUE = 'holdfast.doctor'
 
 export const isOwnQueue = (queue: string): boolean => queue === OPERATIONS_QUEUE || queue === DOCTOR_QUEUE
 
-export const maySee = ({ queues }: Access, queue: string): boolean => queues === null || queues.includes(queue)
+export const canView = ({ queues }: Access, queue: string): boolean => queues === null || queues.includes(queue)
 
-/** The job that the address names. Throws JOB_NOT_FOUND also where its queue may not be seen. */
-export function jobIdOf({ params, access }: Asked): JobId {
+/**
+ * Returns the job ID in the path. Throws JOB_NOT_FOUND if the user may not see its queue, so that hidden jobs look like
+ * missing ones.
+ */
+export function jobIdOf({ params, access }: RouteContext): JobId {
   const { queue = '', id = '' } = params
-  if (!maySee(access, queue)) throw noSuchJob(`${queue}/${id}`)
+  if (!canView(access, queue)) throw jobNotFound(`${queue}/${id}`)
   return `${queue}/${id}`
 }
 
-export const noSuchJob = (id: string): HoldfastError =>
+export const jobNotFound = (id: string): HoldfastError =>
   new HoldfastError(
     'JOB_NOT_FOUND',
-    'no job has this id: ended jobs are removed when their time is over, completed and cancelled ones after 7 days unless the retention of the application says otherwise',
+    'no job with this ID exists; retention may have removed it (by default, completed and cancelled jobs are retained for 7 days)',
     { details: { jobId: id } },
   )
 
-export function requireAbility({ access }: Asked, ability: Ability): void {
+export function requireAbility({ access }: RouteContext, ability: Ability): void {
   if (access.can.has(ability)) return
-  throw new HoldfastError('FORBIDDEN', `you may not do this (${ability}); the application decides who may`, {
-    details: { ability },
-  })
+  throw new HoldfastError(
+    'FORBIDDEN',
+    `you do not have the '${ability}' permission; it is granted by the dashboard's authorize option`,
+    {
+      details: { ability },
+    },
+  )
 }
 
-/** A whole number in the query. */
-export function numberIn(query: URLSearchParams, name: string, range: { min: number; max: number; usual: number }) {
+/** Parses an integer query parameter. Throws INVALID_ARGUMENT if it is out of range. */
+export function numberIn(query: URLSearchParams, name: string, range: { min: number; max: number; fallback: number }) {
   const text = query.get(name)
-  if (text === null || text === '') return range.usual
+  if (text === null || text === '') return range.fallback
   const number = Number(text)
   if (Number.isInteger(number) && number >= range.min && number <= range.max) return number
-  throw invalidArgument(name, `expected a whole number from ${range.min} to ${range.max}`)
+  throw invalidArgument(name, `expected an integer from ${range.min} to ${range.max}`)
 }

@@ -1,97 +1,115 @@
-/** What somebody does to one job. A request that comes twice, by a double click or after an answer that was lost, acts once. */
+/** The routes that act on one job. They are idempotent by `requestId`. */
 
 import { HoldfastError, invalidArgument } from '../../../core/errors.ts'
 import type { JobId } from '../../../core/job.ts'
 import { parseFlag, refuseUnknown } from '../../../core/options/config.ts'
 import { reviveEdited, toJson } from '../../../core/values/json-value.ts'
 import type { Ability } from '../../api.ts'
-import type { JobAct, JobActed } from '../../job-api.ts'
-import type { Served } from '../client.ts'
-import type { Asked, Routes } from '../context.ts'
-import { Requests, requestIdOf } from '../idempotent-requests.ts'
-import { jobIdOf, noSuchJob, requireAbility } from './job-access.ts'
+import type { JobActionRequest, JobActionResult } from '../../job-api.ts'
+import type { RouteContext, Routes } from '../context.ts'
+import type { DataSource } from '../data-source.ts'
+import { RequestDeduplicator, requestIdOf } from '../idempotent-requests.ts'
+import { jobIdOf, jobNotFound, requireAbility } from './job-access.ts'
 
-const KNOWN = new Set(['requestId', 'input', 'queue', 'runAt', 'force', 'fromStep', 'resume', 'once', 'name', 'value'])
+const BODY_FIELDS = new Set([
+  'requestId',
+  'input',
+  'queue',
+  'runAt',
+  'force',
+  'fromStep',
+  'resume',
+  'once',
+  'name',
+  'value',
+])
 
-type Acted = Pick<JobActed, 'outcome' | 'id'>
-type Act = (asked: Asked, id: JobId, act: JobAct) => Promise<Acted>
+type ActionResult = Pick<JobActionResult, 'outcome' | 'id'>
+type Action = (ctx: RouteContext, id: JobId, request: JobActionRequest) => Promise<ActionResult>
 
-/** Of this process. Replays are known to the store itself. */
-const requests = new WeakMap<Served, Requests>()
+/** Deduplicates requests within this process. The store also deduplicates replays across processes. */
+const requests = new WeakMap<DataSource, RequestDeduplicator>()
 
 const route =
-  (ability: Ability, act: Act) =>
-  async (asked: Asked): Promise<JobActed> => {
-    requireAbility(asked, ability)
-    const id = jobIdOf(asked)
-    refuseUnknown(asked.body ?? {}, KNOWN, 'body')
-    const requestId = requestIdOf(asked)
-    const known = requests.get(asked.served) ?? new Requests()
-    requests.set(asked.served, known)
-    const acted = await known.once(asked, [ability, id], async () => {
-      const result = await act(asked, id, { ...asked.body, requestId })
-      asked.told({ action: ability, subject: id })
-      return result
+  (ability: Ability, action: Action) =>
+  async (ctx: RouteContext): Promise<JobActionResult> => {
+    requireAbility(ctx, ability)
+    const id = jobIdOf(ctx)
+    refuseUnknown(ctx.body ?? {}, BODY_FIELDS, 'body')
+    const requestId = requestIdOf(ctx)
+    const deduplicator = requests.get(ctx.source) ?? new RequestDeduplicator()
+    requests.set(ctx.source, deduplicator)
+    const result = await deduplicator.once(ctx, [ability, id], async () => {
+      const outcome = await action(ctx, id, { ...ctx.body, requestId })
+      ctx.audit({ action: ability, subject: id })
+      return outcome
     })
-    return { nowMs: asked.served.now(), ...acted }
+    return { nowMs: ctx.source.now(), ...result }
   }
 
-async function replay(asked: Asked, id: JobId, { requestId, queue, runAt, ...act }: JobAct): Promise<Acted> {
-  const { served, access } = asked
+async function replay(
+  ctx: RouteContext,
+  id: JobId,
+  { requestId, queue, runAt, ...request }: JobActionRequest,
+): Promise<ActionResult> {
+  const { source, access } = ctx
   if (queue !== undefined && access.queues !== null && !access.queues.includes(queue))
-    throw invalidArgument('queue', 'expected one of the queues that you may see')
+    throw invalidArgument('queue', 'expected a queue that you have permission to view')
   const options = {
     ...(queue !== undefined && { queue }),
-    ...(act.fromStep !== undefined && { fromStep: act.fromStep }),
-    ...(act.resume !== undefined && { resume: act.resume }),
-    ...('input' in act && { input: await edited(asked, id, act.input) }),
+    ...(request.fromStep !== undefined && { fromStep: request.fromStep }),
+    ...(request.resume !== undefined && { resume: request.resume }),
+    ...('input' in request && { input: await editedInput(ctx, id, request.input) }),
   }
-  const [made] = parseFlag(act.once, 'once')
-    ? [await served.replay(id, { ...options, once: true, ...(runAt !== undefined && { runAt }) })]
-    : await served.replayOnce([id], {
+  const [replayed] = parseFlag(request.once, 'once')
+    ? [await source.replay(id, { ...options, once: true, ...(runAt !== undefined && { runAt }) })]
+    : await source.replayOnce([id], {
         ...options,
         mark: `request ${requestId}`,
         ...(runAt !== undefined && { runAt: () => runAt }),
       })
-  if (made === 'open')
-    throw new HoldfastError('INVALID_STATE', 'the job has not ended; only an ended job can be replayed', {
+  if (replayed === 'open')
+    throw new HoldfastError('INVALID_STATE', 'the job has not finished; only finished jobs can be replayed', {
       details: { jobId: id },
     })
-  if (typeof made !== 'object') throw noSuchJob(id)
-  return { outcome: 'replayed', id: made.id }
+  if (typeof replayed !== 'object') throw jobNotFound(id)
+  return { outcome: 'replayed', id: replayed.id }
 }
 
-/** What was hidden from whoever edited it, and is still there as it was shown, is what it was. */
-async function edited({ served, access, redact }: Asked, id: JobId, input: unknown): Promise<unknown> {
-  if (!access.inputs) throw new HoldfastError('FORBIDDEN', 'you may not see inputs, and so not edit them')
-  const job = await served.get(id)
-  if (job === null) throw noSuchJob(id)
+/**
+ * Builds the input for a replay from an edited copy. Redacted values that the user did not change get their original
+ * value back.
+ */
+async function editedInput({ source, access, redact }: RouteContext, id: JobId, input: unknown): Promise<unknown> {
+  if (!access.inputs) throw new HoldfastError('FORBIDDEN', 'you do not have permission to view or edit inputs')
+  const job = await source.get(id)
+  if (job === null) throw jobNotFound(id)
   const shown: unknown = JSON.parse(toJson(redact(job.input, { type: job.type, part: 'input' })))
   return reviveEdited(input, shown, job.input)
 }
 
-const cancel: Act = async ({ served }, id, { force = false }) => ({
-  outcome: await served.cancel(id, { force }),
+const cancel: Action = async ({ source }, id, { force = false }) => ({
+  outcome: await source.cancel(id, { force }),
   id: null,
 })
 
-const retry: Act = async ({ served }, id) => {
-  await served.retryNow(id)
+const retry: Action = async ({ source }, id) => {
+  await source.retryNow(id)
   return { outcome: 'ready', id: null }
 }
 
-/** By its key the store knows a request that comes again, to whatever process. */
-const signal: Act = async ({ served }, id, { requestId, name = '', value = null }) => ({
-  outcome: await served.signal(id, name, reviveEdited(value, undefined, undefined), { key: `request ${requestId}` }),
+/** The signal key lets the store deduplicate the request across processes. */
+const signal: Action = async ({ source }, id, { requestId, name = '', value = null }) => ({
+  outcome: await source.signal(id, name, reviveEdited(value, undefined, undefined), { key: `request ${requestId}` }),
   id: null,
 })
 
-const remove: Act = async ({ served }, id) => {
-  await served.remove(id)
+const remove: Action = async ({ source }, id) => {
+  await source.remove(id)
   return { outcome: 'removed', id: null }
 }
 
-export const ACT_ROUTES: Routes = {
+export const ACTION_ROUTES: Routes = {
   'POST jobs/:queue/:id/replay': route('replay', replay),
   'POST jobs/:queue/:id/cancel': route('cancel', cancel),
   'POST jobs/:queue/:id/retry': route('retry', retry),

@@ -1,37 +1,37 @@
-/** One job: what happened to it and why it stands where it does, its input and output, its log. */
+/** The routes for one job: its record and explanation, its input and output, and its logs. */
 import { HoldfastError, invalidArgument } from '../../../core/errors.ts'
 import type { JobDetail } from '../../../core/job.ts'
 import { jsonable, toJson } from '../../../core/values/json-value.ts'
 import { causeOfJob } from '../../causes.ts'
-import type { Job, JobLines, JobValues } from '../../job-api.ts'
-import type { Asked } from '../context.ts'
+import type { Job, JobLogs, JobValues } from '../../job-api.ts'
+import type { RouteContext } from '../context.ts'
 import { reply } from '../reply.ts'
-import { jobIdOf, noSuchJob } from './job-access.ts'
+import { jobIdOf, jobNotFound } from './job-access.ts'
 import { wayOf } from './job-path.ts'
-import { shownAttempt, shownExplanation, shownRecord } from './job-view.ts'
+import { redactAttempt, redactExplanation, redactRecord } from './job-view.ts'
 
-/** What a page can draw of a value. */
-export const SHOWN_BYTES = 256 * 1024
+/** Larger values are offered as a download instead of being displayed. */
+export const DISPLAY_BYTES_MAX = 256 * 1024
 const LINES = 200
 
-export async function existing(asked: Asked): Promise<JobDetail> {
-  const id = jobIdOf(asked)
-  const job = await asked.served.get(id)
-  if (job === null) throw noSuchJob(id)
+export async function requireJob(ctx: RouteContext): Promise<JobDetail> {
+  const id = jobIdOf(ctx)
+  const job = await ctx.source.get(id)
+  if (job === null) throw jobNotFound(id)
   return job
 }
 
-export async function showJob(asked: Asked): Promise<Job> {
-  const { served, redact } = asked
-  const { input: _input, output: _output, hasOutput, parents = [], children, ...job } = await existing(asked)
-  const [attempts, explanation] = await Promise.all([served.attempts(job.id), served.explain(job.id)])
-  if (explanation === null) throw noSuchJob(job.id)
-  const shown = shownRecord(job, redact)
+export async function showJob(ctx: RouteContext): Promise<Job> {
+  const { source, redact } = ctx
+  const { input: _input, output: _output, hasOutput, parents = [], children, ...job } = await requireJob(ctx)
+  const [attempts, explanation] = await Promise.all([source.attempts(job.id), source.explain(job.id)])
+  if (explanation === null) throw jobNotFound(job.id)
+  const shown = redactRecord(job, redact)
   return {
-    nowMs: served.now(),
+    nowMs: source.now(),
     job: shown,
-    attempts: attempts.map((attempt) => shownAttempt(attempt, job.type, redact)),
-    explanation: shownExplanation(explanation, { job, shown, redact }),
+    attempts: attempts.map((attempt) => redactAttempt(attempt, job.type, redact)),
+    explanation: redactExplanation(explanation, { job, shown, redact }),
     parents,
     children: children ?? { count: 0, first: [] },
     way: wayOf(job, attempts, parents, explanation.steps?.suspended),
@@ -40,19 +40,18 @@ export async function showJob(asked: Asked): Promise<Job> {
   }
 }
 
-export function requireInputs({ access }: Asked): void {
-  if (!access.inputs)
-    throw new HoldfastError('FORBIDDEN', 'you may not see inputs and outputs; the application decides who may')
+export function requireInputs({ access }: RouteContext): void {
+  if (!access.inputs) throw new HoldfastError('FORBIDDEN', 'you do not have permission to view inputs and outputs')
 }
 
 const PARTS = ['input', 'output'] as const
 type Part = (typeof PARTS)[number]
 
-export async function showValues(asked: Asked): Promise<JobValues | Response> {
-  const { served, query, redact } = asked
-  requireInputs(asked)
+export async function showValues(ctx: RouteContext): Promise<JobValues | Response> {
+  const { source, query, redact } = ctx
+  requireInputs(ctx)
   const only = partOf(query.get('part'))
-  const job = await existing(asked)
+  const job = await requireJob(ctx)
   const { type, hasOutput } = job
   if (only !== null && query.get('as') === 'file') {
     const name = `attachment; filename="${only}.json"`
@@ -62,11 +61,11 @@ export async function showValues(asked: Asked): Promise<JobValues | Response> {
   const shown = (part: Part): unknown => {
     if ((only ?? part) !== part || (part === 'output' && !hasOutput)) return null
     const value = jsonable(redact(job[part], { type, part })) ?? null
-    if (Buffer.byteLength(toJson(value)) <= SHOWN_BYTES) return value
+    if (Buffer.byteLength(toJson(value)) <= DISPLAY_BYTES_MAX) return value
     tooLong.push(part)
     return null
   }
-  return { nowMs: served.now(), input: shown('input'), output: shown('output'), hasOutput, tooLong }
+  return { nowMs: source.now(), input: shown('input'), output: shown('output'), hasOutput, tooLong }
 }
 
 function partOf(text: string | null): Part | null {
@@ -75,19 +74,21 @@ function partOf(text: string | null): Part | null {
   throw invalidArgument('part', 'expected input or output')
 }
 
-export async function showLogs(asked: Asked): Promise<JobLines> {
-  const { served, query, redact } = asked
-  const id = jobIdOf(asked)
+export async function showLogs(ctx: RouteContext): Promise<JobLogs> {
+  const { source, query, redact } = ctx
+  const id = jobIdOf(ctx)
   const after = query.get('after') || null
-  const [job, lines] = await Promise.all([served.get(id), served.logs(id, { after, limit: LINES })])
-  if (job === null) throw noSuchJob(id)
+  const [job, lines] = await Promise.all([source.get(id), source.logs(id, { after, limit: LINES })])
+  if (job === null) throw jobNotFound(id)
   return {
-    nowMs: served.now(),
+    nowMs: source.now(),
     lines: lines.map(({ attempt, at, level, msg, fields }) => {
       const shown = redact({ msg, fields }, { type: job.type, part: 'log' })
       const line = typeof shown === 'object' && shown !== null ? (shown as { msg?: unknown; fields?: unknown }) : {}
       return {
-        ...{ attempt, at, level },
+        attempt,
+        at,
+        level,
         text: typeof line.msg === 'string' ? line.msg : typeof shown === 'string' ? shown : '(hidden)',
         fields: typeof line.fields === 'object' && line.fields !== null ? { ...line.fields } : {},
       }

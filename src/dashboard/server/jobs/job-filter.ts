@@ -1,4 +1,4 @@
-/** What a page asks of jobs, read from an address, and whether a job is among them. Pure. */
+/** Parses a job filter from a query string, and tests jobs against it. */
 
 import { invalidArgument } from '../../../core/errors.ts'
 import { JOB_STATES, type JobRecord, type JobState, parseJobState } from '../../../core/job.ts'
@@ -32,19 +32,19 @@ export function filterOf(query: URLSearchParams, nowMs: number): JobFilter {
 
 function stateOf(word: string): JobState {
   const state = parseJobState(word)
-  if (state === null) throw invalidArgument('state', `expected some of ${JOB_STATES.join(', ')}, with commas`)
+  if (state === null) throw invalidArgument('state', `expected a comma-separated list of ${JOB_STATES.join(', ')}`)
   return state
 }
 
-/** null: it is not there. */
+/** Returns null if the parameter is missing. */
 function timeOf(query: URLSearchParams, name: 'since' | 'until', nowMs: number): number | null {
   const text = query.get(name)
   if (text === null || text === '') return null
   return /^\d+$/.test(text) ? Number(text) : nowMs - parseDuration(text, name)
 }
 
-/** What `hf.list` chooses by itself: all but cause and text. */
-export const listed = ({ states, queue, type, key, worker, meta, since, until }: JobFilter): ListOptions => ({
+/** Returns the part of the filter that `hf.list` can apply: everything except `cause` and `text`. */
+export const listOptionsOf = ({ states, queue, type, key, worker, meta, since, until }: JobFilter): ListOptions => ({
   ...(states !== undefined && { state: states }),
   ...(queue !== undefined && { queue }),
   ...(type !== undefined && { type }),
@@ -55,34 +55,38 @@ export const listed = ({ states, queue, type, key, worker, meta, since, until }:
   ...(until !== undefined && { until }),
 })
 
-type Test = (job: JobRecord) => boolean
+type Predicate = (job: JobRecord) => boolean
 
-const holds = (value: string | null | undefined, text: string): boolean => value?.toLowerCase().includes(text) ?? false
+const contains = (value: string | null | undefined, text: string): boolean =>
+  value?.toLowerCase().includes(text) ?? false
 
 const hasText =
-  (wanted: string): Test =>
+  (wanted: string): Predicate =>
   (job) => {
     const text = wanted.toLowerCase()
     return (
       [job.id, job.type, job.idempotencyKey, job.concurrencyKey, job.lastFailure?.message].some((value) =>
-        holds(value, text),
-      ) || Object.values(job.metadata ?? {}).some((value) => holds(wordOf(value), text))
+        contains(value, text),
+      ) || Object.values(job.metadata ?? {}).some((value) => contains(textOf(value), text))
     )
   }
 
-const wordOf = (value: unknown): string => (typeof value === 'string' ? value : (JSON.stringify(value) ?? ''))
+const textOf = (value: unknown): string => (typeof value === 'string' ? value : (JSON.stringify(value) ?? ''))
 
-/** Whether a job is among those that the filter means; `text` looks at `shown`, so that nobody finds what nobody may see. */
-export function isMeant(filter: JobFilter, shown: (job: JobRecord) => JobRecord = (job) => job): Test {
+/**
+ * Returns a predicate for the filter. `text` is matched against the redacted job, so that a search cannot reveal hidden
+ * data.
+ */
+export function matches(filter: JobFilter, shown: (job: JobRecord) => JobRecord = (job) => job): Predicate {
   const { states, queue, type, key, worker, meta, since, until, cause, text } = filter
-  const tests: readonly (Test | false)[] = [
+  const tests: readonly (Predicate | false)[] = [
     states !== undefined && ((job) => states.includes(job.state)),
     queue !== undefined && ((job) => job.queue === queue),
     type !== undefined && ((job) => job.type === type),
     key !== undefined && ((job) => job.concurrencyKey === key || job.idempotencyKey === key),
     worker !== undefined && ((job) => job.workerId === worker),
     meta !== undefined &&
-      ((job) => Object.entries(meta).every(([name, value]) => wordOf(job.metadata?.[name] ?? '') === value)),
+      ((job) => Object.entries(meta).every(([name, value]) => textOf(job.metadata?.[name] ?? '') === value)),
     since !== undefined && ((job) => job.createdAt >= since),
     until !== undefined && ((job) => job.createdAt < until),
     cause !== undefined && ((job) => causeOfJob(job)?.id === cause),

@@ -1,59 +1,64 @@
-/** `GET jobs`: a page of those that a filter means, the newest first. It ends after a while, and says how far it looked. */
+/**
+ * `GET jobs`: one page of matching jobs, newest first. The search has a time limit, and reports how many jobs it
+ * scanned.
+ */
 import { setTimeout as pause } from 'node:timers/promises'
 import { JOB_STATES, type JobRecord } from '../../../core/job.ts'
 import type { JobPage } from '../../../definitions/job-requests.ts'
 import type { Count, JobFilter, Jobs } from '../../job-api.ts'
-import { boardOf } from '../cache.ts'
-import type { Asked } from '../context.ts'
+import { cacheOf } from '../cache.ts'
+import type { RouteContext } from '../context.ts'
 import { countsOf } from '../queues/queue-rows.ts'
 import { sharedPage } from '../shared-pages.ts'
-import { maySee, numberIn, OPERATIONS_QUEUE } from './job-access.ts'
+import { canView, numberIn, OPERATIONS_QUEUE } from './job-access.ts'
 import { jobsById } from './job-by-id.ts'
-import { filterOf, isMeant, listed } from './job-filter.ts'
-import { rowOf, shownRecord } from './job-view.ts'
+import { filterOf, listOptionsOf, matches } from './job-filter.ts'
+import { redactRecord, rowOf } from './job-view.ts'
 
-const PAGE = { min: 1, max: 200, usual: 50 }
+const PAGE = { min: 1, max: 200, fallback: 50 }
 const WITHIN_MS = 200
-/** Jobs of one look, where most of them are not meant. */
-const LOOK = 200
-/** Counts that are not older are as good as new ones, which may take a store long. */
-const COUNTED_MS = 10_000
+/** The page size for store queries when few jobs are expected to match. */
+const SCAN_SIZE = 200
+/** Cached counts up to this age are reused, because counting can be slow. */
+const COUNT_MAX_AGE_MS = 10_000
 
-export async function listJobs(asked: Asked): Promise<Jobs> {
-  const { served, access, query, redact } = asked
-  const nowMs = served.now()
+export async function listJobs(ctx: RouteContext): Promise<Jobs> {
+  const { source, access, query, redact } = ctx
+  const nowMs = source.now()
   const filter = filterOf(query, nowMs)
-  if (filter.queue !== undefined && !maySee(access, filter.queue))
+  if (filter.queue !== undefined && !canView(access, filter.queue))
     return { nowMs, jobs: [], cursor: null, looked: 0, total: null }
   const limit = numberIn(query, 'limit', PAGE)
-  const isWanted = isMeant(filter, (job) => shownRecord(job, redact))
+  const isMatch = matches(filter, (job) => redactRecord(job, redact))
   const isVisible = ({ queue }: JobRecord): boolean =>
-    maySee(access, queue) && (queue !== OPERATIONS_QUEUE || filter.queue === queue)
+    canView(access, queue) && (queue !== OPERATIONS_QUEUE || filter.queue === queue)
   const cursor = query.get('cursor') || null
-  const named = cursor === null ? (await jobsById(asked, filter)).filter(isWanted) : []
-  if (named.length > 0) {
-    const jobs = named.map((job) => rowOf(shownRecord(job, redact)))
-    return { nowMs, jobs, cursor: null, looked: named.length, total: { count: named.length, isMore: false } }
+  const byId = cursor === null ? (await jobsById(ctx, filter)).filter(isMatch) : []
+  if (byId.length > 0) {
+    const jobs = byId.map((job) => rowOf(redactRecord(job, redact)))
+    return { nowMs, jobs, cursor: null, looked: byId.length, total: { count: byId.length, isMore: false } }
   }
-  const look = () => lookFor({ asked, filter, limit, cursor, isMeant: (job) => isVisible(job) && isWanted(job) })
-  const isShared = query.has('watched') && cursor === null && isPlain(filter)
+  const search = () => searchJobs({ ctx, filter, limit, cursor, matches: (job) => isVisible(job) && isMatch(job) })
+  const isShared = query.has('watched') && cursor === null && isShareable(filter)
   const [page, total] = await Promise.all([
-    isShared ? sharedPage(served, JSON.stringify([filter, limit, access.queues]), look) : look(),
-    cursor === null ? Promise.race([countOf(asked, filter), pause(WITHIN_MS, null, { ref: false })]) : null,
+    isShared ? sharedPage(source, JSON.stringify([filter, limit, access.queues]), search) : search(),
+    cursor === null ? Promise.race([countOf(ctx, filter), pause(WITHIN_MS, null, { ref: false })]) : null,
   ])
-  return { nowMs, ...page, jobs: page.jobs.map((job) => rowOf(shownRecord(job, redact))), total }
+  return { nowMs, ...page, jobs: page.jobs.map((job) => rowOf(redactRecord(job, redact))), total }
 }
 
-/** Whether it chooses by what is shown to all alike. */
-const isPlain = ({ states: _states, queue: _queue, type: _type, ...others }: JobFilter): boolean =>
+/**
+ * True if the filter uses only state, queue and type. Redaction does not affect these, so viewers can share the result.
+ */
+const isShareable = ({ states: _states, queue: _queue, type: _type, ...others }: JobFilter): boolean =>
   Object.keys(others).length === 0
 
 interface Search {
-  readonly asked: Asked
+  readonly ctx: RouteContext
   readonly filter: JobFilter
   readonly limit: number
   readonly cursor: string | null
-  readonly isMeant: (job: JobRecord) => boolean
+  readonly matches: (job: JobRecord) => boolean
 }
 
 interface Found {
@@ -62,10 +67,10 @@ interface Found {
   readonly looked: number
 }
 
-async function lookFor({ asked: { served, access }, filter, limit, cursor: first, isMeant }: Search): Promise<Found> {
+async function searchJobs({ ctx: { source, access }, filter, limit, cursor: first, matches }: Search): Promise<Found> {
   const { queues } = access
-  const options = { ...(queues?.length === 1 && { queue: queues[0] as string }), ...listed(filter) }
-  const isRare = filter.text !== undefined || filter.cause !== undefined || (queues !== null && queues.length > 1)
+  const options = { ...(queues?.length === 1 && { queue: queues[0] as string }), ...listOptionsOf(filter) }
+  const isSparse = filter.text !== undefined || filter.cause !== undefined || (queues !== null && queues.length > 1)
   const endAt = performance.now() + WITHIN_MS
   const jobs: JobRecord[] = []
   let cursor = first
@@ -73,28 +78,29 @@ async function lookFor({ asked: { served, access }, filter, limit, cursor: first
   do {
     const left = limit - jobs.length
     const within = Math.max(1, endAt - performance.now())
-    const ask = (size: number): Promise<JobPage> => served.list({ ...options, cursor, limit: size, within })
-    let page = await ask(isRare ? LOOK : left)
-    const meant = page.jobs.flatMap((job, index) => (isMeant(job) ? [index] : []))
-    // A cursor stands behind a whole page of the store: the same again, up to the last job that has room here.
-    if (meant.length > left) page = await ask((meant[left - 1] ?? 0) + 1)
-    jobs.push(...page.jobs.filter(isMeant))
+    const fetchPage = (size: number): Promise<JobPage> => source.list({ ...options, cursor, limit: size, within })
+    let page = await fetchPage(isSparse ? SCAN_SIZE : left)
+    const indexes = page.jobs.flatMap((job, index) => (matches(job) ? [index] : []))
+    // The store's cursor points past its whole page. Fetch a shorter page, so that the cursor ends at the last job that
+    // fits.
+    if (indexes.length > left) page = await fetchPage((indexes[left - 1] ?? 0) + 1)
+    jobs.push(...page.jobs.filter(matches))
     looked += page.looked ?? page.jobs.length
     cursor = page.cursor
   } while (cursor !== null && jobs.length < limit && performance.now() < endAt)
   return { jobs, cursor, looked }
 }
 
-/** From what all viewers share. null: no counter knows it. */
-async function countOf({ served, access }: Asked, filter: JobFilter): Promise<Count | null> {
+/** Returns the total from the cached counts, or null if the filter uses more than state and queue. */
+async function countOf({ source, access }: RouteContext, filter: JobFilter): Promise<Count | null> {
   const { states, queue, ...others } = filter
   if (Object.keys(others).length > 0) return null
-  const board = boardOf(served)
-  const last = board.queues.glance()
-  const { value } = last !== null && board.ageOf(last.at) <= COUNTED_MS ? last : await board.queues.latest()
+  const cache = cacheOf(source)
+  const last = cache.queues.peek()
+  const { value } = last !== null && cache.ageOf(last.at) <= COUNT_MAX_AGE_MS ? last : await cache.queues.latest()
   const queues = value.filter(
     (each) =>
-      maySee(access, each.queue) && (queue === undefined ? each.queue !== OPERATIONS_QUEUE : each.queue === queue),
+      canView(access, each.queue) && (queue === undefined ? each.queue !== OPERATIONS_QUEUE : each.queue === queue),
   )
   const counts = countsOf(queues)
   const wanted = (states ?? JOB_STATES).map((state) => counts[state])

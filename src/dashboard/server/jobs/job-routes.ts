@@ -1,9 +1,9 @@
-/** The routes of the data API about jobs. */
+/** The route table for jobs, dead letters and bulk operations. */
 
 import type { Routes } from '../context.ts'
 import { showCauses } from '../dead-letters/cause-scan.ts'
 import { OPERATION_ROUTES } from '../operations/operations.ts'
-import { ACT_ROUTES } from './job-actions.ts'
+import { ACTION_ROUTES } from './job-actions.ts'
 import { showJob, showLogs, showValues } from './job-detail.ts'
 import { listJobs } from './job-list.ts'
 import { showSteps, showStepValue } from './job-steps.ts'
@@ -16,6 +16,6 @@ export const JOB_ROUTES: Routes = {
   'GET jobs/:queue/:id/logs': showLogs,
   'GET jobs/:queue/:id/steps': showSteps,
   'GET jobs/:queue/:id/steps/:number': showStepValue,
-  ...ACT_ROUTES,
+  ...ACTION_ROUTES,
   ...OPERATION_ROUTES,
 }

@@ -1,33 +1,33 @@
-/** What `POST operations` asks for, checked; and which jobs it means: those that were so at the moment when somebody saw them. Pure. */
+/** Validates the body of `POST operations`, and selects its jobs: those that matched when the user saw them. */
 
 import { HoldfastError, invalidArgument } from '../../../core/errors.ts'
 import { isTerminal, JOB_STATES, type JobId, type JobRecord, type JobState } from '../../../core/job.ts'
 import { withCurrentNames } from '../../../core/lane-aliases.ts'
 import { parseFlag, parseInteger, refuseUnknown, show } from '../../../core/options/config.ts'
-import type { JobFilter, OperationWish } from '../../job-api.ts'
-import type { Access, Asked } from '../context.ts'
-import { maySee, OPERATIONS_QUEUE } from '../jobs/job-access.ts'
-import { filterOf, isMeant } from '../jobs/job-filter.ts'
+import type { JobFilter, OperationRequest } from '../../job-api.ts'
+import type { Access, RouteContext } from '../context.ts'
+import { canView, OPERATIONS_QUEUE } from '../jobs/job-access.ts'
+import { filterOf, matches } from '../jobs/job-filter.ts'
 
-export type Action = OperationWish['action']
+export type Action = OperationRequest['action']
 
-/** The input of the job that does it. */
-export interface Task extends Omit<OperationWish, 'requestId'> {
+/** The input of the job that runs an operation. */
+export interface Task extends Omit<OperationRequest, 'requestId'> {
   readonly by: string | null
-  /** Queues that whoever asked may see; null: all. */
+  /** The queues that the requesting user may see, or null for all queues. */
   readonly queues: Access['queues']
   readonly askedAt: number
-  /** null: nobody has counted them yet. */
+  /** The number of matching jobs, or null if they have not been counted yet. */
   readonly total: number | null
 }
 
-const KNOWN = new Set(['requestId', 'action', 'filter', 'ids', 'asOf', 'expect', 'overMs', 'children'])
-const FILTER = new Set(['states', 'queue', 'type', 'key', 'cause', 'worker', 'text', 'meta', 'since', 'until'])
+const BODY_FIELDS = new Set(['requestId', 'action', 'filter', 'ids', 'asOf', 'expect', 'overMs', 'children'])
+const FILTER_FIELDS = new Set(['states', 'queue', 'type', 'key', 'cause', 'worker', 'text', 'meta', 'since', 'until'])
 const IDS_MAX = 1_000
 const TIME_MAX = 8.64e15
 const OVER_MS_MAX = 7 * 86_400_000
 
-/** In which states a job can be for it. */
+/** The job states to which each action applies. */
 export const STATES: Readonly<Record<Action, readonly JobState[]>> = {
   replay: JOB_STATES.filter(isTerminal),
   cancel: JOB_STATES.filter((state) => !isTerminal(state)),
@@ -35,16 +35,16 @@ export const STATES: Readonly<Record<Action, readonly JobState[]>> = {
   remove: JOB_STATES.filter(isTerminal),
 }
 
-export function taskOf({ body, access, served }: Asked): Task {
-  const wish = body ?? {}
-  refuseUnknown(wish, KNOWN, 'body')
-  const { action, ids, expect = null, overMs = 0 } = wish
-  const askedAt = served.now()
+export function taskOf({ body, access, source }: RouteContext): Task {
+  const request = body ?? {}
+  refuseUnknown(request, BODY_FIELDS, 'body')
+  const { action, ids, expect = null, overMs = 0 } = request
+  const askedAt = source.now()
   if (typeof action !== 'string' || !Object.hasOwn(STATES, action))
     throw invalidArgument('action', `expected one of ${Object.keys(STATES).join(', ')}; got ${show(action)}`)
-  const some = ids === undefined ? undefined : idsOf(ids)
-  const filter = readFilter(withCurrentNames(wish.filter ?? {}), askedAt)
-  const children = parseFlag(wish.children, 'children')
+  const jobIds = ids === undefined ? undefined : idsOf(ids)
+  const filter = readFilter(withCurrentNames(request.filter ?? {}), askedAt)
+  const children = parseFlag(request.children, 'children')
   if (children && (action !== 'replay' || filter.states?.join() !== 'dlq'))
     throw invalidArgument(
       'children',
@@ -57,11 +57,14 @@ export function taskOf({ body, access, served }: Asked): Task {
     action: action as Action,
     filter,
     ...(children && { children }),
-    ...(some !== undefined && { ids: some }),
-    asOf: parseInteger(wish.asOf, 'asOf', 0, TIME_MAX),
+    ...(jobIds !== undefined && { ids: jobIds }),
+    asOf: parseInteger(request.asOf, 'asOf', 0, TIME_MAX),
     expect: expect === null ? null : parseInteger(expect, 'expect', 0, Number.MAX_SAFE_INTEGER),
     overMs: parseInteger(overMs, 'overMs', 0, OVER_MS_MAX),
-    ...{ by: access.name, queues: access.queues, askedAt, total: some?.length ?? null },
+    by: access.name,
+    queues: access.queues,
+    askedAt,
+    total: jobIds?.length ?? null,
   }
 }
 
@@ -73,12 +76,14 @@ export function readTask(input: unknown): Task {
 
 function idsOf(ids: unknown): readonly JobId[] {
   if (Array.isArray(ids) && ids.length <= IDS_MAX && ids.every((id) => typeof id === 'string')) return [...new Set(ids)]
-  throw invalidArgument('ids', `expected at most ${IDS_MAX} ids of jobs; for more give a filter`, { limit: IDS_MAX })
+  throw invalidArgument('ids', `expected at most ${IDS_MAX} job IDs; use a filter to select more jobs`, {
+    limit: IDS_MAX,
+  })
 }
 
-/** As the parameters of an address, which are checked already. */
+/** Converts the filter to query parameters, to reuse their validation. */
 function readFilter(filter: unknown, nowMs: number): JobFilter {
-  refuseUnknown(filter, FILTER, 'filter')
+  refuseUnknown(filter, FILTER_FIELDS, 'filter')
   const { states, meta, ...others } = filter as Readonly<Record<string, unknown>>
   const query = new URLSearchParams()
   if (states !== undefined) query.set('state', Array.isArray(states) ? states.join(',') : String(states))
@@ -87,9 +92,9 @@ function readFilter(filter: unknown, nowMs: number): JobFilter {
   return filterOf(query, nowMs)
 }
 
-/** Whether a job is one that was seen. */
-export function isTaken({ action, filter, ids, asOf, queues }: Task, shown?: (job: JobRecord) => JobRecord) {
-  const wanted = isMeant(filter, shown)
+/** Returns a predicate for the jobs that the operation affects. */
+export function isSelected({ action, filter, ids, asOf, queues }: Task, shown?: (job: JobRecord) => JobRecord) {
+  const isMatch = matches(filter, shown)
   const only = ids === undefined ? null : new Set(ids)
   return (job: JobRecord): boolean =>
     job.queue !== OPERATIONS_QUEUE &&
@@ -98,22 +103,26 @@ export function isTaken({ action, filter, ids, asOf, queues }: Task, shown?: (jo
     sinceOf(job) <= asOf &&
     (queues === null || queues.includes(job.queue)) &&
     (only === null || only.has(job.id)) &&
-    wanted(job)
+    isMatch(job)
 }
 
-/** When it came into its state. */
+/** Returns when the job entered its current state. */
 function sinceOf({ state, finishedAt, startedAt, createdAt, updatedAt }: JobRecord): number {
   if (isTerminal(state)) return finishedAt ?? updatedAt
   return state === 'running' ? (startedAt ?? updatedAt) : state === 'retry_wait' ? updatedAt : createdAt
 }
 
-/** Throws INVALID_STATE when there are about a tenth more or fewer than whoever asked has seen. */
+/** Throws INVALID_STATE if the number of matches differs from what the user saw by 10 % or more. */
 export function requireExpected(total: number, expect: number | null): void {
   if (expect === null || total === expect || Math.abs(total - expect) * 10 < expect) return
-  throw new HoldfastError('INVALID_STATE', `${total} jobs match now, not ${expect}: look again, then decide`, {
-    details: { expect, total },
-  })
+  throw new HoldfastError(
+    'INVALID_STATE',
+    `${total} jobs match now, but ${expect} were expected; refresh the list and try again`,
+    {
+      details: { expect, total },
+    },
+  )
 }
 
-export const mayFollow = (access: Access, { queues }: Task): boolean =>
-  access.queues === null || (queues?.every((queue) => maySee(access, queue)) ?? false)
+export const canViewOperation = (access: Access, { queues }: Task): boolean =>
+  access.queues === null || (queues?.every((queue) => canView(access, queue)) ?? false)

@@ -1,6 +1,6 @@
 /**
- * Operations: acts on many jobs, each of which is a job of ours in a queue of ours. A worker of this process takes them from the first request on that
- * needs it, and stops with its client.
+ * The routes for bulk operations. Each operation is a job in an internal queue. The first request that needs a worker
+ * for that queue starts one in this process, and it stops when the client closes.
  */
 
 import type { QueueStats } from '../../../backends/protocol/index.ts'
@@ -8,95 +8,114 @@ import { isTerminal, type JobDetail } from '../../../core/job.ts'
 import { withLaneKeys } from '../../../core/lane-aliases.ts'
 import { defineJob, handle } from '../../../definitions/job-definition.ts'
 import type { Operation } from '../../job-api.ts'
-import { boardOf } from '../cache.ts'
-import type { Served } from '../client.ts'
-import type { Asked, Routes } from '../context.ts'
+import { cacheOf } from '../cache.ts'
+import type { RouteContext, Routes } from '../context.ts'
+import type { DataSource } from '../data-source.ts'
 import { requestIdOf } from '../idempotent-requests.ts'
-import { noSuchJob, OPERATIONS_QUEUE, requireAbility } from '../jobs/job-access.ts'
-import { mayFollow, readTask, requireExpected, type Task, taskOf } from './operation-request.ts'
-import { OperationRun, type Standing } from './operation-run.ts'
+import { jobNotFound, OPERATIONS_QUEUE, requireAbility } from '../jobs/job-access.ts'
+import { canViewOperation, readTask, requireExpected, type Task, taskOf } from './operation-request.ts'
+import { type Checkpoint, OperationRun } from './operation-run.ts'
 
-/** Crashes are those of processes that have other work too. */
+/** The crash limit is high because the process also does other work, so a crash is rarely the operation's fault. */
 const OPERATION = defineJob<Task>('holdfast.operation', {
   queue: OPERATIONS_QUEUE,
-  ...{ timeout: 0, maxCrashes: 1_000 },
+  timeout: 0,
+  maxCrashes: 1_000,
   retry: { kind: 'exponential', attempts: 1_000, baseMs: 1_000, capMs: 60_000, jitter: 0.2 },
 })
-/** An operation goes on so long after its process has died. */
+/** Another process can take over an operation this long after its process has died. */
 const LEASE_MS = 5_000
 const REAP_MS = 1_000
-const AT_ONCE = 2
-/** So long the request waits for their number; an operation that needs longer counts first. */
+const CONCURRENCY = 2
+/**
+ * How long the request waits for the count of matching jobs. If counting takes longer, the operation counts them
+ * itself.
+ */
 const COUNT_MS = 1_000
 
-const workers = new WeakMap<Served, Promise<unknown>>()
+const workers = new WeakMap<DataSource, Promise<unknown>>()
 
-function work({ served, redact }: Asked): Promise<unknown> {
-  const known = workers.get(served)
+function ensureWorker({ source, redact }: RouteContext): Promise<unknown> {
+  const known = workers.get(source)
   if (known !== undefined) return known
   const handler = handle(OPERATION, async (task: Task, context) => {
-    const before = (await served.get(context.jobId))?.progress ?? null
-    return new OperationRun(served, readTask(task), redact).run(context, before as Standing | null)
+    const before = (await source.get(context.jobId))?.progress ?? null
+    return new OperationRun(source, readTask(task), redact).run(context, before as Checkpoint | null)
   })
-  const worker = served.worker({
+  const worker = source.worker({
     handlers: [handler],
-    concurrency: AT_ONCE,
+    concurrency: CONCURRENCY,
     lease: LEASE_MS,
     reap: REAP_MS,
     prefetch: 0,
   })
-  workers.set(served, worker)
-  worker.catch(() => workers.delete(served))
+  workers.set(source, worker)
+  worker.catch(() => workers.delete(source))
   return worker
 }
 
-/** Goes on with what a process left behind that has died. The counts tell of it: a list of that queue would read every job that waits. */
-export function resumeOperations(asked: Asked): void {
-  const { served } = asked
-  if (workers.has(served)) return
-  const isOpen = ({ queue, counts }: QueueStats): boolean =>
+/**
+ * Starts the worker if a dead process left operations unfinished. It checks the cached counts, because listing the
+ * queue could scan every pending job.
+ */
+export function resumeOperations(ctx: RouteContext): void {
+  const { source } = ctx
+  if (workers.has(source)) return
+  const hasUnfinished = ({ queue, counts }: QueueStats): boolean =>
     queue === OPERATIONS_QUEUE && counts.queued + counts.running + counts.retry_wait > 0
-  boardOf(served)
+  cacheOf(source)
     .queues.latest()
-    .then(({ value }) => (value.some(isOpen) ? work(asked) : null))
+    .then(({ value }) => (value.some(hasUnfinished) ? ensureWorker(ctx) : null))
     // The next request tries again.
     .catch(() => {})
 }
 
-async function start(asked: Asked): Promise<Operation> {
-  const { served, redact, told } = asked
-  const task = taskOf(asked)
-  requireAbility(asked, task.action)
-  const requestId = requestIdOf(asked)
+async function start(ctx: RouteContext): Promise<Operation> {
+  const { source, redact, audit } = ctx
+  const task = taskOf(ctx)
+  requireAbility(ctx, task.action)
+  const requestId = requestIdOf(ctx)
   const until = performance.now() + COUNT_MS
-  const total = task.total ?? (await new OperationRun(served, task, redact).count(() => performance.now() < until))
+  const total = task.total ?? (await new OperationRun(source, task, redact).count(() => performance.now() < until))
   if (total !== null) requireExpected(total, task.expect)
   const key = { idempotencyKey: `request ${requestId}` }
-  const { id, deduplicated } = await served.enqueue(OPERATION, withLaneKeys({ ...task, total }), key)
+  const { id, deduplicated } = await source.enqueue(OPERATION, withLaneKeys({ ...task, total }), key)
   const subject = task.ids === undefined ? JSON.stringify(task.filter) : `${task.ids.length} jobs`
-  if (!deduplicated) told({ action: task.action, subject, ...(total !== null && { count: total }) })
-  await work(asked)
-  return show({ ...asked, params: { id } })
+  if (!deduplicated) audit({ action: task.action, subject, ...(total !== null && { count: total }) })
+  await ensureWorker(ctx)
+  return show({ ...ctx, params: { id } })
 }
 
-async function existing({ served, access, params: { id = '' } }: Asked): Promise<JobDetail & { readonly input: Task }> {
-  const job = id.startsWith(`${OPERATIONS_QUEUE}/`) ? await served.get(id) : null
-  if (job === null || !mayFollow(access, readTask(job.input))) throw noSuchJob(id)
+async function requireOperation({
+  source,
+  access,
+  params: { id = '' },
+}: RouteContext): Promise<JobDetail & { readonly input: Task }> {
+  const job = id.startsWith(`${OPERATIONS_QUEUE}/`) ? await source.get(id) : null
+  if (job === null || !canViewOperation(access, readTask(job.input))) throw jobNotFound(id)
   return job as JobDetail & { readonly input: Task }
 }
 
-async function show(asked: Asked): Promise<Operation> {
-  const job = await existing(asked)
-  if (!isTerminal(job.state)) await work(asked)
-  const { done = 0, skipped = 0, failed = 0, total = job.input.total, startedAt = null } = standingOf(job)
+async function show(ctx: RouteContext): Promise<Operation> {
+  const job = await requireOperation(ctx)
+  if (!isTerminal(job.state)) await ensureWorker(ctx)
+  const { done = 0, skipped = 0, failed = 0, total = job.input.total, startedAt = null } = checkpointOf(job)
   return {
-    ...{ nowMs: asked.served.now(), id: job.id, action: job.input.action, state: stateOf(job) },
-    ...{ done, skipped, failed, total, by: job.input.by, startedAt },
+    nowMs: ctx.source.now(),
+    id: job.id,
+    action: job.input.action,
+    state: stateOf(job),
+    done,
+    skipped,
+    failed,
+    total,
+    by: job.input.by,
+    startedAt,
     message: job.state === 'completed' || job.state === 'cancelled' ? null : (job.lastFailure?.message ?? null),
   }
 }
 
-const standingOf = ({ progress }: JobDetail): Partial<Standing> => (progress ?? {}) as Partial<Standing>
+const checkpointOf = ({ progress }: JobDetail): Partial<Checkpoint> => (progress ?? {}) as Partial<Checkpoint>
 
 function stateOf({ state }: JobDetail): Operation['state'] {
   if (state === 'completed') return 'done'
@@ -104,12 +123,12 @@ function stateOf({ state }: JobDetail): Operation['state'] {
   return state === 'dlq' ? 'failed' : state === 'running' ? 'running' : 'waiting'
 }
 
-async function stop(asked: Asked): Promise<Operation> {
-  const { id, input } = await existing(asked)
-  requireAbility(asked, input.action)
-  await asked.served.cancel(id)
-  asked.told({ action: 'stop', subject: id })
-  return show(asked)
+async function stop(ctx: RouteContext): Promise<Operation> {
+  const { id, input } = await requireOperation(ctx)
+  requireAbility(ctx, input.action)
+  await ctx.source.cancel(id)
+  ctx.audit({ action: 'stop', subject: id })
+  return show(ctx)
 }
 
 export const OPERATION_ROUTES: Routes = {

@@ -1,137 +1,158 @@
-/** What somebody should do something about, said in a sentence each, worst first. Pure. */
+/**
+ * Derives findings, the problems that need an operator's attention, from the state of queues, workers, topics and
+ * schedules.
+ */
 
 import type { SeriesBucket } from '../../../backends/protocol/index.ts'
 import { outcomeIn } from '../../../core/series.ts'
 import { span } from '../../../explain/blockers.ts'
 import type { WorkerInfo } from '../../../worker/worker-list.ts'
-import type { QueueRow, Verdict } from '../../api.ts'
+import type { Finding, QueueRow } from '../../api.ts'
 import { grouped as number } from '../../format-number.ts'
+import { isOverdue, partitionHealth } from '../../health.ts'
 import type { Count } from '../../job-api.ts'
 import type { Schedules, Topics } from '../cache.ts'
-import { isTaking } from '../queues/queue-rows.ts'
-import { byQueue, endedIn, failedIn, sumOf, typesIn } from './series-sum.ts'
+import { isAcceptingJobs } from '../queues/queue-rows.ts'
+import { byQueue, failedIn, finishedIn, sumOf, typesIn } from './series-sum.ts'
 
 export interface Facts {
   readonly nowMs: number
   readonly queues: readonly QueueRow[]
   readonly workers: readonly WorkerInfo[]
-  /** How many running jobs a worker still has. */
-  readonly heldBy: (worker: WorkerInfo) => number
-  /** By the minute, of the last hour. */
+  /** Returns the number of running jobs that a worker has leased. */
+  readonly leasedBy: (worker: WorkerInfo) => number
+  /** One bucket per minute for the last hour. */
   readonly minutes: readonly SeriesBucket[]
   readonly topics: Topics
   readonly schedules: Schedules
 }
 
-/** A worker that starts takes a moment, and so does a deployment. */
+/** A grace period, so that a restart or deployment is not reported as a missing worker. */
 const NO_WORKER_MS = 10_000
 const PAUSED_LONG_MS = 3_600_000
 const GROWING = { jobs: 100, aSecond: 0.2, oldestMs: 60_000 } as const
 const FAILING = { withinMs: 600_000, attempts: 10, share: 0.5 } as const
-const HEAD_MS = 60_000
-const TICK_MS = 60_000
 const SKIPPED_RECENTLY_MS = 3_600_000
 
-type Found = Verdict & { readonly weight: number }
+type WeightedFinding = Finding & { readonly weight: number }
 
-export function verdictsOf(facts: Facts): readonly Verdict[] {
+export function findingsOf(facts: Facts): readonly Finding[] {
   const series = byQueue(facts.minutes)
-  const together = failingTogether(facts.queues.map(({ queue }) => attemptsIn(series.get(queue) ?? [], facts.nowMs)))
+  const acrossQueues = failingAcrossQueues(
+    facts.queues.map(({ queue }) => attemptsIn(series.get(queue) ?? [], facts.nowMs)),
+  )
   const found = [
-    ...facts.queues.flatMap((row) => ofQueue(row, { ...facts, minutes: series.get(row.queue) ?? [] })),
-    ...(together.length > 0
-      ? together
-      : facts.queues.flatMap((row) => dying(row, series.get(row.queue) ?? [], facts.nowMs))),
-    ...facts.workers.flatMap((worker) => ofWorker(worker, facts)),
-    ...facts.topics.flatMap(ofTopic),
-    ...facts.schedules.flatMap((schedule) => ofSchedule(schedule, facts)),
+    ...facts.queues.flatMap((row) => queueFindings(row, { ...facts, minutes: series.get(row.queue) ?? [] })),
+    ...(acrossQueues.length > 0
+      ? acrossQueues
+      : facts.queues.flatMap((row) => deadLettering(row, series.get(row.queue) ?? [], facts.nowMs))),
+    ...facts.workers.flatMap((worker) => workerFindings(worker, facts)),
+    ...facts.topics.flatMap(topicFindings),
+    ...facts.schedules.flatMap((schedule) => overdueSchedule(schedule, facts)),
     ...facts.schedules.flatMap((schedule) => skippedTicks(schedule, facts.nowMs)),
   ]
-  const rank = ({ level }: Found): number => (level === 'bad' ? 0 : 1)
+  const rank = ({ level }: WeightedFinding): number => (level === 'bad' ? 0 : 1)
   return found
     .sort((a, b) => rank(a) - rank(b) || b.weight - a.weight || (a.subject < b.subject ? -1 : 1))
-    .map(({ weight: _weight, ...verdict }) => verdict)
+    .map(({ weight: _weight, ...finding }) => finding)
 }
 
-const waiting = ({ count, isMore }: Count): string =>
-  `${number(count)}${isMore ? '+' : ''} ${count === 1 ? 'waits' : 'wait'}`
+const jobCount = ({ count, isMore }: Count): string =>
+  `${number(count)}${isMore ? '+' : ''} ${count === 1 ? 'job' : 'jobs'}`
+const backlog = ({ ready, oldestReadyMs }: QueueRow): string =>
+  `${jobCount(ready)} ready, oldest ${span(oldestReadyMs ?? 0)}`
 const open = (label: string, to: string) => ({ kind: 'open', label, to }) as const
-const queueAct = (queue: string) => open('Open', `/queues/${encodeURIComponent(queue)}`)
-const causeActs = (queue: string) => [open('Causes', `/dead?queue=${encodeURIComponent(queue)}`), queueAct(queue)]
+const viewQueue = (queue: string) => open('View queue', `/queues/${encodeURIComponent(queue)}`)
+const errorActions = (queue: string) => [
+  open('View errors', `/dead?queue=${encodeURIComponent(queue)}`),
+  viewQueue(queue),
+]
 
-/** `minutes` are of this queue. Nothing else is said of one that cannot run at all. */
-function ofQueue(row: QueueRow, facts: Facts): readonly Found[] {
+/** `facts.minutes` must contain only this queue. If the queue cannot run at all, that is its only finding. */
+function queueFindings(row: QueueRow, facts: Facts): readonly WeightedFinding[] {
   const { queue, counts, ready, policy, oldestReadyMs, workers } = row
-  const waits = ready.count > 0
+  const hasReady = ready.count > 0
   const oldest = oldestReadyMs ?? 0
-  if (waits && policy.paused) return [paused(row, facts.nowMs)]
-  if (waits && workers === 0) return oldest < NO_WORKER_MS ? [] : [noWorker(row, facts.workers)]
-  if (!waits && workers === 0 && counts.retry_wait.count > 0 && !policy.paused) return retrying(row, facts.workers)
-  if (waits && row.isCrowdedOut) return [crowdedOut(row)]
+  if (hasReady && policy.paused) return [paused(row, facts.nowMs)]
+  if (hasReady && workers === 0) return oldest < NO_WORKER_MS ? [] : [noWorker(row, facts.workers)]
+  if (!hasReady && workers === 0 && counts.retry_wait.count > 0 && !policy.paused) return retrying(row, facts.workers)
+  if (hasReady && row.isCrowdedOut) return [crowdedOut(row)]
   const isGrowing = (row.growth ?? 0) >= GROWING.aSecond && ready.count >= GROWING.jobs && oldest >= GROWING.oldestMs
-  const growing: Found = {
+  const growing: WeightedFinding = {
     ...{ level: 'warn', kind: 'growing', subject: queue, weight: ready.count },
-    text: `grows by ${number(Number((row.growth ?? 0).toPrecision(2)))} a second${limitOf(row)}; ${waiting(ready)}, the oldest for ${span(oldest)}`,
-    acts: [queueAct(queue)],
+    text: `backlog is growing by ${number(Number((row.growth ?? 0).toPrecision(2)))} jobs/s${limitOf(row)}; ${backlog(row)}`,
+    acts: [viewQueue(queue)],
   }
-  return [...(isGrowing ? [growing] : []), ...(waits ? withoutHandler(row, facts) : []), ...failing(row, facts)]
+  return [...(isGrowing ? [growing] : []), ...(hasReady ? withoutHandler(row, facts) : []), ...failing(row, facts)]
 }
 
-function paused({ queue, policy: { pause }, ready, oldestReadyMs }: QueueRow, nowMs: number): Found {
+function paused(row: QueueRow, nowMs: number): WeightedFinding {
+  const { queue, policy, ready, oldestReadyMs } = row
+  const { pause } = policy
   const oldest = oldestReadyMs ?? 0
   const since = pause === undefined ? '' : ` for ${span(nowMs - pause.since)}`
   const by = pause?.by ? ` by ${pause.by}` : ''
   const reason = pause?.reason ? `: “${pause.reason}”` : ''
   return {
     ...{ level: oldest >= PAUSED_LONG_MS ? 'bad' : 'warn', kind: 'paused', subject: queue, weight: ready.count },
-    text: `paused${since}${by}${reason}; ${waiting(ready)}, the oldest for ${span(oldest)}`,
-    acts: [{ kind: 'resume', queue }, queueAct(queue)],
+    text: `paused${since}${by}${reason}; ${backlog(row)}`,
+    acts: [{ kind: 'resume', queue }, viewQueue(queue)],
   }
 }
 
-const crowdedOut = ({ queue, ready, slots, oldestReadyMs }: QueueRow): Found => ({
-  ...{ level: 'warn', kind: 'crowded_out', subject: queue, weight: ready.count },
-  text: `jobs of other queues hold all ${slots} slots of its workers; ${waiting(ready)}, the oldest for ${span(oldestReadyMs ?? 0)}`,
-  acts: [open('Workers', '/workers'), queueAct(queue)],
+const crowdedOut = (row: QueueRow): WeightedFinding => ({
+  level: 'warn',
+  kind: 'crowded_out',
+  subject: row.queue,
+  weight: row.ready.count,
+  text: `other queues are using all ${row.slots} worker slots; ${backlog(row)}`,
+  acts: [open('View workers', '/workers'), viewQueue(row.queue)],
 })
 
 /** Warns before the retries are due. Once they are due, they count as ready. */
-function retrying(row: QueueRow, workers: readonly WorkerInfo[]): readonly Found[] {
+function retrying(row: QueueRow, workers: readonly WorkerInfo[]): readonly WeightedFinding[] {
   const { retry_wait: failed } = row.counts
   const last = workers.find((worker) => worker.queues.includes(row.queue))
   if (last !== undefined && last.lastBeatMs < NO_WORKER_MS) return []
-  return [{ ...noWorker(row, workers, `${waiting(failed)} for another attempt`), level: 'warn', weight: failed.count }]
+  return [{ ...noWorker(row, workers, `${jobCount(failed)} waiting to retry`), level: 'warn', weight: failed.count }]
 }
 
-function noWorker({ queue, ready }: QueueRow, workers: readonly WorkerInfo[], what = waiting(ready)): Found {
+function noWorker(
+  { queue, ready }: QueueRow,
+  workers: readonly WorkerInfo[],
+  pending = `${jobCount(ready)} ready`,
+): WeightedFinding {
   const last = workers.find((worker) => worker.queues.includes(queue))
-  const gone =
+  const lastWorker =
     last === undefined
       ? ''
-      : `; ${last.id} ${last.isAlive ? 'is stopping' : `was last heard of ${span(last.lastBeatMs)} ago`}`
+      : `; ${last.id} ${last.isAlive ? 'is stopping' : `sent its last heartbeat ${span(last.lastBeatMs)} ago`}`
   return {
     ...{ level: 'bad', kind: 'no_worker', subject: queue, weight: ready.count },
-    text: `no live worker${gone}; ${what}`,
-    acts: [open('Workers', '/workers'), queueAct(queue)],
+    text: `no live worker${lastWorker}; ${pending}`,
+    acts: [open('View workers', '/workers'), viewQueue(queue)],
   }
 }
 
 const limitOf = ({ policy: { maxInFlight }, counts }: QueueRow): string =>
-  maxInFlight !== null && counts.running.count >= maxInFlight ? `, at its limit of ${maxInFlight} at once` : ''
+  maxInFlight !== null && counts.running.count >= maxInFlight ? `, at its concurrency limit of ${maxInFlight}` : ''
 
-/** Types that ran here within the hour, and that nobody takes any more: most often a release that lacks them. */
-function withoutHandler({ queue, ready }: QueueRow, { workers, minutes }: Facts): readonly Found[] {
-  const taking = workers.filter((worker) => isTaking(worker) && worker.queues.includes(queue))
-  if (taking.some(({ moreTypes }) => moreTypes > 0)) return []
-  const lost = typesIn(minutes)
-    .filter((each) => !taking.some(({ types }) => types.includes(each.type)))
+/**
+ * Reports job types that ran within the last hour but that no live worker handles now. The usual cause is a release
+ * that lacks the handler.
+ */
+function withoutHandler({ queue, ready }: QueueRow, { workers, minutes }: Facts): readonly WeightedFinding[] {
+  const active = workers.filter((worker) => isAcceptingJobs(worker) && worker.queues.includes(queue))
+  if (active.some(({ moreTypes }) => moreTypes > 0)) return []
+  const unhandled = typesIn(minutes)
+    .filter((each) => !active.some(({ types }) => types.includes(each.type)))
     .map(({ type }) => type)
-  if (lost.length === 0) return []
+  if (unhandled.length === 0) return []
   return [
     {
       ...{ level: 'bad', kind: 'no_handler', subject: queue, weight: ready.count },
-      text: `no live worker has a handler for ${lost.slice(0, 3).join(', ')}${lost.length > 3 ? ` and ${lost.length - 3} more` : ''}, which ran here within the hour; ${waiting(ready)}`,
-      acts: [open('Workers', '/workers'), queueAct(queue)],
+      text: `no live worker has a handler for ${unhandled.slice(0, 3).join(', ')}${unhandled.length > 3 ? ` and ${unhandled.length - 3} more` : ''}, which ran in the last hour; ${jobCount(ready)} ready`,
+      acts: [open('View workers', '/workers'), viewQueue(queue)],
     },
   ]
 }
@@ -146,94 +167,105 @@ const recentIn = (minutes: readonly SeriesBucket[], nowMs: number) =>
 
 function attemptsIn(minutes: readonly SeriesBucket[], nowMs: number): Attempts {
   const sum = recentIn(minutes, nowMs)
-  return { all: endedIn(sum) + outcomeIn(sum, 'failed'), failed: failedIn(sum) }
+  return { all: finishedIn(sum) + outcomeIn(sum, 'failed'), failed: failedIn(sum) }
 }
 
 const isFailing = ({ all, failed }: Attempts): boolean => failed >= FAILING.attempts && failed >= FAILING.share * all
 
-const failures = (subject: string, { all, failed }: Attempts, acts: Verdict['acts']): Found => ({
+const failures = (subject: string, { all, failed }: Attempts, acts: Finding['acts']): WeightedFinding => ({
   ...{ level: 'bad', kind: 'failing', subject, weight: failed, acts },
-  text: `${number(failed)} of ${number(all)} attempts failed within ${span(FAILING.withinMs)}`,
+  text: `${number(failed)} of ${number(all)} attempts failed in the last ${span(FAILING.withinMs)}`,
 })
 
-function failing({ queue }: QueueRow, { minutes, nowMs }: Facts): readonly Found[] {
+function failing({ queue }: QueueRow, { minutes, nowMs }: Facts): readonly WeightedFinding[] {
   const attempts = attemptsIn(minutes, nowMs)
   if (!isFailing(attempts)) return []
-  return [failures(queue, attempts, causeActs(queue))]
+  return [failures(queue, attempts, errorActions(queue))]
 }
 
-/** A quiet queue never has attempts enough to be failing. This ends when the dead letters are removed, or their replays complete. */
-function dying({ queue, counts }: QueueRow, minutes: readonly SeriesBucket[], nowMs: number): readonly Found[] {
+/**
+ * Reports low-volume queues, which never reach the `FAILING.attempts` threshold. The finding clears when the dead
+ * letters are removed or their replays complete.
+ */
+function deadLettering(
+  { queue, counts }: QueueRow,
+  minutes: readonly SeriesBucket[],
+  nowMs: number,
+): readonly WeightedFinding[] {
   if (counts.dlq.count === 0 || isFailing(attemptsIn(minutes, nowMs))) return []
   const sum = recentIn(minutes, nowMs)
-  const [dead, all] = [outcomeIn(sum, 'dlq'), endedIn(sum)]
+  const [dead, all] = [outcomeIn(sum, 'dlq'), finishedIn(sum)]
   if (dead <= FAILING.share * all) return []
-  const text = `${dead} of ${all} ${all === 1 ? 'job' : 'jobs'} failed for good within ${span(FAILING.withinMs)}`
-  return [{ level: 'warn', kind: 'failing', subject: queue, weight: dead, text, acts: causeActs(queue) }]
+  const text = `${dead} of ${all} ${all === 1 ? 'job' : 'jobs'} dead-lettered in the last ${span(FAILING.withinMs)}`
+  return [{ level: 'warn', kind: 'failing', subject: queue, weight: dead, text, acts: errorActions(queue) }]
 }
 
-/** Failures that are spread so thin that no queue has enough of them. */
-function failingTogether(queues: readonly Attempts[]): readonly Found[] {
+/** Reports failures that are spread over so many queues that no single queue reaches the threshold. */
+function failingAcrossQueues(queues: readonly Attempts[]): readonly WeightedFinding[] {
   const rest = queues.filter((each) => each.all > 0 && !isFailing(each))
   const total = (field: keyof Attempts): number => rest.reduce((sum, each) => sum + each[field], 0)
   const attempts = { all: total('all'), failed: total('failed') }
   return isFailing(attempts)
-    ? [failures(`Across ${number(rest.length)} queues`, attempts, [open('Causes', '/dead')])]
+    ? [failures(`Across ${number(rest.length)} queues`, attempts, [open('View errors', '/dead')])]
     : []
 }
 
-function ofWorker(worker: WorkerInfo, { workers, heldBy }: Facts): readonly Found[] {
+function workerFindings(worker: WorkerInfo, { workers, leasedBy }: Facts): readonly WeightedFinding[] {
   const { id, isAlive, lastBeatMs } = worker
-  const running = isAlive ? 0 : heldBy(worker)
+  const running = isAlive ? 0 : leasedBy(worker)
   if (running === 0) return []
-  const [jobs, are] = running === 1 ? ['job', 'is'] : ['jobs', 'are']
-  const when = workers.some(isTaking) ? 'when the leases end' : 'by the next worker that starts'
+  const when = workers.some(isAcceptingJobs) ? 'after lease expiry' : 'by the next worker that starts'
   return [
     {
       ...{ level: 'warn', kind: 'worker_silent', subject: id, weight: running },
-      text: `not heard of for ${span(lastBeatMs)}; the ${running} ${jobs} that it ran ${are} taken back ${when}`,
-      acts: [open('Workers', '/workers')],
+      text: `no heartbeat for ${span(lastBeatMs)}; ${running} running ${running === 1 ? 'job' : 'jobs'} will be recovered ${when}`,
+      acts: [open('View workers', '/workers')],
     },
   ]
 }
 
-function ofTopic({ topic, partitions }: Topics[number]): readonly Found[] {
-  return partitions.flatMap(({ partition, depth, head }): readonly Found[] => {
-    if (head === null || head.state !== 'retry_wait' || head.ageMs < HEAD_MS || depth < 2) return []
+function topicFindings({ topic, partitions }: Topics[number]): readonly WeightedFinding[] {
+  return partitions.flatMap((info): readonly WeightedFinding[] => {
+    const { partition, depth, head } = info
+    if (head === null || partitionHealth(info) !== 'blocked') return []
     return [
       {
         ...{ level: 'bad', kind: 'head_stuck', subject: topic, weight: depth },
-        text: `partition ${partition} waits for a job that fails again and again since ${span(head.ageMs)}; ${waiting({ count: depth - 1, isMore: false })} behind it`,
-        acts: [open('Job', `/jobs/${head.id.split('/').map(encodeURIComponent).join('/')}`), open('Topics', '/topics')],
+        text: `partition ${partition} is blocked by a job that keeps failing (enqueued ${span(head.ageMs)} ago); ${jobCount({ count: depth - 1, isMore: false })} behind it`,
+        acts: [
+          open('View job', `/jobs/${head.id.split('/').map(encodeURIComponent).join('/')}`),
+          open('View topics', '/topics'),
+        ],
       },
     ]
   })
 }
 
-function ofSchedule({ id, isPaused, nextAt }: Schedules[number], { nowMs, workers }: Facts): readonly Found[] {
-  if (isPaused || nextAt === null || nowMs - nextAt < TICK_MS) return []
-  const why = workers.some(isTaking)
-    ? 'it waits for its last run to end'
-    : 'no live worker is there, and only workers start it'
+function overdueSchedule(schedule: Schedules[number], { nowMs, workers }: Facts): readonly WeightedFinding[] {
+  const { id, nextAt } = schedule
+  if (nextAt === null || !isOverdue(schedule, nowMs)) return []
+  const why = workers.some(isAcceptingJobs)
+    ? 'the previous run has not finished'
+    : 'schedules need a live worker, and there is none'
   return [
     {
       ...{ level: 'warn', kind: 'schedule_held', subject: id, weight: 1 },
-      text: `should have run ${span(nowMs - nextAt)} ago; ${why}`,
-      acts: [open('Schedules', '/schedules')],
+      text: `overdue by ${span(nowMs - nextAt)}; ${why}`,
+      acts: [open('View schedules', '/schedules')],
     },
   ]
 }
 
 /** Shown for an hour after a skipped tick, and for as long as the schedule has not run since. */
-function skippedTicks(schedule: Schedules[number], nowMs: number): readonly Found[] {
+function skippedTicks(schedule: Schedules[number], nowMs: number): readonly WeightedFinding[] {
   const { id, isPaused, nextAt, skipped, lastSkippedAt, lastAt } = schedule
   if (isPaused || nextAt === null || lastSkippedAt === null) return []
   if (nowMs - lastSkippedAt >= SKIPPED_RECENTLY_MS && (lastAt ?? 0) > lastSkippedAt) return []
   return [
     {
       ...{ level: 'warn', kind: 'schedule_skipping', subject: id, weight: 1 },
-      text: `skipped a tick ${span(nowMs - lastSkippedAt)} ago because the previous run had not finished; ${number(skipped)} skipped in total`,
-      acts: [open('Schedules', '/schedules')],
+      text: `skipped a run ${span(nowMs - lastSkippedAt)} ago because the previous run had not finished; ${number(skipped)} skipped in total`,
+      acts: [open('View schedules', '/schedules')],
     },
   ]
 }

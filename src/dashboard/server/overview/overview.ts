@@ -1,19 +1,19 @@
-/** `GET overview`: what is wrong, and the figures that show it. */
+/** `GET overview`: findings, metrics and charts. */
 import { invalidArgument } from '../../../core/errors.ts'
 import { outcomeIn, quantileIn } from '../../../core/series.ts'
 import type { Overview } from '../../api.ts'
-import { type Board, RUNNING_MAX } from '../cache.ts'
-import type { Asked, Routes } from '../context.ts'
+import { type DashboardCache, RUNNING_MAX } from '../cache.ts'
+import type { RouteContext, Routes } from '../context.ts'
 import { showCauses } from '../dead-letters/cause-scan.ts'
-import { HOURS } from '../first-data.ts'
-import { rowOf, shownRecord } from '../jobs/job-view.ts'
+import { redactRecord, rowOf } from '../jobs/job-view.ts'
 import { resumeOperations } from '../operations/operations.ts'
-import { HOUR_MS, isShownTo, situationOf } from '../queues/queue-routes.ts'
-import { countsOf, isTaking, PACE_MS, queueRows } from '../queues/queue-rows.ts'
-import { verdictsOf } from './findings.ts'
+import { HOURS } from '../preload.ts'
+import { HOUR_MS, isShownTo, snapshotOf } from '../queues/queue-routes.ts'
+import { countsOf, isAcceptingJobs, queueRows, THROUGHPUT_WINDOW_MS } from '../queues/queue-rows.ts'
+import { findingsOf } from './findings.ts'
 import { chartsOf, failedIn, rounded, stepsUntil, sumOf, typesIn } from './series-sum.ts'
 
-const VERDICTS = 50
+const FINDINGS_MAX = 50
 const SHORT_LIST = 5
 
 function hoursIn(query: URLSearchParams): number {
@@ -22,65 +22,72 @@ function hoursIn(query: URLSearchParams): number {
   throw invalidArgument('hours', `expected one of ${HOURS.join(', ')}`)
 }
 
-/** New ones first. Without them the rest is still worth seeing. */
-async function causesFor(asked: Asked): Promise<Overview['causes']> {
-  const { causes, isOver } = await showCauses(asked).catch(() => ({ causes: [], isOver: false }))
+/** Returns the top errors, new ones first. If the scan fails, the overview is returned without them. */
+async function topErrors(ctx: RouteContext): Promise<Overview['causes']> {
+  const { causes, isOver } = await showCauses(ctx).catch(() => ({ causes: [], isOver: false }))
   return [...causes]
     .sort((a, b) => Number(b.isNew) - Number(a.isNew))
     .slice(0, SHORT_LIST)
     .map((cause) => ({ ...cause, isMore: !isOver }))
 }
 
-async function showOverview(board: Board, asked: Asked): Promise<Overview> {
-  const { access, query, redact } = asked
+async function showOverview(cache: DashboardCache, ctx: RouteContext): Promise<Overview> {
+  const { access, query, redact } = ctx
   const spanMs = hoursIn(query) * HOUR_MS
-  const [situation, all, topics, schedules] = await Promise.all([
-    situationOf(board, access),
-    board.series(spanMs),
-    board.topics.latest(),
-    board.schedules.latest(),
+  const [snapshot, all, topics, schedules] = await Promise.all([
+    snapshotOf(cache, access),
+    cache.series(spanMs),
+    cache.topics.latest(),
+    cache.schedules.latest(),
   ])
-  const { nowMs, lookedAt, queues, workers, minutes } = situation
+  const { nowMs, lookedAt, queues, workers, minutes } = snapshot
   const isShown = ({ queue }: { readonly queue: string }): boolean => isShownTo(access, queue)
-  const rows = queueRows(situation)
+  const rows = queueRows(snapshot)
   const counts = countsOf(queues)
-  const running = counts.running.count > 0 ? (await board.running.latest()).value : []
-  const isWhole = running.length < RUNNING_MAX
-  const verdicts = verdictsOf({
-    ...{ nowMs, queues: rows, workers, minutes },
-    heldBy: (worker) => (isWhole ? running.filter(({ workerId }) => workerId === worker.id).length : worker.running),
+  const running = counts.running.count > 0 ? (await cache.running.latest()).value : []
+  const hasAllRunning = running.length < RUNNING_MAX
+  const findings = findingsOf({
+    nowMs,
+    queues: rows,
+    workers,
+    minutes,
+    leasedBy: (worker) =>
+      hasAllRunning ? running.filter(({ workerId }) => workerId === worker.id).length : worker.running,
     topics: topics.value.filter(({ topic }) => isShown({ queue: topic })),
     schedules: schedules.value.filter(isShown),
   })
-  const recent = sumOf(minutes.filter(({ at }) => at >= nowMs - PACE_MS))
-  const aSecond = (count: number): number => rounded((count * 1_000) / PACE_MS)
-  const taking = workers.filter(isTaking)
+  const recent = sumOf(minutes.filter(({ at }) => at >= nowMs - THROUGHPUT_WINDOW_MS))
+  const perSecond = (count: number): number => rounded((count * 1_000) / THROUGHPUT_WINDOW_MS)
+  const active = workers.filter(isAcceptingJobs)
   const steps = stepsUntil(nowMs, spanMs > HOUR_MS ? 600_000 : 60_000, spanMs)
   const key = JSON.stringify([steps.from, access.queues])
-  const charts = board.drawn(all, key, () =>
-    chartsOf({ buckets: all, steps, knownFrom: all[0]?.at ?? null, isMeant: isShown }, nowMs),
+  const charts = cache.memoizedCharts(all, key, () =>
+    chartsOf({ buckets: all, steps, knownFrom: all[0]?.at ?? null, matches: isShown }, nowMs),
   )
   return {
-    ...{ nowMs, lookedAt, counts, verdicts: verdicts.slice(0, VERDICTS) },
+    nowMs,
+    lookedAt,
+    counts,
+    verdicts: findings.slice(0, FINDINGS_MAX),
     ready: rows.reduce((sum, { ready }) => sum + ready.count, 0),
     slots: {
-      used: taking.reduce((sum, worker) => sum + worker.running, 0),
-      all: taking.reduce((sum, worker) => sum + worker.concurrency, 0),
+      used: active.reduce((sum, worker) => sum + worker.running, 0),
+      all: active.reduce((sum, worker) => sum + worker.concurrency, 0),
     },
-    perSecond: { completed: aSecond(outcomeIn(recent, 'completed')), failed: aSecond(failedIn(recent)) },
+    perSecond: { completed: perSecond(outcomeIn(recent, 'completed')), failed: perSecond(failedIn(recent)) },
     waitP95Ms: quantileIn(recent, 'wait', 0.95),
     charts: {
       ...charts,
-      ready: board.ready.chart(steps, (queue) => isShown({ queue })),
+      ready: cache.ready.chart(steps, (queue) => isShown({ queue })),
     },
-    releases: board.releases,
-    causes: counts.dlq.count > 0 ? await causesFor(asked) : [],
+    releases: cache.releases,
+    causes: counts.dlq.count > 0 ? await topErrors(ctx) : [],
     slowest: slowestIn(minutes),
     longest: running
       .filter(isShown)
       .sort((a, b) => (a.startedAt ?? 0) - (b.startedAt ?? 0))
       .slice(0, SHORT_LIST)
-      .map((job) => rowOf(shownRecord(job, redact))),
+      .map((job) => rowOf(redactRecord(job, redact))),
   }
 }
 
@@ -94,10 +101,10 @@ const slowestIn = (minutes: Parameters<typeof typesIn>[0]): Overview['slowest'] 
     .sort((a, b) => b.p95Ms - a.p95Ms)
     .slice(0, SHORT_LIST)
 
-export const overviewRoutes = (board: Board): Routes => ({
-  'GET overview': (asked) => {
-    // Every screen asks for the overview.
-    resumeOperations(asked)
-    return showOverview(board, asked)
+export const overviewRoutes = (cache: DashboardCache): Routes => ({
+  'GET overview': (ctx) => {
+    // Every screen polls the overview, so any open page resumes unfinished operations.
+    resumeOperations(ctx)
+    return showOverview(cache, ctx)
   },
 })

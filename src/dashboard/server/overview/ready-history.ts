@@ -1,18 +1,21 @@
-/** How many jobs were ready in each queue, since this process has looked: stores do not keep that. */
+/**
+ * An in-memory history of the number of ready jobs per queue. Stores do not record it, so it covers only the time that
+ * this process has sampled.
+ */
 import type { Chart } from '../../api.ts'
 import type { Steps } from './series-sum.ts'
 
-/** By queue; Infinity: nobody counted that far. */
+/** Ready jobs by queue. Infinity means that the count was capped. */
 export type Ready = ReadonlyMap<string, number>
 
-const KINDS = [
+const RESOLUTIONS = [
   { everyMs: 60_000, keep: 360 },
   { everyMs: 600_000, keep: 1_008 },
 ] as const
 const LINES = 6
-/** Counts that a store has to make job by job end there. */
+/** The cap on counts for which a store has to scan jobs. */
 export const COUNT_MAX = 10_000
-/** Growth is told over this time, and not before a part of it has passed. */
+/** Growth is measured over this window, once the samples span at least `GROWTH_MIN_MS`. */
 const GROWTH_MS = 120_000
 const GROWTH_MIN_MS = 10_000
 
@@ -22,12 +25,12 @@ interface Sample {
 }
 
 export class ReadyHistory {
-  readonly #steps = new Map(KINDS.map(({ everyMs }) => [everyMs as number, new Map<number, Ready>()]))
+  readonly #steps = new Map(RESOLUTIONS.map(({ everyMs }) => [everyMs as number, new Map<number, Ready>()]))
   #recent: readonly Sample[] = []
 
   add(at: number, ready: Ready): void {
     this.#recent = [...this.#recent.filter((sample) => at - sample.at <= GROWTH_MS && sample.at < at), { at, ready }]
-    for (const { everyMs, keep } of KINDS) {
+    for (const { everyMs, keep } of RESOLUTIONS) {
       const steps = this.#steps.get(everyMs)
       const step = Math.floor(at / everyMs) * everyMs
       const before = steps?.get(step)
@@ -48,7 +51,7 @@ export class ReadyHistory {
     }
   }
 
-  /** Ready jobs that the queue gains a second; null: not known yet. */
+  /** Returns the change in ready jobs per second, or null if there are too few samples. */
   growth(queue: string): number | null {
     const known = this.#recent.flatMap(({ at, ready }) => {
       const count = ready.get(queue)
@@ -60,20 +63,20 @@ export class ReadyHistory {
     return ((last.count - first.count) * 1_000) / (last.at - first.at)
   }
 
-  /** The queues that were deepest at any time, by their greatest depth. */
+  /** Charts the queues with the highest peak in the time range. */
   chart({ from, everyMs, count }: Steps, isShown: (queue: string) => boolean): Chart {
     const steps = this.#steps.get(everyMs)
-    const seen = Array.from({ length: count }, (_, index) => steps?.get(from + index * everyMs) ?? null)
-    const greatest = new Map<string, number>()
-    for (const ready of seen)
-      for (const [queue, depth] of ready ?? []) greatest.set(queue, Math.max(depth, greatest.get(queue) ?? 0))
-    const names = [...greatest]
+    const samples = Array.from({ length: count }, (_, index) => steps?.get(from + index * everyMs) ?? null)
+    const peaks = new Map<string, number>()
+    for (const ready of samples)
+      for (const [queue, depth] of ready ?? []) peaks.set(queue, Math.max(depth, peaks.get(queue) ?? 0))
+    const names = [...peaks]
       .filter(([queue]) => isShown(queue))
       .sort(byCount)
       .slice(0, LINES)
     const lines = names.map(([name]) => ({
       name,
-      values: seen.map((ready) => (ready === null ? null : (ready.get(name) ?? 0))),
+      values: samples.map((ready) => (ready === null ? null : (ready.get(name) ?? 0))),
     }))
     return { from, everyMs, lines }
   }

@@ -1,21 +1,21 @@
-/** What workers have counted of ended attempts, added up and drawn as charts. Pure. */
+/** Aggregates the attempt statistics that workers report, and turns them into chart data. */
 import type { SeriesBucket, SeriesPoint } from '../../../backends/protocol/index.ts'
 import { addNumbers, outcomeIn, quantileIn, type SeriesNumbers } from '../../../core/series.ts'
 import type { Chart } from '../../api.ts'
 
-type IsMeant = (point: SeriesPoint) => boolean
+type PointFilter = (point: SeriesPoint) => boolean
 
-export function sumOf(buckets: readonly SeriesBucket[], isMeant: IsMeant = () => true): SeriesNumbers {
+export function sumOf(buckets: readonly SeriesBucket[], matches: PointFilter = () => true): SeriesNumbers {
   const sum: number[] = []
-  for (const { points } of buckets) for (const point of points) if (isMeant(point)) addNumbers(sum, point.numbers)
+  for (const { points } of buckets) for (const point of points) if (matches(point)) addNumbers(sum, point.numbers)
   return sum
 }
 
-/** Jobs that ended, however. */
-export const endedIn = (numbers: SeriesNumbers): number =>
+/** The number of finished jobs: completed, dead-lettered or cancelled. */
+export const finishedIn = (numbers: SeriesNumbers): number =>
   outcomeIn(numbers, 'completed') + outcomeIn(numbers, 'dlq') + outcomeIn(numbers, 'cancelled')
 
-/** Attempts that failed, for good or not. */
+/** The number of failed attempts, including final ones. */
 export const failedIn = (numbers: SeriesNumbers): number => outcomeIn(numbers, 'failed') + outcomeIn(numbers, 'dlq')
 
 export interface Steps {
@@ -24,58 +24,61 @@ export interface Steps {
   readonly count: number
 }
 
-/** Whole steps up to the one that `now` is in. */
+/** Returns aligned intervals that cover `spanMs` and end with the interval that contains `now`. */
 export function stepsUntil(now: number, everyMs: number, spanMs: number): Steps {
   const count = Math.ceil(spanMs / everyMs)
   return { from: Math.floor(now / everyMs) * everyMs - (count - 1) * everyMs, everyMs, count }
 }
 
-interface Drawn {
+interface ChartInput {
   readonly buckets: readonly SeriesBucket[]
   readonly steps: Steps
-  /** The first bucket that the store has; null: none. Before that nothing is known. */
+  /** The time of the store's first bucket, or null if it has none. Earlier intervals have no data. */
   readonly knownFrom: number | null
-  readonly isMeant?: IsMeant
+  readonly matches?: PointFilter
 }
 
-/** null where nothing is known. */
-function sumsAt({ buckets, steps: { from, everyMs, count }, knownFrom, isMeant = () => true }: Drawn) {
+/** Returns the sum for each interval, or null for intervals without data. */
+function sumsAt({ buckets, steps: { from, everyMs, count }, knownFrom, matches = () => true }: ChartInput) {
   const sums = Array.from({ length: count }, (_, index): number[] | null =>
     knownFrom === null || from + (index + 1) * everyMs <= knownFrom ? null : [],
   )
   for (const { at, points } of buckets) {
     const sum = sums[Math.floor((at - from) / everyMs)]
-    if (sum) for (const point of points) if (isMeant(point)) addNumbers(sum, point.numbers)
+    if (sum) for (const point of points) if (matches(point)) addNumbers(sum, point.numbers)
   }
   return sums
 }
 
-/** What ended a second, and how long starts had to wait. The last step is not over at `now`. */
-export function chartsOf(drawn: Drawn, now: number): { readonly ended: Chart; readonly wait: Chart } {
-  const { from, everyMs } = drawn.steps
-  const sums = sumsAt(drawn)
+/**
+ * Builds the throughput and latency charts. The last interval is incomplete, so its rate uses the time that has elapsed
+ * in it.
+ */
+export function chartsOf(input: ChartInput, now: number): { readonly ended: Chart; readonly wait: Chart } {
+  const { from, everyMs } = input.steps
+  const sums = sumsAt(input)
   const line = (name: string, of: (sum: SeriesNumbers, index: number) => number | null) => ({
     name,
     values: sums.map((sum, index) => (sum === null ? null : of(sum, index))),
   })
-  const aSecond = (name: string, of: (sum: SeriesNumbers) => number) =>
+  const rateLine = (name: string, of: (sum: SeriesNumbers) => number) =>
     line(name, (sum, index) =>
       rounded((of(sum) * 1_000) / Math.min(everyMs, Math.max(1_000, now - from - index * everyMs))),
     )
   const ended = [
-    aSecond('completed', (sum) => outcomeIn(sum, 'completed')),
-    aSecond('failed', failedIn),
-    aSecond('dead letters', (sum) => outcomeIn(sum, 'dlq')),
+    rateLine('completed', (sum) => outcomeIn(sum, 'completed')),
+    rateLine('failed', failedIn),
+    rateLine('dead letters', (sum) => outcomeIn(sum, 'dlq')),
   ]
   const wait = [line('p50', (sum) => quantileIn(sum, 'wait', 0.5)), line('p95', (sum) => quantileIn(sum, 'wait', 0.95))]
   return { ended: { from, everyMs, lines: ended }, wait: { from, everyMs, lines: wait } }
 }
 
-/** Ended jobs of each step. */
-export const endedAt = (drawn: Drawn): (number | null)[] =>
-  sumsAt(drawn).map((sum) => (sum === null ? null : endedIn(sum)))
+/** The number of finished jobs in each interval. */
+export const finishedPerInterval = (input: ChartInput): (number | null)[] =>
+  sumsAt(input).map((sum) => (sum === null ? null : finishedIn(sum)))
 
-/** The same buckets for each queue, without the points of others. */
+/** Splits the buckets by queue. */
 export function byQueue(buckets: readonly SeriesBucket[]): ReadonlyMap<string, readonly SeriesBucket[]> {
   const queues = new Map<string, { at: number; points: SeriesPoint[] }[]>()
   for (const { at, points } of buckets) {
@@ -96,7 +99,7 @@ export interface TypeSum {
   readonly numbers: SeriesNumbers
 }
 
-/** Of each type in each queue; what a worker did not name is left out. */
+/** Sums the buckets by queue and job type. Points without a type are skipped. */
 export function typesIn(buckets: readonly SeriesBucket[]): readonly TypeSum[] {
   const sums = new Map<string, TypeSum & { readonly numbers: number[] }>()
   for (const { points } of buckets) {

@@ -1,81 +1,84 @@
-/** The routes about schedules and topics. */
+/** The routes for schedules and topics. */
 
 import { HoldfastError, invalidArgument } from '../../../core/errors.ts'
 import type { JobId, JobRecord } from '../../../core/job.ts'
 import { refuseUnknown } from '../../../core/options/config.ts'
 import type { Schedules, Topics } from '../../api.ts'
-import type { Board } from '../cache.ts'
-import type { ServedSchedule } from '../client.ts'
-import type { Asked, Route, Routes } from '../context.ts'
-import type { Requests } from '../idempotent-requests.ts'
-import { maySee, requireAbility } from '../jobs/job-access.ts'
-import { rowOf, shownRecord } from '../jobs/job-view.ts'
+import type { DashboardCache } from '../cache.ts'
+import type { Route, RouteContext, Routes } from '../context.ts'
+import type { ScheduleData } from '../data-source.ts'
+import type { RequestDeduplicator } from '../idempotent-requests.ts'
+import { canView, requireAbility } from '../jobs/job-access.ts'
+import { redactRecord, rowOf } from '../jobs/job-view.ts'
 
-const NEXT = 5
-/** Schedules whose last run is shown. */
+const UPCOMING_RUNS = 5
+/** The last run is loaded for at most this many schedules. */
 const LAST_MAX = 100
 const FAIL_HEAD = new Set(['requestId', 'partition', 'id', 'reason'])
 const ONLY_ID = new Set(['requestId'])
 
-async function showSchedules({ served, access, redact }: Asked): Promise<Schedules> {
-  const schedules = (await served.schedules({ next: NEXT })).filter(({ queue }) => maySee(access, queue))
+async function showSchedules({ source, access, redact }: RouteContext): Promise<Schedules> {
+  const schedules = (await source.schedules({ next: UPCOMING_RUNS })).filter(({ queue }) => canView(access, queue))
   const ids = schedules.slice(0, LAST_MAX).flatMap(({ lastJobId }) => lastJobId ?? [])
-  const jobs = await Promise.all(ids.map((id) => served.get(id)))
+  const jobs = await Promise.all(ids.map((id) => source.get(id)))
   const found = new Map<JobId, JobRecord>(jobs.flatMap((job) => (job === null ? [] : [[job.id, job] as const])))
   return {
-    nowMs: served.now(),
+    nowMs: source.now(),
     schedules: schedules.map((schedule) => {
       const last = schedule.lastJobId === null ? undefined : found.get(schedule.lastJobId)
-      return { ...shownSchedule(schedule), last: last === undefined ? null : rowOf(shownRecord(last, redact)) }
+      return { ...publicFields(schedule), last: last === undefined ? null : rowOf(redactRecord(last, redact)) }
     }),
   }
 }
 
-/** Its input is none of this. */
-const shownSchedule = (schedule: ServedSchedule) => {
+/** Picks fields explicitly, so that the schedule's input is never sent. */
+const publicFields = (schedule: ScheduleData) => {
   const { id, type, queue, cron, everyMs, timeZone, overlap, catchUp, isPaused, nextAt, next, skipped, missed } =
     schedule
   return { id, type, queue, cron, everyMs, timeZone, overlap, catchUp, isPaused, nextAt, next, skipped, missed }
 }
 
-type Does = (asked: Asked, id: string) => Promise<JobId | null>
+type ScheduleAction = (ctx: RouteContext, id: string) => Promise<JobId | null>
 
-const ACTS: Readonly<Record<'run' | 'pause' | 'resume', Does>> = {
-  run: async ({ served }, id) => (await served.runSchedule(id)).id,
-  pause: async ({ served }, id) => {
-    await served.pauseSchedule(id)
+const ACTIONS: Readonly<Record<'run' | 'pause' | 'resume', ScheduleAction>> = {
+  run: async ({ source }, id) => (await source.runSchedule(id)).id,
+  pause: async ({ source }, id) => {
+    await source.pauseSchedule(id)
     return null
   },
-  resume: async ({ served }, id) => {
-    await served.resumeSchedule(id)
+  resume: async ({ source }, id) => {
+    await source.resumeSchedule(id)
     return null
   },
 }
 
-const scheduleAct =
-  (name: keyof typeof ACTS, board: Board, requests: Requests): Route =>
-  async (asked) => {
-    const { params, access, served, told } = asked
+const scheduleRoute =
+  (name: keyof typeof ACTIONS, cache: DashboardCache, requests: RequestDeduplicator): Route =>
+  async (ctx) => {
+    const { params, access, source, audit } = ctx
     const { id: scheduleId = '' } = params
-    requireAbility(asked, name === 'run' ? 'run' : 'pause')
-    refuseUnknown(asked.body, ONLY_ID, 'body')
-    const id = await requests.once(asked, ['schedule', name, scheduleId], async () => {
+    requireAbility(ctx, name === 'run' ? 'run' : 'pause')
+    refuseUnknown(ctx.body, ONLY_ID, 'body')
+    const id = await requests.once(ctx, ['schedule', name, scheduleId], async () => {
       const isHidden =
         access.queues !== null &&
-        !(await served.schedules({ next: 0 })).some((each) => each.id === scheduleId && maySee(access, each.queue))
-      if (isHidden) throw new HoldfastError('SCHEDULE_NOT_FOUND', `there is no schedule ${scheduleId}`)
-      const made = await ACTS[name](asked, scheduleId)
-      told({ action: `${name}-schedule`, subject: scheduleId })
-      return made
+        !(await source.schedules({ next: 0 })).some((each) => each.id === scheduleId && canView(access, each.queue))
+      if (isHidden) throw new HoldfastError('SCHEDULE_NOT_FOUND', `schedule ${scheduleId} does not exist`)
+      const jobId = await ACTIONS[name](ctx, scheduleId)
+      audit({ action: `${name}-schedule`, subject: scheduleId })
+      return jobId
     })
-    board.schedules.renew()
-    return { nowMs: served.now(), outcome: 'done', id }
+    cache.schedules.invalidate()
+    return { nowMs: source.now(), outcome: 'done', id }
   }
 
-async function showTopics({ served, access }: Asked): Promise<Topics> {
-  const topics = (await served.topics()).filter(({ topic }) => maySee(access, topic))
+async function showTopics(cache: DashboardCache, { source, access }: RouteContext): Promise<Topics> {
+  const all = await source.topics()
+  // The overview refreshes topics rarely. Share this result, so that its findings agree with the topics screen.
+  cache.topics.set(all)
+  const topics = all.filter(({ topic }) => canView(access, topic))
   return {
-    nowMs: served.now(),
+    nowMs: source.now(),
     topics: topics.map(({ topic, partitions }) => ({
       topic,
       partitions: partitions.map(({ partition, depth, head, owner, epoch }) => ({
@@ -90,31 +93,32 @@ async function showTopics({ served, access }: Asked): Promise<Topics> {
 }
 
 const failHead =
-  (board: Board, requests: Requests): Route =>
-  async (asked) => {
-    const { params, access, served, told, body } = asked
+  (cache: DashboardCache, requests: RequestDeduplicator): Route =>
+  async (ctx) => {
+    const { params, access, source, audit, body } = ctx
     const { topic = '' } = params
-    requireAbility(asked, 'fail-head')
-    if (!maySee(access, topic)) throw new HoldfastError('FORBIDDEN', `you may not see topic ${topic}`)
+    requireAbility(ctx, 'fail-head')
+    if (!canView(access, topic))
+      throw new HoldfastError('FORBIDDEN', `you do not have permission to view topic ${topic}`)
     refuseUnknown(body, FAIL_HEAD, 'body')
     const { partition, id, reason } = body ?? {}
     if (typeof partition !== 'number') throw invalidArgument('partition', 'expected a number')
-    // Without it a head would go that nobody has seen.
-    if (typeof id !== 'string') throw invalidArgument('id', 'expected the id of the head')
-    if (reason !== undefined && typeof reason !== 'string') throw invalidArgument('reason', 'expected text')
-    await requests.once(asked, ['fail-head', topic], async () => {
-      await served.failHead(topic, partition, { id, ...(reason !== undefined && reason !== '' && { reason }) })
-      told({ action: 'fail-head', subject: id })
+    // Requiring the ID prevents dead-lettering a newer head that the user has not seen.
+    if (typeof id !== 'string') throw invalidArgument('id', 'expected the ID of the head job')
+    if (reason !== undefined && typeof reason !== 'string') throw invalidArgument('reason', 'expected a string')
+    await requests.once(ctx, ['fail-head', topic], async () => {
+      await source.failHead(topic, partition, { id, ...(reason !== undefined && reason !== '' && { reason }) })
+      audit({ action: 'fail-head', subject: id })
     })
-    board.topics.renew()
-    return { nowMs: served.now(), outcome: 'done', id }
+    cache.topics.invalidate()
+    return { nowMs: source.now(), outcome: 'done', id }
   }
 
-export const scheduleRoutes = (board: Board, requests: Requests): Routes => ({
+export const scheduleRoutes = (cache: DashboardCache, requests: RequestDeduplicator): Routes => ({
   'GET schedules': showSchedules,
-  'POST schedules/:id/run': scheduleAct('run', board, requests),
-  'POST schedules/:id/pause': scheduleAct('pause', board, requests),
-  'POST schedules/:id/resume': scheduleAct('resume', board, requests),
-  'GET topics': showTopics,
-  'POST topics/:topic/fail-head': failHead(board, requests),
+  'POST schedules/:id/run': scheduleRoute('run', cache, requests),
+  'POST schedules/:id/pause': scheduleRoute('pause', cache, requests),
+  'POST schedules/:id/resume': scheduleRoute('resume', cache, requests),
+  'GET topics': (ctx) => showTopics(cache, ctx),
+  'POST topics/:topic/fail-head': failHead(cache, requests),
 })

@@ -1,26 +1,28 @@
-/** The route about streams, and the look at them that all viewers share. */
+/** `GET streams`, backed by a query that all viewers share. */
 import type { Streams } from '../../api.ts'
-import type { Served } from '../client.ts'
 import type { Routes } from '../context.ts'
-import { maySee } from '../jobs/job-access.ts'
-import { Look } from '../shared-query.ts'
-import type { ServedGroup } from '../stream-types.ts'
+import type { DataSource } from '../data-source.ts'
+import { canView } from '../jobs/job-access.ts'
+import { SharedQuery } from '../shared-query.ts'
+import type { GroupData } from '../stream-types.ts'
 
 const EVERY_MS = 5_000
-/** Groups whose next event is looked at for its time, those that are furthest behind: an event comes with its value. */
+/**
+ * The time lag is fetched only for this many groups with the highest lag, because it requires reading a whole event.
+ */
 const NEXT_MAX = 20
 
-type Shown = Streams['streams']
+type StreamRows = Streams['streams']
 
-/** Where most is to be done: a partition that has stopped, else the one with the most events. */
-const worstOf = ({ partitions }: ServedGroup) =>
+/** Returns a group's most urgent partition: a stopped one if there is one, otherwise the one with the highest lag. */
+const worstOf = ({ partitions }: GroupData) =>
   partitions
     .filter(({ lag }) => lag > 0)
     .sort((one, other) => Number(other.isStopped) - Number(one.isStopped) || other.lag - one.lag)[0]
 
-async function lookAtStreams(served: Served): Promise<Shown> {
-  const streams = await served.streams()
-  const behind = streams
+async function loadStreams(source: DataSource): Promise<StreamRows> {
+  const streams = await source.streams()
+  const lagging = streams
     .flatMap(({ stream, groups }) =>
       groups.flatMap((group) => {
         const worst = worstOf(group)
@@ -28,28 +30,30 @@ async function lookAtStreams(served: Served): Promise<Shown> {
       }),
     )
     .sort((one, other) => other.group.lag - one.group.lag)
-  const asked = behind.slice(0, NEXT_MAX)
-  const times = await served.publishedAfter(
-    asked.map(({ stream, worst: { partition, offset } }) => ({ stream, partition, after: offset })),
+  const sampled = lagging.slice(0, NEXT_MAX)
+  const times = await source.publishedAfter(
+    sampled.map(({ stream, worst: { partition, offset } }) => ({ stream, partition, after: offset })),
   )
-  const nextAt = new Map(asked.map(({ group }, index) => [group, times[index] ?? null]))
-  const worst = new Map(behind.map((each) => [each.group, each.worst.partition]))
+  const nextAt = new Map(sampled.map(({ group }, index) => [group, times[index] ?? null]))
+  const worst = new Map(lagging.map((each) => [each.group, each.worst.partition]))
   return streams.map(({ stream, keep, partitions, groups }) => ({
-    ...{ stream, keep, partitions },
+    stream,
+    keep,
+    partitions,
     groups: groups.map((group) => ({ ...group, worst: worst.get(group) ?? null, nextAt: nextAt.get(group) ?? null })),
   }))
 }
 
-export function streamRoutes(served: Served): Routes {
-  const look = new Look(
-    () => lookAtStreams(served),
+export function streamRoutes(source: DataSource): Routes {
+  const query = new SharedQuery(
+    () => loadStreams(source),
     EVERY_MS,
-    () => served.now(),
+    () => source.now(),
   )
   return {
     'GET streams': async ({ access }): Promise<Streams> => {
-      const { value } = await look.latest()
-      return { nowMs: served.now(), streams: value.filter(({ stream }) => maySee(access, stream)) }
+      const { value } = await query.latest()
+      return { nowMs: source.now(), streams: value.filter(({ stream }) => canView(access, stream)) }
     },
   }
 }

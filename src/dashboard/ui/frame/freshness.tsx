@@ -1,39 +1,42 @@
-/** A bar over every screen when the figures on it are old: the store or the server does not answer, or the viewer has frozen the page. */
+/**
+ * A banner that appears when the displayed data is stale, because the store or server is unavailable or the user turned
+ * off live updates.
+ */
 import type { Overview } from '../../api.ts'
-import { second } from '../clock.ts'
-import { isOpening } from '../opening.ts'
+import { storeTime } from '../clock.ts'
+import { isOpening } from '../first-paint.ts'
 import { age } from '../parts/format.ts'
 import { Icon } from '../parts/icon.tsx'
 import { Clock } from '../parts/time.tsx'
-import { isLive, useAnswer } from '../requests.ts'
+import { isLive, useResource } from '../requests.ts'
 
 const SUMMARY_EVERY_MS = 5_000
-/** The server looks every few seconds, and this page as often. */
-const OLD_AFTER_MS = 10_000
+/** The server and the page each poll every few seconds, so data is stale only after 10 s. */
+const STALE_AFTER_MS = 10_000
 
-/** What the frame tells on every screen: the same look as that of the overview. */
+/** The overview data that the banner and the navigation badges use. It shares its request with the overview screen. */
 export const useSummary = () =>
-  useAnswer<Overview>('overview?hours=1', { everyMs: SUMMARY_EVERY_MS, waits: isOpening.value }).data
+  useResource<Overview>('overview?hours=1', { everyMs: SUMMARY_EVERY_MS, isDeferred: isOpening.value }).data
 
 export function Freshness() {
   const summary = useSummary()
-  if (summary === null || second.value === null) return null
-  const agoMs = second.value - summary.lookedAt
+  if (summary === null || storeTime.value === null) return null
+  const agoMs = storeTime.value - summary.lookedAt
   if (!isLive.value)
     return (
       <p class="bar is-quiet" role="status">
         <Icon name="pause" />
         <span>
-          Frozen: these are the figures of <Clock at={summary.lookedAt} />. Press <kbd>.</kbd> to go on.
+          Live updates are off. Showing data from <Clock at={summary.lookedAt} />. Press <kbd>.</kbd> to turn them on.
         </span>
       </p>
     )
-  if (agoMs < OLD_AFTER_MS) return null
+  if (agoMs < STALE_AFTER_MS) return null
   return (
     <p class="bar is-bad" role="alert">
       <Icon name="warn" />
       <span>
-        The store has not answered for {age(agoMs)}. These are the figures of <Clock at={summary.lookedAt} />.
+        No response from the store for {age(agoMs)}. Showing data from <Clock at={summary.lookedAt} />.
       </span>
     </p>
   )

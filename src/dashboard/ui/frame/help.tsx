@@ -1,65 +1,65 @@
-/** Keys that work on every screen, and the list of all that work here. */
+/** The global keyboard shortcuts, and the dialog that lists all active shortcuts. */
 
-import { type Keys, knownKeys, stepRow, tickRow, useKeys } from '../keys.ts'
+import { activeShortcuts, type Shortcuts, selectRow, stepRow, useShortcuts } from '../keys.ts'
 import { openDialog } from '../parts/dialog.tsx'
 import { BASE, isLive } from '../requests.ts'
 import { go } from '../routes.ts'
 import { SCREENS } from '../screens.ts'
-import { letters } from '../settings.ts'
+import { shortcuts } from '../settings.ts'
 
-/** To where the viewer came from, or to what this is a part of when they came by its address. */
+/** Goes back in the history. If the page was opened directly, goes to the parent screen instead. */
 function back(): void {
-  const above = location.pathname.slice(BASE.length).split('/').slice(0, 2).join('/')
+  const parent = location.pathname.slice(BASE.length).split('/').slice(0, 2).join('/')
   if (history.length > 1) history.back()
-  else go(above)
+  else go(parent)
 }
 
-const KEYS: Keys = {
-  '/': { says: 'search', does: () => document.querySelector<HTMLElement>('.search input')?.focus() },
-  '?': { says: 'this list', does: showKeys },
+const KEYS: Shortcuts = {
+  '/': { description: 'Search', run: () => document.querySelector<HTMLElement>('.search input')?.focus() },
+  '?': { description: 'Show keyboard shortcuts', run: showShortcuts },
   '.': {
-    says: 'freeze the page, or go on',
-    does: () => {
+    description: 'Turn live updates on or off',
+    run: () => {
       isLive.value = !isLive.value
     },
   },
-  j: { says: 'next row', does: () => stepRow(1) },
-  k: { says: 'row before', does: () => stepRow(-1) },
-  x: { says: 'tick the row', does: tickRow },
-  Escape: { says: 'back', does: back },
+  j: { description: 'Next row', run: () => stepRow(1) },
+  k: { description: 'Previous row', run: () => stepRow(-1) },
+  x: { description: 'Select row', run: selectRow },
+  Escape: { description: 'Back', run: back },
   ...Object.fromEntries(
     SCREENS.flatMap(({ path, nav }) =>
-      nav === undefined ? [] : [[`g ${nav.letter}`, { says: nav.name, does: () => go(path) }]],
+      nav === undefined ? [] : [[`g ${nav.letter}`, { description: nav.name, run: () => go(path) }]],
     ),
   ),
 }
 
-export const useGlobalKeys = (): void => useKeys(KEYS)
+export const useGlobalShortcuts = (): void => useShortcuts(KEYS)
 
-export function showKeys(): void {
+export function showShortcuts(): void {
   openDialog({
-    title: 'Keys',
+    title: 'Keyboard shortcuts',
     body: (
       <>
         <dl class="keys">
-          {Object.entries(knownKeys()).map(([key, { says }]) => (
+          {Object.entries(activeShortcuts()).map(([key, { description }]) => (
             <div key={key}>
               <dt>
                 {key.split(' ').map((each) => (
                   <kbd key={each}>{each === 'Escape' ? 'Esc' : each}</kbd>
                 ))}
               </dt>
-              <dd>{says}</dd>
+              <dd>{description}</dd>
             </div>
           ))}
         </dl>
-        <label class="tick">
+        <label class="checkbox">
           <input
             type="checkbox"
-            checked={letters.value === 'on'}
-            onChange={(event) => (letters.value = event.currentTarget.checked ? 'on' : 'off')}
+            checked={shortcuts.value === 'on'}
+            onChange={(event) => (shortcuts.value = event.currentTarget.checked ? 'on' : 'off')}
           />
-          Single letters do something
+          Enable single-key shortcuts
         </label>
       </>
     ),

@@ -1,4 +1,4 @@
-/** The way from screen to screen: at the side, and on a phone at the bottom, where the less used ones are behind More. */
+/** The main navigation: a sidebar on wide screens, and a bottom bar with a "More" menu on phones. */
 import { useLocation } from 'preact-iso/router'
 import { count } from '../parts/format.ts'
 import { Icon } from '../parts/icon.tsx'
@@ -11,41 +11,41 @@ import { useSummary } from './freshness.tsx'
 type Entry = Required<Screen>
 
 const ENTRIES = SCREENS.filter((screen): screen is Entry => screen.nav !== undefined)
-const THUMB = new Set(['/', '/jobs', '/dead', '/queues'])
-const RARE = ENTRIES.filter(({ path }) => !THUMB.has(path))
+const PRIMARY = new Set(['/', '/jobs', '/dead', '/queues'])
+const SECONDARY = ENTRIES.filter(({ path }) => !PRIMARY.has(path))
 
-/** Whether the viewer is on it, or on something that it leads to. */
-function useIsHere(): (path: string) => boolean {
-  const here = useLocation().path.slice(BASE.length) || '/'
-  return (path) => here === path || (path !== '/' && here.startsWith(`${path}/`))
+/** Returns a function that tests whether a path is the current screen or one of its parents. */
+function useIsCurrent(): (path: string) => boolean {
+  const current = useLocation().path.slice(BASE.length) || '/'
+  return (path) => current === path || (path !== '/' && current.startsWith(`${path}/`))
 }
 
-/** How much there is to do behind an entry; null: nothing, or it is not counted. */
-function useBadge(): (path: string) => { text: string; says: string } | null {
+/** Returns a function that gives the badge for a navigation entry, or null if the entry has none. */
+function useBadge(): (path: string) => { text: string; label: string } | null {
   const summary = useSummary()
   return (path) => {
     const dead = summary?.counts.dlq
-    if (path === '/dead' && dead !== undefined && dead.count > 0) return { text: count(dead), says: 'dead letters' }
-    const verdicts = summary?.verdicts.length ?? 0
-    return path === '/' && verdicts > 0 ? { text: String(verdicts), says: 'need you' } : null
+    if (path === '/dead' && dead !== undefined && dead.count > 0) return { text: count(dead), label: 'dead letters' }
+    const findings = summary?.verdicts.length ?? 0
+    return path === '/' && findings > 0 ? { text: String(findings), label: 'to review' } : null
   }
 }
 
 function Entries({ entries, isShort = false }: { entries: readonly Entry[]; isShort?: boolean }) {
-  const isHere = useIsHere()
+  const isCurrent = useIsCurrent()
   const badgeOf = useBadge()
   return (
     <>
       {entries.map(({ path, nav }) => {
         const badge = badgeOf(path)
         return (
-          <a key={path} href={to(path)} aria-current={isHere(path) ? 'page' : undefined}>
+          <a key={path} href={to(path)} aria-current={isCurrent(path) ? 'page' : undefined}>
             <Icon name={nav.icon} />
             <span>{isShort ? nav.name.split(' ')[0] : nav.name}</span>
             {badge && (
               <b class="badge">
                 {badge.text}
-                <span class="for-ears"> {badge.says}</span>
+                <span class="visually-hidden"> {badge.label}</span>
               </b>
             )}
           </a>
@@ -55,17 +55,17 @@ function Entries({ entries, isShort = false }: { entries: readonly Entry[]; isSh
   )
 }
 
-export const Side = () => (
-  <nav class="side" aria-label="Screens">
+export const Sidebar = () => (
+  <nav class="side" aria-label="Main">
     <Entries entries={ENTRIES} />
   </nav>
 )
 
-export function Bottom() {
-  const isHere = useIsHere()
+export function BottomBar() {
+  const isCurrent = useIsCurrent()
   return (
-    <nav class="bottom" aria-label="Screens">
-      <Entries isShort entries={ENTRIES.filter(({ path }) => THUMB.has(path))} />
+    <nav class="bottom" aria-label="Main">
+      <Entries isShort entries={ENTRIES.filter(({ path }) => PRIMARY.has(path))} />
       <Menu
         name="More screens"
         label={
@@ -74,7 +74,11 @@ export function Bottom() {
             <span>More</span>
           </>
         }
-        choices={RARE.map(({ path, nav }) => ({ label: nav.name, does: () => go(path), isChosen: isHere(path) }))}
+        choices={SECONDARY.map(({ path, nav }) => ({
+          label: nav.name,
+          run: () => go(path),
+          isSelected: isCurrent(path),
+        }))}
       />
     </nav>
   )

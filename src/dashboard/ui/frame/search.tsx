@@ -1,8 +1,11 @@
-/** One field for an id, a key, a type, metadata or a queue. What is certain opens at once, and so does a single job; the rest is a list of jobs. */
+/**
+ * The global search box for job IDs, keys, types and metadata. A full ID or a single match opens the job. Any other
+ * search opens the job list.
+ */
 import { useSignal } from '@preact/signals'
 import type { Jobs } from '../../job-api.ts'
 import { Icon } from '../parts/icon.tsx'
-import { askOnce } from '../requests.ts'
+import { fetchOnce } from '../requests.ts'
 import { go, jobPath } from '../routes.ts'
 
 const JOB_ID = /^\S.*\/[0-9A-HJKMNP-TV-Z]{26}$/i
@@ -10,7 +13,7 @@ const JOB_ID = /^\S.*\/[0-9A-HJKMNP-TV-Z]{26}$/i
 async function find(text: string): Promise<void> {
   if (JOB_ID.test(text)) return go(jobPath(text))
   const query = `text=${encodeURIComponent(text)}`
-  const found = await askOnce<Jobs>(`jobs?${query}&limit=2`).catch(() => null)
+  const found = await fetchOnce<Jobs>(`jobs?${query}&limit=2`).catch(() => null)
   const [only, other] = found?.jobs ?? []
   if (only !== undefined && other === undefined && found?.cursor === null) go(jobPath(only.id))
   else go(`/jobs?${query}`)
@@ -35,8 +38,8 @@ export function Search() {
         <Icon name="search" />
         <input
           type="search"
-          aria-label="Find jobs by id, key, type or metadata"
-          placeholder="Find a job: id, key, type, metadata"
+          aria-label="Search jobs by ID, key, type or metadata"
+          placeholder="Search jobs: ID, key, type, metadata"
           autocomplete="off"
           onKeyDown={(event) => event.key === 'Escape' && event.currentTarget.blur()}
         />

@@ -1,22 +1,24 @@
-/** The attempts of a job on a line of time, with what each waited for and how it ended. `q` shows waits as long as they were. */
+/**
+ * A timeline of a job's attempts, with the wait before each attempt and its outcome. The `q` key draws waits to scale.
+ */
 import { signal } from '@preact/signals'
 import type { ComponentChildren } from 'preact'
 import type { AttemptRecord } from '../../../core/job.ts'
 import type { Job } from '../../job-api.ts'
-import { second, storeNow } from '../clock.ts'
-import { useKeys } from '../keys.ts'
+import { storeNow, storeTime } from '../clock.ts'
+import { useShortcuts } from '../keys.ts'
 import { span } from '../parts/format.ts'
-import { StateSign } from '../parts/state.tsx'
+import { StateIcon } from '../parts/state.tsx'
 import { Text } from '../parts/text.tsx'
 import { type WaterfallRow, waterfallOf } from './waterfall.ts'
 
-/** Of the picture: narrower ones have no room for words. */
-const TOLD_FROM = 0.14
+/** The minimum width of a bar, as a fraction of the timeline, that has room for a label. */
+const LABEL_WIDTH_MIN = 0.14
 const SHOWN_MAX = 30
 
-const isTrue = signal(false)
+const isToScale = signal(false)
 const toggle = (): void => {
-  isTrue.value = !isTrue.value
+  isToScale.value = !isToScale.value
 }
 
 const OUTCOMES = {
@@ -25,33 +27,34 @@ const OUTCOMES = {
   failed: { state: 'dlq', word: 'failed' },
   crashed: { state: 'dlq', word: 'worker lost' },
   cancelled: { state: 'cancelled', word: 'cancelled' },
-  released: { state: 'queued', word: 'given back' },
+  released: { state: 'queued', word: 'released' },
 } as const satisfies Record<AttemptRecord['outcome'], object>
 
 export function Attempts({ job: { job, attempts, explanation } }: { job: Job }) {
-  useKeys({ q: { says: 'waits as long as they were, or short', does: toggle } })
+  useShortcuts({ q: { description: 'Toggle drawing waits to scale', run: toggle } })
   if (attempts.length === 0) return null
   const { createdAt, finishedAt } = job
-  const nowMs = finishedAt ?? second.value ?? storeNow()
-  const { rows, waitedMs, ranMs } = waterfallOf({ attempts, createdAt, finishedAt, nowMs, isTrue: isTrue.value })
-  // Runs that ended in a wait are no attempts, and lie in the time between them.
+  const nowMs = finishedAt ?? storeTime.value ?? storeNow()
+  const { rows, waitedMs, ranMs } = waterfallOf({ attempts, createdAt, finishedAt, nowMs, isToScale: isToScale.value })
+  // Runs that ended in a suspension are not recorded as attempts. Their time falls between attempts, but counts as
+  // running time.
   const betweenMs = Math.min(waitedMs, explanation.steps?.suspended.processingMs ?? 0)
   const shown = rows.slice(-SHOWN_MAX)
-  const isCut = rows.some(({ wait }) => wait.isCut)
+  const isShortened = rows.some(({ wait }) => wait.isShortened)
   return (
     <section class="attempts" aria-label="Attempts">
       <header>
         <h2>Attempts</h2>
-        <p class="second">
-          {span(waitedMs + ranMs)} in all: {span(waitedMs - betweenMs)} waiting, {span(ranMs + betweenMs)} at work
+        <p class="muted">
+          {span(waitedMs + ranMs)} total: {span(waitedMs - betweenMs)} waiting, {span(ranMs + betweenMs)} running
         </p>
-        {(isCut || isTrue.value) && (
-          <button type="button" class="button is-plain" aria-pressed={isTrue.value} onClick={toggle}>
-            Waits in full length
+        {(isShortened || isToScale.value) && (
+          <button type="button" class="button is-plain" aria-pressed={isToScale.value} onClick={toggle}>
+            Show waits to scale
           </button>
         )}
       </header>
-      {rows.length > shown.length && <p class="second">{rows.length - shown.length} earlier ones are not drawn</p>}
+      {rows.length > shown.length && <p class="muted">{rows.length - shown.length} earlier attempts are not shown</p>}
       <ol>
         {shown.map((row) => (
           <AttemptRow key={row.attempt?.leaseEpoch ?? 'next'} row={row} />
@@ -65,20 +68,20 @@ function AttemptRow({ row: { attempt, wait, run } }: { row: WaterfallRow }) {
   const omitted = attempt?.omittedBefore ?? 0
   return (
     <>
-      {omitted > 0 && <li class="omitted second">{omitted} more are no longer kept</li>}
+      {omitted > 0 && <li class="omitted muted">{omitted} more attempts were not retained</li>}
       <li>
-        {attempt === null ? <span class="outcome second">next</span> : <Outcome attempt={attempt} />}
-        <span class="worker second">{attempt && <Text>{attempt.workerId}</Text>}</span>
-        <span class="took">
+        {attempt === null ? <span class="outcome muted">next</span> : <Outcome attempt={attempt} />}
+        <span class="worker muted">{attempt && <Text>{attempt.workerId}</Text>}</span>
+        <span class="duration">
           {run !== null && <b>{run.isKnown ? span(run.ms) : `up to ${span(run.ms)}`}</b>}
-          <span class="second"> waited {span(wait.ms)}</span>
+          <span class="muted"> waited {span(wait.ms)}</span>
         </span>
         <span class="track" aria-hidden="true">
-          <Bar kind={wait.isCut ? 'wait is-cut' : 'wait'} at={wait}>
-            {wait.isCut && (
+          <Bar kind={wait.isShortened ? 'wait is-cut' : 'wait'} at={wait}>
+            {wait.isShortened && (
               <>
                 <s />
-                {wait.width >= TOLD_FROM && span(wait.ms)}
+                {wait.width >= LABEL_WIDTH_MIN && span(wait.ms)}
                 <s />
               </>
             )}
@@ -94,9 +97,9 @@ function Outcome({ attempt: { attempt, outcome, failure } }: { attempt: AttemptR
   const { state, word } = OUTCOMES[outcome]
   return (
     <span class={`outcome is-${state}`}>
-      <span class="second">{attempt}</span>
-      <StateSign state={state} size={14} />
-      <span class="told">{failure === null ? word : <Text>{failure.code}</Text>}</span>
+      <span class="muted">{attempt}</span>
+      <StateIcon state={state} size={14} />
+      <span class="label">{failure === null ? word : <Text>{failure.code}</Text>}</span>
     </span>
   )
 }

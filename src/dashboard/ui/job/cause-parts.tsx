@@ -1,18 +1,18 @@
-/** What the list of causes and the page of one have in common. */
+/** Components and actions that the dead-letter list and the error group screen share. */
 import type { CauseInfo, Causes } from '../../job-api.ts'
 import { Text } from '../parts/text.tsx'
-import { askToOperate } from './operation-dialog.tsx'
+import { confirmOperation } from './operation-dialog.tsx'
 
-/** Code and message without what differs from job to job, and where it was thrown. */
+/** Shows the error code, the normalized message and the stack frame of an error group. */
 export function Cause({ cause: { code, text, frame, isNew } }: { cause: CauseInfo }) {
-  const isSaid = code === 'HANDLER_ERROR' || code === 'OTHER' || text.includes(code)
+  const hidesCode = code === 'HANDLER_ERROR' || code === 'OTHER' || text.includes(code)
   return (
     <span class="cause">
       {isNew && <b class="is-new">new</b>}
-      {!isSaid && <Text>{`${code}: `}</Text>}
+      {!hidesCode && <Text>{`${code}: `}</Text>}
       <Text>{text}</Text>
       {frame !== null && (
-        <span class="second">
+        <span class="muted">
           {' in '}
           <Text>{frame}</Text>
         </span>
@@ -21,22 +21,22 @@ export function Cause({ cause: { code, text, frame, isNew } }: { cause: CauseInf
   )
 }
 
-/** While they are still being counted the page asks sooner, and soonest at the beginning. */
-export const pauseAfterCauses = (causes: Causes | null): number => {
+/** Polls faster while the server is still scanning dead letters, and fastest at the start of the scan. */
+export const causesPollInterval = (causes: Causes | null): number => {
   if (causes?.isOver !== false) return 5_000
   return causes.looked < 200 ? 300 : 1_000
 }
 
-/** On all of them, as they were when they were counted. */
+/** Starts a bulk operation on the dead letters that were in the group at `asOf`. */
 export const actOnCause = (
   action: 'replay' | 'remove',
   { id, count }: CauseInfo,
   { asOf, isOver }: { readonly asOf: number; readonly isOver: boolean },
 ): void =>
-  askToOperate({
+  confirmOperation({
     action,
     filter: { states: ['dlq'], cause: id },
     total: { count, isMore: !isOver },
     asOf,
-    whose: 'dead letters of this cause',
+    noun: 'dead letters with this error',
   })

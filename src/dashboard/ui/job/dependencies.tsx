@@ -1,39 +1,40 @@
-/** What a job waited for and what waits for it, drawn; too many of them, and on a telephone, as a list. */
+/** The "Dependencies" tab. It draws a graph, or shows a list on phones and for large graphs. */
 import { useSignal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import type { JobId, JobState } from '../../../core/job.ts'
 import type { Job } from '../../job-api.ts'
-import { Act } from '../parts/act.tsx'
-import { State, StateSign } from '../parts/state.tsx'
+import { ActionButton } from '../parts/action-button.tsx'
+import { State, StateIcon } from '../parts/state.tsx'
 import { Text } from '../parts/text.tsx'
-import { tellError } from '../parts/toast.tsx'
-import { askOnce } from '../requests.ts'
+import { showError } from '../parts/toast.tsx'
+import { fetchOnce } from '../requests.ts'
 import { jobPath, to } from '../routes.ts'
 import {
-  drawFamily,
-  FAMILY_DRAWN_MAX,
-  type Family,
-  type FamilyPicture,
-  familyOf,
-  type Kin,
-  MEMBER,
+  type DependencyGraph,
+  dependencyGraphOf,
+  GRAPH_NODES_MAX,
+  type GraphLayout,
+  layOutGraph,
+  NODE_SIZE,
+  type Relatives,
 } from './dependencies-graph.ts'
 
-/** Jobs that one press asks about. */
-const ASKED_MAX = 20
+/** The maximum number of jobs that one click on "Load more dependencies" fetches. */
+const EXPAND_MAX = 20
 
-const kinOf = ({ job: { id, state }, parents, children }: Job): Kin => ({ id, state, parents, children })
+const relativesOf = ({ job: { id, state }, parents, children }: Job): Relatives => ({ id, state, parents, children })
 
-const dependenciesOf = ({ links }: Family): string => links.map(([parent, child]) => `${parent} ${child}`).join('\n')
+const edgeKeyOf = ({ edges }: DependencyGraph): string =>
+  edges.map(([parent, child]) => `${parent} ${child}`).join('\n')
 
-export function FamilyTab({ job }: { job: Job }) {
-  const others = useSignal<readonly Kin[]>([])
-  const family = familyOf([...others.value, kinOf(job)])
-  const further = async (): Promise<void> => {
-    const asked = family.rim.slice(0, ASKED_MAX)
+export function DependenciesTab({ job }: { job: Job }) {
+  const others = useSignal<readonly Relatives[]>([])
+  const graph = dependencyGraphOf([...others.value, relativesOf(job)])
+  const expand = async (): Promise<void> => {
+    const ids = graph.frontier.slice(0, EXPAND_MAX)
     const found = await Promise.all(
-      asked.map((id) =>
-        askOnce<Job>(jobPath(id).slice(1)).then(kinOf, () => ({
+      ids.map((id) =>
+        fetchOnce<Job>(jobPath(id).slice(1)).then(relativesOf, () => ({
           id,
           state: null,
           parents: [],
@@ -43,62 +44,66 @@ export function FamilyTab({ job }: { job: Job }) {
     )
     others.value = [...others.value, ...found]
   }
-  const isDrawn = family.members.size <= FAMILY_DRAWN_MAX
+  const isDrawn = graph.nodes.size <= GRAPH_NODES_MAX
   return (
-    <div class={isDrawn ? 'family is-drawn' : 'family'}>
-      {isDrawn && <Picture family={family} own={job.job.id} />}
-      <List family={family} own={job.job.id} />
-      {family.unnamed > 0 && <p class="second">{family.unnamed} more wait for them, or did.</p>}
-      {family.rim.length > 0 && <Act label="Look one further" does={further} />}
+    <div class={isDrawn ? 'dependencies is-drawn' : 'dependencies'}>
+      {isDrawn && <Picture graph={graph} currentId={job.job.id} />}
+      <List graph={graph} currentId={job.job.id} />
+      {graph.unlisted > 0 && <p class="muted">{graph.unlisted} more child jobs are not shown.</p>}
+      {graph.frontier.length > 0 && <ActionButton label="Load more dependencies" run={expand} />}
     </div>
   )
 }
 
-function Picture({ family, own }: { family: Family; own: JobId }) {
-  const picture = useSignal<FamilyPicture | null>(null)
+function Picture({ graph, currentId }: { graph: DependencyGraph; currentId: JobId }) {
+  const picture = useSignal<GraphLayout | null>(null)
   useEffect(() => {
-    drawFamily(family).then((drawn) => {
-      picture.value = drawn
-    }, tellError)
-  }, [dependenciesOf(family)])
+    layOutGraph(graph).then((layout) => {
+      picture.value = layout
+    }, showError)
+  }, [edgeKeyOf(graph)])
   if (picture.value === null) return null
-  const { width, height, members, lines } = picture.value
+  const { width, height, nodes, lines } = picture.value
   return (
     <div class="picture" style={{ width: `${width}px`, height: `${height}px` }}>
       <svg width={width} height={height} aria-hidden="true">
         {lines.map((line) => (
-          <path key={line} class="kinship" d={line} />
+          <path key={line} class="edge" d={line} />
         ))}
       </svg>
-      {members.map(({ id, x, y }) => (
-        <div key={id} class="member" style={{ left: `${x - MEMBER.width / 2}px`, top: `${y - MEMBER.height / 2}px` }}>
-          <Member id={id} state={family.members.get(id) ?? null} isOwn={id === own} />
+      {nodes.map(({ id, x, y }) => (
+        <div
+          key={id}
+          class="node"
+          style={{ left: `${x - NODE_SIZE.width / 2}px`, top: `${y - NODE_SIZE.height / 2}px` }}
+        >
+          <GraphNode id={id} state={graph.nodes.get(id) ?? null} isCurrent={id === currentId} />
         </div>
       ))}
     </div>
   )
 }
 
-const List = ({ family: { members }, own }: { family: Family; own: JobId }) => (
+const List = ({ graph: { nodes }, currentId }: { graph: DependencyGraph; currentId: JobId }) => (
   <ul>
-    {[...members].map(([id, state]) => (
+    {[...nodes].map(([id, state]) => (
       <li key={id}>
-        <Member id={id} state={state} isOwn={id === own} />
-        {state === null ? <span class="second">not there any more</span> : <State state={state} />}
+        <GraphNode id={id} state={state} isCurrent={id === currentId} />
+        {state === null ? <span class="muted">no longer stored</span> : <State state={state} />}
       </li>
     ))}
   </ul>
 )
 
-function Member({ id, state, isOwn }: { id: JobId; state: JobState | null; isOwn: boolean }) {
+function GraphNode({ id, state, isCurrent }: { id: JobId; state: JobState | null; isCurrent: boolean }) {
   const queue = id.slice(0, id.lastIndexOf('/'))
   const text = (
     <>
-      {state !== null && <StateSign state={state} />}
-      <span class="whom">
+      {state !== null && <StateIcon state={state} />}
+      <span class="job-name-short">
         <Text>{queue}</Text> <span class="id">…{id.slice(-6)}</span>
       </span>
     </>
   )
-  return isOwn ? <b aria-current="true">{text}</b> : <a href={to(jobPath(id))}>{text}</a>
+  return isCurrent ? <b aria-current="true">{text}</b> : <a href={to(jobPath(id))}>{text}</a>
 }

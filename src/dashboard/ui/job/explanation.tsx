@@ -1,35 +1,40 @@
-/** Why a job is where it is, and what to do about it: each reason on a line of its own, with the button or link that cures it. */
-import type { ComponentChildren } from 'preact'
+/**
+ * The status panel of the job page: a summary, each blocker with a button or link that helps to resolve it, and the
+ * next step.
+ */
+import { type ComponentChildren, Fragment } from 'preact'
 import type { Blocker } from '../../../explain/blockers.ts'
 import type { Job } from '../../job-api.ts'
-import { Act } from '../parts/act.tsx'
-import { wholeTime } from '../parts/format.ts'
+import { ActionButton } from '../parts/action-button.tsx'
+import { fullTime } from '../parts/format.ts'
+import { resumeQueue } from '../parts/pause.tsx'
 import { Text } from '../parts/text.tsx'
-import { tell } from '../parts/toast.tsx'
-import { act, may } from '../requests.ts'
+import { isAllowed } from '../requests.ts'
 import { jobPath, path, to } from '../routes.ts'
 import { zone } from '../settings.ts'
 import { retryNow } from './job-actions.tsx'
+import { summaryWithout } from './summary.ts'
 
-const NAMED_MAX = 5
-/** What the command line would do: there are buttons here. */
+const LINKS_MAX = 5
+/** Matches the CLI hints in explanations. They are removed, because the page offers buttons instead. */
 const COMMAND = /\s*\((?:holdfast|failHead|children)\b(?:\\'|'[^']*'|[^)'\\])*\)/g
-/** The end of a wait, which is shown in the zone of the viewer. */
+/** Matches the end time of a suspension, which is converted to the user's time zone. */
 const UNTIL = /(?<=, until )\d{4}-\d\d-\d\dT[\d:]{8}Z(?= at the latest)/
 
-export function Why({ job: { job, explanation, parents, cause } }: { job: Job }) {
-  const { summary, suggestedAction, steps, replayedAs } = explanation
-  // Of one that waits in its handler the summary says when it is due.
-  const isAsleep = job.state === 'scheduled' && steps?.waits[0] !== undefined
-  const blockers = explanation.blockers.filter(({ kind }) => !isAsleep || kind !== 'not_due')
-  const failed = job.lastFailure?.code === 'PARENT_FAILED' ? parents.filter(hasFailed) : []
+export function JobStatus({ job: { job, explanation, parents, cause } }: { job: Job }) {
+  const { suggestedAction, steps, replayedAs } = explanation
+  // The summary of a suspended job already says when it resumes.
+  const isSuspended = job.state === 'scheduled' && steps?.waits[0] !== undefined
+  const blockers = explanation.blockers.filter(({ kind }) => !isSuspended || kind !== 'not_due')
+  const summary = summaryWithout({ ...explanation, blockers })
+  const failed = job.state === 'waiting' || job.lastFailure?.code === 'PARENT_FAILED' ? parents.filter(hasFailed) : []
   return (
     <dl class="why">
-      <dt>Why</dt>
+      <dt>Status</dt>
       <dd>
         <p class="summary">
           <Text>
-            {summary.replace(COMMAND, '').replace(UNTIL, (at) => (isAsleep ? wholeTime(job.runAt, zone.value) : at))}
+            {summary.replace(COMMAND, '').replace(UNTIL, (at) => (isSuspended ? fullTime(job.runAt, zone.value) : at))}
           </Text>
         </p>
         {blockers.length > 0 && (
@@ -39,7 +44,7 @@ export function Why({ job: { job, explanation, parents, cause } }: { job: Job })
                 <span>
                   <Text>{blocker.text}</Text>
                 </span>
-                <span class="cures">{cureOf(blocker, job)}</span>
+                <span class="blocker-actions">{actionFor(blocker, job)}</span>
               </li>
             ))}
           </ul>
@@ -47,12 +52,14 @@ export function Why({ job: { job, explanation, parents, cause } }: { job: Job })
       </dd>
       {(suggestedAction !== null || cause !== null) && (
         <>
-          <dt>Do</dt>
+          <dt>Next step</dt>
           <dd>
             {suggestedAction !== null && <Text>{suggestedAction.replace(COMMAND, '')}</Text>}{' '}
             {replayedAs !== undefined && <>{link(jobPath(replayedAs.id), 'Open the replay')} </>}
-            {jobLinks(failed.map(({ id }) => id))}
-            {cause !== null && <a href={to(path('dead', cause))}>All that failed like it</a>}
+            {failed.slice(0, LINKS_MAX).map(({ id }) => (
+              <Fragment key={id}>{link(jobPath(id), `Open parent …${id.slice(-6)}`)} </Fragment>
+            ))}
+            {cause !== null && <a href={to(path('dead', cause))}>View jobs with the same error</a>}
           </dd>
         </>
       )}
@@ -62,23 +69,27 @@ export function Why({ job: { job, explanation, parents, cause } }: { job: Job })
 
 const hasFailed = ({ state }: Job['parents'][number]): boolean => state === 'dlq' || state === 'cancelled'
 
-const link = (place: string, text: string) => <a href={to(place)}>{text}</a>
+const link = (target: string, text: string) => <a href={to(target)}>{text}</a>
 
 const jobsIn = (queue: string, filter: string): string => `/jobs?queue=${encodeURIComponent(queue)}&${filter}`
 
-function cureOf(blocker: Blocker, { id, queue, state }: Job['job']): ComponentChildren {
+function actionFor(blocker: Blocker, { id, queue, state }: Job['job']): ComponentChildren {
   switch (blocker.kind) {
     case 'paused':
-      return may('pause') ? <Act label="Resume" about={queue} does={() => resume(queue)} /> : queueLink(queue)
+      return isAllowed('pause') ? (
+        <ActionButton label="Resume" about={queue} run={() => resumeQueue(queue)} />
+      ) : (
+        queueLink(queue)
+      )
     case 'no_worker':
     case 'no_handler':
     case 'mixed_handlers':
     case 'owner_silent':
     case 'lease_expired':
     case 'deadline_passed':
-      return link('/workers', 'Workers')
+      return link('/workers', 'View workers')
     case 'not_due':
-      return may('retry') && state !== 'queued' && <Act label="Run it now" does={() => retryNow(id)} />
+      return isAllowed('retry') && state !== 'queued' && <ActionButton label="Run now" run={() => retryNow(id)} />
     case 'waiting_for_parent':
       return jobLinks(blocker.parents.map((parent) => parent.id))
     case 'key_limit':
@@ -89,31 +100,26 @@ function cureOf(blocker: Blocker, { id, queue, state }: Job['job']): ComponentCh
     case 'rate':
       return queueLink(queue)
     case 'busy':
-      return link(jobsIn(queue, 'state=running'), 'What runs')
+      return link(jobsIn(queue, 'state=running'), 'View running jobs')
     case 'behind':
-      return link(jobsIn(queue, 'state=queued'), 'What is ready')
+      return link(jobsIn(queue, 'state=queued'), 'View ready jobs')
     default:
       return blocker satisfies never
   }
 }
 
-const queueLink = (queue: string) => link(path('queues', queue), 'Queue')
+const queueLink = (queue: string) => link(path('queues', queue), 'View queue')
 
 function jobLinks(ids: readonly string[]): ComponentChildren {
-  const named = ids.slice(0, NAMED_MAX)
+  const visible = ids.slice(0, LINKS_MAX)
   return (
     <>
-      {named.map((id) => (
+      {visible.map((id) => (
         <a key={id} class="id" href={to(jobPath(id))}>
           …{id.slice(-6)}
         </a>
       ))}
-      {ids.length > named.length && `and ${ids.length - named.length} more`}
+      {ids.length > visible.length && `and ${ids.length - visible.length} more`}
     </>
   )
-}
-
-async function resume(queue: string): Promise<void> {
-  await act(path('queues', queue).slice(1), { paused: false })
-  tell(`Queue ${queue} goes on`, { undo: () => act(path('queues', queue).slice(1), { paused: true }) })
 }

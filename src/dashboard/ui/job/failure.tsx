@@ -1,4 +1,4 @@
-/** What went wrong, the newest first: message and stack, with the frames of the application strong and causes indented. */
+/** The errors of a job, newest first. Application stack frames are highlighted, and nested causes are indented. */
 import type { AttemptRecord, Failure } from '../../../core/job.ts'
 import type { Job } from '../../job-api.ts'
 import { Copy } from '../parts/copy.tsx'
@@ -14,7 +14,7 @@ export function Failures({ job: { job, attempts } }: { job: Job }) {
   const failed = attempts.filter(hasFailed).reverse()
   if (failed.length === 0)
     return job.lastFailure === null ? (
-      <p class="second">No attempt has failed.</p>
+      <p class="muted">No attempt has failed.</p>
     ) : (
       <FailureText failure={job.lastFailure} />
     )
@@ -43,7 +43,7 @@ export function FailureText({ failure }: { failure: Failure }) {
   return (
     <div class="failure-text">
       <p class="message">
-        <span class="second">
+        <span class="muted">
           <Text>{name === undefined || name === 'Error' || name === code ? code : `${code} · ${name}`}</Text>
         </span>
         <Copy what="the error" text={stack === undefined ? message : `${message}\n${stack}`} />
@@ -51,10 +51,10 @@ export function FailureText({ failure }: { failure: Failure }) {
           <Text>{message}</Text>
         </strong>
       </p>
-      {permanent && <p class="second">The handler said that no retry can help.</p>}
+      {permanent && <p class="muted">The handler marked this error as permanent, so the job is not retried.</p>}
       {policyError !== undefined && (
-        <p class="second">
-          Its retry policy failed too: <Text>{policyError}</Text>
+        <p class="muted">
+          The retry policy also threw an error: <Text>{policyError}</Text>
         </p>
       )}
       {frames.length > 0 && (

@@ -1,8 +1,8 @@
-/** Every field of a job's record, each to be copied by a press. */
+/** The "Fields" tab: every field of the job record, each with a copy button. */
 import type { ComponentChildren } from 'preact'
 import type { Job } from '../../job-api.ts'
 import { Copy } from '../parts/copy.tsx'
-import { wholeTime } from '../parts/format.ts'
+import { fullTime } from '../parts/format.ts'
 import { Text } from '../parts/text.tsx'
 import { session } from '../requests.ts'
 import { jobPath, path, to } from '../routes.ts'
@@ -47,15 +47,15 @@ function Field({ name, value }: { name: keyof Record; value: unknown }) {
   if (typeof value === 'number' && isTime(name))
     return (
       <Row name={name} text={text}>
-        {wholeTime(value, zone.value)}
+        {fullTime(value, zone.value)}
       </Row>
     )
-  const place = LINKS[name]?.(text)
+  const target = LINKS[name]?.(text)
   const trace = name === 'traceId' ? traceAt(text) : null
   return (
     <Row name={name} text={text}>
-      {place !== undefined ? (
-        <a href={to(place)}>
+      {target !== undefined ? (
+        <a href={to(target)}>
           <Text>{text}</Text>
         </a>
       ) : trace !== null ? (
@@ -69,7 +69,7 @@ function Field({ name, value }: { name: keyof Record; value: unknown }) {
   )
 }
 
-/** null: nobody said where traces are, or it is no web address. */
+/** Returns the link to a trace, or null if `traceUrl` is not set or is not an HTTP URL. */
 function traceAt(traceId: string): string | null {
   const url = session.value?.traceUrl?.replaceAll('{traceId}', encodeURIComponent(traceId))
   return url !== undefined && /^https?:\/\//i.test(url) ? url : null

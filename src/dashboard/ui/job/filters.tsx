@@ -1,17 +1,20 @@
-/** What a list of jobs is chosen by: a chip for each state with its count, one for each other filter, and a field for one more. */
+/**
+ * The filter bar of the job list: a chip with a count for each state, a chip for each active filter, and a form to add
+ * a filter.
+ */
 import { useSignal } from '@preact/signals'
 import { JOB_STATES, type JobState } from '../../../core/job.ts'
 import type { Counts, QueueDetail } from '../../api.ts'
-import { chosenIn, statesIn, withParam } from '../../server/jobs/job-address.ts'
+import { activeFilters, statesIn, withParam } from '../../server/jobs/job-query.ts'
 import { useSummary } from '../frame/freshness.tsx'
 import { count } from '../parts/format.ts'
 import { Icon } from '../parts/icon.tsx'
-import { STATE_WORDS, StateSign } from '../parts/state.tsx'
+import { STATE_LABELS, StateIcon } from '../parts/state.tsx'
 import { Text } from '../parts/text.tsx'
-import { useAnswer } from '../requests.ts'
+import { useResource } from '../requests.ts'
 import { go, path } from '../routes.ts'
 
-/** As people look for them; the store's order is that of the lifecycle. */
+/** The states in the order in which operators look for them, which differs from lifecycle order. */
 const ORDER: readonly JobState[] = [
   'dlq',
   'retry_wait',
@@ -26,23 +29,23 @@ const ORDER: readonly JobState[] = [
 const FIELDS = {
   type: { name: 'Type', hint: 'mail.send' },
   queue: { name: 'Queue', hint: 'mail' },
-  text: { name: 'Text', hint: 'in id, key, metadata or error' },
+  text: { name: 'Text', hint: 'in ID, key, metadata or error' },
   key: { name: 'Key', hint: 'order-4711' },
   meta: { name: 'Metadata', hint: 'tenant=42' },
-  worker: { name: 'Worker', hint: 'its id' },
+  worker: { name: 'Worker', hint: 'worker ID' },
   since: { name: 'Enqueued within', hint: '2h' },
-  until: { name: 'Enqueued before', hint: '1d' },
+  until: { name: 'Older than', hint: '1d' },
 } as const
 
 type Field = keyof typeof FIELDS
 
-const show = (query: URLSearchParams, param: string, value: string | null): void =>
+const setParam = (query: URLSearchParams, param: string, value: string | null): void =>
   go(`/jobs${withParam(query, param, value)}`)
 
 export function Filters({ query }: { query: URLSearchParams }) {
-  const chosen = chosenIn(query)
+  const chosen = activeFilters(query)
   const queue = query.get('queue')
-  // Counters know states and queues, and nothing else.
+  // Counts exist only per state and queue, so they are hidden when any other filter is active.
   const isCounted = chosen.every(({ param }) => param === 'queue')
   return (
     <div class="filters">
@@ -56,15 +59,15 @@ export function Filters({ query }: { query: URLSearchParams }) {
           <button
             key={param}
             type="button"
-            class="pick is-on"
-            aria-label={`Without ${nameOf(param)} ${value}`}
-            onClick={() => show(query, param, null)}
+            class="filter-chip is-on"
+            aria-label={`Remove filter ${nameOf(param)} ${value}`}
+            onClick={() => setParam(query, param, null)}
           >
-            <span class="second">{nameOf(param)}</span> <Text>{value}</Text>
+            <span class="muted">{nameOf(param)}</span> <Text>{value}</Text>
             <Icon name="close" size={12} />
           </button>
         ))}
-        <More query={query} />
+        <AddFilter query={query} />
       </div>
     </div>
   )
@@ -81,29 +84,29 @@ interface StatesProps {
 const AllStates = (props: StatesProps) => <States {...props} counts={useSummary()?.counts ?? null} />
 
 function QueueStates({ queue, ...props }: StatesProps & { queue: string }) {
-  const look = useAnswer<QueueDetail>(path('queues', queue).slice(1), { everyMs: 5_000 })
-  return <States {...props} counts={look.data?.queue.counts ?? null} />
+  const resource = useResource<QueueDetail>(path('queues', queue).slice(1), { everyMs: 5_000 })
+  return <States {...props} counts={resource.data?.queue.counts ?? null} />
 }
 
 function States({ query, counts, isCounted }: StatesProps & { counts: Counts | null }) {
   const chosen = new Set(statesIn(query))
-  const press = (state: JobState): void => {
+  const toggle = (state: JobState): void => {
     const next = JOB_STATES.filter((each) => (each === state ? !chosen.has(each) : chosen.has(each)))
-    show(query, 'state', next.join(','))
+    setParam(query, 'state', next.join(','))
   }
   return (
     <fieldset class="chips">
-      <legend class="for-ears">States</legend>
+      <legend class="visually-hidden">States</legend>
       {ORDER.map((state) => (
         <button
           key={state}
           type="button"
-          class={chosen.has(state) ? 'pick is-on' : 'pick'}
+          class={chosen.has(state) ? 'filter-chip is-on' : 'filter-chip'}
           aria-pressed={chosen.has(state)}
-          onClick={() => press(state)}
+          onClick={() => toggle(state)}
         >
-          <StateSign state={state} size={14} />
-          {STATE_WORDS[state]}
+          <StateIcon state={state} size={14} />
+          {STATE_LABELS[state]}
           {isCounted && counts !== null && <b>{count(counts[state])}</b>}
         </button>
       ))}
@@ -111,13 +114,13 @@ function States({ query, counts, isCounted }: StatesProps & { counts: Counts | n
   )
 }
 
-function More({ query }: { query: URLSearchParams }) {
+function AddFilter({ query }: { query: URLSearchParams }) {
   const isOpen = useSignal(false)
   const field = useSignal<Field>('type')
   if (!isOpen.value)
     return (
-      <button type="button" class="pick" onClick={() => (isOpen.value = true)}>
-        + filter
+      <button type="button" class="filter-chip" onClick={() => (isOpen.value = true)}>
+        + Add filter
       </button>
     )
   const add = (event: SubmitEvent): void => {
@@ -125,14 +128,14 @@ function More({ query }: { query: URLSearchParams }) {
     const text = (event.currentTarget as HTMLFormElement).querySelector('input')?.value.trim() ?? ''
     const [name = '', ...value] = text.split('=')
     isOpen.value = false
-    if (field.value !== 'meta') show(query, field.value, text || query.get(field.value))
-    else if (name !== '' && value.length > 0) show(query, `meta.${name.trim()}`, value.join('=').trim())
+    if (field.value !== 'meta') setParam(query, field.value, text || query.get(field.value))
+    else if (name !== '' && value.length > 0) setParam(query, `meta.${name.trim()}`, value.join('=').trim())
   }
   const closeOnEscape = ({ key }: KeyboardEvent): void => {
     if (key === 'Escape') isOpen.value = false
   }
   return (
-    <form class="one-more" onSubmit={add} onKeyDown={closeOnEscape}>
+    <form class="add-filter" onSubmit={add} onKeyDown={closeOnEscape}>
       <select
         aria-label="Filter by"
         value={field.value}

@@ -1,90 +1,101 @@
-/** What somebody can do with one job: only what its state allows and they may, each as a button and, where it is usual, a key. */
+/**
+ * The actions on the job page. An action appears only if the job's state and the user's permissions allow it. Common
+ * actions also have a shortcut.
+ */
 import { type Signal, signal, useSignal } from '@preact/signals'
 import { isTerminal, type JobId } from '../../../core/job.ts'
 import type { OpenWait } from '../../../explain/step-status.ts'
-import type { Job, JobAct, JobActed, JobValues } from '../../job-api.ts'
-import { type Keys, useKeys } from '../keys.ts'
-import { Act } from '../parts/act.tsx'
+import type { Job, JobActionRequest, JobActionResult, JobValues } from '../../job-api.ts'
+import { type Shortcuts, useShortcuts } from '../keys.ts'
+import { ActionButton } from '../parts/action-button.tsx'
 import { openDialog } from '../parts/dialog.tsx'
 import { type Choice, Menu } from '../parts/menu.tsx'
 import { Text } from '../parts/text.tsx'
-import { tell, tellError } from '../parts/toast.tsx'
-import { act, askOnce, may, session } from '../requests.ts'
+import { showError, showToast } from '../parts/toast.tsx'
+import { fetchOnce, isAllowed, mutate, session } from '../requests.ts'
 import { go, jobPath } from '../routes.ts'
 
 const apiOf = (id: JobId): string => jobPath(id).slice(1)
 
-export async function replay(id: JobId, options: Pick<JobAct, 'input' | 'fromStep' | 'resume'> = {}): Promise<void> {
-  // The first replay of a dead letter is the one that a replay of many finds; who asks for another means it.
-  const { state, replayedAs } = (await askOnce<Job>(apiOf(id))).explanation
+export async function replay(
+  id: JobId,
+  options: Pick<JobActionRequest, 'input' | 'fromStep' | 'resume'> = {},
+): Promise<void> {
+  // The first replay of a dead letter uses `once`, so that a later bulk replay skips the job. Further replays are
+  // deliberate.
+  const { state, replayedAs } = (await fetchOnce<Job>(apiOf(id))).explanation
   const once = state === 'dlq' && replayedAs === undefined
-  const { id: replayId } = await act<JobActed>(`${apiOf(id)}/replay`, { ...options, once })
+  const { id: replayId } = await mutate<JobActionResult>(`${apiOf(id)}/replay`, { ...options, once })
   if (replayId === null) return
   go(jobPath(replayId))
-  tell('Replayed: this is the new job. The old one stays as it was.')
+  showToast('Job replayed. This is the new job; the original is unchanged.')
 }
 
 export async function retryNow(id: JobId): Promise<void> {
-  await act(`${apiOf(id)}/retry`)
-  tell('It is ready, and runs as soon as a worker is free')
+  await mutate(`${apiOf(id)}/retry`)
+  showToast('The job is ready and will run when a worker is free.')
 }
 
 const CANCELLED: Readonly<Record<string, string>> = {
-  requested: 'Its worker was asked to stop it',
-  already_terminal: 'It had ended already',
+  requested: 'Cancellation requested. The worker will stop the job.',
+  already_terminal: 'The job had already finished.',
 }
 
-function askToCancel({ id, state, cancelRequested }: Job['job']): void {
+function confirmCancel({ id, state, cancelRequested }: Job['job']): void {
   const isRunning = state === 'running'
   const cancel = async (): Promise<void> => {
-    const { outcome } = await act<JobActed>(`${apiOf(id)}/cancel`, { force: isRunning && cancelRequested })
-    tell(CANCELLED[outcome] ?? 'Cancelled')
+    const { outcome } = await mutate<JobActionResult>(`${apiOf(id)}/cancel`, { force: isRunning && cancelRequested })
+    showToast(CANCELLED[outcome] ?? 'Job cancelled.')
   }
   const running = cancelRequested
-    ? 'Its worker was asked already. The job is taken from it now; what the handler does in the meantime is not stopped.'
-    : 'Its worker is asked to stop the handler. What that has done already is not undone.'
+    ? 'Cancellation was already requested. Forcing it revokes the lease now, but the handler may keep running.'
+    : 'The worker will signal the handler to stop. Work that is already done is not rolled back.'
   openDialog({
     title: 'Cancel this job?',
-    body: <p>{isRunning ? running : 'It will not run. It can be replayed later.'}</p>,
-    label: isRunning && cancelRequested ? 'Take it away' : 'Cancel the job',
-    isSuspect: true,
-    does: cancel,
+    body: <p>{isRunning ? running : 'The job will not run. You can replay it later.'}</p>,
+    label: isRunning && cancelRequested ? 'Force cancel' : 'Cancel job',
+    isDestructive: true,
+    run: cancel,
   })
 }
 
-const askToRemove = (id: JobId): void =>
+const confirmRemove = (id: JobId): void =>
   openDialog({
     title: 'Remove this job?',
-    body: <p>Its record, attempts, log, input and output are deleted. Nobody can replay it after that.</p>,
-    label: 'Remove it',
-    isSuspect: true,
-    does: async () => {
-      await act(`${apiOf(id)}/remove`)
+    body: (
+      <p>
+        This permanently deletes the job with its attempts, logs, input and output. It cannot be replayed afterwards.
+      </p>
+    ),
+    label: 'Remove job',
+    isDestructive: true,
+    run: async () => {
+      await mutate(`${apiOf(id)}/remove`)
       history.back()
-      tell('Removed')
+      showToast('Job removed.')
     },
   })
 
-/** Asks for the input first, since the page has none until somebody wants it. */
+/** Fetches the input first, because the page loads inputs only on demand. */
 async function editInput(id: JobId, text: Signal<string>): Promise<void> {
-  const { input, tooLong } = await askOnce<JobValues>(`${apiOf(id)}/values?part=input`)
+  const { input, tooLong } = await fetchOnce<JobValues>(`${apiOf(id)}/values?part=input`)
   if (tooLong.includes('input'))
-    throw new Error('The input is too long to be edited here. Replay it by the API instead.')
+    throw new Error('The input is too large to edit here. Use hf.replay() with a new input instead.')
   text.value = JSON.stringify(input, null, 2) ?? ''
   openDialog({
     title: 'Edit the input and replay',
     body: (
       <>
-        <p>A new job runs with this input. The old one stays as it was.</p>
-        <JsonField label="Input, as JSON" rows={14} text={text} />
+        <p>This creates a new job with the input below. The original job is unchanged.</p>
+        <JsonField label="Input (JSON)" rows={14} text={text} />
       </>
     ),
     label: 'Replay with this input',
-    does: () => replay(id, { input: parsed(text.value) }),
+    run: () => replay(id, { input: parsed(text.value) }),
   })
 }
 
-/** Else the end of it is shown first. */
+/** Moves the cursor to the start. Otherwise the browser scrolls to the end of the text. */
 const toStart = (field: HTMLTextAreaElement | null): void => field?.setSelectionRange(0, 0)
 
 const JsonField = ({ label, rows, text }: { label: string; rows: number; text: Signal<string> }) => (
@@ -107,51 +118,56 @@ function parsed(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch (error) {
-    throw new Error(`This is no JSON: ${error instanceof Error ? error.message : error}`)
+    throw new Error(`Invalid JSON: ${error instanceof Error ? error.message : error}`)
   }
 }
 
-export const askToReplayFrom = (id: JobId, fromStep: string): void =>
+export const confirmReplayFrom = (id: JobId, fromStep: string): void =>
   openDialog({
     title: 'Replay from this step?',
     body: (
       <p>
-        A new job keeps what was stored before{' '}
+        This creates a new job that reuses the results of the steps before{' '}
         <b>
           <Text>{fromStep}</Text>
         </b>
-        . It does that step and all later ones again, with their effects. The old job stays as it was.
+        . That step and all later steps run again, including their side effects. The original job is unchanged.
       </p>
     ),
-    label: 'Replay from there',
-    does: () => replay(id, { fromStep }),
+    label: 'Replay from step',
+    run: () => replay(id, { fromStep }),
   })
 
-export function askToSignal(id: JobId, awaited: string): void {
+export function promptSignal(id: JobId, awaited: string): void {
   const [name, text] = [signal(awaited), signal('')]
   openDialog({
     title: 'Send a signal',
     body: (
       <>
-        <p>The handler gets the value where it waits for this name. A signal cannot be taken back.</p>
+        <p>The handler receives the value when it waits for a signal with this name. This cannot be undone.</p>
         <label class="field">
           <span>Name</span>
           <input autocomplete="off" value={name} onInput={(event) => (name.value = event.currentTarget.value)} />
         </label>
-        <JsonField label="Value, as JSON; empty is null" rows={5} text={text} />
+        <JsonField label="Value (JSON; leave empty for null)" rows={5} text={text} />
       </>
     ),
-    label: 'Send it',
-    does: async () => {
+    label: 'Send',
+    run: async () => {
       const value = parsed(text.value.trim() || 'null')
-      const { outcome } = await act<JobActed>(`${apiOf(id)}/signal`, { name: name.value, value })
-      if (outcome === 'already_terminal') throw new Error('The job has ended; nothing was sent.')
-      tell(outcome === 'delivered' ? 'Delivered: the job goes on' : 'Stored: it is kept until the job waits for it')
+      const { outcome } = await mutate<JobActionResult>(`${apiOf(id)}/signal`, { name: name.value, value })
+      if (outcome === 'already_terminal')
+        throw new Error('The signal was not sent because the job has already finished.')
+      showToast(
+        outcome === 'delivered'
+          ? 'Signal delivered. The job will resume.'
+          : 'Signal stored until the job waits for it.',
+      )
     },
   })
 }
 
-const askToWake = (id: JobId, wait: OpenWait): void =>
+const confirmWake = (id: JobId, wait: OpenWait): void =>
   openDialog({
     title: 'Wake this job?',
     body: (
@@ -159,16 +175,15 @@ const askToWake = (id: JobId, wait: OpenWait): void =>
         <b>
           <Text>{wait.name}</Text>
         </b>{' '}
-        ends now. The handler goes on as if{' '}
-        {wait.signal === null ? 'it had slept to the end' : 'no signal had come in time'}.
+        ends now. The handler resumes as if {wait.signal === null ? 'the sleep had elapsed' : 'the wait had timed out'}.
       </p>
     ),
-    label: 'Wake it',
-    does: () => retryNow(id),
+    label: 'Wake job',
+    run: () => retryNow(id),
   })
 
-/** What only a job with steps is offered. */
-function StepActs({
+/** The actions that apply only to jobs with steps. */
+function StepActions({
   job: {
     job: { id, state },
     explanation,
@@ -182,53 +197,59 @@ function StepActs({
   const isResumable = (state === 'dlq' || state === 'cancelled') && done > 0
   return (
     <>
-      {isResumable && may('replay') && (
-        <Act label="Replay the rest" kind="main" does={() => replay(id, { resume: true })} />
+      {isResumable && isAllowed('replay') && (
+        <ActionButton label="Replay remaining steps" kind="main" run={() => replay(id, { resume: true })} />
       )}
-      {!isTerminal(state) && may('signal') && (
-        <Act label="Send signal…" kind={awaited === '' ? 'plain' : 'main'} does={() => askToSignal(id, awaited)} />
+      {!isTerminal(state) && isAllowed('signal') && (
+        <ActionButton
+          label="Send signal…"
+          kind={awaited === '' ? 'plain' : 'main'}
+          run={() => promptSignal(id, awaited)}
+        />
       )}
-      {state === 'scheduled' && first && may('retry') && <Act label="Wake…" does={() => askToWake(id, first)} />}
+      {state === 'scheduled' && first && isAllowed('retry') && (
+        <ActionButton label="Wake…" run={() => confirmWake(id, first)} />
+      )}
     </>
   )
 }
 
-export function JobActs({ job: found }: { job: Job }) {
-  const { job, explanation } = found
+export function JobActions({ job: detail }: { job: Job }) {
+  const { job, explanation } = detail
   const { id, state } = job
   const { waits = [], done = 0 } = explanation.steps ?? {}
   const text = useSignal('')
-  const hasEnded = isTerminal(state)
+  const isFinished = isTerminal(state)
   const can = {
-    replay: hasEnded && may('replay'),
-    edit: hasEnded && may('replay') && session.value?.inputs === true,
-    retry: (state === 'retry_wait' || (state === 'scheduled' && waits.length === 0)) && may('retry'),
-    cancel: !hasEnded && may('cancel'),
-    remove: hasEnded && may('remove'),
+    replay: isFinished && isAllowed('replay'),
+    edit: isFinished && isAllowed('replay') && session.value?.inputs === true,
+    retry: (state === 'retry_wait' || (state === 'scheduled' && waits.length === 0)) && isAllowed('retry'),
+    cancel: !isFinished && isAllowed('cancel'),
+    remove: isFinished && isAllowed('remove'),
   }
   const edit = (): Promise<void> => editInput(id, text)
-  const keys: Keys = {
-    ...(can.replay && { r: { says: 'replay this job', does: () => void replay(id).catch(tellError) } }),
-    ...(can.retry && { r: { says: 'run it now', does: () => void retryNow(id).catch(tellError) } }),
-    ...(can.edit && { e: { says: 'edit the input, then replay', does: () => void edit().catch(tellError) } }),
-    ...(can.cancel && { c: { says: 'cancel this job', does: () => askToCancel(job) } }),
+  const keys: Shortcuts = {
+    ...(can.replay && { r: { description: 'Replay job', run: () => void replay(id).catch(showError) } }),
+    ...(can.retry && { r: { description: 'Run job now', run: () => void retryNow(id).catch(showError) } }),
+    ...(can.edit && { e: { description: 'Edit input and replay', run: () => void edit().catch(showError) } }),
+    ...(can.cancel && { c: { description: 'Cancel job', run: () => confirmCancel(job) } }),
   }
-  useKeys(keys)
-  const more: Choice[] = can.remove ? [{ label: 'Remove…', does: () => askToRemove(id), isSuspect: true }] : []
+  useShortcuts(keys)
+  const more: Choice[] = can.remove ? [{ label: 'Remove…', run: () => confirmRemove(id), isDestructive: true }] : []
   const wantsReplay = state === 'dlq' && explanation.replayedAs === undefined
   return (
     <>
-      {explanation.steps !== undefined && <StepActs job={found} />}
+      {explanation.steps !== undefined && <StepActions job={detail} />}
       {can.replay && (
-        <Act
+        <ActionButton
           label={done > 0 ? 'Replay all steps' : 'Replay'}
           kind={wantsReplay && done === 0 ? 'main' : 'plain'}
-          does={() => replay(id)}
+          run={() => replay(id)}
         />
       )}
-      {can.edit && <Act label="Edit input, replay…" does={edit} />}
-      {can.retry && <Act label="Run it now" kind="main" does={() => retryNow(id)} />}
-      {can.cancel && <Act label="Cancel…" does={() => askToCancel(job)} />}
+      {can.edit && <ActionButton label="Edit and replay…" run={edit} />}
+      {can.retry && <ActionButton label="Run now" kind="main" run={() => retryNow(id)} />}
+      {can.cancel && <ActionButton label="Cancel…" run={() => confirmCancel(job)} />}
       {more.length > 0 && <Menu label="More" choices={more} />}
     </>
   )

@@ -1,107 +1,107 @@
 /**
- * The rows of a list of jobs. They change in place and never move: what is newer waits until it is asked for, and what no longer fits is marked. Kept for
- * the address that was looked at last, so that Back finds the same rows and ticks.
+ * The state of a job list. Rows update in place and never move: new jobs appear only when the user asks for them, and
+ * rows that no longer match are marked. The most recent list is cached, so that Back restores its rows and selection.
  */
 import { computed, signal } from '@preact/signals'
 import type { JobId } from '../../../core/job.ts'
 import type { JobRow, Jobs } from '../../job-api.ts'
-import { PAGE } from '../../server/first-data.ts'
-import { askOnce } from '../requests.ts'
+import { PAGE } from '../../server/preload.ts'
+import { fetchOnce } from '../requests.ts'
 
-/** Looks that follow each other by themselves while there is no whole page. */
-const LOOKS_MAX = 5
+/** The maximum number of consecutive requests made to fill one page. */
+const REQUESTS_MAX = 5
 
 export class JobList {
-  readonly asked: string
+  readonly search: string
   readonly rows = signal<readonly JobRow[]>([])
-  readonly ticked = signal<ReadonlySet<JobId>>(new Set())
-  /** Jobs that were held against the filter. */
-  readonly looked = signal(0)
+  readonly selected = signal<ReadonlySet<JobId>>(new Set())
+  /** The number of jobs that the server has checked against the filter. */
+  readonly scanned = signal(0)
   readonly cursor = signal<string | null>(null)
-  readonly isLooking = signal(false)
+  readonly isLoading = signal(false)
   readonly latest = signal<Jobs | null>(null)
-  /** Newer ones that are not shown yet. */
+  /** The number of newer jobs that are not shown yet. */
   readonly newer = computed(() => {
     const [first] = this.rows.value
-    const answered = this.latest.value?.jobs ?? []
-    const at = answered.findIndex(({ id }) => id === first?.id)
-    return at === -1 ? answered.filter(({ createdAt }) => createdAt > (first?.createdAt ?? 0)).length : at
+    const jobs = this.latest.value?.jobs ?? []
+    const at = jobs.findIndex(({ id }) => id === first?.id)
+    return at === -1 ? jobs.filter(({ createdAt }) => createdAt > (first?.createdAt ?? 0)).length : at
   })
-  /** Shown ones that are not among those that are wanted any more. */
-  readonly gone = computed<ReadonlySet<JobId>>(() => {
+  /** Displayed jobs that no longer match the filter. */
+  readonly stale = computed<ReadonlySet<JobId>>(() => {
     const { jobs = [], cursor = null } = this.latest.value ?? {}
-    const there = new Set(jobs.map(({ id }) => id))
+    const present = new Set(jobs.map(({ id }) => id))
     const oldest = cursor === null ? 0 : (jobs.at(-1)?.createdAt ?? Infinity)
     return new Set(
-      this.rows.value.filter(({ id, createdAt }) => createdAt > oldest && !there.has(id)).map(({ id }) => id),
+      this.rows.value.filter(({ id, createdAt }) => createdAt > oldest && !present.has(id)).map(({ id }) => id),
     )
   })
 
-  constructor(asked: string) {
-    this.asked = asked
+  constructor(search: string) {
+    this.search = search
   }
 
-  /** What the look at the newest page answered. */
-  take(answer: Jobs): void {
-    if (answer === this.latest.peek()) return
+  /** Merges the latest response for the first page into the rows. */
+  take(response: Jobs): void {
+    if (response === this.latest.peek()) return
     const isFirst = this.latest.peek() === null
-    this.latest.value = answer
-    const isEmpty = this.rows.peek().length === 0 && answer.jobs.length > 0
-    const byId = new Map(answer.jobs.map((job) => [job.id, job]))
-    if (isFirst || isEmpty) this.renew()
+    this.latest.value = response
+    const isEmpty = this.rows.peek().length === 0 && response.jobs.length > 0
+    const byId = new Map(response.jobs.map((job) => [job.id, job]))
+    if (isFirst || isEmpty) this.refresh()
     else this.rows.value = this.rows.peek().map((row) => byId.get(row.id) ?? row)
   }
 
-  /** Shows what is there now. */
-  renew(): void {
-    const answer = this.latest.peek()
-    if (answer === null) return
-    this.rows.value = answer.jobs
-    this.cursor.value = answer.cursor
-    this.looked.value = answer.looked
-    this.ticked.value = new Set(answer.jobs.map(({ id }) => id).filter((id) => this.ticked.peek().has(id)))
-    if (answer.jobs.length < PAGE && answer.cursor !== null) void this.further().catch(() => null)
+  /** Replaces the rows with the latest first page. */
+  refresh(): void {
+    const response = this.latest.peek()
+    if (response === null) return
+    this.rows.value = response.jobs
+    this.cursor.value = response.cursor
+    this.scanned.value = response.looked
+    this.selected.value = new Set(response.jobs.map(({ id }) => id).filter((id) => this.selected.peek().has(id)))
+    if (response.jobs.length < PAGE && response.cursor !== null) void this.loadMore().catch(() => null)
   }
 
-  /** Older ones, until there is another page of them or it has looked for a while. */
-  async further(): Promise<void> {
-    if (this.isLooking.peek()) return
-    this.isLooking.value = true
-    const wanted = (Math.floor(this.rows.peek().length / PAGE) + 1) * PAGE
+  /** Loads older jobs until another page is full or `REQUESTS_MAX` is reached. */
+  async loadMore(): Promise<void> {
+    if (this.isLoading.peek()) return
+    this.isLoading.value = true
+    const target = (Math.floor(this.rows.peek().length / PAGE) + 1) * PAGE
     try {
-      for (let look = 0; look < LOOKS_MAX && this.rows.peek().length < wanted; look += 1) {
+      for (let request = 0; request < REQUESTS_MAX && this.rows.peek().length < target; request += 1) {
         const cursor = this.cursor.peek()
         if (cursor === null) break
-        const query = new URLSearchParams(this.asked)
+        const query = new URLSearchParams(this.search)
         query.set('limit', String(PAGE))
         query.set('cursor', cursor)
-        const answer = await askOnce<Jobs>(`jobs?${query}`)
-        // Somebody renewed the list in the meantime.
+        const response = await fetchOnce<Jobs>(`jobs?${query}`)
+        // The list was refreshed while this request was in flight.
         if (this.cursor.peek() !== cursor) break
-        const there = new Set(this.rows.peek().map(({ id }) => id))
-        this.rows.value = [...this.rows.peek(), ...answer.jobs.filter(({ id }) => !there.has(id))]
-        this.looked.value += answer.looked
-        this.cursor.value = answer.cursor
+        const present = new Set(this.rows.peek().map(({ id }) => id))
+        this.rows.value = [...this.rows.peek(), ...response.jobs.filter(({ id }) => !present.has(id))]
+        this.scanned.value += response.looked
+        this.cursor.value = response.cursor
       }
     } finally {
-      this.isLooking.value = false
+      this.isLoading.value = false
     }
   }
 
-  tick(ids: readonly JobId[], isTicked: boolean): void {
-    const next = new Set(this.ticked.peek())
+  select(ids: readonly JobId[], isSelected: boolean): void {
+    const next = new Set(this.selected.peek())
     for (const id of ids) {
-      if (isTicked) next.add(id)
+      if (isSelected) next.add(id)
       else next.delete(id)
     }
-    this.ticked.value = next
+    this.selected.value = next
   }
 }
 
 let last = new JobList('')
 
-/** The list of these parameters: the one that was there last, if it is the same. */
-export function listOf(asked: string): JobList {
-  if (last.asked !== asked) last = new JobList(asked)
+/** Returns the list for a query string. The previous list is reused if the query is the same. */
+export function listOf(search: string): JobList {
+  if (last.search !== search) last = new JobList(search)
   return last
 }

@@ -1,64 +1,64 @@
-/** The rows of a list of jobs as they come and change, what can be done with them, and how far was looked. */
+/** A live job list with its bulk actions and a footer that reports how many jobs were scanned. */
 import type { ComponentChildren } from 'preact'
 import { useEffect, useLayoutEffect } from 'preact/hooks'
 import type { Jobs } from '../../job-api.ts'
-import { jobsData, PAGE } from '../../server/first-data.ts'
-import { askedIn } from '../../server/jobs/job-address.ts'
-import { Act } from '../parts/act.tsx'
+import { apiParamsOf } from '../../server/jobs/job-query.ts'
+import { jobsData, PAGE } from '../../server/preload.ts'
+import { ActionButton } from '../parts/action-button.tsx'
 import { number } from '../parts/format.ts'
-import { Loading, Trouble } from '../parts/notice.tsx'
-import { useAnswer } from '../requests.ts'
+import { ErrorNotice, Loading } from '../parts/notice.tsx'
+import { useResource } from '../requests.ts'
 import { type JobList, listOf } from './job-list.ts'
 import { JobTable } from './job-table.tsx'
 import { listed } from './neighbours.tsx'
 import { Selection } from './selection.tsx'
 
 const EVERY_MS = 5_000
-/** A look that did not find a whole page costs a store as much as it may. */
-const RARE_EVERY_MS = 20_000
+/** A request that did not fill a page has used its whole time limit in the store, so it is repeated less often. */
+const SLOW_EVERY_MS = 20_000
 
-const pauseAfter = (answer: Jobs | null): number =>
-  answer !== null && answer.jobs.length < PAGE && answer.cursor !== null ? RARE_EVERY_MS : EVERY_MS
+const pollInterval = (response: Jobs | null): number =>
+  response !== null && response.jobs.length < PAGE && response.cursor !== null ? SLOW_EVERY_MS : EVERY_MS
 
-/** The list that an address means, which goes on looking as long as it is on the screen. */
+/** Returns the job list for a URL query, and polls it while the component is mounted. */
 export function useJobList(query: URLSearchParams) {
-  const list = listOf(askedIn(query).toString())
-  const look = useAnswer<Jobs>(jobsData(query), { everyMs: pauseAfter })
+  const list = listOf(apiParamsOf(query).toString())
+  const resource = useResource<Jobs>(jobsData(query), { everyMs: pollInterval })
   useLayoutEffect(() => {
-    if (look.data !== null) list.take(look.data)
-  }, [list, look.data])
+    if (resource.data !== null) list.take(resource.data)
+  }, [list, resource.data])
   const rows = list.rows.value
   useEffect(() => {
     listed.value = rows.map(({ id }) => id)
   }, [rows])
-  return { list, look }
+  return { list, resource }
 }
 
 export interface JobRowsProps extends ReturnType<typeof useJobList> {
   readonly query: URLSearchParams
-  /** When all were looked at, and there is none. */
+  /** Shown when the scan is complete and no job matches. */
   readonly none: ComponentChildren
 }
 
-export function JobRows({ list, look, query, none }: JobRowsProps) {
-  const isKnown = list.latest.value !== null
+export function JobRows({ list, resource, query, none }: JobRowsProps) {
+  const isLoaded = list.latest.value !== null
   return (
     <>
-      {look.error !== null && <Trouble look={look} />}
-      {!isKnown && look.error === null && <Loading lines={12} />}
-      {isKnown && <Rows list={list} none={none} />}
+      {resource.error !== null && <ErrorNotice resource={resource} />}
+      {!isLoaded && resource.error === null && <Loading lines={12} />}
+      {isLoaded && <Rows list={list} none={none} />}
       <Selection list={list} query={query} />
     </>
   )
 }
 
-export function Newer({ list }: { list: JobList }) {
+export function RefreshButton({ list }: { list: JobList }) {
   const newer = list.newer.value
-  const gone = list.gone.value.size
-  if (newer === 0 && gone === 0) return null
-  const text = newer === 0 ? `${gone} moved on` : `${newer >= PAGE ? `${PAGE}+` : newer} newer ↑`
+  const stale = list.stale.value.size
+  if (newer === 0 && stale === 0) return null
+  const text = newer === 0 ? `Refresh (${stale} changed)` : `${newer >= PAGE ? `${PAGE}+` : newer} newer ↑`
   return (
-    <button type="button" class="button is-plain" onClick={() => list.renew()}>
+    <button type="button" class="button is-plain" onClick={() => list.refresh()}>
       {text}
     </button>
   )
@@ -73,36 +73,36 @@ function Rows({ list, none }: { list: JobList; none: ComponentChildren }) {
         <JobTable
           name="Jobs"
           rows={rows}
-          gone={list.gone.value}
-          ticked={list.ticked.value}
-          onTick={(id, isTicked) => list.tick([id], isTicked)}
+          stale={list.stale.value}
+          selected={list.selected.value}
+          onSelect={(id, isSelected) => list.select([id], isSelected)}
         />
       )}
-      <Looked list={list} />
+      <ScanStatus list={list} />
     </>
   )
 }
 
-/** Nobody is told that there are none before all were looked at. */
-function Looked({ list }: { list: JobList }) {
-  const [shown, looked] = [list.rows.value.length, list.looked.value]
+/** Reports the progress of the scan. It never claims that no job matches before the scan is complete. */
+function ScanStatus({ list }: { list: JobList }) {
+  const [shown, scanned] = [list.rows.value.length, list.scanned.value]
   const hasMore = list.cursor.value !== null
   const text =
     shown === 0
-      ? `None among the newest ${number(looked)} jobs that were looked at so far.`
-      : looked > shown
-        ? `${number(shown)} found, ${number(looked)} looked at`
+      ? `No match in the newest ${number(scanned)} jobs.`
+      : scanned > shown
+        ? `${number(shown)} found, ${number(scanned)} scanned`
         : `${number(shown)} shown`
   return (
-    <p class="looked second" role="status">
+    <p class="scan-status muted" role="status">
       {text}
       {hasMore ? (
-        <Act
-          label={list.isLooking.value ? 'Looking…' : looked > shown ? 'Look further' : 'Show more'}
-          does={() => list.further()}
+        <ActionButton
+          label={list.isLoading.value ? 'Searching…' : scanned > shown ? 'Search older jobs' : 'Show more'}
+          run={() => list.loadMore()}
         />
       ) : (
-        ', and there are no more'
+        ' · end of list'
       )}
     </p>
   )

@@ -1,4 +1,4 @@
-/** Jobs as rows: state, type and queue, what there is to say about it, when, and how often it was tried. */
+/** The table of jobs: state, type and queue, a short detail, last update, attempts and ID. */
 
 import type { ComponentChildren } from 'preact'
 import type { JobId } from '../../../core/job.ts'
@@ -9,39 +9,40 @@ import { type Column, RowLink, Table } from '../parts/table.tsx'
 import { Text } from '../parts/text.tsx'
 import { Since, Time } from '../parts/time.tsx'
 import { jobPath } from '../routes.ts'
-import { isShare } from './progress.tsx'
+import { isFraction } from './progress.tsx'
 
 const NONE: ReadonlySet<JobId> = new Set()
 
 export interface JobTableProps {
   readonly name: string
   readonly rows: readonly JobRow[]
-  /** Those that are ticked; absent: rows cannot be ticked. */
-  readonly ticked?: ReadonlySet<JobId>
-  readonly onTick?: (id: JobId, isTicked: boolean) => void
-  /** Those that have changed so that they do not belong here any more. */
-  readonly gone?: ReadonlySet<JobId>
+  /** The selected jobs. If omitted, the table has no checkboxes. */
+  readonly selected?: ReadonlySet<JobId>
+  readonly onSelect?: (id: JobId, isSelected: boolean) => void
+  /** Jobs that no longer match the filter. */
+  readonly stale?: ReadonlySet<JobId>
 }
 
-export function JobTable({ name, rows, ticked, onTick, gone = NONE }: JobTableProps) {
-  const tick: Column<JobRow> = {
-    head: 'Tick',
+export function JobTable({ name, rows, selected, onSelect, stale = NONE }: JobTableProps) {
+  const checkbox: Column<JobRow> = {
+    head: 'Select',
+    isHeaderHidden: true,
     phone: 'above',
     cell: ({ id, type }) => (
       <input
         type="checkbox"
-        aria-label={`${type} ${id.slice(-6)}`}
-        checked={ticked?.has(id) ?? false}
-        onChange={(event) => onTick?.(id, event.currentTarget.checked)}
+        aria-label={`Select ${type} ${id.slice(-6)}`}
+        checked={selected?.has(id) ?? false}
+        onChange={(event) => onSelect?.(id, event.currentTarget.checked)}
       />
     ),
   }
   const state: Column<JobRow> = {
     head: 'State',
     phone: 'above',
-    cell: (job) => (gone.has(job.id) ? <span class="second">has moved on</span> : <StateOf job={job} />),
+    cell: (job) => (stale.has(job.id) ? <span class="muted">changed</span> : <StateOf job={job} />),
   }
-  const columns = [...(ticked === undefined ? [] : [tick]), state, ...COLUMNS]
+  const columns = [...(selected === undefined ? [] : [checkbox]), state, ...COLUMNS]
   return (
     <div class="one-line">
       <Table name={name} columns={columns} rows={rows} keyOf={({ id }) => id} opens={({ id }) => jobPath(id)} />
@@ -50,7 +51,7 @@ export function JobTable({ name, rows, ticked, onTick, gone = NONE }: JobTablePr
 }
 
 const StateOf = ({ job: { state, progress } }: { job: JobRow }) => (
-  <State state={state}>{state === 'running' && isShare(progress) && ` ${Math.round(progress * 100)} %`}</State>
+  <State state={state}>{state === 'running' && isFraction(progress) && ` ${Math.round(progress * 100)} %`}</State>
 )
 
 const COLUMNS: readonly Column<JobRow>[] = [
@@ -58,28 +59,28 @@ const COLUMNS: readonly Column<JobRow>[] = [
     head: 'Type and queue',
     phone: 'above',
     cell: ({ id, type, queue }) => (
-      <span class="whose">
+      <span class="job-name">
         <RowLink place={jobPath(id)}>
           <Text>{type}</Text>
-          <span class="for-ears"> {id.slice(-6)}</span>
+          <span class="visually-hidden"> {id.slice(-6)}</span>
         </RowLink>{' '}
-        <span class="second">
+        <span class="muted">
           <Text>{queue}</Text>
         </span>
       </span>
     ),
   },
-  { head: 'What', isWide: true, phone: 'above', cell: whatOf },
-  { head: 'Changed', cell: ({ updatedAt }) => <Time at={updatedAt} /> },
+  { head: 'Details', isWide: true, phone: 'above', cell: detailsOf },
+  { head: 'Updated', cell: ({ updatedAt }) => <Time at={updatedAt} /> },
   {
     head: 'Attempts',
     isNumber: true,
     cell: ({ attempts, maxAttempts }) => (attempts === 0 ? '–' : `${attempts} of ${maxAttempts}`),
   },
-  { head: 'Id', phone: 'none', cell: ({ id }) => <span class="id second">…{id.slice(-6)}</span> },
+  { head: 'ID', phone: 'none', cell: ({ id }) => <span class="id muted">…{id.slice(-6)}</span> },
 ]
 
-function whatOf({ state, failure, workerId, startedAt, finishedAt, runAt, progress }: JobRow): ComponentChildren {
+function detailsOf({ state, failure, workerId, startedAt, finishedAt, runAt, progress }: JobRow): ComponentChildren {
   if (state === 'running')
     return (
       <>

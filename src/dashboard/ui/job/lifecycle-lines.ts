@@ -1,6 +1,7 @@
 /**
- * The lifecycle of a job as it is drawn: where each state stands, and a line for each move of the machine. Lines that few jobs take, from a state before
- * the start straight to an end or from a run to a sleep, are drawn only for a job that took them. A test holds this against the machine, which is too large for a page.
+ * The layout of the lifecycle diagram: a position for each state and a line for each transition. Rare transitions, such
+ * as cancellation before the start or a suspension, are drawn only for jobs that took them. The state machine is too
+ * large to bundle, so a test checks this layout against it.
  */
 import type { JobState } from '../../../core/job.ts'
 import type { Move } from '../../job-api.ts'
@@ -9,7 +10,7 @@ export type Place = JobState | 'new'
 
 export const PICTURE = { width: 760, height: 208, boxWidth: 112, boxHeight: 30 } as const
 
-/** Centres of the boxes: the way of a job that goes well is one straight line. */
+/** The centre of each box. The path of a successful job is a straight line. */
 export const PLACES: Readonly<Record<Place, { readonly x: number; readonly y: number }>> = {
   new: { x: 28, y: 104 },
   waiting: { x: 164, y: 48 },
@@ -26,7 +27,7 @@ export interface Line {
   readonly from: Place
   readonly to: JobState
   readonly path: string
-  /** Where it says how often. */
+  /** The position of the label that shows how often the transition was taken. */
   readonly at: { readonly x: number; readonly y: number }
   /** Drawn only for a job that took it. */
   readonly isRare: boolean
@@ -58,15 +59,15 @@ const LINES: readonly Line[] = [
   ...(['waiting', 'scheduled', 'queued', 'retry_wait'] as const).flatMap((from) => [overTop(from), alongBottom(from)]),
 ]
 
-/** To `cancelled`, above everything else. */
+/** A line to `cancelled`, routed above all boxes. */
 function overTop(from: 'waiting' | 'scheduled' | 'queued' | 'retry_wait'): Line {
   const { x, y } = PLACES[from]
-  // What stands below another box starts at its side.
+  // A state in the bottom row leaves from its side, so that the line does not cross the box above it.
   const start = from === 'scheduled' || from === 'retry_wait' ? `M${x + 56} ${y}H${x + 64}` : `M${x} ${y - 15}`
   return line(from, 'cancelled', `${start}V14H696V29`, 560, 28, true)
 }
 
-/** To the dead letters, below everything else. */
+/** A line to `dlq`, routed below all boxes. */
 function alongBottom(from: 'waiting' | 'scheduled' | 'queued' | 'retry_wait'): Line {
   const { x, y } = PLACES[from]
   const start = from === 'waiting' ? `M${x + 56} ${y}H${x + 64}` : `M${x} ${y + 15}`
@@ -75,7 +76,7 @@ function alongBottom(from: 'waiting' | 'scheduled' | 'queued' | 'retry_wait'): L
 
 export type DrawnLine = Line & { readonly times: number }
 
-/** Every line that is to be drawn for a job, those that it took last, so that they lie above the others. */
+/** Returns the lines to draw for a job. The transitions that it took come last, so that they are drawn on top. */
 export function linesFor(way: readonly Move[]): readonly DrawnLine[] {
   const timesOf = ({ from, to }: Line): number =>
     way.reduce((sum, move) => ((move.from ?? 'new') === from && move.to === to ? sum + move.times : sum), 0)
@@ -84,6 +85,6 @@ export function linesFor(way: readonly Move[]): readonly DrawnLine[] {
     .sort((one, other) => Math.sign(one.times) - Math.sign(other.times))
 }
 
-/** The states that it has been in. */
+/** Returns the states that the job has visited. */
 export const placesOn = (way: readonly Move[]): ReadonlySet<Place> =>
   new Set(way.flatMap(({ from, to }) => [from ?? 'new', to]))

@@ -1,18 +1,20 @@
-/** The lifecycle of jobs with the way of this one on it; for screen readers and telephones a list of its moves. */
+/**
+ * The lifecycle diagram with this job's path highlighted. Screen readers and phones get a list of transitions instead.
+ */
 import type { Move } from '../../job-api.ts'
-import { STATE_WORDS, StateSign } from '../parts/state.tsx'
+import { STATE_LABELS, StateIcon } from '../parts/state.tsx'
 import { linesFor, PICTURE, PLACES, type Place, placesOn } from './lifecycle-lines.ts'
 
-const wordOf = (place: Place | null): string => (place === null || place === 'new' ? 'new' : STATE_WORDS[place])
+const labelOf = (place: Place | null): string => (place === null || place === 'new' ? 'new' : STATE_LABELS[place])
 
-export function Way({ way, state }: { way: readonly Move[]; state: Place }) {
+export function Lifecycle({ way, state }: { way: readonly Move[]; state: Place }) {
   return (
-    <section class="way" aria-label="Its way through the states">
+    <section class="lifecycle" aria-label="State history">
       <Picture way={way} state={state} />
       <ol>
         {way.map(({ from, to, times }) => (
           <li key={`${from} ${to}`}>
-            {wordOf(from)} → {wordOf(to)}
+            {labelOf(from)} → {labelOf(to)}
             {times > 1 && `, ${times} times`}
           </li>
         ))}
@@ -43,13 +45,13 @@ function Picture({ way, state }: { way: readonly Move[]; state: Place }) {
         </g>
       ))}
       {(Object.keys(PLACES) as Place[]).map((place) => (
-        <Box key={place} place={place} isVisited={visited.has(place)} isHere={place === state} />
+        <Box key={place} place={place} isVisited={visited.has(place)} isCurrent={place === state} />
       ))}
     </svg>
   )
 }
 
-function Box({ place, isVisited, isHere }: { place: Place; isVisited: boolean; isHere: boolean }) {
+function Box({ place, isVisited, isCurrent }: { place: Place; isVisited: boolean; isCurrent: boolean }) {
   const { x, y } = PLACES[place]
   if (place === 'new')
     return (
@@ -58,15 +60,15 @@ function Box({ place, isVisited, isHere }: { place: Place; isVisited: boolean; i
       </text>
     )
   const { boxWidth, boxHeight } = PICTURE
-  const looks = ['box', `is-${place}`, isVisited && 'is-visited', isHere && 'is-here'].filter(Boolean).join(' ')
+  const classes = ['box', `is-${place}`, isVisited && 'is-visited', isCurrent && 'is-here'].filter(Boolean).join(' ')
   return (
-    <g class={looks} transform={`translate(${x - boxWidth / 2} ${y - boxHeight / 2})`}>
+    <g class={classes} transform={`translate(${x - boxWidth / 2} ${y - boxHeight / 2})`}>
       <rect width={boxWidth} height={boxHeight} rx="6" />
       <g transform="translate(9 8)">
-        <StateSign state={place} size={14} />
+        <StateIcon state={place} size={14} />
       </g>
       <text x="29" y="19">
-        {place === 'waiting' ? 'waits' : STATE_WORDS[place]}
+        {place === 'waiting' ? 'waiting' : STATE_LABELS[place]}
       </text>
     </g>
   )

@@ -1,50 +1,50 @@
-/** The log of a job as it grows: what is there first, then what comes, as long as the job has not ended. */
+/** Loads the logs of a job, then polls for new lines until the job finishes. */
 import { useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
 import type { JobId } from '../../../core/job.ts'
-import type { JobLines } from '../../job-api.ts'
-import { askOnce, isLive } from '../requests.ts'
+import type { JobLogs } from '../../job-api.ts'
+import { fetchOnce, isLive } from '../requests.ts'
 import { jobPath } from '../routes.ts'
 
-export type LogLine = JobLines['lines'][number]
+export type LogLine = JobLogs['lines'][number]
 
 const EVERY_MS = 1_000
-/** What a page can hold; a job that writes more has the newest. */
+/** The page keeps at most this many lines, and drops the oldest first. */
 const LINES_MAX = 2_000
 
-/** `lines` null: not known yet. */
-export function useLogLines(id: JobId, hasEnded: boolean) {
+/** `lines` is null until the first response arrives. */
+export function useLogLines(id: JobId, hasFinished: boolean) {
   const lines = useSignal<readonly LogLine[] | null>(null)
   const problem = useSignal<string | null>(null)
-  const isOver = useRef(hasEnded)
-  isOver.current = hasEnded
+  const isFinished = useRef(hasFinished)
+  isFinished.current = hasFinished
   useEffect(() => {
-    let isGone = false
+    let isUnmounted = false
     let timer = 0
     let after: string | null = null
-    const look = async (): Promise<void> => {
-      // What a handler said last comes with the end of the job: one more look after that.
-      const wasOver = isOver.current
+    const poll = async (): Promise<void> => {
+      // The last lines are stored when the job finishes, so poll once more after that.
+      const wasFinished = isFinished.current
       const query: string = after === null ? '' : `?after=${encodeURIComponent(after)}`
-      const answer = await askOnce<JobLines>(`${jobPath(id).slice(1)}/logs${query}`).catch((error: Error) => error)
-      if (isGone) return
-      const isBad = answer instanceof Error
-      problem.value = isBad ? answer.message : null
-      if (!isBad) {
-        after = answer.after
-        if (lines.peek() === null || answer.lines.length > 0)
-          lines.value = [...(lines.peek() ?? []), ...answer.lines].slice(-LINES_MAX)
-        if (answer.lines.length > 0) return look()
-        if (wasOver) return
+      const response = await fetchOnce<JobLogs>(`${jobPath(id).slice(1)}/logs${query}`).catch((error: Error) => error)
+      if (isUnmounted) return
+      const isError = response instanceof Error
+      problem.value = isError ? response.message : null
+      if (!isError) {
+        after = response.after
+        if (lines.peek() === null || response.lines.length > 0)
+          lines.value = [...(lines.peek() ?? []), ...response.lines].slice(-LINES_MAX)
+        if (response.lines.length > 0) return poll()
+        if (wasFinished) return
       }
       wait()
     }
     const wait = (): void => {
-      timer = window.setTimeout(() => (document.hidden || !isLive.peek() ? wait() : void look()), EVERY_MS)
+      timer = window.setTimeout(() => (document.hidden || !isLive.peek() ? wait() : void poll()), EVERY_MS)
     }
-    void look()
+    void poll()
     return () => {
-      isGone = true
+      isUnmounted = true
       clearTimeout(timer)
     }
   }, [id])

@@ -1,4 +1,4 @@
-/** What the handler of a job wrote. It follows what comes until somebody scrolls up to read. */
+/** The "Logs" tab. It scrolls to new lines until the user scrolls up. */
 import { useSignal } from '@preact/signals'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import { isTerminal } from '../../../core/job.ts'
@@ -9,8 +9,8 @@ import { type LogLine, useLogLines } from './log-lines.ts'
 
 const LEVELS = ['trace', 'debug', 'info', 'warn', 'error', 'fatal']
 const CHOICES = { trace: 'All levels', info: 'Info and above', warn: 'Warnings and errors', error: 'Errors' } as const
-/** Pixels from the end that still count as the end. */
-const NEAR = 24
+/** The view counts as scrolled to the end within this many pixels. */
+const END_MARGIN_PX = 24
 
 const rankOf = (level: string): number => {
   const rank = LEVELS.indexOf(level)
@@ -21,9 +21,13 @@ export function Logs({ job: { job } }: { job: Job }) {
   const { lines, problem } = useLogLines(job.id, isTerminal(job.state))
   const level = useSignal<keyof typeof CHOICES>('trace')
   const attempt = useSignal('')
-  if (lines === null) return <p class="second">{problem ?? 'Loading the log…'}</p>
+  if (lines === null) return <p class="muted">{problem ?? 'Loading logs…'}</p>
   if (lines.length === 0)
-    return <p class="second">The handler wrote nothing. What it says by ctx.log stands here, at once.</p>
+    return (
+      <p class="muted">
+        No logs yet. Lines written with <code>ctx.log</code> appear here.
+      </p>
+    )
   const attempts = [...new Set(lines.map((line) => String(line.attempt ?? '')))].filter((each) => each !== '')
   const shown = lines.filter(
     (line) =>
@@ -57,7 +61,7 @@ export function Logs({ job: { job } }: { job: Job }) {
             ))}
           </select>
         )}
-        <span class="second">
+        <span class="muted">
           {shown.length === lines.length ? `${lines.length} lines` : `${shown.length} of ${lines.length} lines`}
         </span>
         {problem !== null && <span class="error-text">{problem}</span>}
@@ -77,13 +81,17 @@ function Lines({ lines }: { lines: readonly LogLine[] }) {
   useLayoutEffect(() => {
     if (isFollowing.peek()) toEnd()
   }, [last, lines.length])
-  const look = ({ currentTarget: { scrollHeight, scrollTop, clientHeight } }: { currentTarget: HTMLElement }): void => {
-    isFollowing.value = scrollHeight - scrollTop - clientHeight < NEAR
+  const onScroll = ({
+    currentTarget: { scrollHeight, scrollTop, clientHeight },
+  }: {
+    currentTarget: HTMLElement
+  }): void => {
+    isFollowing.value = scrollHeight - scrollTop - clientHeight < END_MARGIN_PX
   }
   return (
     <div class="log-frame">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls is reached by keys */}
-      <div ref={box} class="log code" role="log" aria-label="Log" aria-live="off" tabIndex={0} onScroll={look}>
+      <div ref={box} class="log code" role="log" aria-label="Log" aria-live="off" tabIndex={0} onScroll={onScroll}>
         {lines.map((line, index) => (
           <Line key={index} line={line} />
         ))}
@@ -101,11 +109,11 @@ function Line({ line: { at, level, text, fields } }: { line: LogLine }) {
   const more = Object.entries(fields)
   return (
     <p class={`is-${level}`}>
-      <span class="second">{at !== null && <Clock at={at} />}</span> <span class="level">{level}</span>{' '}
+      <span class="muted">{at !== null && <Clock at={at} />}</span> <span class="level">{level}</span>{' '}
       <span>
         <Text>{text}</Text>
         {more.length > 0 && (
-          <span class="second">
+          <span class="muted">
             {' '}
             <Text>{more.map(([name, value]) => `${name}=${JSON.stringify(value)}`).join(' ')}</Text>
           </span>

@@ -1,25 +1,25 @@
-/** The list that a job was opened from, so that one can go on to the next without going back. */
+/** Previous and next links on the job page, for stepping through the list from which the job was opened. */
 import { signal } from '@preact/signals'
 import type { JobId } from '../../../core/job.ts'
-import { useKeys } from '../keys.ts'
+import { useShortcuts } from '../keys.ts'
 import { Icon } from '../parts/icon.tsx'
 import { go, jobPath, to } from '../routes.ts'
 
-/** Ids as they stand in the list that was looked at last. */
+/** The job IDs of the most recently viewed list, in display order. */
 export const listed = signal<readonly JobId[]>([])
 
 export function Neighbours({ id }: { id: JobId }) {
   const at = listed.value.indexOf(id)
-  const before = listed.value[at - 1]
+  const previous = listed.value[at - 1]
   const next = at === -1 ? undefined : listed.value[at + 1]
-  useKeys({
-    ...(before !== undefined && at > 0 && { '[': { says: 'job before', does: () => go(jobPath(before)) } }),
-    ...(next !== undefined && { ']': { says: 'next job', does: () => go(jobPath(next)) } }),
+  useShortcuts({
+    ...(previous !== undefined && at > 0 && { '[': { description: 'Previous job', run: () => go(jobPath(previous)) } }),
+    ...(next !== undefined && { ']': { description: 'Next job', run: () => go(jobPath(next)) } }),
   })
   if (at === -1 || listed.value.length < 2) return null
   return (
-    <nav class="neighbours second" aria-label="Jobs of the list">
-      <Step to={before} name="Job before" isBack />
+    <nav class="neighbours muted" aria-label="Previous and next job">
+      <Step to={previous} name="Previous job" isBack />
       {at + 1} of {listed.value.length}
       <Step to={next} name="Next job" />
     </nav>

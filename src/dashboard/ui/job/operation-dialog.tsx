@@ -1,64 +1,72 @@
-/** Acting on many jobs: one dialog that says what will happen to how many, and starts an operation that has a page of its own. */
+/**
+ * The confirmation dialog for bulk actions. It states the action and the number of jobs, then starts an operation and
+ * opens its page.
+ */
 import { signal } from '@preact/signals'
 import { isTerminal, type JobId, type JobState } from '../../../core/job.ts'
-import type { Count, JobFilter, Operation, OperationWish } from '../../job-api.ts'
+import type { Count, JobFilter, Operation, OperationRequest } from '../../job-api.ts'
 import { openDialog } from '../parts/dialog.tsx'
-import { count, many } from '../parts/format.ts'
-import { act, may } from '../requests.ts'
+import { count, plural } from '../parts/format.ts'
+import { isAllowed, mutate } from '../requests.ts'
 import { go, path } from '../routes.ts'
 
-export type Action = OperationWish['action']
+export type Action = OperationRequest['action']
 
 export const ACTIONS: readonly Action[] = ['replay', 'retry', 'cancel', 'remove']
 
-/** As words: on a button, of what happens, and of what has happened. */
-export const ACTION_WORDS: Readonly<Record<Action, { verb: string; doing: string; done: string }>> = {
+/** The labels of each action: for the button, while it runs, and after it has finished. */
+export const ACTION_LABELS: Readonly<Record<Action, { verb: string; doing: string; done: string }>> = {
   replay: { verb: 'Replay', doing: 'Replaying', done: 'replayed' },
-  retry: { verb: 'Run now', doing: 'Making ready', done: 'made ready' },
+  retry: { verb: 'Run now', doing: 'Promoting', done: 'promoted to ready' },
   cancel: { verb: 'Cancel', doing: 'Cancelling', done: 'cancelled' },
   remove: { verb: 'Remove', doing: 'Removing', done: 'removed' },
 }
 
-export const suits = (action: Action, state: JobState): boolean =>
+export const appliesTo = (action: Action, state: JobState): boolean =>
   action === 'retry'
     ? state === 'retry_wait' || state === 'scheduled'
     : action === 'cancel'
       ? !isTerminal(state)
       : isTerminal(state)
 
-const WHAT: Readonly<Record<Action, string>> = {
+const DESCRIPTIONS: Readonly<Record<Action, string>> = {
   replay:
-    'Each gets a new job with the same input. A dead letter that was replayed here or by the command line is skipped while that replay is kept. It runs again if it was replayed into another queue, or by a program without “once”. The old ones stay until somebody removes them.',
-  retry: 'They do not wait for their time any more, and run as soon as workers are free.',
+    'Each job is copied to a new job with the same input, and the original remains until you remove it. A dead letter is skipped if the dashboard or CLI already replayed it and that replay is still retained. Replays into another queue, or from code without “once”, do not count.',
+  retry: 'The jobs skip their remaining delay and run as soon as workers are free.',
   cancel:
-    'Those that wait will not run. Workers are asked to stop those that run; what has been done already is not undone.',
-  remove: 'Their records, logs, inputs and outputs are deleted. Nobody can replay them after that.',
+    'Pending jobs will not run, and running jobs are signalled to stop. Work that is already done is not rolled back.',
+  remove: 'This permanently deletes the jobs with their logs, inputs and outputs. They cannot be replayed afterwards.',
 }
 
-const SPREADS = { 0: 'At once', 60000: 'Over 1 minute', 600000: 'Over 10 minutes', 3600000: 'Over 1 hour' } as const
-/** More than this are cancelled or removed only when their number is typed in. */
-const TYPED_FROM = 100
+const SPREADS = {
+  0: 'Immediately',
+  60000: 'Spread over 1 minute',
+  600000: 'Spread over 10 minutes',
+  3600000: 'Spread over 1 hour',
+} as const
+/** To cancel or remove more jobs than this, the user must type their number. */
+const CONFIRM_BY_TYPING_ABOVE = 100
 
 const overMs = signal(0)
 const withChildren = signal(false)
 
-export interface Wish {
+export interface BulkAction {
   readonly action: Action
   readonly filter: JobFilter
-  /** Only these. */
+  /** Restricts the operation to these jobs. */
   readonly ids?: readonly JobId[]
-  /** How many it will be; null: nobody has counted them. */
+  /** The number of matching jobs, or null if it is not known. */
   readonly total: Count | null
-  /** What was seen when. */
+  /** The time at which the user saw the jobs. Jobs that matched only later are skipped. */
   readonly asOf: number
-  /** Which they are, such as `dead letters of this cause`. */
-  readonly whose?: string
+  /** Describes the jobs in the dialog, such as `dead letters with this error`. */
+  readonly noun?: string
 }
 
-export function askToOperate({ action, filter, ids, total, asOf, whose = 'jobs' }: Wish): void {
-  const { verb } = ACTION_WORDS[action]
-  const number = total === null ? 'all that match' : total.isMore ? count(total) : many(total.count, 'job')
-  const isSuspect = action === 'cancel' || action === 'remove'
+export function confirmOperation({ action, filter, ids, total, asOf, noun = 'jobs' }: BulkAction): void {
+  const { verb } = ACTION_LABELS[action]
+  const number = total === null ? 'all matching jobs' : total.isMore ? count(total) : plural(total.count, 'job')
+  const isDestructive = action === 'cancel' || action === 'remove'
   overMs.value = 0
   withChildren.value = false
   openDialog({
@@ -66,25 +74,28 @@ export function askToOperate({ action, filter, ids, total, asOf, whose = 'jobs' 
     body: (
       <>
         <p>
-          {total === null ? 'Nobody has counted them. ' : ''}
-          {ids === undefined && `Only ${whose} that were there when you looked are taken. `}
-          {WHAT[action]}
+          {total === null ? 'The number of matching jobs is not known. ' : ''}
+          {ids === undefined && `This affects only ${noun} that matched when the list was loaded. `}
+          {DESCRIPTIONS[action]}
         </p>
         {action === 'replay' && <Spread />}
         {action === 'replay' && filter.states?.join() === 'dlq' && <Children />}
       </>
     ),
     label: `${verb} ${total === null ? 'all' : count(total)}`,
-    isSuspect,
-    ...(isSuspect && total !== null && total.count > TYPED_FROM && { typed: String(total.count) }),
-    does: async () => {
-      const wish: Omit<OperationWish, 'requestId'> = {
-        ...{ action, filter, asOf, overMs: action === 'replay' ? overMs.value : 0 },
+    isDestructive,
+    ...(isDestructive && total !== null && total.count > CONFIRM_BY_TYPING_ABOVE && { typed: String(total.count) }),
+    run: async () => {
+      const request: Omit<OperationRequest, 'requestId'> = {
+        action,
+        filter,
+        asOf,
+        overMs: action === 'replay' ? overMs.value : 0,
         ...(ids !== undefined && { ids }),
         ...(withChildren.value && { children: true }),
         expect: total === null || total.isMore ? null : total.count,
       }
-      const { id } = await act<Operation>('operations', wish)
+      const { id } = await mutate<Operation>('operations', request)
       go(operationPath(id))
     },
   })
@@ -92,7 +103,7 @@ export function askToOperate({ action, filter, ids, total, asOf, whose = 'jobs' 
 
 const Spread = () => (
   <label class="field">
-    <span>They start</span>
+    <span>Start the new jobs</span>
     <select value={overMs.value} onChange={(event) => (overMs.value = Number(event.currentTarget.value))}>
       {Object.entries(SPREADS).map(([ms, text]) => (
         <option key={ms} value={ms}>
@@ -104,7 +115,7 @@ const Spread = () => (
 )
 
 const Children = () => (
-  <label class="tick">
+  <label class="checkbox">
     <input
       type="checkbox"
       checked={withChildren.value}
@@ -119,6 +130,8 @@ function operationPath(id: JobId): string {
   return path('operations', id.slice(0, slash), id.slice(slash + 1))
 }
 
-/** Those that the viewer may do, of those that suit all of these states. */
+/** Returns the actions that the user may perform and that apply to all of `states`. */
 export const actionsFor = (states: readonly JobState[]): readonly Action[] =>
-  states.length === 0 ? [] : ACTIONS.filter((action) => may(action) && states.every((state) => suits(action, state)))
+  states.length === 0
+    ? []
+    : ACTIONS.filter((action) => isAllowed(action) && states.every((state) => appliesTo(action, state)))

@@ -1,9 +1,12 @@
-/** What the handler of a running job said last with `ctx.progress`: a share as a bar, a text as it is, anything else as a tree. */
+/**
+ * Shows the latest `ctx.progress` value of a running job: a fraction as a bar, a string as text, and any other value as
+ * a tree.
+ */
 import type { Job } from '../../job-api.ts'
 import { Text } from '../parts/text.tsx'
 import { Value } from '../parts/value.tsx'
 
-export const isShare = (progress: unknown): progress is number =>
+export const isFraction = (progress: unknown): progress is number =>
   typeof progress === 'number' && progress >= 0 && progress <= 1
 
 export function Progress({ job: { state, progress } }: { job: Job['job'] }) {
@@ -11,9 +14,9 @@ export function Progress({ job: { state, progress } }: { job: Job['job'] }) {
   return (
     <section class="job-progress" aria-label="Progress">
       <h2>Progress</h2>
-      {isShare(progress) ? (
+      {isFraction(progress) ? (
         <p class="share">
-          <progress value={progress} max={1} aria-label="How much is done" /> {Math.round(progress * 100)} %
+          <progress value={progress} max={1} aria-label="Progress" /> {Math.round(progress * 100)} %
         </p>
       ) : typeof progress === 'string' ? (
         <p>

@@ -1,22 +1,22 @@
-/** What can be done with the rows that are ticked, or with all that match as they were when they were seen. */
+/** Bulk actions for the selected rows, or for all jobs that match the filter. */
 import type { JobId, JobState } from '../../../core/job.ts'
-import { filterIn, statesIn } from '../../server/jobs/job-address.ts'
-import { useKeys } from '../keys.ts'
-import { Act } from '../parts/act.tsx'
-import { count, many } from '../parts/format.ts'
+import { filterIn, statesIn } from '../../server/jobs/job-query.ts'
+import { useShortcuts } from '../keys.ts'
+import { ActionButton } from '../parts/action-button.tsx'
+import { count, plural } from '../parts/format.ts'
 import { Menu } from '../parts/menu.tsx'
 import { Clock } from '../parts/time.tsx'
-import { may } from '../requests.ts'
+import { isAllowed } from '../requests.ts'
 import type { JobList } from './job-list.ts'
-import { ACTION_WORDS, ACTIONS, type Action, actionsFor, askToOperate, suits } from './operation-dialog.tsx'
+import { ACTION_LABELS, ACTIONS, type Action, actionsFor, appliesTo, confirmOperation } from './operation-dialog.tsx'
 
 export function Selection({ list, query }: { list: JobList; query: URLSearchParams }) {
-  const { latest, rows, ticked } = list
-  const chosen = rows.value.filter(({ id }) => ticked.value.has(id))
+  const { latest, rows, selected } = list
+  const chosen = rows.value.filter(({ id }) => selected.value.has(id))
   const operate = (action: Action): void => {
-    const ids = fitting(chosen, action)
+    const ids = eligibleIds(chosen, action)
     if (ids.length === 0) return
-    askToOperate({
+    confirmOperation({
       action,
       ids,
       filter: {},
@@ -24,57 +24,59 @@ export function Selection({ list, query }: { list: JobList; query: URLSearchPara
       asOf: latest.peek()?.nowMs ?? 0,
     })
   }
-  useKeys(
+  useShortcuts(
     chosen.length === 0
       ? {}
       : {
-          r: { says: 'replay what is ticked', does: () => operate('replay') },
-          c: { says: 'cancel what is ticked', does: () => operate('cancel') },
+          r: { description: 'Replay selected jobs', run: () => operate('replay') },
+          c: { description: 'Cancel selected jobs', run: () => operate('cancel') },
         },
   )
   if (chosen.length === 0) return null
-  const possible = ACTIONS.filter((action) => may(action) && fitting(chosen, action).length > 0)
+  const possible = ACTIONS.filter((action) => isAllowed(action) && eligibleIds(chosen, action).length > 0)
   return (
-    <section class="selection" aria-label="What is ticked">
-      <b>{many(chosen.length, 'job')} ticked</b>
+    <section class="selection" aria-label="Selected jobs">
+      <b>{plural(chosen.length, 'job')} selected</b>
       {possible.map((action) => (
-        <Act
+        <ActionButton
           key={action}
-          label={`${ACTION_WORDS[action].verb} ${fitting(chosen, action).length}…`}
-          does={() => operate(action)}
+          label={`${ACTION_LABELS[action].verb} ${eligibleIds(chosen, action).length}…`}
+          run={() => operate(action)}
         />
       ))}
-      <AllThatMatch list={list} query={query} />
-      <button type="button" class="button is-plain" onClick={() => list.tick([...ticked.peek()], false)}>
-        Untick
+      <AllMatchingMenu list={list} query={query} />
+      <button type="button" class="button is-plain" onClick={() => list.select([...selected.peek()], false)}>
+        Clear selection
       </button>
     </section>
   )
 }
 
-const fitting = (jobs: readonly { id: JobId; state: JobState }[], action: Action): readonly JobId[] =>
-  jobs.filter(({ state }) => suits(action, state)).map(({ id }) => id)
+const eligibleIds = (jobs: readonly { id: JobId; state: JobState }[], action: Action): readonly JobId[] =>
+  jobs.filter(({ state }) => appliesTo(action, state)).map(({ id }) => id)
 
-/** Only where the chosen states allow it: nobody means to replay what has completed by not choosing. */
-export function AllThatMatch({ list, query }: { list: JobList; query: URLSearchParams }) {
-  const seen = list.latest.value
+/**
+ * Offered only if the user has filtered by state, so that an unfiltered list cannot replay completed jobs by accident.
+ */
+export function AllMatchingMenu({ list, query }: { list: JobList; query: URLSearchParams }) {
+  const response = list.latest.value
   const actions = actionsFor(statesIn(query))
-  if (seen === null || actions.length === 0 || (seen.jobs.length === 0 && seen.cursor === null)) return null
-  const { nowMs: asOf, total } = seen
+  if (response === null || actions.length === 0 || (response.jobs.length === 0 && response.cursor === null)) return null
+  const { nowMs: asOf, total } = response
   return (
     <Menu
       label={
         <span>
-          All {total === null ? 'that match' : count(total)}
+          All {total === null ? 'matching' : count(total)}
           <span class="as-of">
-            , as seen at <Clock at={asOf} />
+            , as of <Clock at={asOf} />
           </span>
         </span>
       }
       choices={actions.map((action) => ({
-        label: `${ACTION_WORDS[action].verb}…`,
-        isSuspect: action === 'cancel' || action === 'remove',
-        does: () => askToOperate({ action, filter: filterIn(query, asOf), total, asOf }),
+        label: `${ACTION_LABELS[action].verb}…`,
+        isDestructive: action === 'cancel' || action === 'remove',
+        run: () => confirmOperation({ action, filter: filterIn(query, asOf), total, asOf }),
       }))}
     />
   )

@@ -1,4 +1,4 @@
-/** The lines of a stack, with those of the application told from those of packages and of Node. */
+/** Splits a stack trace into frames, and distinguishes application frames from those of packages and Node. */
 
 export interface Frame {
   readonly text: string
@@ -8,7 +8,7 @@ export interface Frame {
 const FRAME = /^\s*at\s/
 const FOREIGN = /node_modules[\\/]|\bnode:|<anonymous>|\(native\)|\binternal\//
 
-/** Without the first lines, which repeat the message. */
+/** Skips the leading lines, which repeat the error message. */
 export function framesOf(stack: string | undefined): readonly Frame[] {
   if (stack === undefined) return []
   return stack

@@ -1,22 +1,22 @@
-/** One step in the waterfall; opened, its failure, its value for whoever asks and may, and what can be done from there. */
+/** One row of the step timeline. When expanded, it shows the step's error, its result on demand, and its actions. */
 import { useSignal } from '@preact/signals'
 import { isTerminal, type JobState } from '../../../core/job.ts'
 import { isWait, outcomeWord, type StepBar } from '../../../steps/waterfall.ts'
 import type { Job, StepRow, StepValue } from '../../job-api.ts'
-import { Act } from '../parts/act.tsx'
+import { ActionButton } from '../parts/action-button.tsx'
 import { span } from '../parts/format.ts'
-import { StateSign } from '../parts/state.tsx'
+import { StateIcon } from '../parts/state.tsx'
 import { Text } from '../parts/text.tsx'
 import { Time } from '../parts/time.tsx'
 import { Value } from '../parts/value.tsx'
-import { askOnce, may, session } from '../requests.ts'
+import { fetchOnce, isAllowed, session } from '../requests.ts'
 import { jobPath, to } from '../routes.ts'
 import { Bar } from './attempts.tsx'
 import { FailureText } from './failure.tsx'
-import { askToReplayFrom, askToSignal } from './job-actions.tsx'
+import { confirmReplayFrom, promptSignal } from './job-actions.tsx'
 
-/** The state whose sign and colour it has. */
-function lookOf({ kind, outcome }: StepRow): JobState {
+/** Returns the job state whose icon and colour represent the step. */
+function displayStateOf({ kind, outcome }: StepRow): JobState {
   if (outcome === 'open') return isWait(kind) ? 'scheduled' : 'running'
   return ({ done: 'completed', failed: 'dlq', timed_out: 'cancelled', lost: 'cancelled' } as const)[outcome]
 }
@@ -24,7 +24,7 @@ function lookOf({ kind, outcome }: StepRow): JobState {
 export function Step({ job, bar, onOpen }: { job: Job; bar: StepBar<StepRow>; onOpen: () => void }) {
   const { step, ms, place } = bar
   const isOpen = useSignal(false)
-  const state = lookOf(step)
+  const state = displayStateOf(step)
   const toggle = (): void => {
     isOpen.value = !isOpen.value
     onOpen()
@@ -33,13 +33,13 @@ export function Step({ job, bar, onOpen }: { job: Job; bar: StepBar<StepRow>; on
     <li class={`step is-${state}`}>
       <button type="button" class="step-line" aria-expanded={isOpen.value} onClick={toggle}>
         <span class="outcome">
-          <StateSign state={state} size={14} />
-          <span class="told">
+          <StateIcon state={state} size={14} />
+          <span class="label">
             <Text>{step.name}</Text>
           </span>
         </span>
         <span class="step-word">{outcomeWord(step, isTerminal(job.job.state))}</span>
-        <span class="took">{(place !== null || !isWait(step.kind)) && span(ms)}</span>
+        <span class="duration">{(place !== null || !isWait(step.kind)) && span(ms)}</span>
         {place !== null && (
           <span class="track" aria-hidden="true">
             <Bar kind={isWait(step.kind) ? 'pause' : 'run'} at={place}>
@@ -61,16 +61,16 @@ function Opened({ job: { job, explanation }, step }: { job: Job; step: StepRow }
   const signal = wait?.signal ?? null
   const mayShow = outcome === 'done' && kind !== 'sleep' && session.value?.inputs === true
   const show = async (): Promise<void> => {
-    value.value = await askOnce<StepValue>(api)
+    value.value = await fetchOnce<StepValue>(api)
   }
   return (
     <div class="step-more">
-      <p class="second">
+      <p class="muted">
         The {kind === 'signal' ? 'wait' : kind}{' '}
         <b>
           <Text>{name}</Text>
         </b>{' '}
-        {outcome === 'open' ? 'began' : 'was stored'} <Time at={at} />
+        {outcome === 'open' ? 'started' : 'was recorded'} <Time at={at} />
         {wait && (
           <>
             , and ends <Time at={wait.until} /> at the latest
@@ -81,12 +81,12 @@ function Opened({ job: { job, explanation }, step }: { job: Job; step: StepRow }
       {failure !== null && <FailureText failure={failure} />}
       {value.value !== null && <Result shown={value.value} file={`/api/${api}?as=file`} />}
       <div class="step-acts">
-        {mayShow && value.value === null && <Act label="Show its value" does={show} />}
-        {isTerminal(job.state) && may('replay') && (
-          <Act label="Replay from here…" does={() => askToReplayFrom(job.id, name)} />
+        {mayShow && value.value === null && <ActionButton label="Show result" run={show} />}
+        {isTerminal(job.state) && isAllowed('replay') && (
+          <ActionButton label="Replay from here…" run={() => confirmReplayFrom(job.id, name)} />
         )}
-        {signal !== null && may('signal') && (
-          <Act label="Send signal…" about={signal} does={() => askToSignal(job.id, signal)} />
+        {signal !== null && isAllowed('signal') && (
+          <ActionButton label="Send signal…" about={signal} run={() => promptSignal(job.id, signal)} />
         )}
       </div>
     </div>
@@ -94,10 +94,10 @@ function Opened({ job: { job, explanation }, step }: { job: Job; step: StepRow }
 }
 
 function Result({ shown: { value, hasValue, isTooLong }, file }: { shown: StepValue; file: string }) {
-  if (!hasValue) return <p>It returned nothing.</p>
+  if (!hasValue) return <p>The step returned no value.</p>
   return isTooLong ? (
     <a href={to(file)} download target="_blank" rel="noreferrer">
-      It is too long to be shown here: save it as a file
+      Download the result (too large to display)
     </a>
   ) : (
     <div class="tree code">

@@ -1,21 +1,23 @@
-/** The steps of a job as a waterfall, by run: the newest first seen, the others by pages or by name. */
+/**
+ * The step timeline of a job, grouped by run. It starts at the newest steps, and supports paging and search by name.
+ */
 import { type Signal, useSignal } from '@preact/signals'
 import { Fragment } from 'preact'
 import { stepWaterfall } from '../../../steps/waterfall.ts'
 import type { Job, JobSteps, StepRow } from '../../job-api.ts'
-import { second, storeNow } from '../clock.ts'
-import { Act } from '../parts/act.tsx'
+import { storeNow, storeTime } from '../clock.ts'
+import { ActionButton } from '../parts/action-button.tsx'
 import { number } from '../parts/format.ts'
-import { Shown, Trouble } from '../parts/notice.tsx'
+import { ErrorNotice, Loaded } from '../parts/notice.tsx'
 import { Time } from '../parts/time.tsx'
-import { useAnswer } from '../requests.ts'
+import { useResource } from '../requests.ts'
 import { jobPath } from '../routes.ts'
 import { Step } from './step.tsx'
 
 const PAGE = 25
 
 interface View {
-  /** null: the newest, and what comes. */
+  /** The index of the first step to show, or null to follow the newest steps. */
   readonly from: number | null
   readonly name: string
   readonly onlyFailed: boolean
@@ -25,7 +27,7 @@ export function Steps({ job }: { job: Job }) {
   const view = useSignal<View>({ from: null, name: '', onlyFailed: false })
   const { from, name, onlyFailed } = view.value
   const { lastNumber = 0, done = 0 } = job.explanation.steps ?? {}
-  // Another address with each new record: nothing is asked while the job stands still.
+  // `seen` changes the URL whenever a step is recorded. That triggers a fetch without any polling.
   const query = new URLSearchParams({
     limit: `${PAGE}`,
     from: `${from ?? ''}`,
@@ -33,24 +35,24 @@ export function Steps({ job }: { job: Job }) {
     failed: `${Number(onlyFailed)}`,
     seen: `${lastNumber}`,
   })
-  const look = useAnswer<JobSteps>(`${jobPath(job.job.id).slice(1)}/steps?${query}`, { keeps: true })
-  const { total = 0, failed = 0 } = look.data ?? {}
+  const resource = useResource<JobSteps>(`${jobPath(job.job.id).slice(1)}/steps?${query}`, { keepPrevious: true })
+  const { total = 0, failed = 0 } = resource.data ?? {}
   return (
     <section class="steps" aria-label="Steps">
       <header>
         <h2>Steps</h2>
-        <p class="second">
+        <p class="muted">
           {number(done)} done{failed > 0 && `, ${number(failed)} failed`}
         </p>
-        {look.data !== null && total > PAGE && <Finder page={look.data} view={view} />}
+        {resource.data !== null && total > PAGE && <StepSearch page={resource.data} view={view} />}
       </header>
-      {look.data !== null && <Trouble look={look} />}
-      <Shown look={look}>{(page) => <Rows job={job} page={page} view={view} />}</Shown>
+      {resource.data !== null && <ErrorNotice resource={resource} />}
+      <Loaded resource={resource}>{(page) => <Rows job={job} page={page} view={view} />}</Loaded>
     </section>
   )
 }
 
-function Finder({ page: { from, matching, failed, steps }, view }: { page: JobSteps; view: Signal<View> }) {
+function StepSearch({ page: { from, matching, failed, steps }, view }: { page: JobSteps; view: Signal<View> }) {
   const { name, onlyFailed } = view.value
   const show = (change: Partial<View>): void => {
     view.value = { ...view.value, from: null, ...change }
@@ -61,8 +63,8 @@ function Finder({ page: { from, matching, failed, steps }, view }: { page: JobSt
       <div class="step-find">
         <input
           type="search"
-          aria-label="Find a step"
-          placeholder="Find a step"
+          aria-label="Search steps"
+          placeholder="Search steps"
           value={name}
           onInput={(event) => show({ name: event.currentTarget.value })}
         />
@@ -73,26 +75,26 @@ function Finder({ page: { from, matching, failed, steps }, view }: { page: JobSt
             aria-pressed={onlyFailed}
             onClick={() => show({ onlyFailed: !onlyFailed })}
           >
-            Only failed
+            Failed only
           </button>
         )}
       </div>
       {matching > PAGE && (
         <div class="step-pages">
-          <span class="second">
+          <span class="muted">
             {number(from + 1)}–{number(end)} of {number(matching)}
           </span>
-          <Act label="First" isOff={from === 0} does={() => show({ from: 0 })} />
-          <Act label="Earlier" isOff={from === 0} does={() => show({ from: Math.max(0, from - PAGE) })} />
-          <Act label="Later" isOff={end >= matching} does={() => show({ from: end })} />
-          <Act label="Newest" isOff={end >= matching} does={() => show({})} />
+          <ActionButton label="First" isDisabled={from === 0} run={() => show({ from: 0 })} />
+          <ActionButton label="Earlier" isDisabled={from === 0} run={() => show({ from: Math.max(0, from - PAGE) })} />
+          <ActionButton label="Later" isDisabled={end >= matching} run={() => show({ from: end })} />
+          <ActionButton label="Newest" isDisabled={end >= matching} run={() => show({})} />
         </div>
       )}
     </>
   )
 }
 
-/** Steps that run have no record yet. */
+/** Builds rows for running steps, which have no stored record yet. */
 function runningRows({ job, explanation }: Job, last: StepRow | undefined): readonly StepRow[] {
   const isSameRun = last !== undefined && last.run > 0 && last.at >= (job.startedAt ?? 0)
   const run = (last?.run ?? 0) + (isSameRun ? 0 : 1)
@@ -103,17 +105,17 @@ function runningRows({ job, explanation }: Job, last: StepRow | undefined): read
 function Rows({ job, page: { steps, from, total }, view }: { job: Job; page: JobSteps; view: Signal<View> }) {
   const running = from + steps.length === total ? runningRows(job, steps.at(-1)) : []
   const rows = [...steps, ...running.filter(({ name }) => !steps.some((step) => step.name === name))]
-  if (rows.length === 0) return <p class="second">{total === 0 ? 'None so far.' : 'No step matches.'}</p>
-  // What somebody reads must not be pushed off the page by newer steps.
-  const stay = (): void => {
+  if (rows.length === 0) return <p class="muted">{total === 0 ? 'No steps yet.' : 'No matching steps.'}</p>
+  // Pin the page when the user expands a step, so that newer steps do not push it out of view.
+  const pinPage = (): void => {
     view.value = { ...view.value, from }
   }
   return (
     <ol>
-      {stepWaterfall(rows, job.job.finishedAt ?? second.value ?? storeNow()).map((bar, index) => (
+      {stepWaterfall(rows, job.job.finishedAt ?? storeTime.value ?? storeNow()).map((bar, index) => (
         <Fragment key={bar.step.name}>
           {bar.step.run !== rows[index - 1]?.run && <RunHead step={bar.step} />}
-          <Step job={job} bar={bar} onOpen={stay} />
+          <Step job={job} bar={bar} onOpen={pinPage} />
         </Fragment>
       ))}
     </ol>
@@ -121,9 +123,9 @@ function Rows({ job, page: { steps, from, total }, view }: { job: Job; page: Job
 }
 
 const RunHead = ({ step: { run, at } }: { step: StepRow }) => (
-  <li class="step-run second">
+  <li class="step-run muted">
     {run === 0 ? (
-      <b>Taken over from the job that this one replays</b>
+      <b>Copied from the original job</b>
     ) : (
       <>
         <b>Run {run}</b> <Time at={at} />

@@ -1,10 +1,10 @@
-/** Input and output of a job: asked for only when somebody wants to see them, and only if they may. */
+/** The input and output of a job. They are fetched on demand, and only for users who may see them. */
 import { useSignal } from '@preact/signals'
 import type { Job, JobValues } from '../../job-api.ts'
-import { Act } from '../parts/act.tsx'
+import { ActionButton } from '../parts/action-button.tsx'
 import { Copy } from '../parts/copy.tsx'
 import { Value } from '../parts/value.tsx'
-import { askOnce, session } from '../requests.ts'
+import { fetchOnce, session } from '../requests.ts'
 import { jobPath, to } from '../routes.ts'
 
 type Part = 'input' | 'output'
@@ -12,16 +12,15 @@ type Part = 'input' | 'output'
 export function Values({ job: { job, hasOutput } }: { job: Job }) {
   const values = useSignal<JobValues | null>(null)
   const api = `${jobPath(job.id).slice(1)}/values`
-  if (session.value?.inputs !== true)
-    return <p class="second">You may not see inputs and outputs. The application decides who may.</p>
+  if (session.value?.inputs !== true) return <p class="muted">You do not have permission to view inputs and outputs.</p>
   if (values.value === null)
     return (
-      <div class="asked">
-        <p class="second">They may hold data of your customers.</p>
-        <Act
+      <div class="reveal">
+        <p class="muted">Inputs and outputs are hidden by default because they may contain customer data.</p>
+        <ActionButton
           label={hasOutput ? 'Show input and output' : 'Show input'}
-          does={async () => {
-            values.value = await askOnce<JobValues>(api)
+          run={async () => {
+            values.value = await fetchOnce<JobValues>(api)
           }}
         />
       </div>
@@ -30,13 +29,18 @@ export function Values({ job: { job, hasOutput } }: { job: Job }) {
   return (
     <>
       {parts.map((part) => (
-        <Shown key={part} part={part} values={values.value as JobValues} file={`/api/${api}?part=${part}&as=file`} />
+        <ValueSection
+          key={part}
+          part={part}
+          values={values.value as JobValues}
+          file={`/api/${api}?part=${part}&as=file`}
+        />
       ))}
     </>
   )
 }
 
-function Shown({ part, values, file }: { part: Part; values: JobValues; file: string }) {
+function ValueSection({ part, values, file }: { part: Part; values: JobValues; file: string }) {
   const isLong = values.tooLong.includes(part)
   return (
     <section class="value">
@@ -46,9 +50,9 @@ function Shown({ part, values, file }: { part: Part; values: JobValues; file: st
       </h2>
       {isLong ? (
         <p>
-          It is too long to be shown here.{' '}
+          This value is too large to display.{' '}
           <a href={to(file)} download={`${part}.json`} target="_blank" rel="noreferrer">
-            Save it as a file
+            Download as JSON
           </a>
         </p>
       ) : (

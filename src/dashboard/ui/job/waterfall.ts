@@ -1,6 +1,7 @@
 /**
- * Where the attempts of a job lie on a line of time. A wait is never wider than the longest run, so that an hour between two attempts does not
- * squeeze them out of the picture; the wait is marked as cut then, and its length is told in words. Pure: shares of the width, from 0 to 1.
+ * Lays out the attempts of a job on a timeline. Positions and widths are fractions from 0 to 1. By default a wait is
+ * never wider than the longest run, so that a long backoff does not make the runs invisible. Such a wait is marked as
+ * shortened.
  */
 import type { AttemptRecord } from '../../../core/job.ts'
 
@@ -11,10 +12,10 @@ export interface Span {
 }
 
 export interface WaterfallRow {
-  /** null: it has not started. */
+  /** Null for the next attempt, which has not started. */
   readonly attempt: AttemptRecord | null
-  readonly wait: Span & { readonly isCut: boolean }
-  /** null: it has not started. */
+  readonly wait: Span & { readonly isShortened: boolean }
+  /** Null for the next attempt, which has not started. */
   readonly run: (Span & { readonly isKnown: boolean }) | null
 }
 
@@ -27,11 +28,11 @@ export interface Waterfall {
 export interface WaterfallOf {
   readonly attempts: readonly AttemptRecord[]
   readonly createdAt: number
-  /** When the job ended; null: it has not. */
+  /** When the job finished, or null if it has not. */
   readonly finishedAt: number | null
   readonly nowMs: number
-  /** Waits as long as they were. */
-  readonly isTrue: boolean
+  /** Draws waits in proportion to their real duration. */
+  readonly isToScale: boolean
 }
 
 interface Measured {
@@ -40,36 +41,36 @@ interface Measured {
   readonly runMs: number | null
 }
 
-export function waterfallOf({ attempts, createdAt, finishedAt, nowMs, isTrue }: WaterfallOf): Waterfall {
+export function waterfallOf({ attempts, createdAt, finishedAt, nowMs, isToScale }: WaterfallOf): Waterfall {
   const measured: Measured[] = []
-  let free = createdAt
+  let previousEnd = createdAt
   for (const attempt of attempts) {
     const runMs = runMsOf(attempt, nowMs)
-    measured.push({ attempt, waitMs: Math.max(0, attempt.startedAt - free), runMs })
-    free = attempt.startedAt + runMs
+    measured.push({ attempt, waitMs: Math.max(0, attempt.startedAt - previousEnd), runMs })
+    previousEnd = attempt.startedAt + runMs
   }
   const isWaiting = finishedAt === null && attempts.at(-1)?.finishedAt !== null
-  if (isWaiting) measured.push({ attempt: null, waitMs: Math.max(0, nowMs - free), runMs: null })
-  return laidOut(measured, isTrue)
+  if (isWaiting) measured.push({ attempt: null, waitMs: Math.max(0, nowMs - previousEnd), runMs: null })
+  return layOut(measured, isToScale)
 }
 
 function runMsOf({ startedAt, finishedAt, durationMs }: AttemptRecord, nowMs: number): number {
   return Math.max(0, durationMs ?? (finishedAt ?? nowMs) - startedAt)
 }
 
-function laidOut(measured: readonly Measured[], isTrue: boolean): Waterfall {
+function layOut(measured: readonly Measured[], isToScale: boolean): Waterfall {
   const longest = Math.max(1, ...measured.map(({ runMs }) => runMs ?? 0))
-  const shownOf = (waitMs: number): number => (isTrue ? waitMs : Math.min(waitMs, longest))
+  const shownOf = (waitMs: number): number => (isToScale ? waitMs : Math.min(waitMs, longest))
   const all = measured.reduce((sum, { waitMs, runMs }) => sum + shownOf(waitMs) + (runMs ?? 0), 0)
-  const share = (ms: number): number => (all === 0 ? 0 : ms / all)
+  const fraction = (ms: number): number => (all === 0 ? 0 : ms / all)
   let at = 0
   const rows = measured.map(({ attempt, waitMs, runMs }) => {
     const shown = shownOf(waitMs)
-    const wait = { from: share(at), width: share(shown), ms: waitMs, isCut: shown < waitMs }
+    const wait = { from: fraction(at), width: fraction(shown), ms: waitMs, isShortened: shown < waitMs }
     at += shown
     if (runMs === null || attempt === null) return { attempt, wait, run: null }
     const isKnown = attempt.durationMs !== null || attempt.finishedAt === null
-    const run = { from: share(at), width: share(runMs), ms: runMs, isKnown }
+    const run = { from: fraction(at), width: fraction(runMs), ms: runMs, isKnown }
     at += runMs
     return { attempt, wait, run }
   })

@@ -1,27 +1,27 @@
-/** A button that does something on the server: it locks from the press until that has ended, so that a double click acts once. */
+/** A button for asynchronous actions. It ignores clicks while its action runs, so that a double click acts once. */
 import { useSignal } from '@preact/signals'
 import { Icon, type IconName } from './icon.tsx'
 
 export interface ButtonProps {
   readonly label: string
-  readonly does: () => unknown
-  /** Told what `does` threw. */
+  readonly run: () => unknown
+  /** Called with the error if `run` throws. */
   readonly onError: (error: unknown) => void
-  /** `main`: what is most likely wanted here; `danger`: it destroys something. */
+  /** `main` marks the primary action, and `danger` marks a destructive one. */
   readonly kind?: 'plain' | 'main' | 'danger' | undefined
   readonly icon?: IconName | undefined
-  readonly isOff?: boolean | undefined
-  /** What it is about, where that is plain to the eye only: `Resume` of the queue `mail`. */
+  readonly isDisabled?: boolean | undefined
+  /** The object of the action, appended to the label for screen readers: "Resume mail". */
   readonly about?: string | undefined
 }
 
-export function Button({ label, does, onError, kind = 'plain', icon, isOff = false, about }: ButtonProps) {
+export function Button({ label, run, onError, kind = 'plain', icon, isDisabled = false, about }: ButtonProps) {
   const isBusy = useSignal(false)
-  const press = async (): Promise<void> => {
+  const onClick = async (): Promise<void> => {
     if (isBusy.peek()) return
     isBusy.value = true
     try {
-      await does()
+      await run()
     } catch (error) {
       onError(error)
     }
@@ -31,10 +31,10 @@ export function Button({ label, does, onError, kind = 'plain', icon, isOff = fal
     <button
       type="button"
       class={`button is-${kind}`}
-      disabled={isOff}
+      disabled={isDisabled}
       aria-busy={isBusy.value}
       aria-label={about && `${label} ${about}`}
-      onClick={() => void press()}
+      onClick={() => void onClick()}
     >
       {icon && <Icon name={icon} />}
       {label}

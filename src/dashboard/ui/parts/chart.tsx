@@ -1,6 +1,6 @@
 /**
- * Lines over time, drawn by uPlot. They begin at zero, are named at their end, break where nothing is known, and share
- * one cursor with all charts of the screen; a drag over a time gives it to `onSpan`. Loaded with the first chart.
+ * A time-series line chart, drawn by uPlot. The y-axis starts at zero, each line is labelled at its end, and missing
+ * data leaves a gap. All charts on a screen share one cursor. Dragging over a time range calls `onSpan`.
  */
 import { useComputed, useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
@@ -12,10 +12,10 @@ import { clockTime, dayTime } from './format.ts'
 export interface ChartProps {
   readonly title: string
   readonly data: ChartData
-  readonly says: (value: number) => string
-  /** Behind the value at the end of a line, where that could be taken for a count. */
+  readonly format: (value: number) => string
+  /** Appended to the value in each line's label, so that a rate is not mistaken for a count. */
   readonly unit?: string
-  /** Marked at their time, such as when a release was first seen. */
+  /** Events drawn as vertical markers, such as the first appearance of a release. */
   readonly marks?: readonly { readonly name: string; readonly at: number }[]
   readonly onSpan?: (from: number, until: number) => void
 }
@@ -26,21 +26,23 @@ const LINES_MAX = 6
 const HEIGHT = 148
 const NAMES_GAP = 15
 const DAY_S = 86_400
-/** Colours of what has one; others take what is left of the list. */
-const OWN = {
+/** Fixed colours for well-known series. Other series take colours from `PALETTE`. */
+const SERIES_COLOURS = {
   completed: '--completed',
   failed: '--retry_wait',
   'dead letters': '--dlq',
   p50: '--running',
   p95: '--scheduled',
 }
-const LIST = ['--running', '--scheduled', '--retry_wait', '--completed', '--queued', '--waiting']
+const PALETTE = ['--running', '--scheduled', '--retry_wait', '--completed', '--queued', '--waiting']
 const DASHED = new Set(['failed', 'dead letters', 'p95'])
 
 const colourOf = (name: string, index: number): string =>
-  Object.hasOwn(OWN, name) ? OWN[name as keyof typeof OWN] : (LIST[index % LIST.length] ?? '--text')
+  Object.hasOwn(SERIES_COLOURS, name)
+    ? SERIES_COLOURS[name as keyof typeof SERIES_COLOURS]
+    : (PALETTE[index % PALETTE.length] ?? '--text')
 
-const inTheme = (name: string): string => getComputedStyle(document.documentElement).getPropertyValue(name)
+const themeColour = (name: string): string => getComputedStyle(document.documentElement).getPropertyValue(name)
 
 const dataOf = ({ from, everyMs, lines }: ChartData): Data => {
   const shown = lines.slice(0, LINES_MAX)
@@ -54,15 +56,15 @@ const dataOf = ({ from, everyMs, lines }: ChartData): Data => {
 const axisTime = (at: number, stepS: number): string =>
   stepS >= DAY_S ? (dayTime(at * 1000, zone.peek()).split(',')[0] ?? '') : clockTime(at * 1000, zone.peek()).slice(0, 5)
 
-/** Where each name stands: beside the last value of its line, and none over another. */
-function placeNames(plot: uPlot, names: readonly (HTMLElement | null)[]): void {
+/** Positions each label next to the last value of its line, without overlaps. */
+function positionLabels(plot: uPlot, names: readonly (HTMLElement | null)[]): void {
   const scale = devicePixelRatio
-  const wanted = plot.series.slice(1).map(({ scale: key = 'y' }, index) => {
+  const positions = plot.series.slice(1).map(({ scale: key = 'y' }, index) => {
     const value = [...(plot.data[index + 1] ?? [])].findLast((each) => each !== null) ?? 0
     return { index, top: plot.valToPos(value, key, true) / scale }
   })
   let free = HEIGHT - 8
-  for (const { index, top } of wanted.sort((one, other) => other.top - one.top)) {
+  for (const { index, top } of positions.sort((one, other) => other.top - one.top)) {
     const at = Math.min(top, free)
     free = at - NAMES_GAP
     const name = names[index]
@@ -76,7 +78,7 @@ function drawMarks(plot: uPlot, marks: ChartProps['marks']): void {
     const left = Math.round(plot.valToPos(at / 1000, 'x', true))
     if (left < bbox.left || left > bbox.left + bbox.width) continue
     ctx.save()
-    ctx.strokeStyle = ctx.fillStyle = inTheme('--second')
+    ctx.strokeStyle = ctx.fillStyle = themeColour('--muted')
     ctx.font = `${11 * devicePixelRatio}px system-ui, sans-serif`
     ctx.textAlign = 'left'
     ctx.setLineDash([2 * devicePixelRatio, 3 * devicePixelRatio])
@@ -89,17 +91,17 @@ function drawMarks(plot: uPlot, marks: ChartProps['marks']): void {
   }
 }
 
-/** Values between two gaps, which no line would show. */
-const alone: uPlot.Series.Points.Filter = (plot, index) => {
+/** Selects isolated points, which have a gap on both sides and would otherwise be invisible. */
+const isolatedPoints: uPlot.Series.Points.Filter = (plot, index) => {
   const values = plot.data[index] ?? []
   return [...values.keys()].filter(
     (at) => typeof values[at] === 'number' && typeof values[at - 1] !== 'number' && typeof values[at + 1] !== 'number',
   )
 }
 
-function optionsOf(names: readonly string[], says: ChartProps['says'], hooks: uPlot.Hooks.Arrays): uPlot.Options {
-  const axis = { stroke: () => inTheme('--second'), font: '11px system-ui, sans-serif', ticks: { show: false } }
-  const grid = { stroke: () => inTheme('--line'), width: 1 }
+function optionsOf(names: readonly string[], format: ChartProps['format'], hooks: uPlot.Hooks.Arrays): uPlot.Options {
+  const axis = { stroke: () => themeColour('--muted'), font: '11px system-ui, sans-serif', ticks: { show: false } }
+  const grid = { stroke: () => themeColour('--line'), width: 1 }
   return {
     width: 400,
     height: HEIGHT,
@@ -114,15 +116,15 @@ function optionsOf(names: readonly string[], says: ChartProps['says'], hooks: uP
         size: 24,
         values: (_plot, splits, _axis, _space, step) => splits.map((at) => axisTime(at, step)),
       },
-      { ...axis, grid, size: 48, space: 36, values: (_plot, splits) => splits.map(says) },
+      { ...axis, grid, size: 48, space: 36, values: (_plot, splits) => splits.map(format) },
     ],
     series: [
       {},
       ...names.map((name, index) => ({
         label: name,
-        stroke: () => inTheme(colourOf(name, index)),
+        stroke: () => themeColour(colourOf(name, index)),
         width: 1.75,
-        points: { show: true, size: 4, filter: alone },
+        points: { show: true, size: 4, filter: isolatedPoints },
         ...(DASHED.has(name) && { dash: [5, 4] }),
       })),
     ],
@@ -134,7 +136,7 @@ export function Chart({
   Plot,
   title,
   data,
-  says,
+  format,
   unit = '',
   marks,
   onSpan,
@@ -152,24 +154,24 @@ export function Chart({
     const target = frame.current
     if (target === null) return
     const hooks: uPlot.Hooks.Arrays = {
-      draw: [(drawn) => placeNames(drawn, names.current), (drawn) => drawMarks(drawn, latest.current.marks)],
+      draw: [(chart) => positionLabels(chart, names.current), (chart) => drawMarks(chart, latest.current.marks)],
       setCursor: [({ cursor }) => (step.value = cursor.idx ?? null)],
       setSelect: [
-        (drawn) => {
-          const { left, width } = drawn.select
+        (chart) => {
+          const { left, width } = chart.select
           if (width < 8) return
-          drawn.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false)
-          latest.current.onSpan?.(drawn.posToVal(left, 'x') * 1000, drawn.posToVal(left + width, 'x') * 1000)
+          chart.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false)
+          latest.current.onSpan?.(chart.posToVal(left, 'x') * 1000, chart.posToVal(left + width, 'x') * 1000)
         },
       ],
     }
-    const drawn = new Plot(optionsOf(key.split('\n'), says, hooks), dataOf(data), target)
-    plot.current = drawn
-    const sizes = new ResizeObserver(() => drawn.setSize({ width: target.clientWidth, height: HEIGHT }))
+    const chart = new Plot(optionsOf(key.split('\n'), format, hooks), dataOf(data), target)
+    plot.current = chart
+    const sizes = new ResizeObserver(() => chart.setSize({ width: target.clientWidth, height: HEIGHT }))
     sizes.observe(target)
     return () => {
       sizes.disconnect()
-      drawn.destroy()
+      chart.destroy()
     }
   }, [key])
   useEffect(() => plot.current?.setData(dataOf(data)), [data])
@@ -180,7 +182,7 @@ export function Chart({
     <figure class="chart">
       <figcaption>
         <h2>{title}</h2>
-        {at.value !== null && <span class="second">{dayTime(at.value, zone.value)}</span>}
+        {at.value !== null && <span class="muted">{dayTime(at.value, zone.value)}</span>}
       </figcaption>
       <div class="chart-body" aria-hidden="true">
         <div ref={frame} />
@@ -196,26 +198,26 @@ export function Chart({
                 style={{ color: `var(${colourOf(name, index)})` }}
               >
                 <span class="line-name">{name}</span>{' '}
-                <b>{value === null || value === undefined ? '–' : says(value) + unit}</b>
+                <b>{value === null || value === undefined ? '–' : format(value) + unit}</b>
               </li>
             )
           })}
         </ul>
       </div>
-      <ChartTable title={title} data={{ ...data, lines }} says={says} />
+      <ChartTable title={title} data={{ ...data, lines }} format={format} />
     </figure>
   )
 }
 
 const ROWS = 12
 
-/** The same for those who do not see it, in a dozen steps. */
-function ChartTable({ title, data, says }: Pick<ChartProps, 'title' | 'data' | 'says'>) {
+/** The chart's data as a table of up to 12 rows, for screen readers. */
+function ChartTable({ title, data, format }: Pick<ChartProps, 'title' | 'data' | 'format'>) {
   const steps = data.lines[0]?.values.length ?? 0
   const every = Math.max(1, Math.ceil(steps / ROWS))
   const rows = Array.from({ length: Math.ceil(steps / every) }, (_, row) => steps - 1 - row * every)
   return (
-    <div class="for-ears">
+    <div class="visually-hidden">
       <table aria-label={title}>
         <thead>
           <tr>
@@ -231,7 +233,7 @@ function ChartTable({ title, data, says }: Pick<ChartProps, 'title' | 'data' | '
               <td>{dayTime(data.from + step * data.everyMs, zone.value)}</td>
               {data.lines.map(({ name, values }) => {
                 const value = values[step]
-                return <td key={name}>{value === null || value === undefined ? 'not known' : says(value)}</td>
+                return <td key={name}>{value === null || value === undefined ? 'no data' : format(value)}</td>
               })}
             </tr>
           ))}

@@ -1,4 +1,4 @@
-/** Charts for screens: their library comes when the first of them is drawn, and their room is kept until then. */
+/** Loads the chart library on first use, and reserves the chart's space until it arrives. */
 import { signal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import type uPlot from 'uplot'
@@ -7,7 +7,7 @@ import { Chart, type ChartProps } from './chart.tsx'
 
 const loaded = signal<typeof uPlot | null>(null)
 
-/** A drag over a time shows the jobs that were enqueued in it. */
+/** Opens the list of jobs that were enqueued in the dragged time range. */
 const showJobs = (from: number, until: number): void => go(`/jobs?since=${Math.floor(from)}&until=${Math.ceil(until)}`)
 
 export function LazyChart(props: Omit<ChartProps, 'onSpan'>) {
@@ -23,7 +23,7 @@ export function LazyChart(props: Omit<ChartProps, 'onSpan'>) {
         <figcaption>
           <h2>{props.title}</h2>
         </figcaption>
-        <p class="second">Nothing is known of this time. Workers tell what has ended while they are there.</p>
+        <p class="muted">No data for this period.</p>
       </figure>
     )
   return Plot !== null ? <Chart {...props} Plot={Plot} onSpan={showJobs} /> : <div class="chart is-empty" />

@@ -1,8 +1,8 @@
-/** Copies a text by a press, and says so. */
+/** A button that copies a text to the clipboard and confirms it in a toast. */
 import { Icon } from './icon.tsx'
-import { tell } from './toast.tsx'
+import { showToast } from './toast.tsx'
 
-/** Where the page is served by plain http the browser has no clipboard for it, but copies what is selected. */
+/** The Clipboard API is unavailable over plain HTTP, so this falls back to copying a selection. */
 async function copy(text: string): Promise<void> {
   if (navigator.clipboard !== undefined) return navigator.clipboard.writeText(text)
   const field = document.createElement('textarea')
@@ -15,13 +15,13 @@ async function copy(text: string): Promise<void> {
 }
 
 export function Copy({ text, what }: { text: string; what: string }) {
-  const press = (): void =>
+  const onClick = (): void =>
     void copy(text).then(
-      () => tell(`Copied: ${what}`),
-      () => tell('The browser does not let this page copy. Select the text instead.', { isBad: true }),
+      () => showToast(`Copied ${what}.`),
+      () => showToast('Could not access the clipboard. Select and copy the text manually.', { isError: true }),
     )
   return (
-    <button type="button" class="bare copy" aria-label={`Copy ${what}`} title={`Copy ${what}`} onClick={press}>
+    <button type="button" class="bare copy" aria-label={`Copy ${what}`} title={`Copy ${what}`} onClick={onClick}>
       <Icon name="copy" size={14} />
     </button>
   )

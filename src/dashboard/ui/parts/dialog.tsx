@@ -1,38 +1,38 @@
-/** The one dialog of the page: it says what will happen to how many, and does it only when that is confirmed. */
+/** The modal dialog. It describes an action and runs it only after the user confirms. */
 import { signal, useSignal } from '@preact/signals'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useId, useRef } from 'preact/hooks'
 import { Button } from './button.tsx'
 
-export interface Question {
+export interface DialogOptions {
   readonly title: string
-  /** Sentences and fields. Fields keep their values in signals of who asks. */
+  /** Text and form fields. The caller keeps the field values in its own signals. */
   readonly body: ComponentChildren
-  /** On the button, as a verb: `Cancel 341 jobs`. Absent: there is nothing to do but to read. */
+  /** The label of the confirm button, such as `Cancel 341 jobs`. If omitted, the dialog is informational. */
   readonly label?: string
-  readonly isSuspect?: boolean
-  /** Must be typed in first, such as the number of jobs that are cancelled. */
+  readonly isDestructive?: boolean
+  /** Text that the user must type to enable the confirm button, such as the number of jobs to cancel. */
   readonly typed?: string
-  /** What it throws is shown in the dialog, which stays open then. */
-  readonly does?: () => Promise<unknown>
+  /** Runs on confirmation. If it throws, the dialog stays open and shows the error. */
+  readonly run?: () => Promise<unknown>
 }
 
-const question = signal<Question | null>(null)
+const current = signal<DialogOptions | null>(null)
 
-export const openDialog = (asked: Question): void => {
-  question.value = asked
+export const openDialog = (options: DialogOptions): void => {
+  current.value = options
 }
 
 export const closeDialog = (): void => {
-  question.value = null
+  current.value = null
 }
 
 export function Dialog() {
-  const asked = question.value
-  return asked && <Opened key={asked.title} {...asked} />
+  const options = current.value
+  return options && <OpenDialog key={options.title} {...options} />
 }
 
-function Opened({ title, body, label, isSuspect = false, typed, does }: Question) {
+function OpenDialog({ title, body, label, isDestructive = false, typed, run }: DialogOptions) {
   const dialog = useRef<HTMLDialogElement>(null)
   const heading = useId()
   const text = useSignal('')
@@ -40,7 +40,7 @@ function Opened({ title, body, label, isSuspect = false, typed, does }: Question
   useEffect(() => dialog.current?.showModal(), [])
   const confirm = async (): Promise<void> => {
     problem.value = null
-    await does?.()
+    await run?.()
     closeDialog()
   }
   return (
@@ -62,14 +62,14 @@ function Opened({ title, body, label, isSuspect = false, typed, does }: Question
       )}
       <footer>
         <button type="button" class="button is-plain" onClick={() => dialog.current?.close()}>
-          {label === undefined ? 'Close' : 'Leave it'}
+          {label === undefined ? 'Close' : 'Go back'}
         </button>
         {label !== undefined && (
           <Button
             label={label}
-            kind={isSuspect ? 'danger' : 'main'}
-            isOff={typed !== undefined && text.value.replace(/[\s,]/g, '') !== typed.replace(/[\s,]/g, '')}
-            does={confirm}
+            kind={isDestructive ? 'danger' : 'main'}
+            isDisabled={typed !== undefined && text.value.replace(/[\s,]/g, '') !== typed.replace(/[\s,]/g, '')}
+            run={confirm}
             onError={(error) => (problem.value = error instanceof Error ? error.message : String(error))}
           />
         )}

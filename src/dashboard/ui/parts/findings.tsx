@@ -1,43 +1,43 @@
-/** What is wrong and what can be done about it, worst first; or that all is well. */
+/** The findings at the top of the overview, most severe first, each with its suggested actions. */
 import { useSignal } from '@preact/signals'
-import type { Overview, Verdict, VerdictAct } from '../../api.ts'
-import { may } from '../requests.ts'
+import type { Finding, FindingAction, Overview } from '../../api.ts'
+import { isAllowed } from '../requests.ts'
 import { to } from '../routes.ts'
-import { Act } from './act.tsx'
+import { ActionButton } from './action-button.tsx'
 import { Icon } from './icon.tsx'
 import { resumeQueue } from './pause.tsx'
 import { Text } from './text.tsx'
 import { Clock } from './time.tsx'
 
-/** More would push the figures out of the window. */
+/** More findings than this are collapsed, so that the metrics stay in view. */
 const SHOWN = 5
 
-export function Verdicts({ overview }: { overview: Overview }) {
-  const { verdicts, lookedAt } = overview
-  const isWhole = useSignal(false)
-  if (verdicts.length === 0)
+export function Findings({ overview }: { overview: Overview }) {
+  const { verdicts: findings, lookedAt } = overview
+  const isExpanded = useSignal(false)
+  if (findings.length === 0)
     return (
-      <section class="verdicts is-good">
+      <section class="findings is-good">
         <h1>
           <Icon name="check" />
-          All is well
+          No problems detected
         </h1>
-        <span class="second">
-          looked at <Clock at={lookedAt} />
+        <span class="muted">
+          checked at <Clock at={lookedAt} />
         </span>
       </section>
     )
   return (
-    <section class="verdicts">
-      <h1>{verdicts.length === 1 ? 'One thing needs you' : `${verdicts.length} things need you`}</h1>
+    <section class="findings">
+      <h1>{findings.length === 1 ? '1 problem needs attention' : `${findings.length} problems need attention`}</h1>
       <ul>
-        {(isWhole.value ? verdicts : verdicts.slice(0, SHOWN)).map((verdict) => (
-          <Row key={`${verdict.kind} ${verdict.subject}`} {...verdict} />
+        {(isExpanded.value ? findings : findings.slice(0, SHOWN)).map((finding) => (
+          <Row key={`${finding.kind} ${finding.subject} ${JSON.stringify(finding.acts)}`} {...finding} />
         ))}
-        {verdicts.length > SHOWN && (
+        {findings.length > SHOWN && (
           <li>
-            <button type="button" class="button is-plain" onClick={() => (isWhole.value = !isWhole.value)}>
-              {isWhole.value ? 'Show fewer' : `Show ${verdicts.length - SHOWN} more`}
+            <button type="button" class="button is-plain" onClick={() => (isExpanded.value = !isExpanded.value)}>
+              {isExpanded.value ? 'Show fewer' : `Show ${findings.length - SHOWN} more`}
             </button>
           </li>
         )}
@@ -46,7 +46,7 @@ export function Verdicts({ overview }: { overview: Overview }) {
   )
 }
 
-function Row({ level, subject, text, acts }: Verdict) {
+function Row({ level, subject, text, acts }: Finding) {
   return (
     <li class={`is-${level}`}>
       <Icon name="warn" />
@@ -58,20 +58,22 @@ function Row({ level, subject, text, acts }: Verdict) {
       </p>
       <div class="actions">
         {acts.map((each) => (
-          <Cure key={JSON.stringify(each)} cure={each} subject={subject} />
+          <FindingButton key={JSON.stringify(each)} action={each} subject={subject} />
         ))}
       </div>
     </li>
   )
 }
 
-function Cure({ cure, subject }: { cure: VerdictAct; subject: string }) {
-  if (cure.kind === 'open')
+function FindingButton({ action, subject }: { action: FindingAction; subject: string }) {
+  if (action.kind === 'open')
     return (
-      <a class="button is-plain" href={to(cure.to)}>
-        {cure.label}
-        <span class="for-ears"> {subject}</span>
+      <a class="button is-plain" href={to(action.to)}>
+        {action.label}
+        <span class="visually-hidden"> {subject}</span>
       </a>
     )
-  return may('pause') ? <Act label="Resume" about={subject} kind="main" does={() => resumeQueue(cure.queue)} /> : null
+  return isAllowed('pause') ? (
+    <ActionButton label="Resume" about={subject} kind="main" run={() => resumeQueue(action.queue)} />
+  ) : null
 }

@@ -1,4 +1,4 @@
-/** Signs that are no states: drawn in the page itself, in the colour of the text around them. */
+/** Inline SVG icons that inherit the text colour. The icons for job states are in `state.tsx`. */
 
 const PATHS = {
   overview: 'M2.5 9.5 8 3l5.5 6.5M4.5 8v5.5h7V8',

@@ -1,4 +1,4 @@
-/** A job by the end of its id, which is what tells it from others; the whole id is there on hover and for a press. */
+/** A link to a job that shows only the last characters of its ID. The tooltip has the full ID. */
 import { jobPath, to } from '../routes.ts'
 
 const SHOWN = 6

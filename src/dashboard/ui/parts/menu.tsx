@@ -1,13 +1,13 @@
-/** A button that opens a short list. The browser closes it on Escape and on a press elsewhere. */
+/** A dropdown menu built on the Popover API. The browser closes it on Escape or on a click outside. */
 import type { ComponentChildren } from 'preact'
 import { useId, useRef } from 'preact/hooks'
 
 export interface Choice {
   readonly label: ComponentChildren
-  readonly does: () => void
-  /** Of a list from which one is chosen. */
-  readonly isChosen?: boolean
-  readonly isSuspect?: boolean
+  readonly run: () => void
+  /** Marks the current choice in a single-select menu. */
+  readonly isSelected?: boolean
+  readonly isDestructive?: boolean
 }
 
 export function Menu({
@@ -22,29 +22,29 @@ export function Menu({
   const id = useId()
   const button = useRef<HTMLButtonElement>(null)
   const list = useRef<HTMLDivElement>(null)
-  /** Below the button, within the window. */
-  const place = (): void => {
-    const [from, own] = [button.current?.getBoundingClientRect(), list.current]
-    if (from === undefined || own === null) return
-    own.style.left = `${Math.max(8, Math.min(from.left, innerWidth - own.offsetWidth - 8))}px`
+  /** Positions the menu below the button, or above it if it would leave the viewport. */
+  const position = (): void => {
+    const [from, menu] = [button.current?.getBoundingClientRect(), list.current]
+    if (from === undefined || menu === null) return
+    menu.style.left = `${Math.max(8, Math.min(from.left, innerWidth - menu.offsetWidth - 8))}px`
     const below = from.bottom + 4
-    own.style.top = `${below + own.offsetHeight > innerHeight ? Math.max(8, from.top - own.offsetHeight - 4) : below}px`
+    menu.style.top = `${below + menu.offsetHeight > innerHeight ? Math.max(8, from.top - menu.offsetHeight - 4) : below}px`
   }
   return (
     <>
       <button ref={button} type="button" class="button is-plain" popovertarget={id} aria-label={name}>
         {label}
       </button>
-      <div ref={list} id={id} popover="auto" class="menu" onToggle={place}>
-        {choices.map(({ label: text, does, isChosen, isSuspect }, index) => (
+      <div ref={list} id={id} popover="auto" class="menu" onToggle={position}>
+        {choices.map(({ label: text, run, isSelected, isDestructive }, index) => (
           <button
             key={index}
             type="button"
-            class={isSuspect ? 'is-danger' : undefined}
-            aria-pressed={isChosen}
+            class={isDestructive ? 'is-danger' : undefined}
+            aria-pressed={isSelected}
             onClick={() => {
               list.current?.hidePopover()
-              does()
+              run()
             }}
           >
             {text}

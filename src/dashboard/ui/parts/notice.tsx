@@ -1,9 +1,9 @@
-/** What stands where data would be: nothing there yet, still loading, or it went wrong. */
+/** Placeholders for the empty, loading and error states. */
 import type { ComponentChildren } from 'preact'
-import type { Look } from '../requests.ts'
-import { Act } from './act.tsx'
+import type { Resource } from '../requests.ts'
+import { ActionButton } from './action-button.tsx'
 
-/** `children`: what to do about it, such as the line of code that makes the first one. */
+/** An empty state. `children` suggests a next step, such as the code that creates the first item. */
 export function Empty({ title, children }: { title: string; children?: ComponentChildren }) {
   return (
     <div class="empty">
@@ -13,19 +13,19 @@ export function Empty({ title, children }: { title: string; children?: Component
   )
 }
 
-export function Trouble({ look }: { look: Pick<Look<unknown>, 'error' | 'again'> }) {
-  if (look.error === null) return null
+export function ErrorNotice({ resource }: { resource: Pick<Resource<unknown>, 'error' | 'refetch'> }) {
+  if (resource.error === null) return null
   return (
-    <div class="trouble" role="alert">
+    <div class="error-notice" role="alert">
       <p>
-        {look.error.message} <code>{look.error.code}</code>
+        {resource.error.message} <code>{resource.error.code}</code>
       </p>
-      <Act label="Try again" does={look.again} />
+      <ActionButton label="Try again" run={resource.refetch} />
     </div>
   )
 }
 
-/** Grey lines in the size of what will come; they are drawn only when that takes a moment. */
+/** A loading skeleton. CSS delays it, so that it does not flash on fast responses. */
 export function Loading({ lines = 6 }: { lines?: number }) {
   return (
     <div class="loading" role="status" aria-label="Loading">
@@ -36,16 +36,20 @@ export function Loading({ lines = 6 }: { lines?: number }) {
   )
 }
 
-/** What a look gave, once it gave something; until then that it loads, or why it does not. */
-export function Shown<T>({
-  look,
+/** Renders a resource's data once it has loaded. Until then, renders a skeleton or the error. */
+export function Loaded<T>({
+  resource,
   lines,
   children,
 }: {
-  look: Look<T>
+  resource: Resource<T>
   lines?: number
   children: (data: T) => ComponentChildren
 }) {
-  if (look.data !== null) return <>{children(look.data)}</>
-  return look.error === null ? <Loading {...(lines !== undefined && { lines })} /> : <Trouble look={look} />
+  if (resource.data !== null) return <>{children(resource.data)}</>
+  return resource.error === null ? (
+    <Loading {...(lines !== undefined && { lines })} />
+  ) : (
+    <ErrorNotice resource={resource} />
+  )
 }

@@ -1,38 +1,38 @@
-/** Pausing and resuming a queue, wherever that is offered: a pause asks for the reason that everybody will see, and either can be undone. */
+/** Pauses and resumes a queue. Pausing asks for a reason that other users will see. Both actions can be undone. */
 import { signal } from '@preact/signals'
 import type { QueueDetail } from '../../api.ts'
-import { act, askOnce } from '../requests.ts'
+import { fetchOnce, mutate } from '../requests.ts'
 import { path } from '../routes.ts'
 import { openDialog } from './dialog.tsx'
-import { tell } from './toast.tsx'
+import { showToast } from './toast.tsx'
 
-const place = (queue: string): string => path('queues', queue).slice(1)
+const apiPath = (queue: string): string => path('queues', queue).slice(1)
 
 async function pause(queue: string, reason: string | null): Promise<void> {
-  await act(place(queue), { paused: true, ...(reason && { reason }) })
-  tell(`${queue} is paused. What runs ends; nothing new starts.`, { undo: () => resumeQueue(queue) })
+  await mutate(apiPath(queue), { paused: true, ...(reason && { reason }) })
+  showToast(`Paused ${queue}. Running jobs will finish, and no new jobs will start.`, {
+    undo: () => resumeQueue(queue),
+  })
 }
 
 export async function resumeQueue(queue: string): Promise<void> {
-  // Undo gives the queue its reason back.
-  const { queue: before } = await askOnce<QueueDetail>(place(queue))
-  await act(place(queue), { paused: false })
-  tell(`${queue} is resumed.`, { undo: () => pause(queue, before.policy.pause?.reason ?? null) })
+  // Read the pause reason first, so that Undo can restore it.
+  const { queue: before } = await fetchOnce<QueueDetail>(apiPath(queue))
+  await mutate(apiPath(queue), { paused: false })
+  showToast(`Resumed ${queue}.`, { undo: () => pause(queue, before.policy.pause?.reason ?? null) })
 }
 
 const reason = signal('')
 
-export function askToPause(queue: string): void {
+export function confirmPause(queue: string): void {
   reason.value = ''
   openDialog({
     title: `Pause ${queue}?`,
     body: (
       <>
-        <p>
-          Its running jobs end as usual. No other starts until somebody resumes the queue. New jobs are still taken in.
-        </p>
+        <p>Running jobs finish normally. No new jobs start until the queue is resumed. Jobs can still be enqueued.</p>
         <label class="field">
-          <span>Why? Everybody who looks at the queue sees this.</span>
+          <span>Reason (optional, visible to other users)</span>
           <input
             value={reason.value}
             placeholder="The mail provider is down"
@@ -45,6 +45,6 @@ export function askToPause(queue: string): void {
       </>
     ),
     label: 'Pause',
-    does: () => pause(queue, reason.value.trim() || null),
+    run: () => pause(queue, reason.value.trim() || null),
   })
 }

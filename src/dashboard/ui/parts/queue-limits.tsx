@@ -1,21 +1,21 @@
-/** The limits of a queue: what is allowed, what of it is used, how often each held something back, and a dialog that changes them. */
+/** Shows a queue's limits, their current usage and how often they throttled jobs, with a dialog to edit them. */
 import { signal } from '@preact/signals'
 import type { RateLimit, ThrottleCount } from '../../../backends/protocol/index.ts'
 import type { QueueDetail } from '../../api.ts'
-import { act, may } from '../requests.ts'
+import { isAllowed, mutate } from '../requests.ts'
 import { path } from '../routes.ts'
-import { Act } from './act.tsx'
+import { ActionButton } from './action-button.tsx'
 import { openDialog } from './dialog.tsx'
-import { many, number, span } from './format.ts'
+import { number, plural, span } from './format.ts'
 import { Text } from './text.tsx'
 import { Time } from './time.tsx'
-import { tell } from './toast.tsx'
+import { showToast } from './toast.tsx'
 
-const HELD: Readonly<Record<ThrottleCount['reason'], string>> = {
-  IN_FLIGHT_EXCEEDED: 'for its running jobs',
-  RATE_EXCEEDED: 'for its rate of starts',
-  KEY_LIMIT_EXCEEDED: 'for a key',
-  ENQUEUE_RATE_EXCEEDED: 'for its rate of new jobs, which were refused',
+const THROTTLE_REASONS: Readonly<Record<ThrottleCount['reason'], string>> = {
+  IN_FLIGHT_EXCEEDED: 'by the concurrency limit',
+  RATE_EXCEEDED: 'by the rate limit',
+  KEY_LIMIT_EXCEEDED: 'by the per-key concurrency limit',
+  ENQUEUE_RATE_EXCEEDED: 'by the enqueue rate limit',
 }
 
 const rateText = (rate: RateLimit | null): string =>
@@ -27,34 +27,36 @@ export function QueueLimits({ detail: { queue, usage } }: { detail: QueueDetail 
     return (
       <section>
         <h2>Limits</h2>
-        <p class="second">This store has no limits for queues.</p>
+        <p class="muted">This store does not support queue limits.</p>
       </section>
     )
   const rows = [
     {
-      name: 'Running at once',
+      name: 'Concurrency',
       text: policy.maxInFlight === null ? 'no limit' : `${number(usage.inFlight)} of ${number(policy.maxInFlight)}`,
       used: policy.maxInFlight === null ? null : usage.inFlight / policy.maxInFlight,
     },
-    { name: 'Starts', text: rateText(policy.rate), used: null },
+    { name: 'Rate limit', text: rateText(policy.rate), used: null },
     {
-      name: 'Running of one key',
+      name: 'Concurrency per key',
       text: policy.maxPerKey === null ? 'no limit' : number(policy.maxPerKey),
       used: null,
     },
-    { name: 'New jobs', text: rateText(policy.enqueueRate), used: null },
+    { name: 'Enqueue rate limit', text: rateText(policy.enqueueRate), used: null },
   ]
   return (
     <section>
       <div class="section-head">
         <h2>Limits</h2>
-        {may('limit') && <Act label="Change…" about="limits" does={() => askForLimits(queue.queue, policy)} />}
+        {isAllowed('limit') && (
+          <ActionButton label="Edit…" about="limits" run={() => editLimits(queue.queue, policy)} />
+        )}
       </div>
       <dl class="facts">
         {rows.map(({ name, text, used }) => (
           <div key={name}>
             <dt>{name}</dt>
-            <dd class={text === 'no limit' ? 'second' : undefined}>
+            <dd class={text === 'no limit' ? 'muted' : undefined}>
               {used !== null && <progress value={used} max={1} aria-label={name} />}
               {text}
             </dd>
@@ -63,7 +65,7 @@ export function QueueLimits({ detail: { queue, usage } }: { detail: QueueDetail 
       </dl>
       {usage.fullKeys.length > 0 && (
         <p>
-          {many(usage.fullKeys.length, 'key')} at the limit, and {many(usage.parked, 'job')} set aside for them:{' '}
+          {plural(usage.fullKeys.length, 'key')} at the limit, and {plural(usage.parked, 'job')} blocked:{' '}
           {usage.fullKeys.slice(0, 12).map((key) => (
             <code key={key} class="chip">
               <Text>{key}</Text>
@@ -73,8 +75,8 @@ export function QueueLimits({ detail: { queue, usage } }: { detail: QueueDetail 
         </p>
       )}
       {usage.throttles.map(({ reason, count, lastAt }) => (
-        <p key={reason} class="second">
-          Held back {many(count, 'time')} {HELD[reason]}, last <Time at={lastAt} />
+        <p key={reason} class="muted">
+          Throttled {plural(count, 'time')} {THROTTLE_REASONS[reason]}, most recently <Time at={lastAt} />
         </p>
       ))}
     </section>
@@ -88,20 +90,20 @@ type Period = keyof typeof PERIODS
 interface RateField {
   readonly limit: string
   readonly per: Period
-  /** A period that the list does not have. */
-  readonly kept: RateLimit | null
+  /** The current limit, if its period is not one of the dropdown's options. */
+  readonly custom: RateLimit | null
 }
 
 const fields = signal({ maxInFlight: '', maxPerKey: '', rate: rateField(null), enqueueRate: rateField(null) })
 
 function rateField(rate: RateLimit | null): RateField {
   const per = (Object.keys(PERIODS) as Period[]).find((each) => PERIOD_MS[each] === rate?.perMs)
-  return { limit: rate === null ? '' : String(rate.limit), per: per ?? '1s', kept: per === undefined ? rate : null }
+  return { limit: rate === null ? '' : String(rate.limit), per: per ?? '1s', custom: per === undefined ? rate : null }
 }
 
 type Policy = QueueDetail['queue']['policy']
 
-function askForLimits(queue: string, policy: Policy): void {
+function editLimits(queue: string, policy: Policy): void {
   fields.value = {
     maxInFlight: policy.maxInFlight === null ? '' : String(policy.maxInFlight),
     maxPerKey: policy.maxPerKey === null ? '' : String(policy.maxPerKey),
@@ -110,22 +112,22 @@ function askForLimits(queue: string, policy: Policy): void {
   }
   const before = fields.value
   openDialog({
-    title: `Limits of ${queue}`,
+    title: `Limits for ${queue}`,
     body: (
       <>
-        <p>They hold for all workers together, from the next start on. An empty field is no limit.</p>
-        <CountField name="maxInFlight" label="Running at once" />
-        <CountField name="maxPerKey" label="Running at once of one concurrency key" />
-        <RateFields name="rate" label="Starts" />
-        <RateFields name="enqueueRate" label="New jobs; more are refused" />
+        <p>Limits apply across all workers and do not affect running jobs. Leave a field empty for no limit.</p>
+        <CountField name="maxInFlight" label="Concurrency" />
+        <CountField name="maxPerKey" label="Concurrency per key" />
+        <RateFields name="rate" label="Rate limit (job starts)" />
+        <RateFields name="enqueueRate" label="Enqueue rate limit (excess jobs are rejected)" />
       </>
     ),
-    label: 'Set limits',
-    does: async () => {
+    label: 'Save limits',
+    run: async () => {
       const limits = changed(before, fields.value)
       if (Object.keys(limits).length === 0) return
-      await act(path('queues', queue).slice(1), { limits })
-      tell(`The limits of ${queue} are set.`)
+      await mutate(path('queues', queue).slice(1), { limits })
+      showToast(`Saved the limits for ${queue}.`)
     },
   })
 }
@@ -134,7 +136,7 @@ type Fields = typeof fields.value
 
 const countOf = (text: string): number | null => (text.trim() === '' ? null : Number(text))
 
-/** Only what was changed, so that nothing is taken from somebody who changes another limit meanwhile. */
+/** Returns only the edited limits, so that a concurrent change to another limit is not overwritten. */
 function changed(before: Fields, after: Fields): Record<string, unknown> {
   const limits: Record<string, unknown> = {}
   for (const name of ['maxInFlight', 'maxPerKey'] as const)
@@ -162,17 +164,17 @@ const CountField = ({ name, label }: { name: 'maxInFlight' | 'maxPerKey'; label:
 )
 
 function RateFields({ name, label }: { name: 'rate' | 'enqueueRate'; label: string }) {
-  const { limit, per, kept } = fields.value[name]
+  const { limit, per, custom } = fields.value[name]
   const set = (change: Partial<RateField>): void => {
-    fields.value = { ...fields.value, [name]: { ...fields.value[name], ...change, kept: null } }
+    fields.value = { ...fields.value, [name]: { ...fields.value[name], ...change, custom: null } }
   }
   return (
     <fieldset class="field">
       <legend>
         {label}
-        {kept !== null && `: ${rateText(kept)} now`}
+        {custom !== null && `, currently ${rateText(custom)}`}
       </legend>
-      <div class="together">
+      <div class="inline-fields">
         <input
           type="number"
           min={1}
@@ -181,14 +183,10 @@ function RateFields({ name, label }: { name: 'rate' | 'enqueueRate'; label: stri
           value={limit}
           onInput={(event) => set({ limit: event.currentTarget.value })}
         />
-        <select
-          aria-label="in each"
-          value={per}
-          onChange={(event) => set({ per: event.currentTarget.value as Period })}
-        >
+        <select aria-label="Period" value={per} onChange={(event) => set({ per: event.currentTarget.value as Period })}>
           {Object.entries(PERIODS).map(([value, word]) => (
             <option key={value} value={value}>
-              a {word}
+              per {word}
             </option>
           ))}
         </select>

@@ -1,19 +1,19 @@
-/** The eight states as everybody sees them: a sign, a word and a colour, of which the colour only repeats the others. */
+/** The icon, label and colour of each job state. Colour is never the only indicator. */
 import type { ComponentChildren } from 'preact'
 import type { JobState } from '../../../core/job.ts'
 
-export const STATE_WORDS: Readonly<Record<JobState, string>> = {
-  waiting: 'waits for parent',
+export const STATE_LABELS: Readonly<Record<JobState, string>> = {
+  waiting: 'waiting for parent',
   scheduled: 'scheduled',
   queued: 'ready',
   running: 'running',
-  retry_wait: 'retries',
+  retry_wait: 'retrying',
   completed: 'completed',
   cancelled: 'cancelled',
   dlq: 'dead letter',
 }
 
-const SIGNS: Readonly<Record<JobState, ComponentChildren>> = {
+const ICONS: Readonly<Record<JobState, ComponentChildren>> = {
   waiting: <path d="M8 2.5 13.5 8 8 13.5 2.5 8z" />,
   scheduled: <path d="M8 2.500a5.5 5.5 0 1 1 0 11 5.5 5.5 0 0 1 0-11M8 5v3.300l2 1.2" />,
   queued: <circle cx="8" cy="8" r="5.3" />,
@@ -39,22 +39,22 @@ const SIGNS: Readonly<Record<JobState, ComponentChildren>> = {
   ),
 }
 
-/** The sign alone, for places where the word stands beside it already. */
-export function StateSign({ state, size = 16 }: { state: JobState; size?: number }) {
+/** The icon alone, for use next to an existing label. */
+export function StateIcon({ state, size = 16 }: { state: JobState; size?: number }) {
   return (
-    <svg class={`icon sign is-${state}`} width={size} height={size} viewBox="0 0 16 16" aria-hidden="true">
-      {SIGNS[state]}
+    <svg class={`icon state-icon is-${state}`} width={size} height={size} viewBox="0 0 16 16" aria-hidden="true">
+      {ICONS[state]}
     </svg>
   )
 }
 
-/** Sign and word; `children` stand behind the word, such as `40 %`. */
+/** The icon and label. `children` follows the label, such as `40 %`. */
 export function State({ state, children }: { state: JobState; children?: ComponentChildren }) {
   return (
     <span class={`state is-${state}`}>
-      <StateSign state={state} />
+      <StateIcon state={state} />
       <span>
-        {STATE_WORDS[state]}
+        {STATE_LABELS[state]}
         {children}
       </span>
     </span>

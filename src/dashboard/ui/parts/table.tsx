@@ -1,10 +1,10 @@
 /**
- * Tables. A row opens its own page by the link in its first column, or what is behind it below itself, and either by a press anywhere on it.
- * On a phone a row becomes two lines: what it is above, figures with their names below.
+ * A generic table. Clicking a row either opens its page or expands its details. On phones, each row folds into two
+ * lines: identifying columns first, then labelled values.
  */
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren } from 'preact'
-import { isOpening } from '../opening.ts'
+import { isOpening } from '../first-paint.ts'
 import { go, to } from '../routes.ts'
 import { Icon } from './icon.tsx'
 import { Text } from './text.tsx'
@@ -13,50 +13,54 @@ export interface Column<Row> {
   readonly head: string
   readonly cell: (row: Row) => ComponentChildren
   readonly isNumber?: boolean
-  /** Where it stands on a phone: above, below with its head as its name (unless told otherwise), or nowhere. */
+  /**
+   * The column's position on phones: the first line, the second line with its header as a label (the default), or
+   * hidden.
+   */
   readonly phone?: 'above' | 'below' | 'none'
-  /** Its head is for screen readers only, such as that of buttons. */
-  readonly isBare?: boolean
-  /** Takes what room is left, and cuts what is longer. */
+  /** Shows the header only to screen readers, for example in a column of buttons. */
+  readonly isHeaderHidden?: boolean
+  /** The column takes the remaining width and truncates longer content. */
   readonly isWide?: boolean
 }
 
 export interface TableProps<Row> {
-  /** For those who do not see what stands above it. */
+  /** The accessible name of the table. */
   readonly name: string
   readonly columns: readonly Column<Row>[]
   readonly rows: readonly Row[]
   readonly keyOf: (row: Row) => string
-  /** The place that a row opens, such as `/queues/mail`. */
+  /** Returns the path that a click on the row opens, such as `/queues/mail`. */
   readonly opens?: (row: Row) => string | null
-  /** What a row shows below itself once it is pressed. */
+  /** Returns the content that appears below the row when it is expanded. */
   readonly details?: (row: Row) => ComponentChildren
-  /** Two or three short columns: a phone has room for them as they are. */
+  /** Disables folding on phones, for tables with two or three short columns. */
   readonly isNarrow?: boolean
 }
 
-/** Texts may be somebody's: see `Text`. */
-const shown = (cell: ComponentChildren): ComponentChildren => (typeof cell === 'string' ? <Text>{cell}</Text> : cell)
+/** Strings may contain user data, so they are rendered through `Text`. */
+const renderCell = (cell: ComponentChildren): ComponentChildren =>
+  typeof cell === 'string' ? <Text>{cell}</Text> : cell
 
-/** The link by which a row is opened; keys go from one to the next. */
+/** The main link of a row. The `j` and `k` shortcuts move between these links. */
 export function RowLink({ place, children }: { place: string; children: ComponentChildren }) {
   return (
     <a class="row-link quiet-link" href={to(place)}>
-      {shown(children)}
+      {renderCell(children)}
     </a>
   )
 }
 
-/** A cell without anything: a dash, which a phone leaves out with its name. */
+/** An empty cell. It shows a dash, and is hidden together with its label on phones. */
 export const None = () => <span class="none">–</span>
 
-/** Whether a press on a row is for the row: not for its links and buttons, and not the end of selecting text. */
-const isForRow = ({ target, button }: MouseEvent): boolean =>
+/** Returns false for clicks on a row's links and controls, and for clicks that end a text selection. */
+const isRowClick = ({ target, button }: MouseEvent): boolean =>
   button === 0 &&
   getSelection()?.isCollapsed !== false &&
   !(target instanceof Element && target.closest('a, button, input, label, [popover]') !== null)
 
-function openPlace({ ctrlKey, metaKey }: MouseEvent, place: string): void {
+function openPath({ ctrlKey, metaKey }: MouseEvent, place: string): void {
   if (ctrlKey || metaKey) open(to(place), '_blank', 'noopener')
   else go(place)
 }
@@ -64,26 +68,26 @@ function openPlace({ ctrlKey, metaKey }: MouseEvent, place: string): void {
 const classOf = ({ isNumber, phone = 'below', isWide }: Column<never>): string =>
   [isNumber && 'is-number', isWide && 'is-wide', `phone-${phone}`].filter(Boolean).join(' ')
 
-/** No row is lower. */
+/** The minimum height of a row. */
 const ROW_PX = 40
-/** Read before anything is drawn, when it costs no layout. */
+/** Computed before the first render, when reading `innerHeight` does not force a layout. */
 const WINDOW_ROWS = Math.ceil(innerHeight / ROW_PX)
 
 export function Table<Row>({ name, columns, rows, isNarrow = false, ...row }: TableProps<Row>) {
-  const drawn = rows.length > WINDOW_ROWS && isOpening.value ? rows.slice(0, WINDOW_ROWS) : rows
+  const visibleRows = rows.length > WINDOW_ROWS && isOpening.value ? rows.slice(0, WINDOW_ROWS) : rows
   return (
     <table aria-label={name} class={isNarrow ? undefined : 'is-folding'}>
       <thead>
         <tr>
           {columns.map((column) => (
             <th key={column.head} scope="col" class={classOf(column)}>
-              {column.isBare ? <span class="for-ears">{column.head}</span> : column.head}
+              {column.isHeaderHidden ? <span class="visually-hidden">{column.head}</span> : column.head}
             </th>
           ))}
         </tr>
       </thead>
       <tbody>
-        {drawn.map((data) => (
+        {visibleRows.map((data) => (
           <TableRow key={row.keyOf(data)} data={data} columns={columns} {...row} />
         ))}
       </tbody>
@@ -99,23 +103,23 @@ function TableRow<Row>({ data, columns, opens, details }: RowProps<Row>) {
   const toggle = (): void => {
     isOpen.value = !isOpen.value
   }
-  const press = (event: MouseEvent): void => {
-    if (!isForRow(event)) return
-    if (place !== null) openPlace(event, place)
+  const onClick = (event: MouseEvent): void => {
+    if (!isRowClick(event)) return
+    if (place !== null) openPath(event, place)
     else if (details !== undefined) toggle()
   }
   return (
     <>
-      <tr class={place === null && details === undefined ? undefined : 'is-open'} onClick={press}>
+      <tr class={place === null && details === undefined ? undefined : 'is-open'} onClick={onClick}>
         {columns.map((column, index) => (
-          <td key={column.head} class={classOf(column)} data-head={column.isBare ? undefined : column.head}>
+          <td key={column.head} class={classOf(column)} data-head={column.isHeaderHidden ? undefined : column.head}>
             {index === 0 && details !== undefined ? (
               <button type="button" class="row-link is-toggle" aria-expanded={isOpen.value} onClick={toggle}>
                 <Icon name="right" size={12} />
-                {shown(column.cell(data))}
+                {renderCell(column.cell(data))}
               </button>
             ) : (
-              shown(column.cell(data))
+              renderCell(column.cell(data))
             )}
           </td>
         ))}

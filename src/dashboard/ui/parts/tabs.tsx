@@ -1,4 +1,4 @@
-/** Tabs, of which one is open. Arrow keys go from one to the next, as everywhere else. */
+/** An accessible tab list. The left and right arrow keys switch tabs. */
 import type { ComponentChildren } from 'preact'
 import { useId } from 'preact/hooks'
 

@@ -1,5 +1,5 @@
-/** Text that somebody else wrote: always a text node, with control, escape and bidi characters as signs that say what they are. */
-import { piecesOf } from '../job/odd-characters.ts'
+/** Renders untrusted text as text nodes, with visible placeholders for control, escape and bidi characters. */
+import { piecesOf } from '../job/invisible-characters.ts'
 
 export function Text({ children }: { children: string }) {
   const pieces = piecesOf(children)

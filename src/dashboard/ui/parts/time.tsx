@@ -1,34 +1,37 @@
-/** Times of the store: how long ago up to a day, then the date; the whole time with its zone on hover. */
-import { second, storeNow } from '../clock.ts'
+/**
+ * Displays store timestamps: relative within one day, and as a date beyond that. The tooltip has the full time and
+ * zone.
+ */
+import { storeNow, storeTime } from '../clock.ts'
 import { zone } from '../settings.ts'
-import { age, clockTime, dayTime, wholeTime } from './format.ts'
+import { age, clockTime, dayTime, fullTime } from './format.ts'
 
 const DAY_MS = 86_400_000
 
-/** Only for whoever points at it: the names of zones take a browser longer to load than a screen to draw. */
-const titled =
-  (at: number, before = '') =>
+/** Sets the tooltip on hover, because loading time zone names takes longer than rendering a screen. */
+const setTitleOnHover =
+  (at: number, prefix = '') =>
   ({ currentTarget }: { currentTarget: HTMLElement }): void => {
-    currentTarget.title = `${before}${wholeTime(at, zone.value)}`
+    currentTarget.title = `${prefix}${fullTime(at, zone.value)}`
   }
 
 /** `3 min ago`, `in 12 min`, or `21 Dec, 14:02`. */
 export function Time({ at }: { at: number }) {
-  const agoMs = (second.value ?? storeNow()) - at
-  const near = agoMs >= 0 ? (agoMs < 2_000 ? 'just now' : `${age(agoMs)} ago`) : `in ${age(-agoMs)}`
+  const agoMs = (storeTime.value ?? storeNow()) - at
+  const relative = agoMs >= 0 ? (agoMs < 2_000 ? 'just now' : `${age(agoMs)} ago`) : `in ${age(-agoMs)}`
   return (
-    <time dateTime={new Date(at).toISOString()} onPointerEnter={titled(at)}>
-      {Math.abs(agoMs) < DAY_MS ? near : dayTime(at, zone.value)}
+    <time dateTime={new Date(at).toISOString()} onPointerEnter={setTitleOnHover(at)}>
+      {Math.abs(agoMs) < DAY_MS ? relative : dayTime(at, zone.value)}
     </time>
   )
 }
 
-/** How long it has lasted, growing: `12 s`. */
+/** The time elapsed since `at`, updated every second: `12 s`. */
 export function Since({ at }: { at: number }) {
-  return <span onPointerEnter={titled(at, 'since ')}>{age((second.value ?? storeNow()) - at)}</span>
+  return <span onPointerEnter={setTitleOnHover(at, 'since ')}>{age((storeTime.value ?? storeNow()) - at)}</span>
 }
 
-/** `14:02:17` in the chosen zone. */
+/** `14:02:17` in the selected time zone. */
 export function Clock({ at }: { at: number }) {
   return <time dateTime={new Date(at).toISOString()}>{clockTime(at, zone.value)}</time>
 }

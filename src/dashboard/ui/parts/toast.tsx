@@ -1,4 +1,4 @@
-/** Short words about what was just done, with Undo where there is one. What went wrong stays until it is closed. */
+/** Toasts that confirm an action, with an optional Undo button. Error toasts stay until the user closes them. */
 import { signal } from '@preact/signals'
 import { Button } from './button.tsx'
 import { Icon } from './icon.tsx'
@@ -6,7 +6,7 @@ import { Icon } from './icon.tsx'
 interface Toast {
   readonly id: number
   readonly text: string
-  readonly isBad: boolean
+  readonly isError: boolean
   readonly undo: (() => Promise<unknown>) | null
 }
 
@@ -19,30 +19,30 @@ const close = (id: number): void => {
   toasts.value = toasts.value.filter((toast) => toast.id !== id)
 }
 
-export function tell(
+export function showToast(
   text: string,
-  { isBad = false, undo }: { isBad?: boolean; undo?: () => Promise<unknown> } = {},
+  { isError = false, undo }: { isError?: boolean; undo?: () => Promise<unknown> } = {},
 ): void {
   last += 1
   const id = last
   toasts.value = [
     ...toasts.value.filter((toast) => toast.text !== text),
-    { id, text, isBad, undo: undo ?? null },
+    { id, text, isError, undo: undo ?? null },
   ].slice(-3)
-  if (!isBad) setTimeout(() => close(id), SHOWN_MS)
+  if (!isError) setTimeout(() => close(id), SHOWN_MS)
 }
 
-export const tellError = (error: unknown): void =>
-  tell(error instanceof Error ? error.message : String(error), { isBad: true })
+export const showError = (error: unknown): void =>
+  showToast(error instanceof Error ? error.message : String(error), { isError: true })
 
 export function Toasts() {
   return (
     <div class="toasts" role="status">
-      {toasts.value.map(({ id, text, isBad, undo }) => (
-        <p key={id} class={isBad ? 'toast is-bad' : 'toast'}>
-          <Icon name={isBad ? 'warn' : 'check'} />
+      {toasts.value.map(({ id, text, isError, undo }) => (
+        <p key={id} class={isError ? 'toast is-bad' : 'toast'}>
+          <Icon name={isError ? 'warn' : 'check'} />
           <span>{text}</span>
-          {undo !== null && <Button label="Undo" does={() => undo().then(() => close(id))} onError={tellError} />}
+          {undo !== null && <Button label="Undo" run={() => undo().then(() => close(id))} onError={showError} />}
           <button type="button" class="bare" aria-label="Close" onClick={() => close(id)}>
             <Icon name="close" />
           </button>

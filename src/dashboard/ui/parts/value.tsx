@@ -1,4 +1,7 @@
-/** Any value as a tree that is folded: what is closed is not drawn, so that a large one costs nothing until somebody opens it. */
+/**
+ * A collapsible tree for JSON values. Collapsed branches are not rendered, so large values are cheap until they are
+ * expanded.
+ */
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren } from 'preact'
 import { Text } from './text.tsx'
@@ -7,8 +10,11 @@ const OPEN_DEPTH = 2
 const OPEN_ENTRIES = 20
 const STEP = 100
 
-/** What JSON lacks has one key that begins so. */
-function plainOf(value: unknown): string | null {
+/**
+ * Returns the text of a leaf, or null for a branch. Non-JSON values are leaves that arrive with a single `$` key, such
+ * as `$bigint`.
+ */
+function leafText(value: unknown): string | null {
   if (typeof value === 'string') return JSON.stringify(value)
   if (typeof value !== 'object' || value === null) return String(value)
   const [[key, inner] = ['', null], ...others] = Object.entries(value)
@@ -17,7 +23,7 @@ function plainOf(value: unknown): string | null {
 }
 
 export function Value({ value, name, depth = 0 }: { value: unknown; name?: string; depth?: number }) {
-  const plain = plainOf(value)
+  const plain = leafText(value)
   const label = name !== undefined && (
     <span class="name">
       <Text>{name}</Text>:{' '}
@@ -48,7 +54,7 @@ function Branch({ value, label, depth }: { value: object; label: ComponentChildr
     <details open={isOpen.value} onToggle={(event) => (isOpen.value = event.currentTarget.open)}>
       <summary>
         {label}
-        <span class="second">{size}</span>
+        <span class="muted">{size}</span>
       </summary>
       {isOpen.value && (
         <div class="branch">

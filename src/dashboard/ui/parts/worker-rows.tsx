@@ -1,11 +1,15 @@
-/** What is said of a worker in a few words, and workers as short rows for the page of a queue. */
+/** A worker's status and slot usage, and the compact worker table on the queue screen. */
 import type { WorkerInfo } from '../../../worker/worker-list.ts'
 import { age, number } from './format.ts'
 import { Table } from './table.tsx'
 
 export function WorkerState({ worker: { isAlive, isStopping, lastBeatMs } }: { worker: WorkerInfo }) {
-  if (!isAlive) return <span class="queue-state is-bad">silent for {age(lastBeatMs)}</span>
-  return isStopping ? <span class="queue-state is-warn">stopping</span> : <span class="queue-state is-good">alive</span>
+  if (!isAlive) return <span class="queue-state is-bad">no heartbeat for {age(lastBeatMs)}</span>
+  return isStopping ? (
+    <span class="queue-state is-warn">stopping</span>
+  ) : (
+    <span class="queue-state is-good">online</span>
+  )
 }
 
 export const Slots = ({ worker }: { worker: Pick<WorkerInfo, 'running' | 'concurrency'> }) => (
@@ -23,9 +27,9 @@ export const WorkerRows = ({ workers }: { workers: readonly WorkerInfo[] }) => (
     keyOf={({ id }) => id}
     opens={() => '/workers'}
     columns={[
-      { head: 'worker', isWide: true, cell: ({ id, host }) => <span title={`on ${host}`}>{id}</span> },
-      { head: 'state', cell: (worker) => <WorkerState worker={worker} /> },
-      { head: 'slots', isNumber: true, cell: (worker) => <Slots worker={worker} /> },
+      { head: 'Worker', isWide: true, cell: ({ id, host }) => <span title={`on ${host}`}>{id}</span> },
+      { head: 'Status', cell: (worker) => <WorkerState worker={worker} /> },
+      { head: 'Slots', isNumber: true, cell: (worker) => <Slots worker={worker} /> },
     ]}
   />
 )

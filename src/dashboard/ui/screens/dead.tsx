@@ -1,44 +1,50 @@
-/** Dead letters by what they failed of: what broke, how much of it, since when, and one button to run it all again. */
+/**
+ * The dead-letter screen. It groups dead letters by error, with a count, recent history and a replay button for each
+ * group.
+ */
 import { useLocation } from 'preact-iso/router'
 import type { CauseInfo, Causes } from '../../job-api.ts'
-import { causeFilterIn, causesData } from '../../server/first-data.ts'
-import { actOnCause, Cause, pauseAfterCauses } from '../job/cause-parts.tsx'
-import { Act } from '../parts/act.tsx'
-import { many, number } from '../parts/format.ts'
-import { Head } from '../parts/head.tsx'
-import { Empty, Shown } from '../parts/notice.tsx'
+import { causeFilterIn, causesData } from '../../server/preload.ts'
+import { actOnCause, Cause, causesPollInterval } from '../job/cause-parts.tsx'
+import { ActionButton } from '../parts/action-button.tsx'
+import { number, plural } from '../parts/format.ts'
+import { Empty, Loaded } from '../parts/notice.tsx'
+import { ScreenHeader } from '../parts/screen-header.tsx'
 import { Spark } from '../parts/spark.tsx'
 import { type Column, RowLink, Table } from '../parts/table.tsx'
 import { Text } from '../parts/text.tsx'
 import { Time } from '../parts/time.tsx'
-import { may, useAnswer } from '../requests.ts'
+import { isAllowed, useResource } from '../requests.ts'
 import { path, to } from '../routes.ts'
 
-/** What is left where there are too many causes to keep apart: nobody can tell its jobs from others. */
-const isRest = ({ id }: CauseInfo): boolean => id === 'other'
-const placeOf = ({ id }: CauseInfo): string => path('dead', id)
+/**
+ * The catch-all group for errors beyond the group limit. Its jobs cannot be selected by a filter, so it has no link or
+ * actions.
+ */
+const isCatchAll = ({ id }: CauseInfo): boolean => id === 'other'
+const pathOf = ({ id }: CauseInfo): string => path('dead', id)
 
 export function DeadScreen() {
   const { url } = useLocation()
   const query = new URLSearchParams(url.split('?')[1] ?? '')
-  const asked = causeFilterIn(query)
-  const look = useAnswer<Causes>(causesData(query), { everyMs: pauseAfterCauses })
-  const where = [...asked.values()].join(', ')
+  const filter = causeFilterIn(query)
+  const resource = useResource<Causes>(causesData(query), { everyMs: causesPollInterval })
+  const where = [...filter.values()].join(', ')
   return (
     <div class="one-line">
-      <Head title="Dead letters" note={where !== '' && <Only where={where} />}>
-        <a class="button is-plain" href={to(`/jobs?state=dlq${asked.size > 0 ? `&${asked}` : ''}`)}>
-          As a list
+      <ScreenHeader title="Dead letters" subtitle={where !== '' && <ActiveFilter where={where} />}>
+        <a class="button is-plain" href={to(`/jobs?state=dlq${filter.size > 0 ? `&${filter}` : ''}`)}>
+          View as list
         </a>
-      </Head>
-      <Shown look={look}>{(causes) => <List causes={causes} />}</Shown>
+      </ScreenHeader>
+      <Loaded resource={resource}>{(causes) => <List causes={causes} />}</Loaded>
     </div>
   )
 }
 
-const Only = ({ where }: { where: string }) => (
+const ActiveFilter = ({ where }: { where: string }) => (
   <>
-    Only of <Text>{where}</Text>. <a href={to('/dead')}>Show all</a>
+    Filtered by <Text>{where}</Text>. <a href={to('/dead')}>Show all</a>
   </>
 )
 
@@ -47,21 +53,21 @@ function List({ causes: { causes, looked, isOver, nowMs } }: { causes: Causes })
   if (total === 0 && isOver)
     return (
       <Empty title="No dead letters">
-        <p>Jobs that use up their attempts, or fail for good, wait here until somebody replays them.</p>
+        <p>Jobs that run out of attempts or fail permanently appear here, where you can replay them.</p>
       </Empty>
     )
   return (
     <>
-      <p class="second told-first" role="status">
-        {many(total, 'dead letter')} of {many(causes.length, 'cause')}
-        {!isOver && `, of the newest ${number(looked)} that were looked at so far; more come by themselves`}
+      <p class="muted lead" role="status">
+        {plural(total, 'dead letter')} in {plural(causes.length, 'error group')}
+        {!isOver && `. Still scanning: ${number(looked)} checked so far.`}
       </p>
       <Table
-        name="Causes"
+        name="Error groups"
         columns={columnsAt(nowMs, isOver)}
         rows={causes}
         keyOf={({ id }) => id}
-        opens={(cause) => (isRest(cause) ? null : placeOf(cause))}
+        opens={(cause) => (isCatchAll(cause) ? null : pathOf(cause))}
       />
     </>
   )
@@ -69,32 +75,33 @@ function List({ causes: { causes, looked, isOver, nowMs } }: { causes: Causes })
 
 const columnsAt = (nowMs: number, isOver: boolean): readonly Column<CauseInfo>[] => [
   {
-    head: 'Cause',
+    head: 'Error',
     phone: 'above',
     isWide: true,
     cell: (cause) =>
-      isRest(cause) ? (
+      isCatchAll(cause) ? (
         <Cause cause={cause} />
       ) : (
-        <RowLink place={placeOf(cause)}>
+        <RowLink place={pathOf(cause)}>
           <Cause cause={cause} />
         </RowLink>
       ),
   },
-  { head: 'Type', phone: 'below', cell: ({ types }) => <Types types={types} /> },
+  { head: 'Job type', phone: 'below', cell: ({ types }) => <Types types={types} /> },
   { head: 'Jobs', isNumber: true, cell: ({ count }) => <b>{number(count)}</b> },
-  { head: 'Last', cell: ({ lastAt }) => <Time at={lastAt} /> },
-  { head: '24 h', phone: 'none', cell: ({ lastDay }) => <Spark values={lastDay} says="Dead letters in an hour" /> },
+  { head: 'Last seen', cell: ({ lastAt }) => <Time at={lastAt} /> },
+  { head: 'Last 24 h', phone: 'none', cell: ({ lastDay }) => <Spark values={lastDay} label="Dead letters per hour" /> },
   {
-    head: 'Do',
+    head: 'Actions',
+    isHeaderHidden: true,
     phone: 'above',
     cell: (cause) =>
-      may('replay') &&
-      !isRest(cause) && (
-        <Act
+      isAllowed('replay') &&
+      !isCatchAll(cause) && (
+        <ActionButton
           label={`Replay ${number(cause.count)}${isOver ? '' : '+'}…`}
           about={cause.text}
-          does={() => actOnCause('replay', cause, { asOf: nowMs, isOver })}
+          run={() => actOnCause('replay', cause, { asOf: nowMs, isOver })}
         />
       ),
   },
@@ -103,7 +110,7 @@ const columnsAt = (nowMs: number, isOver: boolean): readonly Column<CauseInfo>[]
 function Types({ types }: { types: readonly string[] }) {
   const [first = '', ...others] = types
   return (
-    <span class="whose">
+    <span class="job-name">
       <Text>{first}</Text>
       {others.length > 0 && <span title={others.join(', ')}> +{others.length}</span>}
     </span>

@@ -1,33 +1,33 @@
-/** Jobs by what they are, where they are and how they do. The address is the whole view: who copies it shows the same rows. */
+/** The job list screen. All filters are stored in the URL, so that a copied link shows the same jobs. */
 import { useLocation } from 'preact-iso/router'
-import { askedIn } from '../../server/jobs/job-address.ts'
+import { apiParamsOf } from '../../server/jobs/job-query.ts'
 import { Filters } from '../job/filters.tsx'
-import { JobRows, Newer, useJobList } from '../job/job-rows.tsx'
-import { AllThatMatch } from '../job/selection.tsx'
-import { Head } from '../parts/head.tsx'
+import { JobRows, RefreshButton, useJobList } from '../job/job-rows.tsx'
+import { AllMatchingMenu } from '../job/selection.tsx'
 import { Empty } from '../parts/notice.tsx'
+import { ScreenHeader } from '../parts/screen-header.tsx'
 import { to } from '../routes.ts'
 
 export function JobsScreen() {
   const { url } = useLocation()
   const query = new URLSearchParams(url.split('?')[1] ?? '')
-  const isFiltered = askedIn(query).size > 0
-  const looked = useJobList(query)
+  const isFiltered = apiParamsOf(query).size > 0
+  const jobList = useJobList(query)
   return (
     <div class="jobs">
-      <Head title="Jobs">
-        <Newer list={looked.list} />
-        <AllThatMatch list={looked.list} query={query} />
-      </Head>
+      <ScreenHeader title="Jobs">
+        <RefreshButton list={jobList.list} />
+        <AllMatchingMenu list={jobList.list} query={query} />
+      </ScreenHeader>
       <Filters query={query} />
-      <JobRows {...looked} query={query} none={isFiltered ? <NoneMatch /> : <NoneYet />} />
+      <JobRows {...jobList} query={query} none={isFiltered ? <NoneMatch /> : <NoneYet />} />
     </div>
   )
 }
 
 const NoneMatch = () => (
-  <Empty title="No job matches">
-    <p>All were looked at. Take away a filter, or show all.</p>
+  <Empty title="No matching jobs">
+    <p>All jobs were searched. Try removing a filter.</p>
     <a class="button is-plain" href={to('/jobs')}>
       Show all jobs
     </a>
@@ -36,7 +36,7 @@ const NoneMatch = () => (
 
 const NoneYet = () => (
   <Empty title="No jobs yet">
-    <p>This makes the first one:</p>
+    <p>Enqueue your first job:</p>
     <pre>{"await hf.enqueue(greet, { name: 'Ada' })"}</pre>
   </Empty>
 )

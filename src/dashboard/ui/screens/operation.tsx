@@ -1,45 +1,45 @@
-/** How far an action on many jobs has come. It goes on without this page, also when the process that works on it ends. */
+/** Shows the progress of a bulk operation. The operation continues if the page is closed or its process exits. */
 import type { Operation } from '../../job-api.ts'
-import { second, storeNow } from '../clock.ts'
-import { ACTION_WORDS } from '../job/operation-dialog.tsx'
-import { Act } from '../parts/act.tsx'
-import { many, number, span } from '../parts/format.ts'
-import { Head } from '../parts/head.tsx'
-import { Shown } from '../parts/notice.tsx'
+import { storeNow, storeTime } from '../clock.ts'
+import { ACTION_LABELS } from '../job/operation-dialog.tsx'
+import { ActionButton } from '../parts/action-button.tsx'
+import { number, plural, span } from '../parts/format.ts'
+import { Loaded } from '../parts/notice.tsx'
+import { ScreenHeader } from '../parts/screen-header.tsx'
 import { Text } from '../parts/text.tsx'
 import { Time } from '../parts/time.tsx'
-import { tell } from '../parts/toast.tsx'
-import { act, useAnswer } from '../requests.ts'
+import { showToast } from '../parts/toast.tsx'
+import { mutate, useResource } from '../requests.ts'
 import { jobPath, type ScreenProps, to } from '../routes.ts'
 
 const EVERY_MS = 1_000
-/** Before that nobody can say how long it will take. */
-const PACE_AFTER_MS = 3_000
+/** The remaining time is estimated only after the operation has run this long. */
+const ESTIMATE_AFTER_MS = 3_000
 
-const isOpen = ({ state }: Operation): boolean => state === 'waiting' || state === 'running'
+const isActive = ({ state }: Operation): boolean => state === 'waiting' || state === 'running'
 
-const pauseAfter = (operation: Operation | null): number =>
-  operation === null || isOpen(operation) ? EVERY_MS : Infinity
+const pollInterval = (operation: Operation | null): number =>
+  operation === null || isActive(operation) ? EVERY_MS : Infinity
 
 export function OperationScreen({ params: { queue = '', id = '' } }: ScreenProps) {
   const api = `operations/${encodeURIComponent(`${queue}/${id}`)}`
-  const look = useAnswer<Operation>(api, { everyMs: pauseAfter })
-  return <Shown look={look}>{(operation) => <Progress operation={operation} api={api} />}</Shown>
+  const resource = useResource<Operation>(api, { everyMs: pollInterval })
+  return <Loaded resource={resource}>{(operation) => <Progress operation={operation} api={api} />}</Loaded>
 }
 
 function Progress({ operation, api }: { operation: Operation; api: string }) {
   const { id, action, by, startedAt, done, skipped, failed, total, message } = operation
-  const { verb, doing, done: past } = ACTION_WORDS[action]
-  const worked = done + skipped + failed
+  const { verb, doing, done: past } = ACTION_LABELS[action]
+  const processed = done + skipped + failed
   const stop = async (): Promise<void> => {
-    await act(api, {}, 'DELETE')
-    tell('Stopped. What was done stays done.')
+    await mutate(api, {}, 'DELETE')
+    showToast('Operation stopped. Jobs that were already processed are not reverted.')
   }
   return (
     <div class="operation">
-      <Head
-        title={isOpen(operation) ? `${doing} ${total === null ? 'jobs' : many(total, 'job')}` : titleOf(operation)}
-        note={
+      <ScreenHeader
+        title={isActive(operation) ? `${doing} ${total === null ? 'jobs' : plural(total, 'job')}` : titleOf(operation)}
+        subtitle={
           <>
             {verb}{' '}
             {by !== null && (
@@ -51,50 +51,54 @@ function Progress({ operation, api }: { operation: Operation; api: string }) {
           </>
         }
       >
-        {isOpen(operation) && <Act label="Stop" does={stop} />}
-      </Head>
+        {isActive(operation) && <ActionButton label="Stop" run={stop} />}
+      </ScreenHeader>
       <progress
-        aria-label="How much is done"
-        {...(total !== null && { max: Math.max(1, total), value: Math.min(worked, total) })}
+        aria-label="Progress"
+        {...(total !== null && { max: Math.max(1, total), value: Math.min(processed, total) })}
       />
-      <p role="status">{standing(operation)}</p>
+      <p role="status">{statusText(operation)}</p>
       <dl class="tally">
         <Figure name={past} value={done} />
-        <Figure name="skipped" value={skipped} hint="they had changed in the meantime, or were done before" />
+        <Figure
+          name="skipped"
+          value={skipped}
+          hint="These jobs changed state in the meantime or were already processed"
+        />
         <Figure name="failed" value={failed} />
-        {total !== null && isOpen(operation) && <Figure name="left" value={Math.max(0, total - worked)} />}
+        {total !== null && isActive(operation) && <Figure name="remaining" value={Math.max(0, total - processed)} />}
       </dl>
       {message !== null && (
         <p class="error-text">
           <Text>{message}</Text>
         </p>
       )}
-      <p class="second">
-        {isOpen(operation)
-          ? 'You can leave this page: it goes on by itself. '
-          : action === 'replay' && done > 0 && 'The old jobs stay where they are until somebody removes them. '}
-        <a href={to(jobPath(id))}>Its own job</a>
+      <p class="muted">
+        {isActive(operation)
+          ? 'You can leave this page. The operation continues in the background. '
+          : action === 'replay' && done > 0 && 'The original jobs remain until you remove them. '}
+        <a href={to(jobPath(id))}>View the job that runs this operation</a>
       </p>
     </div>
   )
 }
 
 function titleOf({ state, action, done }: Operation): string {
-  const said = `${many(done, 'job')} ${ACTION_WORDS[action].done}`
-  return state === 'stopped' ? `Stopped: ${said}` : state === 'failed' ? `It failed: ${said}` : said
+  const result = `${plural(done, 'job')} ${ACTION_LABELS[action].done}`
+  return state === 'stopped' ? `Stopped: ${result}` : state === 'failed' ? `Failed: ${result}` : result
 }
 
-function standing(operation: Operation): string {
+function statusText(operation: Operation): string {
   const { state, startedAt, done, skipped, failed, total } = operation
-  if (state === 'waiting') return 'It has not begun: a process with a dashboard takes it in a moment.'
-  if (state === 'stopped') return 'Somebody stopped it. What was done stays done.'
+  if (state === 'waiting') return 'Waiting for a dashboard process to start the operation.'
+  if (state === 'stopped') return 'The operation was stopped. Jobs that were already processed are not reverted.'
   if (state === 'failed')
-    return 'It did not get to its end. What was done stays done; starting it again does nothing twice.'
-  if (state === 'done') return 'All is done.'
-  const ranMs = (second.value ?? storeNow()) - (startedAt ?? Infinity)
-  const worked = done + skipped + failed
-  if (total === null || worked === 0 || ranMs < PACE_AFTER_MS) return 'It runs.'
-  return `It runs, ${number(Math.round((worked / ranMs) * 1_000))} a second, and is done in about ${span(((total - worked) / worked) * ranMs)}.`
+    return 'The operation failed before it finished. It is safe to start it again: processed jobs are skipped.'
+  if (state === 'done') return 'Finished.'
+  const ranMs = (storeTime.value ?? storeNow()) - (startedAt ?? Infinity)
+  const processed = done + skipped + failed
+  if (total === null || processed === 0 || ranMs < ESTIMATE_AFTER_MS) return 'Running.'
+  return `Running at ${number(Math.round((processed / ranMs) * 1_000))} jobs/s. Time remaining: about ${span(((total - processed) / processed) * ranMs)}.`
 }
 
 const Figure = ({ name, value, hint }: { name: string; value: number; hint?: string }) => (

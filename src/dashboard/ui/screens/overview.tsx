@@ -1,19 +1,19 @@
-/** What is wrong and what can be done about it; below that the figures of the chosen time that show it. */
+/** The overview screen: findings first, then metrics and charts for the selected time range. */
 import type { Overview } from '../../api.ts'
 import type { JobRow } from '../../job-api.ts'
 import { LazyChart } from '../parts/charts.tsx'
-import { Verdicts } from '../parts/findings.tsx'
+import { Findings } from '../parts/findings.tsx'
 import { count, number, rate, short, span } from '../parts/format.ts'
-import { Head } from '../parts/head.tsx'
 import { JobLink } from '../parts/job-link.tsx'
-import { Empty, Shown } from '../parts/notice.tsx'
+import { Empty, Loaded } from '../parts/notice.tsx'
+import { ScreenHeader } from '../parts/screen-header.tsx'
 import { type Column, RowLink, Table } from '../parts/table.tsx'
 import { Since } from '../parts/time.tsx'
-import { useAnswer } from '../requests.ts'
+import { useResource } from '../requests.ts'
 import { path, type ScreenProps, to } from '../routes.ts'
 
 const EVERY_MS = 2_000
-const SPANS = [
+const RANGES = [
   { hours: 1, name: '1 h' },
   { hours: 6, name: '6 h' },
   { hours: 24, name: '24 h' },
@@ -21,38 +21,38 @@ const SPANS = [
 ] as const
 
 export function OverviewScreen({ query }: ScreenProps) {
-  const hours = SPANS.find((each) => String(each.hours) === query.hours)?.hours ?? 1
-  const look = useAnswer<Overview>(`overview?hours=${hours}`, { everyMs: EVERY_MS, keeps: true })
+  const hours = RANGES.find((each) => String(each.hours) === query.hours)?.hours ?? 1
+  const resource = useResource<Overview>(`overview?hours=${hours}`, { everyMs: EVERY_MS, keepPrevious: true })
   return (
-    <Shown look={look} lines={12}>
+    <Loaded resource={resource} lines={12}>
       {(overview) =>
         isUnused(overview) ? (
           <Unused />
         ) : (
           <>
-            <Verdicts overview={overview} />
+            <Findings overview={overview} />
             <Tiles overview={overview} />
             <Charts overview={overview} hours={hours} />
             <div class="columns">
-              <Broke overview={overview} />
+              <TopErrors overview={overview} />
               <Slowest types={overview.slowest} />
               <Longest jobs={overview.longest} />
             </div>
           </>
         )
       }
-    </Shown>
+    </Loaded>
   )
 }
 
-/** Nobody has enqueued anything, and nothing is kept of what somebody did. */
+/** True if the store has no jobs and there are no findings. */
 const isUnused = ({ counts, verdicts }: Overview): boolean =>
   verdicts.length === 0 && Object.values(counts).every((each) => each.count === 0)
 
 const Unused = () => (
   <>
-    <Head title="Nothing was enqueued here yet" />
-    <Empty title="The first job shows up within seconds">
+    <ScreenHeader title="No jobs yet" />
+    <Empty title="Enqueue a job and it appears here within seconds">
       <pre>
         <code>{"const greet = defineJob('greet')\nawait hf.enqueue(greet, { name: 'Ada' })"}</code>
       </pre>
@@ -67,14 +67,16 @@ function Tiles({ overview }: { overview: Overview }) {
   return (
     <dl class="tiles">
       <div>
-        <dt>Ended a second</dt>
-        <dd class="figure">{rate(perSecond.completed)}</dd>
-        <dd class={perSecond.failed > 0 ? 'is-warn' : ''}>{rate(perSecond.failed)} attempts failed</dd>
+        <dt>Throughput</dt>
+        <dd class="figure">
+          {rate(perSecond.completed)} <small>jobs/s</small>
+        </dd>
+        <dd class={perSecond.failed > 0 ? 'is-warn' : ''}>{rate(perSecond.failed)} failed attempts/s</dd>
       </div>
       <div>
-        <dt>Wait for a start</dt>
+        <dt>Queue latency</dt>
         <dd class="figure">{waitP95Ms === null ? '–' : span(waitP95Ms)}</dd>
-        <dd>{waitP95Ms === null ? 'nothing started lately' : '95 of 100 start sooner'}</dd>
+        <dd>{waitP95Ms === null ? 'no recent jobs' : 'p95, last 5 min'}</dd>
       </div>
       <div>
         <dt>Ready</dt>
@@ -83,7 +85,7 @@ function Tiles({ overview }: { overview: Overview }) {
             {short(ready)}
           </a>
         </dd>
-        <dd>{number(later)} later</dd>
+        <dd>{number(later)} delayed or waiting</dd>
       </div>
       <div>
         <dt>Slots in use</dt>
@@ -102,8 +104,8 @@ function Charts({ overview, hours }: { overview: Overview; hours: number }) {
   const { charts, releases } = overview
   return (
     <section class="charts" aria-label="Charts">
-      <nav class="spans" aria-label="Time shown">
-        {SPANS.map((each) => (
+      <nav class="spans" aria-label="Time range">
+        {RANGES.map((each) => (
           <a
             key={each.hours}
             href={to(`/?hours=${each.hours}`)}
@@ -113,31 +115,31 @@ function Charts({ overview, hours }: { overview: Overview; hours: number }) {
           </a>
         ))}
       </nav>
-      <LazyChart title="Ended a second" data={charts.ended} says={rate} unit="/s" marks={releases} />
-      <LazyChart title="Wait for a start" data={charts.wait} says={span} marks={releases} />
-      <LazyChart title="Ready, by queue" data={charts.ready} says={short} marks={releases} />
+      <LazyChart title="Throughput" data={charts.ended} format={rate} unit="/s" marks={releases} />
+      <LazyChart title="Queue latency" data={charts.wait} format={span} marks={releases} />
+      <LazyChart title="Ready jobs by queue" data={charts.ready} format={short} marks={releases} />
     </section>
   )
 }
 
-function Broke({ overview: { causes, counts } }: { overview: Overview }) {
+function TopErrors({ overview: { causes, counts } }: { overview: Overview }) {
   const { dlq } = counts
   return (
     <section>
-      <h2>What dead letters failed of</h2>
+      <h2>Top errors</h2>
       {causes.length > 0 ? (
         <Table
           isNarrow
-          name="Causes of dead letters"
+          name="Top errors"
           rows={causes}
           keyOf={({ id }) => id}
           opens={({ id }) => path('dead', id)}
           columns={CAUSE_COLUMNS}
         />
       ) : dlq.count === 0 ? (
-        <p class="second">There are no dead letters.</p>
+        <p class="muted">No dead letters.</p>
       ) : (
-        <a href={to('/dead')}>{dlq.count === 1 ? 'One dead letter' : `${count(dlq)} dead letters`}</a>
+        <a href={to('/dead')}>{dlq.count === 1 ? '1 dead letter' : `${count(dlq)} dead letters`}</a>
       )}
     </section>
   )
@@ -145,7 +147,7 @@ function Broke({ overview: { causes, counts } }: { overview: Overview }) {
 
 const CAUSE_COLUMNS: readonly Column<Overview['causes'][number]>[] = [
   {
-    head: 'cause',
+    head: 'Error',
     isWide: true,
     cell: ({ id, text, code, isNew }) => (
       <>
@@ -153,30 +155,30 @@ const CAUSE_COLUMNS: readonly Column<Overview['causes'][number]>[] = [
       </>
     ),
   },
-  { head: 'jobs', isNumber: true, cell: count },
+  { head: 'Dead letters', isNumber: true, cell: count },
 ]
 
 const Slowest = ({ types }: { types: Overview['slowest'] }) => (
   <section>
-    <h2>Slowest types</h2>
+    <h2>Slowest job types</h2>
     {types.length === 0 ? (
-      <p class="second">Nothing has ended in this time.</p>
+      <p class="muted">No jobs finished in the last hour.</p>
     ) : (
       <Table
         isNarrow
-        name="Slowest types"
+        name="Slowest job types"
         rows={types}
         keyOf={({ queue, type }) => `${queue} ${type}`}
         opens={({ type }) => `/jobs?type=${encodeURIComponent(type)}`}
         columns={[
           {
-            head: 'type',
+            head: 'Type',
             isWide: true,
 
             cell: ({ type }) => <RowLink place={`/jobs?type=${encodeURIComponent(type)}`}>{type}</RowLink>,
           },
-          { head: 'runs', isNumber: true, cell: ({ count: runs }) => short(runs) },
-          { head: 'p95', isNumber: true, cell: ({ p95Ms }) => span(p95Ms) },
+          { head: 'Runs', isNumber: true, cell: ({ count: runs }) => short(runs) },
+          { head: 'p95 duration', isNumber: true, cell: ({ p95Ms }) => span(p95Ms) },
         ]}
       />
     )}
@@ -185,19 +187,23 @@ const Slowest = ({ types }: { types: Overview['slowest'] }) => (
 
 const Longest = ({ jobs }: { jobs: readonly JobRow[] }) => (
   <section>
-    <h2>Running longest</h2>
+    <h2>Longest-running jobs</h2>
     {jobs.length === 0 ? (
-      <p class="second">Nothing runs now.</p>
+      <p class="muted">No jobs are running.</p>
     ) : (
       <Table
         isNarrow
-        name="Running longest"
+        name="Longest-running jobs"
         rows={jobs}
         keyOf={({ id }) => id}
         columns={[
-          { head: 'job', cell: ({ id }) => <JobLink id={id} /> },
-          { head: 'type', isWide: true, cell: ({ type }) => type },
-          { head: 'for', isNumber: true, cell: ({ startedAt }) => startedAt !== null && <Since at={startedAt} /> },
+          { head: 'Job', cell: ({ id }) => <JobLink id={id} /> },
+          { head: 'Type', isWide: true, cell: ({ type }) => type },
+          {
+            head: 'Running for',
+            isNumber: true,
+            cell: ({ startedAt }) => startedAt !== null && <Since at={startedAt} />,
+          },
         ]}
       />
     )}

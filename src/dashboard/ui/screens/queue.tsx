@@ -1,55 +1,55 @@
-/** One queue: what it does and why, what can be done about it, and the figures that show it. */
+/** The screen for one queue: its status, actions, job counts, throughput, limits and workers. */
 import type { QueueDetail, QueueRow } from '../../api.ts'
-import type { Jobs, Operation, OperationWish } from '../../job-api.ts'
-import { Act } from '../parts/act.tsx'
+import type { Jobs, Operation, OperationRequest } from '../../job-api.ts'
+import { ActionButton } from '../parts/action-button.tsx'
 import { LazyChart } from '../parts/charts.tsx'
 import { openDialog } from '../parts/dialog.tsx'
 import { count, number, rate, span } from '../parts/format.ts'
-import { Head } from '../parts/head.tsx'
 import { Icon } from '../parts/icon.tsx'
 import { JobLink } from '../parts/job-link.tsx'
 import { Menu } from '../parts/menu.tsx'
-import { Shown } from '../parts/notice.tsx'
-import { askToPause, resumeQueue } from '../parts/pause.tsx'
+import { Loaded } from '../parts/notice.tsx'
+import { confirmPause, resumeQueue } from '../parts/pause.tsx'
 import { QueueLimits } from '../parts/queue-limits.tsx'
-import { STATE_WORDS, State, StateSign } from '../parts/state.tsx'
+import { ScreenHeader } from '../parts/screen-header.tsx'
+import { STATE_LABELS, State, StateIcon } from '../parts/state.tsx'
 import { Table } from '../parts/table.tsx'
 import { Text } from '../parts/text.tsx'
 import { Time } from '../parts/time.tsx'
 import { WorkerRows } from '../parts/worker-rows.tsx'
-import { queueState, queueStory } from '../queue-state.ts'
-import { act, may, useAnswer } from '../requests.ts'
+import { queueState } from '../queue-state.ts'
+import { isAllowed, mutate, useResource } from '../requests.ts'
 import { go, jobPath, path, type ScreenProps, to } from '../routes.ts'
 
 const EVERY_MS = 2_000
 const JOBS_EVERY_MS = 5_000
 const NEWEST = 8
 const STATES = ['queued', 'running', 'scheduled', 'waiting', 'retry_wait', 'dlq', 'completed', 'cancelled'] as const
-/** What has not started, or not again. */
+/** The states of jobs that are waiting to run. */
 const PENDING = ['queued', 'scheduled', 'waiting', 'retry_wait'] as const
 
 export function QueueScreen({ params }: ScreenProps) {
   const name = params.queue ?? ''
-  const look = useAnswer<QueueDetail>(path('queues', name).slice(1), { everyMs: EVERY_MS })
+  const resource = useResource<QueueDetail>(path('queues', name).slice(1), { everyMs: EVERY_MS })
   return (
     <>
-      <Head title={name} above={{ name: 'Queues', place: '/queues' }}>
-        {look.data && <Actions queue={look.data.queue} nowMs={look.data.nowMs} />}
-      </Head>
-      <Shown look={look} lines={10}>
+      <ScreenHeader title={name} parent={{ name: 'Queues', path: '/queues' }}>
+        {resource.data && <Actions queue={resource.data.queue} nowMs={resource.data.nowMs} />}
+      </ScreenHeader>
+      <Loaded resource={resource} lines={10}>
         {(detail) => (
           <>
-            <Story detail={detail} />
+            <Status detail={detail} />
             <Counts queue={detail.queue} />
             <div class="charts">
-              <LazyChart title="Ended a second" data={detail.chart} says={rate} unit="/s" />
+              <LazyChart title="Throughput" data={detail.chart} format={rate} unit="/s" />
             </div>
             <div class="columns is-two">
               <QueueLimits detail={detail} />
               <section>
-                <h2>Workers that take its jobs</h2>
+                <h2>Workers</h2>
                 {detail.workers.length === 0 ? (
-                  <p class="second">None was heard of in the last minutes.</p>
+                  <p class="muted">No worker for this queue has sent a heartbeat in the last 5 minutes.</p>
                 ) : (
                   <WorkerRows workers={detail.workers} />
                 )}
@@ -59,18 +59,18 @@ export function QueueScreen({ params }: ScreenProps) {
             </div>
           </>
         )}
-      </Shown>
+      </Loaded>
     </>
   )
 }
 
-function Story({ detail: { queue, nowMs } }: { detail: QueueDetail }) {
-  const { level } = queueState(queue, nowMs)
+function Status({ detail: { queue, verdicts, nowMs } }: { detail: QueueDetail }) {
+  const { level, description } = queueState(queue, verdicts, nowMs)
   return (
-    <p class={`story is-${level}`}>
-      <Icon name={level === 'bad' || level === 'warn' ? 'warn' : 'check'} />
+    <p class={`status-banner is-${level}`}>
+      <Icon name={level === 'bad' || level === 'warn' ? 'warn' : queue.policy.paused ? 'pause' : 'check'} />
       <span>
-        <Text>{queueStory(queue, nowMs)}</Text>
+        <Text>{description}</Text>
       </span>
     </p>
   )
@@ -81,21 +81,21 @@ function Actions({ queue, nowMs }: { queue: QueueRow; nowMs: number }) {
   const isMore = PENDING.some((state) => queue.counts[state].isMore)
   return (
     <>
-      {may('pause') &&
+      {isAllowed('pause') &&
         (queue.policy.paused ? (
-          <Act label="Resume" icon="play" kind="main" does={() => resumeQueue(queue.queue)} />
+          <ActionButton label="Resume" icon="play" kind="main" run={() => resumeQueue(queue.queue)} />
         ) : (
-          <Act label="Pause…" icon="pause" does={() => askToPause(queue.queue)} />
+          <ActionButton label="Pause…" icon="pause" run={() => confirmPause(queue.queue)} />
         ))}
-      {may('cancel') && pending > 0 && (
+      {isAllowed('cancel') && pending > 0 && (
         <Menu
           name="More actions"
           label={<Icon name="more" />}
           choices={[
             {
-              label: `Cancel what waits: ${count({ count: pending, isMore })}…`,
-              isSuspect: true,
-              does: () => askToCancel(queue.queue, { pending, isMore, nowMs }),
+              label: `Cancel pending jobs (${count({ count: pending, isMore })})…`,
+              isDestructive: true,
+              run: () => confirmCancel(queue.queue, { pending, isMore, nowMs }),
             },
           ]}
         />
@@ -104,11 +104,11 @@ function Actions({ queue, nowMs }: { queue: QueueRow; nowMs: number }) {
   )
 }
 
-function askToCancel(
+function confirmCancel(
   queue: string,
   { pending, isMore, nowMs }: { pending: number; isMore: boolean; nowMs: number },
 ): void {
-  const wish: Omit<OperationWish, 'requestId'> = {
+  const request: Omit<OperationRequest, 'requestId'> = {
     action: 'cancel',
     filter: { queue, states: PENDING },
     asOf: nowMs,
@@ -116,13 +116,13 @@ function askToCancel(
     overMs: 0,
   }
   openDialog({
-    title: `Cancel ${count({ count: pending, isMore })} jobs of ${queue}?`,
-    body: <p>They will never run. What runs now goes on, and so does what is enqueued from now on.</p>,
-    label: 'Cancel them',
-    isSuspect: true,
+    title: `Cancel ${count({ count: pending, isMore })} pending jobs in ${queue}?`,
+    body: <p>These jobs will not run. Running jobs and jobs that are enqueued from now on are not affected.</p>,
+    label: 'Cancel jobs',
+    isDestructive: true,
     typed: String(pending),
-    does: async () => {
-      const { id } = await act<Operation>('operations', wish)
+    run: async () => {
+      const { id } = await mutate<Operation>('operations', request)
       go(jobPath(id).replace('/jobs/', '/operations/'))
     },
   })
@@ -133,8 +133,8 @@ const Counts = ({ queue: { queue, counts } }: { queue: QueueRow }) => (
     {STATES.map((state) => (
       <li key={state} class={counts[state].count === 0 ? 'is-none' : undefined}>
         <a class="quiet-link" href={to(`/jobs?queue=${encodeURIComponent(queue)}&state=${state}`)}>
-          <StateSign state={state} />
-          <b>{count(counts[state])}</b> <span>{STATE_WORDS[state]}</span>
+          <StateIcon state={state} />
+          <b>{count(counts[state])}</b> <span>{STATE_LABELS[state]}</span>
         </a>
       </li>
     ))}
@@ -143,21 +143,21 @@ const Counts = ({ queue: { queue, counts } }: { queue: QueueRow }) => (
 
 const Types = ({ detail: { types, queue } }: { detail: QueueDetail }) => (
   <section>
-    <h2>Types in the last hour</h2>
+    <h2>Job types (last hour)</h2>
     {types.length === 0 ? (
-      <p class="second">Nothing has ended in this time.</p>
+      <p class="muted">No jobs finished in the last hour.</p>
     ) : (
       <Table
         isNarrow
-        name="Types"
+        name="Job types"
         rows={types}
         keyOf={({ type }) => type}
         opens={({ type }) => `/jobs?queue=${encodeURIComponent(queue.queue)}&type=${encodeURIComponent(type)}`}
         columns={[
-          { head: 'type', isWide: true, cell: ({ type }) => type },
-          { head: 'a second', isNumber: true, cell: ({ perSecond }) => rate(perSecond) },
-          { head: 'p95', isNumber: true, cell: ({ p95Ms }) => (p95Ms === null ? '–' : span(p95Ms)) },
-          { head: 'failed', isNumber: true, cell: ({ failed }) => number(failed) },
+          { head: 'Type', isWide: true, cell: ({ type }) => type },
+          { head: 'Jobs/s', isNumber: true, cell: ({ perSecond }) => rate(perSecond) },
+          { head: 'p95 duration', isNumber: true, cell: ({ p95Ms }) => (p95Ms === null ? '–' : span(p95Ms)) },
+          { head: 'Failed', isNumber: true, cell: ({ failed }) => number(failed) },
         ]}
       />
     )}
@@ -165,16 +165,18 @@ const Types = ({ detail: { types, queue } }: { detail: QueueDetail }) => (
 )
 
 function Newest({ queue }: { queue: string }) {
-  const look = useAnswer<Jobs>(`jobs?queue=${encodeURIComponent(queue)}&limit=${NEWEST}`, { everyMs: JOBS_EVERY_MS })
+  const resource = useResource<Jobs>(`jobs?queue=${encodeURIComponent(queue)}&limit=${NEWEST}`, {
+    everyMs: JOBS_EVERY_MS,
+  })
   return (
     <section>
       <h2>
         <a href={to(`/jobs?queue=${encodeURIComponent(queue)}`)}>Newest jobs</a>
       </h2>
-      <Shown look={look}>
+      <Loaded resource={resource}>
         {({ jobs }) =>
           jobs.length === 0 ? (
-            <p class="second">None is kept.</p>
+            <p class="muted">No jobs are stored.</p>
           ) : (
             <Table
               isNarrow
@@ -183,14 +185,14 @@ function Newest({ queue }: { queue: string }) {
               keyOf={({ id }) => id}
               opens={({ id }) => jobPath(id)}
               columns={[
-                { head: 'job', cell: ({ id }) => <JobLink id={id} /> },
-                { head: 'state', isWide: true, cell: ({ state }) => <State state={state} /> },
-                { head: 'enqueued', isNumber: true, cell: ({ createdAt }) => <Time at={createdAt} /> },
+                { head: 'Job', cell: ({ id }) => <JobLink id={id} /> },
+                { head: 'State', isWide: true, cell: ({ state }) => <State state={state} /> },
+                { head: 'Enqueued', isNumber: true, cell: ({ createdAt }) => <Time at={createdAt} /> },
               ]}
             />
           )
         }
-      </Shown>
+      </Loaded>
     </section>
   )
 }

@@ -1,50 +1,53 @@
-/** Every queue, those that need somebody first. */
+/** The list of queues. Queues that need attention come first. */
 import { useSignal } from '@preact/signals'
 import type { QueueRow, Queues } from '../../api.ts'
 import type { Count } from '../../job-api.ts'
-import { count, listed, many, number, span } from '../parts/format.ts'
-import { Head } from '../parts/head.tsx'
-import { Empty, Shown } from '../parts/notice.tsx'
+import { count, number, plural, span } from '../parts/format.ts'
+import { Empty, Loaded } from '../parts/notice.tsx'
+import { ScreenHeader } from '../parts/screen-header.tsx'
 import { Spark } from '../parts/spark.tsx'
 import { type Column, None, RowLink, Table } from '../parts/table.tsx'
-import { doneIn, type QueueState, queueState } from '../queue-state.ts'
-import { useAnswer } from '../requests.ts'
+import { type QueueState, queueState, queuesHeadline, timeToDrain } from '../queue-state.ts'
+import { useResource } from '../requests.ts'
 import { path } from '../routes.ts'
 
 const EVERY_MS = 2_000
 const FILTER_FROM = 12
-/** More are found by name. */
+/** Further queues can be found with the name filter. */
 const SHOWN_MAX = 200
 
 type Row = QueueRow & { readonly state: QueueState }
 
 export function QueuesScreen() {
-  const look = useAnswer<Queues>('queues', { everyMs: EVERY_MS })
-  const wanted = useSignal('')
+  const resource = useResource<Queues>('queues', { everyMs: EVERY_MS })
+  const filter = useSignal('')
   return (
-    <Shown look={look}>
-      {({ queues, nowMs }) => {
-        const rows = queues.map((queue) => ({ ...queue, state: queueState(queue, nowMs) }))
-        const found = rows.filter(({ queue }) => queue.toLowerCase().includes(wanted.value.trim().toLowerCase()))
+    <Loaded resource={resource}>
+      {({ queues, verdicts, nowMs }) => {
+        const rows = queues.map((queue) => ({ ...queue, state: queueState(queue, verdicts, nowMs) }))
+        const found = rows.filter(({ queue }) => queue.toLowerCase().includes(filter.value.trim().toLowerCase()))
         return (
           <>
-            <Head title={headline(rows)} note={rows.length === 0 ? null : `${many(rows.length, 'queue')} in all`}>
+            <ScreenHeader
+              title={queuesHeadline(queues, verdicts)}
+              subtitle={rows.length === 0 ? null : plural(rows.length, 'queue')}
+            >
               {rows.length > FILTER_FROM && (
                 <input
                   type="search"
-                  aria-label="Show queues whose name has this"
-                  placeholder="Name of a queue"
-                  value={wanted.value}
+                  aria-label="Filter queues by name"
+                  placeholder="Filter by name"
+                  value={filter.value}
                   onInput={(event) => {
-                    wanted.value = event.currentTarget.value
+                    filter.value = event.currentTarget.value
                   }}
                 />
               )}
-            </Head>
+            </ScreenHeader>
             {rows.length === 0 ? (
               <NoQueues />
             ) : found.length === 0 ? (
-              <Empty title="No queue has that in its name" />
+              <Empty title="No matching queues" />
             ) : (
               <Table
                 name="Queues"
@@ -55,27 +58,19 @@ export function QueuesScreen() {
               />
             )}
             {found.length > SHOWN_MAX && (
-              <p class="second">{many(found.length - SHOWN_MAX, 'more queue')}: find them by their names.</p>
+              <p class="muted">{plural(found.length - SHOWN_MAX, 'more queue')}. Use the filter to find them.</p>
             )}
           </>
         )
       }}
-    </Shown>
+    </Loaded>
   )
 }
 
-function headline(rows: readonly Row[]): string {
-  if (rows.length === 0) return 'Queues'
-  const needy = rows.filter(({ state }) => state.level === 'bad' || state.level === 'warn').map(({ queue }) => queue)
-  if (needy.length === 0) return 'All queues get along'
-  const others = needy.length > 3 ? [many(needy.length - 3, 'more queue')] : []
-  return `${listed([...needy.slice(0, 3), ...others])} ${needy.length === 1 ? 'needs' : 'need'} you`
-}
-
 const NoQueues = () => (
-  <Empty title="There are no queues yet">
+  <Empty title="No queues yet">
     <p>
-      A queue is there with its first job. Jobs without a <code>queue</code> of their own are in <code>default</code>:
+      A queue is created with its first job. Jobs that do not set <code>queue</code> go to <code>default</code>:
     </p>
     <pre>
       <code>await hf.enqueue(greet, {"{ name: 'Ada' }"})</code>
@@ -87,24 +82,24 @@ const orNone = (value: Count) => (value.count === 0 ? <None /> : count(value))
 
 const COLUMNS: readonly Column<Row>[] = [
   {
-    head: 'queue',
+    head: 'Queue',
     phone: 'above',
     isWide: true,
     cell: ({ queue }) => <RowLink place={path('queues', queue)}>{queue}</RowLink>,
   },
   {
-    head: 'state',
+    head: 'Status',
     phone: 'above',
     cell: ({ state }) => <span class={`queue-state is-${state.level}`}>{state.text}</span>,
   },
-  { head: 'ready', isNumber: true, cell: ({ ready }) => orNone(ready) },
+  { head: 'Ready', isNumber: true, cell: ({ ready }) => orNone(ready) },
   {
-    head: 'oldest',
+    head: 'Oldest ready',
     isNumber: true,
     cell: ({ oldestReadyMs }) => (oldestReadyMs === null ? <None /> : span(oldestReadyMs)),
   },
   {
-    head: 'running',
+    head: 'Running',
     isNumber: true,
     cell: ({ counts, policy }) =>
       policy.maxInFlight === null
@@ -112,7 +107,7 @@ const COLUMNS: readonly Column<Row>[] = [
         : `${number(counts.running.count)} of ${number(policy.maxInFlight)}`,
   },
   {
-    head: 'later',
+    head: 'Delayed',
     isNumber: true,
     phone: 'none',
     cell: ({ ready, counts: { queued, scheduled, retry_wait, waiting } }) =>
@@ -121,11 +116,11 @@ const COLUMNS: readonly Column<Row>[] = [
         isMore: scheduled.isMore || retry_wait.isMore || waiting.isMore,
       }),
   },
-  { head: 'dead', isNumber: true, cell: ({ counts }) => orNone(counts.dlq) },
+  { head: 'Dead letters', isNumber: true, cell: ({ counts }) => orNone(counts.dlq) },
   {
-    head: 'last hour',
+    head: 'Throughput (1 h)',
     phone: 'none',
-    cell: ({ lastHour }) => <Spark values={lastHour} says="ended a second in the last hour" />,
+    cell: ({ lastHour }) => <Spark values={lastHour} label="Jobs finished per 5 minutes in the last hour" />,
   },
-  { head: 'done in', isNumber: true, phone: 'none', cell: (row) => doneIn(row, row.state) },
+  { head: 'Time to drain', isNumber: true, phone: 'none', cell: (row) => timeToDrain(row) },
 ]

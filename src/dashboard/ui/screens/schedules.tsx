@@ -1,16 +1,17 @@
-/** Schedules: when they ran last and how that went, when they run next, and what they left out. */
+/** The schedules screen: each schedule's last run, next run, and skipped or missed runs. */
 import type { Schedules } from '../../api.ts'
-import type { JobActed } from '../../job-api.ts'
+import { isOverdue } from '../../health.ts'
+import type { JobActionResult } from '../../job-api.ts'
 import { cronWords } from '../cron-words.ts'
-import { Act } from '../parts/act.tsx'
-import { dayTime, listed, many, number, span, wholeTime } from '../parts/format.ts'
-import { Head } from '../parts/head.tsx'
-import { Empty, Shown } from '../parts/notice.tsx'
+import { ActionButton } from '../parts/action-button.tsx'
+import { dayTime, fullTime, listed, number, plural, span, subjectOf } from '../parts/format.ts'
+import { Empty, Loaded } from '../parts/notice.tsx'
+import { ScreenHeader } from '../parts/screen-header.tsx'
 import { State } from '../parts/state.tsx'
 import { type Column, None, Table } from '../parts/table.tsx'
 import { Time } from '../parts/time.tsx'
-import { tell } from '../parts/toast.tsx'
-import { act, may, useAnswer } from '../requests.ts'
+import { showToast } from '../parts/toast.tsx'
+import { isAllowed, mutate, useResource } from '../requests.ts'
 import { jobPath, path, to } from '../routes.ts'
 import { zone } from '../settings.ts'
 
@@ -19,29 +20,29 @@ const EVERY_MS = 5_000
 type Row = Schedules['schedules'][number]
 
 const OVERLAPS: Readonly<Record<string, string>> = {
-  allow: 'runs beside it',
-  skip: 'is skipped',
-  queue: 'waits for its end',
+  allow: 'Run concurrently',
+  skip: 'Skip the new run',
+  queue: 'Wait for the previous run',
 }
 const CATCH_UPS: Readonly<Record<string, string>> = {
-  last: 'the last one runs late',
-  none: 'none of them runs',
-  all: 'each of them runs late',
+  last: 'Run only the latest',
+  none: 'Skip all',
+  all: 'Run all',
 }
 
 export function SchedulesScreen() {
-  const look = useAnswer<Schedules>('schedules', { everyMs: EVERY_MS })
+  const resource = useResource<Schedules>('schedules', { everyMs: EVERY_MS })
   return (
-    <Shown look={look}>
-      {({ schedules }) => (
+    <Loaded resource={resource}>
+      {({ schedules, nowMs }) => (
         <>
-          <Head
-            title={headline(schedules)}
-            note={schedules.length > 0 && `${many(schedules.length, 'schedule')} in all`}
+          <ScreenHeader
+            title={headline(schedules, nowMs)}
+            subtitle={schedules.length > 0 && plural(schedules.length, 'schedule')}
           />
           {schedules.length === 0 ? (
-            <Empty title="There are no schedules yet">
-              <p>A schedule enqueues one job at each of its times, however many processes there are:</p>
+            <Empty title="No schedules yet">
+              <p>A schedule enqueues one job each time it is due, no matter how many processes are running:</p>
               <pre>
                 <code>
                   {"await hf.schedule('nightly', report, {}, { cron: '0 3 * * *', timeZone: 'Europe/Berlin' })"}
@@ -59,59 +60,57 @@ export function SchedulesScreen() {
           )}
         </>
       )}
-    </Shown>
+    </Loaded>
   )
 }
 
 const isFailed = ({ last }: Row): boolean => last?.state === 'dlq' || last?.state === 'retry_wait'
 
-function headline(schedules: readonly Row[]): string {
+function headline(schedules: readonly Row[], nowMs: number): string {
   if (schedules.length === 0) return 'Schedules'
   const failed = schedules.filter(isFailed).map(({ id }) => id)
   const paused = schedules.filter(({ isPaused }) => isPaused).map(({ id }) => id)
+  const overdue = schedules.filter((schedule) => isOverdue(schedule, nowMs)).map(({ id }) => id)
+  if (overdue.length > 0) return `${subjectOf(overdue, 'schedule')} overdue`
   if (failed.length > 0)
-    return `The last run of ${failed.length > 3 ? many(failed.length, 'schedule') : listed(failed)} failed`
-  if (paused.length > 0)
-    return paused.length > 3
-      ? `${paused.length} schedules are paused`
-      : `${listed(paused)} ${paused.length === 1 ? 'is' : 'are'} paused`
-  return 'All schedules run'
+    return `The last run of ${failed.length > 3 ? plural(failed.length, 'schedule') : listed(failed)} failed`
+  return paused.length > 0 ? `${subjectOf(paused, 'schedule')} paused` : 'All schedules are active'
 }
 
-const whenOf = ({ cron, everyMs }: Row): string =>
+const frequencyOf = ({ cron, everyMs }: Row): string =>
   everyMs !== null ? `every ${span(everyMs)}` : cron === null ? '' : (cronWords(cron) ?? cron)
 
-const place = (id: string, what: string): string => path('schedules', id, what).slice(1)
+const apiPath = (id: string, action: string): string => path('schedules', id, action).slice(1)
 
 async function setPaused(id: string, isPaused: boolean): Promise<void> {
-  await act(place(id, isPaused ? 'pause' : 'resume'))
-  tell(`${id} is ${isPaused ? 'paused' : 'resumed'}.`, { undo: () => setPaused(id, !isPaused) })
+  await mutate(apiPath(id, isPaused ? 'pause' : 'resume'))
+  showToast(`${isPaused ? 'Paused' : 'Resumed'} ${id}.`, { undo: () => setPaused(id, !isPaused) })
 }
 
 async function runNow(id: string): Promise<void> {
-  await act<JobActed>(place(id, 'run'))
-  tell(`${id} runs now, beside its own times.`)
+  await mutate<JobActionResult>(apiPath(id, 'run'))
+  showToast(`Enqueued an extra run of ${id}.`)
 }
 
 const COLUMNS: readonly Column<Row>[] = [
-  { head: 'schedule', phone: 'above', cell: ({ id }) => id },
+  { head: 'Schedule', phone: 'above', cell: ({ id }) => id },
   {
-    head: 'when',
+    head: 'Frequency',
     isWide: true,
     cell: (schedule) => (
       <>
-        {whenOf(schedule)} <span class="second">{schedule.timeZone}</span>
+        {frequencyOf(schedule)} <span class="muted">{schedule.timeZone}</span>
       </>
     ),
   },
   {
-    head: 'next',
+    head: 'Next run',
     phone: 'above',
     cell: ({ isPaused, nextAt }) =>
       isPaused ? <span class="queue-state is-warn">paused</span> : nextAt === null ? <None /> : <Time at={nextAt} />,
   },
   {
-    head: 'last run',
+    head: 'Last run',
     cell: ({ last }) =>
       last === null ? (
         <None />
@@ -121,16 +120,18 @@ const COLUMNS: readonly Column<Row>[] = [
         </a>
       ),
   },
-  { head: 'skipped', isNumber: true, cell: ({ skipped }) => (skipped === 0 ? <None /> : number(skipped)) },
-  { head: 'missed', isNumber: true, cell: ({ missed }) => (missed === 0 ? <None /> : number(missed)) },
+  { head: 'Skipped', isNumber: true, cell: ({ skipped }) => (skipped === 0 ? <None /> : number(skipped)) },
+  { head: 'Missed', isNumber: true, cell: ({ missed }) => (missed === 0 ? <None /> : number(missed)) },
   {
-    head: 'actions',
-    isBare: true,
+    head: 'Actions',
+    isHeaderHidden: true,
     isNumber: true,
     cell: ({ id, isPaused }) => (
       <span class="actions">
-        {may('run') && <Act label="Run now" about={id} does={() => runNow(id)} />}
-        {may('pause') && <Act label={isPaused ? 'Resume' : 'Pause'} about={id} does={() => setPaused(id, !isPaused)} />}
+        {isAllowed('run') && <ActionButton label="Run now" about={id} run={() => runNow(id)} />}
+        {isAllowed('pause') && (
+          <ActionButton label={isPaused ? 'Resume' : 'Pause'} about={id} run={() => setPaused(id, !isPaused)} />
+        )}
       </span>
     ),
   },
@@ -138,22 +139,22 @@ const COLUMNS: readonly Column<Row>[] = [
 
 function Details({ schedule }: { schedule: Row }) {
   const { next, timeZone, cron, overlap, catchUp, type, queue, last } = schedule
-  const isElsewhere = timeZone !== null && timeZone !== zone.value
+  const isOtherZone = timeZone !== null && timeZone !== zone.value
   return (
     <div class="columns is-two">
       <section>
-        <h2>Its next times{isElsewhere && <span class="second">, then those in {timeZone}</span>}</h2>
+        <h2>Upcoming runs{isOtherZone && <span class="muted">, also shown in {timeZone}</span>}</h2>
         <ul class="plain">
           {next.map((at) => (
             <li key={at}>
-              {wholeTime(at, zone.value)}
-              {isElsewhere && <span class="second"> · {dayTime(at, timeZone)}</span>}
+              {fullTime(at, zone.value)}
+              {isOtherZone && <span class="muted"> · {dayTime(at, timeZone)}</span>}
             </li>
           ))}
         </ul>
       </section>
       <section>
-        <h2>What it does</h2>
+        <h2>Settings</h2>
         <dl class="facts">
           <div>
             <dt>Enqueues</dt>
@@ -172,16 +173,16 @@ function Details({ schedule }: { schedule: Row }) {
             </div>
           )}
           <div>
-            <dt>While the last one is not done, the next</dt>
+            <dt>On overlap</dt>
             <dd>{OVERLAPS[overlap] ?? overlap}</dd>
           </div>
           <div>
-            <dt>Of times that nobody was there for</dt>
+            <dt>Missed runs</dt>
             <dd>{CATCH_UPS[catchUp] ?? catchUp}</dd>
           </div>
           {last?.failure && (
             <div>
-              <dt>Last failure</dt>
+              <dt>Last error</dt>
               <dd class="error-text">{last.failure}</dd>
             </div>
           )}

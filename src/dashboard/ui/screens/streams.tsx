@@ -1,30 +1,33 @@
-/** Streams: how far each group is behind, who reads which partition, and what is kept. */
+/** The streams screen: the lag of each consumer group, the consumer of each partition, and the retained events. */
 import type { StreamGroupRow, Streams } from '../../api.ts'
-import { age, listed, many, number, span } from '../parts/format.ts'
-import { Head } from '../parts/head.tsx'
-import { Empty, Shown } from '../parts/notice.tsx'
+import { age, listed, number, plural, span } from '../parts/format.ts'
+import { Empty, Loaded } from '../parts/notice.tsx'
+import { ScreenHeader } from '../parts/screen-header.tsx'
 import { type Column, None, Table } from '../parts/table.tsx'
-import { useAnswer } from '../requests.ts'
+import { useResource } from '../requests.ts'
 
 const EVERY_MS = 5_000
-/** Events that wait for less are no news. */
+/** A group is highlighted once its next event has waited this long. */
 const SLOW_MS = 60_000
 const SHOWN = 20
 
 type Stream = Streams['streams'][number]
-type Place = StreamGroupRow['partitions'][number]
-type Row = StreamGroupRow & { readonly waitsMs: number | null }
+type Position = StreamGroupRow['partitions'][number]
+type Row = StreamGroupRow & { readonly lagMs: number | null }
 
 export function StreamsScreen() {
-  const look = useAnswer<Streams>('streams', { everyMs: EVERY_MS })
+  const resource = useResource<Streams>('streams', { everyMs: EVERY_MS })
   return (
-    <Shown look={look}>
+    <Loaded resource={resource}>
       {({ streams, nowMs }) => (
         <>
-          <Head title={headline(streams)} note={streams.length > 0 && `${many(streams.length, 'stream')} in all`} />
+          <ScreenHeader title={headline(streams)} subtitle={streams.length > 0 && plural(streams.length, 'stream')} />
           {streams.length === 0 && (
-            <Empty title="There are no streams yet">
-              <p>Events of a stream are kept, and any number of groups read them in order. The first one makes it:</p>
+            <Empty title="No streams yet">
+              <p>
+                A stream retains events, and any number of consumer groups read them in order. Publish an event to
+                create one:
+              </p>
               <pre>
                 <code>{"await hf.stream('orders').publish('order_created', { orderId: 17 })"}</code>
               </pre>
@@ -35,7 +38,7 @@ export function StreamsScreen() {
           ))}
         </>
       )}
-    </Shown>
+    </Loaded>
   )
 }
 
@@ -48,47 +51,51 @@ function headline(streams: readonly Stream[]): string {
   )
   if (stopped.length > 0) return `${listed(stopped)} ${stopped.length === 1 ? 'has' : 'have'} stopped`
   const lag = streams.flatMap(({ groups }) => groups).reduce((most, group) => Math.max(most, group.lag), 0)
-  return lag === 0 ? 'All groups have read everything' : `No group is more than ${many(lag, 'event')} behind`
+  return lag === 0 ? 'All consumer groups are caught up' : `Highest consumer lag: ${plural(lag, 'event')}`
 }
 
-function story({ keep, partitions }: Stream): string {
+function summaryOf({ keep, partitions }: Stream): string {
   const events = partitions.reduce((sum, { first, end }) => sum + end + 1 - first, 0)
-  const until = [
+  const retention = [
     keep.ageMs !== null && `for ${span(keep.ageMs)}`,
-    keep.events !== null && `the newest ${number(keep.events)} of each`,
+    keep.events !== null && `up to ${number(keep.events)} per partition`,
   ].filter((part) => part !== false)
-  return `${many(events, 'event')} in ${many(partitions.length, 'partition')}, kept ${until.length === 0 ? 'for ever' : until.join(', ')}.`
+  return `${plural(events, 'event')} in ${plural(partitions.length, 'partition')}, retained ${retention.length === 0 ? 'indefinitely' : retention.join(', ')}.`
 }
 
 function StreamPart({ stream, nowMs }: { stream: Stream; nowMs: number }) {
   const { stream: name, partitions, groups } = stream
   const rows = groups
-    .map((group): Row => ({ ...group, waitsMs: group.nextAt === null ? null : Math.max(0, nowMs - group.nextAt) }))
+    .map((group): Row => ({ ...group, lagMs: group.nextAt === null ? null : Math.max(0, nowMs - group.nextAt) }))
     .sort((one, other) => Number(hasStopped(other)) - Number(hasStopped(one)) || other.lag - one.lag)
   return (
     <section class="part">
       <h2>{name}</h2>
-      <p class="second">
-        {story(stream)} {groups.length === 0 && 'No group reads it.'}
+      <p class="muted">
+        {summaryOf(stream)} {groups.length === 0 && 'No consumer groups.'}
       </p>
       {rows.length > 0 && (
         <Table
-          name={`Groups of ${name}`}
-          columns={GROUPS}
+          name={`Consumer groups of ${name}`}
+          columns={GROUP_COLUMNS}
           rows={rows}
           keyOf={({ group }) => group}
           details={(group) => (
-            <Partitions name={`Partitions of ${group.group}`} columns={PLACES} rows={byNeed(group.partitions)} />
+            <Partitions
+              name={`Partitions of ${group.group}`}
+              columns={POSITION_COLUMNS}
+              rows={sortByUrgency(group.partitions)}
+            />
           )}
         />
       )}
-      <Partitions name={`Partitions of ${name}`} columns={KEPT} rows={partitions} />
+      <Partitions name={`Partitions of ${name}`} columns={PARTITION_COLUMNS} rows={partitions} />
     </section>
   )
 }
 
-const byNeed = (places: readonly Place[]): readonly Place[] =>
-  [...places].sort((one, other) => Number(other.isStopped) - Number(one.isStopped) || other.lag - one.lag)
+const sortByUrgency = (positions: readonly Position[]): readonly Position[] =>
+  [...positions].sort((one, other) => Number(other.isStopped) - Number(one.isStopped) || other.lag - one.lag)
 
 interface PartitionsProps<Partition> {
   readonly name: string
@@ -101,51 +108,51 @@ function Partitions<Partition extends { readonly partition: number }>(props: Par
   return (
     <>
       <Table {...props} isNarrow rows={rows.slice(0, SHOWN)} keyOf={({ partition }) => String(partition)} />
-      {rows.length > SHOWN && <p class="second">and {many(rows.length - SHOWN, 'more partition')}</p>}
+      {rows.length > SHOWN && <p class="muted">and {plural(rows.length - SHOWN, 'more partition')}</p>}
     </>
   )
 }
 
-/** `worker-1 (3), worker-2`: who has how many partitions. */
-function holders({ partitions }: StreamGroupRow): string {
+/** Lists the consumers with their partition counts: `worker-1 (3), worker-2`. */
+function consumersOf({ partitions }: StreamGroupRow): string {
   const counts = new Map<string, number>()
   for (const { consumer, isStopped } of partitions)
     if (consumer !== null && !isStopped) counts.set(consumer, (counts.get(consumer) ?? 0) + 1)
   return [...counts].map(([consumer, count]) => (count === 1 ? consumer : `${consumer} (${count})`)).join(', ')
 }
 
-const GROUPS: readonly Column<Row>[] = [
-  { head: 'group', phone: 'above', cell: ({ group }) => group },
+const GROUP_COLUMNS: readonly Column<Row>[] = [
+  { head: 'Consumer group', phone: 'above', cell: ({ group }) => group },
   {
-    head: 'state',
+    head: 'Status',
     phone: 'above',
     cell: (row) => {
       if (hasStopped(row)) return <span class="queue-state is-bad">stopped</span>
-      if (row.lag === 0) return <span class="queue-state is-good">has read all</span>
-      return <span class={`queue-state is-${(row.waitsMs ?? 0) >= SLOW_MS ? 'warn' : 'quiet'}`}>behind</span>
+      if (row.lag === 0) return <span class="queue-state is-good">caught up</span>
+      return <span class={`queue-state is-${(row.lagMs ?? 0) >= SLOW_MS ? 'warn' : 'quiet'}`}>lagging</span>
     },
   },
-  { head: 'events behind', isNumber: true, cell: ({ lag }) => (lag === 0 ? <None /> : number(lag)) },
-  { head: 'next waits for', isNumber: true, cell: ({ waitsMs }) => (waitsMs === null ? <None /> : age(waitsMs)) },
-  { head: 'worst partition', isNumber: true, cell: ({ worst }) => worst ?? <None /> },
-  { head: 'consumers', isWide: true, cell: (row) => holders(row) || <None /> },
+  { head: 'Lag (events)', isNumber: true, cell: ({ lag }) => (lag === 0 ? <None /> : number(lag)) },
+  { head: 'Lag (time)', isNumber: true, cell: ({ lagMs }) => (lagMs === null ? <None /> : age(lagMs)) },
+  { head: 'Slowest partition', isNumber: true, cell: ({ worst }) => worst ?? <None /> },
+  { head: 'Consumers', isWide: true, cell: (row) => consumersOf(row) || <None /> },
 ]
 
-const PLACES: readonly Column<Place>[] = [
-  { head: 'partition', cell: ({ partition }) => partition },
-  { head: 'read up to', isNumber: true, cell: ({ offset }) => number(offset) },
-  { head: 'behind', isNumber: true, cell: ({ lag }) => (lag === 0 ? <None /> : number(lag)) },
+const POSITION_COLUMNS: readonly Column<Position>[] = [
+  { head: 'Partition', cell: ({ partition }) => partition },
+  { head: 'Committed offset', isNumber: true, cell: ({ offset }) => number(offset) },
+  { head: 'Lag', isNumber: true, cell: ({ lag }) => (lag === 0 ? <None /> : number(lag)) },
   {
-    head: 'consumer',
+    head: 'Consumer',
     isWide: true,
     cell: ({ consumer, isStopped }) =>
       isStopped ? <span class="queue-state is-bad">stopped</span> : (consumer ?? <None />),
   },
 ]
 
-const KEPT: readonly Column<Stream['partitions'][number]>[] = [
-  { head: 'partition', cell: ({ partition }) => partition },
-  { head: 'first event', isNumber: true, cell: ({ first, end }) => (first > end ? <None /> : number(first)) },
-  { head: 'last event', isNumber: true, cell: ({ first, end }) => (first > end ? <None /> : number(end)) },
-  { head: 'kept', isWide: true, cell: ({ first, end }) => many(end + 1 - first, 'event') },
+const PARTITION_COLUMNS: readonly Column<Stream['partitions'][number]>[] = [
+  { head: 'Partition', cell: ({ partition }) => partition },
+  { head: 'First offset', isNumber: true, cell: ({ first, end }) => (first > end ? <None /> : number(first)) },
+  { head: 'Last offset', isNumber: true, cell: ({ first, end }) => (first > end ? <None /> : number(end)) },
+  { head: 'Retained', isWide: true, cell: ({ first, end }) => plural(end + 1 - first, 'event') },
 ]

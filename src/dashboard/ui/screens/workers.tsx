@@ -1,87 +1,88 @@
-/** Workers by release: whether they are heard of, what they take, and what they run. */
+/** The workers screen: workers grouped by release, with their heartbeats, queues and running jobs. */
 import type { Workers } from '../../api.ts'
-import { age, listed, many, number } from '../parts/format.ts'
-import { Head } from '../parts/head.tsx'
+import { age, listed, number, plural } from '../parts/format.ts'
 import { Icon } from '../parts/icon.tsx'
 import { JobLink } from '../parts/job-link.tsx'
-import { Empty, Shown } from '../parts/notice.tsx'
+import { Empty, Loaded } from '../parts/notice.tsx'
+import { ScreenHeader } from '../parts/screen-header.tsx'
 import { type Column, Table } from '../parts/table.tsx'
 import { Since } from '../parts/time.tsx'
 import { Slots, WorkerState } from '../parts/worker-rows.tsx'
-import { useAnswer } from '../requests.ts'
+import { useResource } from '../requests.ts'
 import { jobPath } from '../routes.ts'
-import { byRelease, type ReleaseGroup, typesThatGo, type WorkerRow, workersHeadline } from '../worker-groups.ts'
+import { byRelease, type ReleaseGroup, typesLosingHandlers, type WorkerRow, workersHeadline } from '../worker-groups.ts'
 
 const EVERY_MS = 3_000
 const TYPES_SHOWN = 40
 
 export function WorkersScreen() {
-  const look = useAnswer<Workers>('workers', { everyMs: EVERY_MS })
+  const resource = useResource<Workers>('workers', { everyMs: EVERY_MS })
   return (
-    <Shown look={look}>
+    <Loaded resource={resource}>
       {({ workers }) => {
         const alive = workers.filter(({ isAlive }) => isAlive)
         const sum = (of: 'running' | 'concurrency'): string =>
           number(alive.reduce((total, worker) => total + worker[of], 0))
         return (
           <>
-            <Head
+            <ScreenHeader
               title={workersHeadline(workers)}
-              note={alive.length > 0 && `${sum('running')} of ${sum('concurrency')} slots of live workers are in use`}
+              subtitle={alive.length > 0 && `${sum('running')} of ${sum('concurrency')} slots in use`}
             />
             {workers.length === 0 && <NoWorkers />}
-            <Silent workers={workers.filter(({ isAlive }) => !isAlive)} />
-            <Going types={typesThatGo(workers)} />
+            <UnresponsiveNotice workers={workers.filter(({ isAlive }) => !isAlive)} />
+            <HandlerLossNotice types={typesLosingHandlers(workers)} />
             {byRelease(workers).map((group) => (
               <Release key={group.release} {...group} />
             ))}
           </>
         )
       }}
-    </Shown>
+    </Loaded>
   )
 }
 
 const NoWorkers = () => (
-  <Empty title="Jobs wait until a worker takes them">
-    <p>A worker is heard of within 5 s of its start, and forgotten 5 min after its last word. This starts one:</p>
+  <Empty title="Jobs will not run until a worker is started">
+    <p>Workers appear within 5 s of starting, and disappear 5 min after their last heartbeat. To start a worker:</p>
     <pre>
       <code>{'await hf.worker({ handlers: [handle(greet, async ({ name }) => ({ hello: name }))] })'}</code>
     </pre>
   </Empty>
 )
 
-function Silent({ workers }: { workers: readonly WorkerRow[] }) {
-  const held = workers.reduce((sum, { jobs }) => sum + jobs.length, 0)
+function UnresponsiveNotice({ workers }: { workers: readonly WorkerRow[] }) {
+  const leased = workers.reduce((sum, { jobs }) => sum + jobs.length, 0)
   if (workers.length === 0) return null
   return (
-    <p class="story is-bad">
+    <p class="status-banner is-bad">
       <Icon name="warn" />
       <span>
-        {workers.length === 1 ? 'It' : 'They'} died, hang{workers.length === 1 && 's'}, or cannot reach the store.{' '}
-        {held === 0
-          ? 'No job is held up by that.'
-          : `${many(held, 'job')} that ${held === 1 ? 'it runs' : 'run there'} will be taken back when the leases end, and then run again on a worker that lives.`}
+        {workers.length === 1 ? 'The worker' : 'These workers'} may have crashed, hung or lost the connection to the
+        store.{' '}
+        {leased === 0
+          ? 'No jobs are affected.'
+          : `${plural(leased, 'running job')} will be recovered after lease expiry and run again on another worker.`}
       </span>
     </p>
   )
 }
 
-const Going = ({ types }: { types: readonly string[] }) =>
+const HandlerLossNotice = ({ types }: { types: readonly string[] }) =>
   types.length === 0 ? null : (
-    <p class="story is-warn">
+    <p class="status-banner is-warn">
       <Icon name="warn" />
       <span>
-        Only workers that are stopping handle {listed(types.slice(0, 5))}
-        {types.length > 5 && ` and ${many(types.length - 5, 'more type')}`}. Jobs of{' '}
-        {types.length === 1 ? 'this type' : 'these types'} will wait until another worker has a handler.
+        Only stopping workers have a handler for {listed(types.slice(0, 5))}
+        {types.length > 5 && ` and ${plural(types.length - 5, 'more type')}`}. Jobs of{' '}
+        {types.length === 1 ? 'this type' : 'these types'} will wait until a new worker with a handler starts.
       </span>
     </p>
   )
 
 const Release = ({ release, workers }: ReleaseGroup) => (
   <section class="part">
-    {release !== null && <h2>{release}</h2>}
+    {release !== null && <h2>Release {release}</h2>}
     <Table
       name={release === null ? 'Workers' : `Workers of ${release}`}
       columns={COLUMNS}
@@ -93,18 +94,18 @@ const Release = ({ release, workers }: ReleaseGroup) => (
 )
 
 const COLUMNS: readonly Column<WorkerRow>[] = [
-  { head: 'worker', phone: 'above', cell: ({ id }) => id },
-  { head: 'state', phone: 'above', cell: (worker) => <WorkerState worker={worker} /> },
-  { head: 'slots', cell: (worker) => <Slots worker={worker} /> },
+  { head: 'Worker', phone: 'above', cell: ({ id }) => id },
+  { head: 'Status', phone: 'above', cell: (worker) => <WorkerState worker={worker} /> },
+  { head: 'Slots', cell: (worker) => <Slots worker={worker} /> },
   {
-    head: 'queues',
+    head: 'Queues',
     isWide: true,
     phone: 'none',
     cell: ({ queues, moreQueues }) => `${queues.join(', ')}${moreQueues > 0 ? ` and ${moreQueues} more` : ''}`,
   },
-  { head: 'up for', isNumber: true, cell: ({ startedAt }) => <Since at={startedAt} /> },
-  { head: 'heard of', isNumber: true, phone: 'none', cell: ({ lastBeatMs }) => `${age(lastBeatMs)} ago` },
-  { head: 'host', phone: 'none', cell: ({ host, pid }) => `${host} · ${pid}` },
+  { head: 'Uptime', isNumber: true, cell: ({ startedAt }) => <Since at={startedAt} /> },
+  { head: 'Last heartbeat', isNumber: true, phone: 'none', cell: ({ lastBeatMs }) => `${age(lastBeatMs)} ago` },
+  { head: 'Host · PID', phone: 'none', cell: ({ host, pid }) => `${host} · ${pid}` },
 ]
 
 function Details({ worker }: { worker: WorkerRow }) {
@@ -112,9 +113,9 @@ function Details({ worker }: { worker: WorkerRow }) {
   return (
     <div class="columns is-two">
       <section>
-        <h2>What it runs</h2>
+        <h2>Running jobs</h2>
         {jobs.length === 0 ? (
-          <p class="second">Nothing now.</p>
+          <p class="muted">No jobs are running.</p>
         ) : (
           <Table
             isNarrow
@@ -123,25 +124,29 @@ function Details({ worker }: { worker: WorkerRow }) {
             keyOf={({ id }) => id}
             opens={({ id }) => jobPath(id)}
             columns={[
-              { head: 'job', cell: ({ id }) => <JobLink id={id} /> },
-              { head: 'type', isWide: true, cell: ({ type }) => type },
-              { head: 'for', isNumber: true, cell: ({ startedAt }) => startedAt !== null && <Since at={startedAt} /> },
+              { head: 'Job', cell: ({ id }) => <JobLink id={id} /> },
+              { head: 'Type', isWide: true, cell: ({ type }) => type },
+              {
+                head: 'Running for',
+                isNumber: true,
+                cell: ({ startedAt }) => startedAt !== null && <Since at={startedAt} />,
+              },
             ]}
           />
         )}
         {running > jobs.length && jobs.length > 0 && (
-          <p class="second">and {many(running - jobs.length, 'more job')}</p>
+          <p class="muted">and {plural(running - jobs.length, 'more job')}</p>
         )}
       </section>
       <section>
-        <h2>What it is</h2>
+        <h2>Details</h2>
         <dl class="facts">
           <div>
             <dt>Queues</dt>
             <dd>{queues.join(', ') || 'none'}</dd>
           </div>
           <div>
-            <dt>Types</dt>
+            <dt>Job types</dt>
             <dd>
               {types.slice(0, TYPES_SHOWN).join(', ')}
               {types.length + moreTypes > TYPES_SHOWN && ` and ${types.length + moreTypes - TYPES_SHOWN} more`}

@@ -1,19 +1,19 @@
-/** The line on top: what store this is, the search, whether the page is live, and how it shows times and colours. */
+/** The header: the namespace and store, the search box, the live-update toggle, and the time zone and theme menus. */
 
-import { second } from '../clock.ts'
+import { storeTime } from '../clock.ts'
 import { Icon } from '../parts/icon.tsx'
 import { Menu } from '../parts/menu.tsx'
 import { Clock } from '../parts/time.tsx'
 import { isLive, session } from '../requests.ts'
 import { to } from '../routes.ts'
 import { theme, zone } from '../settings.ts'
-import { showKeys } from './help.tsx'
+import { showShortcuts } from './help.tsx'
 import { Search } from './search.tsx'
 
-const THEMES = { system: 'As the system', light: 'Light', dark: 'Dark' } as const
+const THEMES = { system: 'System theme', light: 'Light theme', dark: 'Dark theme' } as const
 const THEME_ICONS = { system: 'system', light: 'sun', dark: 'moon' } as const
 
-export function Top() {
+export function Header() {
   const { value: viewer } = session
   return (
     <header class="top">
@@ -30,7 +30,7 @@ export function Top() {
         <button
           type="button"
           class="button is-plain live"
-          title={isLive.value ? 'Freeze the page' : 'Go on'}
+          title={isLive.value ? 'Turn off live updates' : 'Turn on live updates'}
           onClick={() => {
             isLive.value = !isLive.value
           }}
@@ -42,14 +42,14 @@ export function Top() {
           <Menu
             label={
               <span>
-                {second.value === null ? '--:--:--' : <Clock at={second.value} />}
+                {storeTime.value === null ? '--:--:--' : <Clock at={storeTime.value} />}
                 {zone.value === 'UTC' && ' UTC'}
-                <span class="for-ears">, choose the time zone</span>
+                <span class="visually-hidden">, choose the time zone</span>
               </span>
             }
             choices={[
-              { label: 'Local time', does: () => (zone.value = 'local'), isChosen: zone.value === 'local' },
-              { label: 'UTC', does: () => (zone.value = 'UTC'), isChosen: zone.value === 'UTC' },
+              { label: 'Local time', run: () => (zone.value = 'local'), isSelected: zone.value === 'local' },
+              { label: 'UTC', run: () => (zone.value = 'UTC'), isSelected: zone.value === 'UTC' },
             ]}
           />
         </div>
@@ -59,10 +59,10 @@ export function Top() {
           choices={[
             ...(['system', 'light', 'dark'] as const).map((each) => ({
               label: THEMES[each],
-              does: () => (theme.value = each),
-              isChosen: theme.value === each,
+              run: () => (theme.value = each),
+              isSelected: theme.value === each,
             })),
-            { label: 'Keys', does: showKeys },
+            { label: 'Keyboard shortcuts', run: showShortcuts },
           ]}
         />
       </div>

@@ -1,12 +1,12 @@
 /**
- * Which jobs an address shows: the parameters of the page's address are those of the data API, so that an address that is copied, reloaded or gone back
- * to shows the same rows. Pure.
+ * Reads job filters from a URL's query string. The UI and the data API use the same parameters, so a copied or reloaded
+ * URL shows the same jobs.
  */
 import { JOB_STATES, type JobState } from '../../../core/job.ts'
 import type { JobFilter } from '../../job-api.ts'
 
-/** One filter that can be taken away. */
-export interface Chosen {
+/** One active filter. */
+export interface ActiveFilter {
   readonly param: string
   readonly value: string
 }
@@ -19,36 +19,42 @@ export const statesIn = (query: URLSearchParams): readonly JobState[] => {
   return JOB_STATES.filter((state) => named.has(state))
 }
 
-/** All but the states, which have chips of their own. */
-export const chosenIn = (query: URLSearchParams): readonly Chosen[] =>
+/** Returns the active filters except `state`, which has its own chips. */
+export const activeFilters = (query: URLSearchParams): readonly ActiveFilter[] =>
   [...query]
     .filter(([param, value]) => value !== '' && (FIELDS.some((field) => field === param) || param.startsWith(META)))
     .map(([param, value]) => ({ param, value }))
 
-/** What the data API is asked for: only what it knows, whatever else stands in the address. */
-export function askedIn(query: URLSearchParams): URLSearchParams {
-  const asked = new URLSearchParams()
+/** Returns only the parameters that the data API understands. */
+export function apiParamsOf(query: URLSearchParams): URLSearchParams {
+  const params = new URLSearchParams()
   const states = statesIn(query)
-  if (states.length > 0) asked.set('state', states.join(','))
-  for (const { param, value } of chosenIn(query)) asked.set(param, value)
-  return asked
+  if (states.length > 0) params.set('state', states.join(','))
+  for (const { param, value } of activeFilters(query)) params.set(param, value)
+  return params
 }
 
-const SPAN = /^(\d+(?:\.\d+)?)(ms|s|m|h|d)$/
+const DURATION = /^(\d+(?:\.\d+)?)(ms|s|m|h|d)$/
 const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 }
 
-/** The time that `since` or `until` names: a span such as `2h` before `nowMs`, or epoch milliseconds; null: neither. */
+/**
+ * Parses `since` or `until`: a duration before `nowMs`, such as `2h`, or epoch milliseconds. Returns null for any other
+ * value.
+ */
 export function timeIn(value: string | null, nowMs: number): number | null {
   if (value === null || value === '') return null
-  const [, count, unit] = SPAN.exec(value) ?? []
+  const [, count, unit] = DURATION.exec(value) ?? []
   if (count !== undefined && unit !== undefined) return nowMs - Number(count) * (UNIT_MS[unit] ?? 0)
   return /^\d+$/.test(value) ? Number(value) : null
 }
 
-/** The same jobs for an operation, with spans turned into times, so that it takes what was seen. */
+/**
+ * Builds the filter for a bulk operation. Durations become absolute times, so that the operation affects the jobs that
+ * the user saw.
+ */
 export function filterIn(query: URLSearchParams, nowMs: number): JobFilter {
   const states = statesIn(query)
-  const meta = chosenIn(query).filter(({ param }) => param.startsWith(META))
+  const meta = activeFilters(query).filter(({ param }) => param.startsWith(META))
   const texts = ['queue', 'type', 'key', 'cause', 'worker', 'text'] as const
   const since = timeIn(query.get('since'), nowMs)
   const until = timeIn(query.get('until'), nowMs)
@@ -63,12 +69,12 @@ export function filterIn(query: URLSearchParams, nowMs: number): JobFilter {
   }
 }
 
-/** The address with one parameter changed; null or empty takes it away. */
+/** Returns the query string with one parameter changed. A null or empty value removes the parameter. */
 export function withParam(query: URLSearchParams, param: string, value: string | null): string {
   const next = new URLSearchParams(query)
   if (value === null || value === '') next.delete(param)
   else next.set(param, value)
-  // Commas and colons are as good as they are, and easier to read.
+  // Commas and colons are valid in a query string, and are easier to read unescaped.
   const text = next.toString().replaceAll('%2C', ',').replaceAll('%3A', ':')
   return text === '' ? '' : `?${text}`
 }

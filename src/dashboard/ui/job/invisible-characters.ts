@@ -1,20 +1,20 @@
 /**
- * Characters that a reader would not see, or that change how others are read: control, escape and bidi characters. They are shown as signs, so that a
- * text cannot pass for another one. Joiners that scripts and emoji need stay as they are.
+ * Replaces control, escape and bidi characters with visible placeholders, so that one text cannot pose as another.
+ * Joiners are left alone, because some scripts and emoji need them.
  */
 
 export interface Piece {
   readonly text: string
-  /** What the sign stands for; null: the text is as it was written. */
+  /** The description of the replaced character, or null if `text` is unchanged. */
   readonly odd: string | null
 }
 
-const ODD =
+const INVISIBLE =
   // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what it looks for.
   /\r(?!\n)|[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f-\u009f\u00ad\u061c\u200b\u200e\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb]|[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/g
 
-/** The sign, and what it stands for. */
-const NAMES: Readonly<Record<string, readonly [sign: string, name: string]>> = {
+/** The placeholder and the name of each well-known character. */
+const NAMES: Readonly<Record<string, readonly [placeholder: string, name: string]>> = {
   '\u0000': ['NUL', 'null character'],
   '\u0007': ['BEL', 'bell'],
   '\u0008': ['BS', 'backspace'],
@@ -36,27 +36,27 @@ const NAMES: Readonly<Record<string, readonly [sign: string, name: string]>> = {
   '\ufeff': ['BOM', 'byte order mark'],
 }
 
-/** A text in pieces, its odd characters each as a sign of their own. */
+/** Splits a text into unchanged pieces and one placeholder for each invisible character. */
 export function piecesOf(text: string): readonly Piece[] {
   const pieces: Piece[] = []
   let from = 0
-  for (const { 0: char, index } of text.matchAll(ODD)) {
+  for (const { 0: char, index } of text.matchAll(INVISIBLE)) {
     if (index > from) pieces.push({ text: text.slice(from, index), odd: null })
-    pieces.push(signOf(char))
+    pieces.push(placeholderOf(char))
     from = index + char.length
   }
   if (from < text.length) pieces.push({ text: text.slice(from), odd: null })
   return pieces
 }
 
-/** The same as one text, for places that take no more: titles and labels. */
-export const plainly = (text: string): string =>
+/** Like `piecesOf`, but returns one string, for titles and labels. */
+export const withPlaceholders = (text: string): string =>
   piecesOf(text)
     .map((piece) => piece.text)
     .join('')
 
-function signOf(char: string): Piece {
+function placeholderOf(char: string): Piece {
   const point = `U+${char.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`
-  const [sign, name] = NAMES[char] ?? []
-  return { text: `‹${sign ?? point}›`, odd: name === undefined ? point : `${point}, ${name}` }
+  const [placeholder, name] = NAMES[char] ?? []
+  return { text: `‹${placeholder ?? point}›`, odd: name === undefined ? point : `${point}, ${name}` }
 }

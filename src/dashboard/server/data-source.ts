@@ -1,6 +1,6 @@
 /**
- * What dashboard and metrics need of a client: its own calls by their names, and a few that only they have. They say here what they need, since
- * a client offers both of them.
+ * The interface through which the dashboard and metrics read and change a store. It is declared here and implemented by
+ * the client, so that the dashboard does not import the client.
  */
 import type { Capabilities } from '../../backends/capabilities.ts'
 import type { QueuePolicy, QueueStats, QueueUsage, SeriesBucket, SeriesEveryMs } from '../../backends/protocol/index.ts'
@@ -12,9 +12,9 @@ import type { StepRecord } from '../../definitions/step.ts'
 import type { Explanation } from '../../explain/explain.ts'
 import type { WorkerOptions } from '../../worker/worker.ts'
 import type { WorkerInfo } from '../../worker/worker-list.ts'
-import type { ServedStream } from './stream-types.ts'
+import type { StreamData } from './stream-types.ts'
 
-export interface ServedSchedule {
+export interface ScheduleData {
   readonly id: string
   readonly type: string
   readonly queue: string
@@ -33,7 +33,7 @@ export interface ServedSchedule {
   readonly missed: number
 }
 
-export interface ServedPartition {
+export interface PartitionData {
   readonly partition: number
   readonly depth: number
   readonly head: { readonly id: JobId; readonly state: JobState; readonly ageMs: number } | null
@@ -41,7 +41,7 @@ export interface ServedPartition {
   readonly epoch: number | null
 }
 
-export interface ServedLine {
+export interface LogLineData {
   readonly cursor: string
   readonly at: number
   readonly level: string
@@ -50,8 +50,8 @@ export interface ServedLine {
   readonly attempt: number
 }
 
-/** Of a client as it is. */
-export interface ServedCalls {
+/** The methods that the public client provides unchanged. */
+export interface ClientMethods {
   readonly namespace: string
   readonly capabilities: Capabilities
   list(options: ListOptions): Promise<JobPage>
@@ -64,7 +64,10 @@ export interface ServedCalls {
   get(id: JobId): Promise<JobDetail | null>
   attempts(id: JobId): Promise<readonly AttemptRecord[]>
   explain(id: JobId): Promise<Explanation | null>
-  logs(id: JobId, options?: { readonly after?: string | null; readonly limit?: number }): Promise<readonly ServedLine[]>
+  logs(
+    id: JobId,
+    options?: { readonly after?: string | null; readonly limit?: number },
+  ): Promise<readonly LogLineData[]>
   cancel(id: JobId, options?: { readonly force?: boolean }): Promise<string>
   remove(id: JobId): Promise<void>
   replay(id: JobId, options?: ReplayOptions): Promise<{ readonly id: JobId; readonly deduplicated: boolean }>
@@ -77,12 +80,12 @@ export interface ServedCalls {
   policies(): Promise<readonly QueuePolicy[]>
   workers(): Promise<readonly WorkerInfo[]>
   health(): Promise<{ readonly ok: boolean }>
-  schedules(options?: { readonly next?: number }): Promise<readonly ServedSchedule[]>
+  schedules(options?: { readonly next?: number }): Promise<readonly ScheduleData[]>
   pauseSchedule(id: string): Promise<void>
   resumeSchedule(id: string): Promise<void>
   runSchedule(id: string): Promise<{ readonly id: JobId }>
-  topics(): Promise<readonly { readonly topic: string; readonly partitions: readonly ServedPartition[] }[]>
-  streams(): Promise<readonly ServedStream[]>
+  topics(): Promise<readonly { readonly topic: string; readonly partitions: readonly PartitionData[] }[]>
+  streams(): Promise<readonly StreamData[]>
   failHead(
     topic: string,
     partition: number,
@@ -90,33 +93,38 @@ export interface ServedCalls {
   ): Promise<unknown>
 }
 
-/** Of a replay that is asked for more than once. */
+/** The options of an idempotent replay. */
 export interface ReplayOnceOptions extends Omit<ReplayOptions, 'children' | 'runAt' | 'once'> {
-  /** The same for the same wish. */
+  /** Identifies the request. Calls with the same mark create the same jobs. */
   readonly mark: string
-  /** A dead letter that was replayed with this before then, by whatever wish, gets no other job while that one is kept. */
+  /**
+   * If set, skips dead letters that any other request replayed before this time, as long as that replay is retained.
+   */
   readonly askedAt?: number
-  /** By the place of its source in the list; null: now. */
+  /** Returns the start time for the job at `index`, or null to start it immediately. */
   readonly runAt?: (index: number) => number | null
 }
 
-/** `gone`: the source is not there any more; `open`: it has not ended; `before`: another wish has replayed it. */
+/**
+ * The new job, or why there is none: the original no longer exists (`gone`), has not finished (`open`), or was replayed
+ * by another request (`before`).
+ */
 export type ReplayedOnce = { readonly id: JobId } | 'gone' | 'open' | 'before'
 
-export interface Served extends ServedCalls {
-  /** New jobs of ended ones. The same again, from any process, adds nothing. */
+export interface DataSource extends ClientMethods {
+  /** Replays finished jobs. Repeating the call, from any process, creates no further jobs. */
   replayOnce(ids: readonly JobId[], options: ReplayOnceOptions): Promise<readonly ReplayedOnce[]>
-  /** As `steps` without their values, and cheap to ask again. */
+  /** Like `steps`, but without the step values, and cheap to repeat. */
   stepHeads(job: Pick<JobDetail, 'id' | 'createdAt'>): Promise<readonly StepRecord[]>
   /** `memory`, `sqlite`, `postgres` or `redis`. */
   readonly store: string
   readonly version: string
   now(): number
-  /** Counts of what would have to be counted one by one may end behind `atMost`, as one more than it. */
+  /** If the store has to scan jobs to count them, it may stop early and report `atMost + 1`. */
   stats(options: { readonly atMost: number }): Promise<readonly QueueStats[]>
-  /** null: the store has no limits. */
+  /** Returns null if the store does not support limits. */
   usage(queue: string): Promise<QueueUsage | null>
-  /** When the first event behind each place was published; null: there is none. */
+  /** Returns the publish time of the first event after each position, or null if there is no such event. */
   publishedAfter(
     places: readonly { readonly stream: string; readonly partition: number; readonly after: number }[],
   ): Promise<readonly (number | null)[]>

@@ -1,27 +1,27 @@
 /**
- * What each screen asks the data API for first. The document names it, so that a browser asks while it still loads the script; the script is given that
- * answer only for the same address, letter by letter. Pure.
+ * The first API request of each screen. The HTML document preloads it, so that it runs while the script loads. The
+ * browser reuses a preloaded response only for an identical URL, so the server and the UI share these functions.
  */
-import { askedIn } from './jobs/job-address.ts'
+import { apiParamsOf } from './jobs/job-query.ts'
 
 export const PAGE = 50
 export const HOURS = [1, 6, 24, 168]
 
 export function jobsData(query: URLSearchParams): string {
-  const asked = askedIn(query)
-  asked.set('limit', String(PAGE))
-  return `jobs?${asked}&watched`
+  const params = apiParamsOf(query)
+  params.set('limit', String(PAGE))
+  return `jobs?${params}&watched`
 }
 
 export const causeFilterIn = (query: URLSearchParams): URLSearchParams =>
   new URLSearchParams([...query].filter(([name]) => name === 'queue' || name === 'type'))
 
 export function causesData(query: URLSearchParams): string {
-  const asked = String(causeFilterIn(query))
-  return asked === '' ? 'causes' : `causes?${asked}`
+  const params = String(causeFilterIn(query))
+  return params === '' ? 'causes' : `causes?${params}`
 }
 
-/** `parts`: of the page's path, decoded. null: no screen is there. */
+/** Returns the API path to preload for the decoded path segments `parts`, or null if no screen matches. */
 export function firstData(parts: readonly string[], query: URLSearchParams): string | null {
   const [screen, ...names] = parts
   switch (`${encodeURIComponent(screen ?? '')}${'/:'.repeat(names.length)}`) {
