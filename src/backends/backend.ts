@@ -1,6 +1,7 @@
 /**
- * What stands behind the backend actor: one `call` for every message of the protocol, hints, and an end.
- * A call answers, or rejects with a HoldfastError whose `details.outcome` says whether anything may have been done.
+ * The interface that every backend implements: `call` for the protocol messages, subscriptions to wake-up hints, and
+ * `close`. A failed call rejects with a HoldfastError whose `details.outcome` says whether the store may have applied
+ * it.
  */
 import type { Clock } from '../core/clock.ts'
 import type { Random } from '../core/random.ts'
@@ -10,35 +11,35 @@ import type { LeaseTerms } from './lease/lease-policy.ts'
 import type { MessageType, Reply, Request } from './protocol/index.ts'
 import type { TransactionalEnqueue } from './transactional.ts'
 
-/** How large one call may be; more is split by the backend actor. */
+/** The maximum batch sizes of one call. The backend actor splits larger batches. */
 export interface BackendLimits {
   readonly enqueueJobs: number
   readonly acksPerCall: number
   readonly claimJobs: number
 }
 
-/** A queue that may have become ready; null: some queue. Only ever a hint. */
+/** Called when a queue may have ready jobs. `null` means any queue. This is only a hint. */
 export type HintListener = (queue: string | null) => void
 
-/** Some running job may have been asked to stop, or taken from its owner by force. Only ever a hint. */
+/** Called when a running job may have been asked to cancel, or cancelled by force. This is only a hint. */
 export type CancelListener = () => void
 
-/** The hints of one worker. A hint that comes when none is wanted is harmless. */
+/** One worker's subscription to wake-up hints. An unwanted hint is harmless. */
 export interface HintSubscription {
-  /** Whether this worker has a free slot and nothing to claim: only then does a store spend a wake-up on it. False at first. */
+  /** Sets whether the worker has a free slot and nothing to claim. A store wakes only such workers. Initially false. */
   want(isWanted: boolean): void
-  /** True while hints surely arrive, so that the poll behind them may be rarer. */
+  /** True while hints are delivered reliably, so that the worker can poll less often. */
   readonly isReliable: boolean
-  /** True while hints about cancellations surely arrive; else whoever runs jobs has to look. */
+  /** True while cancellation hints are delivered reliably. Otherwise the worker must poll for cancellations. */
   readonly hearsCancels?: boolean
   stop(): void
 }
 
-/** A thread that renews the leases of one worker while its main loop cannot. */
+/** A thread that renews a worker's leases while its main event loop is blocked. */
 export interface LeaseKeeping {
-  /** False while it is being started or replaced: then the main loop alone renews. */
+  /** False while the thread is starting or being replaced. Only the main event loop renews leases during that time. */
   readonly isReady: boolean
-  /** Memory laid out as a `LeasePage`. */
+  /** Shares a block of memory, laid out as a `LeasePage`, with the thread. */
   addPage(memory: SharedArrayBuffer): void
   stop(): void
 }
@@ -47,44 +48,46 @@ export interface Backend {
   readonly name: string
   readonly capabilities: Capabilities
   readonly limits: BackendLimits
-  /** Writes through the caller's own transaction; null: the store does not offer it. */
+  /** Writes through the caller's own transaction. Null if the store does not support that. */
   readonly transactional: TransactionalEnqueue | null
   /**
-   * True for a store elsewhere that works on one turn while the handlers of another run, and for which settling beside a claim costs
-   * no more than settling with it. False where a turn costs a commit of its own or is answered at once.
+   * True for a remote store that can process one call while handlers run, and for which sending acks separately from a
+   * claim costs no more than sending them together. False if each call costs its own commit or is answered immediately.
    */
   readonly overlapsAcks: boolean
   call<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>>
-  /** Hints about these queues; others may come too. */
+  /** Subscribes to hints about these queues. The listener may also receive hints about other queues. */
   subscribe(queues: readonly string[], listener: HintListener, onCancel?: CancelListener): HintSubscription
   /**
-   * Hints that some jobs of the queue may have ended, or for a `streamHint` that events may have been published, until the returned function is called. While nobody in any process asks
-   * for them, ending a job costs nothing more.
+   * Calls the listener when jobs of the queue may have finished or, for a `streamHint`, when events may have been
+   * published. Returns a function that unsubscribes. While no process is subscribed, finishing a job has no extra cost.
    */
   awaitEnds(queue: string, listener: () => void): () => void
   /**
-   * The listener is called, and awaited, when the store may be another server than before (restart, failover): what is held is
-   * renewed before anything is claimed. It never rejects. Returns a function that removes it.
+   * Calls and awaits the listener when the server may have changed (restart or failover), so that leases are renewed
+   * before the next claim. The listener must not reject. Returns a function that removes it.
    */
   onChange(listener: () => Promise<void>): () => void
-  /** null: no thread of this store can, and leases are renewed on the main loop alone. */
+  /**
+   * Starts a lease renewal thread. Returns null if this store has none, in which case only the main loop renews leases.
+   */
   keepLeases(terms: LeaseTerms): LeaseKeeping | null
   close(): Promise<void>
 }
 
-/** What the engine hands to a store. */
+/** The options that the engine passes to a backend. */
 export interface BackendOptions {
   readonly namespace: string
   readonly clock: Clock
   readonly random: Random
-  /** Writes a warning to the log of the client; those of one `code` at most once a second. */
+  /** Writes a warning to the client's log, at most once a second for each `code`. */
   readonly warn: Warn
-  /** How long opening may take. */
+  /** The timeout for opening the store. */
   readonly openDeadlineMs: number
 }
 
 /**
- * Outcome of a failed call, in `details.outcome` of its error: `notDone` may be repeated freely; `unknown` only with the
- * same ids and tokens; `refused` never succeeds as it is.
+ * The outcome of a failed call, found in `details.outcome` of its error. A `notDone` call is safe to retry. An
+ * `unknown` call may be retried only with the same ids and tokens. A `refused` call will never succeed unchanged.
  */
 export type FailedCallOutcome = 'notDone' | 'unknown' | 'refused'

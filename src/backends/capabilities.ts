@@ -1,16 +1,20 @@
 /**
- * What a store can do, as frozen data that an application can check at start-up.
- * Every false flag has a call that refuses with UNSUPPORTED; `docs/backends.md` prints the same table (a test compares them).
+ * Describes the features of a store as frozen data that an application can check at startup. Using a feature whose flag
+ * is false throws UNSUPPORTED. A test compares these values with the table in `docs/backends.md`.
  */
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 
 export interface Capabilities {
-  /** Accepted jobs survive the end of the process. */
+  /** Enqueued jobs survive a process exit. */
   readonly durableJobs: boolean
   /**
-   * What an acknowledged write survives. `none`: nothing is kept for sure. `process`: the end of the process. `everysec`: all but a
-   * crash of the server within the next second or two. `always`: was flushed to the server's disk first. `replicated`: the loss of the
-   * server, once its replicas have it. `power`: a power cut.
+   * The failures that an acknowledged write survives.
+   * - `none`: no guarantee.
+   * - `process`: a process exit.
+   * - `everysec`: anything except a server crash within the next second or two.
+   * - `always`: a server crash, because the write was flushed to disk first.
+   * - `replicated`: the loss of the server, once its replicas have the write.
+   * - `power`: a power cut.
    */
   readonly durability: 'none' | 'process' | 'everysec' | 'always' | 'replicated' | 'power'
   /** Several processes on one machine may share the store. */
@@ -19,19 +23,22 @@ export interface Capabilities {
   readonly distributedWorkers: boolean
   /** Jobs can be enqueued inside the caller's own transaction. */
   readonly transactionalEnqueue: boolean
-  /** Who hears of a new job at once; everybody else polls. */
+  /** How far notifications about new jobs reach. Workers outside that range find new jobs by polling. */
   readonly notifications: 'process' | 'sameHost' | 'network'
-  /** Orders in which a worker can ask for jobs. */
+  /** The orders in which a worker can claim jobs. */
   readonly ordering: readonly 'fifo'[]
   /** Where retention is applied. */
   readonly retention: 'process' | 'stored'
-  /** Who renews leases while the main loop is blocked: a `thread`, or nobody, because only the `main` loop can. */
+  /**
+   * Where leases are renewed: on a separate `thread` that works while the event loop is blocked, or only on the `main`
+   * loop.
+   */
   readonly leaseKeeper: 'thread' | 'main'
   readonly schedules: boolean
   readonly continuations: boolean
   readonly partitions: boolean
   readonly streams: boolean
-  /** Jobs remember what they have done, sleep without a slot, and take signals. */
+  /** Jobs can checkpoint steps, sleep without using a worker slot, and receive signals. */
   readonly steps: boolean
   readonly rateLimits: boolean
 }

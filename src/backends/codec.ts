@@ -1,8 +1,10 @@
 /**
- * Encodes the values of users so that every store gives the same value back.
- * Pure JSON becomes JSON text; a value with more in it (Date, bigint, bytes, -0, NaN, undefined, lone surrogates beside those)
- * becomes MessagePack with extensions of our own; one with a kind that came later (Map, Set, URL, typed arrays) the same behind a mark.
- * `undefined` alone becomes empty text. What cannot be kept is refused by the name of its path before anything is written.
+ * Encodes user values so that they round-trip identically on every store.
+ *
+ * Plain JSON values become JSON text. Values that contain other types (Date, bigint, bytes, -0, NaN, undefined, and
+ * lone surrogates next to those) become MessagePack with custom extensions. Types that were added later (Map, Set, URL,
+ * typed arrays) use the same encoding after a format marker. A top-level `undefined` becomes the empty string. An
+ * unsupported value is rejected, with its path, before anything is written.
  */
 
 import { HoldfastError } from '../core/errors.ts'
@@ -14,12 +16,12 @@ import { FORM, MARK } from './value/kind.ts'
 import { packValue } from './value/pack.ts'
 import { Reader } from './value/reader.ts'
 
-/** Bytes of an encoded value. */
+/** Returns the size of an encoded value in bytes. */
 export function sizeOf(payload: Payload): number {
   return typeof payload === 'string' ? Buffer.byteLength(payload) : payload.byteLength
 }
 
-/** A replacer of `JSON.stringify`, which is called with the object that holds the value. */
+/** A `JSON.stringify` replacer. `this` is the object that contains the value. */
 function withErrorsAsData(this: object, key: string, value: unknown): unknown {
   return errorData(Reflect.get(this, key)) ?? value
 }
@@ -39,8 +41,8 @@ function encode(value: unknown, root: string, limitBytes: number): Payload {
 }
 
 /**
- * Encodes `value`, named `root` in errors. Throws INVALID_PAYLOAD with `details.path`, or PAYLOAD_TOO_LARGE with
- * `details.limit` and, where they are known, `details.bytes`.
+ * Encodes `value`, which errors refer to as `root`. Throws INVALID_PAYLOAD with `details.path`, or PAYLOAD_TOO_LARGE
+ * with `details.limit` and, if the size is known, `details.bytes`.
  */
 export function encodeValue(value: unknown, root: string, limitBytes: number = LIMITS.payloadBytes): Payload {
   if (value === undefined) return ''
@@ -70,7 +72,7 @@ function decode(bytes: Uint8Array): unknown {
   return new Reader(bytes, { depthMax: VALUE_DEPTH_MAX, start: isMarked ? 2 : 0, isMarked }).whole()
 }
 
-/** Gives back the value that was encoded. Throws STORE_CORRUPT when the stored value is damaged. */
+/** Decodes a stored value. Throws STORE_CORRUPT if the value is damaged. */
 export function decodeValue(payload: Payload): unknown {
   if (payload === '') return undefined
   try {

@@ -1,6 +1,6 @@
 /**
- * Migrations apart from opening a store, for deployments where another role makes the tables: the SQL that is missing, and its
- * application. Redis and memory have no tables; their stores bring themselves up to date when they are opened.
+ * Plans and applies migrations without opening the store, for deployments in which a separate role creates the tables.
+ * Redis and memory stores have no tables, and upgrade themselves when they are opened.
  */
 import { invalidArgument } from '../core/errors.ts'
 import type { BackendOptions } from './backend.ts'
@@ -11,26 +11,28 @@ import { type Migration, titleOf } from './sql/migration.ts'
 
 export interface MigrateRequest extends BackendOptions {
   readonly url: string
-  /** A role of PostgreSQL that gets the rights it needs to run jobs. */
+  /** A PostgreSQL role that is granted the privileges needed to run jobs. */
   readonly role: string | undefined
-  /** How long the migration may take, once the store is reached. */
+  /** The timeout for the migration, counted from when the connection is established. */
   readonly timeoutMs: number
 }
 
-/** What a migration does, or would do. */
+/** The result of a migration or a dry run. */
 export interface MigrationReport {
   readonly store: string
-  /** As it is: before what is only planned, after what was done. Null for a store that has none, or was not looked at. */
+  /**
+   * The current schema version, which a dry run does not change. Null if the store has no schema or was not inspected.
+   */
   readonly schemaVersion: number | null
   /** Names of the migrations, in order. */
   readonly migrations: readonly string[]
-  /** What would be run; null where it was run. */
+  /** The SQL that a dry run would execute. Null if the migration was applied. */
   readonly sql: string | null
 }
 
 const titles = (migrations: readonly Migration[]): readonly string[] => migrations.map(titleOf)
 
-/** Changes nothing. */
+/** Returns the pending migrations without changing the store. */
 export async function planStore(request: MigrateRequest): Promise<MigrationReport> {
   const { url } = request
   if (isPostgresUrl(url)) return onPostgres(request, true)
@@ -42,7 +44,7 @@ export async function planStore(request: MigrateRequest): Promise<MigrationRepor
   return { store: 'sqlite', schemaVersion: version, migrations: titles(missing), sql }
 }
 
-/** Null for a store that migrates when it is opened, and does nothing else. */
+/** Applies pending migrations. Returns null, and does nothing, for a store that migrates itself when it is opened. */
 export async function migrateStore(request: MigrateRequest): Promise<MigrationReport | null> {
   if (isPostgresUrl(request.url)) return onPostgres(request, false)
   refuseRole(request)
@@ -61,7 +63,7 @@ async function onPostgres(request: MigrateRequest, isPlan: boolean): Promise<Mig
       import('./postgres/migrate.ts'),
     ]),
   )
-  // Whoever asks for it wants it, whatever the URL of the workers says.
+  // An explicit request to migrate overrides a URL that disables migrations for workers.
   const given = { ...parsePostgresUrl(request.url), isMigrating: true }
   const link = await openLink(given, request)
   try {

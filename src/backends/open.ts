@@ -1,4 +1,4 @@
-/** From a URL to a backend. A store's own code, and its driver, is loaded only when its URL is opened. */
+/** Opens the backend for a store URL. Each backend and its driver are loaded only when they are needed. */
 import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { type HoldfastError, invalidArgument } from '../core/errors.ts'
@@ -29,7 +29,7 @@ function refuse(problem: string): HoldfastError {
   return refuseUrl(`${problem}; known are ${SCHEMES}`)
 }
 
-/** Reads a store URL. Throws INVALID_URL; the URL itself is never repeated in the message, since it may hold a password. */
+/** Parses a store URL, or throws INVALID_URL. The message never repeats the URL, because it may contain a password. */
 export function parseStoreUrl(given: unknown): StoreLocation {
   const url = given instanceof URL ? given.href : trimUrl(given)
   if (typeof url !== 'string' || url === '') throw refuse('expected the URL of a store')
@@ -44,7 +44,7 @@ export function parseStoreUrl(given: unknown): StoreLocation {
   throw refuse(`unknown scheme '${scheme}:'`)
 }
 
-/** Without what an `.env` file leaves around a value: blanks, the CR of Windows, quotes. */
+/** Strips the characters that an `.env` file can leave around a value: spaces, a Windows CR, and quotes. */
 function trimUrl(given: unknown): unknown {
   if (typeof given !== 'string') return given
   const text = given.trim()
@@ -70,13 +70,13 @@ function splitOnce(text: string, separator: string): readonly string[] {
   return at === -1 ? [text] : [text.slice(0, at), text.slice(at + 1)]
 }
 
-/** What a URL says in its parameters, for a caller's own pool or client. */
+/** Options for a caller's own pool or client. With a URL, the same options are query parameters. */
 export interface Beside {
   readonly pool?: PoolOptions | undefined
   readonly client?: ClientOptions | undefined
 }
 
-/** Opens the store that the URL names, or that a client of ioredis or a pool of pg is for; neither is ever ended here. */
+/** Opens a store from a URL, an ioredis client or a pg pool. Holdfast never closes the caller's client or pool. */
 export async function openBackend(url: unknown, options: BackendOptions, beside: Beside = {}): Promise<Backend> {
   if (typeof url === 'object' && !(url instanceof URL)) return openClient(url, options, beside)
   refuseBeside(beside, 'pool', 'is for a pool of pg; a URL has these options as parameters')
@@ -108,7 +108,7 @@ async function openSqlite(
   return SqliteBackend.open({ ...options, path: unescapedPath(path), readonly: mode === 'ro', create: mode === 'rwc' })
 }
 
-/** The path of a file URL has escapes for blanks and the like. A file or folder that really has such a name comes first. */
+/** Decodes the percent escapes in the path of a file URL, unless a file or folder has the literal, escaped name. */
 function unescapedPath(path: string): string {
   if (!/%[0-9a-f]{2}/i.test(path) || existsSync(path)) return path
   try {

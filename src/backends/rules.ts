@@ -1,18 +1,18 @@
 /**
- * The policy of the whole system, pure: what becomes of a job after a failure or an expired lease, and when it runs again.
- * Stores only guard and apply what is decided here, so Lua and SQL cannot drift apart.
+ * Pure functions that decide what happens to a job after a failure or an expired lease, and when it runs again. Stores
+ * only validate and apply these decisions, so the Lua and SQL implementations cannot drift apart.
  */
 
 import { type Failure, failureClass, type JobState, type RetryPolicy } from '../core/job.ts'
 import type { Random } from '../core/random.ts'
 import type { Ack } from './protocol/index.ts'
 
-/** What the rules need to know of the attempt that ended. */
+/** The attempt and crash counts of a job, with their limits. */
 export interface Budget {
-  /** The attempt that just ended, from 1. */
+  /** The number of the attempt that just finished, from 1. */
   readonly attempt: number
   readonly maxAttempts: number
-  /** Crashes in a row before this attempt. */
+  /** The number of consecutive crashes before this attempt. */
   readonly crashes: number
   readonly maxCrashes: number
 }
@@ -23,8 +23,9 @@ export type FailureDecision =
   | { readonly next: 'cancel'; readonly crashes: number }
 
 /**
- * Delay before the run after failure number `failures` (from 1), jitter applied after the cap and cut to [0, cap].
- * https://aws.amazon.com/blogs/architecture/exponential-backoff-and-jitter/ explains why jitter is on by default.
+ * Returns the backoff delay after failure number `failures` (from 1). Jitter is applied after the cap, and the result
+ * is clamped to [0, cap]. https://aws.amazon.com/blogs/architecture/exponential-backoff-and-jitter/ explains why jitter
+ * is on by default.
  */
 export function retryDelayMs(policy: RetryPolicy, failures: number, random: Random): number {
   if (policy.kind === 'immediate' || policy.kind === 'none') return 0
@@ -35,7 +36,7 @@ export function retryDelayMs(policy: RetryPolicy, failures: number, random: Rand
   return Math.round(Math.min(Math.max(0, jittered), policy.capMs))
 }
 
-/** What follows a failed attempt. */
+/** Decides whether a failed attempt retries, dead-letters or cancels the job. */
 export function decideFailure(failure: Failure, budget: Budget, policy: RetryPolicy, random: Random): FailureDecision {
   const kind = failure.permanent === true ? 'permanent' : failureClass(failure.code)
   if (kind === 'cancelled') return { next: 'cancel', crashes: 0 }
@@ -54,8 +55,8 @@ export type ExpiryDecision =
   | { readonly next: 'release' }
 
 /**
- * What follows a lease that ran out: where its worker has died the attempt is spent, and counts as a crash; where it could not be renewed
- * the job is not to blame, and goes back uncharged.
+ * Decides what happens after a lease expires. If the worker died, the attempt is used and counts as a crash. If the
+ * worker only failed to renew the lease, the job is not at fault and is released without using an attempt.
  */
 export function decideExpiry(budget: Budget, cancelRequested: boolean, hasDied = true): ExpiryDecision {
   const crashes = budget.crashes + 1
@@ -67,44 +68,50 @@ export function decideExpiry(budget: Budget, cancelRequested: boolean, hasDied =
   return { next: 'requeue', crashes }
 }
 
-/** The failure recorded for an attempt whose lease ran out. */
+/** The failure recorded for an attempt whose lease expired. */
 export function expiryFailure(workerId: string): Failure {
   return { code: 'LEASE_EXPIRED', message: `the lease of ${workerId} ran out before the attempt ended` }
 }
 
-/** Why a job is dead that could not start before its deadline. */
+/** The failure recorded for a job that could not start before its deadline. */
 export const DEADLINE_FAILURE: Failure = {
   code: 'DEADLINE_EXCEEDED',
   message: 'the deadline passed before the job could start',
 }
 
-/** Why a job is dead that waited in vain for a worker with a handler for its type. */
+/** The failure recorded for a job whose type no worker handled in time. */
 export const unknownTypeFailure = (type: string): Failure => ({
   code: 'UNKNOWN_JOB_TYPE',
   message: `no live worker has had a handler for the job type '${type}'`,
 })
 
-/** The epoch of the next grant: never below the store's microseconds, always above the one before. */
+/**
+ * Returns the epoch of the next lease. It is greater than the previous epoch, and at least the store's time in
+ * microseconds.
+ */
 export function nextEpoch(previous: number, storeNowMs: number): number {
   return nextEpochUs(previous, Math.floor(storeNowMs * 1000))
 }
 
-/** The same for a store that tells microseconds itself. */
+/** Like `nextEpoch`, for a store whose clock reports microseconds. */
 export function nextEpochUs(previous: number, storeNowUs: number): number {
   return Math.max(previous + 1, storeNowUs)
 }
 
-/** What the last token began with, joined once: the jobs of a claim share it, and each would be a rope of seven pieces. */
+/**
+ * Caches the prefix of the last token as a flat string. The jobs of one claim share the prefix, and without the cache
+ * each token would be a V8 rope of seven pieces.
+ */
 let stem = { epoch: 0, workerId: '', nonce: '', text: '0::.' }
 
-/** The token of one grant. `ordinal` tells apart the jobs that one claim is given. */
+/** Returns the fencing token of a lease. `ordinal` distinguishes the jobs of one claim. */
 export function leaseToken(epoch: number, workerId: string, nonce: string, ordinal: number): string {
   if (epoch !== stem.epoch || nonce !== stem.nonce || workerId !== stem.workerId)
     stem = { epoch, workerId, nonce, text: [epoch, workerId, `${nonce}.`].join(':') }
   return stem.text + ordinal
 }
 
-/** States in which a job may be found after its own settlement of that kind was applied: then it is known as repeated. */
+/** The states that a job can be in after each kind of ack was applied. Stores use them to recognize a resent ack. */
 export const STATES_AFTER: Readonly<Record<Ack['kind'], readonly JobState[]>> = {
   complete: ['completed'],
   retry: ['retry_wait', 'queued', 'cancelled'],
@@ -115,5 +122,5 @@ export const STATES_AFTER: Readonly<Record<Ack['kind'], readonly JobState[]>> = 
   requeue: ['queued'],
 }
 
-/** How long events that are published again under the same nonce are known. */
+/** How long a store remembers the nonce of a publish, so that it can deduplicate a resend. */
 export const SENT_MS = 60_000

@@ -1,7 +1,7 @@
 /**
- * Enqueueing inside a caller's own transaction. What such a transaction offers a store, whatever library it comes from; what
- * a store makes of it; and the runner between the two, which stays synchronous for as long as the library does: then the
- * job is written before the call returns, which is all that a synchronous transaction can wait for.
+ * Enqueues jobs inside a caller's own transaction. This file defines the handle that wraps a transaction of any
+ * library, the store's side of the operation, and the runner that connects them. The runner stays synchronous if the
+ * library is, because a synchronous transaction needs the job to be written before the call returns.
  */
 import type { HoldfastError } from '../core/errors.ts'
 import type { JobDefinition } from '../core/job.ts'
@@ -9,18 +9,21 @@ import type { EnqueueResult, LeaseRef, NewEvent } from './protocol/index.ts'
 
 export type Dialect = 'postgres' | 'sqlite'
 
-/** Only values that every library sends unchanged: no arrays, dates, booleans or objects; bytes for SQLite alone. */
+/** The values that every library passes to the database unchanged. Bytes are supported only on SQLite. */
 export type TransactionValue = string | number | bigint | Uint8Array | null
 
-/** Rows as objects or as arrays; what Holdfast selects is a single column, since plug-ins rename columns. */
+/** Result rows, as objects or arrays. Holdfast always selects a single column, because plugins may rename columns. */
 export type TransactionRows = readonly object[]
 
-/** A transaction that is open, of any library: give one of these for a library that Holdfast does not know. */
+/** An open transaction. Implement this interface to use a database library that Holdfast has no adapter for. */
 export interface TransactionHandle {
   readonly dialect: Dialect
-  /** True: `execute` answers at once, since the transaction may end before anything that is awaited goes on. */
+  /** Set this if `execute` returns synchronously and the transaction may end before an awaited promise resumes. */
   readonly isSynchronous?: boolean
-  /** Runs one statement inside the transaction: `$1` and up stand for the values in PostgreSQL, `?` in SQLite. Gives its rows. */
+  /**
+   * Runs one statement in the transaction and returns its rows. Placeholders are `$1`, `$2`... in PostgreSQL and `?` in
+   * SQLite.
+   */
   execute(text: string, values: TransactionValue[]): TransactionRows | PromiseLike<TransactionRows>
 }
 
@@ -32,51 +35,65 @@ export interface TransactionStep {
 
 export type TransactionSteps<T> = Generator<TransactionStep, T, TransactionRows>
 
-/** An event for a stream that is there. Only inside the transaction is it known how many partitions that has. */
+/** An event for an existing stream. The stream's partition count is only known inside the transaction. */
 export interface TransactionalEvent extends Omit<NewEvent, 'partition'> {
   readonly stream: string
-  /** By `hashOfKey`; without a key any whole number from 0. Modulo the number of partitions it is that of the event. */
+  /**
+   * The `hashOfKey` of the key, or any non-negative integer without a key. The partition is this modulo the partition
+   * count.
+   */
   readonly hash: number
 }
 
 export interface TransactionalPublished {
   readonly partition: number
-  /** null: it is given once the transaction has ended, since others publish to the partition meanwhile. */
+  /**
+   * Null if the offset is assigned after the commit, because other clients may publish to the partition in the
+   * meantime.
+   */
   readonly offset: number | null
 }
 
-/** What the statement tells that has written an event: its partition and its offset, if it has one. */
+/** Parses the result of the statement that wrote an event: its partition and, if already assigned, its offset. */
 export function readPlaced(text: string): TransactionalPublished {
   const [partition, offset] = JSON.parse(text) as readonly [number, number | null]
   return { partition, offset }
 }
 
-/** How the record of a step is written, as plain data. A statement that gives no row has found the job not held. */
+/** The statements that write a step's checkpoint, as plain data. A statement returns no row if the lease was lost. */
 export interface RecordWrite {
   readonly dialect: Dialect
-  /** Each with the names of its values, in order. */
+  /** Each statement lists the names of its parameters, in order. */
   readonly statements: readonly { readonly text: string; readonly names: readonly string[] }[]
-  /** All but those of the record: `number`, `head`, `value` and `duration_ms`. */
+  /** All parameter values except those of the checkpoint itself: `number`, `head`, `value` and `duration_ms`. */
   readonly values: Readonly<Record<string, TransactionValue>>
 }
 
-/** The half of a store that writes through a caller's transaction. It uses no connection of the store. */
+/** The part of a backend that writes through a caller's transaction. It does not use the backend's own connections. */
 export interface TransactionalEnqueue {
   readonly dialect: Dialect
-  /** Yields what is to be run, and is handed the rows. Throws a HoldfastError when the transaction is not one of this store. */
+  /**
+   * Yields statements and receives their rows. Throws a HoldfastError if the transaction belongs to another database.
+   */
   enqueue(job: JobDefinition): TransactionSteps<EnqueueResult>
-  /** A job was written, and workers may hear of it once `onEnd` says that the transaction has ended; null: nobody will say so. */
+  /**
+   * Called after a job is written, so that the backend can wake workers when `onEnd` reports the end of the
+   * transaction. `onEnd` is null if the library cannot report that.
+   */
   written?(job: JobDefinition, result: EnqueueResult, onEnd: ((listener: () => void) => void) | null): void
-  /** Events of one stream. null: there is no such stream, and nothing was written. Throws as `enqueue` does. */
+  /**
+   * Publishes events to one stream. Returns null and writes nothing if the stream does not exist. Throws like
+   * `enqueue`.
+   */
   publish(events: readonly TransactionalEvent[]): TransactionSteps<readonly TransactionalPublished[] | null>
-  /** An event was written, and who waits for it may hear of it once `onEnd` says that the transaction has ended; null: nobody will say so. */
+  /** Like `written`, but for a published event and the consumers that wait for it. */
   published?(event: TransactionalEvent, onEnd: ((listener: () => void) => void) | null): void
   recordWrite(lease: LeaseRef): RecordWrite
-  /** The error for what the caller's library threw. */
+  /** Converts an error from the caller's library to a HoldfastError. */
   toError(cause: unknown): HoldfastError
 }
 
-/** Runs the steps at once. Throws what they throw. */
+/** Runs the statements synchronously. Errors propagate to the caller. */
 export function runSteps<T>(
   steps: TransactionSteps<T>,
   execute: (text: string, values: TransactionValue[]) => TransactionRows,
@@ -86,7 +103,7 @@ export function runSteps<T>(
   return step.value
 }
 
-/** Runs the steps; the first is sent before anything is awaited. */
+/** Runs the statements asynchronously. The first statement is sent before the first `await`. */
 export async function awaitSteps<T>(
   steps: TransactionSteps<T>,
   execute: (text: string, values: TransactionValue[]) => TransactionRows | PromiseLike<TransactionRows>,
@@ -96,18 +113,18 @@ export async function awaitSteps<T>(
   return step.value
 }
 
-/** The value of a single column of a single row; undefined: there is no row. */
+/** Returns the first column of the first row, or undefined if there is no row. */
 export function firstValue(rows: TransactionRows): unknown {
   const [row] = rows
   return row === undefined ? undefined : Object.values(row)[0]
 }
 
-/** How deep libraries put the error of their driver into their own. */
+/** The maximum depth at which a library nests the driver's error in its own. */
 const CAUSES_MAX = 6
-/** Codes of Prisma look like an SQLSTATE and are none. */
+/** Prisma's error codes look like SQLSTATE codes, but are not. */
 const PRISMA_CODE = /^P\d{4}$/
 
-/** The code of SQLite or the SQLSTATE of PostgreSQL behind an error of a library, and the message beside it. */
+/** Extracts the SQLite code or PostgreSQL SQLSTATE, and its message, from a library's error. */
 export function driverErrorOf(error: unknown): { readonly code: string; readonly message: string } {
   const message = error instanceof Error ? error.message : String(error)
   let at: unknown = error
@@ -132,7 +149,7 @@ function codeOf(error: object): string | null {
   return null
 }
 
-/** node:sqlite gives numbers. https://www.sqlite.org/rescode.html */
+/** node:sqlite reports numeric codes. See https://www.sqlite.org/rescode.html */
 const SQLITE_CODES: Readonly<Record<number, string>> = {
   3: 'SQLITE_PERM',
   5: 'SQLITE_BUSY',

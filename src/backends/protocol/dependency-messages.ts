@@ -1,13 +1,15 @@
 /**
- * The messages about jobs that wait for others. The side of the child decides: what a parent tells at its end is a hint, however durable, and a
- * child asks for as long as it waits. So every step can be repeated, and none that is lost leaves a child behind.
+ * Protocol messages for job dependencies. The child is the source of truth: a parent's notification is only a hint, and
+ * a child keeps polling its parents for as long as it waits. Every step is therefore idempotent, and a lost step cannot
+ * leave a child blocked.
  *
- * 1. `dependency.create` notes the child under its parents and says how they stand.
+ * 1. `dependency.create` registers the child with its parents and returns their states.
  * 2. `job.enqueue` stores the child as `waiting`.
- * 3. `dependency.create` again: a parent may have ended in between.
- * 4. A parent that ends with children noted under it is given in the reply, until `dependency.due` has heard that they were told. Those of a parent that
- *    completes a store may tell by itself in the same step, as `dependency.notify` does: then they are not named.
- * 5. `dependency.due` gives what is left over: such parents, children whose next question is due, and parents that retention would remove.
+ * 3. `dependency.create` runs again, because a parent may have finished in between.
+ * 4. Replies list a finished parent with its registered children until `dependency.due` confirms that they were
+ * notified. When a parent completes, a store may notify the children atomically itself and leave them out of the reply.
+ * 5. `dependency.due` returns the remaining work: pending notifications, children whose next poll is due, and parents
+ * that retention would remove.
  */
 import type { Failure, JobId, JobState, TerminalState } from '../../core/job.ts'
 
@@ -18,37 +20,44 @@ export interface Link {
 
 export interface ParentStatus {
   readonly state: JobState
-  /** It ended badly, and a replay of it in its queue has ended well since, or a replay of that replay. */
+  /**
+   * The parent did not complete, but a replay of it in the same queue (or a replay of that replay) has completed since.
+   */
   readonly isResolvedByReplay: boolean
-  /** That replay, whose output stands for the one of this job. Given with `isResolvedByReplay`. */
+  /** The completed replay, whose output is used in place of this job's. Set together with `isResolvedByReplay`. */
   readonly madeGoodBy?: JobId
 }
 
-/** Children that `job.get` names unless it is asked for a page of them. */
+/** The number of children that `job.get` returns unless a page of children is requested. */
 export const CHILDREN_SEEN = 25
 
-/** From one question of a child, or look at a parent that is to go, to the next: twice as long each time. */
+/**
+ * The backoff for a child that polls its parents, and for rechecking an expired parent. The delay doubles each time.
+ */
 export const LOOK_AGAIN = { firstMs: 2_000, longestMs: 3_600_000 } as const
 
-/** Children that one entry of a reply names. The rest comes when these were told. */
+/** The maximum number of children in one reply entry. The rest follow after these have been notified. */
 export const CHILDREN_MAX = 500
 
-/** A parent that has ended, with children that nobody has told yet. */
+/** A finished parent with children that have not been notified yet. */
 export interface EndedParent {
   readonly parent: JobId
   readonly state: TerminalState
   readonly isResolvedByReplay: boolean
   readonly children: readonly JobId[]
-  /** Children that the store has released in the same step, and does not name; absent: none, or whoever waits for jobs has been told. */
+  /**
+   * Children that the store released atomically, which are not in `children`. Absent if there are none, or if the store
+   * has already woken the workers.
+   */
   readonly released?: readonly JobId[]
 }
 
-/** Absent: nothing that ended here has children to tell. */
+/** `endedParents` is absent if no job that this call finished has children to notify. */
 export interface WithEndedParents {
   readonly endedParents?: readonly EndedParent[]
 }
 
-/** What a child is told of one of its parents. */
+/** Notifies a child that one of its parents has finished. */
 export type ParentNotification = Link & (GoodNews | BadNews)
 
 interface GoodNews {
@@ -56,38 +65,44 @@ interface GoodNews {
 }
 
 export interface BadNews {
-  /** `unknown`: the parent is not there. */
+  /** `unknown` means that the parent does not exist. */
   readonly ended: 'badly' | 'unknown'
-  /** What the child ends with, if it does. */
+  /** The failure to record if this notification finishes the child. */
   readonly failure: Failure
   readonly keepCancelledMs: number | null
   readonly keepDeadMs: number | null
 }
 
 /**
- * `waits`: for other parents, or by its policy. `released`: it is `queued` or `scheduled`. `cancelled`, `dead`: it ended because of this parent.
- * `gone`: it does not wait any more, or is not there.
+ * - `waits`: the child is still blocked, by other parents or by its policy.
+ * - `released`: the child is now `queued` or `scheduled`.
+ * - `cancelled`, `dead`: the child finished because of this parent.
+ * - `gone`: the child is no longer waiting, or does not exist.
  */
 export type NotificationOutcome = 'waits' | 'released' | 'cancelled' | 'dead' | 'gone'
 
 export interface DependencyProtocol {
-  /** null: there is no such job, and nothing was noted. */
+  /**
+   * Registers children with their parents. An entry is null if the parent does not exist, and nothing is registered for
+   * it.
+   */
   'dependency.create': {
     request: { readonly links: readonly Link[] }
     reply: { readonly parents: readonly (ParentStatus | null)[] }
   }
   /**
-   * A parent that ended well is one less to wait for, also one that ended badly where the child's policy is `run`; by `cancel` the child is cancelled,
-   * by `wait` it goes on waiting for it. A child for which a parent has been unknown for `lostAfterMs` becomes a dead letter with PARENT_LOST.
+   * A completed parent no longer blocks the child. For a failed parent the child's policy decides: `run` treats it as
+   * completed, `cancel` cancels the child, and `wait` keeps the child blocked. A child whose parent has been missing
+   * for `lostAfterMs` is dead-lettered with PARENT_LOST.
    */
   'dependency.notify': {
     request: { readonly news: readonly ParentNotification[]; readonly lostAfterMs: number }
     reply: WithEndedParents & { readonly outcomes: readonly NotificationOutcome[] }
   }
   /**
-   * Notes that `told` children know of the end of their parent, and takes back all notes under the parents of `forget`: from then on retention
-   * applies to them. Then names up to `limit` of each kind, and puts off the next question of each child that it names, and the next look at each
-   * parent that is to go: by 2 s at first, then twice as long each time, up to an hour.
+   * Records which children have been notified, and unregisters all children of the parents in `forget`, so that
+   * retention applies to those parents. Then returns up to `limit` entries of each kind, and postpones the next check
+   * of each returned child and expired parent. The delay starts at 2 s and doubles up to one hour.
    */
   'dependency.due': {
     request: {
@@ -102,11 +117,11 @@ export interface DependencyProtocol {
     }
     reply: {
       readonly ended: readonly EndedParent[]
-      /** Children with the parents that they still wait for. */
+      /** Children whose poll is due, with the parents that still block them. */
       readonly questions: readonly { readonly child: JobId; readonly parents: readonly JobId[] }[]
       /**
-       * Parents whose time is over, or that of their output, or that are too many, but for the children noted under them, of which the first
-       * CHILDREN_MAX by id are named. `endedAgoMs`: since the parent ended.
+       * Parents that retention would remove (by age, output age or count) if they had no registered children. Each
+       * entry lists the first CHILDREN_MAX children by id. `endedAgoMs` is the time since the parent finished.
        */
       readonly leaving: readonly {
         readonly parent: JobId

@@ -1,6 +1,6 @@
 /**
- * The backend protocol: one table of messages from which every other type is derived.
- * A backend that forgets a message does not compile (`satisfies BackendHandlers`).
+ * The backend protocol: one table of messages from which all request, reply and handler types are derived. A backend
+ * that lacks a handler for a message does not compile (`satisfies BackendHandlers`).
  */
 
 import type { DependencyProtocol } from './dependency-messages.ts'
@@ -27,7 +27,7 @@ export type Request<T extends MessageType> = BackendProtocol[T]['request']
 export type Reply<T extends MessageType> = BackendProtocol[T]['reply']
 export type BackendMessage = { [T in MessageType]: { readonly type: T } & Request<T> }[MessageType]
 export type BackendHandlers = { [T in MessageType]: (request: Request<T>) => Promise<Reply<T>> }
-/** The same table for a store that works synchronously behind a thread. */
+/** The handlers of a store that works synchronously on a separate thread. */
 export type SyncBackendHandlers = { [T in MessageType]: (request: Request<T>) => Reply<T> }
 
 export * from './dependency-messages.ts'

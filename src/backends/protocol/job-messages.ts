@@ -1,6 +1,6 @@
 /**
- * The messages about single jobs: enqueue, turn (settle and claim), leases, cancel, reads.
- * All are batches of plain data that can cross a thread; a single job is a batch of one.
+ * Protocol messages for jobs: enqueue, ack-and-claim, leases, cancellation and reads. Every message is a batch of plain
+ * data that can be sent to another thread. A single job is a batch of one.
  */
 import type {
   AttemptRecord,
@@ -19,51 +19,54 @@ import type { Checkpoint } from './step-messages.ts'
 import type { KeepDead, ThrottleReason } from './store-messages.ts'
 
 /**
- * `created` is also the answer when the very same id is sent again, so that an enqueue may be repeated after a lost reply.
- * `deduplicated`: the queue has a job with the same idempotency key, whose id and state are given.
- * `refused`: the queue accepts no more for now; nothing was stored. Entries count one by one, in their order.
- * `misplaced`: a job with a `keyHash` for a queue that is no topic, or one without for a topic; nothing was stored, whatever its idempotency key.
+ * - `created`: the job was stored. Resending the same id also returns this, so an enqueue is safe to retry.
+ * - `deduplicated`: the queue has a job with the same idempotency key. The result has that job's id and state.
+ * - `refused`: the enqueue rate limit was reached and nothing was stored. Jobs count against the limit in order.
+ * - `misplaced`: the job has a `keyHash` but the queue is not a topic, or the reverse. Nothing was stored, regardless
+ * of the idempotency key.
  */
 export type EnqueueResult =
   | {
       readonly outcome: 'created' | 'deduplicated'
       readonly id: JobId
       readonly state: JobState
-      /** All that it waits for was stored in the same step, so that none of these can have ended before; absent: that is not known. */
+      /**
+       * All parents were stored atomically with this job, so none can have finished earlier. Absent if that is unknown.
+       */
       readonly isWithParents?: true
     }
   | { readonly outcome: 'refused'; readonly id: JobId; readonly retryAfterMs: number }
   | { readonly outcome: 'misplaced'; readonly id: JobId; readonly isTopic: boolean }
 
-/** One line of a job's log. `number` counts the lines of the attempt from 1; `text` is the line as JSON, which stores keep unread. */
+/** One line of a job's log. `number` counts from 1 in each attempt. `text` is JSON that stores do not parse. */
 export interface UpdateLine {
   readonly number: number
   readonly text: string
 }
 
 /**
- * What a running job says of itself. A note may come twice: a line whose number is not above the last one stored of the same
- * lease is known already.
+ * The progress, log lines and checkpoints of a running job. An update may arrive twice, so a store ignores a line whose
+ * number is not greater than the last one stored under the same lease.
  */
 export interface JobUpdate {
-  /** null: as it was. */
+  /** Null leaves the progress unchanged. */
   readonly progress: Payload | null
-  /** By rising number; some may have been left out. */
+  /** New log lines in ascending order. The numbers may have gaps. */
   readonly lines: readonly UpdateLine[]
-  /** How many lines the job keeps in all, the newest. */
+  /** The maximum number of log lines retained for the job. The oldest are dropped first. */
   readonly keepLines: number
-  /** What the run did, by rising number; absent: nothing that is stored. Only where the store has `steps`. */
+  /** New checkpoints in ascending order. Absent if there are none. Requires the `steps` capability. */
   readonly steps?: readonly Checkpoint[]
 }
 
 export interface LogQuery {
   readonly id: JobId
-  /** The last line that is known; null: from the oldest that is kept. */
+  /** Returns only lines after this position. Null starts at the oldest retained line. */
   readonly after: LinePlace | null
   readonly limit: number
 }
 
-/** Where a line is in the log of its job: lines are in the order of these two. */
+/** The position of a line in a job's log. Lines are ordered by lease epoch, then by number. */
 export interface LinePlace {
   readonly leaseEpoch: number
   readonly number: number
@@ -74,19 +77,19 @@ export type StoredLine = LinePlace & UpdateLine
 interface AckBase {
   readonly id: JobId
   readonly token: LeaseToken
-  /** What the attempt had not told yet, stored in the same step if this settlement applies and the job is kept. */
+  /** The attempt's unsent update. It is stored atomically with the ack, if the ack applies and the job is retained. */
   readonly note?: JobUpdate
   /** How long the handler ran. */
   readonly durationMs: number
-  /** How long the record is kept if this ends the job; null: for ever; 0: not at all. */
+  /** The retention period if this ack finishes the job. Null retains the job forever, and 0 deletes it immediately. */
   readonly keepMs: number | null
 }
 
-/** How an attempt ends, with the token that proves the right to say so. */
+/** Acknowledges the result of an attempt. The fencing token proves that the sender holds the lease. */
 export type Ack =
   | (AckBase & {
       readonly kind: 'complete'
-      /** null: the output is not kept. */
+      /** Null if the output is not retained. */
       readonly output: Payload | null
       readonly keepOutputMs: number | null
     })
@@ -95,7 +98,7 @@ export type Ack =
       readonly delayMs: number
       readonly failure: Failure
       readonly crashes: number
-      /** Frozen with the job from the first failure on. */
+      /** The retry policy, which is stored with the job at its first failure and does not change afterwards. */
       readonly retry: RetryPolicy
       readonly maxAttempts: number
     })
@@ -106,11 +109,15 @@ export type Ack =
       readonly crashes: number
     })
   | (AckBase & { readonly kind: 'cancel'; readonly failure: Failure })
-  /** Gives the job back uncharged. `started`: the handler was called, so the attempt is worth a record. */
+  /**
+   * Releases the job without using an attempt. `started` means that the handler ran, so the history records the
+   * attempt.
+   */
   | (AckBase & { readonly kind: 'release'; readonly started: boolean })
   /**
-   * The job sleeps, `scheduled`, for so long or until a signal of one of those names comes, and has its whole budget again. It is queued at once when it
-   * waits for signals and was sent more than the run has `seen`. Only where the store has `steps`.
+   * Suspends the job as `scheduled` for `delayMs`, or until a signal named in `awaits` arrives, and resets its attempt
+   * count. A job that awaits signals is queued immediately if it has received more than the run has `seen`. Requires
+   * the `steps` capability.
    */
   | (AckBase & {
       readonly kind: 'wait'
@@ -118,47 +125,50 @@ export type Ack =
       readonly awaits: readonly string[]
       readonly seen: number
     })
-  /** Only in `lease.reap`: the lease ran out and budget is left. */
+  /** Used only in `lease.reap`: the lease expired and the job has attempts left. */
   | (AckBase & { readonly kind: 'requeue'; readonly failure: Failure; readonly crashes: number })
 
-/** What is decided about an expired lease; only its owner can complete a job. */
+/** The reaper's decision about an expired lease. Only the lease holder can complete or suspend a job. */
 export type ReapDecision = Exclude<Ack, { readonly kind: 'complete' | 'wait' }>
 
 /**
- * `applied`: done now. `alreadyApplied`: this same settlement was applied before. `cancelled`: a retry, release, wait or
- * requeue of a job whose cancellation was requested became its cancellation. `leaseLost`: another grant, an expiry or
- * a forced cancellation took the job; nothing was changed. `gone`: the job is not there any more.
+ * - `applied`: the ack was applied now.
+ * - `alreadyApplied`: the same ack was applied earlier.
+ * - `cancelled`: cancellation had been requested, so the retry, release, wait or requeue cancelled the job instead.
+ * - `leaseLost`: another claim, an expiry or a forced cancellation took the job. Nothing changed.
+ * - `gone`: the job no longer exists.
  */
 export type AckResult = 'applied' | 'alreadyApplied' | 'cancelled' | 'leaseLost' | 'gone'
 
 export interface Claim extends KeepDead {
   readonly workerId: string
-  /** Unique to this claim; a turn sent again under the same nonce gets the jobs it was given the first time. */
+  /** Unique to this claim. A claim that is resent with the same nonce returns the same jobs. */
   readonly nonce: string
-  /** In the order in which they are to be looked at; paused queues give nothing. */
+  /** The queues to claim from, in order. Paused queues return no jobs. */
   readonly queues: readonly string[]
   readonly limit: number
   /**
-   * No more is granted once the payloads come to so many bytes, so that the first job always goes; absent: any number. A store may look at a few jobs
-   * at a time, and go by what it keeps compressed.
+   * Stops claiming once the payloads total this many bytes, so the first job is always returned. Absent means no limit.
+   * The limit is approximate: a store may check a few jobs at a time, and may count compressed sizes.
    */
   readonly bytes?: number
   readonly leaseMs: number
   /**
-   * Only jobs of these types are granted; absent: of all. Those of other types stay `queued` in their order and hold up nobody: a store may
-   * set them aside, and names such types in `store.maintain`. `more` and `throttled` say nothing of them.
+   * Claims only jobs of these types. Absent means all types. Other jobs stay `queued` in order and do not block the
+   * queue: a store may defer them, and then reports their types in `store.maintain`. `more` and `throttled` ignore
+   * them.
    */
   readonly types?: readonly string[]
   /**
-   * Those of `queues` that are topics, with the partitions to be looked at; absent: none, and a topic among `queues` gives nothing. Of each
-   * partition at most its head is granted, and only while it is not running; one of another type than `types` stays the head.
+   * The partitions to claim from, for each topic in `queues`. A topic without an entry returns no jobs. Only the head
+   * of a partition can be claimed, and only if it is not running. A head whose type is not in `types` remains the head.
    */
   readonly partitions?: Readonly<Record<string, readonly number[]>>
   /** Topics that other workers also claim from. This affects only wake-up hints, see `topicsToHandOver`. */
   readonly sharedTopics?: readonly string[]
 }
 
-/** A job with a fresh lease. Times are the store's. */
+/** A job with a new lease. Times are on the store's clock. */
 export interface ClaimedJob {
   readonly id: JobId
   readonly type: string
@@ -173,38 +183,41 @@ export interface ClaimedJob {
   readonly retry: RetryPolicy | null
   readonly timeoutMs: number | null
   readonly deadlineAt: number | null
-  /** Time to the deadline on the store's clock when the lease was given. */
+  /** The time remaining until the deadline when the job was claimed, on the store's clock. */
   readonly deadlineInMs: number | null
   readonly metadata: Readonly<Record<string, unknown>> | null
   readonly traceId: string | null
   readonly keepResultMs: number | null
-  /** How long after its `runAt` it was granted, never below 0; absent: the store does not say. */
+  /** The time from `runAt` to the claim, never negative. Absent if the store does not report it. */
   readonly waitedMs?: number
-  /** There may be records of steps from before this run; absent: there are none. */
+  /** The job may have checkpoints from an earlier run. Absent if it has none. */
   readonly resumed?: true
 }
 
-/** A queue that gave less than was asked for and waits, because of a limit. */
+/** A queue that returned fewer jobs than requested because of a limit. */
 export interface Throttle {
   readonly queue: string
   readonly reason: ThrottleReason
-  /** Time until its rate permits the next start; null: nobody knows. */
+  /** The time until the rate limit allows the next start. Null if that is unknown. */
   readonly inMs: number | null
 }
 
 export interface ClaimResult {
   readonly jobs: readonly ClaimedJob[]
-  /** True when the queues may hold more that could run now. */
+  /** True if the queues may have more ready jobs. */
   readonly more: boolean
-  /** Time until the next delayed job of these queues is due; null: none is waiting. */
+  /** The time until the next delayed job in these queues is due. Null if there is none. */
   readonly dueInMs: number | null
-  /** Jobs that were found past their deadline and are in the dead letters now. */
+  /** Jobs that this claim dead-lettered because their deadline had passed. */
   readonly deadlined: readonly JobId[]
-  /** Absent: no limit held anything back. */
+  /** Absent if no queue was throttled. */
   readonly throttled?: readonly Throttle[]
-  /** Queues that were looked at and are under limits, so that an end of an attempt there may let another begin; absent: none. */
+  /** The checked queues that have limits, where finishing one attempt may allow another to start. Absent if none. */
   readonly limited?: readonly string[]
-  /** Queues where this claim set jobs aside for workers with other handlers, which may be idle; absent: none, or the store has told them. */
+  /**
+   * Queues in which this claim deferred jobs for other, possibly idle, workers that handle their types. Absent if there
+   * are none, or if the store has already woken those workers.
+   */
   readonly forOthers?: readonly string[]
 }
 
@@ -213,7 +226,7 @@ export interface LeaseRef {
   readonly token: LeaseToken
 }
 
-/** `cancelRequested`: renewed, and somebody asked for the cancellation of the job. */
+/** `cancelRequested` means that the lease was renewed and the job has been asked to cancel. */
 export type RenewOutcome = 'renewed' | 'cancelRequested' | 'leaseLost' | 'gone'
 
 export interface ExpiredLease extends LeaseRef {
@@ -229,16 +242,16 @@ export interface ExpiredLease extends LeaseRef {
 
 export type CancelOutcome = 'cancelled' | 'requested' | 'already_terminal' | 'not_found'
 export type PromoteOutcome = 'promoted' | 'invalid_state' | 'not_found'
-/** `running`: it stays, and its owner goes on. */
+/** `running` means that the job was not removed and its attempt continues. */
 export type RemoveOutcome = 'removed' | 'running' | 'not_found'
 
-/** A record as a store holds it: values still encoded. */
+/** A job record as a store returns it, with its values still encoded. */
 export interface StoredJob
   extends ReadFields,
     Omit<JobRecord, keyof ReadFields | 'lane' | 'progress' | 'scheduleId' | 'scheduledFor'> {
-  /** Of a `waiting` job: the parents that it still waits for. Only from `job.get`. */
+  /** The parents that still block a `waiting` job. Set only by `job.get`. */
   readonly openParents?: readonly JobId[]
-  /** Jobs noted under it as waiting for it, the first 25 by id. Only from `job.get`; absent: none. */
+  /** The jobs that depend on this one, with the first 25 ids. Set only by `job.get`, and absent if there are none. */
   readonly children?: { readonly count: number; readonly ids: readonly JobId[] }
   readonly output: Payload | null
   readonly progress: Payload | null
@@ -251,23 +264,23 @@ export interface ListQuery {
   readonly states: readonly JobState[] | null
   readonly type: string | null
   readonly limit: number
-  /** Opaque text from the reply before, at most about 1 kB; null: from the newest on. */
+  /** The opaque cursor from the previous reply, at most about 1 kB. Null starts at the newest job. */
   readonly cursor: string | null
   /**
-   * The page may end after this time with fewer jobs than asked, or none, and a cursor; absent: a store looks on until it has some, or
-   * there are no more.
+   * A time limit after which the store may return a short or empty page with a cursor. If absent, the store keeps
+   * scanning until it finds jobs or reaches the end.
    */
   readonly budgetMs?: number
 }
 
 export interface JobProtocol {
   'job.enqueue': {
-    /** `resend` false: none of these ids was ever sent before, so that a store need not look for them among ended jobs. */
+    /** `resend: false` promises that the ids are new, so a store need not search for them among finished jobs. */
     request: { readonly jobs: readonly JobDefinition[]; readonly resend?: boolean }
     reply: { readonly results: readonly EnqueueResult[] }
   }
   'job.ackAndClaim': {
-    /** `resend`: this very turn was sent before and its outcome is not known. */
+    /** `resend` means that the same request was sent before and its outcome is unknown. */
     request: {
       readonly acks: readonly Ack[]
       readonly claims: readonly Claim[]
@@ -282,13 +295,13 @@ export interface JobProtocol {
     request: { readonly leases: readonly LeaseRef[]; readonly leaseMs: number }
     reply: { readonly outcomes: readonly RenewOutcome[] }
   }
-  /** Applies decisions about expired leases (only if still expired), then names up to `limit` more that are. */
+  /** Applies the decisions to leases that are still expired, then returns up to `limit` more expired leases. */
   'lease.reap': {
     request: { readonly decisions: readonly ReapDecision[]; readonly limit: number }
     reply: WithEndedParents & {
       readonly ackResults: readonly AckResult[]
       readonly expired: readonly ExpiredLease[]
-      /** `dependency.due` has something to name; absent: nothing. */
+      /** Set if `dependency.due` has work to return. */
       readonly dependenciesDue?: true
     }
   }
@@ -296,12 +309,15 @@ export interface JobProtocol {
     request: { readonly notes: readonly (LeaseRef & JobUpdate)[] }
     reply: { readonly ackResults: readonly AckResult[] }
   }
-  /** For each query its lines in order; none for a job that is not there. */
+  /** Returns the log lines for each query, in order. A job that does not exist has no lines. */
   'job.logs': {
     request: { readonly queries: readonly LogQuery[] }
     reply: { readonly logs: readonly (readonly StoredLine[])[] }
   }
-  /** `force` takes a running job from its owner at once. With `dead` it ends in the dead letters for that reason, and the outcome is the same. */
+  /**
+   * `force` takes a running job from its worker immediately. With `dead`, the job is dead-lettered with that failure
+   * instead, and the reported outcome is the same.
+   */
   'job.cancel': {
     request: {
       readonly ids: readonly JobId[]
@@ -311,7 +327,7 @@ export interface JobProtocol {
     }
     reply: WithEndedParents & { readonly outcomes: readonly CancelOutcome[] }
   }
-  /** Removes jobs that do not run, with all that is kept of them; their idempotency keys are free. */
+  /** Removes jobs that are not running, with all their data, and frees their idempotency keys. */
   'job.remove': {
     request: { readonly ids: readonly JobId[] }
     reply: { readonly outcomes: readonly RemoveOutcome[] }
@@ -321,17 +337,26 @@ export interface JobProtocol {
     request: { readonly ids: readonly JobId[] }
     reply: { readonly outcomes: readonly PromoteOutcome[] }
   }
-  /** null: not there. `progress`: only where it is asked for; what it tells is not older than the state. */
+  /**
+   * A state is null if the job does not exist. `progress` is returned on request, and is at least as recent as the
+   * state.
+   */
   'job.states': {
     request: { readonly ids: readonly JobId[]; readonly withProgress?: boolean }
     reply: { readonly states: readonly (JobState | null)[]; readonly progress?: readonly (Payload | null)[] }
   }
-  /** `childrenAfter`: instead of the first 25 `children` those behind this id, up to CHILDREN_MAX; `''`: from the first on. */
+  /**
+   * `childrenAfter` returns up to CHILDREN_MAX children after that id instead of the first 25. `''` starts at the first
+   * child.
+   */
   'job.get': {
     request: { readonly ids: readonly JobId[]; readonly childrenAfter?: JobId }
     reply: { readonly jobs: readonly (StoredJob | null)[] }
   }
-  /** How many ready jobs of its queue come before each, `limit` standing for so many or more; null: it is not ready, or goes by its key. */
+  /**
+   * Returns the number of ready jobs ahead of each job in its queue, capped at `limit`. An entry is null if the job is
+   * not ready, or is ordered by its key.
+   */
   'job.position': {
     request: { readonly ids: readonly JobId[]; readonly limit: number }
     reply: { readonly ahead: readonly (number | null)[] }
@@ -339,10 +364,10 @@ export interface JobProtocol {
   /** Newest first. Payloads and outputs are left empty. */
   'job.list': {
     request: ListQuery
-    /** `looked`: jobs that were held against the query; absent: as many as there are. */
+    /** The reply also counts the jobs that were scanned. If the count is absent, only the returned jobs were. */
     reply: { readonly jobs: readonly StoredJob[]; readonly cursor: string | null; readonly looked?: number }
   }
-  /** Attempts of each job in order, the running one last. */
+  /** Returns each job's attempts in order, with the running attempt last. */
   'job.history': {
     request: { readonly ids: readonly JobId[] }
     reply: { readonly attempts: readonly (readonly AttemptRecord[])[] }

@@ -1,6 +1,6 @@
 /**
- * The messages about steps: what the runs of a job have stored of what they did, and the signals that were sent to it. Records are written by the
- * holder of the lease, in its notes; stores keep them unread.
+ * Protocol messages for steps: the checkpoints that a job has stored and the signals sent to it. The lease holder
+ * writes checkpoints as part of its job updates. Stores treat them as opaque.
  */
 import type { Checkpoint, JobId, Payload } from '../../core/job.ts'
 
@@ -14,25 +14,27 @@ export interface StoredCheckpoint extends Omit<Checkpoint, 'takes'> {
 export interface NewSignal {
   readonly id: JobId
   readonly name: string
-  /** A job takes one of each key, whether it was sent twice or is sent again after a lost reply. */
+  /** Deduplicates signals. A job accepts each key once, whether it was sent twice or resent after a lost reply. */
   readonly key: string
   readonly value: Payload
 }
 
-/** One that nobody has taken. */
+/** A signal that the job has not consumed yet. */
 export interface StoredSignal {
-  /** 1, 2, 3 … in the job, in the order in which they came. */
+  /** The signal's sequence number within the job, from 1, in order of arrival. */
   readonly number: number
-  /** Empty: somebody made a sleeping job due, which ends the wait that would have ended first. */
+  /** An empty name means that the suspended job was promoted, which ends the wait with the earliest deadline. */
   readonly name: string
-  /** When it came, by the store's clock. */
+  /** When the signal arrived, on the store's clock. */
   readonly at: number
   readonly value: Payload
 }
 
 /**
- * `delivered`: the job slept until this signal, and is ready. `stored`: it is kept until the job takes it, or was known by its key. `full`: `SIGNALS_MAX`
- * wait to be taken, and it was not stored. `forwardTo`: the job has finished, and these replays continue it.
+ * - `delivered`: the job was waiting for this signal and is now ready.
+ * - `stored`: the signal is stored until the job consumes it, or its key was a duplicate.
+ * - `full`: the job already has `SIGNALS_MAX` pending signals, so this one was not stored.
+ * - `forwardTo`: the job has finished, and these replays continue it.
  */
 export type SignalOutcome =
   'delivered' | 'stored' | 'full' | 'already_terminal' | 'not_found' | { readonly forwardTo: readonly JobId[] }
@@ -43,31 +45,31 @@ export function outcomeWhenFinished(replays: readonly JobId[], isDuplicate: bool
   return isDuplicate ? 'stored' : { forwardTo: replays }
 }
 
-/** How many signals a job keeps that nobody has taken. */
+/** The maximum number of pending signals per job. */
 export const SIGNALS_MAX = 1_000
 
-/** Records in one page, at most. */
+/** The maximum number of checkpoints in one page. */
 export const STEPS_PAGE = 1_000
 
 export interface StepQuery {
   readonly id: JobId
-  /** Only records behind this number. */
+  /** Returns only checkpoints after this number. */
   readonly after: number
 }
 
 export interface JobSteps {
-  /** By number, at most `STEPS_PAGE`. */
+  /** Up to `STEPS_PAGE` checkpoints, ordered by number. */
   readonly steps: readonly StoredCheckpoint[]
-  /** There are records behind these. */
+  /** True if more checkpoints follow. */
   readonly more: boolean
-  /** In their order. */
+  /** The pending signals, in order of arrival. */
   readonly signals: readonly StoredSignal[]
-  /** How many it was ever sent: what a settlement that puts it away says it has `seen`. */
+  /** The total number of signals that the job has received. A `wait` ack reports this value as `seen`. */
   readonly signalled: number
 }
 
 export interface StepProtocol {
-  /** null: the job is not there. */
+  /** An entry is null if the job does not exist. */
   'job.steps': {
     request: { readonly queries: readonly StepQuery[] }
     reply: { readonly jobs: readonly (JobSteps | null)[]; readonly nowMs: number }

@@ -1,4 +1,4 @@
-/** The messages about queues and the store as a whole: counts, policies, maintenance, health. */
+/** Protocol messages for queues and the store as a whole: counts, policies, maintenance and health. */
 import type { JobId, JobState, TerminalState } from '../../core/job.ts'
 
 export interface DueCounts {
@@ -15,30 +15,30 @@ export interface QueueStats {
    * to `queued` only when a worker or maintenance moves them. Absent if no job is due.
    */
   readonly due?: DueCounts
-  /** Age of the oldest job that could run now, including jobs that are due; null: none. */
+  /** The age of the oldest ready job, including jobs that are due. Null if there is none. */
   readonly oldestReadyMs: number | null
 }
 
-/** A token bucket on the store's clock: it holds `burst` tokens at most and gains `limit` in each `perMs`. */
+/** A token bucket on the store's clock. It holds at most `burst` tokens and gains `limit` tokens every `perMs`. */
 export interface RateLimit {
   readonly limit: number
   readonly perMs: number
   readonly burst: number
 }
 
-/** null: not limited. */
+/** The limits of a queue. Null means unlimited. */
 export interface QueueLimits {
-  /** Running jobs of the queue, over all workers. */
+  /** The maximum number of running jobs in the queue, across all workers. */
   readonly maxInFlight: number | null
-  /** Starts. */
+  /** The rate limit for starting jobs. */
   readonly rate: RateLimit | null
-  /** Running jobs of the queue that have the same concurrency key. */
+  /** The maximum number of running jobs in the queue with the same concurrency key. */
   readonly maxPerKey: number | null
-  /** Accepted jobs. */
+  /** The rate limit for enqueueing jobs. */
   readonly enqueueRate: RateLimit | null
 }
 
-/** Who paused a queue and why, as they said it. */
+/** Who paused a queue and why, as given by the caller. */
 export interface PauseNote {
   readonly by: string | null
   readonly reason: string | null
@@ -47,41 +47,47 @@ export interface PauseNote {
 export interface QueuePolicy extends QueueLimits {
   readonly queue: string
   readonly paused: boolean
-  /** Of a queue that is paused; `since` in epoch milliseconds of the store. Absent: it was paused by a release that did not keep it. */
+  /**
+   * Set while the queue is paused, unless an older release paused it. `since` is in epoch milliseconds on the store's
+   * clock.
+   */
   readonly pause?: PauseNote & { readonly since: number }
 }
 
-/** Retention of jobs that are found past their deadline; null: for ever. */
+/** The retention period for jobs that are dead-lettered because their deadline passed. Null means forever. */
 export interface KeepDead {
   readonly keepDeadMs: number | null
-  /** Of queues that have their own. */
+  /** Overrides for individual queues. */
   readonly keepDeadMsOf?: Readonly<Record<string, number | null>>
 }
 
-/** The most ended jobs of each state that a queue keeps, those that came first removed; null: any number. */
+/**
+ * The maximum number of finished jobs that a queue retains in each state, removing the oldest first. Null means
+ * unlimited.
+ */
 export type StateCounts = Readonly<Record<TerminalState, number | null>>
 
 export interface KeepCounts {
   readonly all: StateCounts
-  /** Queues that have their own. */
+  /** Overrides for individual queues. */
   readonly queues: Readonly<Record<string, StateCounts>>
 }
 
-/** What is not named stays as it is. */
+/** A partial update of a queue's policy. Omitted fields are unchanged. */
 export interface PolicyChange extends Partial<QueueLimits> {
   readonly queue: string
-  /** Of a queue that is paused already only `pause` becomes another one, not since when it is. */
+  /** Pausing a queue that is already paused replaces `pause` but preserves the original pause time. */
   readonly paused?: boolean
-  /** Only with `paused: true`; absent: nobody, for no reason that was told. */
+  /** Used only with `paused: true`. If absent, no user or reason is recorded. */
   readonly pause?: PauseNote
 }
 
 const THROTTLE_REASONS = ['IN_FLIGHT_EXCEEDED', 'RATE_EXCEEDED', 'KEY_LIMIT_EXCEEDED', 'ENQUEUE_RATE_EXCEEDED'] as const
 
-/** Why a claim was given less than it could have run, or an enqueue was refused. */
+/** The limit that throttled a claim or rejected an enqueue. */
 export type ThrottleReason = (typeof THROTTLE_REASONS)[number]
 
-/** How often a limit of the queue held something back. Times are the store's. */
+/** How often one limit throttled the queue. Times are on the store's clock. */
 export interface ThrottleCount {
   readonly reason: ThrottleReason
   readonly count: number
@@ -91,80 +97,86 @@ export interface ThrottleCount {
 
 export interface QueueUsage {
   readonly queue: string
-  /** Leases of the queue. */
+  /** The number of leased jobs in the queue. */
   readonly inFlight: number
-  /** Starts that the rate permits now; null: no rate. */
+  /** The number of starts that the rate limit allows now. Null if there is no rate limit. */
   readonly tokens: number | null
-  /** Enqueues that their rate permits now; null: no rate. */
+  /** The number of enqueues that the enqueue rate limit allows now. Null if there is no such limit. */
   readonly enqueueTokens: number | null
-  /** Keys that have as many running jobs as they may, up to `FULL_KEYS_MAX`, in order. */
+  /** Up to `FULL_KEYS_MAX` concurrency keys that are at their limit, sorted. */
   readonly fullKeys: readonly string[]
-  /** Queued jobs that were set aside since their key is, or was, at its limit. */
+  /** The number of queued jobs that were deferred because their concurrency key is, or was, at its limit. */
   readonly parked: number
-  /** Since the queue has had limits, by reason, those that occurred. */
+  /** One entry for each reason that has occurred since the queue's limits were set. */
   readonly throttles: readonly ThrottleCount[]
 }
 
 export const FULL_KEYS_MAX = 100
 
-/** A type of jobs in a queue. */
+/** A job type within a queue. */
 export interface QueueType {
   readonly queue: string
   readonly type: string
 }
 
-/** What somebody who looked at the live workers says of types that a reply of `store.maintain` named as set aside. */
+/** The result of comparing the deferred job types from a `store.maintain` reply with the handlers of live workers. */
 export interface TypeRoll {
-  /** A live worker of the queue has a handler for these: nothing is remembered of them. */
+  /** Types that a live worker of the queue handles. The store stops tracking them. */
   readonly known: readonly QueueType[]
-  /** The store remembers since when they are, and when that was last said. */
+  /** Types that no live worker handles. The store records when each was first and last reported. */
   readonly unknown: readonly QueueType[]
-  /** What was said longer ago than this proves nothing of the time between: then a type is unknown since now. */
+  /**
+   * If the last report is older than this, a worker may have existed in between, so the type counts as unknown from
+   * now.
+   */
   readonly gapMs: number
   /**
-   * Jobs that are still set aside and have been ready for so long, of types that have been unknown for so long, become dead letters with
-   * UNKNOWN_JOB_TYPE, up to `limit`.
+   * A deferred job is dead-lettered with UNKNOWN_JOB_TYPE once it has been ready, and its type has been unknown, for
+   * this long. One call dead-letters at most `limit` jobs.
    */
   readonly deadAfterMs: number
 }
 
-/** Types that one reply of `store.maintain` names. */
+/** The maximum number of deferred types in one `store.maintain` reply. */
 export const ASIDE_TYPES_MAX = 500
 
-/** One bounded step through the jobs of a queue. */
+/** One bounded batch of a queue purge. */
 export interface Purge {
   readonly queue: string
-  /** `running` matches nothing. */
+  /** The states to purge. `running` never matches. */
   readonly states: readonly JobState[]
-  /** Since they ended, or were enqueued if they have not. */
+  /** The minimum time since the job finished, or since it was enqueued if it is unfinished. */
   readonly olderThanMs: number
-  /** Jobs that are looked at, about. */
+  /** The approximate number of jobs to scan. */
   readonly limit: number
-  /** Opaque text from the reply before; null: from the beginning. */
+  /** The opaque cursor from the previous reply. Null starts at the beginning. */
   readonly cursor: string | null
 }
 
 export interface StoreProtocol {
-  /** `queues` null: all queues that have a job or a policy. */
+  /** `queues: null` selects every queue that has a job or a policy. */
   'queue.stats': {
-    /** `atMost`: a count of jobs that would have to be counted one by one may end behind this number, as one more than it. */
+    /** If a store must count jobs one by one, it may stop after `atMost` and report `atMost + 1`. */
     request: { readonly queues: readonly string[] | null; readonly atMost?: number }
     reply: { readonly queues: readonly QueueStats[] }
   }
-  /** Sets policies, then gives those of all queues that have one, and how much of them is used in the queues of `usage`. */
+  /** Applies the changes, then returns every queue policy, and the current usage of the queues listed in `usage`. */
   'queue.policy': {
     request: { readonly changes: readonly PolicyChange[]; readonly usage?: readonly string[] }
     reply: { readonly policies: readonly QueuePolicy[]; readonly usage: readonly QueueUsage[] }
   }
-  /** Removes jobs as `job.remove` does. The last step gives no cursor. */
+  /** Removes jobs in the same way as `job.remove`. The last batch returns a null cursor. */
   'queue.purge': { request: Purge; reply: { readonly removed: number; readonly cursor: string | null } }
-  /** Removes up to `limit` terminal jobs and outputs whose time is over or that are too many; moves due jobs and passed deadlines of all queues. */
+  /**
+   * Removes up to `limit` finished jobs and outputs that exceed retention by age or count. Also promotes due jobs and
+   * dead-letters jobs past their deadline, in all queues.
+   */
   'store.maintain': {
     request: KeepDead & {
       readonly limit: number
       readonly keepCounts?: KeepCounts
       readonly types?: TypeRoll
-      /** It follows at once on another: what that one has found to be too many need not be looked for again. */
+      /** This call directly continues the previous one, so the store can reuse the excess counts that it found then. */
       readonly goesOn?: boolean
     }
     reply: {
@@ -172,16 +184,20 @@ export interface StoreProtocol {
       readonly outputsDropped: number
       readonly promoted: number
       readonly deadlined: number
-      /** Those `deadlined` ones, in the order of their ids; absent: none. */
+      /** The ids of the `deadlined` jobs, sorted. Absent if there are none. */
       readonly overdue?: readonly JobId[]
       readonly more: boolean
-      /** Types of jobs that were set aside by claims that were not for them; absent: none. */
+      /**
+       * The types of jobs that claims deferred because the worker had no handler for them. Absent if there are none.
+       */
       readonly aside?: readonly QueueType[]
-      /** What became a dead letter because of `types`; absent: nothing. */
+      /** The jobs that were dead-lettered because of `types`. Absent if there are none. */
       readonly unknownDead?: readonly JobId[]
     }
   }
-  /** With `rights`, `details.missingRights` names what this user lacks; empty: nothing. */
+  /**
+   * With `rights`, `details.missingRights` lists the privileges that the user lacks, and is empty if there are none.
+   */
   'store.health': {
     request: { readonly rights?: boolean }
     reply: { readonly nowMs: number; readonly details: Readonly<Record<string, string | number | boolean>> }

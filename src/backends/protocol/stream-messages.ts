@@ -1,6 +1,6 @@
 /**
- * The messages about streams: events in partitions, kept in the order in which they were committed, read as often as somebody likes, and shared by
- * groups, each of which has its own place in every partition.
+ * Protocol messages for streams. A stream stores events in partitions, in commit order, and events can be read any
+ * number of times. Each consumer group has its own offset in every partition.
  */
 
 import type { JobId, JobState, Payload, TerminalState } from '../../core/job.ts'
@@ -9,7 +9,7 @@ import type { LaneAlias } from '../../core/lane-aliases.ts'
 export interface NewEvent {
   readonly partition: number
   readonly type: string
-  /** Events of one key are in one partition; null: whoever published it chose one. */
+  /** Events with the same key go to the same partition. Null if the publisher chose the partition. */
   readonly key: string | null
   readonly payload: Payload
   /** The publisher's trace context, as JSON. Absent when the publisher does not trace. */
@@ -17,46 +17,56 @@ export interface NewEvent {
 }
 
 export interface StoredEvent extends NewEvent {
-  /** 1, 2, 3 … in each partition, without a gap and in the order of commits; never used twice, also when all before is pruned. */
+  /**
+   * Counts from 1 in each partition, in commit order and without gaps. Offsets are never reused, even after pruning.
+   */
   readonly offset: number
   /** When it was published, by the store's clock. */
   readonly at: number
 }
 
-/** Until when events are kept; null: for ever. No group that has not read one loses it by this. */
+/** The retention of a stream. Null means unlimited. Retention never removes an event that a group has not read yet. */
 export interface StreamKeep {
   readonly ageMs: number | null
-  /** The newest so many of each partition. */
+  /** The number of newest events to retain in each partition. */
   readonly events: number | null
 }
 
-/** Makes a stream that is not there, with one partition where `partitions` is null. One that is there keeps its partitions, and takes over `keep`; null: as it was. */
+/**
+ * Creates the stream if it does not exist, with one partition if `partitions` is null. An existing stream keeps its
+ * partition count, and takes the new `keep` unless that is null.
+ */
 export interface StreamChange {
   readonly stream: string
   readonly partitions: number | null
   readonly keep: StreamKeep | null
-  /** Only of `FEED`: whether the end of every job is written to it from now on, by whoever ends one; absent: as it was. */
+  /**
+   * For `FEED` only: whether every process writes an event when it finishes a job. Absent leaves the setting unchanged.
+   */
   readonly isFed?: boolean
-  /** Beside `isFed: true`: whether moves are written too, the changes of state that end no job; absent: as it was. `isFed: false` ends it. */
+  /**
+   * With `isFed: true`: whether non-terminal state changes are written too. Absent leaves the setting unchanged, and
+   * `isFed: false` turns it off.
+   */
   readonly hasMoves?: boolean
 }
 
 export interface StreamPartition {
-  /** The last offset that was given; 0: none. */
+  /** The last assigned offset, or 0 if there is none. */
   readonly end: number
-  /** The oldest event that is kept; `end` + 1: none is. */
+  /** The offset of the oldest retained event, or `end + 1` if there is none. */
   readonly first: number
 }
 
-/** Where a group is in a partition. */
+/** A consumer group's position in one partition. */
 export interface GroupPosition {
-  /** The last event that it has acknowledged; 0: none. */
+  /** The offset of the last acknowledged event, or 0 if there is none. */
   readonly offset: number
-  /** Of the last consumer that held it, above all before; 0: nobody did. */
+  /** The epoch of the latest lease, which is greater than all earlier ones. 0 if the partition was never leased. */
   readonly epoch: number
-  /** Who holds it now; null: nobody. */
+  /** The consumer that holds the lease, or null. */
   readonly holder: string | null
-  /** For how long, on the store's clock. */
+  /** The remaining time of the lease, on the store's clock. */
   readonly heldMs: number | null
   /** The text of the last `record` change. Consumers use it to count crashes; the store does not interpret it. */
   readonly crashRecord?: string
@@ -64,7 +74,7 @@ export interface GroupPosition {
 
 export interface StreamGroup {
   readonly group: string
-  /** By partition. */
+  /** Indexed by partition. */
   readonly positions: readonly GroupPosition[]
 }
 
@@ -72,17 +82,20 @@ export interface Stream {
   readonly stream: string
   readonly keep: StreamKeep
   readonly partitions: readonly StreamPartition[]
-  /** By name. */
+  /** Sorted by name. */
   readonly groups: readonly StreamGroup[]
 }
 
 export interface EventRead {
   readonly stream: string
   readonly partition: number
-  /** Only events behind this offset. */
+  /** Returns only events after this offset. */
   readonly after: number
   readonly limit: number
-  /** No more is given once the payloads come to so many bytes, so that the first event always goes; absent: any number. */
+  /**
+   * Stops reading once the payloads total this many bytes, so the first event is always returned. Absent means no
+   * limit.
+   */
   readonly bytes?: number
 }
 
@@ -90,18 +103,20 @@ export interface EventsRead extends StreamPartition {
   readonly events: readonly StoredEvent[]
 }
 
-/** Where a group begins that was not there: before all that is kept, or behind all that is published. */
+/** Where a new group starts: before the oldest retained event, or after the newest one. */
 export type GroupStart = 'start' | 'end'
 
 /**
- * `join`: the group is there from now on, in all partitions, and pruning waits for it.
- * `hold`: makes `holder` the one consumer of a partition for `leaseMs`. With `epoch`, only if it holds it with that one still; without, only if nobody
- * else does, and one that holds it already is given the same epoch again. It joins the group too.
- * `free`: gives it back, if `epoch` is still the last one.
- * `ack`: all up to `offset` is done. Never moves back. With `epoch` only if that is the last one, whether its time is over or not; with null only while nobody holds the partition.
- * `seek`: moves the group, also back, and takes the partition from whoever holds it: its epoch is not the last one any more.
- * `record`: stores the crash record, or deletes it if `text` is null. It applies only if `epoch` is the last one. `seek` deletes the record too.
- * `drop`: forgets the group, and whatever its consumers do after that is refused.
+ * - `join`: creates the group in all partitions. From then on, pruning waits for the group.
+ * - `hold`: joins the group and leases a partition to `holder` for `leaseMs`. With `epoch`, it only renews that lease.
+ * Without, it succeeds only if no other consumer holds the lease, and the current holder gets the same epoch again.
+ * - `free`: releases the lease, if `epoch` is still the latest.
+ * - `ack`: acknowledges all events up to `offset`, and never moves backwards. `epoch` must be the latest, even if the
+ * lease has expired. With a null epoch, the partition must not be leased.
+ * - `seek`: moves the group in either direction, and revokes the current lease by invalidating its epoch.
+ * - `record`: stores the crash record, or deletes it if `text` is null. `epoch` must be the latest. `seek` also deletes
+ * the record.
+ * - `drop`: deletes the group. Later changes from its consumers are rejected.
  */
 export type GroupChange =
   | { readonly kind: 'join'; readonly from: GroupStart }
@@ -120,34 +135,41 @@ export type GroupChange =
   | { readonly kind: 'drop' }
 
 /**
- * `done`: also when it was so before. `held`: another consumer holds the partition. `lost`: the epoch is not the last one, or its group is gone.
- * `beyond`: the offset is behind the end, or before 0. `unknown`: there is no such partition, or no such group to acknowledge or seek in.
+ * - `done`: the change was applied, now or earlier.
+ * - `held`: another consumer holds the partition.
+ * - `lost`: the epoch is not the latest, or the group was deleted.
+ * - `beyond`: the offset is negative or past the end.
+ * - `unknown`: the partition does not exist, or the group to acknowledge or seek in does not.
  */
 export type GroupOutcome = 'done' | 'held' | 'lost' | 'beyond' | 'unknown'
 
 export interface StreamPrune {
   readonly stream: string
-  /** By partition: events up to this offset; null: `olderThanMs` and `events` alone decide. */
+  /** Removes events up to this offset, indexed by partition. If null, only `olderThanMs` and `events` apply. */
   readonly through: readonly number[] | null
-  /** Events that are at least so old; null: none for their age. */
+  /** Removes events that are at least this old. Null disables pruning by age. */
   readonly olderThanMs: number | null
-  /** All but the newest so many of each partition; null: none for their number. */
+  /** Removes all but this many newest events in each partition. Null disables pruning by count. */
   readonly events: number | null
-  /** Also what groups have not acknowledged. */
+  /** Also removes events that a group has not acknowledged. */
   readonly force: boolean
-  /** Events that one call removes, about. */
+  /** The approximate maximum number of events that one call removes. */
   readonly limit: number
 }
 
 export interface StreamProtocol {
-  /** Makes changes, then tells of streams: of those named, of all (null). What came of a change is seen from what is told. */
+  /**
+   * Applies the changes, then describes the named streams, or all streams if `names` is null. The caller reads the
+   * effect of a change from the description.
+   */
   'stream.describe': {
     request: { readonly changes: readonly StreamChange[]; readonly names: readonly string[] | null }
     reply: { readonly streams: readonly Stream[]; readonly nowMs: number }
   }
   /**
-   * Appends events, those of one partition all or none, and gives their offsets in the order of the request. `offsets` is null when the stream is not there or has no
-   * such partition, and nothing was stored. With `resend` the same `nonce` may have been sent within the last minute: what was stored then is not stored again.
+   * Appends events, atomically per partition, and returns their offsets in request order. If the stream or a partition
+   * does not exist, nothing is stored and `offsets` is null. `resend` means that the same `nonce` may have been sent
+   * within the last minute. Events that were stored then are not stored again.
    */
   'stream.publish': {
     request: {
@@ -158,20 +180,20 @@ export interface StreamProtocol {
     }
     reply: { readonly offsets: readonly number[] | null }
   }
-  /** null: there is no such stream or partition. */
+  /** An entry is null if the stream or partition does not exist. */
   'stream.read': {
     request: { readonly reads: readonly EventRead[] }
     reply: { readonly parts: readonly (EventsRead | null)[] }
   }
   /**
-   * Makes changes to one group in their order, then tells where it is; no positions: there is no such group. Of a partition that no change is about and that cannot be
-   * reached it tells what it last knew.
+   * Applies the changes to one group in order, then returns its positions, which are empty if the group does not exist.
+   * For an unreachable partition that no change affects, the last known position is returned.
    */
   'stream.group': {
     request: { readonly stream: string; readonly group: string; readonly changes: readonly GroupChange[] }
     reply: { readonly outcomes: readonly GroupOutcome[]; readonly positions: readonly GroupPosition[] }
   }
-  /** Removes the oldest events. `missed`: how many that each group had not acknowledged. */
+  /** Removes the oldest events. `missed` counts, for each group, the removed events that it had not acknowledged. */
   'stream.prune': {
     request: StreamPrune
     reply: {
@@ -183,25 +205,26 @@ export interface StreamProtocol {
 }
 
 /**
- * The stream to which the store itself writes how jobs end, in the step that ends them, and which `store.maintain` prunes, also ahead of groups. All events of a job are in
- * one partition. No other stream or queue can have this name.
+ * The name of the job event feed. The store writes an event to this stream atomically with finishing a job.
+ * `store.maintain` prunes it without waiting for consumer groups. All events of one job are in the same partition. No
+ * other stream or queue can have this name.
  */
 export const FEED = '$jobs'
 
-/** The value of an event in `FEED`; its type is the state, and its key the id. */
+/** The value of an event in `FEED`. The event's type is the job's state, and its key is the job's id. */
 export interface JobChange extends LaneAlias {
   readonly id: JobId
   readonly queue: string
   readonly type: string
   readonly state: JobState
-  /** How many it has had, with the one that runs. */
+  /** The number of attempts so far, including a running one. */
   readonly attempt: number
-  /** Of a dead letter: why. */
+  /** The error code, if the job was dead-lettered. */
   readonly code?: string
   readonly at: number
 }
 
-/** The last change of a job. */
+/** The final state change of a job. */
 export interface EndedJob extends JobChange {
   readonly state: TerminalState
 }
@@ -209,5 +232,8 @@ export interface EndedJob extends JobChange {
 /** The events of a feed with `changes: 'all'`: `hf.stream<JobChanges>('$jobs')`. */
 export type JobChanges = Readonly<Record<JobState, JobChange>>
 
-/** The name under which `Backend.awaitEnds` gives hints that events were published; no queue can have it. */
+/**
+ * Returns the name to subscribe to with `Backend.awaitEnds` for hints about published events. No queue can have this
+ * name.
+ */
 export const streamHint = (stream: string): string => `$${stream}`

@@ -1,23 +1,23 @@
-/** The message about topics: queues whose jobs run in strict order by key, in partitions. */
+/** The protocol message for topics. A topic is a partitioned queue whose jobs run in strict order per key. */
 import type { JobId, JobState } from '../../core/job.ts'
 
 export interface TopicChange {
   readonly topic: string
   readonly partitions: number
   /**
-   * `register`: only if the queue is no topic and holds no unfinished job; else nothing changes. `repartition`: only if it is a topic in which
-   * nothing is left of an earlier number; else nothing changes.
+   * `register` applies only if the queue is not a topic yet and has no unfinished jobs. `repartition` applies only to a
+   * topic that has no jobs left from an earlier partition count. Otherwise the change is ignored.
    */
   readonly kind: 'register' | 'repartition'
 }
 
-/** The oldest unfinished job of a partition: the one that was started, else the first by place. */
+/** The head of a partition: the job that has already started, or else the first unfinished job in order. */
 export interface PartitionHead {
   readonly id: JobId
   readonly state: JobState
-  /** Since it was enqueued, on the store's clock. */
+  /** The time since the job was enqueued, on the store's clock. */
   readonly ageMs: number
-  /** Who was granted it last, and with which epoch; null: nobody yet. */
+  /** The worker that last claimed the job. This and `leaseEpoch` are null if the job was never claimed. */
   readonly workerId: string | null
   readonly leaseEpoch: number | null
 }
@@ -25,9 +25,9 @@ export interface PartitionHead {
 /** A partition that holds unfinished jobs. */
 export interface PartitionLine {
   readonly partition: number
-  /** It is one of the number before: new partitions wait for it. */
+  /** The partition belongs to the previous partition count. New partitions wait for it to drain. */
   readonly isOld: boolean
-  /** Unfinished jobs, the head too. */
+  /** The number of unfinished jobs, including the head. */
   readonly depth: number
   readonly head: PartitionHead
 }
@@ -35,14 +35,17 @@ export interface PartitionLine {
 export interface Topic {
   readonly topic: string
   readonly partitions: number
-  /** The number before, as long as jobs of its partitions are left; null: none are. */
+  /** The previous partition count while its partitions still have jobs, otherwise null. */
   readonly partitionsBefore: number | null
-  /** Only of topics in `lines` of the request, by partition, the old ones first. */
+  /** The non-empty partitions in order, old ones first. Set only for topics listed in the request's `lines`. */
   readonly lines?: readonly PartitionLine[]
 }
 
 export interface TopicProtocol {
-  /** Makes changes in their order, then tells of all topics. What came of a change is seen from their numbers. `lines` null: of all topics. */
+  /**
+   * Applies the changes in order, then describes all topics. The caller reads the effect of a change from the partition
+   * counts. `lines` selects the topics whose partitions are listed, and null selects all.
+   */
   'topic.describe': {
     request: { readonly changes: readonly TopicChange[]; readonly lines: readonly string[] | null }
     reply: { readonly topics: readonly Topic[] }

@@ -1,50 +1,59 @@
 /**
- * The messages about the workers of a store: each says every few seconds that it is there and what it does. That is information for
- * people and for `explain`, and tells whoever takes back a lease whether its worker has died.
+ * Protocol messages for worker heartbeats. Every few seconds each worker reports that it is alive and what it is
+ * running. Operators and `explain` read this data, and the reaper uses it to decide whether a lease holder has died.
  */
 import type { SeriesNumbers } from '../../core/series.ts'
 
-/** What a worker says of itself. */
+/** The status that a worker reports. */
 export interface Heartbeat {
   readonly id: string
   readonly queues: readonly string[]
-  /** The job types that it has handlers for, `moreTypes` not listed. */
+  /** The job types that the worker handles. `moreTypes` counts those omitted from this list. */
   readonly types: readonly string[]
   readonly moreTypes: number
   readonly moreQueues: number
   readonly concurrency: number
-  /** Handlers that run now. */
+  /** The number of running handlers. */
   readonly running: number
-  /** It claims nothing more and lets end what runs. */
+  /** The worker has stopped claiming and is waiting for its running jobs to finish. */
   readonly isStopping: boolean
   readonly host: string
   readonly pid: number
-  /** How long ago it started. */
+  /** The worker's uptime. */
   readonly upMs: number
   readonly nodeVersion: string
-  /** Of this package. */
+  /** The version of Holdfast. */
   readonly version: string
-  /** The shortest that it asks for; absent: an earlier release, which does not say. */
+  /** The shortest lease duration that the worker requests. Older releases do not report it. */
   readonly leaseMs?: number
-  /** Of the application, as its operators call it; absent: it does not say. */
+  /** The application's release label, if one is configured. */
   readonly release?: string
-  /** Topics whose partitions it runs if it wins them; empty: it claims nothing for now, and others are told; absent: it has none. */
+  /**
+   * The topics whose partitions the worker competes for. An empty list signals to other workers that this one is not
+   * claiming at the moment. Absent if the worker has no topics.
+   */
   readonly topics?: readonly string[]
-  /** Of a consumer: the groups whose partitions it takes if it wins them, as `<stream>/<group>`; absent: it is none. */
+  /** For a consumer, the groups whose partitions it competes for, as `<stream>/<group>`. Absent for other workers. */
   readonly groups?: readonly string[]
-  /** The steps that it has been running longest, with the ids of their jobs; absent: none. */
+  /** The worker's longest-running steps, with their job ids. Absent if there are none. */
   readonly steps?: readonly { readonly id: string; readonly name: string; readonly forMs: number }[]
 }
 
-/** What ended since the last beat of a worker, of one type in one queue; both empty: of all that it does not name. */
+/**
+ * Statistics for one job type in one queue since the worker's last heartbeat. A point with an empty queue and type
+ * aggregates everything that has no point of its own.
+ */
 export interface SeriesPoint {
   readonly queue: string
   readonly type: string
-  /** See `core/series.ts`: a store adds them up one by one. */
+  /** See `core/series.ts`. A store sums these element by element. */
   readonly numbers: SeriesNumbers
 }
 
-/** The buckets that a store keeps, from the beginning of the epoch on: each point is added to one of each kind, by the store's clock. */
+/**
+ * The bucket sizes and their retention. Buckets are aligned to the Unix epoch on the store's clock, and each point is
+ * added to one bucket of each size.
+ */
 export const SERIES_BUCKETS = [
   { everyMs: 60_000, keepMs: 3 * 3_600_000 },
   { everyMs: 600_000, keepMs: 8 * 86_400_000 },
@@ -52,43 +61,43 @@ export const SERIES_BUCKETS = [
 
 export type SeriesEveryMs = (typeof SERIES_BUCKETS)[number]['everyMs']
 
-/** Points that one beat carries; a worker puts the rest together in one without names. */
+/** The maximum number of points in one heartbeat. A worker merges the rest into one unnamed point. */
 export const SERIES_POINTS_MAX = 100
 
-/** A worker as the store knows it. */
+/** A worker's last heartbeat, as the store returns it. */
 export interface SeenWorker extends Heartbeat {
-  /** Age of its last beat on the store's clock. */
+  /** The age of the last heartbeat, on the store's clock. */
   readonly heartbeatAgoMs: number
 }
 
-/** What ended in a while that began at `at`, epoch milliseconds. */
+/** The statistics of the interval that starts at `at`, in epoch milliseconds. */
 export interface SeriesBucket {
   readonly at: number
   readonly points: readonly SeriesPoint[]
 }
 
 export interface WorkerProtocol {
-  /** Notes workers as heard of now, forgets those that have left, and those not heard of for `forgetAfterMs`. */
+  /** Records the heartbeats. Removes the workers in `gone`, and workers without a heartbeat for `forgetAfterMs`. */
   'worker.heartbeat': {
     request: {
       readonly workers: readonly Heartbeat[]
       readonly gone: readonly string[]
       readonly forgetAfterMs: number
-      /** Absent: nothing ended. A beat that is sent again may count twice: charts bear that. */
+      /** Absent if no attempt finished. A resent heartbeat may be counted twice, which is acceptable for charts. */
       readonly series?: readonly SeriesPoint[]
     }
     reply: {
       readonly noted: number
-      /** Until the first schedule has to be looked at, 0 when its time has come; absent: none has. */
+      /** The time until the next schedule check, or 0 if one is due. Absent if no check is pending. */
       readonly scheduleInMs?: number
     }
   }
-  /** Those heard of within `forgetAfterMs`, at most `limit` of them, the latest first. */
+  /** Returns up to `limit` workers with a heartbeat within `forgetAfterMs`, most recent first. */
   'worker.list': {
     request: { readonly forgetAfterMs: number; readonly limit: number }
     reply: { readonly workers: readonly SeenWorker[]; readonly nowMs: number }
   }
-  /** The buckets of that kind that begin at `since` or later, in order, those without anything left out. */
+  /** Returns the non-empty buckets of this size that start at or after `since`, in order. */
   'store.series': {
     request: { readonly everyMs: SeriesEveryMs; readonly since: number }
     reply: { readonly buckets: readonly SeriesBucket[]; readonly nowMs: number }
