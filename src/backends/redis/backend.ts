@@ -1,6 +1,6 @@
 /**
- * The Redis store behind the backend interface: opens the connections, checks the keyspace, routes messages, and wakes idle workers.
- * Nothing here needs a restart after an outage: connections come back by themselves, and every call says what became of it.
+ * The Redis backend. It opens the connections, checks the keyspace version, routes messages and wakes idle workers. An
+ * outage needs no restart: connections reconnect automatically, and every failed call reports its outcome.
  */
 import { systemTimers, withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
@@ -18,7 +18,7 @@ import { Wake } from './notify/wake.ts'
 import { BATCH, RedisSession } from './session.ts'
 import { RedisStore } from './store.ts'
 
-/** What every Redis offers; how durable it is depends on the server. */
+/** The capabilities of any Redis store. The actual durability depends on the server's configuration. */
 export const REDIS_CAPABILITIES: Capabilities = Object.freeze({
   durableJobs: true,
   durability: 'everysec',
@@ -37,7 +37,10 @@ export const REDIS_CAPABILITIES: Capabilities = Object.freeze({
   rateLimits: true,
 })
 
-/** What this server promises, or its host in its place: jobs outlive it only if they are written down, and none is evicted. */
+/**
+ * Derives the durability from the server's settings, or from the value that the user declared for a managed host. Jobs
+ * are durable only if writes are persisted and the server does not evict them.
+ */
 function capabilitiesOf(facts: ServerFacts, declared: RedisLocation['durability']): Capabilities {
   const { maxmemoryPolicy, waitReplicas } = facts
   const isEvicting = maxmemoryPolicy !== 'noeviction' && !maxmemoryPolicy.startsWith('volatile-')
@@ -47,7 +50,7 @@ function capabilitiesOf(facts: ServerFacts, declared: RedisLocation['durability'
 }
 
 function keptBy({ host, isAofEnabled, appendFsync }: ServerFacts): Capabilities['durability'] {
-  // Its log is in several zones before it answers; of files it tells nothing.
+  // MemoryDB writes to a multi-zone log before it replies, but does not report an append-only file.
   if (host === 'MemoryDB') return 'replicated'
   if (!isAofEnabled || appendFsync === 'no') return 'none'
   return appendFsync === 'always' ? 'always' : 'everysec'
@@ -97,7 +100,10 @@ export class RedisBackend implements Backend {
     })
   }
 
-  /** Rejects with STORE_UNAVAILABLE, STORE_DENIED, UNSUPPORTED or STORE_SCHEMA_TOO_NEW, naming the server, never its password. */
+  /**
+   * Rejects with STORE_UNAVAILABLE, STORE_DENIED, UNSUPPORTED or STORE_SCHEMA_TOO_NEW. Errors name the server but never
+   * include its password.
+   */
   static async open(options: RedisBackendOptions): Promise<RedisBackend> {
     const { location, namespace, clock, random } = options
     const timers = systemTimers

@@ -1,10 +1,10 @@
-/** Several calls that are one to whoever asked. */
+/** Combines several Redis calls into one result for the caller. */
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 
 const isNotDone = (error: unknown): error is HoldfastError =>
   isHoldfastError(error) && error.details.outcome === 'notDone'
 
-/** Waits for all; if some may have been done and one was not, the call as a whole may have been done. */
+/** Waits for all calls. If one was not applied but others may have been, the outcome of the whole call is `unknown`. */
 export async function together<T>(calls: readonly Promise<T>[]): Promise<readonly T[]> {
   const outcomes = await Promise.allSettled(calls)
   const failures = outcomes.flatMap((each) => (each.status === 'rejected' ? [each.reason as unknown] : []))

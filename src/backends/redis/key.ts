@@ -1,50 +1,51 @@
 /**
- * The names of all keys. Those of a queue share the hash tag `{namespace:lane}`, so that a Cluster keeps them together; names of
- * queues and namespaces have neither braces nor colons in them, so no two can meet. `docs/keyspace.md` describes each.
+ * Builds the names of all Redis keys, which `docs/keyspace.md` describes. The keys of a queue share the hash tag
+ * `{namespace:queue}`, so Redis Cluster stores them in one slot. Queue and namespace names cannot contain braces or
+ * colons, so keys cannot collide.
  */
 import type { LuaScript } from '../../lua/script.ts'
 
 const PREFIX = 'hf:'
 
-/** Keys of the namespace itself. */
+/** The queues of the namespace. */
 export const registryKey = (namespace: string): string => `${PREFIX}{${namespace}}:lanes`
-/** Names of topics. */
+/** The topics of the namespace. */
 export const topicsKey = (namespace: string): string => `${PREFIX}{${namespace}}:topics`
-/** Names of queues in which jobs wait for others, or others for them. */
+/** The queues that contain a parent or child job. */
 export const linkedKey = (namespace: string): string => `${PREFIX}{${namespace}}:linked`
-/** Streams: partitions, what is kept, and groups. */
+/** The partition count, retention and consumer groups of each stream. */
 export const streamsKey = (namespace: string): string => `${PREFIX}{${namespace}}:streams`
-/** Has the member `on` while the ends of jobs are written to the feed. */
+/** Contains the member `on` while the job event feed is enabled. */
 export const feedKey = (namespace: string): string => `${PREFIX}{${namespace}}:feed`
-/** Queues and types of which something was counted. */
+/** The queues and job types that have time series data. */
 export const seriesNamesKey = (namespace: string): string => `${PREFIX}{${namespace}}:series_names`
-/** What ended in the while of `everyMs` that began at `at`. */
+/** The time series bucket of length `everyMs` that starts at `at`. */
 export const seriesKey = (namespace: string, everyMs: number, at: number): string =>
   `${PREFIX}{${namespace}}:series:${everyMs}:${at}`
 export const keyspaceKey = (namespace: string): string => `${PREFIX}{${namespace}}:keyspace`
-/** Those of the namespace that a script declares: their roles are their names. */
+/** The namespace-level keys that a script declares. Each key is named after its role. */
 export const namespaceKeys = (namespace: string, { keys }: LuaScript): readonly string[] =>
   keys.map((role) => `${PREFIX}{${namespace}}:${role}`)
 export const wakeKey = (namespace: string, queue: string): string => `${PREFIX}{${namespace}}:wake:${queue}`
 
-/** Where one process interrupts its own wait, to wait for more queues. */
+/** A list that a process pushes to in order to interrupt its own blocking pop and add more queues to it. */
 export const nudgeKey = (namespace: string, name: string): string => `${PREFIX}{${namespace}}:nudge:${name}`
 
-/** Where it is said of which queues jobs have ended. */
+/** The pub/sub channel that announces the queues in which jobs have finished. */
 export const endsChannel = (namespace: string): string => `${PREFIX}{${namespace}}:ends`
 
 /** The queue that a wake list belongs to. */
 export const queueOfWakeKey = (key: string): string => key.slice(key.lastIndexOf(':') + 1)
 
-/** What an ACL user must be allowed to touch: `~hf:{NAMESPACE:*` and `~hf:{NAMESPACE}:*`. */
+/** The key patterns that an ACL user needs: `~hf:{NAMESPACE:*` and `~hf:{NAMESPACE}:*`. */
 export const keyPatterns = (namespace: string): readonly string[] => [
   `${PREFIX}{${namespace}:*`,
   `${PREFIX}{${namespace}}:*`,
 ]
 
 /**
- * The keys of one queue, by role; each list that a script declares is made once. A topic has keys of its own below the same hash tag, so that
- * whoever knows no topics finds an empty queue.
+ * The keys of one queue, by role. The key list of each script is cached. A topic has separate keys under the same hash
+ * tag, so a release without topic support sees an empty queue.
  */
 export class QueueKeys {
   readonly queue: string

@@ -1,7 +1,7 @@
 /**
- * The version of the keyspace of a namespace, and the steps from one version to the next. Each step is idempotent and works queue by
- * queue, so that a migrator that died half-way is simply followed by the next; one runs at a time, under a lock with an end.
- * Today's version is the first, so there are no steps yet.
+ * Versions and migrates the keyspace of a namespace. Each migration step is idempotent and works queue by queue, so
+ * another process can continue after a crash. A lock with a timeout allows one migration at a time. The current version
+ * is the first, so there are no steps yet.
  */
 import { delay, type Timers } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
@@ -11,11 +11,11 @@ import type { RedisServers } from './connection/servers.ts'
 import { keyspaceKey } from './key.ts'
 import { optionalText } from './reply.ts'
 
-/** Brings a namespace from the version before to the one of its place in the list. */
+/** Migrates a namespace by one version. The position of a step in the list determines the version. */
 export type KeyspaceStep = (servers: RedisServers, namespace: string) => Promise<void>
 
 const STEPS: readonly KeyspaceStep[] = []
-/** Of this release. */
+/** The keyspace version of this release. */
 export const KEYSPACE_VERSION = STEPS.length + 1
 const LOCK_MS = 30_000
 const LOOK_AGAIN_MS = 100
@@ -27,12 +27,12 @@ export interface KeyspaceOptions {
   readonly steps?: readonly KeyspaceStep[]
 }
 
-/** Rejects with STORE_SCHEMA_TOO_NEW when a later release has been here. */
+/** Creates or migrates the keyspace. Rejects with STORE_SCHEMA_TOO_NEW if a newer release has already migrated it. */
 export async function openKeyspace(servers: RedisServers, options: KeyspaceOptions): Promise<void> {
   const { namespace, steps = STEPS } = options
   const current = steps.length + 1
   const key = keyspaceKey(namespace)
-  // Looked at first: a server that is full takes no new key, and those who drain it must get in.
+  // Read before writing: a server at maxmemory rejects the SET, and workers must still be able to connect and drain it.
   const isThere = (await servers.command('GET', key, [key])) !== null
   if (!isThere) await servers.command('SET', key, [key, current, 'NX'])
   for (;;) {
@@ -48,7 +48,7 @@ interface Migration extends KeyspaceOptions {
   readonly steps: readonly KeyspaceStep[]
 }
 
-/** One step under the lock, or a moment of waiting for whoever has it. */
+/** Runs one migration step under the lock, or waits briefly if another process holds the lock. */
 async function migrateOnce(servers: RedisServers, migration: Migration): Promise<void> {
   const { namespace, timers, random, version, steps } = migration
   const key = keyspaceKey(namespace)
@@ -64,7 +64,7 @@ async function migrateOnce(servers: RedisServers, migration: Migration): Promise
     await step(servers, namespace)
     next = version + 1
   } finally {
-    // A migrator whose lock ran out must not take the version back that others have moved on.
+    // The script guards the write, so a process whose lock expired cannot undo a version that others have advanced.
     await servers.run(loadCatalog().keyspace_step, [key, lock], [token, version, next])
   }
 }

@@ -1,7 +1,9 @@
 /**
- * The queues of a namespace, by when they were last said to be in use. A producer notes a queue before its first job in it and again
- * every hour, so that one nobody has noted for two days and that is empty can be dropped. Lives in the namespace's own slot: a crash
- * between note and job leaves a queue without jobs, never a job in a queue that nobody knows.
+ * Tracks the queues of a namespace and when each was last used. A producer registers a queue before its first enqueue
+ * and again every hour, so an empty queue that has not been registered for two days can be dropped.
+ *
+ * The registry is in the namespace's slot, so it cannot be written atomically with a job. Registering first means that
+ * a crash can leave an empty queue, but never a job in an unknown queue.
  */
 import type { Clock } from '../../core/clock.ts'
 import type { RedisReply } from './connection/servers.ts'
@@ -10,7 +12,7 @@ import { listOf, numberOf, textOf } from './reply.ts'
 import type { RedisSession } from './session.ts'
 
 const NOTED_MS = 3_600_000
-/** What was noted this lately cannot have been dropped. */
+/** A queue that was registered this recently cannot have been dropped. */
 const FRESH_MS = 60_000
 const DROPPED_AFTER_MS = 48 * 3_600_000
 
@@ -23,16 +25,16 @@ export class QueueRegistry {
   private readonly session: RedisSession
   private readonly clock: Clock
   private readonly key: string
-  /** When this process noted each queue, by the monotonic clock. */
+  /** When this process registered each queue, on the monotonic clock. */
   private readonly noted = new Map<string, number>()
-  /** The last list that was read for a look at all queues, and what tells whether it still is the list. */
+  /** The queue list from the last scan of all queues, with a marker that shows whether the list is still current. */
   remembered: { readonly queues: readonly string[]; readonly mark: string } | null = null
 
-  /** The queues and their times when the topics were read last. */
+  /** The queue names and timestamps at the time when the topics were last read. */
   private seen = ''
   private names: readonly string[] = []
   private linked: readonly string[] = []
-  /** When this process noted queues in which jobs have links. */
+  /** When this process registered each queue that has job dependencies. */
   private readonly notedLinks = new Map<string, number>()
 
   constructor(session: RedisSession, clock: Clock) {
@@ -41,7 +43,7 @@ export class QueueRegistry {
     this.key = registryKey(session.namespace)
   }
 
-  /** Resolves when the queue is known to all. Null: it is already. */
+  /** Resolves once the queue is registered. Returns null if it was registered within the last hour. */
   note(queue: string): Promise<void> | null {
     const at = this.noted.get(queue)
     return at !== undefined && this.clock.monotonic() - at < NOTED_MS ? null : this.write(queue)
@@ -49,7 +51,8 @@ export class QueueRegistry {
 
   private async write(queue: string): Promise<void> {
     const at = this.clock.monotonic()
-    // Whoever turns the feed on looks for queues after that was noted: so a new queue is known there, or this is seen here.
+    // Enabling the feed sets the flag first and lists the queues afterwards. So either that process sees this queue, or
+    // this call sees the flag.
     const fed = numberOf(await this.register(this.key, queue))
     if (fed > 0) await this.session.run('queue_feed', queue, [1, fed === 2 ? 1 : '-'])
     this.noted.set(queue, at)
@@ -61,8 +64,9 @@ export class QueueRegistry {
   }
 
   /**
-   * Told that a job was the first of its queue. Where this process noted the queue long ago, the queue was dropped since (the server's clock
-   * may have jumped), so it is noted again. A failure is made up for before the next job.
+   * Called when an enqueued job was the first of its queue. Unless this process registered the queue very recently, the
+   * queue has been dropped since (the server's clock may have jumped), so it is registered again. If that fails, the
+   * next enqueue retries it.
    */
   async isFirst(queue: string): Promise<void> {
     const at = this.noted.get(queue)
@@ -71,7 +75,7 @@ export class QueueRegistry {
     await this.write(queue).catch(() => {})
   }
 
-  /** After a change of server nothing that was noted is sure. */
+  /** Clears the caches after a server change, because registrations may have been lost. */
   forget(): void {
     this.noted.clear()
     this.notedLinks.clear()
@@ -79,13 +83,15 @@ export class QueueRegistry {
     this.remembered = null
   }
 
-  /** In the list of topics first: whoever sees that the list of queues has changed looks there. */
+  /** Writes the topic list first, because other processes reread it only when the queue list changes. */
   async noteTopic(topic: string): Promise<void> {
     await this.register(topicsKey(this.session.namespace), topic)
     await this.write(topic)
   }
 
-  /** Notes for all who note a queue from now on whether its jobs tell the feed how they end, and how they move; undefined: as it was. */
+  /**
+   * Stores the feed settings that apply to queues registered from now on. An undefined `hasMoves` is left unchanged.
+   */
   async feed(isOn: boolean, hasMoves: boolean | undefined): Promise<void> {
     if (hasMoves !== undefined) await this.markFeed(FEED_MOVES, hasMoves)
     await this.markFeed(FEED_ON, isOn)
@@ -98,7 +104,10 @@ export class QueueRegistry {
     else await servers.run(scripts.queue_forget, [feed], [mark, Number.MAX_SAFE_INTEGER])
   }
 
-  /** As for topics: so every process finds the queue, and what is left over there. Null: it is noted already. */
+  /**
+   * Registers a queue that has dependencies, so that every process finds its pending dependency work. The write order
+   * is the same as for topics. Returns null if the queue is already registered.
+   */
   noteLinks(queue: string): Promise<void> | null {
     const at = this.clock.monotonic()
     return at - (this.notedLinks.get(queue) ?? Number.NEGATIVE_INFINITY) < NOTED_MS ? null : this.writeLinks(queue, at)
@@ -110,12 +119,12 @@ export class QueueRegistry {
     this.notedLinks.set(queue, at)
   }
 
-  /** Queues in which jobs had links of late, as of the last list. */
+  /** The queues that recently had dependencies, as of the last call to `list`. */
   get dependencyQueues(): readonly string[] {
     return this.linked
   }
 
-  /** All queues, sorted by name; which of them are topics is known then. */
+  /** Returns all queues sorted by name, and refreshes the lists of topics and of queues with dependencies. */
   async list(): Promise<readonly string[]> {
     const queues = await this.read(this.key)
     const state = queues.join()
@@ -129,18 +138,18 @@ export class QueueRegistry {
     return queues.filter(isName).sort()
   }
 
-  /** Names of all topics, sorted. */
+  /** Returns the names of all topics, sorted. */
   async topics(): Promise<readonly string[]> {
     await this.list()
     return this.names
   }
 
-  /** Names and times in turn. */
+  /** Returns alternating names and timestamps. */
   private async read(key: string): Promise<readonly string[]> {
     return listOf(await this.session.servers.command('ZRANGE', key, [key, 0, -1, 'WITHSCORES'])).map(textOf)
   }
 
-  /** Drops queues that are empty and out of use. `nowMs` is the server's. */
+  /** Drops queues that are empty and unused. `nowMs` is the server's time. */
   async dropUnused(nowMs: number): Promise<void> {
     const { servers, scripts, namespace } = this.session
     const before = nowMs - DROPPED_AFTER_MS

@@ -1,4 +1,6 @@
-/** Narrows what a script answered. A shape that no script gives is an internal error, never a crash further on. */
+/**
+ * Narrows script replies to typed values. An unexpected shape throws INTERNAL here instead of causing a crash later.
+ */
 import { HoldfastError } from '../../core/errors.ts'
 import type { Payload } from '../../core/job.ts'
 import type { RedisReply } from './connection/servers.ts'
@@ -24,12 +26,12 @@ export function textOf(reply: RedisReply | undefined): string {
   return bufferOf(reply).toString()
 }
 
-/** Text, or null for nil. */
+/** Returns a string, or null for nil. */
 export function optionalText(reply: RedisReply | undefined): string | null {
   return reply === null || reply === undefined ? null : textOf(reply)
 }
 
-/** Integers come as such or as digits. */
+/** Accepts a RESP integer or a numeric string. */
 export function numberOf(reply: RedisReply | undefined): number {
   if (typeof reply === 'number') return reply
   const value = Number(textOf(reply))
@@ -37,7 +39,7 @@ export function numberOf(reply: RedisReply | undefined): number {
   return value
 }
 
-/** A value behind the letter of its kind; null: none. */
+/** Decodes a value whose first letter gives its encoding. Returns null for nil. */
 export function storedValue(reply: RedisReply | undefined): Payload | null {
   if (reply === null || reply === undefined) return null
   const bytes = bufferOf(reply)
@@ -45,14 +47,14 @@ export function storedValue(reply: RedisReply | undefined): Payload | null {
   return bytes[0] === 'b'.charCodeAt(0) ? Uint8Array.from(bytes.subarray(1)) : bytes.toString('utf8', 1)
 }
 
-/** A number, or null for nil and for empty text. */
+/** Returns a number, or null for nil and the empty string. */
 export function optionalNumber(reply: RedisReply | undefined): number | null {
   if (reply === null || reply === undefined) return null
   if (Buffer.isBuffer(reply) && reply.length === 0) return null
   return numberOf(reply)
 }
 
-/** A verdict or outcome by its letter. */
+/** Looks up the outcome that a script returned as a single letter. */
 export function meaningOf<T>(meanings: Readonly<Record<string, T>>, letter: string | undefined): T {
   const meaning = letter === undefined ? undefined : meanings[letter]
   if (meaning === undefined)
@@ -60,8 +62,8 @@ export function meaningOf<T>(meanings: Readonly<Record<string, T>>, letter: stri
   return meaning
 }
 
-/** Whether a script that answers a letter for each job knew one of them not, by `n`, or had one gone, by `g`. */
+/** For scripts that return one letter per job: `n` means that a job was not found, and `g` that it is gone. */
 export const hasMissing = (reply: RedisReply): boolean => textOf(reply).includes('n')
 export const hasGone = (reply: RedisReply): boolean => textOf(reply).includes('g')
-/** The same of one that answers a list. */
+/** For scripts that return a list: a nil entry means that a job was not found. */
 export const hasNone = (reply: RedisReply): boolean => listOf(reply).includes(null)

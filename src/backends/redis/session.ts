@@ -1,4 +1,7 @@
-/** What the messages of the Redis store share: the connections, the scripts, the keys of each queue, and how ids split into both. */
+/**
+ * The state that all Redis message handlers share (connections, scripts and queue keys), and helpers that group job ids
+ * by queue.
+ */
 import { chunksOf as inChunks } from '../../core/values/chunks.ts'
 import {
   type LuaCatalog,
@@ -14,18 +17,18 @@ import { DependencyQueues } from './dependencies/dependency-queues.ts'
 import { namespaceKeys, QueueKeys, registryKey } from './key.ts'
 import { listOf, numberOf } from './reply.ts'
 
-/** Jobs and bytes of one script call. Measured limits: see `docs/decisions/0007-redis-batches.md`. */
+/** The maximum jobs and bytes per script call. See `docs/decisions/0007-redis-batches.md` for the measurements. */
 export const BATCH = {
   enqueueJobs: 250,
   acks: 200,
-  /** Settlements that are not completions: each takes several commands. */
+  /** Acks other than completions, each of which takes several commands. */
   otherAcks: 50,
   claimJobs: 200,
   leases: 500,
   notes: 100,
   moves: 50,
   buried: 50,
-  /** Jobs that are told of a parent: each may move. */
+  /** Children that are notified of a finished parent, each of which may change state. */
   news: 100,
   reads: 100,
   values: 20,
@@ -58,12 +61,12 @@ export class RedisSession {
     return this.keys(queue).isTopic
   }
 
-  /** What is a topic once is one for ever. */
+  /** Records that the queue is a topic. A topic never becomes a plain queue again. */
   metTopic(queue: string): void {
     if (!this.isTopic(queue)) this.queues.set(queue, new QueueKeys(this.namespace, queue, true))
   }
 
-  /** Asks the store where this process does not know. */
+  /** Returns whether the queue is a topic, querying Redis unless that is already known. */
   async learnTopic(queue: string): Promise<boolean> {
     if (this.isTopic(queue)) return true
     const meta = new QueueKeys(this.namespace, queue, true).key('meta')
@@ -71,7 +74,10 @@ export class RedisSession {
     return this.isTopic(queue)
   }
 
-  /** As `run`, about jobs by their names: where some are missing, the queue may be a topic that this process has not met. */
+  /**
+   * Runs a script that addresses jobs by id. If jobs are missing, the queue may be a topic that this process has not
+   * seen yet. In that case the script is run again with the topic's keys.
+   */
   async runNamed(
     name: ScriptName,
     queue: string,
@@ -85,7 +91,10 @@ export class RedisSession {
     return this.end(name, queue, argsOf)
   }
 
-  /** Runs a script that may end jobs. One that does not mind links does nothing where there are some: so this process learns of them. */
+  /**
+   * Runs a script that may finish jobs. In a queue with dependencies, the plain variant fails with HOLDFAST_LINKED and
+   * changes nothing. This process then remembers the queue and runs the dependency-aware variant.
+   */
   async end(name: ScriptName, queue: string, argsOf: () => readonly RedisArgument[]): Promise<RedisReply> {
     try {
       return await this.run(name, queue, argsOf())
@@ -96,13 +105,13 @@ export class RedisSession {
     }
   }
 
-  /** Runs a script on keys of the namespace itself. */
+  /** Runs a script on the namespace-level keys. */
   runShared(name: ScriptName, args: readonly RedisArgument[]): Promise<RedisReply> {
     const script = this.scripts[name]
     return this.servers.run(script, namespaceKeys(this.namespace, script), args)
   }
 
-  /** Runs a script on the keys of a queue; `further` is the optional one of a script that has it. */
+  /** Runs a script on the keys of a queue. `further` is an additional key for scripts that accept one. */
   run(
     name: ScriptName,
     queue: string,
@@ -119,7 +128,7 @@ export class RedisSession {
     return this.servers.run(script, further === null ? keys : [...keys, further], args)
   }
 
-  /** Stores jobs of which some have links; what these are stands behind the arguments of the others. */
+  /** Enqueues a batch in which some jobs have dependencies. The dependency arguments follow the job arguments. */
   enqueueLinked(queue: string, args: readonly RedisArgument[]): Promise<RedisReply> {
     const keys = this.keys(queue)
     const script = loadDependencyCatalog(keys.isTopic).enqueue
@@ -134,13 +143,13 @@ export class RedisSession {
   }
 }
 
-/** By the clock of the server that has the keys of the namespace itself. */
+/** Returns the time of the server that owns the namespace-level keys. */
 export async function serverTimeMs({ servers, namespace }: RedisSession): Promise<number> {
   const [seconds, microseconds] = listOf(await servers.command('TIME', registryKey(namespace), []))
   return numberOf(seconds) * 1_000 + Math.floor(numberOf(microseconds) / 1_000)
 }
 
-/** What a job is called within its queue. An id without a slash belongs to no queue and names no job. */
+/** A job id split into its queue and its name within that queue. An id without a slash matches no job. */
 export interface LocalId {
   readonly queue: string
   readonly local: string
@@ -151,20 +160,20 @@ export function localId(id: string): LocalId | null {
   return slash <= 0 ? null : { queue: id.slice(0, slash), local: id.slice(slash + 1) }
 }
 
-/** Items of each queue with their places in the whole, so that answers can be put back in order. */
+/** The items of one queue, with their original indexes so that replies can be put back in request order. */
 export interface QueueGroup<T> {
   readonly queue: string
   readonly items: { readonly item: T; readonly local: string; readonly index: number }[]
 }
 
-/** Groups by queue; what names no job is left out. */
+/** Groups items by queue, and skips items whose id has no queue. */
 export function groupByQueue<T>(items: readonly T[], idOf: (item: T) => string): readonly QueueGroup<T>[] {
   const groups = new Map<string, QueueGroup<T>>()
   let group: QueueGroup<T> | undefined
   let prefix = ''
   for (const [index, item] of items.entries()) {
     const id = idOf(item)
-    // Nearly all are of the queue of the one before.
+    // Consecutive items are nearly always in the same queue.
     if (group === undefined || !id.startsWith(prefix)) {
       const name = localId(id)
       if (name === null) continue
@@ -177,7 +186,7 @@ export function groupByQueue<T>(items: readonly T[], idOf: (item: T) => string):
   return [...groups.values()]
 }
 
-/** Parts of at most `count` items and about as many bytes as a call may have. */
+/** Splits items into chunks of at most `count` items and roughly `BATCH.bytes` bytes. */
 export const chunksOf = <T>(
   items: readonly T[],
   count: number,

@@ -1,4 +1,4 @@
-/** The Redis store as the table of messages: each is one or a few atomic scripts, in the slot of its queue. */
+/** Maps each protocol message to its Redis handler. A handler runs one or a few atomic scripts in the queue's slot. */
 
 import type { Clock, Timers } from '../../core/clock.ts'
 import type { BackendHandlers } from '../protocol/index.ts'
@@ -32,7 +32,10 @@ export interface RedisStoreOptions {
   readonly clock: Clock
   readonly timers: Timers
   readonly queues: QueueListener
-  /** Told of queues in which somebody waits for ends, when there are some, and of streams in the same way. */
+  /**
+   * Called when jobs have finished in a queue that has result waiters, or when events were published to an awaited
+   * stream.
+   */
   readonly onEnded: (queue: string) => void
 }
 
@@ -65,7 +68,7 @@ export class RedisStore {
 
   private readonly onRemoved = (queue: string): void => {
     this.turns.ended(queue)
-    // What stood behind it can start.
+    // The next job in the partition can start now.
     if (this.session.isTopic(queue)) this.queues.ready(queue)
   }
 
@@ -75,7 +78,7 @@ export class RedisStore {
     'job.enqueue': (request) =>
       (request.jobs.some(inheritsSteps) ? enqueueWithSteps : enqueue)(this.enqueuing, request),
     'job.ackAndClaim': async (request) => {
-      // After a change of server what is held is renewed before anything is claimed.
+      // After a server change, leases must be renewed before any job is claimed.
       // @guard redis-renews-before-claiming
       if (request.claims.length > 0) await this.session.servers.settled()
       const reply = await new Turn(this.session, request, this.turns).take()
@@ -106,7 +109,7 @@ export class RedisStore {
     'queue.purge': (request) => purge(this.session, request, this.onRemoved),
     'store.maintain': async (request) => {
       const reply = await maintain(this.context, request)
-      // Whatever is wrong with a stream, jobs come first.
+      // The feed is pruned last, so that a problem with a stream cannot block job maintenance.
       return reply.more ? reply : { ...reply, more: await this.streams.pruneFeed() }
     },
     'topic.describe': (request) => lookAtTopics(this.context, request),

@@ -1,10 +1,10 @@
-/** How much of the payloads that a claim may carry it has been given. Full only behind a job, so that one always goes. */
+/** Tracks the payload bytes of a claim against its limit. It is never full while empty, so one job always fits. */
 export class Load {
   private left: number
   private bytes = 0
   private count = 0
 
-  /** Absent: any number of bytes. */
+  /** Without `bytes`, there is no limit. */
   constructor(bytes = Number.POSITIVE_INFINITY) {
     this.left = bytes
   }
@@ -19,12 +19,12 @@ export class Load {
     return this.count > 0 && this.left <= 0
   }
 
-  /** What is left of it, as a claim says it. */
+  /** The remaining bytes, as the `bytes` field of a claim. */
   get rest(): { readonly bytes?: number } {
     return this.left === Number.POSITIVE_INFINITY ? {} : { bytes: Math.max(1, this.left) }
   }
 
-  /** How many to look at next, judged by those so far, where `wanted` are. */
+  /** Estimates how many of the `wanted` jobs still fit, from the average payload size so far. */
   next(wanted: number): number {
     if (this.left === Number.POSITIVE_INFINITY) return wanted
     const likely = this.count === 0 ? FIRST_LOOK : Math.floor(this.left / (this.bytes / this.count + 1))

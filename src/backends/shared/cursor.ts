@@ -1,17 +1,20 @@
-/** Cursors of stores that number their jobs: of a page, the sequence of the last job shown; of a purge, which order it is in and how far. */
+/**
+ * Cursors for stores that give jobs a sequence number. A list cursor is the sequence number of the last job returned. A
+ * purge cursor also names the index that is being scanned.
+ */
 import { invalidArgument } from '../../core/errors.ts'
 
-/** The sequence before which a page begins. Throws INVALID_ARGUMENT for a cursor that no page of such a store ended with. */
+/** Returns the sequence number below which a page starts. Throws INVALID_ARGUMENT for a malformed cursor. */
 export function sequenceBefore(cursor: string | null): number {
   if (cursor === null) return Number.MAX_SAFE_INTEGER
   if (/^\d{1,16}$/.test(cursor)) return Number(cursor)
   throw invalidArgument('cursor', 'expected the cursor of the page before', { outcome: 'refused' })
 }
 
-/** A purge goes through one order of jobs after the other, such as those of a state. */
+/** The position of a purge, which scans several indexes (for example, one per state) in sequence. */
 export interface Place {
   readonly order: number
-  /** The sequence behind which it goes on. */
+  /** The scan continues after this sequence number. */
   readonly after: number
 }
 
@@ -25,7 +28,7 @@ export function placeAt(cursor: string | null): Place {
 }
 
 /**
- * Whoever was enqueued later than this has not ended earlier, so that a purge need not look at what comes behind. The clock of the store may
- * have been set back by as much meanwhile.
+ * The allowance for the store's clock being set back. A job cannot finish before it was enqueued, so a purge can stop
+ * at the first job that was enqueued more than this long after its cutoff.
  */
 export const SET_BACK_MS = 3_600_000

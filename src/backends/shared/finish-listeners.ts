@@ -1,4 +1,7 @@
-/** Who of this process wants to know that jobs of a queue may have ended, and which queues a message may have ended jobs of. */
+/**
+ * Tracks this process's listeners for finished jobs, and determines the queues in which a message may have finished
+ * jobs.
+ */
 
 import { FEED, type MessageType, type Request, streamHint } from '../protocol/index.ts'
 import { queueOf } from './retention.ts'
@@ -24,7 +27,7 @@ export class EndListeners {
     }
   }
 
-  /** null: in any queue. */
+  /** Calls the listeners of these queues, or of all queues if `queues` is null. */
   tell(queues: Iterable<string> | null): void {
     for (const queue of queues ?? [...this.queues.keys()])
       for (const listener of this.queues.get(queue) ?? []) listener()
@@ -32,7 +35,7 @@ export class EndListeners {
 }
 
 const NONE: ReadonlySet<string> = new Set()
-/** Whoever reads the feed hears of queues as those do who wait for a result. */
+/** Feed consumers are woken through the same listeners as result waiters. */
 const FED = streamHint(FEED)
 const ENDING: ReadonlySet<MessageType> = new Set<MessageType>([
   'job.ackAndClaim',
@@ -41,7 +44,7 @@ const ENDING: ReadonlySet<MessageType> = new Set<MessageType>([
   'job.remove',
 ])
 
-/** null: it may be any. */
+/** Returns the queues and stream hints that a message may have affected. Null means any. */
 export function queuesEnded(type: MessageType, request: object): ReadonlySet<string> | null {
   if (type === 'store.maintain') return null
   if (type === 'stream.publish') return new Set([streamHint((request as Request<'stream.publish'>).stream)])
@@ -58,7 +61,7 @@ export function queuesEnded(type: MessageType, request: object): ReadonlySet<str
   return ended.length === 0 ? NONE : new Set(ended.map(queueOf)).add(FED)
 }
 
-/** The same for streams alone. */
+/** Returns the hints of the streams that a message may have written to. */
 export function streamsWritten(type: MessageType, request: object): ReadonlySet<string> {
   const queues = queuesEnded(type, request)
   if (type === 'stream.publish' && queues !== null) return queues

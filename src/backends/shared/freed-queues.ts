@@ -1,6 +1,7 @@
 /**
- * Queues in which a message has ended attempts, so that a limit of theirs may permit another start, or in which a worker leaves its share of
- * the topics to others: whoever waits for that is told, with the poll behind it. Only queues under limits and topics are worth a hint.
+ * Finds the queues whose waiting workers should be woken after a message: queues in which a finished attempt freed
+ * capacity under a limit, and topics whose partitions a worker gave up. Other queues need no hint. Polling covers a
+ * lost hint.
  */
 import type { JobId } from '../../core/job.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
@@ -34,16 +35,16 @@ export function freedQueues<T extends MessageType>(type: T, request: Request<T>,
   }
 }
 
-/** Of workers that have topics and win no partition from now on. */
+/** Returns the queues of topic workers that have stopped competing for partitions. */
 export function queuesLeftBy({ workers }: Request<'worker.heartbeat'>): ReadonlySet<string> {
   const leaving = workers.filter(({ topics }) => topics?.length === 0)
   return leaving.length === 0 ? NONE : new Set(leaving.flatMap(({ queues }) => queues))
 }
 
 /**
- * Shared topics in which a turn acknowledged more jobs than it claimed. The next job of a partition may then belong to another
- * worker or need another worker's handler, so idle workers are woken. A turn without acknowledgements wakes nobody, which
- * prevents workers from waking each other forever over a job that none of them can run.
+ * Returns the shared topics in which a call acknowledged more jobs than it claimed. The next job of a partition may
+ * then belong to another worker or need another worker's handler, so idle workers are woken. A call without acks wakes
+ * no worker, which prevents workers from waking each other forever over a job that none of them can run.
  */
 export function topicsToHandOver(
   { acks, claims }: Request<'job.ackAndClaim'>,
@@ -57,13 +58,13 @@ export function topicsToHandOver(
   return [...shared].filter((topic) => countIn(topic, acks) > countIn(topic, claimed))
 }
 
-/** The queues under limits that the claims of this process have met. */
+/** Tracks the queues that this process's claims found to have limits. */
 export class LimitedQueues {
   private readonly queues = new Set<string>()
 
-  /** Takes note of a turn; then gives the queues in which somebody may wait for what a message has ended. */
+  /** Updates the set from a claim's reply, then returns the queues whose waiting workers should be woken. */
   freedBy<T extends MessageType>(type: T, request: Request<T>, reply: Reply<T>): readonly string[] {
-    // Nobody else tells of what was taken by force or reaped, and both are rare.
+    // Forced cancellations and reaped leases are rare and produce no other hint, so they always wake workers.
     if (type !== 'job.ackAndClaim') return [...freedQueues(type, request, reply)]
     this.note(request as Request<'job.ackAndClaim'>, reply as Reply<'job.ackAndClaim'>)
     const topics = topicsToHandOver(request as Request<'job.ackAndClaim'>, reply as Reply<'job.ackAndClaim'>)

@@ -1,4 +1,7 @@
-/** What each change makes of the places of a group in the partitions of a stream, the same for every store that does not decide by itself. Pure. */
+/**
+ * Pure functions that apply changes to a consumer group's positions. Used by the stores that run this logic in
+ * TypeScript.
+ */
 import type { GroupChange, GroupOutcome, GroupPosition, GroupStart, StreamPartition } from '../protocol/index.ts'
 import { nextEpoch } from '../rules.ts'
 
@@ -6,7 +9,7 @@ export interface StoredPosition {
   readonly offset: number
   readonly epoch: number
   readonly holder: string | null
-  /** On the store's clock. */
+  /** When the lease expires, on the store's clock. */
   readonly until: number
   readonly crashRecord: string | null
 }
@@ -18,7 +21,7 @@ interface Surroundings {
 
 interface Changed {
   readonly outcomes: readonly GroupOutcome[]
-  /** By partition; what did not change is the same object as before. null: there is no such group. */
+  /** Indexed by partition. An unchanged position keeps its object identity. Null if the group does not exist. */
   readonly positions: readonly StoredPosition[] | null
 }
 
@@ -67,7 +70,7 @@ const isHeld = ({ holder, until }: StoredPosition, now: number): boolean => hold
 
 type Move = Exclude<GroupChange, { readonly kind: 'join' | 'drop' }>
 
-/** The position as it is then, or why it stays as it was. */
+/** Returns the new position, or the outcome that explains why the change was rejected. */
 function move(
   position: StoredPosition,
   change: Move,

@@ -1,12 +1,15 @@
-/** How much is kept of the attempts of a job: the first few and the newest in full, of those between how many there were. The same on every store. */
+/**
+ * Limits a job's attempt history in the same way on every store: the first and the newest attempts are retained, and
+ * those in between are only counted.
+ */
 import type { AttemptRecord } from '../../core/job.ts'
 
 export const FIRST_ATTEMPTS = 10
 export const NEWEST_ATTEMPTS = 50
 
 /**
- * What is shown of the attempts that have ended, in order. `leftOut`: how many behind the first ones are no longer stored. A process of
- * an older release beside keeps all of its own, so there may be more than are shown.
+ * Returns the finished attempts to show, in order. `leftOut` is the number of attempts after the first ones that are no
+ * longer stored. Workers of an older release store every attempt, so `past` may exceed the limits.
  */
 export function abridged(past: readonly AttemptRecord[], leftOut = 0): readonly AttemptRecord[] {
   const surplus = Math.max(0, past.length - FIRST_ATTEMPTS - NEWEST_ATTEMPTS)

@@ -1,12 +1,12 @@
 /**
- * The arithmetic of limits, pure: token buckets in whole numbers, how many of a queue may start, and why not more. Memory, SQLite and
- * PostgreSQL decide here; `src/lua/include/limits.lua` does the same.
+ * Pure functions for queue limits: integer token buckets, how many jobs may start, and which limit throttles a claim.
+ * The memory, SQLite and PostgreSQL backends use them, and Redis has the same logic in Lua.
  */
 import type { QueueLimits, RateLimit, ThrottleReason } from '../protocol/index.ts'
 
 /**
- * What was taken and has not been filled up again, in tokens × `perMs`, at a time of the store. So all is whole numbers, and the same in
- * Lua and here.
+ * The state of a token bucket. `debt` is the tokens used and not yet refilled at store time `at`, multiplied by
+ * `perMs`. The scaling keeps all values integers, so Lua and TypeScript compute the same results.
  */
 export interface Bucket {
   readonly debt: number
@@ -15,7 +15,7 @@ export interface Bucket {
 
 export const FULL_BUCKET: Bucket = { debt: 0, at: 0 }
 
-/** Time that went back fills nothing, and from then on counts anew. */
+/** A clock that moves backwards refills nothing. */
 function debtAt({ limit }: RateLimit, { debt, at }: Bucket, now: number): number {
   return Math.max(0, debt - Math.max(0, now - at) * limit)
 }
@@ -29,13 +29,13 @@ export function taken(rate: RateLimit, bucket: Bucket, now: number, count: numbe
   return { debt: debtAt(rate, bucket, now) + count * rate.perMs, at: now }
 }
 
-/** Time until there is a token; 0: there is one. */
+/** Returns the time until a token is available, or 0 if one is available now. */
 export function nextTokenInMs(rate: RateLimit, bucket: Bucket, now: number): number {
   const { limit, perMs, burst } = rate
   return Math.max(0, Math.ceil((debtAt(rate, bucket, now) + perMs - burst * perMs) / limit))
 }
 
-/** The bucket after the rate was set: as it was under the same rate, full under another. */
+/** Returns the bucket after a rate limit is set: unchanged if the rate is the same, otherwise full. */
 export function bucketUnder(before: RateLimit | null, after: RateLimit | null, bucket: Bucket): Bucket {
   const isSame =
     before !== null &&
@@ -46,7 +46,7 @@ export function bucketUnder(before: RateLimit | null, after: RateLimit | null, b
   return isSame ? bucket : FULL_BUCKET
 }
 
-/** The limits after a change. */
+/** Applies a partial change to the limits. */
 export const changed = (limits: QueueLimits, change: Partial<QueueLimits>): QueueLimits => ({
   maxInFlight: change.maxInFlight === undefined ? limits.maxInFlight : change.maxInFlight,
   rate: change.rate === undefined ? limits.rate : change.rate,
@@ -56,13 +56,13 @@ export const changed = (limits: QueueLimits, change: Partial<QueueLimits>): Queu
 
 export const NO_LIMITS: QueueLimits = { maxInFlight: null, rate: null, maxPerKey: null, enqueueRate: null }
 
-/** True when claims have to look at limits. */
+/** True if any limit applies to claims. */
 export const limitsClaims = ({ maxInFlight, rate, maxPerKey }: QueueLimits): boolean =>
   maxInFlight !== null || rate !== null || maxPerKey !== null
 
 export const isLimited = (limits: QueueLimits): boolean => limitsClaims(limits) || limits.enqueueRate !== null
 
-/** What a claim may start of a queue, by each limit. */
+/** The number of jobs that a claim may start under the in-flight limit (`slots`) and the rate limit (`tokens`). */
 export interface Allowance {
   readonly slots: number
   readonly tokens: number
@@ -79,12 +79,12 @@ export function allowanceOf(limits: QueueLimits, bucket: Bucket, inFlight: numbe
 export interface Outcome {
   readonly wanted: number
   readonly granted: number
-  /** Ready jobs are left that were not looked at. */
+  /** The queue has more ready jobs that the claim did not examine. */
   readonly hasReady: boolean
   readonly hasParked: boolean
 }
 
-/** Why a claim was given less than it wanted though work was left; null: no limit was to blame. */
+/** Returns the limit that made a claim return fewer jobs than requested although work remained, or null if none did. */
 export function throttleOf({ slots, tokens }: Allowance, outcome: Outcome): ThrottleReason | null {
   const { wanted, granted, hasReady, hasParked } = outcome
   if (granted >= wanted || !(hasReady || hasParked)) return null
@@ -92,7 +92,7 @@ export function throttleOf({ slots, tokens }: Allowance, outcome: Outcome): Thro
   return slots <= tokens ? 'IN_FLIGHT_EXCEEDED' : 'RATE_EXCEEDED'
 }
 
-/** Whether the same claim again might be given something. */
+/** Returns whether repeating the claim might return more jobs. */
 export function mayGiveMore({ slots, tokens }: Allowance, outcome: Outcome): boolean {
   const { wanted, granted, hasReady, hasParked } = outcome
   if (granted >= Math.min(slots, tokens)) return false

@@ -1,16 +1,16 @@
 /**
- * What a store without a server answers to the questions about servers and wake-ups: every listener hears every hint, none is
- * sure to arrive, and the store is always the same one.
+ * `Backend` members for stores without a server: every listener receives every hint, delivery is not guaranteed, and
+ * there is no failover.
  */
 import type { HintSubscription } from '../backend.ts'
 
-/** A subscription that spends nothing on a wake-up, so that it need not know who wants one. */
+/** A subscription for stores where wake-ups are free, so it ignores whether the worker wants them. */
 export function everyHint(stop: () => void): HintSubscription {
   return { want: () => {}, isReliable: false, stop }
 }
 
-/** `Backend.onChange` of a store that is never another one than before. */
+/** `Backend.onChange` for a store that has no failover. */
 export const neverChanges = (): (() => void) => () => {}
 
-/** `Backend.keepLeases` of a store that nobody else can take a lease from while this process stands still. */
+/** `Backend.keepLeases` for a store in which no other process can take a lease while this one is blocked. */
 export const keepsNoLeases = (): null => null

@@ -1,6 +1,6 @@
 /**
- * Who to log in as. Passwords of cloud services are tokens that last for minutes, so what a caller's client or pool says is read again
- * for each connection.
+ * Reads the credentials for a connection. Cloud services use tokens that expire within minutes, so the credentials of a
+ * caller's client or pool are read again for each new connection.
  */
 import { type Timers, withDeadline } from '../../core/clock.ts'
 import { toFailure } from '../../core/failure.ts'
@@ -12,7 +12,7 @@ export interface Login {
 
 export type ReadLogin = () => Login | Promise<Login>
 
-/** What is given as a password: text, or a function that gives it, now or later. */
+/** Resolves a password option, which is a string or a function that returns one, possibly asynchronously. */
 export async function passwordIn(given: unknown): Promise<string | undefined> {
   const password: unknown = typeof given === 'function' ? await given() : given
   if (password === undefined || password === null) return undefined
@@ -20,7 +20,7 @@ export async function passwordIn(given: unknown): Promise<string | undefined> {
   return password
 }
 
-/** Rejects when it cannot be told within `timeoutMs`. */
+/** Reads the credentials, or rejects after `timeoutMs`. */
 export async function readInTime(read: ReadLogin, timeoutMs: number, timers: Timers): Promise<Login> {
   const late = (): Error => new Error(`not told within ${timeoutMs} ms`)
   try {

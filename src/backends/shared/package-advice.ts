@@ -1,6 +1,6 @@
 /**
- * What to do about a package that a store needs and that is missing or does not fit: the command that mends it, in the words of the
- * package manager that installed Holdfast.
+ * Builds the error for a driver package that is missing or incompatible. The error includes the command that fixes the
+ * problem, for the package manager that installed Holdfast.
  */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
@@ -10,14 +10,16 @@ import { HERE } from '../../worker-file.ts'
 
 export type PackageManager = 'npm' | 'pnpm' | 'yarn' | 'yarn 1'
 
-/** What each leaves in the `node_modules` that it has written. */
+/** The marker file that each package manager writes to `node_modules`. */
 const MARKS: readonly (readonly [file: string, manager: PackageManager])[] = [
   ['.modules.yaml', 'pnpm'],
   ['.yarn-state.yml', 'yarn'],
   ['.yarn-integrity', 'yarn 1'],
 ]
 
-/** Who installed the package that holds `file`; npm where nobody left a mark, such as for a bundle. */
+/**
+ * Detects the package manager that installed `file`. Defaults to npm if there is no marker, for example in a bundle.
+ */
 export function packageManagerOf(file: string = fileURLToPath(HERE)): PackageManager {
   const [project, inside] = file.split(/[\\/]node_modules[\\/]/)
   if (project === undefined || inside === undefined) return 'npm'
@@ -35,11 +37,11 @@ export function commandToAdd(what: string, manager: PackageManager): string {
   return `${ADD[manager]} ${what}`
 }
 
-/** The commands that let the install script of a package run, if it was held back, and run it. */
+/** Returns the commands that approve a package's install script, in case it was blocked, and run it. */
 export function commandsToBuild(name: string, manager: PackageManager): string {
   if (manager === 'pnpm') return `pnpm approve-builds ${name} && pnpm rebuild ${name}`
   if (manager === 'yarn') return `yarn rebuild ${name}, with ${permissionOf(name)} in package.json`
-  // Yarn 1 builds all packages anew or none; npm can build one in a folder that it has not written.
+  // Yarn 1 cannot rebuild a single package, but npm can do so in a folder that Yarn created.
   if (manager === 'yarn 1') return `npm rebuild ${name}`
   return `npm rebuild ${name} (npm 12 also wants: npm install-scripts approve ${name})`
 }
@@ -47,8 +49,8 @@ export function commandsToBuild(name: string, manager: PackageManager): string {
 const permissionOf = (name: string): string => `"dependenciesMeta": { "${name}": { "built": true } }`
 
 /**
- * The command that puts an older version, which has to be built, in the place of the one that was chosen. Yarn would leave the other one to
- * Holdfast and add this one beside it.
+ * Returns the command that replaces the installed version with an older one that must be built from source. Modern Yarn
+ * needs a resolution, or it would install both versions and Holdfast would keep using the newer one.
  */
 export function commandToReplace(name: string, version: string, manager: PackageManager): string {
   if (manager !== 'yarn') return commandToAdd(`${name}@${version}`, manager)
@@ -57,7 +59,7 @@ export function commandToReplace(name: string, version: string, manager: Package
 
 export interface Missing {
   readonly dependency: string
-  /** Who needs it, such as `the SQLite store`. */
+  /** The feature that needs the package, such as `the SQLite store`. */
   readonly user: string
   readonly problem: string
   readonly advice: string
@@ -71,12 +73,12 @@ export function dependencyMissing({ dependency, user, problem, advice, cause }: 
   })
 }
 
-/** Waits for code that imports pg. Throws DEPENDENCY_MISSING when that is not installed. */
+/** Awaits an import that depends on pg. Throws DEPENDENCY_MISSING if pg is not installed. */
 export async function withPg<T>(loading: Promise<T>, manager?: PackageManager): Promise<T> {
   try {
     return await loading
   } catch (cause) {
-    // Of an ES module, or of a bundle in CommonJS that left the driver out.
+    // ES modules report a missing "package". A CommonJS bundle without the driver reports a missing "module".
     const isMissing = cause instanceof Error && /Cannot find (package|module) 'pg'/.test(cause.message)
     if (!isMissing) throw cause
     const advice = `Run: ${commandToAdd('pg@8', manager ?? packageManagerOf())}`

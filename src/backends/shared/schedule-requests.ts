@@ -1,10 +1,15 @@
-/** Requests about schedules, as stores that look each up take them: changes in parts, and what a query leaves of those that it names. */
+/**
+ * Helpers for schedule messages: splitting changes into batches, and applying a query to schedules that were read by
+ * id.
+ */
 import type { ScheduleChange, ScheduleQuery, StoredSchedule } from '../protocol/index.ts'
 
-/** Of changes that are made together. */
+/** The maximum number of jobs in one batch of changes. */
 const JOBS_MAX = 1_000
 
-/** None has two of the same schedule: the second is about what the first has made. */
+/**
+ * Splits changes so that no batch has two for the same schedule, because the second depends on the result of the first.
+ */
 export function batchesOf(changes: readonly ScheduleChange[]): readonly (readonly ScheduleChange[])[] {
   const batches: ScheduleChange[][] = []
   let ids = new Set<string>()
@@ -25,7 +30,7 @@ export function batchesOf(changes: readonly ScheduleChange[]): readonly (readonl
 
 const lookAtOf = ({ lookAt }: StoredSchedule): number => lookAt ?? Number.POSITIVE_INFINITY
 
-/** In the order in which the query wants them. */
+/** Filters, sorts and limits the schedules as the query specifies. */
 export function amongNamed(
   found: readonly StoredSchedule[],
   { due, after, limit }: ScheduleQuery,

@@ -1,7 +1,7 @@
-/** Tells the store that a server is another one than before, and knows when the store has dealt with it. */
+/** Notifies listeners when the server has changed (restart or failover), and tracks when they have finished. */
 import { type Timers, withDeadline } from '../../core/clock.ts'
 
-/** A listener that hangs must not stop claims for ever. */
+/** A listener that hangs must not block claims forever. */
 const LISTENER_WAIT_MS = 2000
 
 export type ChangeListener = () => Promise<void>
@@ -21,7 +21,7 @@ export class Changes {
     return () => this.listeners.delete(listener)
   }
 
-  /** Calls the listeners before it returns; `settled` waits for them from now on. */
+  /** Calls the listeners synchronously. From now on, `settled` waits for them. */
   announce(): void {
     const work = Promise.allSettled([...this.listeners].map(async (listener) => listener()))
     this.unsettled += 1

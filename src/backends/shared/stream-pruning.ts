@@ -1,16 +1,21 @@
-/** How far one call prunes the partitions of a stream, and what the groups miss by it, the same for every store that does not decide by itself. */
+/**
+ * Computes how many events one prune call removes from each partition, and how many of those each consumer group
+ * misses. Used by the stores that run this logic in TypeScript.
+ */
 import { FEED, type Reply, type StreamKeep, type StreamPartition, type StreamPrune } from '../protocol/index.ts'
 
 const FEED_STEP = 10_000
 
-/** What upkeep removes of the feed, whoever has not read it: nobody who forgot a group may fill the store. */
+/**
+ * The prune request that maintenance runs on the feed. It is forced, so that an abandoned group cannot fill the store.
+ */
 export const feedPruning = ({ ageMs, events }: StreamKeep): StreamPrune => ({
   ...{ stream: FEED, through: null, olderThanMs: ageMs, events, force: true, limit: FEED_STEP },
 })
 
 export interface PrunedPart extends StreamPartition {
   readonly partition: number
-  /** The first event that is too young to go for its age; `end` + 1: none is. */
+  /** The offset of the first event that is too recent to prune by age, or `end + 1` if there is none. */
   readonly firstYoung: number
   readonly groups: readonly { readonly group: string; readonly offset: number }[]
 }
@@ -25,7 +30,7 @@ export class Pruning {
     this.request = request
   }
 
-  /** How many of the oldest events of the partition go now. */
+  /** Returns how many of the partition's oldest events to remove, and adds them to the totals. */
   take({ partition, first, end, firstYoung, groups }: PrunedPart): number {
     const { through, events, force, limit } = this.request
     const slowest = force ? end : Math.min(end, ...groups.map(({ offset }) => offset))

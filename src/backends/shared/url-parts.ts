@@ -1,4 +1,4 @@
-/** What the URLs of all servers have in common: how they are taken apart, and how one is refused without repeating its password. */
+/** URL parsing that all server backends share. Errors never repeat the URL, because it may contain a password. */
 import { HoldfastError } from '../../core/errors.ts'
 
 export function refuseUrl(problem: string, cause?: unknown): HoldfastError {
@@ -12,7 +12,10 @@ export interface UrlParts {
   readonly query: string
 }
 
-/** Takes what follows `://`. A password may hold any character but those that end the part; the last `@` divides, as lenient parsers do. */
+/**
+ * Splits the text after `://`. A password may contain any character except `?` and `#`. As in other lenient parsers,
+ * the last `@` separates the credentials from the hosts.
+ */
 export function splitUrl(rest: string): UrlParts {
   if (rest.includes('#')) throw refuseUrl("'#' must be written %23")
   const question = rest.indexOf('?')

@@ -1,4 +1,4 @@
-/** A worker as one text, the way stores keep it. What cannot be read, such as one of a later release, is left out and harms nobody. */
+/** Serializes a worker's heartbeat for storage. Unreadable records, such as those of a newer release, are skipped. */
 import type { Heartbeat, SeenWorker } from '../protocol/index.ts'
 
 export function writeWorker({ id: _id, queues, moreQueues, ...info }: Heartbeat): string {
@@ -12,7 +12,7 @@ const count = (value: unknown): number => (typeof value === 'number' && Number.i
 const stepOf = (step: Readonly<Record<string, unknown>> | null): NonNullable<Heartbeat['steps']> =>
   isText(step?.id) && isText(step.name) ? [{ id: step.id, name: step.name, forMs: count(step.forMs) }] : []
 
-/** A list of one, or of none. */
+/** Returns an array with the worker, or an empty array if the record is unreadable. */
 export function readWorker(id: string, text: string, heartbeatAgoMs: number): readonly SeenWorker[] {
   let info: Readonly<Record<string, unknown>> | null
   try {

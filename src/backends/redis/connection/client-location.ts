@@ -1,6 +1,6 @@
 /**
- * Reads where a caller's own ioredis client connects to. Only its options are used: the store opens connections of its own
- * and neither uses nor closes the caller's.
+ * Derives the server location from a caller's ioredis client. Only its options are read: the store opens its own
+ * connections, and never uses or closes the caller's.
  */
 import type { RedisOptions } from 'ioredis'
 import { invalidArgument } from '../../../core/errors.ts'
@@ -8,7 +8,10 @@ import { type Login, passwordIn } from '../../shared/login.ts'
 import { type ClientOptions, type ClientSettings, parseClientOptions } from './client-options.ts'
 import { type DriverOptions, type Endpoint, endpointOf, type RedisLocation } from './location.ts'
 
-/** What is read of a client; told apart by shape, since it may come from another copy of ioredis. */
+/**
+ * The parts of an ioredis client that are read. Clients are recognized by shape, because they may come from another
+ * copy of ioredis.
+ */
 export interface RedisClient {
   readonly options: object
   duplicate(...override: readonly never[]): unknown
@@ -32,7 +35,7 @@ const DRIVER_OPTIONS = [
   'enableTLSForSentinelMode',
 ] as const satisfies readonly (keyof DriverOptions)[]
 
-/** Throws INVALID_ARGUMENT. */
+/** Throws INVALID_ARGUMENT for an invalid option. */
 export function locationOfClient(client: RedisClient, given?: ClientOptions): RedisLocation {
   return { ...placeOf(client), ...parseClientOptions(given) }
 }
@@ -83,7 +86,10 @@ function settingsOf(options: RedisOptions): Omit<Place, 'topology' | 'endpoints'
   }
 }
 
-/** As they are now: whose password is a token puts the next one into the options, or a function that fetches it. */
+/**
+ * Reads the current credentials. Applications with token passwords update the options, or set a function that fetches
+ * one.
+ */
 async function loginOf({ username, password }: RedisOptions): Promise<Login> {
   return { username: username ?? undefined, password: await passwordIn(password) }
 }

@@ -1,19 +1,21 @@
-/** How a store is used beside a caller's own client of ioredis. Free of the driver's types, since it is public. */
+/** Store options for use with a caller's ioredis client. These types are public, so they do not import the driver's. */
 import { invalidArgument } from '../../../core/errors.ts'
 
-/** What an acknowledged write survives where the host sees to it in its own way, so that the server cannot tell. */
+/** The durability of a managed host that persists writes by its own means, which the server cannot report. */
 export type HostDurability = 'everysec' | 'always' | 'replicated'
 
 export const HOST_DURABILITIES: readonly HostDurability[] = ['everysec', 'always', 'replicated']
 export const REPLICAS_MAX = 100
 
-/** What a URL says in its parameters, beside a client of ioredis. */
+/** Options for connecting with an ioredis client. With a URL, the same options are query parameters. */
 export interface ClientOptions {
-  /** A write is answered when so many replicas have it. Default 0. */
+  /** The number of replicas that must confirm a write before it succeeds. Default 0. */
   readonly waitReplicas?: number
-  /** Opens the store though the server drops keys when it is full, and jobs with them. Default false. */
+  /** Connects even if the server evicts keys, and therefore jobs, when it is full. Default false. */
   readonly allowEviction?: boolean
-  /** What the host promises for acknowledged writes. Default: what the server tells of its log. */
+  /**
+   * The durability that the host guarantees for acknowledged writes. Default: derived from the server's AOF settings.
+   */
   readonly durability?: HostDurability
 }
 

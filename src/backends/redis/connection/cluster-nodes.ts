@@ -1,6 +1,7 @@
 /**
- * The nodes of a Cluster: which one owns a slot, and one link to each primary in use, opened when first needed and closed when
- * its node owns no slot any more. The map is asked for again when a node says MOVED or is lost, once at a time.
+ * Tracks the slot map of a Redis Cluster and one connection to each primary. A connection is opened on first use and
+ * closed when its node no longer owns a slot. The map is refreshed after a MOVED reply or a lost connection, with at
+ * most one refresh in flight.
  */
 import { delay } from '../../../core/clock.ts'
 import type { Changes } from '../../shared/server-changes.ts'
@@ -14,7 +15,7 @@ import { checkTopology } from './settings-check.ts'
 import { SlotMap } from './slot-map.ts'
 import { type Target, targetOf, type Wiring } from './wiring.ts'
 
-/** The map is asked for between one and two times this after the event, so that many clients do not ask at once. */
+/** A refresh waits between one and two times this delay, so that many clients do not refresh at the same moment. */
 const REFRESH_PAUSE_MS = 50
 
 export class ClusterNodes {
@@ -33,7 +34,7 @@ export class ClusterNodes {
     this.changes = changes
   }
 
-  /** The nodes as messages name them. */
+  /** The seed nodes, formatted for error messages. */
   get name(): string {
     return this.location.endpoints.map(addressOf).join(', ')
   }
@@ -42,9 +43,10 @@ export class ClusterNodes {
     return this.map.ownerOf(slot)
   }
 
-  /** Of the primaries that were reached. */
+  /** The reports of the primaries that have been reached. */
   reports(): readonly ServerReport[] {
-    // Whoever tells its slots is a node of a Cluster; services that only look like one deny it in INFO.
+    // A server that answers CLUSTER SLOTS counts as a Cluster node, although services that emulate a Cluster deny it in
+    // INFO.
     return [...this.links.values()].flatMap(({ report }) =>
       report === undefined ? [] : [{ ...report, facts: { ...report.facts, isCluster: true } }],
     )
@@ -69,7 +71,7 @@ export class ClusterNodes {
     return link
   }
 
-  /** A node said that the slot is at `address` from now on. */
+  /** Handles a MOVED reply: `address` now owns the slot. */
   moved(slot: number, address: string): void {
     if (this.map.assign(slot, address)) this.changes.announce()
     this.refreshSoon()
@@ -82,7 +84,7 @@ export class ClusterNodes {
     this.endRefresh(this.refreshing)
   }
 
-  /** Resolves when some node has told its map; joins one that is under way. */
+  /** Reloads the slot map, or joins a refresh that is in progress. */
   refresh(): Promise<void> {
     if (this.refreshing === undefined) {
       this.refreshing = this.load()
@@ -91,7 +93,7 @@ export class ClusterNodes {
     return this.refreshing
   }
 
-  /** Connects to all primaries. Rejects when none can be reached, or one can never be used. */
+  /** Connects to all primaries. Rejects if none is reachable, or if any fails with a permanent error. */
   async connect(): Promise<readonly ServerReport[]> {
     await this.refresh()
     const tries = await Promise.allSettled(
@@ -117,7 +119,7 @@ export class ClusterNodes {
     refreshing.then(end, end)
   }
 
-  /** Asks one node after another, those with a healthy link first. */
+  /** Loads the slot map from the first node that answers, trying connected nodes first. */
   private async load(): Promise<void> {
     const ready = [...this.links].filter(([, link]) => link.isReady)
     let failure: unknown
@@ -142,7 +144,7 @@ export class ClusterNodes {
     throw failure
   }
 
-  /** On a connection for this one question, since the node may be a replica. */
+  /** Requests the slot map on a temporary connection, because the node may be a replica. */
   private async ask(endpoint: Endpoint): Promise<RedisReply> {
     const target = targetOf(this.location, endpoint)
     const probe = new Connection(target, this.wiring, { number: 0 })
@@ -160,7 +162,7 @@ export class ClusterNodes {
 
   private take(next: SlotMap): void {
     const addresses = next.addresses()
-    // A node that knows nothing yet must not make us forget.
+    // A node that has not learned any slots yet must not erase the current map.
     if (addresses.size === 0) return
     const isOther = this.map.differsFrom(next)
     this.map = next
@@ -172,7 +174,7 @@ export class ClusterNodes {
     if (isOther) this.changes.announce()
   }
 
-  /** Where a node is reached from here, which behind an address translation is elsewhere than it says. */
+  /** Translates the address that a node announces through `natMap`. */
   private translated(address: string): Endpoint {
     const { natMap } = this.location.driver
     const mapped = typeof natMap === 'function' ? natMap(address) : natMap?.[address]

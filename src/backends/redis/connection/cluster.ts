@@ -1,6 +1,7 @@
 /**
- * A Redis Cluster: each call goes to the node that owns its key's slot. A node that refuses with MOVED, ASK, TRYAGAIN or
- * CLUSTERDOWN has done nothing, so the call goes on elsewhere or later, within its one deadline; any other failure is told.
+ * Routes each call to the Redis Cluster node that owns its key's slot. A MOVED, ASK, TRYAGAIN or CLUSTERDOWN reply
+ * means that the command did not run, so the call is redirected or retried within its original deadline. Any other
+ * failure is passed to the caller.
  */
 import { delay, withDeadline } from '../../../core/clock.ts'
 import { HoldfastError } from '../../../core/errors.ts'
@@ -19,7 +20,10 @@ import { type Popped, Waiter } from './waiter.ts'
 import { backOffMs, type Target, type Wiring } from './wiring.ts'
 
 const REDIRECTS_MAX = 5
-/** With less time left a call is given up rather than sent: its deadline would drop a connection that others use. */
+/**
+ * A call with less time left fails instead of being sent, because its timeout would drop a connection that other calls
+ * use.
+ */
 const SEND_TIME_MIN_MS = 100
 const TRY_AGAIN_MS = 50
 
@@ -30,7 +34,7 @@ interface Sending {
 
 type Work = (link: Link, sending: Sending) => Promise<RedisReply>
 
-/** Where a call goes next. */
+/** The destination of a call's next try. */
 interface Step {
   readonly address: string | undefined
   readonly isAsking: boolean
@@ -59,7 +63,7 @@ export class Cluster implements RedisServers {
     this.waitReplicas = location.waitReplicas
   }
 
-  /** Settles with the next try to find the nodes and connect to them. */
+  /** Resolves or rejects with the next attempt to discover the nodes and connect to them. */
   async connect(): Promise<readonly ServerReport[]> {
     try {
       return await this.nodes.connect()
@@ -105,7 +109,7 @@ export class Cluster implements RedisServers {
   }
 
   facts(): ServerFacts {
-    // Also while no node is known: what is done queue by queue must not be done for all queues at once.
+    // `isCluster` is true even while no node is known, so that callers never combine several queues in one script.
     return { ...weakest(this.nodes.reports(), this.waitReplicas), isCluster: true }
   }
 
@@ -136,7 +140,7 @@ export class Cluster implements RedisServers {
     return work(link, { isAsking, timeoutMs: this.leftMs(untilMs) })
   }
 
-  /** Where to go after a refusal; throws the error again when the call must not go on. */
+  /** Returns the next destination after an error. Rethrows the error if the call must not be retried. */
   private async nextStep({ redirects }: Step, slot: number, error: unknown): Promise<Step> {
     this.learn(slot, error)
     const word = replyWordOf(error)
@@ -149,7 +153,7 @@ export class Cluster implements RedisServers {
     return { address, isAsking: word === 'ASK', redirects: redirects + 1 }
   }
 
-  /** What a failure says about the nodes. */
+  /** Updates or refreshes the slot map after an error. */
   private learn(slot: number, error: unknown): void {
     const address = redirectOf(error)
     if (replyWordOf(error) === 'MOVED' && address !== undefined) this.nodes.moved(slot, address)
@@ -167,7 +171,10 @@ export class Cluster implements RedisServers {
   }
 }
 
-/** The node in `MOVED 3999 127.0.0.1:6381`, or in the same of ASK; without a host it is on the one that answered. */
+/**
+ * Parses the address from a MOVED or ASK reply such as `MOVED 3999 127.0.0.1:6381`. An empty host means the replying
+ * host.
+ */
 function redirectOf(error: unknown): string | undefined {
   const word = replyWordOf(error)
   if (!(error instanceof HoldfastError) || (word !== 'MOVED' && word !== 'ASK')) return undefined

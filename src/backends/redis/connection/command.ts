@@ -1,7 +1,7 @@
 /**
- * One command as the driver sends it, with its text put together in one go: with 300 arguments a call costs 36 µs of CPU instead
- * of the driver's 61 (2026-11-30). Arguments of bytes go the driver's own way. No argument stays with the command, so that none
- * gets into an error or a trace.
+ * Builds ioredis commands whose RESP text is serialized in one pass. With 300 arguments, a call costs 36 µs of CPU
+ * instead of the driver's 61 µs (measured 2026-11-30). Commands with binary arguments use the driver's serializer. A
+ * text command does not retain its arguments, so they cannot leak into an error or a trace.
  */
 import { Command } from 'ioredis'
 import type { RedisArgument } from './servers.ts'
@@ -19,7 +19,7 @@ class TextCommand extends Command {
   }
 }
 
-/** Replies are not turned into text. */
+/** Returns replies as buffers, without decoding them. */
 const AS_BUFFERS = { replyEncoding: null }
 
 export function commandOf(name: string, args: readonly RedisArgument[]): Command {
@@ -31,15 +31,19 @@ function isText(args: readonly RedisArgument[]): args is readonly (string | numb
 }
 
 /**
- * An array of bulk strings: https://redis.io/docs/latest/develop/reference/protocol-spec/. Nearly always a character is a byte, so one look at the
- * whole takes the place of one at each argument: a turn of 100 jobs costs 21 µs in place of 42, its writing included (2026-11-30).
+ * Serializes an array of bulk strings (https://redis.io/docs/latest/develop/reference/protocol-spec/). The text is
+ * nearly always ASCII, so one byte length check of the whole command replaces a check per argument. An ack-and-claim of
+ * 100 jobs then costs 21 µs instead of 42 µs, including the write (measured 2026-11-30).
  */
 function textOf(name: string, args: readonly (string | number)[]): string {
   const text = lineOf(name, args, ({ length }) => length)
   return Buffer.byteLength(text) === text.length ? text : lineOf(name, args, Buffer.byteLength)
 }
 
-/** What ends one argument and begins the next. Made once for short ones, so that a line has two pieces an argument in place of five. */
+/**
+ * The separator before an argument. It is precomputed for short lengths, so each argument adds two string pieces, not
+ * five.
+ */
 const between = (bytes: number): string => `\r\n$${bytes}\r\n`
 const BETWEEN = Array.from({ length: 256 }, (_, bytes) => between(bytes))
 
@@ -53,7 +57,7 @@ function lineOf(name: string, args: readonly (string | number)[], bytesIn: (text
   return `${line}\r\n`
 }
 
-/** The driver takes other byte arrays than its own for text. */
+/** ioredis treats byte arrays other than Buffer as text. */
 function bytesOf(argument: RedisArgument): string | number | Buffer {
   if (typeof argument !== 'object' || Buffer.isBuffer(argument)) return argument
   return Buffer.from(argument.buffer, argument.byteOffset, argument.byteLength)

@@ -1,4 +1,7 @@
-/** Opens the connections of a Redis store: retries until the server is there, then checks that it may keep jobs. */
+/**
+ * Opens the connections of a Redis store. Retries until the server is reachable, then checks that its settings are
+ * safe.
+ */
 import { readFile } from 'node:fs/promises'
 import { systemTimers, type Timers, withDeadline } from '../../../core/clock.ts'
 import { HoldfastError } from '../../../core/errors.ts'
@@ -17,13 +20,13 @@ const CALL_TIMEOUT_MS = 2000
 export interface ServersOptions extends BackendOptions {
   readonly warn: Warn
   readonly timers?: Timers
-  /** Deadline of one call; 2 s. */
+  /** The timeout for one call. Default 2 s. */
   readonly callTimeoutMs?: number
-  /** What the connections are for, in their name, where it is not everything. */
+  /** A suffix for the client name, for connections that have a special purpose. */
   readonly purpose?: string
 }
 
-/** What is opened: it can be asked to connect before it is used. */
+/** `RedisServers` with the `connect` method that is called before first use. */
 interface Opening extends RedisServers {
   connect(): Promise<readonly ServerReport[]>
 }
@@ -84,7 +87,7 @@ async function withCertificates(location: RedisLocation): Promise<RedisLocation>
   try {
     const ca = await readFile(caFile)
     const sentinel = driver.sentinelTLS === undefined ? {} : { sentinelTLS: { ...driver.sentinelTLS, ca } }
-    // A profile of the driver, named by a text, never comes with a file: only URLs name one.
+    // `tls` can also be the name of an ioredis profile, but never together with a CA file, which only URLs specify.
     const tls = typeof driver.tls === 'object' ? driver.tls : {}
     return { ...location, driver: { ...driver, tls: { ...tls, ca }, ...sentinel } }
   } catch (cause) {

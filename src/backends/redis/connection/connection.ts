@@ -1,6 +1,7 @@
 /**
- * One socket to one server, from its handshake to its end; it never comes back, a Link opens the next one.
- * So no command is ever sent twice and no late reply can meet another call: what is under way when the socket ends rejects.
+ * One socket to one server, from handshake to close. It never reconnects: `ReconnectingConnection` opens a new one. No
+ * command is ever sent twice, and a late reply cannot be matched to another call. Commands that are in flight when the
+ * socket closes are rejected.
  *
  * States: opening (only the handshake is sent) → open → ended. `drop` ends it from any state.
  */
@@ -26,25 +27,28 @@ import { checkVersion, readReport, type ServerReport } from './server-facts.ts'
 import type { RedisArgument, RedisReply } from './servers.ts'
 import type { Target, Wiring } from './wiring.ts'
 
-/** Longest wait for the driver to tell that a dropped socket has closed. */
+/** The longest wait for the driver to report that a dropped socket has closed. */
 const DROP_WAIT_MS = 1000
-/** Of the deadline of a call: a write may wait behind another one's WAIT and then for its own, and must be told in time. */
+/**
+ * The WAIT timeout as a fraction of the call timeout. A write may wait for an earlier WAIT and then for its own, and
+ * must still get its reply in time.
+ */
 const WAIT_SHARE = 1 / 3
 
-/** Which try to connect it is, and who hears what is said on channels. */
+/** The number of the connection attempt, and the listener for pub/sub messages. */
 export interface Attempt {
   readonly number: number
   readonly onMessage?: ((message: string) => void) | undefined
 }
 
 export class Connection {
-  /** Resolves when the socket is gone. */
+  /** Resolves when the socket has closed. */
   readonly ended: Promise<void>
   private readonly redis: Redis
   private readonly target: Target
   private readonly wiring: Wiring
   private isDropped = false
-  /** The cause; what the driver reports after it are effects. */
+  /** The root cause of a failure. Later driver errors are only its consequences. */
   private firstError: unknown
   private end: () => void = () => {}
   private readonly deadlines: Deadlines
@@ -72,12 +76,14 @@ export class Connection {
     return !this.isDropped && this.redis.status === 'ready'
   }
 
-  /** Connects, names and authenticates itself, and asks the server who it is. Rejects when the server cannot be used. */
+  /**
+   * Connects, authenticates, sets the client name and reads the server's INFO. Rejects if the server cannot be used.
+   */
   async open(acceptsReplica = false): Promise<ServerReport> {
     const { timers, callTimeoutMs } = this.wiring
     let timer: TimerHandle = null
     try {
-      // A turn later, so that what the server said last is heard.
+      // Wait one event loop tick, so that the server's last reply is processed first.
       const lost = this.ended.then(() => new Promise<void>((resolve) => timers.defer(resolve)))
       const closed = lost.then((): never => {
         throw new Error('closed')
@@ -92,7 +98,7 @@ export class Connection {
       return await Promise.race([this.handshake(login, acceptsReplica), closed])
     } catch (error) {
       this.drop()
-      // The driver says only that the connection closed; what it reported before is the cause.
+      // The driver reports only that the connection closed. The first error that it emitted is the cause.
       const isTold = isFinal(error) || replyWordOf(error) !== undefined
       const cause = this.firstError ?? new Error(`the server closed the connection${REJECTED_HINT}`)
       throw cannotConnect(this.target.server, isTold ? error : cause)
@@ -124,7 +130,7 @@ export class Connection {
     return report
   }
 
-  /** Sends one command. Rejects with a HoldfastError at the deadline at the latest; the socket is dropped then. */
+  /** Sends one command. Rejects with a HoldfastError. On a timeout, the socket is also dropped. */
   send(name: string, args: readonly RedisArgument[], timeoutMs = this.wiring.callTimeoutMs): Promise<RedisReply> {
     const { server } = this.target
     if (!this.isOpen) return Promise.reject(notConnected(server))
@@ -137,7 +143,8 @@ export class Connection {
         this.drop()
         reject(timedOut(server, timeoutMs))
       }
-      // A process that was held up finds the timer due before it reads the reply that came in time: read first.
+      // After the event loop was blocked, the timer fires before a reply that arrived in time is read. Deferring the
+      // timeout lets that reply be read first.
       const deadline = this.deadlines.add(timeoutMs, () => this.wiring.timers.defer(expire))
       command.promise.then(
         (reply: RedisReply) => {
@@ -156,7 +163,9 @@ export class Connection {
     })
   }
 
-  /** How many replicas have what was sent so far, as soon as it is `replicas`; fewer when that takes too long. */
+  /**
+   * Waits until `replicas` replicas have all writes sent so far. Returns how many do, which is fewer after a timeout.
+   */
   confirm(replicas: number): Promise<number> {
     let wait = this.replicaWaits.get(replicas)
     if (wait === undefined) {
@@ -167,7 +176,7 @@ export class Connection {
     return wait.confirmed()
   }
 
-  /** Ends the socket at once, without waiting for replies. */
+  /** Closes the socket immediately, without waiting for replies. */
   drop(): void {
     if (this.isDropped) return
     this.isDropped = true
@@ -177,7 +186,10 @@ export class Connection {
   }
 }
 
-/** An old server does not know HELLO, but tells its version; one that has no connection left says `ERR` too, and then nothing more. */
+/**
+ * An old server rejects HELLO but still reports its version. A server at maxclients also replies `ERR`, but nothing
+ * after.
+ */
 function isUnknownCommand(error: unknown): boolean {
   return replyWordOf(error) === 'ERR' && isFinal(error)
 }
@@ -190,7 +202,7 @@ function noDatabase(database: number, cause: unknown): unknown {
   })
 }
 
-/** One connection, no queue, no retry: everything that the driver would do by itself is off. */
+/** Disables all of the driver's automatic behaviour: reconnecting, offline queueing and resending. */
 function driverOptions(options: RedisOptions, timeoutMs: number): RedisOptions & { replyMapping: 'legacy' } {
   const isSentinel = options.sentinels !== undefined
   return {
@@ -206,7 +218,7 @@ function driverOptions(options: RedisOptions, timeoutMs: number): RedisOptions &
     protocol: 2,
     replyMapping: 'legacy',
     connectTimeout: isSentinel ? timeoutMs / 4 : timeoutMs,
-    // The socket is destroyed at once, not when the server has answered its end.
+    // Destroy the socket immediately instead of waiting for the server to close it.
     disconnectTimeout: 0,
     ...(isSentinel
       ? { sentinelRetryStrategy: () => null, sentinelCommandTimeout: timeoutMs / 4, updateSentinels: false }

@@ -1,6 +1,7 @@
 /**
- * Turns what a Redis server, the driver or the network says into HoldfastError. `details.outcome` tells whether anything may
- * have been done, `details.reply` the server's own error word, `details.server` the address; no argument or password is kept.
+ * Converts Redis, driver and network errors to HoldfastError. `details.outcome` says whether the command may have run,
+ * `details.reply` is the server's error prefix, and `details.server` is the address. Errors never include command
+ * arguments or passwords.
  */
 import { type ErrorCode, HoldfastError } from '../../../core/errors.ts'
 import type { FailedCallOutcome } from '../../backend.ts'
@@ -9,7 +10,7 @@ import { type CertificateProblem, certificateProblem } from '../../shared/certif
 interface ReplyRule {
   readonly code: ErrorCode
   readonly outcome: FailedCallOutcome
-  /** What it means, and what to do. */
+  /** The explanation and the fix. It follows "Redis at HOST" in the message. */
   readonly advice: string
 }
 
@@ -17,7 +18,7 @@ const rule = (code: ErrorCode, outcome: FailedCallOutcome, advice: string): Repl
 
 const away = (advice: string): ReplyRule => rule('STORE_UNAVAILABLE', 'notDone', advice)
 
-/** By the first word of an error reply. The server, or a script of ours, refuses all of these before it does anything. */
+/** Rules by error prefix. The server or a Holdfast script returns each of these errors before it changes anything. */
 const REPLIES: Readonly<Record<string, ReplyRule>> = {
   READONLY: away('is a replica, not a primary; the connection was dropped to look for the primary again'),
   MASTERDOWN: away('is a replica that lost its primary; wait for the failover'),
@@ -49,21 +50,24 @@ const REPLIES: Readonly<Record<string, ReplyRule>> = {
 }
 
 const TOO_MANY_CLIENTS = away('has no connection left; raise maxclients or close clients')
-/** Of a stream: its counter is gone, or somebody else has written to it. The first event of a call is refused, so nothing is stored. */
+/**
+ * A stream's counter is missing, or another program wrote to the stream. The call's first event fails, so nothing is
+ * stored.
+ */
 const ID_TAKEN = rule(
   'STORE_CORRUPT',
   'refused',
   'has events behind the last one that Holdfast knows of; see docs/keyspace.md',
 )
 const FAILED = rule('INTERNAL', 'unknown', 'could not run the command')
-/** Unlike NOPERM this may come from the middle of a script. */
+/** Unlike NOPERM, this error can occur in the middle of a script. */
 const DENIED_IN_SCRIPT = rule(
   'STORE_DENIED',
   'unknown',
   'does not permit this user a command that a script needs; see the list in docs/keyspace.md',
 )
 
-/** The first word of an error reply, `ERR` where it has none of its own. */
+/** Returns the prefix of an error reply, or `ERR` if it has none. */
 function wordOf(message: string): string {
   return /^([A-Z_]+)\b/.exec(message)?.[1] ?? 'ERR'
 }
@@ -75,14 +79,14 @@ function ruleOf(message: string): ReplyRule {
   return REPLIES[wordOf(message)] ?? FAILED
 }
 
-/** The driver's error carries all arguments of its command; they must not reach a log. */
+/** Copies a driver error without its command arguments, which must not reach a log. */
 function bare(error: Error): Error {
   const cause = new Error(error.message)
   cause.name = error.name
   return cause
 }
 
-/** An error reply of the server. */
+/** Converts an error reply from the server. */
 export function replyError(error: Error, server: string): HoldfastError {
   const { code, outcome, advice } = ruleOf(error.message)
   return new HoldfastError(code, `Redis at ${server} ${advice} (${error.message})`, {
@@ -91,7 +95,7 @@ export function replyError(error: Error, server: string): HoldfastError {
   })
 }
 
-/** Whatever a command rejects with: an error reply, or the loss of its connection. */
+/** Converts a command's rejection, which is either an error reply or a lost connection. */
 export function commandError(error: unknown, server: string): HoldfastError {
   const known = error instanceof Error ? error : new Error(String(error))
   if (known.name === 'ReplyError' || known.message.includes('max number of clients')) return replyError(known, server)
@@ -111,9 +115,12 @@ export function notConnected(server: string, cause?: unknown): HoldfastError {
   })
 }
 
-/** The server's own word is often lost when it closes a connection that it does not want. */
+/** The server's error reply is often lost when it rejects a connection and closes it. */
 export const REJECTED_HINT = '; it may have no connection left (maxclients), or expect TLS (rediss://)'
-/** A server without TLS waits for the rest of what it takes for a command, or refuses it in words that are no TLS. */
+/**
+ * A server without TLS either waits for the rest of the "command", or replies in plain text that the TLS client
+ * rejects.
+ */
 export const NO_TLS_HINT = '; if it has no TLS, use redis:// in place of rediss://'
 const NO_TLS = 'EPROTO'
 
@@ -126,14 +133,14 @@ const CERTIFICATE_ADVICE: Readonly<Record<CertificateProblem, string>> = {
 
 const REJECTIONS: ReadonlySet<string> = new Set(['EPIPE', 'ECONNRESET'])
 
-/** Why a try to connect failed. Whatever was to be sent was not sent, so it may be repeated. */
+/** Converts a failed connection attempt. No command was sent, so the call is safe to retry. */
 export function cannotConnect(server: string, cause: unknown): HoldfastError {
   const known = cause instanceof Error ? cause : new Error(String(cause))
   const error = known.message.includes('max number of clients') ? replyError(known, server) : known
   if (isFinal(error)) return error
   const problem = certificateProblem(error)
   if (problem !== null) return untrusted(server, error, CERTIFICATE_ADVICE[problem])
-  // Node gives no message when several addresses of one name failed, only a code.
+  // When all addresses of a host name fail, Node's error has a code but no message.
   const driverCode = 'code' in error ? String(error.code) : ''
   const why = `${error.message || driverCode || error.name}${driverCode === NO_TLS ? NO_TLS_HINT : REJECTIONS.has(driverCode) ? REJECTED_HINT : ''}`
   const message = error instanceof HoldfastError ? why : `Redis at ${server} cannot be reached: ${why}`
@@ -164,18 +171,18 @@ export function closed(server: string): HoldfastError {
   })
 }
 
-/** The server is reachable but can never serve as it is. */
+/** The error for a server that is reachable but unusable with its current version or configuration. */
 export function unsupported(code: string, message: string, server: string): HoldfastError {
   return new HoldfastError('UNSUPPORTED', message, { details: { outcome: 'refused', code, server } })
 }
 
-/** The server's own error word in an error made here, such as `NOSCRIPT`. */
+/** Returns the server's error prefix, such as `NOSCRIPT`, from an error that this module created. */
 export function replyWordOf(error: unknown): string | undefined {
   if (!(error instanceof HoldfastError)) return undefined
   return typeof error.details.reply === 'string' ? error.details.reply : undefined
 }
 
-/** True when waiting cannot help: the credentials, the version or the settings are wrong. */
+/** True if retrying cannot help, because the credentials, the version or the settings are wrong. */
 export function isFinal(error: unknown): error is HoldfastError {
   return error instanceof HoldfastError && !error.retryable
 }

@@ -1,4 +1,4 @@
-/** Where a Redis store is, as a URL or a caller's own client tells it, in the form that connections are made from. */
+/** The connection settings of a Redis store, derived from a URL or from a caller's client. */
 import type { RedisOptions } from 'ioredis'
 import type { ReadLogin } from '../../shared/login.ts'
 import type { ClientSettings } from './client-options.ts'
@@ -8,10 +8,10 @@ export interface Endpoint {
   readonly port: number
 }
 
-/** `single`: the server itself; `sentinel`: those who know the primary; `cluster`: some of the nodes. */
+/** The endpoints are the server itself for `single`, the Sentinels for `sentinel`, and seed nodes for `cluster`. */
 export type Topology = 'single' | 'sentinel' | 'cluster'
 
-/** What the driver needs to know beside address and credentials: TLS, Sentinel's names, address translation. */
+/** The ioredis options other than address and credentials: TLS, Sentinel names and address translation. */
 export type DriverOptions = Pick<
   RedisOptions,
   | 'tls'
@@ -28,11 +28,11 @@ export type DriverOptions = Pick<
 
 export interface RedisLocation extends ClientSettings {
   readonly topology: Topology
-  /** At least one. */
+  /** Never empty. */
   readonly endpoints: readonly Endpoint[]
   readonly username: string | undefined
   readonly password: string | undefined
-  /** Tells both as they are now, where they may change. */
+  /** Returns the current username and password, for credentials that can change. */
   readonly login?: ReadLogin
   readonly database: number
   readonly driver: DriverOptions
@@ -40,12 +40,12 @@ export interface RedisLocation extends ClientSettings {
   readonly caFile: string | undefined
 }
 
-/** `host:port`, with brackets around an IPv6 address. */
+/** Formats `host:port`, with brackets around an IPv6 address. */
 export function addressOf({ host, port }: Endpoint): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`
 }
 
-/** Reads `host:port`, `[::1]:port` and Redis' own `::1:port`. */
+/** Parses `host:port`, `[::1]:port` and the `::1:port` form that Redis uses. */
 export function endpointOf(address: string): Endpoint {
   const at = address.lastIndexOf(':')
   return { host: address.slice(0, at).replace(/^\[|\]$/g, ''), port: Number(address.slice(at + 1)) }

@@ -1,7 +1,8 @@
 /**
- * Keeps one connection to one server alive until it is closed: opens it, watches it, and opens the next one after a pause.
+ * Maintains a connection to one server until it is closed, reconnecting with backoff whenever the connection is lost.
  *
- * States: idle → connecting → ready → (lost) pausing → connecting …; closed from any of them. A call goes out in `ready` alone.
+ * States: idle → connecting → ready → (lost) pausing → connecting …, and closed from any state. Commands are sent only
+ * in `ready`.
  */
 import { Connection } from './connection.ts'
 import { closed, notConnected } from './errors.ts'
@@ -9,12 +10,12 @@ import { isSameServer, type ServerReport } from './server-facts.ts'
 import type { RedisArgument, RedisReply } from './servers.ts'
 import { backOffMs, type Target, type Wiring } from './wiring.ts'
 
-/** A connection that lived this long was a good one: the next failure is the first of a new row. */
+/** A connection that lasted this long resets the backoff. */
 const STEADY_MS = 1000
 
 type State = 'idle' | 'connecting' | 'ready' | 'pausing' | 'closed'
 
-/** The end of one try to connect, awaited by any number, or none. */
+/** The outcome of one connection attempt, which any number of callers may await. */
 interface Attempt {
   readonly outcome: Promise<void>
   succeed(): void
@@ -28,16 +29,19 @@ function newAttempt(): Attempt {
     succeed = resolve
     fail = reject
   })
-  // Nobody needs to listen.
+  // Prevent an unhandled rejection when no caller is waiting.
   outcome.catch(() => {})
   return { outcome, succeed, fail }
 }
 
 export interface LinkEvents {
-  /** Ready; `isOther` when the server is another one than at the last handshake. Called before any call goes out. */
+  /**
+   * Called after each handshake, before any command is sent. `isOther` is true if the server changed since the last
+   * one.
+   */
   onReady?(report: ServerReport, isOther: boolean): void
   onLost?(): void
-  /** Of a channel that was subscribed to. */
+  /** Receives the messages of a subscribed channel. */
   onMessage?(message: string): void
 }
 
@@ -65,12 +69,12 @@ export class Link {
     return this.state === 'ready' && this.connection?.isOpen === true
   }
 
-  /** What the server told at the last handshake. */
+  /** The server's report from the last handshake. */
   get report(): ServerReport | undefined {
     return this.lastReport
   }
 
-  /** Settles with the try that is under way or comes next; starts the first one. */
+  /** Resolves or rejects with the current or next connection attempt. The first call starts connecting. */
   nextAttempt(): Promise<void> {
     if (this.state === 'closed') return Promise.reject(closed(`Redis at ${this.server}`))
     if (this.isReady) return Promise.resolve()
@@ -78,7 +82,7 @@ export class Link {
     return this.attempt.outcome
   }
 
-  /** Resolves when ready, waits for a try under way, but not for a pause: then it rejects at once. */
+  /** Like `nextAttempt`, but rejects immediately during a backoff pause. */
   reach(): Promise<void> {
     return this.state === 'pausing' ? Promise.reject(notConnected(this.server, this.lastError)) : this.nextAttempt()
   }
@@ -91,12 +95,14 @@ export class Link {
     return this.connection.send(name, args, timeoutMs)
   }
 
-  /** On the connection of what was sent last: another one could lead to another server. Zero when there is none. */
+  /**
+   * Waits for replicas on the current socket, because a new one could reach another server. Returns 0 without a socket.
+   */
   confirm(replicas: number): Promise<number> {
     return this.connection?.confirm(replicas) ?? Promise.resolve(0)
   }
 
-  /** Ends the socket and what is under way; resolves when it is gone. */
+  /** Closes the socket and rejects the commands in flight. Resolves when the socket has closed. */
   async close(): Promise<void> {
     this.state = 'closed'
     this.attempt.fail(closed(`Redis at ${this.server}`))
@@ -119,7 +125,7 @@ export class Link {
     }
   }
 
-  /** One connection from its first packet to its end. */
+  /** Runs one connection from its handshake until it closes. */
   private async liveOnce(number: number): Promise<void> {
     this.state = 'connecting'
     let connection: Connection | undefined
@@ -163,7 +169,7 @@ export class Link {
     })
   }
 
-  /** Asked after every wait, where it may have changed. */
+  /** A method, so that TypeScript does not narrow `state` across an `await`. */
   private isClosed(): boolean {
     return this.state === 'closed'
   }

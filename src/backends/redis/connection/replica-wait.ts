@@ -1,9 +1,10 @@
 /**
- * Waits until replicas have the writes of one connection. WAIT blocks the connection, so one at a time is under way, and the next
- * one is for all writes that were sent meanwhile: however many callers there are, what they send is held up by one WAIT at most.
+ * Waits until replicas have the writes of one connection. WAIT blocks the connection, so only one is in flight at a
+ * time, and the next one covers all writes sent in the meantime. A command is therefore delayed by at most one WAIT,
+ * regardless of the number of callers.
  */
 export class ReplicaWait {
-  /** Sends WAIT; resolves to how many replicas have all writes of the connection. */
+  /** Sends WAIT and returns the number of replicas that have all writes of the connection. */
   private readonly wait: () => Promise<number>
   private current: Promise<number> | undefined
   private next: Promise<number> | undefined
@@ -12,7 +13,7 @@ export class ReplicaWait {
     this.wait = wait
   }
 
-  /** How many replicas have what was sent on the connection before this call; 0 when the connection fails. */
+  /** Returns the number of replicas that have every write sent before this call, or 0 if the connection fails. */
   confirmed(): Promise<number> {
     if (this.current === undefined) return this.start()
     this.next ??= this.current.then(() => this.start())

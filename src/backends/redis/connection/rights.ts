@@ -1,11 +1,14 @@
-/** Which of the commands that the store sends its user may not send: asked of the server, so that the answer names them all at once. */
+/**
+ * Asks the server which of the commands that Holdfast needs are denied to the ACL user, so that all can be reported at
+ * once.
+ */
 import { registryKey } from '../key.ts'
 import { listOf, textOf } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
 
 /**
- * Each with the fewest arguments that it takes, K being a key, or anything: some servers refuse a command with too few as if it were not permitted, and others
- * read beyond them and may crash (Redis 7.0 with EVAL).
+ * Each command with its minimum number of arguments, where K stands for a key or any value. With too few arguments,
+ * some servers report the command as denied, and others read past the end and may crash (Redis 7.0 with EVAL).
  */
 const FORMS = [
   ...['blpop K K', 'del K', 'eval K 1 K', 'evalsha K 1 K', 'exists K', 'get K', 'hdel K K', 'hexists K K', 'hget K K'],
@@ -14,21 +17,24 @@ const FORMS = [
   ...['zcard K', 'zrange K K K', 'zrangebylex K K K', 'zrangebyscore K K K', 'zrem K K', 'zremrangebyrank K K K'],
   ...['zrevrangebyscore K K K', 'zscore K K'],
 ]
-/** Only where there are streams. */
+/** Needed only for streams. */
 const STREAM_FORMS = ['hgetall K', 'unlink K', 'xadd K K K K', 'xlen K', 'xrange K K K', 'xtrim K K K']
 
 export const ALL_FORMS: readonly string[] = [...FORMS, ...STREAM_FORMS]
 
 const nameOf = (form: string): string => form.replace(/ .*/, '')
 
-/** As in `docs/keyspace.md`, where a test holds both to what the code sends, but for PUBLISH and SUBSCRIBE: without these results are polled for. */
+/**
+ * The required commands. A test compares this list and `docs/keyspace.md` with the commands that the code sends.
+ * PUBLISH and SUBSCRIBE are optional: without them, results are polled.
+ */
 export const NEEDED_COMMANDS: readonly string[] = FORMS.map(nameOf)
 export const STREAM_COMMANDS: readonly string[] = STREAM_FORMS.map(nameOf)
 
-/** A queue that nobody has; with it the pattern of all keys of queues is tried. */
+/** An unused queue name, for testing access to the key pattern of queues. */
 const NO_QUEUE = 'holdfast.doctor'
 
-/** Each such as `+blpop, +zadd`; empty: nothing is missing. */
+/** Each field is a list such as `+blpop, +zadd`, or empty if nothing is missing. */
 export interface MissingRights {
   readonly missingRights: string
   readonly missingStreamRights: string

@@ -1,6 +1,6 @@
 /**
- * Runs one script on one link: by its digest, once more by its source where the server does not know it (nothing ran then),
- * and after a write waits for the replicas that were asked for.
+ * Runs one script on one connection with EVALSHA. If the server does not have the script, nothing ran, so the call is
+ * repeated with EVAL. After a write, the call waits for the configured number of replicas.
  */
 
 import { HoldfastError } from '../../../core/errors.ts'
@@ -15,7 +15,7 @@ export interface ScriptCall {
   readonly args: readonly RedisArgument[]
   readonly waitReplicas: number
   readonly timeoutMs: number
-  /** The slot is moving here: the node takes the command only after ASKING. */
+  /** The slot is being migrated to this node, which accepts the command only after ASKING. */
   readonly isAsking?: boolean
 }
 
@@ -30,7 +30,7 @@ export function runScript(link: Link, call: ScriptCall): Promise<RedisReply> {
   })
 }
 
-/** All of it is written in one go, so that nothing of another call comes between. */
+/** Sends all commands synchronously, so that no other call's command can come between them. */
 function execute(
   link: Link,
   name: string,

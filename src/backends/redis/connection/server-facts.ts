@@ -1,10 +1,10 @@
-/** What a server tells about itself in INFO and CONFIG GET: read once for each connection, before anything else is sent on it. */
+/** Parses a server's INFO and CONFIG GET replies, which each connection reads once during its handshake. */
 
 import { unsupported } from './errors.ts'
 import type { RedisReply, ServerFacts } from './servers.ts'
 
 export interface ServerReport {
-  /** `redis_version`; also of a Valkey server the version of Redis that it is compatible with. */
+  /** The `redis_version` field. For Valkey, this is the Redis version that it is compatible with. */
   readonly compatibleVersion: string
   readonly runId: string
   readonly replicationId: string
@@ -27,7 +27,7 @@ export function readReport(info: RedisReply, appendFsync: RedisReply): ServerRep
     compatibleVersion: text('redis_version'),
     runId: text('run_id'),
     replicationId: text('master_replid'),
-    // Services behind a proxy may leave it out; whoever is none refuses to write.
+    // Services behind a proxy may omit the role. If such a server is a replica, it rejects writes anyway.
     isPrimary: text('role') === 'master' || text('role') === '',
     isLoading: text('loading') === '1',
     maxmemory: Number(text('maxmemory')),
@@ -52,13 +52,13 @@ function readFsync(reply: RedisReply): ServerFacts['appendFsync'] {
   return value === 'always' || value === 'everysec' || value === 'no' ? value : 'unknown'
 }
 
-/** Another process, or another history of writes, than before: what was not replicated may be gone. */
+/** Returns false after a restart or a change of replication history, when unreplicated writes may have been lost. */
 export function isSameServer(before: ServerReport, now: ServerReport): boolean {
   // @guard redis-detects-failover
   return before.runId === now.runId && before.replicationId === now.replicationId
 }
 
-/** UNSUPPORTED is the code, since the server lacks what the store needs and neither retrying nor other arguments can help. */
+/** Throws UNSUPPORTED for a server that is too old, because neither a retry nor different arguments can help. */
 export function checkVersion({ compatibleVersion }: ServerReport, server: string): void {
   if (Number.parseInt(compatibleVersion, 10) >= OLDEST_MAJOR) return
   const message = `Redis at ${server} has version ${compatibleVersion || 'unknown'}; Holdfast needs ${OLDEST_MAJOR}.0 or later`
@@ -67,7 +67,7 @@ export function checkVersion({ compatibleVersion }: ServerReport, server: string
 
 const FSYNC_STRENGTH: readonly ServerFacts['appendFsync'][] = ['unknown', 'no', 'everysec', 'always']
 
-/** The facts of all nodes as one: what each of them promises at least. */
+/** Merges the facts of all nodes, taking the weakest guarantee for each. */
 export function weakest(reports: readonly ServerReport[], waitReplicas: number): ServerFacts {
   const [first, ...others] = reports.map(({ facts }) => facts)
   if (first === undefined) return { ...NOTHING_KNOWN, waitReplicas }

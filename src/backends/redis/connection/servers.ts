@@ -1,47 +1,52 @@
 /**
- * What the Redis store asks of its connections: scripts and commands with a deadline, one blocking wait, and word when a server
- * may be another one than before. One server, a server found through Sentinel, and a Cluster look the same from here.
+ * The interface between the Redis store and its connections: scripts and commands with a timeout, one blocking pop, and
+ * notification of server changes. It hides the differences between a single server, Sentinel and Cluster.
  */
 import type { LuaScript } from '../../../lua/script.ts'
 
 export type RedisArgument = string | Uint8Array | number
 
-/** RESP values as ioredis gives them with buffers: bulk text is a Buffer, a status is a Buffer too, nil is null. */
+/** A RESP value as ioredis returns it in buffer mode. Bulk strings and status replies are Buffers, and nil is null. */
 export type RedisReply = Buffer | number | null | readonly RedisReply[]
 
-/** What is known of the servers since the last handshake; in a Cluster the weakest of its nodes. */
+/** The server's settings as of the last handshake. For a Cluster, the weakest settings of any node. */
 export interface ServerFacts {
   /** `redis_version`, or Valkey's own version as `valkey_version`. */
   readonly version: string
   readonly isCluster: boolean
-  /** `maxmemory_policy`; only `noeviction` keeps jobs. */
+  /** The `maxmemory_policy` field. Jobs are safe from eviction with `noeviction`. */
   readonly maxmemoryPolicy: string
   readonly isAofEnabled: boolean
-  /** A host that sees to writes in its own way, and forbids CONFIG. */
+  /** A managed host that persists writes by its own means and forbids CONFIG. */
   readonly host?: 'MemoryDB' | 'ElastiCache'
-  /** `unknown` where CONFIG is forbidden. */
+  /** `unknown` if CONFIG is forbidden. */
   readonly appendFsync: 'always' | 'everysec' | 'no' | 'unknown'
-  /** Replicas that a write waits for; 0: none. */
+  /** The number of replicas that a write waits for. */
   readonly waitReplicas: number
 }
 
 export interface RedisServers {
-  /** Runs a script where its first key lives. Rejects with a HoldfastError whose `details.outcome` says what may have happened. */
+  /**
+   * Runs a script on the node that owns its first key. On failure, `details.outcome` says whether the script may have
+   * run.
+   */
   run(script: LuaScript, keys: readonly string[], args: readonly RedisArgument[]): Promise<RedisReply>
-  /** Sends one command; `key` says where to in a Cluster. */
+  /** Sends one command. In a Cluster, `key` selects the node. */
   command(name: string, key: string, args: readonly RedisArgument[]): Promise<RedisReply>
   /**
-   * Waits on a connection of its own until one of the lists gives an element; all have one hash tag. Null: nothing came within
-   * `timeoutMs`. One wait at a time.
+   * Blocks on a dedicated connection until one of the lists has an element, or returns null after `timeoutMs`. All
+   * lists must have the same hash tag. Only one pop may be in flight.
    */
   pop(lists: readonly string[], timeoutMs: number): Promise<{ readonly list: string; readonly value: string } | null>
-  /** Hears a channel, on a connection of its own, from now on; null: something may have been missed. One channel only. */
+  /**
+   * Subscribes to a single channel on a dedicated connection. A null message means that messages may have been missed.
+   */
   listen(channel: string, onMessage: (message: string | null) => void): void
-  /** True while the blocking wait stands on a healthy connection. */
+  /** True while a blocking pop is in flight on a healthy connection. */
   readonly isWaiting: boolean
-  /** Called, and awaited (2 s at most), when a server is another one than before: nothing else is sent by `run` for a claim until then. */
+  /** Calls the listener after a restart or failover. Claims are delayed until it finishes, for at most 2 s. */
   onChange(listener: () => Promise<void>): () => void
-  /** Resolves when no change is being dealt with. */
+  /** Resolves when no change listener is running. */
   settled(): Promise<void>
   facts(): ServerFacts
   close(): Promise<void>

@@ -1,6 +1,7 @@
 /**
- * Whether the settings of servers let them keep jobs. At opening those that lose jobs without a word are refused; settings that may
- * lose some, and any that turned bad by a later connection, are warned of once for each server, and again after they were good.
+ * Checks that the server settings are safe for jobs. Opening the store fails on settings that lose jobs silently.
+ * Settings that may lose jobs, or that turn out to be unsafe on a later connection, produce one warning per server. The
+ * warning is repeated if the setting is fixed and then becomes unsafe again.
  */
 import { unsupported } from './errors.ts'
 import { addressOf, type RedisLocation } from './location.ts'
@@ -12,14 +13,14 @@ interface Problem {
   readonly code: 'EVICTION_POLICY' | 'NO_PERSISTENCE'
   readonly fields: Readonly<Record<string, unknown>>
   readonly message: string
-  /** A store is not opened with it. */
+  /** True if the problem prevents the store from opening. */
   readonly isRefused: boolean
 }
 
 export class SettingsCheck {
   private readonly location: RedisLocation
   private readonly warn: Warn
-  /** Codes of what each server was last found with. */
+  /** The problem codes that the last check found on each server. */
   private readonly known = new Map<string, ReadonlySet<string>>()
   private isOpened = false
 
@@ -28,13 +29,13 @@ export class SettingsCheck {
     this.warn = warn
   }
 
-  /** Of all servers together, once they are connected. Throws UNSUPPORTED. */
+  /** Checks all servers after the initial connection. Throws UNSUPPORTED. */
   atOpening(reports: readonly ServerReport[]): void {
     checkSettings(reports, this.location, this.warn)
     this.isOpened = true
   }
 
-  /** Of one server each time a connection to it is ready; tells only what is new. */
+  /** Checks one server after each handshake, and warns only about new problems. */
   again(server: string, report: ServerReport): void {
     const before = this.known.get(server)
     const problems = problemsOf([report], this.location, server)
@@ -58,7 +59,7 @@ const UNLOGGED =
 const ELASTICACHE =
   'is ElastiCache, where a failure loses jobs unless the cluster has durability: then say so with durability=replicated (sync) or everysec (async); else use MemoryDB'
 
-/** A Cluster is opened as one, and nothing else is. */
+/** Throws if a Cluster is opened with a non-Cluster URL, or the reverse. */
 export function checkTopology(reports: readonly ServerReport[], { topology }: RedisLocation, server: string): void {
   const isCluster = reports.some(({ facts }) => facts.isCluster)
   if (isCluster === (topology === 'cluster')) return
@@ -68,7 +69,7 @@ export function checkTopology(reports: readonly ServerReport[], { topology }: Re
   throw unsupported('TOPOLOGY', message, server)
 }
 
-/** Holdfast sets no expiry on jobs, so `volatile-*` evicts none of them, only keys of others; `allkeys-*` evicts jobs. */
+/** Holdfast sets no expiry on jobs, so `volatile-*` policies never evict them. `allkeys-*` policies do. */
 function problemsOf(reports: readonly ServerReport[], location: RedisLocation, server: string): readonly Problem[] {
   const problems: Problem[] = []
   const evicting = reports.find(({ facts, maxmemory }) => maxmemory > 0 && facts.maxmemoryPolicy !== 'noeviction')

@@ -1,4 +1,4 @@
-/** Which node of a Cluster owns each of the 16,384 slots, as one of its nodes told in CLUSTER SLOTS. */
+/** Maps each of the 16,384 Cluster slots to its node, based on a CLUSTER SLOTS reply. */
 import calculateSlot from 'cluster-key-slot'
 import { addressOf, type Endpoint } from './location.ts'
 import type { RedisReply } from './servers.ts'
@@ -10,14 +10,14 @@ export function slotOf(key: string): number {
 }
 
 export class SlotMap {
-  /** Address of the owner by slot. */
+  /** The owner's address, indexed by slot. */
   private readonly owners: (string | undefined)[]
 
   constructor(owners: (string | undefined)[] = new Array(SLOTS)) {
     this.owners = owners
   }
 
-  /** `asked` is the node that answered: it gives no host for itself while it does not know its own. */
+  /** `asked` is the node that replied. It reports no host for itself until it has learned its own address. */
   static read(reply: RedisReply, asked: Endpoint): SlotMap {
     const owners = new Array<string | undefined>(SLOTS)
     for (const range of list(reply)) {
@@ -34,19 +34,19 @@ export class SlotMap {
     return this.owners[slot]
   }
 
-  /** True when the slot had another owner. */
+  /** Sets the slot's owner, and returns true if the owner changed. */
   assign(slot: number, address: string): boolean {
     const before = this.owners[slot]
     this.owners[slot] = address
     return before !== address
   }
 
-  /** Every owner once. */
+  /** Returns the distinct owners. */
   addresses(): Set<string> {
     return new Set(this.owners.filter((address) => address !== undefined))
   }
 
-  /** True when a slot that had an owner has another one in `next`. */
+  /** Returns true if any assigned slot has a different owner in `next`. */
   differsFrom(next: SlotMap): boolean {
     return this.owners.some((address, slot) => address !== undefined && address !== next.owners[slot])
   }

@@ -1,4 +1,7 @@
-/** One server, given by its address or found through Sentinel: every call goes over one connection, the wait over another. */
+/**
+ * A single server, addressed directly or found through Sentinel. All calls share one connection. The blocking pop and
+ * the subscription each have their own.
+ */
 import { HoldfastError } from '../../../core/errors.ts'
 import type { LuaScript } from '../../../lua/script.ts'
 import { type ChangeListener, Changes } from '../../shared/server-changes.ts'
@@ -19,9 +22,9 @@ export class Standalone implements RedisServers {
   private readonly changes: Changes
   private readonly waitReplicas: number
   private readonly timeoutMs: number
-  /** A service behind one address keeps its keys in several places, and a script reaches those of one queue alone. */
+  /** True for a service that shards keys behind one address, so that a script can only access the keys of one queue. */
   private isSharded = false
-  /** Of the last report; asked for with each enqueue. */
+  /** Caches the facts of the last report, because every enqueue reads them. */
   private known: { readonly report: ServerReport | undefined; readonly facts: ServerFacts } | undefined
 
   constructor(location: RedisLocation, wiring: Wiring) {
@@ -39,7 +42,7 @@ export class Standalone implements RedisServers {
     this.timeoutMs = wiring.callTimeoutMs
   }
 
-  /** Settles with the next try to connect. */
+  /** Resolves or rejects with the next connection attempt. */
   async connect(): Promise<readonly ServerReport[]> {
     await this.link.nextAttempt()
     return this.link.report === undefined ? [] : [this.link.report]
@@ -52,7 +55,7 @@ export class Standalone implements RedisServers {
     })
   }
 
-  /** Nothing was done. From now on keys are put together as for a Cluster, so the same call is only to be made again. */
+  /** The script did not run. From now on, keys are grouped as for a Cluster, so retrying the call will succeed. */
   private becomeSharded(cause: unknown): HoldfastError {
     this.isSharded = true
     this.known = undefined

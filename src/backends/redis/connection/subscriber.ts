@@ -1,7 +1,8 @@
 /**
- * Hears one channel, on a connection of its own that is opened when somebody first listens and then kept alive. A server that does not
- * permit it is not asked again: what is said there is only ever a hint.
- * States: idle → connecting → listening → (lost) pausing → connecting …; given up, or closed, from any of them.
+ * Subscribes to one channel on a dedicated connection, which is opened for the first listener and then maintained. If
+ * the server denies SUBSCRIBE, the subscriber gives up, because the messages are only hints.
+ *
+ * States: idle → connecting → listening → (lost) pausing → connecting …, and given up or closed from any state.
  */
 import type { TimerHandle } from '../../../core/clock.ts'
 import { replyWordOf } from './errors.ts'
@@ -10,7 +11,7 @@ import type { Target, Wiring } from './wiring.ts'
 
 const AGAIN_MS = 1_000
 
-/** What was said; null: something may have been missed. */
+/** Receives a message, or null if messages may have been missed. */
 export type OnMessage = (message: string | null) => void
 
 export class Subscriber {
@@ -26,7 +27,7 @@ export class Subscriber {
     this.wiring = wiring
   }
 
-  /** Does nothing when it listens already. */
+  /** Does nothing if there is already a listener. */
   listen(channel: string, onMessage: OnMessage): void {
     if (this.isClosed || this.onMessage !== null) return
     this.onMessage = onMessage
@@ -39,7 +40,7 @@ export class Subscriber {
     await this.link?.close()
   }
 
-  /** Anew each time, since the channel may be another node's by then. */
+  /** Creates a new connection each time, because another node may own the channel by now. */
   private open(channel: string): void {
     try {
       const link: Link = new Link(this.targetFor(channel), this.wiring, {
@@ -55,10 +56,10 @@ export class Subscriber {
   }
 
   private subscribe(link: Link, channel: string): void {
-    // In lower case, or the driver does not know its own reply.
+    // ioredis recognizes the reply only if the command name is lowercase.
     link.send('subscribe', [channel]).then(
       () => this.onMessage?.(null),
-      // Whatever else is wrong is told as a loss too.
+      // Other failures also close the connection, and `onLost` handles them.
       (error: unknown) => {
         if (replyWordOf(error) === 'NOPERM') void link.close()
       },

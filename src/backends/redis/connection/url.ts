@@ -1,6 +1,6 @@
 /**
- * Reads the URLs of the Redis store: `redis://`, `redis+sentinel://`, `redis+cluster://`, each with `rediss` for TLS.
- * Throws INVALID_URL; the URL itself is never repeated in the message, since it may hold a password.
+ * Parses `redis://`, `redis+sentinel://` and `redis+cluster://` URLs, and their `rediss` forms for TLS. Throws
+ * INVALID_URL. The message never repeats the URL, because it may contain a password.
  */
 import { decodeUrlPart, refuseUrl, splitUrl } from '../../shared/url-parts.ts'
 import { HOST_DURABILITIES, type HostDurability, REPLICAS_MAX } from './client-options.ts'
@@ -19,7 +19,7 @@ const SCHEMES: Readonly<Record<string, { readonly topology: Topology; readonly i
   'rediss+cluster': { topology: 'cluster', isTls: true },
 }
 
-/** Valkey's own names mean the same. */
+/** The `valkey` schemes are aliases of the `redis` schemes. */
 const VALKEY = /^valkey(?=s?(?:\+|$))/
 
 export function isRedisUrl(url: unknown): boolean {
@@ -60,7 +60,7 @@ function readUserinfo(userinfo: string | undefined): Pick<RedisLocation, 'userna
   const colon = userinfo.indexOf(':')
   const user = decodeUrlPart(colon === -1 ? userinfo : userinfo.slice(0, colon), 'the user')
   const password = colon === -1 ? '' : decodeUrlPart(userinfo.slice(colon + 1), 'the password')
-  // Hosts without a password still write who would log in.
+  // Some hosts put the default user in the URL even when there is no password.
   if (password === '' && (user === '' || user === 'default')) return { username: undefined, password: undefined }
   if (password === '') throw refuseUrl('a user needs a password: user:password@, or :password@ for the default user')
   return { username: user === '' ? undefined : user, password }
@@ -99,7 +99,7 @@ function readQuery(query: string, isTls: boolean): Parameters {
   const parameters = new URLSearchParams(query)
   const known = ['waitReplicas', 'allowEviction', 'durability', 'family', ...(isTls ? ['ca', 'servername'] : [])]
   for (const name of parameters.keys()) {
-    // What does not look like parameters may be the rest of a password.
+    // Text that does not look like a parameter may be part of a password, so the error must not quote it.
     if (!known.includes(name) && (!/^\w{1,40}$/.test(name) || query.includes('@')))
       throw refuseUrl("after '?' come parameters; in user or password write %3F for '?'")
     if (!known.includes(name)) throw refuseUrl(`unknown parameter '${name}'; known are ${known.join(', ')}`)

@@ -1,6 +1,6 @@
 /**
- * The one blocking wait of a store, on a connection of its own that is opened with the first wait and then kept alive.
- * A wait that the server does not end in time drops the socket; one that is cut rejects, and the caller pauses.
+ * Runs the store's single blocking pop on a dedicated connection, which is opened on first use and then maintained. If
+ * the server does not reply in time, the socket is dropped. An interrupted pop rejects, and the caller backs off.
  */
 import { HoldfastError } from '../../../core/errors.ts'
 import { closed, replyWordOf } from './errors.ts'
@@ -8,7 +8,7 @@ import { Link } from './reconnecting-connection.ts'
 import type { RedisReply } from './servers.ts'
 import type { Target, Wiring } from './wiring.ts'
 
-/** How much later than the server the client gives up. */
+/** How much longer than the server's timeout the client waits. */
 const GRACE_MS = 2000
 
 export interface Popped {
@@ -25,7 +25,7 @@ export class Waiter {
   private isBlocked = false
   private isClosed = false
 
-  /** `targetFor` is asked before each wait; `onFailure` hears why one failed. */
+  /** `targetFor` selects the server before each pop. `onFailure` receives the error of a failed pop. */
   constructor(
     targetFor: (list: string) => Target,
     wiring: Wiring,
@@ -65,7 +65,7 @@ export class Waiter {
     const link = this.linkFor(lists[0] ?? '')
     await link.reach()
     this.isBlocked = true
-    // Zero would wait for ever.
+    // A timeout of zero would block forever.
     return readPop(await link.send('BLPOP', [...lists, Math.max(timeoutMs, 1) / 1000], timeoutMs + GRACE_MS))
   }
 

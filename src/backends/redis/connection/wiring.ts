@@ -1,4 +1,6 @@
-/** What every connection of one store shares: time, chance, deadlines, its name, and how to reach a server. */
+/**
+ * The dependencies and settings that all connections of a store share, and the description of a server to connect to.
+ */
 import { isIP } from 'node:net'
 import type { RedisOptions } from 'ioredis'
 import type { Clock, Timers } from '../../../core/clock.ts'
@@ -11,24 +13,26 @@ export interface Wiring {
   readonly clock: Clock
   readonly timers: Timers
   readonly random: Random
-  /** Deadline of one call. */
+  /** The timeout for one call. */
   readonly callTimeoutMs: number
-  /** As CLIENT LIST shows it. */
+  /** The name shown by CLIENT LIST. */
   readonly clientName: string
   readonly settings: SettingsCheck
 }
 
-/** How to reach one server, and as whom. */
+/** The address and credentials of one server. */
 export interface Target {
-  /** As messages name it; never holds a secret. */
+  /** The server's name in error messages. It never contains a secret. */
   readonly server: string
   readonly login: ReadLogin
   readonly database: number
-  /** Other at each attempt where there are several places to ask. */
+  /**
+   * Returns the driver options for a connection attempt. With several Sentinels, their order differs on each attempt.
+   */
   driver(attempt: number): RedisOptions
 }
 
-/** The server itself, or the primary that Sentinels name. */
+/** Returns the target for a server, or for the primary that the Sentinels report. */
 export function targetOf(location: RedisLocation, endpoint?: Endpoint): Target {
   const { endpoints, driver, username, password, database, login = () => ({ username, password }) } = location
   if (location.topology === 'sentinel') {
@@ -41,18 +45,21 @@ export function targetOf(location: RedisLocation, endpoint?: Endpoint): Target {
   return { login, database, server, driver: () => ({ ...plain, ...named(plain.tls, host), host, port }) }
 }
 
-/** Node sends no server name by itself, and hosts that route by it drop a call without one. */
+/**
+ * Sets the TLS server name (SNI). Node does not send it by default, and hosts that route by SNI drop connections
+ * without it.
+ */
 function named(tls: RedisOptions['tls'] | string, host: string): Pick<RedisOptions, 'tls'> {
   if (typeof tls !== 'object' || isIP(host) !== 0) return {}
   return { tls: { servername: host, ...tls } }
 }
 
-/** A dead Sentinel must not be asked first for ever. */
+/** Rotates the list, so that an unreachable Sentinel is not always tried first. */
 function rotated<T>(items: readonly T[], by: number): T[] {
   return items.map((_, index) => items[(index + by) % items.length] as T)
 }
 
-/** Full jitter: anything up to a bound that doubles with each failure. */
+/** Exponential backoff with full jitter. */
 export function backOffMs(failures: number, random: Random): number {
   return random.next() * Math.min(BACK_OFF_MAX_MS, BACK_OFF_BASE_MS * 2 ** Math.min(failures, 10))
 }

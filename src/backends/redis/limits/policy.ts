@@ -1,4 +1,4 @@
-/** Policies of queues: a change is one script in the slot of its queue, so that the claim sees it in the same step. */
+/** Reads and changes queue policies. Each change is one script in the queue's slot, so claims see it atomically. */
 
 import type {
   PolicyChange,
@@ -36,7 +36,7 @@ export async function policy(
   }
 }
 
-/** `-` leaves a part as it is. */
+/** The argument that leaves a setting unchanged. */
 const KEEP = '-'
 
 function changeArguments(change: PolicyChange): readonly string[] {
@@ -67,7 +67,7 @@ async function policyOf(session: RedisSession, queue: string): Promise<QueuePoli
   return isAny ? policy : null
 }
 
-/** None where it was paused by a release that only marks the queue. */
+/** Returns no details if an older release, which stores only a flag, paused the queue. */
 function pauseOf(text: string | null): Pick<QueuePolicy, 'pause'> {
   const [, since, note = ''] = /^(\d+) (.+)$/s.exec(text ?? '') ?? []
   if (since === undefined) return {}
@@ -94,7 +94,7 @@ function gateOf(text: string | null): RateLimit | null {
   return { limit, perMs, burst: limit }
 }
 
-/** In the order of the reply of `queue_usage`. */
+/** In the same order as the reply of `queue_usage`. */
 const REASONS: readonly ThrottleReason[] = [
   'IN_FLIGHT_EXCEEDED',
   'RATE_EXCEEDED',

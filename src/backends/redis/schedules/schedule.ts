@@ -1,7 +1,8 @@
 /**
- * Schedules of a namespace, all in its own slot, while their jobs go to those of their queues. So a change keeps its jobs beside the schedules
- * until they are enqueued. Whoever made it enqueues them at once; where that fails, the next who looks at the schedule does, or at any after AGAIN_MS,
- * and until then it has no other jobs.
+ * Stores schedules in Redis. Schedules are in the namespace's slot and their jobs are in the slots of their queues, so
+ * the two cannot be written atomically. A change therefore stores its jobs as pending, and the same process then
+ * enqueues them. If that fails, they are enqueued by the next process that reads this schedule, or that reads any
+ * schedule after RETRY_MS. The schedule produces no further jobs until then.
  */
 
 import type { Clock } from '../../../core/clock.ts'
@@ -27,11 +28,11 @@ export interface ScheduleContext extends EnqueueContext {
 }
 
 const AGAIN_MS = 10_000
-/** Who has stood still for so long leaves the jobs to others, who may have run them and removed their records by now. */
+/** A process that stalled this long must not enqueue the pending jobs: others may have run and removed them already. */
 const STALE_MS = 60_000
 const CHANGES_A_CALL = 100
 
-/** Jobs of one change that are kept beside the schedules. */
+/** The jobs of one change that are stored with the schedules until they are enqueued. */
 interface Left {
   readonly name: string
   readonly jobs: readonly JobDefinition[]
@@ -76,7 +77,9 @@ const OUTCOMES: Readonly<Record<string, ScheduleOutcome>> = { a: 'applied', e: '
 
 const placeOf = ({ queue, keyHash }: JobDefinition): string => `${keyHash === undefined ? 'plain' : 'ordered'} ${queue}`
 
-/** Where jobs would be misplaced: asked before, since a change that is made cannot be taken back. */
+/**
+ * Finds the queues that would reject jobs as misplaced. This is checked first, because a change cannot be rolled back.
+ */
 async function closedQueues(
   { session }: ScheduleContext,
   changes: readonly ScheduleChange[],
@@ -90,12 +93,12 @@ async function closedQueues(
   return closed
 }
 
-/** No two changes of a schedule have the same name, since none makes a revision that was there before. */
+/** The name is unique for each change of a schedule, because revisions are never reused. */
 const leftBy = ({ id, from, to, jobs = [] }: ScheduleChange): Left => ({
   name: `${to === null ? `!${wordOf(from)}` : wordOf(to.revision)} ${id}`,
   jobs,
 })
-/** Without blanks; nothing stands for none. */
+/** Encodes a revision without spaces. Null becomes the empty string. */
 const wordOf = (revision: string | null): string => Buffer.from(revision ?? '').toString('base64url')
 
 function pack(change: ScheduleChange): readonly RedisArgument[] {
@@ -127,7 +130,7 @@ function readRecord(id: string, reply: RedisReply | undefined): StoredSchedule {
   }
 }
 
-/** Bytes of a payload are in `base64`, in its place. */
+/** A binary payload is stored in `base64` instead of `payload`. */
 type PackedJob = StoredWithLane<JobDefinition> & { readonly base64?: string }
 
 function packJobs(jobs: readonly JobDefinition[]): string {
@@ -139,7 +142,7 @@ function packJobs(jobs: readonly JobDefinition[]): string {
   return JSON.stringify(packed)
 }
 
-/** null: damaged. */
+/** Returns null if the data is corrupt. */
 function readJobs(text: string): readonly JobDefinition[] | null {
   if (text === '') return []
   try {
@@ -154,7 +157,7 @@ function readJobs(text: string): readonly JobDefinition[] | null {
   }
 }
 
-/** Enqueues jobs and forgets them, as far as their queues take them. Whatever fails is tried again by others. */
+/** Enqueues pending jobs and clears those that their queues accepted. Other processes retry the rest. */
 async function enqueueLeft(context: ScheduleContext, all: readonly Left[]): Promise<void> {
   if (all.length === 0) return
   try {
@@ -169,7 +172,7 @@ async function enqueueLeft(context: ScheduleContext, all: readonly Left[]): Prom
     })
     await context.session.runShared('schedule_confirm', args)
   } catch {
-    // They are kept, and the change was made whatever becomes of them now.
+    // The change has been applied either way, and the jobs stay pending for a retry.
   }
 }
 

@@ -1,4 +1,4 @@
-/** Topics of the Redis store: registers them, changes how many partitions they have, and tells how these stand. */
+/** Registers, repartitions and describes topics in Redis. */
 import type { PartitionLine, Reply, Request, Topic, TopicChange } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import { readJobs } from '../jobs/read.ts'
@@ -24,14 +24,14 @@ export async function lookAtTopics(
   return { topics: topics.flatMap((topic) => topic ?? []) }
 }
 
-/** What may be left in a queue without unfinished jobs. */
+/** The keys that can remain in a queue without unfinished jobs. Registering a topic moves them to the topic's keys. */
 const KEPT = [
   ...['meta', 'defs', 'run', 'failures', 'terms', 'history', 'outputs', 'progress', 'logs', 'idempotency', 'keyed'],
   ...['concurrency', 'completed', 'cancelled', 'dlq', 'keep', 'keep_outputs', 'steps', 'stepped'],
   ...['parents', 'children', 'untold', 'leaving', 'feed'],
 ]
 
-/** A crash in between leaves a topic that is missing in their list until it is registered again. */
+/** A crash between the two writes leaves the topic out of the topic list until it is registered again. */
 async function register({ session, registry }: TopicContext, { topic, partitions }: TopicChange): Promise<void> {
   const { namespace, scripts, servers } = session
   if (!(await session.learnTopic(topic))) {
@@ -48,7 +48,7 @@ async function repartition({ session }: TopicContext, { topic, partitions }: Top
   if (await session.learnTopic(topic)) await session.run('topic_change', topic, [partitions])
 }
 
-/** null: somebody deleted it by hand. */
+/** Returns null if the topic's keys were deleted manually. */
 async function topicOf(session: RedisSession, topic: string, isWanted: boolean): Promise<Topic | null> {
   const reply = listOf(await session.run('topic_describe', topic, [isWanted ? 1 : 0]))
   if (reply.length === 0) return null
@@ -56,7 +56,7 @@ async function topicOf(session: RedisSession, topic: string, isWanted: boolean):
   return isWanted ? { topic, ...counts, lines: await linesOf(session, topic, reply) } : { topic, ...counts }
 }
 
-/** Behind the numbers of the topic and the time, four of each partition. */
+/** The reply has the two partition counts and the time, followed by four values for each partition. */
 async function linesOf(
   session: RedisSession,
   topic: string,
@@ -78,7 +78,7 @@ async function linesOf(
   )
   return found.flatMap(({ id, ...line }, index) => {
     const job = heads[index]?.job
-    // It ended meanwhile.
+    // The head finished between the two reads.
     if (job === undefined || job.finishedAt !== null) return []
     const { state, workerId, leaseEpoch, createdAt } = job
     return { ...line, head: { id, state, ageMs: now - createdAt, workerId: workerId || null, leaseEpoch } }
