@@ -56,7 +56,7 @@ function refuseRole({ role }: MigrateRequest): void {
 }
 
 async function onPostgres(request: MigrateRequest, isPlan: boolean): Promise<MigrationReport> {
-  const [{ parsePostgresUrl }, { openLink }, { migrate, planMigration, whereTablesAre }] = await withPg(
+  const [{ parsePostgresUrl }, { openDatabase }, { migrate, planMigration, resolveSchema }] = await withPg(
     Promise.all([
       import('./postgres/connection/url.ts'),
       import('./postgres/connection/connect.ts'),
@@ -65,14 +65,14 @@ async function onPostgres(request: MigrateRequest, isPlan: boolean): Promise<Mig
   )
   // An explicit request to migrate overrides a URL that disables migrations for workers.
   const given = { ...parsePostgresUrl(request.url), isMigrating: true }
-  const link = await openLink(given, request)
+  const db = await openDatabase(given, request)
   try {
-    const options = { ...request, location: await whereTablesAre(link, given) }
+    const options = { ...request, location: await resolveSchema(db, given) }
     const { version, applied, sql } = isPlan
-      ? await planMigration(link, options)
-      : { ...(await migrate(link, options)), sql: null }
+      ? await planMigration(db, options)
+      : { ...(await migrate(db, options)), sql: null }
     return { store: 'postgres', schemaVersion: version, migrations: titles(applied), sql }
   } finally {
-    await link.close()
+    await db.close()
   }
 }

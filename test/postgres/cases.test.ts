@@ -30,7 +30,7 @@ afterEach(() => stage.clear())
 
 const query = <Row>(text: string): Promise<Row[]> => server.query<Row>(text, [], { database })
 const done = (hf: Holdfast, count: number): Promise<true> =>
-  lookFor('all is done', async () => (await hf.stats()).counts.completed === count || undefined)
+  lookFor('all jobs are completed', async () => (await hf.stats()).counts.completed === count || undefined)
 
 describe('concurrent first starts', () => {
   it('twenty processes start on an empty database, migrate once, and run every job once', async () => {
@@ -111,7 +111,7 @@ describe('a running worker when a newer release migrates', () => {
     }
     expect(await rejection(hf.maintain())).toMatchObject(refusal)
     expect(await rejection(hf.enqueue(task, 1))).toMatchObject(refusal)
-    await lookFor('the worker says so', async () => errors.length > 0 || undefined)
+    await lookFor('the worker reports the error', async () => errors.length > 0 || undefined)
     expect(errors[0]).toMatchObject(refusal)
     const before = (await query('SELECT xmin::text, id FROM holdfast.job')).length
     expect(await rejection(stage.client(url))).toMatchObject(refusal)
@@ -127,8 +127,8 @@ describe('the LISTEN connection', () => {
 
   it('falls back to polling while it is unavailable, and reconnects afterwards', async () => {
     const proxy = await stage.proxy(server)
-    const ear = server.urlOf({ database, port: proxy.port })
-    const hf = await stage.client(server.urlOf({ database, parameters: { listen: ear } }))
+    const subscriber = server.urlOf({ database, port: proxy.port })
+    const hf = await stage.client(server.urlOf({ database, parameters: { listen: subscriber } }))
     const other = await stage.client(url)
     const ran = new Set<string>()
     const handler = handle(task, (_, { jobId }) => {
@@ -138,7 +138,7 @@ describe('the LISTEN connection', () => {
     await lookFor('it listens', async () => (await listeners()) === 1 || undefined)
     proxy.set('refuse')
     proxy.reset()
-    await lookFor('nobody listens', async () => (await listeners()) === 0 || undefined)
+    await lookFor('the listener is gone', async () => (await listeners()) === 0 || undefined)
     const { id } = await other.enqueue(task, 1)
     await lookFor('the poll has found it', async () => ran.has(id) || undefined)
     proxy.set('pass')
@@ -201,7 +201,7 @@ describe('maintenance, operators and workers on the same rows', () => {
     )
     console.info(`${ids.length} enqueued, ${deadlocks} deadlocks, ${details?.repeats} repeats`)
     expect(details?.repeats).toBeTypeOf('number')
-    await lookFor('all has ended', async () => {
+    await lookFor('all jobs are finished', async () => {
       const { counts } = await hf.stats()
       return counts.queued + counts.running + counts.scheduled + counts.retry_wait === 0 || undefined
     })
@@ -223,15 +223,15 @@ describe('notifications', () => {
     const hf = await stage.client(url)
     const queue = 'l'.repeat(128)
     const heard: string[] = []
-    const ear = await server.connect({ database })
-    stage.defer(() => ear.end())
-    ear.on('notification', ({ payload = '' }) => heard.push(payload))
-    await ear.query(`LISTEN "${channelOf('holdfast', stage.namespace)}"`)
+    const subscriber = await server.connect({ database })
+    stage.defer(() => subscriber.end())
+    subscriber.on('notification', ({ payload = '' }) => heard.push(payload))
+    await subscriber.query(`LISTEN "${channelOf('holdfast', stage.namespace)}"`)
     await hf.enqueue(task, 'x'.repeat(1_000_000), { queue })
     await lookFor('a hint', async () => heard.length > 0 || undefined)
     expect(heard.length).toBe(1)
     await hf.enqueueMany(Array.from({ length: 5_000 }, (_, input) => ({ job: task, input, options: { queue } })))
-    await ear.query('SELECT 1')
+    await subscriber.query('SELECT 1')
     // At most one notification per call of 1,000 jobs.
     expect(heard.length).toBeLessThanOrEqual(1 + 5)
     expect(Math.max(...heard.map((payload) => payload.length))).toBeLessThan(200)
@@ -245,7 +245,7 @@ describe('many idle queues and slots', () => {
     const queues = Array.from({ length: 40 }, (_, n) => `lane-${n}`)
     const first = proxy.counters.requests
     await hf.worker({ handlers: [handle(task, () => 1)], queues, concurrency: 400 })
-    await lookFor('it has said that it is there', async () => proxy.counters.requests - first >= 4 || undefined)
+    await lookFor('the first heartbeat', async () => proxy.counters.requests - first >= 4 || undefined)
     const startedAt = performance.now()
     const before = proxy.counters.requests
     await lookFor('ten queries', async () => proxy.counters.requests - before >= 10 || undefined)
@@ -258,14 +258,14 @@ describe('notify=off', () => {
     const quiet = server.urlOf({ database, parameters: { notify: 'off' } })
     const [producer, consumer] = [await stage.client(quiet), await stage.client(quiet)]
     const heard: unknown[] = []
-    const ear = await server.connect({ database })
-    stage.defer(() => ear.end())
-    ear.on('notification', (told) => heard.push(told))
-    await ear.query(`LISTEN "${channelOf('holdfast', stage.namespace)}"`)
+    const subscriber = await server.connect({ database })
+    stage.defer(() => subscriber.end())
+    subscriber.on('notification', (notified) => heard.push(notified))
+    await subscriber.query(`LISTEN "${channelOf('holdfast', stage.namespace)}"`)
     await consumer.worker({ handlers: [handle(task, () => 1)], poll: 100 })
     for (let n = 0; n < 20; n += 1) await producer.enqueue(task, n)
     await done(producer, 20)
-    await ear.query('SELECT 1')
+    await subscriber.query('SELECT 1')
     expect(heard).toEqual([])
     const loud = await stage.client(url)
     await loud.enqueue(task, 'and the others do')

@@ -31,27 +31,27 @@ async function becomeStandby(server: PostgresServer): Promise<void> {
   await server.restart()
 }
 
-const portOf = async (link: PostgresDatabase): Promise<unknown> =>
-  (await link.query(statement('SELECT current_setting($1)', { isClaiming: true }), ['port'], 'array')).rows[0]
+const portOf = async (db: PostgresDatabase): Promise<unknown> =>
+  (await db.query(statement('SELECT current_setting($1)', { isClaiming: true }), ['port'], 'array')).rows[0]
 
 describe('with several servers', () => {
   it('uses the first primary, and switches after a failover', async () => {
     const [first, second] = await Promise.all([start(), start()])
     const dead = await freePort()
     await becomeStandby(first)
-    const link = await open(
+    const db = await open(
       `postgres://holdfast@127.0.0.1:${dead},127.0.0.1:${first.port},127.0.0.1:${second.port}/postgres`,
     )
-    expect(await portOf(link)).toEqual([String(second.port)])
-    let told = 0
-    link.onChange(async () => {
-      told += 1
+    expect(await portOf(db)).toEqual([String(second.port)])
+    let notified = 0
+    db.onChange(async () => {
+      notified += 1
     })
     await second.kill()
     await first.query('SELECT pg_promote()')
-    const port = await eventually(() => portOf(link).catch(() => null), 'the other server')
+    const port = await eventually(() => portOf(db).catch(() => null), 'the other server')
     expect(port).toEqual([String(first.port)])
-    expect(told).toBe(1)
+    expect(notified).toBe(1)
   })
 
   it('fails if the only server is a standby', async () => {
@@ -64,10 +64,10 @@ describe('with several servers', () => {
 
   it('leaves a primary that became a standby', async () => {
     const [first, second] = await Promise.all([start(), start()])
-    const link = await open(`postgres://holdfast@127.0.0.1:${first.port},127.0.0.1:${second.port}/postgres`)
-    expect(await portOf(link)).toEqual([String(first.port)])
+    const db = await open(`postgres://holdfast@127.0.0.1:${first.port},127.0.0.1:${second.port}/postgres`)
+    expect(await portOf(db)).toEqual([String(first.port)])
     await becomeStandby(first)
-    expect(await eventually(() => portOf(link).catch(() => null), 'the other server')).toEqual([String(second.port)])
+    expect(await eventually(() => portOf(db).catch(() => null), 'the other server')).toEqual([String(second.port)])
   })
 })
 
@@ -150,12 +150,12 @@ describe('TLS', () => {
   })
   afterAll(() => server.stop())
   const opening = (parameters: Readonly<Record<string, string>>) => open(server.urlOf({ parameters }))
-  const isEncrypted = async (link: PostgresDatabase): Promise<unknown> =>
-    (await link.query(statement('SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()'), [], 'array')).rows[0]
+  const isEncrypted = async (db: PostgresDatabase): Promise<unknown> =>
+    (await db.query(statement('SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()'), [], 'array')).rows[0]
 
   it.each(['require', 'verify-ca', 'verify-full'])('encrypts the connection with sslmode=%s', async (sslmode) => {
-    const link = await opening({ sslmode, ...(sslmode === 'require' ? {} : { sslrootcert: server.certificatePath }) })
-    expect(await isEncrypted(link)).toEqual([true])
+    const db = await opening({ sslmode, ...(sslmode === 'require' ? {} : { sslrootcert: server.certificatePath }) })
+    expect(await isEncrypted(db)).toEqual([true])
   })
 
   it("reads a pool's rotating password for each connection, including the lease thread's", async () => {
@@ -215,15 +215,15 @@ describe('server settings', () => {
   it('that can lose jobs are warned about once and reported in the facts', async () => {
     const server = await start({ settings: { fsync: 'off', synchronous_commit: 'off' } })
     const warnings: Warning[] = []
-    const link = await open(server.url, {}, warnings)
+    const db = await open(server.url, {}, warnings)
     expect(warnings.map(({ code }) => code)).toEqual(['NO_FSYNC', 'ASYNCHRONOUS_COMMIT'])
-    expect(link.facts).toMatchObject({
+    expect(db.facts).toMatchObject({
       isFsync: false,
       synchronousCommit: 'off',
       version: expect.stringMatching(/^\d+\.\d+$/),
     })
     await server.restart()
-    await eventually(() => portOf(link).catch(() => null), 'the server')
+    await eventually(() => portOf(db).catch(() => null), 'the server')
     expect(warnings.length).toBe(2)
   })
 })

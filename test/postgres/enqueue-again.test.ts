@@ -22,31 +22,34 @@ afterAll(async () => {
   await server.stop()
 })
 
-it.each([null, 'k'])('a resend during a concurrent finish creates no duplicate (idempotency key: %s)', async (idempotencyKey) => {
-  const queue = `lane-${idempotencyKey}`
-  const feed = { stream: '$jobs', partitions: 1, keep: null, isFed: true, hasMoves: true }
-  await backend.call('stream.describe', { changes: [feed], names: [] })
-  const sent = await put(backend, { queue, idempotencyKey })
-  const { id, token } = await claimOne(backend, { queues: [queue] })
-  const ending = await server.connect()
-  const { rows } = await ending.query("SELECT ns FROM holdfast.namespace WHERE name = 'again'")
-  const end = new Statements('holdfast').get('job_finish')
-  const row = endRow({ ...ENDING, id, from: 'running', token, to: 'completed', keepMs: null })
-  await ending.query('BEGIN')
-  await ending.query(end.text, valuesFor(end, rows[0].ns, { rows: [row] }) as unknown[])
-  const again = backend.call('job.enqueue', { jobs: [sent], resend: true })
-  if (idempotencyKey === null) await eventually(isWaiting, 'the enqueue waits for the row')
-  await ending.query('COMMIT')
-  await ending.end()
-  expect((await again).results).toEqual([{ outcome: 'created', id, state: expect.any(String) }])
-  const { jobs } = await backend.call('job.list', { queue, states: null, type: null, limit: 10, cursor: null })
-  expect(jobs.map((each) => [each.id, each.state])).toEqual([[id, 'completed']])
-  const { parts } = await backend.call('stream.read', {
-    reads: [{ stream: '$jobs', partition: 0, after: 0, limit: 99 }],
-  })
-  const told = parts[0]?.events.filter(({ key }) => key === id).map(({ type }) => type)
-  expect(told).toEqual(['queued', 'running', 'completed'])
-})
+it.each([null, 'k'])(
+  'a resend during a concurrent finish creates no duplicate (idempotency key: %s)',
+  async (idempotencyKey) => {
+    const queue = `lane-${idempotencyKey}`
+    const feed = { stream: '$jobs', partitions: 1, keep: null, isFed: true, hasMoves: true }
+    await backend.call('stream.describe', { changes: [feed], names: [] })
+    const sent = await put(backend, { queue, idempotencyKey })
+    const { id, token } = await claimOne(backend, { queues: [queue] })
+    const ending = await server.connect()
+    const { rows } = await ending.query("SELECT ns FROM holdfast.namespace WHERE name = 'again'")
+    const end = new Statements('holdfast').get('job_finish')
+    const row = endRow({ ...ENDING, id, from: 'running', token, to: 'completed', keepMs: null })
+    await ending.query('BEGIN')
+    await ending.query(end.text, valuesFor(end, rows[0].ns, { rows: [row] }) as unknown[])
+    const again = backend.call('job.enqueue', { jobs: [sent], resend: true })
+    if (idempotencyKey === null) await eventually(isWaiting, 'the enqueue waits for the row')
+    await ending.query('COMMIT')
+    await ending.end()
+    expect((await again).results).toEqual([{ outcome: 'created', id, state: expect.any(String) }])
+    const { jobs } = await backend.call('job.list', { queue, states: null, type: null, limit: 10, cursor: null })
+    expect(jobs.map((each) => [each.id, each.state])).toEqual([[id, 'completed']])
+    const { parts } = await backend.call('stream.read', {
+      reads: [{ stream: '$jobs', partition: 0, after: 0, limit: 99 }],
+    })
+    const notified = parts[0]?.events.filter(({ key }) => key === id).map(({ type }) => type)
+    expect(notified).toEqual(['queued', 'running', 'completed'])
+  },
+)
 
 const isWaiting = async (): Promise<boolean> =>
   (await server.query("SELECT 1 FROM pg_stat_activity WHERE wait_event_type = 'Lock'")).length > 0

@@ -3,11 +3,11 @@
  */
 import { describe, expect, test } from 'vitest'
 import {
+  classifyError,
   isStartupRefused,
   type Stage,
   sqlStateOf,
   timedOut,
-  verdictOf,
 } from '#dist/src/backends/postgres/connection/errors.js'
 
 const SERVER = 'h:5432'
@@ -19,9 +19,9 @@ function serverError(code: string, more: Readonly<Record<string, unknown>> = {})
 const driverError = (message: string, code?: string): Error => Object.assign(new Error(message), code ? { code } : {})
 
 function seen(error: unknown, stage: Stage): string {
-  const verdict = verdictOf(error, SERVER, stage)
-  const after = [verdict.isConflict && 'again', verdict.isDiscarded && 'discarded'].filter(Boolean)
-  return [verdict.error.code, verdict.error.details.outcome, ...after].join(' ')
+  const classified = classifyError(error, SERVER, stage)
+  const after = [classified.isConflict && 'again', classified.isDiscarded && 'discarded'].filter(Boolean)
+  return [classified.error.code, classified.error.details.outcome, ...after].join(' ')
 }
 
 describe('server errors', () => {
@@ -98,7 +98,7 @@ describe('server errors', () => {
       'STORE_UNAVAILABLE notDone discarded',
     ],
     ['Endpoint ID is not specified.', 'STORE_DENIED refused discarded'],
-    ['Something that nobody has met yet', 'STORE_UNAVAILABLE unknown discarded'],
+    ['An unknown pooler message', 'STORE_UNAVAILABLE unknown discarded'],
   ])("classifies a pooler's XX000 error by its message: %s", (message, expected) => {
     const said = (severity: string): Error => Object.assign(serverError('XX000', { severity }), { message })
     expect(seen(said('FATAL'), 'statement')).toBe(expected)
@@ -117,10 +117,11 @@ describe('server errors', () => {
   })
 
   test('detects a crash and a lost prepared statement', () => {
-    for (const code of ['57P02', '57P03']) expect(verdictOf(serverError(code), SERVER, 'connect').isCrash).toBe(true)
-    expect(verdictOf(serverError('57P01'), SERVER, 'connect').isCrash).toBe(false)
+    for (const code of ['57P02', '57P03'])
+      expect(classifyError(serverError(code), SERVER, 'connect').isCrash).toBe(true)
+    expect(classifyError(serverError('57P01'), SERVER, 'connect').isCrash).toBe(false)
     for (const code of ['26000', '42P05'])
-      expect(verdictOf(serverError(code), SERVER, 'statement').isUnnamedOnly).toBe(true)
+      expect(classifyError(serverError(code), SERVER, 'statement').isUnnamedOnly).toBe(true)
   })
 
   test('does not leak parameter values into the error', () => {
@@ -131,7 +132,7 @@ describe('server errors', () => {
       Object.assign(serverError('22P02', { routine: 'pg_strtoint32', ...more }), { message: `invalid: "${secret}"` }),
     ]
     for (const error of errors) {
-      const { error: known } = verdictOf(error, SERVER, 'statement')
+      const { error: known } = classifyError(error, SERVER, 'statement')
       const cause = known.cause as Error
       expect(JSON.stringify([known, known.message, known.stack, cause, cause.message, cause.stack])).not.toContain(
         secret,
@@ -174,7 +175,7 @@ describe('driver and network errors', () => {
 
   test('reports the code of an AggregateError, which has no message', () => {
     const error = Object.assign(new AggregateError([], ''), { code: 'ECONNREFUSED' })
-    expect(verdictOf(error, SERVER, 'connect').error.message).toContain('ECONNREFUSED')
+    expect(classifyError(error, SERVER, 'connect').error.message).toContain('ECONNREFUSED')
   })
 
   test('classifies a thrown value that is not an Error', () => {

@@ -56,10 +56,10 @@ it('when tables cannot grow, enqueues fail as notDone, acks are retried, and wor
   })
   const failed = eventsOf(worker, 'error')
   release.open()
-  await lookFor('an outcome is refused', async () => (failed.length > 0 ? true : undefined))
+  await lookFor('an ack is rejected', async () => (failed.length > 0 ? true : undefined))
   expect((await hf.stats()).counts.completed).toBeLessThan(4)
   await disk.free()
-  await lookFor('all is done', async () => {
+  await lookFor('all jobs are completed', async () => {
     const { counts, total } = await hf.stats()
     return counts.completed === total ? true : undefined
   })
@@ -93,7 +93,7 @@ it('when the WAL cannot grow, the server stops, and every accepted job completes
     )
   })
   expect(refused).toMatchObject({ retryable: true })
-  await lookFor('health() says so', async () => ((await hf.health()).ok ? undefined : true))
+  await lookFor('health() reports the failure', async () => ((await hf.health()).ok ? undefined : true))
   await lookFor('the server has ended', async () => (server.pid === null ? true : undefined))
   expect(await rejection(hf.stats())).toMatchObject({ code: 'STORE_UNAVAILABLE', retryable: true })
   await disk.free()

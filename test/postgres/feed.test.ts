@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto'
 import { connect } from 'holdfast'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { claimResults } from '#dist/src/backends/postgres/migration-text.js'
+import { grantsFor } from '#dist/src/backends/postgres/migration-text.js'
 import { Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
 import { ENDING, endRow } from '#dist/src/backends/sql/jobs/finish.js'
 import { eventually } from '../support/event.ts'
@@ -67,7 +67,7 @@ it.each(['job_ack_and_claim', 'job_delete', 'job_finish'] as const)(
 
 it('a non-owner role can enable all changes for one namespace after an open transaction, and disabling them drops the triggers', async () => {
   const [other, client] = [await connect(server.url, { namespace: 'other' }), await server.connect()]
-  await client.query(`CREATE ROLE app LOGIN; ${claimResults('holdfast', 'app')}`)
+  await client.query(`CREATE ROLE app LOGIN; ${grantsFor('holdfast', 'app')}`)
   const url = new URL(`${server.url}?migrate=off`)
   url.username = 'app'
   await client.query('BEGIN')

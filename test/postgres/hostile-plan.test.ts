@@ -48,7 +48,7 @@ afterAll(async () => {
   await server.stop()
 })
 
-async function grantedWithout(ways: readonly string[]): Promise<readonly unknown[]> {
+async function claimedWithout(ways: readonly string[]): Promise<readonly unknown[]> {
   const statement = new Statements('holdfast').get('job_claim')
   const { rows } = await client.query<{ ns: number }>("SELECT ns FROM holdfast.namespace WHERE name = 'hostile'")
   const claim = { queues: ['mail', 'post'], limit: LIMIT, worker_id: 'w', nonce: 'n', lease_ms: 1000, force: 0 }
@@ -71,6 +71,6 @@ const CASES = [[], ...WAYS.map((way) => [way]), WAYS.filter((way) => way !== 'ne
 it.each(CASES.map((ways) => ({ ways, without: ways.join(', ') || 'nothing' })))(
   'claims the right jobs with $without disabled',
   async ({ ways }) => {
-    expect([...(await grantedWithout(ways))].sort()).toEqual(['mail/0', 'mail/2', 'mail/700'])
+    expect([...(await claimedWithout(ways))].sort()).toEqual(['mail/0', 'mail/2', 'mail/700'])
   },
 )

@@ -41,24 +41,24 @@ async function backends(): Promise<number[]> {
 
 describe('network faults', () => {
   it("reports unknown if a statement's reply is lost", async () => {
-    const link = await openProxied()
+    const db = await openProxied()
     proxy.set({ mode: 'cutReply', when: has('INSERT'), times: 1 })
-    expect(await failureOf(link.query(ADD, [1]))).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'unknown' })
+    expect(await failureOf(db.query(ADD, [1]))).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'unknown' })
     expect(await count()).toBe(1)
-    expect((await link.query(ADD, [2])).count).toBe(1)
+    expect((await db.query(ADD, [2])).count).toBe(1)
   })
 
   it('reports unknown if the reply to COMMIT is lost', async () => {
-    const link = await openProxied()
+    const db = await openProxied()
     proxy.set({ mode: 'cutReply', when: has('COMMIT\0'), times: 1 })
-    expect(await failureOf(link.transaction((query) => query(ADD, [1])))).toMatchObject({ outcome: 'unknown' })
+    expect(await failureOf(db.transaction((query) => query(ADD, [1])))).toMatchObject({ outcome: 'unknown' })
     expect(await count()).toBe(1)
   })
 
   it('reports notDone if a reply is lost before COMMIT', async () => {
-    const link = await openProxied()
+    const db = await openProxied()
     proxy.set({ mode: 'cutReply', when: has('INSERT'), times: 1 })
-    expect(await failureOf(link.transaction((query) => query(ADD, [1])))).toMatchObject({
+    expect(await failureOf(db.transaction((query) => query(ADD, [1])))).toMatchObject({
       code: 'STORE_UNAVAILABLE',
       outcome: 'notDone',
     })
@@ -66,20 +66,20 @@ describe('network faults', () => {
   })
 
   it('times out and discards the connection if all packets are dropped', async () => {
-    const link = await openProxied({ answerMs: 100, connectMs: 100 })
-    await link.query(ADD, [1])
+    const db = await openProxied({ answerMs: 100, connectMs: 100 })
+    await db.query(ADD, [1])
     const [pid] = await backends()
     proxy.set('blackhole')
-    expect(await failureOf(link.query(ADD, [2]))).toMatchObject({ code: 'STORE_TIMEOUT', outcome: 'unknown' })
-    expect(await failureOf(link.query(ADD, [3]))).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'notDone' })
+    expect(await failureOf(db.query(ADD, [2]))).toMatchObject({ code: 'STORE_TIMEOUT', outcome: 'unknown' })
+    expect(await failureOf(db.query(ADD, [3]))).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'notDone' })
     proxy.set('pass')
-    expect((await link.query(statement('SELECT pg_backend_pid() AS pid'), [])).rows).not.toEqual([{ pid }])
+    expect((await db.query(statement('SELECT pg_backend_pid() AS pid'), [])).rows).not.toEqual([{ pid }])
     expect(await count()).toBe(1)
   })
 
   it('reports notDone if all packets are dropped before COMMIT', async () => {
-    const link = await openProxied({ answerMs: 100 })
-    const failing = link.transaction(async (query) => {
+    const db = await openProxied({ answerMs: 100 })
+    const failing = db.transaction(async (query) => {
       await query(ADD, [1])
       proxy.set('blackhole')
       await query(ADD, [2])
@@ -89,51 +89,51 @@ describe('network faults', () => {
   })
 
   it('reports notDone while connections are refused, and recovers', async () => {
-    const link = await openProxied()
+    const db = await openProxied()
     proxy.set('refuse')
     proxy.reset()
-    await eventually(async () => (await failureOf(link.query(ADD, [1]))).outcome === 'notDone', 'a refusal')
+    await eventually(async () => (await failureOf(db.query(ADD, [1]))).outcome === 'notDone', 'a refusal')
     proxy.set('pass')
     const before = await count()
-    expect((await link.query(ADD, [2])).count).toBe(1)
+    expect((await db.query(ADD, [2])).count).toBe(1)
     expect(await count()).toBe(before + 1)
   })
 
   it('closes without waiting for an unreachable server', async () => {
-    const link = await openProxied({ answerMs: 60_000 })
+    const db = await openProxied({ answerMs: 60_000 })
     proxy.set('blackhole')
-    const lost = failureOf(link.query(ADD, [1]))
+    const lost = failureOf(db.query(ADD, [1]))
     await eventually(() => proxy.counters.droppedRequests > 0, 'the statement')
-    const waiting = failureOf(link.query(ADD, [2]))
-    await link.close()
+    const waiting = failureOf(db.query(ADD, [2]))
+    await db.close()
     expect(await waiting).toMatchObject({ code: 'CLOSED', outcome: 'notDone' })
     expect(await lost).toMatchObject({ outcome: 'unknown' })
-    expect(await failureOf(link.query(ADD, [2]))).toMatchObject({ code: 'CLOSED', outcome: 'notDone' })
+    expect(await failureOf(db.query(ADD, [2]))).toMatchObject({ code: 'CLOSED', outcome: 'notDone' })
   })
 })
 
 describe('server faults', () => {
   it('recovers when idle connections are terminated', async () => {
-    const link = await open(server.url)
+    const db = await open(server.url)
     for (let round = 0; round < 5; round += 1) {
       await server.query("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'holdfast'")
       await lookFor('the end of the connections', async () => ((await backends()).length === 0 ? true : undefined))
       await eventually(
         () =>
-          link.query(ADD, [round]).then(
+          db.query(ADD, [round]).then(
             () => true,
             () => false,
           ),
-        'a call that is done',
+        'a successful call',
       )
     }
     expect(await count()).toBeGreaterThanOrEqual(5)
-    expect(link.facts.changes).toBe(0)
+    expect(db.facts.changes).toBe(0)
   })
 
   it('reports unknown if a connection is terminated during a statement', async () => {
-    const link = await open(server.url)
-    const ended = failureOf(link.query(SLOW, []))
+    const db = await open(server.url)
+    const ended = failureOf(db.query(SLOW, []))
     const pid = await lookFor('the statement', async () => {
       const [row] = await server.query<{ pid: number }>(
         "SELECT pid FROM pg_stat_activity WHERE query LIKE 'INSERT%sleep%' AND state = 'active'",
@@ -145,7 +145,7 @@ describe('server faults', () => {
   })
 
   it('reports notDone while the server has too many connections, and recovers', async () => {
-    const link = await open(server.url)
+    const db = await open(server.url)
     const [pid] = await backends()
     const greedy = []
     for (;;) {
@@ -154,100 +154,100 @@ describe('server faults', () => {
       greedy.push(client)
     }
     await greedy[0]?.query('SELECT pg_terminate_backend($1)', [pid])
-    const last = await lookFor('a free place that is taken', () => server.connect())
+    const last = await lookFor('the last free connection', () => server.connect())
     expect(
       await eventually(async () => {
-        const failure = await failureOf(link.query(ADD, [1]))
+        const failure = await failureOf(db.query(ADD, [1]))
         return failure.sqlState === '53300' ? failure : null
       }, 'a refusal'),
     ).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'notDone' })
     await Promise.all([...greedy, last].map((client) => client.end()))
-    expect((await link.query(ADD, [1])).count).toBe(1)
+    expect((await db.query(ADD, [1])).count).toBe(1)
   })
 
   it('runs the change listeners before any claim after a restart', async () => {
-    const link = await open(server.url)
-    await link.query(CLAIM, [])
+    const db = await open(server.url)
+    await db.query(CLAIM, [])
     const order: string[] = []
-    link.onChange(async () => {
+    db.onChange(async () => {
       order.push('told')
-      await link.query(ADD, [1])
+      await db.query(ADD, [1])
       order.push('renewed')
     })
     await server.restart()
     await eventually(
       () =>
-        link.query(CLAIM, []).then(
+        db.query(CLAIM, []).then(
           () => order.push('claimed'),
           () => false,
         ),
       'a claim',
     )
     expect(order).toEqual(['told', 'renewed', 'claimed'])
-    expect(link.facts.changes).toBe(1)
-    await link.query(CLAIM, [])
-    expect(link.facts.changes).toBe(1)
+    expect(db.facts.changes).toBe(1)
+    await db.query(CLAIM, [])
+    expect(db.facts.changes).toBe(1)
   })
 
   it('notifies the change listeners after the server is killed and restarted', async () => {
-    const link = await open(server.url)
-    let told = 0
-    link.onChange(async () => {
-      told += 1
+    const db = await open(server.url)
+    let notified = 0
+    db.onChange(async () => {
+      notified += 1
     })
     await server.kill()
-    expect(await failureOf(link.query(ADD, [1]))).toMatchObject({ code: 'STORE_UNAVAILABLE' })
+    expect(await failureOf(db.query(ADD, [1]))).toMatchObject({ code: 'STORE_UNAVAILABLE' })
     await server.restart()
     await eventually(
       () =>
-        link.query(CLAIM, []).then(
+        db.query(CLAIM, []).then(
           () => true,
           () => false,
         ),
       'a claim',
     )
-    expect(told).toBe(1)
+    expect(notified).toBe(1)
   })
 
   it('notifies the change listeners after one server process crashes', async () => {
-    const link = await open(server.url)
-    let told = 0
-    link.onChange(async () => {
-      told += 1
+    const db = await open(server.url)
+    let notified = 0
+    db.onChange(async () => {
+      notified += 1
     })
     const victim = await server.connect()
     const { rows } = await victim.query<{ pid: number }>('SELECT pg_backend_pid() AS pid')
     await server.killBackend(Number(rows[0]?.pid))
     await eventually(
       () =>
-        told > 0 ||
-        link.query(CLAIM, []).then(
+        notified > 0 ||
+        db.query(CLAIM, []).then(
           () => false,
           () => false,
         ),
-      'the news',
+      'the change notification',
     )
-    expect(told).toBe(1)
-    await link.query(CLAIM, [])
-    expect(told).toBe(1)
+    expect(notified).toBe(1)
+    await db.query(CLAIM, [])
+    expect(notified).toBe(1)
   })
 
   it('times out while the server is frozen, and recovers', async () => {
-    const link = await open(server.url, { limits: { answerMs: 100, connectMs: 100 } })
+    const db = await open(server.url, { limits: { answerMs: 100, connectMs: 100 } })
     await server.pause()
     try {
-      expect(await failureOf(link.query(ADD, [1]))).toMatchObject({ code: 'STORE_TIMEOUT', outcome: 'unknown' })
-      expect(await failureOf(link.query(ADD, [2]))).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'notDone' })
+      expect(await failureOf(db.query(ADD, [1]))).toMatchObject({ code: 'STORE_TIMEOUT', outcome: 'unknown' })
+      expect(await failureOf(db.query(ADD, [2]))).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'notDone' })
     } finally {
       await server.resume()
     }
     await eventually(
       () =>
-        link.query(ADD, [3]).then(
+        db.query(ADD, [3]).then(
           () => true,
           () => false,
         ),
-      'a call that is done',
+      'a successful call',
     )
   })
 })

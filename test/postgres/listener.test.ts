@@ -3,7 +3,7 @@ import { Client, Pool } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { HintSubscription } from '#dist/src/backends/backend.js'
 import { locationOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
-import { type LinkOptions, wiringOf } from '#dist/src/backends/postgres/connection/connect.js'
+import { type OpenOptions, wiringOf } from '#dist/src/backends/postgres/connection/connect.js'
 import type { PostgresLocation } from '#dist/src/backends/postgres/connection/location.js'
 import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import { channelOf } from '#dist/src/backends/postgres/notify/channel.js'
@@ -35,7 +35,7 @@ afterEach(async () => {
 
 async function openAt(
   where: string | PostgresLocation,
-  options: Partial<LinkOptions> = {},
+  options: Partial<OpenOptions> = {},
   warnings: Warning[] = [],
 ): Promise<Wake> {
   const location = typeof where === 'string' ? parsePostgresUrl(where) : where
@@ -44,12 +44,12 @@ async function openAt(
   return wake
 }
 
-interface Ear {
+interface Subscriber {
   readonly heard: (string | null)[]
   readonly subscription: HintSubscription
 }
 
-function listenTo(wake: Wake, ...queues: string[]): Ear {
+function listenTo(wake: Wake, ...queues: string[]): Subscriber {
   const heard: (string | null)[] = []
   const subscription = wake.subscribe(queues, (queue) => heard.push(queue))
   subscription.want(true)
@@ -57,8 +57,8 @@ function listenTo(wake: Wake, ...queues: string[]): Ear {
 }
 
 /** Waits until the subscription is reliable, then clears the hints received so far. */
-async function reliable({ heard, subscription }: Ear): Promise<void> {
-  await eventually(() => subscription.isReliable, 'a listener that hears')
+async function reliable({ heard, subscription }: Subscriber): Promise<void> {
+  await eventually(() => subscription.isReliable, 'a reliable listener')
   heard.length = 0
 }
 
@@ -69,20 +69,20 @@ const viaProxy = (parameters = {}): string => server.urlOf({ port: proxy.port, p
 describe('a process', () => {
   it("is notified of another process's jobs in its queues", async () => {
     const [one, other] = [await openAt(server.url), await openAt(server.url)]
-    const ear = listenTo(other, 'a', 'b')
-    await reliable(ear)
+    const subscriber = listenTo(other, 'a', 'b')
+    await reliable(subscriber)
     one.ready('c')
     one.ready('a')
-    await eventually(() => ear.heard.length > 0, 'a hint')
-    expect(ear.heard).toEqual(['a'])
+    await eventually(() => subscriber.heard.length > 0, 'a hint')
+    expect(subscriber.heard).toEqual(['a'])
     one.ready(null)
-    await eventually(() => ear.heard.length > 1, 'a hint')
-    expect(ear.heard).toEqual(['a', null])
+    await eventually(() => subscriber.heard.length > 1, 'a hint')
+    expect(subscriber.heard).toEqual(['a', null])
   })
 
   it('is not notified of jobs in another namespace or schema', async () => {
-    const ear = listenTo(await openAt(server.url), 'a')
-    await reliable(ear)
+    const subscriber = listenTo(await openAt(server.url), 'a')
+    await reliable(subscriber)
     for (const wake of [
       await openAt(server.url, { namespace: 'other' }),
       await openAt(server.urlOf({ parameters: { schema: 'other' } })),
@@ -92,8 +92,8 @@ describe('a process', () => {
     }
     const same = await openAt(server.url)
     same.ready('a')
-    await eventually(() => ear.heard.length > 0, 'a hint')
-    expect(ear.heard).toEqual(['a'])
+    await eventually(() => subscriber.heard.length > 0, 'a hint')
+    expect(subscriber.heard).toEqual(['a'])
   })
 
   it('opens one LISTEN connection, and only after the first subscription', async () => {
@@ -102,26 +102,28 @@ describe('a process', () => {
     for (const queue of ['a', 'b', 'c']) await reliable(listenTo(wake, queue))
     expect((await server.query(LISTENING)).length).toBe(1)
     await wake.close()
-    await lookFor('its end', async () => ((await server.query(LISTENING)).length === 0 ? true : undefined))
+    await lookFor('the connection to close', async () =>
+      (await server.query(LISTENING)).length === 0 ? true : undefined,
+    )
   })
 
   it('merges notifications for many jobs', async () => {
     const wake = await openAt(server.url)
-    const ear = listenTo(await openAt(server.url), 'a')
-    await reliable(ear)
+    const subscriber = listenTo(await openAt(server.url), 'a')
+    await reliable(subscriber)
     for (let round = 0; round < 1000; round += 1) wake.ready('a')
-    await eventually(() => ear.heard.length >= 2, 'the first and the last')
-    expect(ear.heard.length).toBe(2)
+    await eventually(() => subscriber.heard.length >= 2, 'the first and the last')
+    expect(subscriber.heard.length).toBe(2)
   })
 
   it("notifies through the application's pool and listens on its own connection", async () => {
     const pool = new Pool({ connectionString: server.url, max: 1 })
     const wake = await openAt(locationOfPool(pool))
-    const ear = listenTo(wake, 'a')
-    await reliable(ear)
+    const subscriber = listenTo(wake, 'a')
+    await reliable(subscriber)
     expect(pool.totalCount).toBe(1)
     ;(await openAt(server.url)).ready('a')
-    await eventually(() => ear.heard.length > 0, 'a hint')
+    await eventually(() => subscriber.heard.length > 0, 'a hint')
     await wake.close()
     await pool.end()
   })
@@ -135,10 +137,10 @@ describe('a process', () => {
     const others = await Promise.all(['a', 'b', 'c'].map((namespace) => openAt(server.url, { namespace })))
     const allHear = async (heard: readonly number[]): Promise<void> => {
       await Promise.all(ears.filter((_, index) => heard[index] === 1).map(reliable))
-      for (const ear of ears) ear.heard.length = 0
+      for (const subscriber of ears) subscriber.heard.length = 0
       others[1]?.ready('x')
       await eventually(() => ears[2]?.heard.length === 1, 'a hint')
-      expect(ears.map((ear) => ear.heard.length)).toEqual([0, heard[1], 1, 0])
+      expect(ears.map((subscriber) => subscriber.heard.length)).toEqual([0, heard[1], 1, 0])
       expect((await server.query(LISTENING)).length).toBe(1)
     }
     await allHear([1, 1, 1, 1])
@@ -149,14 +151,16 @@ describe('a process', () => {
     await eventually(() => ears[0]?.heard.includes(null) === true, 'the hint of a new connection')
     await allHear([1, 0, 1, 0])
     for (const wake of stores) await wake.close()
-    await lookFor('its end', async () => ((await server.query(LISTENING)).length === 0 ? true : undefined))
+    await lookFor('the connection to close', async () =>
+      (await server.query(LISTENING)).length === 0 ? true : undefined,
+    )
     await pool.end()
   })
 
   it('does not listen with notify=off or listen=off', async () => {
     for (const parameters of [{ notify: 'off' }, { listen: 'off' }]) {
-      const ear = listenTo(await openAt(server.urlOf({ parameters })), 'a')
-      expect(ear.subscription.isReliable).toBe(false)
+      const subscriber = listenTo(await openAt(server.urlOf({ parameters })), 'a')
+      expect(subscriber.subscription.isReliable).toBe(false)
     }
     expect((await server.query(LISTENING)).length).toBe(0)
   })
@@ -164,56 +168,56 @@ describe('a process', () => {
 
 describe('a listener', () => {
   it('reconnects after being terminated and wakes all subscribers', async () => {
-    const ear = listenTo(await openAt(server.url), 'a')
+    const subscriber = listenTo(await openAt(server.url), 'a')
     for (let round = 0; round < 3; round += 1) {
-      await reliable(ear)
+      await reliable(subscriber)
       await server.query(LISTENING.replace('SELECT pid', 'SELECT pg_terminate_backend(pid)'))
-      await eventually(() => ear.heard.includes(null), 'the hint of a new connection')
+      await eventually(() => subscriber.heard.includes(null), 'the hint of a new connection')
     }
   })
 
   it('reconnects after connections were refused for a while', async () => {
     const listen = viaProxy()
-    const ear = listenTo(await openAt(server.urlOf({ parameters: { listen } })), 'a')
-    await reliable(ear)
+    const subscriber = listenTo(await openAt(server.urlOf({ parameters: { listen } })), 'a')
+    await reliable(subscriber)
     proxy.set('refuse')
     proxy.reset()
-    await eventually(() => !ear.subscription.isReliable, 'the loss')
+    await eventually(() => !subscriber.subscription.isReliable, 'the loss')
     const { refused } = proxy.counters
     await eventually(() => proxy.counters.refused > refused + 3, 'some tries')
     proxy.set('pass')
-    await reliable(ear)
+    await reliable(subscriber)
     ;(await openAt(server.url)).ready('a')
-    await eventually(() => ear.heard.length > 0, 'a hint')
-    expect(ear.heard).toEqual(['a'])
+    await eventually(() => subscriber.heard.length > 0, 'a hint')
+    expect(subscriber.heard).toEqual(['a'])
   })
 
   it('reconnects after a server restart', async () => {
-    const ear = listenTo(await openAt(server.url), 'a')
-    await reliable(ear)
+    const subscriber = listenTo(await openAt(server.url), 'a')
+    await reliable(subscriber)
     await server.restart()
-    await reliable(ear)
+    await reliable(subscriber)
   })
 
   it('replaces a connection that is open but unresponsive', async () => {
-    const link = await open(server.url)
+    const db = await open(server.url)
     const channel = channelOf('holdfast', 'alive')
     const listener = new Listener({
       server: 'h',
       channel,
       wiring: wiringOf(optionsOf({ limits: { answerMs: 200, connectMs: 200 } })),
       makeClient: () => new Client(viaProxy()),
-      say: (payload) => link.query({ name: 'say', text: 'SELECT pg_notify($1, $2)' }, [channel, payload]),
+      sendProbe: (payload) => db.query({ name: 'say', text: 'SELECT pg_notify($1, $2)' }, [channel, payload]),
       onHint: () => {},
       onCancelled: () => {},
       aliveEveryMs: 20,
     })
     listener.start()
-    await eventually(() => listener.isReliable, 'a listener that hears')
+    await eventually(() => listener.isReliable, 'a reliable listener')
     proxy.set('blackhole')
-    await eventually(() => !listener.isReliable, 'the discovery')
+    await eventually(() => !listener.isReliable, 'the failed health check')
     proxy.set('pass')
-    await eventually(() => listener.isReliable, 'a listener that hears again')
+    await eventually(() => listener.isReliable, 'a reconnected listener')
     await listener.close()
     expect(listener.isReliable).toBe(false)
   })
@@ -238,12 +242,12 @@ describe('a listener', () => {
       channel: channelOf('holdfast', 'closed'),
       wiring: wiringOf(optionsOf({ timers })),
       makeClient: () => new Client(server.url),
-      say: async (payload) => said.push(payload),
+      sendProbe: async (payload) => said.push(payload),
       onHint: () => {},
       onCancelled: () => {},
     })
     listener.start()
-    await eventually(() => said.length > 0, 'the word')
+    await eventually(() => said.length > 0, 'the probe')
     expect(standing.size).toBe(1)
     await listener.close()
     expect(standing.size).toBe(0)
@@ -254,9 +258,9 @@ describe('a listener', () => {
     const warnings: Warning[] = []
     const parameters = { listen: server.urlOf({ port: pooler.port }) }
     const limits = { answerMs: 300 }
-    const ear = listenTo(await openAt(server.urlOf({ parameters }), { limits }, warnings), 'a')
+    const subscriber = listenTo(await openAt(server.urlOf({ parameters }), { limits }, warnings), 'a')
     await eventually(() => warnings.length > 0, 'a warning')
-    expect(ear.subscription.isReliable).toBe(false)
+    expect(subscriber.subscription.isReliable).toBe(false)
     expect(warnings).toEqual([{ code: 'LISTEN', message: expect.stringContaining('listen=URL') }])
     await Promise.all(wakes.splice(0).map((wake) => wake.close()))
     await pooler.close()
@@ -268,10 +272,10 @@ describe('a listener', () => {
     const deaf = listenTo(await at(), 'a')
     expect(deaf.subscription.isReliable).toBe(false)
     const wake = await at({ pooler: 'transaction', listen: server.url })
-    const ear = listenTo(wake, 'a')
-    await reliable(ear)
+    const subscriber = listenTo(wake, 'a')
+    await reliable(subscriber)
     ;(await openAt(server.url)).ready('a')
-    await eventually(() => ear.heard.length > 0, 'a hint')
+    await eventually(() => subscriber.heard.length > 0, 'a hint')
     await pooler.close()
   })
 })

@@ -21,10 +21,10 @@ afterAll(() => server.stop())
 type Send = (backend: Backend, leases: readonly LeaseRef[]) => Promise<readonly string[]>
 
 const ack =
-  (settlementOf: (lease: LeaseRef) => Ack, claims = 0): Send =>
+  (ackOf: (lease: LeaseRef) => Ack, claims = 0): Send =>
   async (backend, leases) => {
     const request = {
-      acks: leases.map((lease) => settlementOf(lease)),
+      acks: leases.map((lease) => ackOf(lease)),
       claims: Array.from({ length: claims }, () => claimOf()),
     }
     return (await backend.call('job.ackAndClaim', { ...request, resend: false })).ackResults

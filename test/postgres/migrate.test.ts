@@ -6,7 +6,7 @@ import { connect } from 'holdfast'
 import { Pool } from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { locationOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
-import type { LinkOptions } from '#dist/src/backends/postgres/connection/connect.js'
+import type { OpenOptions } from '#dist/src/backends/postgres/connection/connect.js'
 import type { PostgresLocation } from '#dist/src/backends/postgres/connection/location.js'
 import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import { type Migrated, migrate, planMigration, readMigrations } from '#dist/src/backends/postgres/migrate.js'
@@ -32,7 +32,7 @@ const SECOND = migrationOf(2, 'two', 'ALTER TABLE holdfast.one ADD COLUMN more i
 const BREAKING = migrationOf(3, 'three', '--! breaking\nCREATE TABLE holdfast.three (n int);')
 const BOTH = [FIRST, SECOND]
 
-interface Migrating extends Partial<LinkOptions> {
+interface Migrating extends Partial<OpenOptions> {
   readonly role?: string
   readonly timeoutMs?: number
 }
@@ -43,8 +43,8 @@ async function run(
   options: Migrating = {},
 ): Promise<Migrated> {
   const location = typeof where === 'string' ? parsePostgresUrl(where) : where
-  const link = await open(location)
-  return migrate(link, { ...optionsOf(), ...options, location, migrations })
+  const db = await open(location)
+  return migrate(db, { ...optionsOf(), ...options, location, migrations })
 }
 
 const urlOf = (parameters = {}, user?: string): string =>
@@ -133,7 +133,7 @@ describe('a schema', () => {
       outcome: 'notDone',
     })
     const waiting = run(urlOf(), BOTH)
-    await lookFor('one who waits', async () =>
+    await lookFor('a session waiting for the lock', async () =>
       (await query("SELECT FROM pg_locks WHERE locktype = 'advisory' AND NOT granted")).length > 0 ? true : undefined,
     )
     await rival.query('COMMIT')
@@ -204,7 +204,7 @@ describe('permissions', () => {
   it('--role grants exactly what running jobs needs, including on later tables', async () => {
     await run(urlOf(), [FIRST], { role: user })
     await run(urlOf(), [...BOTH, BREAKING])
-    const link = await open(urlOf({}, user))
+    const db = await open(urlOf({}, user))
     for (const text of [
       'INSERT INTO holdfast.one VALUES (7)',
       'UPDATE holdfast.one SET n = 8 WHERE n = 7',
@@ -212,7 +212,7 @@ describe('permissions', () => {
       'INSERT INTO holdfast.three VALUES (1)',
       'SELECT version FROM holdfast.migration',
     ])
-      expect((await link.query(statement(text), [])).count).toBeGreaterThan(0)
+      expect((await db.query(statement(text), [])).count).toBeGreaterThan(0)
     for (const text of [
       'DELETE FROM holdfast.migration',
       'CREATE TABLE holdfast.own (n int)',
@@ -220,7 +220,7 @@ describe('permissions', () => {
       'TRUNCATE holdfast.one',
       'ALTER TABLE holdfast.one ADD COLUMN x int',
     ])
-      expect(await failureOf(link.query(statement(text), []))).toMatchObject({ code: 'STORE_DENIED' })
+      expect(await failureOf(db.query(statement(text), []))).toMatchObject({ code: 'STORE_DENIED' })
   })
 
   it('the error for an unknown role names it', async () => {
@@ -249,8 +249,8 @@ describe('the dry run', () => {
     await run(urlOf(), [FIRST])
     const { sql } = await planOf(`r_${database}`)
     await query(sql)
-    const link = await open(urlOf({}, `r_${database}`))
-    expect((await link.query(statement('SELECT more FROM holdfast.one'), [])).rows).toEqual([{ more: 2 }])
+    const db = await open(urlOf({}, `r_${database}`))
+    expect((await db.query(statement('SELECT more FROM holdfast.one'), [])).rows).toEqual([{ more: 2 }])
   })
 })
 

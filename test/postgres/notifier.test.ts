@@ -1,6 +1,6 @@
 /** Tests notification payloads, their rate limit, and which local workers they wake. */
 import { beforeEach, describe, expect, it } from 'vitest'
-import { channelOf, markOf, payloadOf, probeOf, saidBy } from '#dist/src/backends/postgres/notify/channel.js'
+import { channelOf, markOf, parsePayload, payloadOf, probeOf } from '#dist/src/backends/postgres/notify/channel.js'
 import { Notifier } from '#dist/src/backends/postgres/notify/notifier.js'
 import { Wake } from '#dist/src/backends/postgres/notify/wake.js'
 import { type VirtualProcess, World } from '../simulation/virtual-time.ts'
@@ -20,19 +20,20 @@ describe('a channel', () => {
   })
 
   it('carries queue marks, or an empty payload for too many or unknown queues', () => {
-    expect(saidBy(payloadOf(new Set(['a', 'b'])))).toEqual({ kind: 'ready', marks: [markOf('a'), markOf('b')] })
+    expect(parsePayload(payloadOf(new Set(['a', 'b'])))).toEqual({ kind: 'ready', marks: [markOf('a'), markOf('b')] })
     const many = new Set(Array.from({ length: 5000 }, (_, index) => `lane-${index}`))
     for (const queues of [new Set([null]), new Set(['a', null]), many]) {
       expect(payloadOf(queues)).toBe('')
-      expect(saidBy('')).toEqual({ kind: 'ready', marks: null })
+      expect(parsePayload('')).toEqual({ kind: 'ready', marks: null })
     }
     const full = new Set([...many].slice(0, 100))
     expect(payloadOf(full).length).toBeLessThan(1000)
   })
 
   it('treats an unknown payload as a hint for any queue', () => {
-    for (const text of ['hello', 'a,b', ',', '{"x":1}']) expect(saidBy(text)).toEqual({ kind: 'ready', marks: null })
-    expect(saidBy(probeOf('xyz'))).toEqual({ kind: 'probe', nonce: 'xyz' })
+    for (const text of ['hello', 'a,b', ',', '{"x":1}'])
+      expect(parsePayload(text)).toEqual({ kind: 'ready', marks: null })
+    expect(parsePayload(probeOf('xyz'))).toEqual({ kind: 'probe', nonce: 'xyz' })
   })
 })
 
@@ -49,40 +50,40 @@ describe('notifications', () => {
     process = world.process('notifier')
     sent = []
     answer = () => Promise.resolve()
-    const link = {
+    const db = {
       query: async (_: unknown, values: readonly unknown[]) => {
         sent.push({ at: world.time - start, values })
         await answer()
         return { rows: [], count: 1 }
       },
     }
-    notifier = new Notifier({ link, channel: 'c', clock: process, timers: process })
+    notifier = new Notifier({ db, channel: 'c', clock: process, timers: process })
   })
   const times = () => sent.map(({ at }) => at)
 
   it('are sent immediately after an idle period, and otherwise at most every 10 ms', async () => {
     for (let ms = 0; ms < 100; ms += 1) {
-      notifier.tell('a')
+      notifier.notify('a')
       await world.run(start + ms + 1)
     }
     expect(times()).toEqual([0, 10, 20, 30, 40, 50, 60, 70, 80, 90, 100])
     await world.run(start + 1000)
     expect(sent.length).toBe(11)
-    notifier.tell('b')
+    notifier.notify('b')
     expect(sent.at(-1)).toEqual({ at: 1000, values: ['c', markOf('b')] })
   })
 
   it('merge the pending queues without duplicates', async () => {
-    for (const queue of ['a', 'b', 'c', 'b']) notifier.tell(queue)
+    for (const queue of ['a', 'b', 'c', 'b']) notifier.notify(queue)
     await world.run(start + 100)
     expect(sent.map(({ values }) => values[1])).toEqual([markOf('a'), `${markOf('b')},${markOf('c')}`])
   })
 
   it('for cancellations are merged and sent separately', async () => {
-    for (let count = 0; count < 50; count += 1) notifier.tellCancelled()
-    notifier.tell('a')
+    for (let count = 0; count < 50; count += 1) notifier.notifyCancelled()
+    notifier.notify('a')
     await world.run(start + 100)
-    expect(sent.map(({ values }) => saidBy(String(values[1])).kind)).toEqual(['cancelled', 'cancelled', 'ready'])
+    expect(sent.map(({ values }) => parsePayload(String(values[1])).kind)).toEqual(['cancelled', 'cancelled', 'ready'])
   })
 
   it('wait for the one in flight, and continue after a failure', async () => {
@@ -91,8 +92,8 @@ describe('notifications', () => {
       new Promise((_, reject) => {
         fail = reject
       })
-    notifier.tell('a')
-    notifier.tell('b')
+    notifier.notify('a')
+    notifier.notify('b')
     await world.run(start + 500)
     expect(times()).toEqual([0])
     fail(new Error('lost'))
@@ -101,17 +102,17 @@ describe('notifications', () => {
   })
 
   it('stop when the notifier is closed', async () => {
-    notifier.tell('a')
-    notifier.tell('b')
+    notifier.notify('a')
+    notifier.notify('b')
     notifier.close()
-    notifier.tell('c')
+    notifier.notify('c')
     await world.run(start + 100)
     expect(times()).toEqual([0])
   })
 })
 
 describe('waking local workers', () => {
-  let told: (string | null)[]
+  let notified: (string | null)[]
   let woken: string[]
   let wake: Wake
   let now = 0
@@ -119,13 +120,13 @@ describe('waking local workers', () => {
     wake.subscribe(queues, (queue) => woken.push(`${name}:${queue ?? '*'}`))
   const listener = { isReliable: true, start: () => {}, close: () => Promise.resolve() }
   const notifier = {
-    tell: (queue: string | null) => told.push(queue),
-    tellCancelled: () => told.push('cancelled'),
+    notify: (queue: string | null) => notified.push(queue),
+    notifyCancelled: () => notified.push('cancelled'),
     close: () => {},
   }
 
   beforeEach(() => {
-    told = []
+    notified = []
     woken = []
     now = 0
     wake = new Wake({ clock: { now: () => now, monotonic: () => now }, notifier, listener })
@@ -135,41 +136,41 @@ describe('waking local workers', () => {
     worker('a', 'x').want(true)
     worker('b', 'x', 'y').want(true)
     wake.ready('x')
-    expect([woken, told]).toEqual([['a:x'], []])
+    expect([woken, notified]).toEqual([['a:x'], []])
     wake.ready('y')
-    expect([woken, told]).toEqual([['a:x', 'b:y'], []])
+    expect([woken, notified]).toEqual([['a:x', 'b:y'], []])
     wake.ready('z')
-    expect([woken.length, told]).toEqual([2, ['z']])
+    expect([woken.length, notified]).toEqual([2, ['z']])
     wake.ready(null)
-    expect([woken.at(-1), told]).toEqual(['a:*', ['z']])
+    expect([woken.at(-1), notified]).toEqual(['a:*', ['z']])
   })
 
   it('wakes all workers for a topic, since only one of them can take the job', () => {
     for (const name of ['a', 'b']) worker(name, 'x', 'y').want(true)
     wake.shares(['x'])
     wake.ready('x')
-    expect([woken, told]).toEqual([['a:x', 'b:x'], ['x']])
+    expect([woken, notified]).toEqual([['a:x', 'b:x'], ['x']])
     wake.ready('y')
-    expect([woken.slice(2), told]).toEqual([['a:y'], ['x']])
+    expect([woken.slice(2), notified]).toEqual([['a:y'], ['x']])
   })
 
   it('wakes idle workers on a notification, and busy workers once they become idle', () => {
     const idle = worker('idle', 'x', 'y')
     const busy = worker('busy', 'x')
     idle.want(true)
-    wake.heard([markOf('z')])
+    wake.received([markOf('z')])
     expect(woken).toEqual([])
-    wake.heard([markOf('z'), markOf('x')])
+    wake.received([markOf('z'), markOf('x')])
     expect(woken).toEqual(['idle:x'])
     busy.want(true)
     expect(woken).toEqual(['idle:x', 'busy:*'])
     busy.want(false)
     busy.want(true)
     expect(woken.length).toBe(2)
-    wake.heard(null)
+    wake.received(null)
     expect(woken.slice(2)).toEqual(['idle:*', 'busy:*'])
     idle.stop()
-    wake.heard(null)
+    wake.received(null)
     expect(woken.length).toBe(5)
   })
 
@@ -184,17 +185,17 @@ describe('waking local workers', () => {
     )
     expect(subscription.hearsCancels).toBe(true)
     wake.cancelled()
-    expect(told).toEqual(['cancelled'])
-    wake.heardCancelled()
+    expect(notified).toEqual(['cancelled'])
+    wake.receivedCancel()
     subscription.stop()
-    wake.heardCancelled()
+    wake.receivedCancel()
     expect(heard).toBe(1)
   })
 
   it('rate-limits notifications about jobs that a claim left behind', () => {
     for (now = 0; now < 200; now += 10) wake.left('x')
     wake.left('y')
-    expect(told).toEqual(['x', 'x', 'x', 'x', 'y'])
+    expect(notified).toEqual(['x', 'x', 'x', 'x', 'y'])
   })
 
   it('reports hints as reliable only if it both sends and receives them', () => {

@@ -5,7 +5,7 @@
 import type { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
-import { OldDays, type OldDaysTerms } from '#dist/src/backends/postgres/maintenance/expired-partitions.js'
+import { ExpiredPartitions, type ExpiryLimits } from '#dist/src/backends/postgres/maintenance/expired-partitions.js'
 import { PostgresServer } from '../support/postgres-server.ts'
 import { put } from '../support/protocol.ts'
 import { miscounts } from './dump.ts'
@@ -49,15 +49,15 @@ async function fill(keyed: number, unkeyed: number): Promise<void> {
 }
 
 /** The clock advances 1 ms per read, so `spendMs` is a number of batches. */
-async function oldDays(terms: Partial<OldDaysTerms> = {}, user?: string) {
-  const link = await open(user === undefined ? server.url : server.urlOf({ user }))
+async function expiredPartitions(terms: Partial<ExpiryLimits> = {}, user?: string) {
+  const db = await open(user === undefined ? server.url : server.urlOf({ user }))
   let now = 0
   const monotonic = () => {
     now += 1
     return now
   }
   const warn = ({ code }: Readonly<Record<string, unknown>>, message: string) => warnings.push({ code, message })
-  const days = new OldDays({ link, schema: 'holdfast', clock: { monotonic }, warn }, terms)
+  const days = new ExpiredPartitions({ db, schema: 'holdfast', clock: { monotonic }, warn }, terms)
   return { run: () => days.run([DAY], user === undefined) }
 }
 
@@ -79,7 +79,7 @@ async function untilGone(run: () => Promise<number>): Promise<number> {
 
 it('deletes as many batches as fit in a run, and frees only the keys of deleted records', async () => {
   await fill(KEYED, UNKEYED)
-  const { run } = await oldDays({ batch: 1_000, spendMs: 10 })
+  const { run } = await expiredPartitions({ batch: 1_000, spendMs: 10 })
   const went = await run()
   expect(went).toBeGreaterThan(0)
   expect(went).toBeLessThanOrEqual(10_000)
@@ -103,7 +103,7 @@ it('an open reading transaction is not blocked, and delays the drop but not the 
   await fill(KEYED, UNKEYED)
   const reader = await server.connect({ lock_timeout: 50 })
   await reader.query('BEGIN; SELECT FROM holdfast.archive LIMIT 1')
-  const { run } = await oldDays()
+  const { run } = await expiredPartitions()
   let isOver = false
   const emptied = run().finally(() => {
     isOver = true
@@ -122,7 +122,7 @@ it('an open reading transaction is not blocked, and delays the drop but not the 
 
 it('counts a partition without blocking readers, and in one session at a time', async () => {
   await fill(0, UNKEYED)
-  const { run } = await oldDays()
+  const { run } = await expiredPartitions()
   // This reader blocks only the drop, because no record has a key.
   await admin.query(`BEGIN; SELECT FROM ${TABLE} LIMIT 1`)
   expect(await run()).toBe(0)
@@ -146,7 +146,7 @@ it('counts a partition without blocking readers, and in one session at a time', 
 it('skips a locked record, leaves its key, and deletes it later', async () => {
   await fill(50, 50)
   await admin.query(`BEGIN; SELECT FROM ${TABLE} WHERE id = 'mail/k7' FOR UPDATE`)
-  const { run } = await oldDays()
+  const { run } = await expiredPartitions()
   expect(await run()).toBe(49)
   expect(await server.query('SELECT key FROM holdfast.key')).toEqual([{ key: 'k7' }])
   await admin.query('ROLLBACK')
@@ -156,13 +156,13 @@ it('skips a locked record, leaves its key, and deletes it later', async () => {
 
 it('deletes all records in batches if the count times out', async () => {
   await fill(1_000, KEYED)
-  const { run } = await oldDays({ countMs: 1 })
+  const { run } = await expiredPartitions({ countMs: 1 })
   for (let runs = 0; runs < 5 && (await isThere()) && (await records()) > 0; runs += 1) {
     await run()
     expect(await miscounts(server)).toEqual([])
   }
   expect(await completed()).toBe(0)
-  await untilGone((await oldDays()).run)
+  await untilGone((await expiredPartitions()).run)
   expect([await keys(), await completed(), await miscounts(server)]).toEqual([0, 0, []])
 }, 60_000)
 
@@ -170,7 +170,7 @@ it('a non-owner role deletes keyed records with privileges on the parent table o
   await fill(500, 100)
   await admin.query('CREATE ROLE app LOGIN; GRANT USAGE ON SCHEMA holdfast TO app')
   await admin.query('GRANT SELECT, INSERT, UPDATE, DELETE ON holdfast.archive, holdfast.key, holdfast.counter TO app')
-  const { run } = await oldDays({}, 'app')
+  const { run } = await expiredPartitions({}, 'app')
   expect(await run()).toBe(500)
   expect(await run()).toBe(0)
   expect([await keys(), await records(), await isThere()]).toEqual([0, 100, true])
@@ -180,7 +180,7 @@ it('warns once after ten runs without progress', async () => {
   await fill(20, 20)
   const reader = await server.connect()
   await reader.query(`BEGIN; SELECT FROM ${TABLE} LIMIT 1`)
-  const { run } = await oldDays()
+  const { run } = await expiredPartitions()
   for (let runs = 0; runs < 10; runs += 1) await run()
   expect(warnings).toEqual([])
   for (let runs = 0; runs < 11; runs += 1) await run()

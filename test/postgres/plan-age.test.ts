@@ -45,12 +45,12 @@ const discards = async (): Promise<number> => (await server.log()).split('statem
 /** Opens a database whose clock moves only when the test advances it. */
 async function openTimed(limits: Partial<Limits> = {}) {
   const clock = { ms: 0, now: () => Date.now(), monotonic: () => clock.ms }
-  const link = await open(`${server.url}?connections=2`, { clock, limits })
-  const both = (text: string) => Promise.allSettled([1, 2].map(() => link.query(statement(text), [])))
+  const db = await open(`${server.url}?connections=2`, { clock, limits })
+  const both = (text: string) => Promise.allSettled([1, 2].map(() => db.query(statement(text), [])))
   /** Runs the statement on both connections at once, and advances the clock by `ms` meanwhile. */
   const passWhile = async (text: string, ms: number): Promise<void> => {
     const work = both(text)
-    await lookFor('both at work', async () => {
+    await lookFor('both statements are running', async () => {
       const rows = await server.query(
         "SELECT FROM pg_stat_activity WHERE application_name = 'holdfast' AND wait_event = 'PgSleep'",
       )

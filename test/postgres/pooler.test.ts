@@ -23,13 +23,13 @@ const startPooler = (upstream = server.port): Promise<TransactionPooler> =>
   TransactionPooler.start({ upstream, connections: 3 })
 
 /** Runs 200 statements with three texts from ten callers, and checks that each was applied once. */
-async function fill(link: PostgresDatabase): Promise<void> {
+async function fill(db: PostgresDatabase): Promise<void> {
   const texts = [0, 1, 2].map((more) => statement(`INSERT INTO t SELECT $1::int4 + ${more}`))
   const callers = Array.from({ length: 10 }, async (_, caller) => {
-    for (let round = 0; round < 20; round += 1) await link.query(texts[round % 3] ?? ADD, [caller])
+    for (let round = 0; round < 20; round += 1) await db.query(texts[round % 3] ?? ADD, [caller])
   })
   await Promise.all(callers)
-  await link.transaction(async (query) => {
+  await db.transaction(async (query) => {
     await query(ADD, [1])
     await query(ADD, [2])
   })
@@ -67,12 +67,12 @@ describe('a transaction pooler', () => {
   it('is detected when it rejects the startup settings', async () => {
     const pooler = await startPooler()
     const warnings: Warning[] = []
-    const link = await open(server.urlOf({ port: pooler.port }), {}, warnings)
-    expect(link.facts).toMatchObject({ isPooled: true, repeats: 0 })
+    const db = await open(server.urlOf({ port: pooler.port }), {}, warnings)
+    expect(db.facts).toMatchObject({ isPooled: true, repeats: 0 })
     expect(warnings).toEqual([{ code: 'POOLER', message: expect.stringContaining('pooler=transaction') }])
-    await fill(link)
-    expect(link.facts.repeats).toBe(0)
-    await link.close()
+    await fill(db)
+    expect(db.facts.repeats).toBe(0)
+    await db.close()
     await pooler.close()
   })
 
@@ -80,13 +80,13 @@ describe('a transaction pooler', () => {
     const pooler = await startPooler()
     const warnings: Warning[] = []
     const pool = new Pool({ connectionString: server.urlOf({ port: pooler.port }) })
-    const link = await open(locationOfPool(pool), {}, warnings)
-    expect(link.facts.isPooled).toBe(false)
-    await fill(link)
-    expect(link.facts.isPooled).toBe(true)
-    expect(link.facts.repeats).toBeGreaterThan(0)
+    const db = await open(locationOfPool(pool), {}, warnings)
+    expect(db.facts.isPooled).toBe(false)
+    await fill(db)
+    expect(db.facts.isPooled).toBe(true)
+    expect(db.facts.repeats).toBeGreaterThan(0)
     expect(warnings).toEqual([{ code: 'POOLER', message: expect.stringMatching(/26000|42P05/) }])
-    await link.close()
+    await db.close()
     await pool.end()
     await pooler.close()
   })
@@ -95,11 +95,11 @@ describe('a transaction pooler', () => {
     const pooler = await startPooler()
     const warnings: Warning[] = []
     const parameters = { pooler: 'transaction' }
-    const link = await open(server.urlOf({ port: pooler.port, parameters }), {}, warnings)
-    await fill(link)
-    expect(link.facts).toMatchObject({ isPooled: true, repeats: 0 })
+    const db = await open(server.urlOf({ port: pooler.port, parameters }), {}, warnings)
+    await fill(db)
+    expect(db.facts).toMatchObject({ isPooled: true, repeats: 0 })
     expect(warnings).toEqual([])
-    await link.close()
+    await db.close()
     await pooler.close()
   })
 
@@ -107,26 +107,24 @@ describe('a transaction pooler', () => {
     const other = await PostgresServer.start()
     const proxy = await FaultProxy.start({ upstream: server.port })
     const pooler = await startPooler(proxy.port)
-    const link = await open(
-      server.urlOf({ port: pooler.port, parameters: { pooler: 'transaction', connections: '1' } }),
-    )
-    let told = 0
-    link.onChange(async () => {
-      told += 1
+    const db = await open(server.urlOf({ port: pooler.port, parameters: { pooler: 'transaction', connections: '1' } }))
+    let notified = 0
+    db.onChange(async () => {
+      notified += 1
     })
-    await link.query(statement('SELECT 1'), [])
+    await db.query(statement('SELECT 1'), [])
     proxy.retarget(other)
     proxy.reset()
     await eventually(
       () =>
-        link.query(statement('SELECT 1'), []).then(
-          () => told > 0,
+        db.query(statement('SELECT 1'), []).then(
+          () => notified > 0,
           () => false,
         ),
-      'the news',
+      'the change notification',
     )
-    expect(told).toBe(1)
-    await link.close()
+    expect(notified).toBe(1)
+    await db.close()
     await pooler.close()
     await proxy.close()
     await other.stop()

@@ -36,7 +36,7 @@ async function cutUnderLoad(settings: Settings, loss: Loss, seed: number): Promi
   power.checkpoint()
   const children = ['A', 'B'].map((name) => new Child('settler.mjs', [server.url, 'power', name]))
   closers.push(() => Promise.all(children.map((child) => child.kill())))
-  await lookFor('enough is settled', async () => {
+  await lookFor('enough jobs are acknowledged', async () => {
     const { settled } = acknowledgedBy(children)
     return settled.size >= 100 ? true : undefined
   })

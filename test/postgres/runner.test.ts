@@ -2,7 +2,7 @@
  * Tests the outcome of a plan whose steps commit separately. A failure after a write must not be reported as notDone.
  */
 import { expect, it } from 'vitest'
-import type { Link } from '#dist/src/backends/postgres/connection/database.js'
+import type { Database } from '#dist/src/backends/postgres/connection/database.js'
 import { Runner } from '#dist/src/backends/postgres/runner.js'
 import { Statements } from '#dist/src/backends/postgres/statement.js'
 import { type Plan, read, write } from '#dist/src/backends/sql/plan.js'
@@ -11,12 +11,12 @@ import { failureOf } from '../support/failure-of.ts'
 
 /** Builds a runner on a fake database, where the statement named `failing` fails with notDone. */
 function runnerOn(failing: string): Runner {
-  const query: Link['query'] = async ({ name }) => {
+  const query: Database['query'] = async ({ name }) => {
     if (name === failing) throw new HoldfastError('STORE_BUSY', 'busy', { details: { outcome: 'notDone' } })
     return { rows: name === 'cancel_request' ? [[1, 0]] : [], count: 1 }
   }
-  const link = { query, transaction: (run: (through: Link['query']) => unknown) => run(query) } as unknown as Link
-  return new Runner(link, new Statements('holdfast'), 1)
+  const db = { query, transaction: (run: (through: Database['query']) => unknown) => run(query) } as unknown as Database
+  return new Runner(db, new Statements('holdfast'), 1)
 }
 
 function* writeThenRead(): Plan<void> {

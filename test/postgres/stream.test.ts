@@ -188,7 +188,8 @@ it(`concurrent publishes, prunes and group changes never deadlock or reuse an of
   }
   const hold = () =>
     raw().call('stream.group', {
-      ...{ stream, group: 'g' },
+      stream,
+      group: 'g',
       changes: [{ kind: 'hold', partition: any(), holder: 'h', leaseMs: 1, epoch: null, from: 'end' }],
     })
   const prune = () =>

@@ -22,7 +22,7 @@ const BATCHES = 12
 
 let server: PostgresServer
 let store: PostgresBackend
-let link: PostgresDatabase
+let db: PostgresDatabase
 let holder: Client
 let admin: Client
 let made = 0
@@ -35,7 +35,7 @@ beforeEach(async () => {
   await server.query('DROP SCHEMA IF EXISTS holdfast CASCADE')
   // A frozen clock hides slow claims, so only the test starts sweeps.
   store = await openBackend(`${server.url}?listen=off`, 'test', { clock: { now: Date.now, monotonic: () => 0 } })
-  link = await open(server.url)
+  db = await open(server.url)
   admin = await server.connect(sessionSettings(LIMITS))
   holder = await server.connect()
   await holder.query('BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT count(*) FROM pg_class')
@@ -90,7 +90,7 @@ async function pagesOfClaim(): Promise<number> {
   return plan['Shared Hit Blocks'] + plan['Shared Read Blocks']
 }
 
-const sweep = () => new Sweep(link, 'holdfast', { monotonic: () => 0 })
+const sweep = () => new Sweep(db, 'holdfast', { monotonic: () => 0 })
 const everyRow = async () => (await admin.query('SELECT * FROM holdfast.job ORDER BY seq')).rows
 
 describe('with a long-lived snapshot', () => {

@@ -124,7 +124,7 @@ it('a non-owner role archives jobs even if their day has no partition', async ()
 })
 
 it("deletes log lines with their job's record, and deletes orphaned lines", async () => {
-  const say = async (id: string, token: string) =>
+  const sendProbe = async (id: string, token: string) =>
     backend.call('job.update', {
       notes: [{ id, token, progress: null, lines: [{ number: 1, text: '{}' }], keepLines: 9 }],
     })
@@ -132,7 +132,7 @@ it("deletes log lines with their job's record, and deletes orphaned lines", asyn
   await put(backend, { id: 'mail/2', queue: 'mail' })
   const ended = await claimOne(backend, { queues: ['mail'] })
   const live = await claimOne(backend, { queues: ['mail'] })
-  for (const { id, token } of [ended, live]) await say(id, token)
+  for (const { id, token } of [ended, live]) await sendProbe(id, token)
   const ending = { keepMs: 3 * DAY_MS, durationMs: 1, output: null, keepOutputMs: null }
   await settle(backend, { kind: 'complete', id: ended.id, token: ended.token, ...ending })
   const linesOf = async (id: string) =>

@@ -168,7 +168,9 @@ describe('a URL', () => {
   })
 
   test('names an unknown parameter and lists the valid ones', () => {
-    expect(() => parsePostgresUrl('postgres://h?tls=true')).toThrow(/unknown parameter 'tls'; valid parameters are .*sslmode/)
+    expect(() => parsePostgresUrl('postgres://h?tls=true')).toThrow(
+      /unknown parameter 'tls'; valid parameters are .*sslmode/,
+    )
   })
 
   test('never leaks the password into an error', () => {

@@ -81,7 +81,7 @@ it('registering, finishing, notifying and confirming in different orders never d
       children: [child],
     }))
     await Promise.all(backends.map((raw) => tellAll(raw, shuffled(news).flatMap(newsFrom))))
-    await Promise.all(backends.map((raw) => due(raw, { told: shuffled(news) })))
+    await Promise.all(backends.map((raw) => due(raw, { notified: shuffled(news) })))
     const { states } = await first.call('job.states', { ids: children.map(({ id }) => id) })
     expect({ seed, states, ended: endedParents.length <= 100 }).toEqual({
       seed,
@@ -106,7 +106,7 @@ it("registering children under several parents holds no parent's lock while wait
   await eventually(async () => {
     const [row] = await server.query("SELECT count(*)::int AS n FROM pg_stat_activity WHERE wait_event_type = 'Lock'")
     return row?.n === 1
-  }, 'the notes wait for the lock')
+  }, 'dependency.create waits for the lock')
   expect((await lock(0, 'NOWAIT')).rowCount).toBe(1)
   await admin.query('COMMIT')
   expect((await made).parents.map((each) => each?.state)).toEqual(['queued', 'queued'])

@@ -268,7 +268,7 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
       await elsewhere.query('BEGIN')
       const error = await rejection(hf.enqueueTx(elsewhere, task, 1))
       expect(error).toMatchObject({ code: 'INVALID_ARGUMENT', details: { field: 'transaction' } })
-      expect(error.message).toContain('not that of the store')
+      expect(error.message).toContain('on a different database than the store')
       await elsewhere.end()
     }
     expect((await theirs.stats()).total).toBe(0)

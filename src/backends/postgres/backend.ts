@@ -19,19 +19,19 @@ import { LimitedQueues } from '../shared/freed-queues.ts'
 import { type Planned, type PlannedType, plansOf } from '../sql/handlers.ts'
 import { hintsOf } from '../sql/jobs/wake-hints.ts'
 import { change, type Plan, read } from '../sql/plan.ts'
-import { openedInTime, openLink } from './connection/connect.ts'
+import { openDatabase, openedInTime } from './connection/connect.ts'
 import type { PostgresDatabase } from './connection/database.ts'
 import { type PostgresLocation, serverOf } from './connection/location.ts'
 import { missingRights } from './connection/rights.ts'
 import { durabilityOf } from './connection/server-facts.ts'
-import { turn } from './jobs/claim/ack-and-claim.ts'
+import { ackAndClaim } from './jobs/claim/ack-and-claim.ts'
 import { fence } from './jobs/claim/claim.ts'
 import { runEnqueue } from './jobs/enqueue/enqueue.ts'
 import { type Leases, openLeases } from './jobs/lease/open-leases.ts'
 import { Maintenance } from './maintenance/maintenance.ts'
 import { Sweep } from './maintenance/sweep.ts'
-import { checkLedger, migrate, whereTablesAre } from './migrate.ts'
-import type { Ends } from './notify/finish-notifications.ts'
+import { checkLedger, migrate, resolveSchema } from './migrate.ts'
+import type { FinishNotifications } from './notify/finish-notifications.ts'
 import { openWake } from './notify/open-wake.ts'
 import type { Wake } from './notify/wake.ts'
 import { Runner } from './runner.ts'
@@ -63,12 +63,12 @@ export interface PostgresBackendOptions extends BackendOptions {
 }
 
 interface Parts {
-  readonly link: PostgresDatabase
+  readonly db: PostgresDatabase
   readonly runner: Runner
   readonly schema: string
   readonly schemaVersion: number
   readonly wake: Wake
-  readonly ends: Ends
+  readonly ends: FinishNotifications
   readonly transactional: PostgresTransactional
   readonly maintenance: Maintenance
   readonly sweep: Sweep
@@ -92,11 +92,11 @@ export class PostgresBackend implements Backend {
   private constructor(parts: Parts) {
     this.parts = parts
     const { clock } = parts.options
-    this.plans = plansOf({ ackAndClaim: turn, fence, publish: publishing(clock), clock })
+    this.plans = plansOf({ ackAndClaim: ackAndClaim, fence, publish: publishing(clock), clock })
     this.transactional = parts.transactional
     this.capabilities = Object.freeze({
       ...POSTGRES_CAPABILITIES,
-      durability: durabilityOf(parts.link.facts),
+      durability: durabilityOf(parts.db.facts),
       leaseKeeper: parts.leases === null ? 'main' : 'thread',
     })
   }
@@ -111,30 +111,30 @@ export class PostgresBackend implements Backend {
 
   private static async openOnce(given: PostgresBackendOptions): Promise<PostgresBackend> {
     const { namespace } = given
-    const link = await openLink(given.location, given)
+    const db = await openDatabase(given.location, given)
     try {
-      const location = await whereTablesAre(link, given.location)
+      const location = await resolveSchema(db, given.location)
       const options = { ...given, location }
-      const { version } = await migrate(link, options)
+      const { version } = await migrate(db, options)
       const statements = new Statements(location.schema)
-      const ns = await namespaceOf(new Runner(link, statements, NO_NAMESPACE), namespace)
-      const runner = new Runner(link, statements, ns)
-      const mark = await markOf(link, location.schema, ns)
+      const ns = await namespaceOf(new Runner(db, statements, NO_NAMESPACE), namespace)
+      const runner = new Runner(db, statements, ns)
+      const mark = await markOf(db, location.schema, ns)
       const server = location.kind === 'url' ? serverOf(location.target) : 'the server of the pool'
       const { clock, warn } = options
-      const maintenance = new Maintenance({ link, schema: location.schema, clock, warn })
+      const maintenance = new Maintenance({ db, schema: location.schema, clock, warn })
       if (location.isMigrating) await maintenance.prepare()
-      const { wake, ends } = await openWake(link, options)
-      const tell = (queue: string): void => wake.ready(queue)
-      const tellPublished = (hint: string): void => ends.published(hint)
-      const transactional = new PostgresTransactional({ statements, mark, server, tell, tellPublished })
+      const { wake, ends } = await openWake(db, options)
+      const notify = (queue: string): void => wake.ready(queue)
+      const notifyPublished = (hint: string): void => ends.published(hint)
+      const transactional = new PostgresTransactional({ statements, mark, server, notify, notifyPublished })
       const { schema } = location
-      const sweep = new Sweep(link, schema, options.clock)
-      const leases = openLeases(location, { ns, isPooled: link.facts.isPooled }, options)
+      const sweep = new Sweep(db, schema, options.clock)
+      const leases = openLeases(location, { ns, isPooled: db.facts.isPooled }, options)
       const rest = { wake, ends, transactional, maintenance, sweep, options, leases }
-      return new PostgresBackend({ link, runner, schema, schemaVersion: version, ...rest })
+      return new PostgresBackend({ db, runner, schema, schemaVersion: version, ...rest })
     } catch (error) {
-      await link.close()
+      await db.close()
       throw error
     }
   }
@@ -162,7 +162,7 @@ export class PostgresBackend implements Backend {
     for (const queue of hintsOf(type, request, reply as Reply<T>)) wake.ready(queue)
     for (const queue of this.limited.freedBy(type, request, reply as Reply<T>)) wake.ready(queue)
     for (const queue of queuesLeft(request, reply as Reply<T>)) wake.left(queue)
-    for (const queue of queuesForOthers(reply as Reply<T>)) wake.passedOver(queue)
+    for (const queue of queuesForOthers(reply as Reply<T>)) wake.foundJobsForOthers(queue)
     if (type === 'job.cancel' && stopsOwners(request as Request<'job.cancel'>, reply as Reply<'job.cancel'>))
       wake.cancelled()
     return reply as Reply<T>
@@ -176,7 +176,7 @@ export class PostgresBackend implements Backend {
   }
 
   private async maintain(request: Request<'store.maintain'>): Promise<Reply<'store.maintain'>> {
-    await this.followLedger()
+    await this.checkSchemaVersion()
     const reply = await this.answer('store.maintain', request)
     // Table maintenance runs once, after the last batch.
     if (reply.more) return reply
@@ -184,9 +184,9 @@ export class PostgresBackend implements Backend {
   }
 
   /** Checks whether a newer release has migrated the schema since the store was opened. */
-  private async followLedger(): Promise<void> {
+  private async checkSchemaVersion(): Promise<void> {
     try {
-      await checkLedger(this.parts.link, this.parts.options)
+      await checkLedger(this.parts.db, this.parts.options)
     } catch (error) {
       if (isHoldfastError(error) && error.code === 'STORE_SCHEMA_TOO_NEW') this.refusal = error
       throw error
@@ -194,11 +194,11 @@ export class PostgresBackend implements Backend {
   }
 
   private async health({ rights = false }: Request<'store.health'>): Promise<Reply<'store.health'>> {
-    const { link, schemaVersion } = this.parts
-    const { rows } = await link.query(HEALTH, [])
+    const { db, schemaVersion } = this.parts
+    const { rows } = await db.query(HEALTH, [])
     const [row] = rows as readonly { readonly now: number }[]
-    const { version, isPooled, repeats } = link.facts
-    const missing = rights ? { missingRights: await missingRights(link, this.parts.schema) } : {}
+    const { version, isPooled, repeats } = db.facts
+    const missing = rights ? { missingRights: await missingRights(db, this.parts.schema) } : {}
     return { nowMs: row?.now ?? 0, details: { version, schemaVersion, isPooled, repeats, ...missing } }
   }
 
@@ -211,7 +211,7 @@ export class PostgresBackend implements Backend {
   }
 
   onChange(listener: () => Promise<void>): () => void {
-    return this.parts.link.onChange(listener)
+    return this.parts.db.onChange(listener)
   }
 
   keepLeases(terms: LeaseTerms): LeaseKeeping | null {
@@ -222,7 +222,7 @@ export class PostgresBackend implements Backend {
     this.isClosed = true
     this.parts.ends.close()
     await Promise.all([this.parts.leases?.close(), this.parts.wake.close()])
-    await this.parts.link.close()
+    await this.parts.db.close()
   }
 }
 

@@ -13,17 +13,17 @@ import {
   missingMigrations,
   type StoreLabel,
 } from '../sql/migration.ts'
-import { type LinkOptions, openLink } from './connection/connect.ts'
-import type { Link, PostgresDatabase, Prepared } from './connection/database.ts'
+import { type OpenOptions, openDatabase } from './connection/connect.ts'
+import type { Database, PostgresDatabase, Prepared } from './connection/database.ts'
 import { sqlStateOf } from './connection/errors.ts'
 import type { PostgresLocation } from './connection/location.ts'
-import { claimResults, createLedger, createSchema, ledgerOf, recordOf, textOf } from './migration-text.ts'
+import { createLedger, createSchema, grantsFor, ledgerOf, recordOf, textOf } from './migration-text.ts'
 import { TEXTS } from './texts.js'
 
 /** The migrations of this release, in order. */
 export const readMigrations = (): readonly Migration[] => migrationsIn(TEXTS)
 
-export interface MigrateOptions extends LinkOptions {
+export interface MigrateOptions extends OpenOptions {
   readonly location: PostgresLocation
   /** A role to grant the privileges that workers and producers need. */
   readonly role?: string | undefined
@@ -55,10 +55,10 @@ interface Target {
  * UNSUPPORTED if migrating is not permitted, STORE_SCHEMA_TOO_NEW, STORE_CORRUPT, or STORE_BUSY if other sessions hold
  * locks for too long.
  */
-export async function migrate(link: PostgresDatabase, options: MigrateOptions): Promise<Migrated> {
+export async function migrate(db: PostgresDatabase, options: MigrateOptions): Promise<Migrated> {
   const { location, timeoutMs = options.openDeadlineMs } = options
-  const target = targetOf(link, options)
-  const ledger = await readLedger((statement, values) => link.query(statement, values), target)
+  const target = targetOf(db, options)
+  const ledger = await readLedger((statement, values) => db.query(statement, values), target)
   const missing = missingMigrations(target.migrations, ledger, target.named)
   const version = lastVersion(target.migrations, ledger)
   if (missing.length === 0 && target.role === undefined) return { version, applied: [] }
@@ -67,7 +67,7 @@ export async function migrate(link: PostgresDatabase, options: MigrateOptions): 
   const single = location.kind === 'url' ? { ...location, connections: 1 } : location
   // The server must time out before the client does. Warnings are dropped, because the first connection reported them.
   const more = { warn: () => {}, limits: { ...limits, answerMs: timeoutMs + GIVE_UP_MS } }
-  const worker = await openLink(single, { ...options, ...more })
+  const worker = await openDatabase(single, { ...options, ...more })
   try {
     const applied = await worker.transaction((query) => apply(query, target, timeoutMs))
     return { version, applied }
@@ -81,9 +81,9 @@ export async function migrate(link: PostgresDatabase, options: MigrateOptions): 
 }
 
 /** Throws STORE_SCHEMA_TOO_NEW if a newer release has applied a breaking migration. */
-export async function checkLedger(link: PostgresDatabase, options: MigrateOptions): Promise<void> {
-  const target = targetOf(link, options)
-  const ledger = await readLedger((statement, values) => link.query(statement, values), target)
+export async function checkLedger(db: PostgresDatabase, options: MigrateOptions): Promise<void> {
+  const target = targetOf(db, options)
+  const ledger = await readLedger((statement, values) => db.query(statement, values), target)
   missingMigrations(target.migrations, ledger, target.named)
 }
 
@@ -92,19 +92,19 @@ export async function checkLedger(link: PostgresDatabase, options: MigrateOption
  * comments.
  */
 export async function planMigration(
-  link: PostgresDatabase,
+  db: PostgresDatabase,
   options: MigrateOptions,
 ): Promise<Migrated & { sql: string }> {
-  const target = targetOf(link, options)
-  const query: Link['query'] = (statement, values) => link.query(statement, values)
+  const target = targetOf(db, options)
+  const query: Database['query'] = (statement, values) => db.query(statement, values)
   const ledger = await readLedger(query, target)
   const applied = missingMigrations(target.migrations, ledger, target.named)
-  const { hasSchema, hasLedger } = await look(query, target)
+  const { hasSchema, hasLedger } = await inspectSchema(query, target)
   const steps = [
     ...(hasSchema ? [] : [createSchema(target.schema)]),
     ...(hasLedger ? [] : [createLedger(target.schema)]),
     ...applied.flatMap((migration) => [textOf(migration, target.schema), recordOf(migration, target.schema)]),
-    ...(target.role === undefined ? [] : [claimResults(target.schema, target.role)]),
+    ...(target.role === undefined ? [] : [grantsFor(target.schema, target.role)]),
   ]
   const work =
     applied.length === 0 && target.role === undefined ? [] : ['BEGIN;', lockText(target), ...steps, 'COMMIT;']
@@ -113,15 +113,15 @@ export async function planMigration(
 }
 
 function adviceOn(schema: string): string {
-  const lines = claimResults(schema, 'NAME').split('\n')
+  const lines = grantsFor(schema, 'NAME').split('\n')
   return [
     '-- A role that only runs jobs needs these grants (pass --role NAME to include them):',
     ...lines.map((line) => `-- ${line}`),
   ].join('\n')
 }
 
-function targetOf(link: PostgresDatabase, { location, role, migrations = readMigrations() }: MigrateOptions): Target {
-  const { server } = link.facts
+function targetOf(db: PostgresDatabase, { location, role, migrations = readMigrations() }: MigrateOptions): Target {
+  const { server } = db.facts
   const { schema } = location
   const named = { store: `PostgreSQL at ${server}, schema ${schema}`, details: { server, schema } }
   return { schema, role, migrations, named }
@@ -132,22 +132,22 @@ function notMigrated(
   { ledger, why, error }: { ledger: readonly LedgerRow[]; why: string; error?: unknown },
 ): HoldfastError {
   const [have, need] = [lastVersion(ledger), lastVersion(migrations)]
-  const said = error instanceof Error ? ` (${error.message})` : ''
-  const message = `${named.store} is at version ${have}, this release needs ${need}, and ${why}: run 'holdfast migrate' as a role that may create tables${said}`
+  const detail = error instanceof Error ? ` (${error.message})` : ''
+  const message = `${named.store} is at version ${have}, this release needs ${need}, and ${why}: run 'holdfast migrate' as a role that may create tables${detail}`
   return new HoldfastError('UNSUPPORTED', message, {
     details: { outcome: 'refused', code: 'NOT_MIGRATED', ...named.details, version: have, neededVersion: need },
     cause: error,
   })
 }
 
-async function apply(query: Link['query'], target: Target, timeoutMs: number): Promise<readonly Migration[]> {
+async function apply(query: Database['query'], target: Target, timeoutMs: number): Promise<readonly Migration[]> {
   const { schema, migrations, role, named } = target
   const run = (name: string, text: string) => query(once(name, text), [])
   // Override any timeouts set by a pooler, the role or the database.
   const timeouts = ['statement_timeout', 'lock_timeout', 'idle_in_transaction_session_timeout']
   await run('timeouts', timeouts.map((name) => `SET LOCAL ${name} = ${Math.ceil(timeoutMs)};`).join(' '))
   await run('lock', lockText(target))
-  const { hasSchema, hasLedger } = await look(query, target)
+  const { hasSchema, hasLedger } = await inspectSchema(query, target)
   // `IF NOT EXISTS` would require the CREATE privilege even if the object exists.
   if (!hasSchema) await run('schema', createSchema(schema))
   if (!hasLedger) await run('ledger', createLedger(schema))
@@ -157,7 +157,7 @@ async function apply(query: Link['query'], target: Target, timeoutMs: number): P
     await run(migration.name, textOf(migration, schema))
     await run('record', recordOf(migration, schema))
   }
-  if (role !== undefined) await run('grants', claimResults(schema, role))
+  if (role !== undefined) await run('grants', grantsFor(schema, role))
   return missing
 }
 
@@ -173,7 +173,7 @@ interface Found {
 }
 
 /** Checks whether the schema and ledger exist, using only public catalogs. */
-async function look(query: Link['query'], { schema }: Target): Promise<Found> {
+async function inspectSchema(query: Database['query'], { schema }: Target): Promise<Found> {
   const text = `SELECT EXISTS (SELECT FROM pg_catalog.pg_namespace WHERE nspname = $1) AS "hasSchema",
   EXISTS (SELECT FROM pg_catalog.pg_class AS c JOIN pg_catalog.pg_namespace AS n ON n.oid = c.relnamespace
     WHERE n.nspname = $1 AND c.relname = 'migration') AS "hasLedger"`
@@ -181,17 +181,17 @@ async function look(query: Link['query'], { schema }: Target): Promise<Found> {
 }
 
 /** Returns the location, switched to `earlierSchema` if the tables already exist there. */
-export async function whereTablesAre<T extends PostgresLocation>(link: PostgresDatabase, location: T): Promise<T> {
+export async function resolveSchema<T extends PostgresLocation>(db: PostgresDatabase, location: T): Promise<T> {
   const { earlierSchema } = location
   if (earlierSchema === undefined) return location
   const text = `SELECT count(*) = 3 AS "areThere" FROM pg_catalog.pg_class AS c JOIN pg_catalog.pg_namespace AS n ON n.oid = c.relnamespace
   WHERE n.nspname = $1 AND c.relname IN ('migration', 'job', 'archive_rest')`
-  const [row] = (await link.query(once('earlier', text), [earlierSchema])).rows as { areThere: boolean }[]
+  const [row] = (await db.query(once('earlier', text), [earlierSchema])).rows as { areThere: boolean }[]
   return row?.areThere === true ? { ...location, schema: earlierSchema } : location
 }
 
-async function readLedger(query: Link['query'], target: Target): Promise<readonly LedgerRow[]> {
-  const { hasLedger } = await look(query, target)
+async function readLedger(query: Database['query'], target: Target): Promise<readonly LedgerRow[]> {
+  const { hasLedger } = await inspectSchema(query, target)
   if (!hasLedger) return []
   return (await query(once('ledger', ledgerOf(target.schema)), [])).rows as readonly LedgerRow[]
 }

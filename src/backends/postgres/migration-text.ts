@@ -34,7 +34,7 @@ export function recordOf({ version, name, checksum, isBreaking }: Migration, sch
  * Builds the grants for a role that runs or enqueues jobs but does not migrate. They also cover tables that the same
  * owner creates later.
  */
-export function claimResults(schema: string, role: string): string {
+export function grantsFor(schema: string, role: string): string {
   const [where, who] = [quoted(schema), quoted(role)]
   const rights = 'SELECT, INSERT, UPDATE, DELETE'
   return [

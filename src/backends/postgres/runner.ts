@@ -1,7 +1,7 @@
 /** Executes plans. Each step is one statement in autocommit mode, unless the plan runs as a transaction. */
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { AtomicStep, Plan, Row, Step, StepResult, Written } from '../sql/plan.ts'
-import type { Answer, Link } from './connection/database.ts'
+import type { Answer, Database } from './connection/database.ts'
 import { hasOurPlans } from './connection/own-pool.ts'
 import { inClaimOrder } from './jobs/claim/lock-order.ts'
 import { type Statements, valuesFor } from './statement.ts'
@@ -10,20 +10,20 @@ import { type Statements, valuesFor } from './statement.ts'
 const FOR_COUNTS = { name: 'count', text: 'SET LOCAL jit = off; SET LOCAL statement_timeout TO DEFAULT', isOnce: true }
 
 export class Runner {
-  private readonly link: Link
+  private readonly db: Database
   private readonly statements: Statements
   private readonly ns: number
 
-  constructor(link: Link, statements: Statements, ns: number) {
-    this.link = link
+  constructor(db: Database, statements: Statements, ns: number) {
+    this.db = db
     this.statements = statements
     this.ns = ns
   }
 
   /** `plan` is a factory, because a transaction restarts from the beginning after a conflict. */
   run<T>(plan: () => Plan<T>, isAtomic = false): Promise<T> {
-    if (!isAtomic) return this.followAlone(plan())
-    return this.link.transaction((query) => this.follow(plan(), query))
+    if (!isAtomic) return this.executeAutocommit(plan())
+    return this.db.transaction((query) => this.execute(plan(), query))
   }
 
   /**
@@ -31,55 +31,55 @@ export class Runner {
    * takes about a second each time.
    */
   runCount<T>(plan: () => Plan<T>): Promise<T> {
-    const { isPooled, planCacheMode } = this.link.facts
+    const { isPooled, planCacheMode } = this.db.facts
     if (!isPooled && hasOurPlans(planCacheMode)) return this.run(plan)
-    return this.link.transaction(async (query) => {
+    return this.db.transaction(async (query) => {
       await query(FOR_COUNTS, [])
-      return this.follow(plan(), query)
+      return this.execute(plan(), query)
     })
   }
 
-  private async follow<T>(
+  private async execute<T>(
     plan: Plan<T>,
-    query: Link['query'],
-    atomic: (step: AtomicStep) => Promise<unknown> = (step) => this.follow(step.plan(), query),
+    query: Database['query'],
+    atomic: (step: AtomicStep) => Promise<unknown> = (step) => this.execute(step.plan(), query),
   ): Promise<T> {
-    let turn = plan.next()
-    while (turn.done !== true) {
-      const { value } = turn
+    let current = plan.next()
+    while (current.done !== true) {
+      const { value } = current
       const result: StepResult =
         value.kind === 'atomic' ? { value: await atomic(value) } : await this.step(value, query)
-      turn = plan.next(result)
+      current = plan.next(result)
     }
-    return turn.value
+    return current.value
   }
 
   /**
    * Runs each step in its own commit. If a step fails after an earlier one wrote, the outcome is reported as unknown.
    */
-  private async followAlone<T>(plan: Plan<T>): Promise<T> {
+  private async executeAutocommit<T>(plan: Plan<T>): Promise<T> {
     let hasWritten = false
-    const alone: Link['query'] = async (statement, ...rest) => {
-      const answer = await this.link.query(statement, ...rest)
+    const alone: Database['query'] = async (statement, ...rest) => {
+      const answer = await this.db.query(statement, ...rest)
       hasWritten ||= statement.isWriting === true
       return answer
     }
     const atomic = async (step: AtomicStep): Promise<unknown> => {
-      const value = await this.link.transaction((query) => this.follow(step.plan(), query), {
+      const value = await this.db.transaction((query) => this.execute(step.plan(), query), {
         isClaiming: step.isClaiming,
       })
       hasWritten = true
       return value
     }
     try {
-      return await this.follow(plan, alone, atomic)
+      return await this.execute(plan, alone, atomic)
     } catch (error) {
       // @guard postgres-reports-partial-write
-      throw hasWritten && isHoldfastError(error) ? asPartly(error) : error
+      throw hasWritten && isHoldfastError(error) ? withUnknownOutcome(error) : error
     }
   }
 
-  private async step(step: Step, query: Link['query']): Promise<StepResult> {
+  private async step(step: Step, query: Database['query']): Promise<StepResult> {
     const statement = this.statements.get(step.name)
     const mode = step.kind === 'write' ? 'array' : statement.mode
     // A statement locks its jobs in the order of its input rows.
@@ -90,7 +90,7 @@ export class Runner {
   }
 }
 
-function asPartly({ code, message, details, cause }: HoldfastError): HoldfastError {
+function withUnknownOutcome({ code, message, details, cause }: HoldfastError): HoldfastError {
   return new HoldfastError(code, message, { details: { ...details, outcome: 'unknown' }, cause })
 }
 

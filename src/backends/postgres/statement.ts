@@ -114,10 +114,10 @@ export function valuesFor(
 ): unknown[] {
   // Utility commands such as LOCK and SAVEPOINT take no parameters.
   if (!statement.text.includes('$')) return []
-  const said = args ?? rows[0] ?? {}
+  const scalars = args ?? rows[0] ?? {}
   const values: unknown[] = [ns]
   for (const { name, type } of statement.args) {
-    const value = said[name]
+    const value = scalars[name]
     values.push(Array.isArray(value) ? arrayLiteral(value) : encode(value, type))
   }
   for (const { name, type } of statement.rows) values.push(column(rows.map((row) => encode(row[name], type))))

@@ -22,8 +22,8 @@ import {
   type TransactionSteps,
   type TransactionValue,
 } from '../transactional.ts'
-import type { Link } from './connection/database.ts'
-import { verdictOf } from './connection/errors.ts'
+import type { Database } from './connection/database.ts'
+import { classifyError } from './connection/errors.ts'
 import { inSchema, type Statement, type Statements, valuesFor } from './statement.ts'
 
 export interface PostgresTransactionalOptions {
@@ -33,9 +33,9 @@ export interface PostgresTransactionalOptions {
   /** The server's name in messages. */
   readonly server: string
   /** Wakes an idle worker in this process or another. */
-  readonly tell: (queue: string) => void
+  readonly notify: (queue: string) => void
   /** Wakes waiting consumers in this process or another. */
-  readonly tellPublished: (hint: string) => void
+  readonly notifyPublished: (hint: string) => void
 }
 
 export class PostgresTransactional implements TransactionalEnqueue {
@@ -43,14 +43,14 @@ export class PostgresTransactional implements TransactionalEnqueue {
   private readonly options: PostgresTransactionalOptions
   /** SQL text by statement name. A statement always has the same step kind, so its name is a sufficient key. */
   private readonly texts = new Map<string, string>()
-  private readonly tellers = new Map<string, () => void>()
+  private readonly notifiers = new Map<string, () => void>()
 
   constructor(options: PostgresTransactionalOptions) {
     this.options = options
   }
 
   *enqueue(job: JobDefinition): TransactionSteps<EnqueueResult> {
-    const { results } = yield* this.follow(enqueue({ jobs: [job], resend: false }, true))
+    const { results } = yield* this.execute(enqueue({ jobs: [job], resend: false }, true))
     const [result] = results
     if (result === undefined) throw new HoldfastError('INTERNAL', 'the enqueue returned no result')
     return result
@@ -87,33 +87,33 @@ export class PostgresTransactional implements TransactionalEnqueue {
    */
   written({ queue }: JobDefinition, result: EnqueueResult, onEnd: ((listener: () => void) => void) | null): void {
     if (result.outcome !== 'created' || result.state !== 'queued') return
-    onEnd?.(this.tellerOf(queue, this.options.tell))
+    onEnd?.(this.notifierFor(queue, this.options.notify))
   }
 
   published({ stream }: TransactionalEvent, onEnd: ((listener: () => void) => void) | null): void {
-    onEnd?.(this.tellerOf(streamHint(stream), this.options.tellPublished))
+    onEnd?.(this.notifierFor(streamHint(stream), this.options.notifyPublished))
   }
 
   /** Returns the same callback for all jobs of a queue, so that a transaction with many jobs notifies once. */
-  private tellerOf(name: string, tell: (name: string) => void): () => void {
-    const known = this.tellers.get(name)
+  private notifierFor(name: string, notify: (name: string) => void): () => void {
+    const known = this.notifiers.get(name)
     if (known !== undefined) return known
-    const teller = (): void => {
-      this.tellers.delete(name)
-      tell(name)
+    const notifier = (): void => {
+      this.notifiers.delete(name)
+      notify(name)
     }
-    this.tellers.set(name, teller)
-    return teller
+    this.notifiers.set(name, notifier)
+    return notifier
   }
 
-  private *follow<T>(plan: Plan<T>): TransactionSteps<T> {
-    let turn = plan.next()
-    while (turn.done !== true) turn = plan.next(yield* this.step(turn.value))
-    return turn.value
+  private *execute<T>(plan: Plan<T>): TransactionSteps<T> {
+    let current = plan.next()
+    while (current.done !== true) current = plan.next(yield* this.step(current.value))
+    return current.value
   }
 
   private *step(step: Step | AtomicStep): TransactionSteps<StepResult> {
-    if (step.kind === 'atomic') return { value: yield* this.follow(step.plan()) }
+    if (step.kind === 'atomic') return { value: yield* this.execute(step.plan()) }
     const { statements, mark } = this.options
     const statement = statements.get(isOneWithoutKey(step) ? 'job_write' : step.name)
     const [, ...values] = valuesFor(statement, 0, step)
@@ -142,8 +142,8 @@ export class PostgresTransactional implements TransactionalEnqueue {
       return invalidArgument('transaction', problem, { outcome: 'refused', sqlState: code })
     }
     // The `transaction` stage applies, because an error before COMMIT rolls the work back.
-    if (!SQL_STATE.test(code)) return verdictOf(cause, server, 'transaction').error
-    return verdictOf(Object.assign(new Error(message), { code, severity: 'ERROR' }), server, 'transaction').error
+    if (!SQL_STATE.test(code)) return classifyError(cause, server, 'transaction').error
+    return classifyError(Object.assign(new Error(message), { code, severity: 'ERROR' }), server, 'transaction').error
   }
 }
 
@@ -152,26 +152,26 @@ const isOneWithoutKey = ({ name, rows }: Step): boolean =>
 
 const EVENTS_AT_ONCE = { count: 1_000, size: 4_194_304 }
 const SQL_STATE = /^[0-9A-Z]{5}$/
-const ELSEWHERE = 'it is on a different database than the store at SERVER'
+const WRONG_DATABASE = 'it is on a different database than the store at SERVER'
 
 /** SQLSTATEs that indicate a problem with the application's transaction rather than with the store. */
 const REFUSALS: Readonly<Record<string, string>> = {
   '25P01': 'no transaction is open on it; run BEGIN first',
   '25P02': 'it has failed and can only be rolled back',
   '25006': 'it is read-only',
-  '23502': ELSEWHERE,
-  '3F000': ELSEWHERE,
-  '42P01': ELSEWHERE,
-  '42703': ELSEWHERE,
-  '42883': ELSEWHERE,
+  '23502': WRONG_DATABASE,
+  '3F000': WRONG_DATABASE,
+  '42P01': WRONG_DATABASE,
+  '42703': WRONG_DATABASE,
+  '42883': WRONG_DATABASE,
 }
 
 const NAMESPACE = '(SELECT ns FROM holdfast.namespace WHERE mark = $1::text::uuid)'
 const MARK = 'SELECT mark::text FROM holdfast.namespace WHERE ns = $1'
 
 /** Reads the UUID that identifies this namespace across all stores. */
-export async function markOf(link: Link, schema: string, ns: number): Promise<string> {
-  const { rows } = await link.query({ name: 'namespace_mark', text: inSchema(MARK, schema) }, [ns], 'array')
+export async function markOf(db: Database, schema: string, ns: number): Promise<string> {
+  const { rows } = await db.query({ name: 'namespace_mark', text: inSchema(MARK, schema) }, [ns], 'array')
   const [row] = rows as readonly (readonly string[])[]
   if (row?.[0] === undefined) throw new HoldfastError('INTERNAL', 'the namespace no longer exists in the store')
   return row[0]

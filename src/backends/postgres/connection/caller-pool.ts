@@ -26,7 +26,8 @@ export function isPostgresPool(value: unknown): value is Pool {
 /** Throws INVALID_ARGUMENT or INVALID_URL. */
 export function locationOfPool(pool: Pool, options: PoolOptions = {}): PoolLocation {
   for (const name of Object.keys(options))
-    if (!OPTIONS.has(name)) throw invalidArgument(name, `unknown option; valid options are ${[...OPTIONS].sort().join(', ')}`)
+    if (!OPTIONS.has(name))
+      throw invalidArgument(name, `unknown option; valid options are ${[...OPTIONS].sort().join(', ')}`)
   const { schema = DEFAULT_SCHEMA, pooler, listen, notify = true, migrate = true } = options
   const problem = schemaProblem(schema)
   if (problem !== null) throw invalidArgument('schema', problem)
@@ -81,7 +82,9 @@ export function targetOfPool({ options }: Pool): PoolTarget | null {
   const tls = typeof ssl === 'object' ? { ...ssl, ...(ssl.key === undefined ? {} : { key: ssl.key }) } : (ssl ?? false)
   const target = {
     endpoints: [{ host: host ?? 'localhost', port: Number(port ?? DEFAULT_PORT) }],
-    ...{ database, user, password: typeof password === 'function' ? undefined : password },
+    database,
+    user,
+    password: typeof password === 'function' ? undefined : password,
     tls: { mode: 'disable', ...NO_FILES },
     applicationName: application_name ?? 'holdfast',
     ...startup,
@@ -113,7 +116,7 @@ class IdleErrors {
   private static readonly byPool = new WeakMap<Pool, IdleErrors>()
   private readonly pool: Pool
   private readonly listeners = new Set<ErrorListener>()
-  private readonly tell: ErrorListener = (error) => {
+  private readonly dispatch: ErrorListener = (error) => {
     for (const listener of [...this.listeners]) listener(error)
   }
 
@@ -128,12 +131,12 @@ class IdleErrors {
   }
 
   add(listener: ErrorListener): void {
-    if (this.listeners.size === 0) this.pool.on('error', this.tell)
+    if (this.listeners.size === 0) this.pool.on('error', this.dispatch)
     this.listeners.add(listener)
   }
 
   delete(listener: ErrorListener): void {
-    if (this.listeners.delete(listener) && this.listeners.size === 0) this.pool.removeListener('error', this.tell)
+    if (this.listeners.delete(listener) && this.listeners.size === 0) this.pool.removeListener('error', this.dispatch)
   }
 }
 
@@ -161,7 +164,7 @@ export class CallerPool implements ClientSource {
   }
 
   /** The application's pool chooses its own server. */
-  passOn(): void {}
+  failOver(): void {}
 
   async close(): Promise<void> {
     this.borrowing.close()

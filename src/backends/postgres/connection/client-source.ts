@@ -17,7 +17,7 @@ export interface ClientSource {
   /** Rejects with the driver's error or a HoldfastError. */
   connect(): Promise<PoolClient>
   /** Called when this connection's server is read-only. New connections go to the next server, if there is one. */
-  passOn(client: PoolClient): void
+  failOver(client: PoolClient): void
   close(): Promise<void>
 }
 

@@ -14,42 +14,42 @@ import { backOffMs, LIMITS, type Limits, type Wiring } from './wiring.ts'
 
 const OPEN_BACK_OFF = { baseMs: 50, maxMs: 500 }
 
-export interface LinkOptions extends BackendOptions {
+export interface OpenOptions extends BackendOptions {
   readonly timers?: Timers
   readonly limits?: Partial<Limits>
   /** The caller's total timeout across all retries. `openDeadlineMs` is the part that remains. */
   readonly wholeDeadlineMs?: number
 }
 
-export async function openLink(location: PostgresLocation, options: LinkOptions): Promise<PostgresDatabase> {
+export async function openDatabase(location: PostgresLocation, options: OpenOptions): Promise<PostgresDatabase> {
   const wiring = wiringOf(options)
   const deadlines = new Deadlines(wiring.clock, wiring.timers)
   const source = await openSource(location, wiring, deadlines)
   const { openDeadlineMs, wholeDeadlineMs } = options
-  return linkOver({ source, wiring, deadlines, isPooled: location.isPooled }, openDeadlineMs, wholeDeadlineMs)
+  return databaseOver({ source, wiring, deadlines, isPooled: location.isPooled }, openDeadlineMs, wholeDeadlineMs)
 }
 
-export interface LinkParts {
+export interface DatabaseParts {
   readonly source: OwnPool | CallerPool
   readonly wiring: Wiring
   readonly deadlines: Deadlines
   readonly isPooled: boolean
 }
 
-export async function linkOver(
-  parts: LinkParts,
+export async function databaseOver(
+  parts: DatabaseParts,
   openDeadlineMs: number,
   wholeDeadlineMs = openDeadlineMs,
 ): Promise<PostgresDatabase> {
   const { source, wiring } = parts
   const settings = new SettingsCheck(source.server, wiring.warn)
-  const link = new PostgresDatabase({ ...parts, settings })
-  source.onIdleError((error) => link.idleLost(error))
+  const db = new PostgresDatabase({ ...parts, settings })
+  source.onIdleError((error) => db.idleLost(error))
   try {
-    await untilConnected(link, wiring, { timeoutMs: openDeadlineMs, wholeMs: wholeDeadlineMs })
-    return link
+    await untilConnected(db, wiring, { timeoutMs: openDeadlineMs, wholeMs: wholeDeadlineMs })
+    return db
   } catch (error) {
-    await link.close()
+    await db.close()
     throw error
   }
 }
@@ -58,7 +58,7 @@ export async function linkOver(
  * Calls `open`, and retries until the deadline if a connection is lost. A server restart or an operator can end a
  * connection at any time. Retrying is safe because every step of opening a store is idempotent.
  */
-export async function openedInTime<O extends LinkOptions, T>(options: O, open: (options: O) => Promise<T>): Promise<T> {
+export async function openedInTime<O extends OpenOptions, T>(options: O, open: (options: O) => Promise<T>): Promise<T> {
   const { clock, random, timers = systemTimers, openDeadlineMs, wholeDeadlineMs = openDeadlineMs } = options
   const untilMs = clock.monotonic() + openDeadlineMs
   for (let failures = 0; ; failures += 1) {
@@ -74,7 +74,7 @@ export async function openedInTime<O extends LinkOptions, T>(options: O, open: (
   }
 }
 
-export function wiringOf({ clock, random, warn, timers = systemTimers, limits }: LinkOptions): Wiring {
+export function wiringOf({ clock, random, warn, timers = systemTimers, limits }: OpenOptions): Wiring {
   return { clock, timers, random, warn, limits: { ...LIMITS, ...limits } }
 }
 
@@ -90,7 +90,7 @@ async function openSource(
 }
 
 async function untilConnected(
-  link: PostgresDatabase,
+  db: PostgresDatabase,
   wiring: Wiring,
   { timeoutMs, wholeMs }: { readonly timeoutMs: number; readonly wholeMs: number },
 ): Promise<void> {
@@ -101,18 +101,18 @@ async function untilConnected(
   for (let failures = 0; ; failures += 1) {
     try {
       const leftMs = Math.max(0, untilMs - clock.monotonic())
-      return await withDeadline(link.connect(), leftMs, timers, () => late)
+      return await withDeadline(db.connect(), leftMs, timers, () => late)
     } catch (error) {
       if (isFinal(error)) throw error
       if (error !== late && error instanceof Error) last = error
       const waitMs = backOffMs(failures, random, OPEN_BACK_OFF)
-      if (error === late || clock.monotonic() + waitMs >= untilMs) throw notInTime(wholeMs, last)
+      if (error === late || clock.monotonic() + waitMs >= untilMs) throw connectTimeout(wholeMs, last)
       await new Promise<void>((resolve) => timers.set(resolve, waitMs))
     }
   }
 }
 
-function notInTime(timeoutMs: number, last: Error): HoldfastError {
+function connectTimeout(timeoutMs: number, last: Error): HoldfastError {
   return new HoldfastError('STORE_UNAVAILABLE', `no connection within ${timeoutMs} ms: ${last.message}`, {
     details: { ...(last instanceof HoldfastError ? last.details : {}), outcome: 'notDone' },
     cause: last,

@@ -8,14 +8,14 @@ import { delay } from '../../../core/clock.ts'
 import type { Deadlines } from '../../../core/time/deadlines.ts'
 import { type ChangeListener, Changes } from '../../shared/server-changes.ts'
 import { type ClientSource, release } from './client-source.ts'
-import { closed, isStandby, rolledBack, sqlStateOf, type Verdict, verdictOf } from './errors.ts'
-import { Exchange, Failed, type Prepared, preparedName } from './exchange.ts'
+import { type ClassifiedError, classifyError, closed, isStandby, rolledBack, sqlStateOf } from './errors.ts'
+import { Exchange, type Prepared, preparedName, StatementFailure } from './exchange.ts'
 import { hasOurPlans } from './own-pool.ts'
 import { PlanAge } from './plan-age.ts'
 import type { ServerFacts } from './server-facts.ts'
 import { ServerWatch } from './server-watch.ts'
 import type { SettingsCheck } from './settings-check.ts'
-import { backOffMs, beginning, type Wiring } from './wiring.ts'
+import { backOffMs, beginStatement, type Wiring } from './wiring.ts'
 
 export type { Prepared } from './exchange.ts'
 
@@ -28,7 +28,7 @@ export interface Answer {
 
 export type RowMode = 'object' | 'array'
 
-export interface LinkFacts extends ServerFacts {
+export interface DatabaseFacts extends ServerFacts {
   /** The server's name in messages. */
   readonly server: string
   /** Whether connections go through a transaction pooler, which rules out session settings and prepared statements. */
@@ -46,20 +46,20 @@ export interface TransactionOptions {
   readonly isClaiming?: boolean
 }
 
-export interface Link {
+export interface Database {
   /** Rejects with a HoldfastError. */
   query(statement: Prepared, values: readonly unknown[], mode?: RowMode): Promise<Answer>
   /**
    * Runs `run` in a transaction, and calls it again after a conflict unless `isRepeated` is false. Its `query` argument
    * must not be used after the transaction ends.
    */
-  transaction<T>(run: (query: Link['query']) => Promise<T>, options?: TransactionOptions): Promise<T>
-  readonly facts: LinkFacts
+  transaction<T>(run: (query: Database['query']) => Promise<T>, options?: TransactionOptions): Promise<T>
+  readonly facts: DatabaseFacts
   onChange(listener: ChangeListener): () => void
   close(): Promise<void>
 }
 
-export interface LinkOptions {
+export interface DatabaseOptions {
   readonly source: ClientSource
   readonly wiring: Wiring
   readonly deadlines: Deadlines
@@ -73,7 +73,7 @@ const REPEAT_BACK_OFF = { baseMs: 10, maxMs: 500 }
 /** How long `close` waits for statements in flight. */
 const CLOSE_WAIT_MS = 1000
 
-export class PostgresDatabase implements Link {
+export class PostgresDatabase implements Database {
   private readonly source: ClientSource
   private readonly wiring: Wiring
   private readonly deadlines: Deadlines
@@ -85,11 +85,11 @@ export class PostgresDatabase implements Link {
   private readonly borrowed = new Set<PoolClient>()
   private isPooled: boolean
   private isClosed = false
-  private isIgnoringTold = false
+  private hasWarnedOfIgnoredSettings = false
   private onReturn: () => void = () => {}
   private repeats = 0
 
-  constructor({ source, wiring, deadlines, settings, isPooled }: LinkOptions) {
+  constructor({ source, wiring, deadlines, settings, isPooled }: DatabaseOptions) {
     this.source = source
     this.wiring = wiring
     this.deadlines = deadlines
@@ -98,12 +98,12 @@ export class PostgresDatabase implements Link {
     const { server } = source
     const { clock, timers, limits } = wiring
     this.plans = new PlanAge(clock)
-    this.begin = beginning(limits)
+    this.begin = beginStatement(limits)
     this.exchange = new Exchange({ server, answerMs: limits.answerMs, deadlines, timers })
     this.watch = new ServerWatch({ server, exchange: this.exchange, changes: this.changes, settings, clock })
   }
 
-  get facts(): LinkFacts {
+  get facts(): DatabaseFacts {
     const { facts, changeCount } = this.watch
     return {
       ...facts,
@@ -120,26 +120,26 @@ export class PostgresDatabase implements Link {
 
   /** Checks that a usable server is reachable. Rejects with a HoldfastError. */
   async connect(): Promise<void> {
-    this.giveBack(await this.borrow(false), false)
+    this.releaseClient(await this.borrow(false), false)
   }
 
   /** Handles the loss of an idle connection, which matters only if the error indicates a server crash. */
   idleLost(error: Error): void {
-    if (verdictOf(error, this.source.server, 'connect').isCrash) this.watch.suspectCrash()
+    if (classifyError(error, this.source.server, 'connect').isCrash) this.watch.suspectCrash()
   }
 
   query(statement: Prepared, values: readonly unknown[], mode: RowMode = 'object'): Promise<Answer> {
-    return this.repeating(async () => {
+    return this.withRetries(async () => {
       const client = await this.borrow(statement.isClaiming === true)
-      return this.finishing(client, () => this.send(client, { statement, values, mode }, 'statement'))
+      return this.withRelease(client, () => this.send(client, { statement, values, mode }, 'statement'))
     })
   }
 
   transaction<T>(
-    run: (query: Link['query']) => Promise<T>,
+    run: (query: Database['query']) => Promise<T>,
     { isRepeated = true, isClaiming = false }: TransactionOptions = {},
   ): Promise<T> {
-    return this.repeating(() => this.transact(run, isClaiming), isRepeated ? REPEATS_MAX : 0)
+    return this.withRetries(() => this.transact(run, isClaiming), isRepeated ? REPEATS_MAX : 0)
   }
 
   async close(): Promise<void> {
@@ -151,7 +151,7 @@ export class PostgresDatabase implements Link {
       })
       await Promise.race([returned, delay(CLOSE_WAIT_MS, this.wiring.timers, true)])
     }
-    for (const client of [...this.borrowed]) this.giveBack(client, true)
+    for (const client of [...this.borrowed]) this.releaseClient(client, true)
     await this.source.close()
     this.deadlines.clear()
   }
@@ -178,36 +178,36 @@ export class PostgresDatabase implements Link {
     }
   }
 
-  private async transact<T>(run: (query: Link['query']) => Promise<T>, isClaiming: boolean): Promise<T> {
+  private async transact<T>(run: (query: Database['query']) => Promise<T>, isClaiming: boolean): Promise<T> {
     const client = await this.borrow(isClaiming)
-    let failure: Failed | undefined
-    let isOver = false
-    const query: Link['query'] = async (statement, values, mode = 'object') => {
+    let failure: StatementFailure | undefined
+    let isEnded = false
+    const query: Database['query'] = async (statement, values, mode = 'object') => {
       // @guard postgres-finished-transaction-rejects-queries
-      if (isOver) throw rolledBack(this.source.server)
+      if (isEnded) throw rolledBack(this.source.server)
       try {
         return await this.send(client, { statement, values, mode }, 'transaction')
       } catch (thrown) {
-        if (!(thrown instanceof Failed)) throw thrown
+        if (!(thrown instanceof StatementFailure)) throw thrown
         failure ??= thrown
-        throw thrown.verdict.error
+        throw thrown.classified.error
       }
     }
-    return this.finishing(client, async () => {
+    return this.withRelease(client, async () => {
       await this.exchange.command(client, this.begin, 'transaction')
       try {
         const result = await run(query)
-        isOver = true
+        isEnded = true
         if (failure !== undefined) throw failure
         await this.commit(client)
         return result
       } catch (thrown) {
-        isOver = true
+        isEnded = true
         // `run` may have caught or wrapped the failure. A conflict must still be retried, and a lost connection must
         // still be discarded.
         const cause = failure ?? thrown
         await this.rollBack(client, cause)
-        throw failure !== undefined && (failure.verdict.isConflict || thrown === failure) ? failure : thrown
+        throw failure !== undefined && (failure.classified.isConflict || thrown === failure) ? failure : thrown
       }
     })
   }
@@ -219,53 +219,54 @@ export class PostgresDatabase implements Link {
   }
 
   private async rollBack(client: PoolClient, cause: unknown): Promise<void> {
-    if (cause instanceof Failed && cause.verdict.isDiscarded) return this.look(client, cause.verdict)
+    if (cause instanceof StatementFailure && cause.classified.isDiscarded)
+      return this.handleFailure(client, cause.classified)
     try {
       await this.exchange.command(client, 'ROLLBACK', 'transaction')
     } catch {
-      this.giveBack(client, true)
+      this.releaseClient(client, true)
     }
   }
 
   /** Runs `work`, then releases the connection if it is still borrowed. */
-  private async finishing<T>(client: PoolClient, work: () => Promise<T>): Promise<T> {
+  private async withRelease<T>(client: PoolClient, work: () => Promise<T>): Promise<T> {
     try {
       const result = await work()
-      this.giveBack(client, false)
+      this.releaseClient(client, false)
       return result
     } catch (thrown) {
-      if (thrown instanceof Failed) this.look(client, thrown.verdict)
-      else this.giveBack(client, false)
+      if (thrown instanceof StatementFailure) this.handleFailure(client, thrown.classified)
+      else this.releaseClient(client, false)
       throw thrown
     }
   }
 
-  private look(client: PoolClient, { isDiscarded, isCrash, error }: Verdict): void {
+  private handleFailure(client: PoolClient, { isDiscarded, isCrash, error }: ClassifiedError): void {
     if (isCrash) this.watch.suspectCrash()
-    if (sqlStateOf(error) === '25006') this.source.passOn(client)
-    this.giveBack(client, isDiscarded)
+    if (sqlStateOf(error) === '25006') this.source.failOver(client)
+    this.releaseClient(client, isDiscarded)
   }
 
-  private giveBack(client: PoolClient, isDiscarded: boolean): void {
+  private releaseClient(client: PoolClient, isDiscarded: boolean): void {
     if (!this.borrowed.delete(client)) return
     release(client, isDiscarded)
     this.onReturn()
   }
 
   /** Retries `work` after a conflict, up to the retry count and time limit. Rejects with a HoldfastError. */
-  private async repeating<T>(work: () => Promise<T>, repeatsMax = REPEATS_MAX): Promise<T> {
+  private async withRetries<T>(work: () => Promise<T>, repeatsMax = REPEATS_MAX): Promise<T> {
     const { clock, random, timers, limits } = this.wiring
     const startedAt = clock.monotonic()
     for (let failures = 0; ; failures += 1) {
       try {
         return await work()
       } catch (thrown) {
-        if (!(thrown instanceof Failed)) throw thrown
-        const { error, isConflict, isUnnamedOnly } = thrown.verdict
-        if (isUnnamedOnly) this.goPooled(error.message)
+        if (!(thrown instanceof StatementFailure)) throw thrown
+        const { error, isConflict, isUnnamedOnly } = thrown.classified
+        if (isUnnamedOnly) this.enterPoolerMode(error.message)
         const waitMs = backOffMs(failures, random, REPEAT_BACK_OFF)
-        const isOver = clock.monotonic() - startedAt + waitMs >= limits.repeatMs || failures >= repeatsMax
-        if (!isConflict || isOver || this.isClosed) throw error
+        const isExhausted = clock.monotonic() - startedAt + waitMs >= limits.repeatMs || failures >= repeatsMax
+        if (!isConflict || isExhausted || this.isClosed) throw error
         this.repeats += 1
         await delay(waitMs, timers)
       }
@@ -273,11 +274,11 @@ export class PostgresDatabase implements Link {
   }
 
   /** Switches to transaction pooler mode: no more named prepared statements or session settings. */
-  private goPooled(said: string): void {
+  private enterPoolerMode(reason: string): void {
     if (this.isPooled) return
     this.isPooled = true
     const { server } = this.source
-    const message = `PostgreSQL at ${server} is behind a transaction pooler: prepared statements are now disabled; set 'pooler=transaction' to avoid this warning (${said})`
+    const message = `PostgreSQL at ${server} is behind a transaction pooler: prepared statements are now disabled; set 'pooler=transaction' to avoid this warning (${reason})`
     this.wiring.warn({ code: 'POOLER', server }, message)
   }
 
@@ -285,9 +286,9 @@ export class PostgresDatabase implements Link {
    * Warns once that a pooler accepted the startup settings but ignored them. Holdfast cannot detect the pooler's mode,
    * and does not fall back to SET because a transaction pooler would leak the settings to other clients.
    */
-  private tellIgnored(): void {
-    if (this.isIgnoringTold) return
-    this.isIgnoringTold = true
+  private warnOfIgnoredSettings(): void {
+    if (this.hasWarnedOfIgnoredSettings) return
+    this.hasWarnedOfIgnoredSettings = true
     const { server } = this.source
     const message = `PostgreSQL at ${server} is behind a pooler that ignores startup settings, so statements have no timeout and may get slow plans; set 'pooler=session' or 'pooler=transaction' to match its mode`
     this.wiring.warn({ code: 'POOLER', server }, message)
@@ -299,14 +300,14 @@ export class PostgresDatabase implements Link {
       if (this.isClosed) throw closed(this.source.server)
       const client = await this.take()
       if (!this.isPooled && this.watch.isOutdated(client)) {
-        this.giveBack(client, true)
+        this.releaseClient(client, true)
         continue
       }
-      if (!this.watch.isKnown(client, this.isPooled)) await this.introduce(client)
+      if (!this.watch.isKnown(client, this.isPooled)) await this.verifyServer(client)
       if (!this.isPooled && this.plans.isOld(client)) await this.replan(client)
       if (!isClaiming || this.changes.isSettled) return client
       // Release the connection while waiting, because the change listeners need connections too.
-      this.giveBack(client, false)
+      this.releaseClient(client, false)
       await this.changes.settled()
     }
   }
@@ -317,15 +318,15 @@ export class PostgresDatabase implements Link {
       this.borrowed.add(client)
       return client
     } catch (thrown) {
-      const verdict = verdictOf(thrown, this.source.server, 'connect')
-      if (verdict.isCrash) this.watch.suspectCrash()
-      throw verdict.error
+      const classified = classifyError(thrown, this.source.server, 'connect')
+      if (classified.isCrash) this.watch.suspectCrash()
+      throw classified.error
     }
   }
 
   /** Discards the connection's cached plans. Its prepared statements remain. */
   private async replan(client: PoolClient): Promise<void> {
-    await this.preparing(client, () => this.exchange.command(client, 'DISCARD PLANS', 'transaction'))
+    await this.runSetup(client, () => this.exchange.command(client, 'DISCARD PLANS', 'transaction'))
     this.plans.renewed(client)
   }
 
@@ -333,26 +334,26 @@ export class PostgresDatabase implements Link {
    * Runs setup work before the caller's statement is sent, and discards the connection if the work fails. Rejects with
    * a HoldfastError.
    */
-  private async preparing<T>(client: PoolClient, work: () => Promise<T>): Promise<T> {
+  private async runSetup<T>(client: PoolClient, work: () => Promise<T>): Promise<T> {
     try {
       return await work()
     } catch (thrown) {
-      if (thrown instanceof Failed) this.look(client, thrown.verdict)
-      this.giveBack(client, true)
-      throw thrown instanceof Failed ? thrown.verdict.error : thrown
+      if (thrown instanceof StatementFailure) this.handleFailure(client, thrown.classified)
+      this.releaseClient(client, true)
+      throw thrown instanceof StatementFailure ? thrown.classified.error : thrown
     }
   }
 
-  private async introduce(client: PoolClient): Promise<void> {
-    const role = await this.preparing(client, () => this.watch.meet(client))
-    if (this.source.isRefusingSettings) this.goPooled('it rejects startup settings')
-    if (this.source.hasSettings && !hasOurPlans(this.watch.facts.planCacheMode)) this.tellIgnored()
+  private async verifyServer(client: PoolClient): Promise<void> {
+    const role = await this.runSetup(client, () => this.watch.identify(client))
+    if (this.source.isRefusingSettings) this.enterPoolerMode('it rejects startup settings')
+    if (this.source.hasSettings && !hasOurPlans(this.watch.facts.planCacheMode)) this.warnOfIgnoredSettings()
     if (role === 'primary') {
       this.plans.renewed(client)
       return
     }
-    this.source.passOn(client)
-    this.giveBack(client, true)
+    this.source.failOver(client)
+    this.releaseClient(client, true)
     throw isStandby(this.source.server)
   }
 }

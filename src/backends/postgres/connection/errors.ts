@@ -17,7 +17,7 @@ import { type CertificateProblem, certificateProblem } from '../../shared/certif
 export type Stage = 'connect' | 'statement' | 'transaction' | 'commit'
 
 /** An error and how to handle it. */
-export interface Verdict {
+export interface ClassifiedError {
   readonly error: HoldfastError
   /** The connection is unusable or leads to the wrong server, and must be discarded. */
   readonly isDiscarded: boolean
@@ -94,7 +94,11 @@ const STATES: Readonly<Record<string, StateRule>> = {
   '55006': rule('STORE_BUSY', 'conflict', CONFLICT),
   '57014': rule('STORE_BUSY', 'conflict', 'cancelled the statement because of statement_timeout or a cancel request'),
   '57P03': rule('STORE_UNAVAILABLE', 'elsewhere', 'is starting up or shutting down; try again shortly'),
-  '57': rule('STORE_UNAVAILABLE', 'cut', 'closed the connection because of a shutdown, a restart or an administrator command'),
+  '57': rule(
+    'STORE_UNAVAILABLE',
+    'cut',
+    'closed the connection because of a shutdown, a restart or an administrator command',
+  ),
   '58': rule('STORE_UNAVAILABLE', 'definite', 'cannot read or write its files; check its disk and its log'),
   XX001: rule('STORE_CORRUPT', 'definite', 'has corrupt data; check its disk and its log'),
   XX002: rule('STORE_CORRUPT', 'definite', 'has a corrupt index; REINDEX it, and check its disk and its log'),
@@ -106,17 +110,21 @@ const STALE_PLAN = rule('STORE_BUSY', 'conflict', 'has a cached plan for tables 
  * different heads. On retry, the losing claim sees the started job.
  */
 const STARTED = 'job_started'
-const HEAD_TAKEN = rule('STORE_BUSY', 'conflict', 'already has a started job in this topic partition')
+const HEAD_CONFLICT = rule('STORE_BUSY', 'conflict', 'already has a started job in this topic partition')
 const FAILED = rule('INTERNAL', 'definite', 'could not run the statement')
 
 /**
  * Hosted poolers (Supavisor, Neon's proxy) use one code for all their errors, so the message text is matched instead.
  */
 const POOLER_CODE = 'XX000'
-const POOLER: readonly (readonly [words: RegExp, meaning: StateRule])[] = [
+const POOLER: readonly (readonly [pattern: RegExp, meaning: StateRule])[] = [
   [
     /not (?:be )?found|not specified|not allowed|allow_?list|is required|invalid format/i,
-    rule('STORE_DENIED', 'definite', 'is behind a pooler that rejected the connection; check the host, user and project'),
+    rule(
+      'STORE_DENIED',
+      'definite',
+      'is behind a pooler that rejected the connection; check the host, user and project',
+    ),
   ],
   [
     /\bmax\b|check ?out|compute node|permit|circuit breaker|too many/i,
@@ -152,7 +160,7 @@ function isServerError(error: unknown): error is ServerError {
   return typeof error.code === 'string' && /^[0-9A-Z]{5}$/.test(error.code)
 }
 
-const known = (error: unknown): Error => (error instanceof Error ? error : new Error(String(error)))
+const toError = (error: unknown): Error => (error instanceof Error ? error : new Error(String(error)))
 
 /** Returns the SQLSTATE of a server error, even if it was converted to a HoldfastError. */
 export function sqlStateOf(error: unknown): string | undefined {
@@ -165,14 +173,14 @@ export function sqlStateOf(error: unknown): string | undefined {
  * Copies only the name and message. The driver's error references rows, parameters and the connection, which must not
  * be logged.
  */
-function bare(error: Error): Error {
-  const cause = new Error(saidBy(error))
+function sanitized(error: Error): Error {
+  const cause = new Error(safeMessage(error))
   cause.name = error.name
   return cause
 }
 
 /** Returns a message that is safe to log. When all addresses of a host fail, Node's error has only a code. */
-function saidBy(error: Error): string {
+function safeMessage(error: Error): string {
   const code = 'code' in error ? String(error.code) : ''
   if (isServerError(error) && QUOTES_VALUES.test(code)) return `${error.routine ?? 'a value was rejected'}`
   return error.message || code || error.name
@@ -185,8 +193,8 @@ function ruleOf(error: ServerError): StateRule {
   // The cached plan predates a migration. A new connection plans the statement again.
   if (error.code === '0A000' && error.routine === 'RevalidateCachedQuery') return STALE_PLAN
   // @guard postgres-detects-partition-conflict
-  if (error.constraint === STARTED) return HEAD_TAKEN
-  if (isOfPooler(error)) return POOLER.find(([words]) => words.test(error.message))?.[1] ?? POOLER_CUT
+  if (error.constraint === STARTED) return HEAD_CONFLICT
+  if (isOfPooler(error)) return POOLER.find(([pattern]) => pattern.test(error.message))?.[1] ?? POOLER_CUT
   return STATES[error.code] ?? STATES[error.code.slice(0, 2)] ?? FAILED
 }
 
@@ -197,20 +205,24 @@ function outcomeOf({ kind, code }: StateRule, error: ServerError, stage: Stage):
   return isCut || kind !== 'definite' || code === 'STORE_FULL' || code === 'STORE_UNAVAILABLE' ? 'notDone' : 'refused'
 }
 
-function fromServer(error: ServerError, server: string, stage: Stage): Verdict {
+function fromServer(error: ServerError, server: string, stage: Stage): ClassifiedError {
   const found = ruleOf(error)
   const isConflict = found.kind === 'conflict'
   const outcome = isConflict ? 'notDone' : outcomeOf(found, error, stage)
   return {
-    error: new HoldfastError(found.code, `PostgreSQL at ${server} ${found.advice} (${saidBy(error)}, ${error.code})`, {
-      details: {
-        outcome,
-        server,
-        sqlState: error.code,
-        ...(found === NOT_MIGRATED ? { code: 'NOT_MIGRATED' } : {}),
+    error: new HoldfastError(
+      found.code,
+      `PostgreSQL at ${server} ${found.advice} (${safeMessage(error)}, ${error.code})`,
+      {
+        details: {
+          outcome,
+          server,
+          sqlState: error.code,
+          ...(found === NOT_MIGRATED ? { code: 'NOT_MIGRATED' } : {}),
+        },
+        cause: sanitized(error),
       },
-      cause: bare(error),
-    }),
+    ),
     isDiscarded:
       found.kind === 'cut' || found.kind === 'elsewhere' || found === STALE_PLAN || error.severity !== 'ERROR',
     isConflict,
@@ -223,11 +235,11 @@ function fromServer(error: ServerError, server: string, stage: Stage): Verdict {
 const NOT_SENT = /not queryable|Cannot use a pool after|timeout exceeded when trying to connect/
 
 /** Classifies any error from a connection attempt, a statement or a COMMIT. */
-export function verdictOf(thrown: unknown, server: string, stage: Stage): Verdict {
+export function classifyError(thrown: unknown, server: string, stage: Stage): ClassifiedError {
   const plain = { isDiscarded: true, isConflict: false, isUnnamedOnly: false, isCrash: false }
   if (isHoldfastError(thrown)) return { ...plain, error: thrown }
   if (isServerError(thrown)) return fromServer(thrown, server, stage)
-  const error = known(thrown)
+  const error = toError(thrown)
   if (stage === 'connect') return { ...plain, error: cannotConnect(server, error) }
   const isUndone = stage === 'transaction' || NOT_SENT.test(error.message)
   // @guard postgres-lost-reply-is-unknown
@@ -235,11 +247,16 @@ export function verdictOf(thrown: unknown, server: string, stage: Stage): Verdic
 }
 
 function connectionLost(server: string, error: Error, outcome: FailedCallOutcome): HoldfastError {
-  const what = outcome === 'unknown' ? 'was lost while a statement was in flight' : 'was lost before anything was committed'
-  return new HoldfastError('STORE_UNAVAILABLE', `PostgreSQL at ${server}: the connection ${what} (${saidBy(error)})`, {
-    details: { outcome, server },
-    cause: bare(error),
-  })
+  const what =
+    outcome === 'unknown' ? 'was lost while a statement was in flight' : 'was lost before anything was committed'
+  return new HoldfastError(
+    'STORE_UNAVAILABLE',
+    `PostgreSQL at ${server}: the connection ${what} (${safeMessage(error)})`,
+    {
+      details: { outcome, server },
+      cause: sanitized(error),
+    },
+  )
 }
 
 /** Builds the error for a failed connection attempt. Nothing was sent, so the operation was not applied. */
@@ -250,17 +267,16 @@ function cannotConnect(server: string, error: Error): HoldfastError {
       details: { outcome: 'refused', server },
     })
   const { code, advice } = tlsProblem(error)
-  return new HoldfastError(code, `PostgreSQL at ${server} cannot be reached: ${saidBy(error)}${advice}`, {
+  return new HoldfastError(code, `PostgreSQL at ${server} cannot be reached: ${safeMessage(error)}${advice}`, {
     details: { outcome: code === 'STORE_DENIED' ? 'refused' : 'notDone', server },
-    cause: bare(error),
+    cause: sanitized(error),
   })
 }
 
 const CERTIFICATE_ADVICE: Readonly<Record<CertificateProblem, string>> = {
   name: '; its certificate is for another host name: connect to that host, or set sslmode=verify-ca',
   date: '; its certificate is expired or not yet valid: renew it, or check the system clock',
-  authority:
-    '; its certificate is signed by an unknown authority: pass the CA certificate with sslrootcert=FILE',
+  authority: '; its certificate is signed by an unknown authority: pass the CA certificate with sslrootcert=FILE',
 }
 
 /** Certificate errors and missing TLS support are permanent. Other connection errors may be transient. */
@@ -268,7 +284,10 @@ function tlsProblem(error: Error): { readonly code: ErrorCode; readonly advice: 
   const problem = certificateProblem(error)
   if (problem !== null) return { code: 'STORE_DENIED', advice: CERTIFICATE_ADVICE[problem] }
   if (error.message.includes('does not support SSL'))
-    return { code: 'STORE_DENIED', advice: '; it does not support TLS: set sslmode=disable, or set ssl = on in the server configuration' }
+    return {
+      code: 'STORE_DENIED',
+      advice: '; it does not support TLS: set sslmode=disable, or set ssl = on in the server configuration',
+    }
   return { code: 'STORE_UNAVAILABLE', advice: '' }
 }
 

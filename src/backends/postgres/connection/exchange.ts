@@ -4,7 +4,7 @@ import type { PoolClient, QueryArrayConfig, QueryConfig, QueryResult } from 'pg'
 import type { Timers } from '../../../core/clock.ts'
 import type { Deadlines } from '../../../core/time/deadlines.ts'
 import { COLUMN_TYPES } from './decode.ts'
-import { type Stage, timedOut, type Verdict, verdictOf } from './errors.ts'
+import { type ClassifiedError, classifyError, type Stage, timedOut } from './errors.ts'
 
 /** A statement to send. It is prepared on the server unless `isOnce` is set. */
 export interface Prepared {
@@ -25,12 +25,12 @@ export interface Prepared {
 }
 
 /** Carries a classified error up to the code that decides whether to retry or discard the connection. */
-export class Failed extends Error {
-  readonly verdict: Verdict
+export class StatementFailure extends Error {
+  readonly classified: ClassifiedError
 
-  constructor(verdict: Verdict) {
-    super(verdict.error.message)
-    this.verdict = verdict
+  constructor(classified: ClassifiedError) {
+    super(classified.error.message)
+    this.classified = classified
   }
 }
 
@@ -71,7 +71,7 @@ export class Exchange {
       let isSettled = false
       const fail = (thrown: unknown): void => {
         isSettled = true
-        reject(new Failed(verdictOf(thrown, server, stage)))
+        reject(new StatementFailure(classifyError(thrown, server, stage)))
       }
       const expire = (): void => {
         if (!isSettled) fail(timedOut(server, answerMs, stage))

@@ -9,7 +9,7 @@ import type { Endpoint } from './location.ts'
  * Ignored parameters. They configure other clients, or behaviour that is fixed here: calls have timeouts and text is
  * UTF-8.
  */
-const OF_OTHERS: ReadonlySet<string> = new Set([
+const IGNORED_PARAMETERS: ReadonlySet<string> = new Set([
   // Holdfast does not use channel binding, nor does the driver in most applications. `require` is meant for libpq.
   'channel_binding',
   'client_encoding',
@@ -63,8 +63,8 @@ export function poolerAt({ host, port }: Endpoint): PoolerMode | undefined {
 /**
  * Translates a parameter to Holdfast's name and value. Returns null if it is ignored, and undefined if it is unknown.
  */
-export function ofHost(name: string, value: string): readonly [string, string] | null | undefined {
-  if (OF_OTHERS.has(name)) return null
+export function translateParameter(name: string, value: string): readonly [string, string] | null | undefined {
+  if (IGNORED_PARAMETERS.has(name)) return null
   switch (name) {
     case 'ssl': {
       const mode = SSL[value.toLowerCase()]

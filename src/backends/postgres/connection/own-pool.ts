@@ -7,14 +7,14 @@ import { Client, type ClientConfig, Pool, type PoolClient } from 'pg'
 import type { Timers } from '../../../core/clock.ts'
 import type { Deadlines } from '../../../core/time/deadlines.ts'
 import { Borrowing, type ClientSource, release } from './client-source.ts'
-import { isStartupRefused, optionsRejected, verdictOf } from './errors.ts'
+import { classifyError, isStartupRefused, optionsRejected } from './errors.ts'
 import { type Endpoint, serverOf, type Target } from './location.ts'
 import type { DriverTls } from './tls.ts'
 import type { Limits, Wiring } from './wiring.ts'
 
 const KEEP_ALIVE_MS = 10_000
 /** How long a connection may take to close gracefully. A socket whose peer is gone would keep the process alive. */
-const GOODBYE_MS = 500
+const CLOSE_GRACE_MS = 500
 
 /**
  * Planner settings.
@@ -129,7 +129,7 @@ export class OwnPool implements ClientSource {
     for (let left = this.options.target.endpoints.length; ; left -= 1) {
       const { at, isPlain } = this
       try {
-        return await this.prepared(await this.borrowing.take())
+        return await this.withSessionSettings(await this.borrowing.take())
       } catch (error) {
         if (!isPlain && isStartupRefused(error)) {
           this.isPlain = true
@@ -139,13 +139,13 @@ export class OwnPool implements ClientSource {
         const rejected = this.options.target.options === undefined ? null : optionsRejected(error, this.server)
         if (rejected !== null) throw rejected
         const isWaiting = error instanceof Error && error.message.includes('timeout exceeded when trying to connect')
-        if (isWaiting || left <= 1 || !verdictOf(error, this.server, 'connect').error.retryable) throw error
+        if (isWaiting || left <= 1 || !classifyError(error, this.server, 'connect').error.retryable) throw error
         this.moveFrom(at)
       }
     }
   }
 
-  private async prepared(client: PoolClient): Promise<PoolClient> {
+  private async withSessionSettings(client: PoolClient): Promise<PoolClient> {
     if (this.options.target.isSessionPooled !== true || this.set.has(client)) return client
     try {
       const command = { text: settingCommand(this.limits), query_timeout: this.limits.answerMs }
@@ -158,7 +158,7 @@ export class OwnPool implements ClientSource {
     }
   }
 
-  passOn(client: PoolClient): void {
+  failOver(client: PoolClient): void {
     const at = this.options.target.endpoints.findIndex(({ host, port }) => client.host === host && client.port === port)
     this.moveFrom(at)
   }
@@ -170,7 +170,7 @@ export class OwnPool implements ClientSource {
       () => {
         for (const { connection } of this.clients) connection.stream.destroy()
       },
-      GOODBYE_MS,
+      CLOSE_GRACE_MS,
       true,
     )
   }
@@ -180,7 +180,7 @@ export class OwnPool implements ClientSource {
     if (at === this.at) this.at = (at + 1) % this.options.target.endpoints.length
   }
 
-  private get isBare(): boolean {
+  private get omitsStartupSettings(): boolean {
     return this.isPlain || this.options.target.isSessionPooled === true
   }
 
@@ -189,7 +189,7 @@ export class OwnPool implements ClientSource {
     const endpoint = target.endpoints[this.at] ?? { host: 'localhost', port: 5432 }
     return {
       ...clientConfig(target, endpoint, tls),
-      ...(this.isBare ? {} : sessionSettings(this.limits, target.options)),
+      ...(this.omitsStartupSettings ? {} : sessionSettings(this.limits, target.options)),
     }
   }
 }

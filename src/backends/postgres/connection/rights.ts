@@ -1,11 +1,11 @@
 /** Finds the privileges that the current role lacks on the store's tables, using only public catalogs. */
-import type { Link } from './database.ts'
+import type { Database } from './database.ts'
 
 /**
  * Partitions are accessed through their parent, except `archive_rest`, which maintenance prunes directly. The
  * `migration` table needs only SELECT.
  */
-const LOOK = `SELECT "right" || ' on ' || c.relname AS missing
+const MISSING_PRIVILEGES = `SELECT "right" || ' on ' || c.relname AS missing
 FROM pg_catalog.pg_class AS c JOIN pg_catalog.pg_namespace AS n ON n.oid = c.relnamespace
 CROSS JOIN unnest(ARRAY['SELECT', 'INSERT', 'UPDATE', 'DELETE']) AS "right"
 WHERE n.nspname = $1 AND c.relkind IN ('r', 'p') AND (NOT c.relispartition OR c.relname = 'archive_rest')
@@ -13,7 +13,7 @@ WHERE n.nspname = $1 AND c.relkind IN ('r', 'p') AND (NOT c.relispartition OR c.
 ORDER BY c.relname, "right"`
 
 /** Returns a list such as `UPDATE on job, DELETE on archive`, or an empty string if nothing is missing. */
-export async function missingRights(link: Link, schema: string): Promise<string> {
-  const { rows } = await link.query({ name: 'rights', text: LOOK, isOnce: true }, [schema])
+export async function missingRights(db: Database, schema: string): Promise<string> {
+  const { rows } = await db.query({ name: 'rights', text: MISSING_PRIVILEGES, isOnce: true }, [schema])
   return (rows as readonly { readonly missing: string }[]).map(({ missing }) => missing).join(', ')
 }

@@ -7,7 +7,7 @@ import type { PoolClient, QueryResult } from 'pg'
 import type { Clock } from '../../../core/clock.ts'
 import type { Changes } from '../../shared/server-changes.ts'
 import { sqlStateOf } from './errors.ts'
-import { type Exchange, Failed } from './exchange.ts'
+import { type Exchange, StatementFailure } from './exchange.ts'
 import { checkServer, REPORT, readReport, type ServerFacts, type ServerReport, SHORT_REPORT } from './server-facts.ts'
 import type { SettingsCheck } from './settings-check.ts'
 
@@ -16,7 +16,7 @@ const POOLED_REPORT_MS = 1000
 /** SQLSTATEs with which managed services reject the full report. */
 const NO_FULL_REPORT: ReadonlySet<unknown> = new Set(['0A000', '42501', '42883', '42P01', '55000'])
 
-const NOTHING_KNOWN: ServerFacts = {
+const DEFAULT_FACTS: ServerFacts = {
   version: '',
   encoding: '',
   synchronousCommit: 'on',
@@ -42,19 +42,19 @@ export class ServerWatch {
   private reportedAt = 0
   private isReportShort = false
   private isCrashSuspected = false
-  private seen = 0
+  private changesSeen = 0
 
   constructor(options: ServerWatchOptions) {
     this.options = options
   }
 
   get facts(): ServerFacts {
-    return this.report?.facts ?? NOTHING_KNOWN
+    return this.report?.facts ?? DEFAULT_FACTS
   }
 
   /** The number of failovers and restarts detected. */
   get changeCount(): number {
-    return this.seen
+    return this.changesSeen
   }
 
   /** Records that the server reported a crash. Its identity may be unchanged, but unflushed commits may be lost. */
@@ -77,21 +77,22 @@ export class ServerWatch {
   /**
    * Identifies the connection's server. Rejects with StatementFailure, or with UNSUPPORTED for an unsupported server.
    */
-  async meet(client: PoolClient): Promise<'primary' | 'standby'> {
-    const report = readReport((await this.ask(client)).rows[0])
+  async identify(client: PoolClient): Promise<'primary' | 'standby'> {
+    const report = readReport((await this.queryReport(client)).rows[0])
     checkServer(report, this.options.server)
     if (report.isStandby) return 'standby'
     this.reports.set(client, this.accept(report))
     return 'primary'
   }
 
-  private async ask(client: PoolClient): Promise<QueryResult> {
+  private async queryReport(client: PoolClient): Promise<QueryResult> {
     const { exchange } = this.options
     if (this.isReportShort) return exchange.command(client, SHORT_REPORT, 'transaction')
     try {
       return await exchange.command(client, REPORT, 'transaction')
     } catch (thrown) {
-      if (!(thrown instanceof Failed) || !NO_FULL_REPORT.has(sqlStateOf(thrown.verdict.error))) throw thrown
+      if (!(thrown instanceof StatementFailure) || !NO_FULL_REPORT.has(sqlStateOf(thrown.classified.error)))
+        throw thrown
       this.isReportShort = true
       return exchange.command(client, SHORT_REPORT, 'transaction')
     }
@@ -106,7 +107,7 @@ export class ServerWatch {
     if (before !== undefined && isSame) return before
     this.report = report
     if (before !== undefined) {
-      this.seen += 1
+      this.changesSeen += 1
       this.options.changes.announce()
     }
     return report

@@ -34,8 +34,7 @@ export class SettingsCheck {
 function problemsOf(facts: ServerFacts): readonly Problem[] {
   const problems: Problem[] = []
   if (!facts.isFsync) {
-    const message =
-      "does not flush writes to disk: a machine crash may corrupt the whole database; set 'fsync = on'"
+    const message = "does not flush writes to disk: a machine crash may corrupt the whole database; set 'fsync = on'"
     problems.push({ code: 'NO_FSYNC', message })
   }
   if (facts.synchronousCommit === 'off') {

@@ -3,7 +3,7 @@
  * Throws INVALID_URL. Messages never include the URL, because it may contain a password.
  */
 import { decodeUrlPart, refuseUrl, splitUrl } from '../../shared/url-parts.ts'
-import { ofHost, type PoolerMode, poolerAt, withoutRouting } from './host-parameter.ts'
+import { type PoolerMode, poolerAt, translateParameter, withoutRouting } from './host-parameter.ts'
 import {
   DEFAULT_PORT,
   DEFAULT_SCHEMA,
@@ -115,24 +115,25 @@ function readUserinfo(userinfo: string | undefined): Pick<Target, 'user' | 'pass
 
 function readQuery(query: string, known: readonly string[]): Parameters {
   const parameters = new Map<string, string>()
-  const ours = new Map<string, string>()
+  const translations = new Map<string, string>()
   // A '+' is literal, as in libpq. In `options` it is a space, as in the pg driver, because URLSearchParams writes `-c+name=value`.
   const spaced = query.replace(/(?:^|&)options=[^&]*/g, (parameter) => parameter.replaceAll('+', '%20'))
   for (const [name, value] of new URLSearchParams(spaced.replaceAll('+', '%2B'))) {
-    const translated = known.includes(name) || query.includes('@') ? undefined : ofHost(name, value)
+    const translated = known.includes(name) || query.includes('@') ? undefined : translateParameter(name, value)
     if (translated !== undefined) {
-      if (translated !== null && known.includes(translated[0])) ours.set(...translated)
+      if (translated !== null && known.includes(translated[0])) translations.set(...translated)
       continue
     }
     // A malformed name may be part of an unescaped password, so it must not appear in the message.
     if (!known.includes(name) && (!/^\w{1,40}$/.test(name) || query.includes('@')))
       throw refuseUrl("invalid parameters after '?'; encode a '?' in the user or password as %3F")
-    if (!known.includes(name)) throw refuseUrl(`unknown parameter '${name}'; valid parameters are ${[...known].sort().join(', ')}`)
+    if (!known.includes(name))
+      throw refuseUrl(`unknown parameter '${name}'; valid parameters are ${[...known].sort().join(', ')}`)
     if (parameters.has(name)) throw refuseUrl(`parameter '${name}' is given twice`)
     parameters.set(name, value)
   }
   // Holdfast's own parameters override translated ones.
-  return new Map([...ours, ...parameters])
+  return new Map([...translations, ...parameters])
 }
 
 function readChoice<T extends string>(parameters: Parameters, name: string, choices: readonly T[]): T | undefined {
@@ -216,8 +217,10 @@ function readTls(parameters: Parameters, endpoints: readonly Endpoint[]): Tls {
   const root = path('sslrootcert')
   const certificateFile = path('sslcert')
   const keyFile = path('sslkey')
-  if ((certificateFile === undefined) !== (keyFile === undefined)) throw refuseUrl('sslcert and sslkey must be set together')
-  if (mode !== 'disable' && endpoints.some(isSocket)) throw refuseUrl('a Unix socket does not support TLS; remove sslmode')
+  if ((certificateFile === undefined) !== (keyFile === undefined))
+    throw refuseUrl('sslcert and sslkey must be set together')
+  if (mode !== 'disable' && endpoints.some(isSocket))
+    throw refuseUrl('a Unix socket does not support TLS; remove sslmode')
   const rootFile = root === 'system' ? undefined : root
   // As in libpq, a root certificate upgrades `require` to `verify-ca`.
   return { mode: mode === 'require' && rootFile !== undefined ? 'verify-ca' : mode, rootFile, certificateFile, keyFile }
@@ -236,7 +239,9 @@ function readSslMode(text: string | undefined): SslMode {
       return 'require'
     case 'allow':
     case 'prefer':
-      throw refuseUrl(`sslmode=${text} would fall back to an unencrypted connection; choose disable, require or verify-full`)
+      throw refuseUrl(
+        `sslmode=${text} would fall back to an unencrypted connection; choose disable, require or verify-full`,
+      )
     default:
       throw refuseUrl('sslmode must be disable, require, verify-ca or verify-full')
   }

@@ -39,7 +39,7 @@ export const LIMITS: Limits = {
  * through a pooler lack them. Otherwise a stalled process could hold its locks indefinitely and block a queue that has
  * limits.
  */
-export const beginning = ({ statementMs, lockMs, idleMs }: Limits): string =>
+export const beginStatement = ({ statementMs, lockMs, idleMs }: Limits): string =>
   [
     'BEGIN ISOLATION LEVEL READ COMMITTED',
     `SET LOCAL statement_timeout = ${statementMs}`,

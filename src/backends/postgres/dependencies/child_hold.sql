@@ -1,7 +1,7 @@
 -- Blocks newly inserted jobs until their parents finish. Overwrites any stale `child` row that 0.1.0 left for the id.
 --! rows: id text, queue text, in_ms bigint, waits json
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
-held AS (
+blocked AS (
   INSERT INTO holdfast.child (ns, id, lane, ask_at, asked, waits)
   SELECT $1, id, lane, clock.now + in_ms, 0, waits::json
   FROM clock, unnest($2::text[], $3::text[], $4::bigint[], $5::text[]) AS input (id, lane, in_ms, waits)

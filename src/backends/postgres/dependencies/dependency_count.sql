@@ -1,6 +1,6 @@
 --! rows: id text
 SELECT (
   SELECT count(*) FROM holdfast.link AS link WHERE true
---@include links_of
+--@include dependencies_of
 )::integer AS children
 FROM unnest($2::text[]) WITH ORDINALITY AS input (id, i)

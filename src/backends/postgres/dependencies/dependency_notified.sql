@@ -3,5 +3,5 @@ UPDATE holdfast.link AS link SET told = parent.news
 FROM unnest($2::text[], $3::text[]) AS input (id, child) JOIN holdfast.parent AS parent ON true
 --@include parent_by_id
 WHERE link.child = input.child
---@include links_of
+--@include dependencies_of
 RETURNING 1

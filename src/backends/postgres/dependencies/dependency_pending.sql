@@ -2,6 +2,6 @@
 --! rows: id text, news integer, limit bigint
 SELECT found.* FROM unnest($2::text[], $3::integer[], $4::bigint[]) AS input (id, news, "limit") CROSS JOIN LATERAL (
   SELECT link.parent, link.child FROM holdfast.link AS link WHERE link.told < input.news
---@include links_of
+--@include dependencies_of
   ORDER BY link.child LIMIT input."limit"
 ) AS found

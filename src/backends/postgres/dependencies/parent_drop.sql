@@ -16,6 +16,6 @@ WITH dropped AS (
 ),
 unlinked AS (
   DELETE FROM holdfast.link AS link USING dropped AS input WHERE true
---@include links_of
+--@include dependencies_of
 )
 SELECT 1 FROM dropped

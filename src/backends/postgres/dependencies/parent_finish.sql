@@ -7,7 +7,7 @@ SELECT $1, input.id, input.lane, input.state, (
 --@include record_by_id
 ), 1, EXISTS (
   SELECT FROM holdfast.link AS link WHERE true
---@include links_of
+--@include dependencies_of
 ), now, now + input.keep_ms, now + input.keep_output_ms, now + input.leave_ms
 FROM clock, unnest($2::text[], $3::text[], $4::text[], $5::bigint[], $6::bigint[], $7::bigint[])
   AS input (id, lane, state, keep_ms, keep_output_ms, leave_ms)

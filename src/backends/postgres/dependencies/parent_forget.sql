@@ -14,6 +14,6 @@ freed AS (
 unlinked AS (
   DELETE FROM holdfast.link AS link USING unnest($2::text[]) WITH ORDINALITY AS input (id, i)
   WHERE true
---@include links_of
+--@include dependencies_of
 )
 SELECT 1 FROM forgotten

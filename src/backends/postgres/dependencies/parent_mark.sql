@@ -13,5 +13,5 @@ marked AS (
 --@include by_id
   RETURNING job.id, input.i
 ),
-noted AS (INSERT INTO holdfast.parent (ns, id) SELECT $1, id FROM marked ON CONFLICT DO NOTHING)
+inserted AS (INSERT INTO holdfast.parent (ns, id) SELECT $1, id FROM marked ON CONFLICT DO NOTHING)
 SELECT i, 0 AS now FROM marked

@@ -4,7 +4,7 @@
 UPDATE holdfast.parent AS parent SET telling = false FROM unnest($2::text[]) WITH ORDINALITY AS input (id, i)
 WHERE parent.telling::integer = 1 AND (
     SELECT link.told FROM holdfast.link AS link WHERE link.told < parent.news
---@include links_of
+--@include dependencies_of
     LIMIT 1
   ) IS NULL
 --@include parent_by_id

@@ -15,7 +15,7 @@ pinned AS (
 INSERT INTO holdfast.parent (ns, id, lane, state, seq, news, telling, ended_at, keep_until, output_until, look_at)
 SELECT $1, input.id, input.lane, input.state, input.seq, 1 + (input.made_good_by IS NOT NULL)::integer, EXISTS (
   SELECT FROM holdfast.link AS link WHERE link.told = 0
---@include links_of
+--@include dependencies_of
 ), input.finished_at, input.keep_until, input.output_until, least(input.keep_until, input.output_until)
 FROM old AS input
 ON CONFLICT (id, ns) DO UPDATE SET

@@ -1,14 +1,14 @@
 -- Records that a replay resolved a failed parent, so that its children are notified again. `|| ''` stops the planner
 -- from scanning the index of all unsuccessful jobs.
 --! rows: id text, by text
-WITH mended AS (
+WITH resolved AS (
   UPDATE holdfast.archive AS archive SET made_good_by = input.by FROM unnest($2::text[], $3::text[]) AS input (id, by)
   WHERE archive.state || '' <> 'completed'
 --@include record_by_id
 )
 UPDATE holdfast.parent AS parent SET news = 2, telling = EXISTS (
   SELECT FROM holdfast.link AS link WHERE true
---@include links_of
+--@include dependencies_of
 )
 FROM unnest($2::text[]) WITH ORDINALITY AS input (id, i) WHERE parent.state <> 'completed' AND parent.news = 1
 --@include parent_by_id

@@ -12,7 +12,7 @@ policy AS MATERIALIZED (
       WHERE job.ns = $1 AND job.lane = policy.lane AND job.state = 'queued' AND job.parked
       ORDER BY job.concurrency_key LIMIT 1
     ) IS NOT NULL
-  ) AS is_apart
+  ) AS is_separate
   FROM holdfast.lane AS policy,
     LATERAL (SELECT num_nonnulls(policy.max_in_flight, policy.rate_limit, policy.max_per_key) > 0 AS exist) AS limits
   WHERE policy.ns = $1 AND policy.lane = ANY ($2::text[]) AND (policy.paused OR policy.limited)
@@ -27,10 +27,10 @@ open AS MATERIALIZED (
 lane AS MATERIALIZED (
   SELECT open.lane FROM open
   WHERE open.lane NOT IN (SELECT policy.lane FROM policy) AND (open.i > (
-    SELECT open.i FROM open WHERE open.lane IN (SELECT policy.lane FROM policy WHERE policy.is_apart) IS TRUE LIMIT 1
+    SELECT open.i FROM open WHERE open.lane IN (SELECT policy.lane FROM policy WHERE policy.is_separate) IS TRUE LIMIT 1
   )) IS NOT TRUE
 ),
-chore AS MATERIALIZED (
+overdue AS MATERIALIZED (
   SELECT
     (
       SELECT min(next.run_at) FROM open CROSS JOIN LATERAL (
@@ -48,9 +48,9 @@ chore AS MATERIALIZED (
     ) AS late_at
 ),
 state AS MATERIALIZED (
-  SELECT clock.now, chore.due_at,
-    $7::integer = 0 AND (least(chore.due_at, chore.late_at) <= clock.now) IS TRUE AS is_blocked
-  FROM clock, chore
+  SELECT clock.now, overdue.due_at,
+    $7::integer = 0 AND (least(overdue.due_at, overdue.late_at) <= clock.now) IS TRUE AS is_blocked
+  FROM clock, overdue
 ),
 picked AS MATERIALIZED (
   SELECT ready.seq, ready.type, lane.lane, sum(ready.bytes) OVER (ROWS UNBOUNDED PRECEDING) - ready.bytes AS bytes_before
@@ -64,7 +64,7 @@ picked AS MATERIALIZED (
   WHERE NOT (SELECT is_blocked FROM state)
   LIMIT $3::bigint
 ),
-granted AS (
+claimed AS (
   UPDATE holdfast.job AS job SET
     state = 'running', attempts = job.attempts + 1, worker_id = $4, started_at = clock.now, updated_at = clock.now,
     lease_expires_at = clock.now + $6::bigint, lease_epoch = greatest(job.lease_epoch + 1, clock.now_us),

@@ -14,7 +14,7 @@ ready (lane) AS (
     WHERE job.ns = $1 AND job.lane > ready.lane AND job.state = 'queued' AND NOT job.parked ORDER BY job.lane LIMIT 1
   ) FROM ready WHERE $2::text IS NULL AND ready.lane IS NOT NULL
 ),
-aside (lane) AS (
+parked_queue (lane) AS (
   (
     SELECT lane FROM given
     UNION ALL (SELECT lane FROM holdfast.job WHERE $2::text IS NULL AND ns = $1 AND state = 'queued' AND parked ORDER BY lane LIMIT 1)
@@ -22,8 +22,8 @@ aside (lane) AS (
   UNION ALL
   SELECT (
     SELECT job.lane FROM holdfast.job AS job
-    WHERE job.ns = $1 AND job.lane > aside.lane AND job.state = 'queued' AND job.parked ORDER BY job.lane LIMIT 1
-  ) FROM aside WHERE $2::text IS NULL AND aside.lane IS NOT NULL
+    WHERE job.ns = $1 AND job.lane > parked_queue.lane AND job.state = 'queued' AND job.parked ORDER BY job.lane LIMIT 1
+  ) FROM parked_queue WHERE $2::text IS NULL AND parked_queue.lane IS NOT NULL
 ),
 level (lane, priority, number) AS (
   SELECT ready.lane, first.priority, 1 FROM ready CROSS JOIN LATERAL (
@@ -74,11 +74,11 @@ queued AS (
     )
   END FROM clock, level
   UNION ALL
-  SELECT aside.lane, found.jobs, clock.now - found.run_at FROM clock, aside CROSS JOIN LATERAL (
+  SELECT parked_queue.lane, found.jobs, clock.now - found.run_at FROM clock, parked_queue CROSS JOIN LATERAL (
     SELECT count(*) AS jobs, min(part.run_at) FILTER (WHERE part.concurrency_key IS NOT NULL) AS run_at FROM (
       SELECT job.run_at, job.concurrency_key FROM holdfast.job AS job
-      WHERE job.ns = $1 AND job.lane = aside.lane AND job.state = 'queued' AND job.parked
+      WHERE job.ns = $1 AND job.lane = parked_queue.lane AND job.state = 'queued' AND job.parked
       ORDER BY job.concurrency_key, job.priority DESC, job.run_at, job.seq LIMIT $3::bigint
     ) AS part
-  ) AS found WHERE aside.lane IS NOT NULL
+  ) AS found WHERE parked_queue.lane IS NOT NULL
 )

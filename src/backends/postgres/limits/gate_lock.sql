@@ -12,4 +12,4 @@ FROM (
     SELECT lane, rate_limit, rate_per_ms, rate_debt, rate_at, NULL::integer, NULL::integer, NULL::integer
     FROM holdfast.gate WHERE ns = $1 AND lane = ANY ($2::text[]) AND topic IS NULL ORDER BY lane FOR NO KEY UPDATE
   ) AS gate
-) AS held
+) AS locked

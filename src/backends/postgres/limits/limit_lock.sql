@@ -6,4 +6,4 @@ FROM (
   SELECT * FROM holdfast.lane WHERE ns = $1 AND lane = ANY ($2::text[]) ORDER BY lane
   -- @guard postgres-limited-claim-locks-queue
   FOR NO KEY UPDATE
-) AS held
+) AS locked

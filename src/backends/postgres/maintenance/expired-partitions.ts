@@ -10,11 +10,11 @@
 import type { Clock } from '../../../core/clock.ts'
 import { type HoldfastError, isHoldfastError } from '../../../core/errors.ts'
 import type { Warn } from '../../../core/telemetry.ts'
-import type { Link, Prepared } from '../connection/database.ts'
+import type { Database, Prepared } from '../connection/database.ts'
 import { sqlStateOf } from '../connection/errors.ts'
 import { inSchema } from '../statement.ts'
 
-export interface OldDaysTerms {
+export interface ExpiryLimits {
   /** The number of records deleted per statement. */
   readonly batch: number
   /** The time limit for all batches of one run. */
@@ -23,54 +23,54 @@ export interface OldDaysTerms {
   readonly countMs: number
 }
 
-const TERMS: OldDaysTerms = { batch: 2_000, spendMs: 1_000, countMs: 1_500 }
+const TERMS: ExpiryLimits = { batch: 2_000, spendMs: 1_000, countMs: 1_500 }
 /** The number of records scanned per record of a batch, because few records may have a key. */
-const LOOKS_EACH = 10
+const SCAN_FACTOR = 10
 /** The smallest batch. If this many records still time out, the batch size is not the cause. */
 const BATCH_MIN = 50
 /** A warning is logged after this many runs without progress. */
 const IDLE_RUNS_MAX = 10
 
-const once = (text: string): Prepared => ({ name: 'old-days', text, isOnce: true })
+const once = (text: string): Prepared => ({ name: 'expired-partitions', text, isOnce: true })
 
 /** A session that waits for a table lock blocks all sessions behind it, so the wait must be short. */
-const PATIENCE = "SET LOCAL lock_timeout = '100ms'"
+const SHORT_LOCK_TIMEOUT = "SET LOCAL lock_timeout = '100ms'"
 /**
  * Waiting for the count's lock blocks no readers and holds no other locks, so it can take longer. The deletes trigger
  * autovacuum, which yields only to a session that has waited for one second.
  */
-const PATIENCE_TO_COUNT = "SET LOCAL lock_timeout = '1500ms'"
+const COUNT_LOCK_TIMEOUT = "SET LOCAL lock_timeout = '1500ms'"
 /** Forces each batch to use the id index, regardless of the planner's estimates. */
 const BY_INDEX = 'SET LOCAL enable_seqscan = off; SET LOCAL enable_sort = off'
 
-export interface OldDaysParts {
-  readonly link: Link
+export interface MaintenanceParts {
+  readonly db: Database
   readonly schema: string
   readonly clock: Pick<Clock, 'monotonic'>
   readonly warn: Warn
 }
 
 /** The progress on one partition, carried between runs. */
-interface Day {
+interface DayProgress {
   readonly day: number
   /** The last id scanned. Resuming here avoids rescanning dead rows that have not been vacuumed. */
   after: string
   /** Whether the scan has reached the end of the partition. */
-  isWalked: boolean
+  isScanned: boolean
   /** Whether this is the first scan. Later scans only find rows that other sessions had locked. */
-  isFirstWalk: boolean
+  isFirstScan: boolean
   /** Whether the count timed out, so that records without a key are deleted in batches too. */
-  isWhole: boolean
+  deletesAll: boolean
   batch: number
   idleRuns: number
 }
 
-export class OldDays {
-  private readonly parts: OldDaysParts
-  private readonly terms: OldDaysTerms
-  private readonly known = new Map<number, Day>()
+export class ExpiredPartitions {
+  private readonly parts: MaintenanceParts
+  private readonly terms: ExpiryLimits
+  private readonly known = new Map<number, DayProgress>()
 
-  constructor(parts: OldDaysParts, terms: Partial<OldDaysTerms> = {}) {
+  constructor(parts: MaintenanceParts, terms: Partial<ExpiryLimits> = {}) {
     this.parts = parts
     this.terms = { ...TERMS, ...terms }
   }
@@ -91,20 +91,20 @@ export class OldDays {
     return gone
   }
 
-  private dayOf(day: number): Day {
+  private dayOf(day: number): DayProgress {
     const { batch } = this.terms
-    const fresh = { day, after: '', isWalked: false, isFirstWalk: true, isWhole: false, batch, idleRuns: 0 }
+    const fresh = { day, after: '', isScanned: false, isFirstScan: true, deletesAll: false, batch, idleRuns: 0 }
     const known = this.known.get(day) ?? fresh
     this.known.set(day, known)
     return known
   }
 
-  private async work(day: Day, isOwner: boolean, until: number): Promise<number> {
-    const { after, isFirstWalk } = day
-    const { gone, problem } = await this.walk(day, until)
+  private async work(day: DayProgress, isOwner: boolean, until: number): Promise<number> {
+    const { after, isFirstScan } = day
+    const { gone, problem } = await this.scan(day, until)
     if (!isOwner) return gone
     let why = problem
-    if (day.isWalked) {
+    if (day.isScanned) {
       const dropped = await this.tried(this.drop(day))
       if (typeof dropped === 'number') {
         this.known.delete(day.day)
@@ -112,27 +112,27 @@ export class OldDays {
       }
       why = dropped
       // If a lock blocked the drop, only the drop is retried. If keys remain or the count timed out, the scan restarts.
-      if (why === null || isTooLong(why)) Object.assign(day, { after: '', isWalked: false, isFirstWalk: false })
-      if (why !== null && isTooLong(why)) day.isWhole = true
+      if (why === null || isTimeout(why)) Object.assign(day, { after: '', isScanned: false, isFirstScan: false })
+      if (why !== null && isTimeout(why)) day.deletesAll = true
     }
-    const hasMoved = gone > 0 || (isFirstWalk && day.after > after)
+    const hasMoved = gone > 0 || (isFirstScan && day.after > after)
     day.idleRuns = hasMoved ? 0 : day.idleRuns + 1
-    if (day.idleRuns === IDLE_RUNS_MAX) this.tell(day, why)
+    if (day.idleRuns === IDLE_RUNS_MAX) this.warnOfNoProgress(day, why)
     return gone
   }
 
   /** Deletes at least one batch, and continues until the scan is complete or the time is up. */
-  private async walk(day: Day, until: number): Promise<{ gone: number; problem: HoldfastError | null }> {
+  private async scan(day: DayProgress, until: number): Promise<{ gone: number; problem: HoldfastError | null }> {
     let gone = 0
-    while (!day.isWalked) {
+    while (!day.isScanned) {
       const answer = await this.tried(this.removeBatch(day))
       if (isHoldfastError(answer)) {
-        if (isTooLong(answer)) day.batch = Math.max(BATCH_MIN, day.batch >> 2)
+        if (isTimeout(answer)) day.batch = Math.max(BATCH_MIN, day.batch >> 2)
         return { gone, problem: answer }
       }
       gone += answer.gone
       day.batch = Math.min(this.terms.batch, day.batch * 2)
-      if (answer.last === null) day.isWalked = true
+      if (answer.last === null) day.isScanned = true
       else day.after = answer.last
       if (this.parts.clock.monotonic() >= until) break
     }
@@ -143,12 +143,12 @@ export class OldDays {
    * Deletes records with their keys and counts in one statement. It goes through `archive`, because other roles have
    * privileges only on the parent table.
    */
-  private removeBatch({ day, after, batch, isWhole }: Day): Promise<{ gone: number; last: string | null }> {
+  private removeBatch({ day, after, batch, deletesAll }: DayProgress): Promise<{ gone: number; last: string | null }> {
     const text = `WITH seen AS MATERIALIZED (
       SELECT walk.place, walk.id FROM (
         SELECT old.ctid AS place, old.id, old.idempotency_key FROM holdfast.archive AS old
         WHERE old.expiry_day = ${day} AND old.id > $1::text ORDER BY old.id LIMIT $3::bigint
-      ) AS walk ${isWhole ? '' : 'WHERE walk.idempotency_key IS NOT NULL'} ORDER BY walk.id LIMIT $2::bigint
+      ) AS walk ${deletesAll ? '' : 'WHERE walk.idempotency_key IS NOT NULL'} ORDER BY walk.id LIMIT $2::bigint
     ),
     gone AS (
       DELETE FROM holdfast.archive AS archive WHERE archive.expiry_day = ${day} AND archive.ctid = ANY (ARRAY(
@@ -168,8 +168,8 @@ export class OldDays {
       ELSE (SELECT old.id FROM holdfast.archive AS old WHERE old.expiry_day = ${day} AND old.id > $1::text
         ORDER BY old.id OFFSET $3::bigint - 1 LIMIT 1) END AS last`
     return this.transaction(async (query) => {
-      await query(once(`${PATIENCE}; ${BY_INDEX}`), [])
-      const { rows } = await query(this.statement(text), [after, batch, batch * LOOKS_EACH])
+      await query(once(`${SHORT_LOCK_TIMEOUT}; ${BY_INDEX}`), [])
+      const { rows } = await query(this.statement(text), [after, batch, batch * SCAN_FACTOR])
       return (rows as readonly { readonly gone: number; readonly last: string | null }[])[0] ?? { gone: 0, last: null }
     })
   }
@@ -179,11 +179,11 @@ export class OldDays {
    * blocks writes but not reads. The drop locks `archive` before the partition, like every other statement, and fails
    * if another session, such as a long transaction, holds a conflicting lock.
    */
-  private drop({ day, isWhole }: Day): Promise<number | null> {
+  private drop({ day, deletesAll }: DayProgress): Promise<number | null> {
     const table = `holdfast.archive_d${day}`
     // After all records were deleted, a sequential scan would read their dead rows. An index scan skips those marked
     // dead.
-    const [plan, where] = isWhole ? [BY_INDEX, "WHERE id > ''"] : ['SET LOCAL enable_seqscan = on', '']
+    const [plan, where] = deletesAll ? [BY_INDEX, "WHERE id > ''"] : ['SET LOCAL enable_seqscan = on', '']
     const count = `WITH found AS MATERIALIZED (
       SELECT ns, lane, state, count(*) AS jobs, count(idempotency_key) AS keyed FROM ${table} ${where} GROUP BY ns, lane, state
     ),
@@ -193,9 +193,9 @@ export class OldDays {
     )
     SELECT coalesce(sum(jobs), 0)::bigint AS jobs, coalesce(sum(keyed), 0)::bigint AS keyed FROM found`
     return this.transaction(async (query) => {
-      await query(once(`${PATIENCE_TO_COUNT}; ${plan}`), [])
+      await query(once(`${COUNT_LOCK_TIMEOUT}; ${plan}`), [])
       await query(this.statement(`LOCK TABLE ${table} IN SHARE ROW EXCLUSIVE MODE`), [])
-      await query(once(`${PATIENCE}; SET LOCAL statement_timeout = ${this.terms.countMs}`), [])
+      await query(once(`${SHORT_LOCK_TIMEOUT}; SET LOCAL statement_timeout = ${this.terms.countMs}`), [])
       const { rows } = await query(this.statement(count), [])
       const [found] = rows as readonly { readonly jobs: number; readonly keyed: number }[]
       if (found === undefined || found.keyed > 0) return null
@@ -206,8 +206,8 @@ export class OldDays {
   }
 
   /** Does not retry after a conflict, because each try blocks other sessions. */
-  private transaction<T>(run: (query: Link['query']) => Promise<T>): Promise<T> {
-    return this.parts.link.transaction(run, { isRepeated: false })
+  private transaction<T>(run: (query: Database['query']) => Promise<T>): Promise<T> {
+    return this.parts.db.transaction(run, { isRepeated: false })
   }
 
   private statement(text: string): Prepared {
@@ -223,8 +223,8 @@ export class OldDays {
     }
   }
 
-  private tell({ day }: Day, why: HoldfastError | null): void {
-    const { server } = this.parts.link.facts
+  private warnOfNoProgress({ day }: DayProgress, why: HoldfastError | null): void {
+    const { server } = this.parts.db.facts
     const reason = why?.message ?? 'another session has locked some of its rows'
     const what = `still has the expired partition archive_d${day}: ${IDLE_RUNS_MAX} maintenance runs made no progress`
     const message = `PostgreSQL at ${server} ${what}; check for long-running transactions (${reason})`
@@ -233,5 +233,5 @@ export class OldDays {
 }
 
 /** Whether the statement timed out on the server or the client, as opposed to failing to get a lock. */
-const isTooLong = (error: HoldfastError): boolean =>
+const isTimeout = (error: HoldfastError): boolean =>
   sqlStateOf(error) === '57014' || error.details.timeoutMs !== undefined

@@ -5,10 +5,10 @@
  * step is retried in the next run.
  */
 import { isHoldfastError } from '../../../core/errors.ts'
-import type { Link, Prepared } from '../connection/database.ts'
+import type { Database, Prepared } from '../connection/database.ts'
 import { inSchema, quoted } from '../statement.ts'
-import { OldDays, type OldDaysParts } from './expired-partitions.ts'
-import { isLarge, REST_LOOK, type RestLook, Undated } from './undated-partition.ts'
+import { ExpiredPartitions, type MaintenanceParts } from './expired-partitions.ts'
+import { isLarge, REST_STATE, type RestState, Undated } from './undated-partition.ts'
 
 /** How many days ahead to create partitions. It exceeds the default retention of seven days for completed jobs. */
 const DAYS_AHEAD = 9
@@ -22,7 +22,7 @@ const DAYS_AHEAD_MAX = 400
 /** A session that waits for a table lock blocks all sessions behind it, so the wait must be short. */
 const LOCK = once("SET LOCAL lock_timeout = '100ms'")
 
-const LOOK = `SELECT floor(extract(epoch FROM clock_timestamp()) / 86400)::integer AS today,
+const INSPECT = `SELECT floor(extract(epoch FROM clock_timestamp()) / 86400)::integer AS today,
   pg_has_role(archive.relowner, 'USAGE') AS is_owner,
   ARRAY(SELECT substr(day.relname, 10)::integer FROM pg_catalog.pg_inherits AS part
     JOIN pg_catalog.pg_class AS day ON day.oid = part.inhrelid
@@ -31,10 +31,10 @@ const LOOK = `SELECT floor(extract(epoch FROM clock_timestamp()) / 86400)::integ
     CROSS JOIN LATERAL (SELECT rest.keep_until FROM holdfast.archive_rest AS rest
       WHERE rest.ns = namespace.ns AND rest.keep_until IS NOT NULL ORDER BY rest.keep_until DESC LIMIT 1) AS kept
   ) AS last_rest,
-  ${REST_LOOK}
+  ${REST_STATE}
 FROM pg_catalog.pg_class AS archive WHERE archive.oid = $1::text::regclass`
 
-const FOLD = `WITH old AS (DELETE FROM holdfast.counter RETURNING ns, lane, state, jobs)
+const COMPACT_COUNTERS = `WITH old AS (DELETE FROM holdfast.counter RETURNING ns, lane, state, jobs)
 INSERT INTO holdfast.counter (ns, lane, state, jobs)
 SELECT ns, lane, state, sum(jobs) FROM old GROUP BY ns, lane, state HAVING sum(jobs) <> 0`
 
@@ -42,14 +42,14 @@ SELECT ns, lane, state, sum(jobs) FROM old GROUP BY ns, lane, state HAVING sum(j
  * Deletes log lines that were inserted just as their job finished. The scan is cheap, because unfinished jobs have few
  * lines.
  */
-const SWEEP = `DELETE FROM holdfast.job_log AS log
+const DELETE_ORPHANED_LOGS = `DELETE FROM holdfast.job_log AS log
 WHERE NOT EXISTS (SELECT FROM holdfast.job AS job WHERE job.seq = ANY (ARRAY[log.job_seq]))`
 
 function once(text: string): Prepared {
-  return { name: 'upkeep', text, isOnce: true }
+  return { name: 'maintenance', text, isOnce: true }
 }
 
-interface Look extends RestLook {
+interface PartitionState extends RestState {
   readonly today: number
   readonly is_owner: boolean
   readonly days: string
@@ -57,52 +57,52 @@ interface Look extends RestLook {
 }
 
 export class Maintenance {
-  private readonly link: Link
+  private readonly db: Database
   private readonly schema: string
-  private readonly oldDays: OldDays
+  private readonly expiredPartitions: ExpiredPartitions
   private readonly undated: Undated
 
-  constructor(parts: OldDaysParts) {
-    this.link = parts.link
+  constructor(parts: MaintenanceParts) {
+    this.db = parts.db
     this.schema = parts.schema
-    this.oldDays = new OldDays(parts)
-    this.undated = new Undated(parts.link, parts.schema, parts.clock)
+    this.expiredPartitions = new ExpiredPartitions(parts)
+    this.undated = new Undated(parts.db, parts.schema, parts.clock)
   }
 
   /** Returns the number of records removed from expired partitions. */
   async run(): Promise<number> {
-    await this.tried(this.link.query(this.statement(FOLD), []))
-    await this.tried(this.link.query(this.statement(SWEEP), []))
-    const look = await this.look()
-    if (look === null) return 0
-    const days = daysOf(look)
-    if (look.is_owner) {
-      await this.tried(this.undated.run(look))
-      await this.makeDays(look, days)
+    await this.tried(this.db.query(this.statement(COMPACT_COUNTERS), []))
+    await this.tried(this.db.query(this.statement(DELETE_ORPHANED_LOGS), []))
+    const state = await this.inspect()
+    if (state === null) return 0
+    const days = daysOf(state)
+    if (state.is_owner) {
+      await this.tried(this.undated.run(state))
+      await this.makeDays(state, days)
     }
-    return this.oldDays.run(
-      days.filter((day) => day < look.today),
-      look.is_owner,
+    return this.expiredPartitions.run(
+      days.filter((day) => day < state.today),
+      state.is_owner,
     )
   }
 
   /** Creates the partitions that jobs finishing today may need. */
   async prepare(): Promise<void> {
-    const look = await this.look()
-    if (look?.is_owner !== true) return
-    await this.tried(this.undated.prepare(look))
-    await this.makeDays(look, daysOf(look))
+    const state = await this.inspect()
+    if (state?.is_owner !== true) return
+    await this.tried(this.undated.prepare(state))
+    await this.makeDays(state, daysOf(state))
   }
 
-  private async look(): Promise<Look | null> {
+  private async inspect(): Promise<PartitionState | null> {
     const archive = `${quoted(this.schema)}.archive`
-    const answer = await this.tried(this.link.query(this.statement(LOOK), [archive]))
-    return (answer?.rows[0] as Look | undefined) ?? null
+    const answer = await this.tried(this.db.query(this.statement(INSPECT), [archive]))
+    return (answer?.rows[0] as PartitionState | undefined) ?? null
   }
 
-  private async makeDays(look: Look, days: readonly number[]): Promise<void> {
-    const { today, last_rest } = look
-    const ahead = isLarge(look) ? DAYS_NEEDED : DAYS_AHEAD
+  private async makeDays(state: PartitionState, days: readonly number[]): Promise<void> {
+    const { today, last_rest } = state
+    const ahead = isLarge(state) ? DAYS_NEEDED : DAYS_AHEAD
     const known = new Set(days)
     const wanted = Array.from({ length: ahead + 1 }, (_, index) => today + index)
     // A longer retention is in use. Existing records stay in `archive_rest`, and the following days get partitions.
@@ -113,7 +113,7 @@ export class Maintenance {
 
   private make(day: number): Promise<void> {
     const text = `CREATE TABLE IF NOT EXISTS holdfast.archive_d${day} PARTITION OF holdfast.archive FOR VALUES FROM (${day}) TO (${day + 1})`
-    return this.link.transaction(async (query) => {
+    return this.db.transaction(async (query) => {
       await query(LOCK, [])
       await query(this.statement(text), [])
     })
@@ -134,7 +134,7 @@ export class Maintenance {
   }
 }
 
-const daysOf = ({ days }: Look): readonly number[] =>
+const daysOf = ({ days }: PartitionState): readonly number[] =>
   days
     .replace(/[{}]/g, '')
     .split(',')

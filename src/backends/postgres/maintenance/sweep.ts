@@ -6,7 +6,7 @@
  */
 import type { Clock } from '../../../core/clock.ts'
 import { isHoldfastError } from '../../../core/errors.ts'
-import type { Link, Prepared } from '../connection/database.ts'
+import type { Database, Prepared } from '../connection/database.ts'
 import { inSchema } from '../statement.ts'
 
 /** A claim this slow triggers a check. Without dead rows, a claim takes 1 to 2 ms. */
@@ -25,11 +25,11 @@ const LIVE_BYTES_MAX = 16 * 1024 * 1024
 const once = (text: string): Prepared => ({ name: 'sweep', text, isOnce: true })
 
 /** A session that waits for a table lock blocks all sessions behind it, so the wait must be short. */
-const PATIENCE = once("SET LOCAL lock_timeout = '100ms'")
+const SHORT_LOCK_TIMEOUT = once("SET LOCAL lock_timeout = '100ms'")
 /** The sweep reads the whole table, so a sequential scan is the right plan. */
 const PLAN = once('SET LOCAL enable_seqscan = on')
 
-const LOOK = `SELECT pg_relation_size(oid) AS size, has_table_privilege(oid, 'TRUNCATE') AS is_permitted
+const INSPECT = `SELECT pg_relation_size(oid) AS size, has_table_privilege(oid, 'TRUNCATE') AS is_permitted
 FROM pg_catalog.pg_class WHERE oid = 'holdfast.job'::regclass`
 const LOCK = 'LOCK TABLE holdfast.job IN ACCESS EXCLUSIVE MODE'
 /** Measures stored sizes without reading TOASTed values. */
@@ -49,13 +49,13 @@ interface Measure {
 }
 
 export class Sweep {
-  private readonly link: Link
+  private readonly db: Database
   private readonly schema: string
   private readonly clock: Pick<Clock, 'monotonic'>
   private restUntil = Number.NEGATIVE_INFINITY
 
-  constructor(link: Link, schema: string, clock: Pick<Clock, 'monotonic'>) {
-    this.link = link
+  constructor(db: Database, schema: string, clock: Pick<Clock, 'monotonic'>) {
+    this.db = db
     this.schema = schema
     this.clock = clock
   }
@@ -77,20 +77,20 @@ export class Sweep {
   /** Returns whether the table was swept. If not, nothing has changed. */
   async run(): Promise<boolean> {
     // TRUNCATE is not MVCC-safe: a transaction with an older snapshot would see an empty table.
-    if (this.link.facts.defaultIsolation !== 'read committed') return false
+    if (this.db.facts.defaultIsolation !== 'read committed') return false
     try {
-      const { rows } = await this.link.query(this.statement(LOOK), [])
-      const [look] = rows as readonly { readonly size: number; readonly is_permitted: boolean }[]
-      if (look === undefined || !look.is_permitted || look.size < BYTES_MIN) return false
-      return await this.link.transaction((query) => this.renew(query), { isRepeated: false })
+      const { rows } = await this.db.query(this.statement(INSPECT), [])
+      const [state] = rows as readonly { readonly size: number; readonly is_permitted: boolean }[]
+      if (state === undefined || !state.is_permitted || state.size < BYTES_MIN) return false
+      return await this.db.transaction((query) => this.rewrite(query), { isRepeated: false })
     } catch (error) {
       if (isHoldfastError(error)) return false
       throw error
     }
   }
 
-  private async renew(query: Link['query']): Promise<boolean> {
-    for (const setting of [PATIENCE, PLAN]) await query(setting, [])
+  private async rewrite(query: Database['query']): Promise<boolean> {
+    for (const setting of [SHORT_LOCK_TIMEOUT, PLAN]) await query(setting, [])
     // Measure before locking to avoid blocking needlessly, and again under the lock, when the result cannot change.
     if (!isWorthIt(await this.measure(query))) return false
     await query(this.statement(LOCK), [])
@@ -99,7 +99,7 @@ export class Sweep {
     return true
   }
 
-  private async measure(query: Link['query']): Promise<Measure> {
+  private async measure(query: Database['query']): Promise<Measure> {
     const { rows } = await query(this.statement(MEASURE), [])
     return (rows as readonly Measure[])[0] ?? { size: 0, live: 0, bytes: 0 }
   }

@@ -5,11 +5,11 @@
  * batches.
  */
 import type { Clock } from '../../../core/clock.ts'
-import type { Link, Prepared } from '../connection/database.ts'
+import type { Database, Prepared } from '../connection/database.ts'
 import { inSchema } from '../statement.ts'
 
 /** The state of the partitions, read at the start of a run. */
-export interface RestLook {
+export interface RestState {
   readonly has_undated: boolean
   /**
    * Whether the constraint that excludes undated records from `archive_rest` is validated. null if it does not exist.
@@ -19,7 +19,7 @@ export interface RestLook {
 }
 
 /** The select list for `RestState`. `archive` is the archive table's row in pg_class. */
-export const REST_LOOK = `EXISTS (SELECT FROM pg_catalog.pg_inherits AS part JOIN pg_catalog.pg_class AS own ON own.oid = part.inhrelid
+export const REST_STATE = `EXISTS (SELECT FROM pg_catalog.pg_inherits AS part JOIN pg_catalog.pg_class AS own ON own.oid = part.inhrelid
     WHERE part.inhparent = archive.oid AND own.relname = 'archive_undated') AS has_undated,
   (SELECT checked.convalidated FROM pg_catalog.pg_constraint AS checked
     WHERE checked.conrelid = 'holdfast.archive_rest'::regclass AND checked.conname = 'archive_rest_dated') AS is_checked,
@@ -32,37 +32,37 @@ const BATCH = 1_000
 const SPEND_MS = 1_000
 
 /** A session that waits for a table lock blocks all sessions behind it, so the wait must be short. */
-const PATIENCE = "SET LOCAL lock_timeout = '100ms'"
+const SHORT_LOCK_TIMEOUT = "SET LOCAL lock_timeout = '100ms'"
 
 const once = (text: string): Prepared => ({ name: 'undated', text, isOnce: true })
 
-export const isLarge = ({ rest_bytes }: RestLook): boolean => rest_bytes > SMALL_BYTES
+export const isLarge = ({ rest_bytes }: RestState): boolean => rest_bytes > SMALL_BYTES
 
 export class Undated {
-  private readonly link: Link
+  private readonly db: Database
   private readonly schema: string
   private readonly clock: Pick<Clock, 'monotonic'>
   /** The last id that was moved. */
   private after = ''
 
-  constructor(link: Link, schema: string, clock: Pick<Clock, 'monotonic'>) {
-    this.link = link
+  constructor(db: Database, schema: string, clock: Pick<Clock, 'monotonic'>) {
+    this.db = db
     this.schema = schema
     this.clock = clock
   }
 
   /** Creates the partition if that does not require a long scan. */
-  async prepare(look: RestLook): Promise<void> {
-    if (!look.has_undated && (!isLarge(look) || look.is_checked === true)) await this.make()
+  async prepare(state: RestState): Promise<void> {
+    if (!state.has_undated && (!isLarge(state) || state.is_checked === true)) await this.make()
   }
 
   /** Creates the partition if it is missing. Otherwise, moves as many batches as fit in one run. */
-  async run(look: RestLook): Promise<void> {
-    if (look.has_undated) {
-      if (isLarge(look)) await this.move()
+  async run(state: RestState): Promise<void> {
+    if (state.has_undated) {
+      if (isLarge(state)) await this.move()
       return
     }
-    if (isLarge(look) && look.is_checked !== true) await this.check(look.is_checked === null)
+    if (isLarge(state) && state.is_checked !== true) await this.check(state.is_checked === null)
     await this.make()
   }
 
@@ -82,16 +82,16 @@ export class Undated {
   private async check(isNew: boolean): Promise<void> {
     const table = 'ALTER TABLE holdfast.archive_rest'
     if (isNew) await this.alter([`${table} ADD CONSTRAINT archive_rest_dated CHECK (expiry_day >= 0) NOT VALID`])
-    const patience = `${PATIENCE}; SET LOCAL statement_timeout = '1h'`
-    await this.link.query(this.statement(`${patience}; ${table} VALIDATE CONSTRAINT archive_rest_dated`), [])
+    const timeouts = `${SHORT_LOCK_TIMEOUT}; SET LOCAL statement_timeout = '1h'`
+    await this.db.query(this.statement(`${timeouts}; ${table} VALIDATE CONSTRAINT archive_rest_dated`), [])
   }
 
   private async alter(texts: readonly string[]): Promise<void> {
-    const work = async (query: Link['query']): Promise<void> => {
-      await query(once(PATIENCE), [])
+    const work = async (query: Database['query']): Promise<void> => {
+      await query(once(SHORT_LOCK_TIMEOUT), [])
       for (const text of texts) await query(this.statement(text), [])
     }
-    await this.link.transaction(work, { isRepeated: false })
+    await this.db.transaction(work, { isRepeated: false })
   }
 
   private async move(): Promise<void> {
@@ -114,12 +114,12 @@ export class Undated {
       WHERE archive.expiry_day = 0 AND archive.ctid = ANY (ARRAY(SELECT place FROM seen))
     )
     SELECT max(id) AS last FROM seen`
-    const work = async (query: Link['query']): Promise<string | null> => {
-      await query(once(`${PATIENCE}; SET LOCAL enable_seqscan = off; SET LOCAL enable_sort = off`), [])
+    const work = async (query: Database['query']): Promise<string | null> => {
+      await query(once(`${SHORT_LOCK_TIMEOUT}; SET LOCAL enable_seqscan = off; SET LOCAL enable_sort = off`), [])
       const { rows } = await query(this.statement(text), [this.after])
       return (rows as readonly { readonly last: string | null }[])[0]?.last ?? null
     }
-    return this.link.transaction(work, { isRepeated: false })
+    return this.db.transaction(work, { isRepeated: false })
   }
 
   private statement(text: string): Prepared {

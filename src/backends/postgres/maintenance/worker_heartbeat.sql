@@ -10,11 +10,11 @@ forgotten AS (
     FOR UPDATE SKIP LOCKED
   ))
 ),
-noted AS (
+inserted AS (
   INSERT INTO holdfast.worker AS worker (ns, id, beat_at, info)
   SELECT $1, input.id, (SELECT now FROM clock), input.info::json FROM input ORDER BY input.id
   ON CONFLICT (ns, id) DO UPDATE SET beat_at = excluded.beat_at, info = excluded.info
 )
 SELECT clock.now,
---@include next_look
+--@include next_schedule_check
 FROM clock

@@ -40,11 +40,11 @@ export const WAITING = '+'
 export const ENDED = '-'
 
 /** Encodes a set of marks, each prefixed with `WAITING` or `ENDED`. */
-export function endsPayloadOf(words: ReadonlySet<string | null>): string {
-  const all = [...words].flatMap((word) => word ?? [])
-  const parts = [WAITING, ENDED].flatMap((sign) => {
-    const marks = all.filter((word) => word.startsWith(sign)).map((word) => word.slice(sign.length))
-    return marks.length === 0 ? [] : [sign + (marks.length > MARKS_MAX ? '' : marks.join(','))]
+export function finishPayloadOf(entries: ReadonlySet<string | null>): string {
+  const all = [...entries].flatMap((entry) => entry ?? [])
+  const parts = [WAITING, ENDED].flatMap((prefix) => {
+    const marks = all.filter((entry) => entry.startsWith(prefix)).map((entry) => entry.slice(prefix.length))
+    return marks.length === 0 ? [] : [prefix + (marks.length > MARKS_MAX ? '' : marks.join(','))]
   })
   return parts.join(';')
 }
@@ -53,19 +53,19 @@ export function endsPayloadOf(words: ReadonlySet<string | null>): string {
 export type Marks = readonly string[] | null
 
 /** A decoded payload. */
-export type Said =
+export type ChannelMessage =
   | { readonly kind: 'cancelled' }
   | { readonly kind: 'probe'; readonly nonce: string }
   | { readonly kind: 'ready'; readonly marks: Marks }
   | { readonly kind: 'ends'; readonly waiting: Marks; readonly ended: Marks }
 
 /** Decodes a payload. Any session can notify the channel, so an unknown payload is treated as a hint for any queue. */
-export function saidBy(payload: string): Said {
+export function parsePayload(payload: string): ChannelMessage {
   if (payload.startsWith(PROBE)) return { kind: 'probe', nonce: payload.slice(PROBE.length) }
   if (payload === CANCELLED) return { kind: 'cancelled' }
   if (ENDS.test(payload)) {
     const parts = payload.split(';')
-    return { kind: 'ends', waiting: behind(WAITING, parts), ended: behind(ENDED, parts) }
+    return { kind: 'ends', waiting: marksAfter(WAITING, parts), ended: marksAfter(ENDED, parts) }
   }
   return { kind: 'ready', marks: marksIn(payload) }
 }
@@ -77,7 +77,7 @@ function marksIn(text: string): Marks {
   return marks.every((mark) => mark.length === MARK_CHARS) ? marks : null
 }
 
-function behind(sign: string, parts: readonly string[]): Marks {
-  const part = parts.find((each) => each.startsWith(sign))
-  return part === undefined ? [] : marksIn(part.slice(sign.length))
+function marksAfter(prefix: string, parts: readonly string[]): Marks {
+  const part = parts.find((each) => each.startsWith(prefix))
+  return part === undefined ? [] : marksIn(part.slice(prefix.length))
 }

@@ -7,32 +7,32 @@ import type { Clock, TimerHandle, Timers } from '../../../core/clock.ts'
 import { EndListeners } from '../../shared/finish-listeners.ts'
 import { ENDED, type Marks, markOf, WAITING } from './channel.ts'
 
-const SAY_AGAIN_MS = 10_000
-const REMEMBERED_MS = 30_000
+const ANNOUNCE_EVERY_MS = 10_000
+const WAITER_TTL_MS = 30_000
 /** The most queues to track. Above this, every queue is treated as awaited. */
 const QUEUES_MAX = 1_000
 const ANY = '*'
 
-export interface EndsOptions {
+export interface FinishNotificationsOptions {
   readonly clock: Clock
   readonly timers: Timers
   /** Sends prefixed marks on the channel, or null if notifications are disabled. */
-  readonly notifier: { tell(word: string): void; close(): void } | null
+  readonly notifier: { notify(entry: string): void; close(): void } | null
   /** Starts listening on the channel, or null if this process cannot listen. */
   readonly listen: (() => void) | null
   /** Whether the listener is working, so that this process learns which queues are awaited. */
-  readonly isHearing: () => boolean
+  readonly isReceiving: () => boolean
 }
 
-export class Ends {
-  private readonly options: EndsOptions
+export class FinishNotifications {
+  private readonly options: FinishNotificationsOptions
   /** Keyed by queue mark. */
   private readonly listeners = new EndListeners()
   private readonly waitedUntil = new Map<string, number>()
   private timer: TimerHandle = null
   private isArmed = false
 
-  constructor(options: EndsOptions) {
+  constructor(options: FinishNotificationsOptions) {
     this.options = options
   }
 
@@ -42,7 +42,7 @@ export class Ends {
     const stop = this.listeners.add(mark, listener)
     if (this.options.listen === null) return stop
     this.options.listen()
-    this.options.notifier?.tell(WAITING + mark)
+    this.options.notifier?.notify(WAITING + mark)
     this.arm()
     return stop
   }
@@ -60,7 +60,7 @@ export class Ends {
     for (const [mark, until] of this.waitedUntil) if (until <= now) this.waitedUntil.delete(mark)
     const isAny = this.waitedUntil.has(ANY)
     const marks = queues === null ? [...this.waitedUntil.keys()] : [...queues].map(markOf)
-    for (const mark of marks) if (isAny || this.waitedUntil.has(mark)) notifier.tell(ENDED + mark)
+    for (const mark of marks) if (isAny || this.waitedUntil.has(mark)) notifier.notify(ENDED + mark)
   }
 
   /**
@@ -68,12 +68,12 @@ export class Ends {
    * waiting, so it always notifies.
    */
   published(hint: string): void {
-    if (this.options.isHearing()) this.ended(new Set([hint]))
-    else this.options.notifier?.tell(ENDED + markOf(hint))
+    if (this.options.isReceiving()) this.ended(new Set([hint]))
+    else this.options.notifier?.notify(ENDED + markOf(hint))
   }
 
-  heard({ waiting, ended }: { readonly waiting: Marks; readonly ended: Marks }): void {
-    const until = this.options.clock.monotonic() + REMEMBERED_MS
+  received({ waiting, ended }: { readonly waiting: Marks; readonly ended: Marks }): void {
+    const until = this.options.clock.monotonic() + WAITER_TTL_MS
     const isMany = waiting === null || this.waitedUntil.size + waiting.length > QUEUES_MAX
     if (isMany) this.waitedUntil.clear()
     for (const mark of isMany ? [ANY] : waiting) this.waitedUntil.set(mark, until)
@@ -92,10 +92,10 @@ export class Ends {
       () => {
         this.isArmed = false
         if (!this.listeners.isAwaited) return
-        for (const mark of this.listeners.awaited) this.options.notifier?.tell(WAITING + mark)
+        for (const mark of this.listeners.awaited) this.options.notifier?.notify(WAITING + mark)
         this.arm()
       },
-      SAY_AGAIN_MS,
+      ANNOUNCE_EVERY_MS,
       true,
     )
   }

@@ -11,11 +11,11 @@ import { type TimerHandle, withDeadline } from '../../../core/clock.ts'
 import { nonce } from '../../../core/random.ts'
 import { backOffMs, type Wiring } from '../connection/wiring.ts'
 import { quoted } from '../statement.ts'
-import { type Marks, probeOf, saidBy } from './channel.ts'
+import { type Marks, parsePayload, probeOf } from './channel.ts'
 
 const BACK_OFF = { baseMs: 50, maxMs: 2000 }
 /** The backoff after a probe was not received. Reconnecting is unlikely to help, so it is long. */
-const DEAF_BACK_OFF = { baseMs: 10_000, maxMs: 120_000 }
+const MISSED_PROBE_BACK_OFF = { baseMs: 10_000, maxMs: 120_000 }
 /** The health check interval. A dead connection can still look open at the socket level. */
 const ALIVE_EVERY_MS = 10_000
 /** A connection that lasts this long resets the backoff. */
@@ -38,21 +38,21 @@ export interface ListenerOptions {
   /** Creates an unconnected client. With several servers, each attempt uses the next one. */
   makeClient(attempt: number): ListeningClient
   /** Sends a notification on the channel from another connection. */
-  say(payload: string): Promise<unknown>
+  sendProbe(payload: string): Promise<unknown>
   /** Called when the queues with these marks may have ready jobs. null means any queue. */
   onHint(marks: readonly string[] | null): void
   /** Called when a running job may have been cancelled. */
   onCancelled(): void
   /** Called when a client starts waiting for results, or jobs have finished. */
-  onEnds?(said: { readonly waiting: Marks; readonly ended: Marks }): void
+  onFinishes?(message: { readonly waiting: Marks; readonly ended: Marks }): void
   readonly aliveEveryMs?: number
 }
 
 export class Listener {
   private readonly options: ListenerOptions
   private client: ListeningClient | undefined
-  private life: Promise<void> | undefined
-  private isHearing = false
+  private running: Promise<void> | undefined
+  private isReceiving = false
   private isClosed = false
   private isWarned = false
   private onProbe: (nonce: string) => void = () => {}
@@ -64,41 +64,43 @@ export class Listener {
 
   /** Whether notifications are currently being received. */
   get isReliable(): boolean {
-    return this.isHearing
+    return this.isReceiving
   }
 
   /** Does nothing if the listener is already started or closed. */
   start(): void {
     if (this.isClosed) return
-    this.life ??= this.live()
+    this.running ??= this.run()
   }
 
   async close(): Promise<void> {
     this.isClosed = true
-    this.isHearing = false
+    this.isReceiving = false
     this.client?.connection.stream.destroy()
     this.wake()
-    await this.life
+    await this.running
   }
 
-  private async live(): Promise<void> {
+  private async run(): Promise<void> {
     const { clock, random } = this.options.wiring
-    let [failures, deafness] = [0, 0]
+    let [failures, missedProbes] = [0, 0]
     for (let attempt = 0; !this.isClosed; attempt += 1) {
       const startedAt = clock.monotonic()
-      const end = await this.liveOnce(attempt)
+      const end = await this.runConnection(attempt)
       if (this.isClosed) return
-      deafness = end === 'deaf' ? deafness + 1 : 0
+      missedProbes = end === 'probeMissed' ? missedProbes + 1 : 0
       if (clock.monotonic() - startedAt > STEADY_MS) failures = 0
       const waitMs =
-        end === 'deaf' ? backOffMs(deafness - 1, random, DEAF_BACK_OFF) : backOffMs(failures, random, BACK_OFF)
+        end === 'probeMissed'
+          ? backOffMs(missedProbes - 1, random, MISSED_PROBE_BACK_OFF)
+          : backOffMs(failures, random, BACK_OFF)
       failures += 1
       await this.pause(waitMs)
     }
   }
 
   /** Runs one connection until it is lost or fails the probe. */
-  private async liveOnce(attempt: number): Promise<'lost' | 'deaf'> {
+  private async runConnection(attempt: number): Promise<'lost' | 'probeMissed'> {
     const { wiring, makeClient, onHint, onCancelled } = this.options
     const client = makeClient(attempt)
     this.client = client
@@ -108,7 +110,7 @@ export class Listener {
     // Errors surface through the pending operation or the `end` event.
     client.on('error', () => {})
     client.on('notification', ({ channel, payload = '' }) => {
-      if (channel === this.options.channel) this.hear(payload)
+      if (channel === this.options.channel) this.receive(payload)
     })
     try {
       await this.inTime(client.connect(), wiring.limits.connectMs)
@@ -116,51 +118,51 @@ export class Listener {
       // Notifications may have been missed while disconnected, so wake all subscribers.
       onHint(null)
       onCancelled()
-      this.options.onEnds?.({ waiting: [], ended: null })
-      if (!(await this.hearsOthers(ended))) {
-        this.warnOfDeafness()
-        return 'deaf'
+      this.options.onFinishes?.({ waiting: [], ended: null })
+      if (!(await this.receivesProbe(ended))) {
+        this.warnOfMissedProbe()
+        return 'probeMissed'
       }
-      this.isHearing = true
+      this.isReceiving = true
       this.isWarned = false
       await this.whileAlive(client, ended)
       return 'lost'
     } catch {
       return 'lost'
     } finally {
-      this.isHearing = false
+      this.isReceiving = false
       client.connection.stream.destroy()
       this.client = undefined
     }
   }
 
-  private hear(payload: string): void {
-    const said = saidBy(payload)
-    if (said.kind === 'probe') this.onProbe(said.nonce)
-    else if (said.kind === 'cancelled') this.options.onCancelled()
-    else if (said.kind === 'ends') this.options.onEnds?.(said)
-    else this.options.onHint(said.marks)
+  private receive(payload: string): void {
+    const message = parsePayload(payload)
+    if (message.kind === 'probe') this.onProbe(message.nonce)
+    else if (message.kind === 'cancelled') this.options.onCancelled()
+    else if (message.kind === 'ends') this.options.onFinishes?.(message)
+    else this.options.onHint(message.marks)
   }
 
   /** Sends a probe and returns whether it arrived. Rejects if sending fails or the connection is lost. */
-  private async hearsOthers(ended: Promise<void>): Promise<boolean> {
-    const { say, wiring } = this.options
-    const word = nonce(wiring.random)
-    const heard = new Promise<boolean>((resolve) => {
-      this.onProbe = (said) => {
-        if (said === word) resolve(true)
+  private async receivesProbe(ended: Promise<void>): Promise<boolean> {
+    const { sendProbe, wiring } = this.options
+    const probe = nonce(wiring.random)
+    const received = new Promise<boolean>((resolve) => {
+      this.onProbe = (message) => {
+        if (message === probe) resolve(true)
       }
     })
     const lost = ended.then((): never => {
       throw new Error('lost')
     })
     // The timeout must end with the connection, or it would keep the process alive after the store is closed.
-    const hearing = this.inTime(Promise.race([heard, lost]), wiring.limits.answerMs).catch(() => false)
-    await Promise.race([say(probeOf(word)), lost])
-    return Promise.race([lost, hearing])
+    const receiving = this.inTime(Promise.race([received, lost]), wiring.limits.answerMs).catch(() => false)
+    await Promise.race([sendProbe(probeOf(probe)), lost])
+    return Promise.race([lost, receiving])
   }
 
-  private warnOfDeafness(): void {
+  private warnOfMissedProbe(): void {
     if (this.isWarned || this.isClosed) return
     this.isWarned = true
     const { server } = this.options

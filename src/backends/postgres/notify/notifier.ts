@@ -4,7 +4,7 @@
  * idle period is sent immediately. A lost notification only adds latency, because workers also poll.
  */
 import type { Clock, TimerHandle, Timers } from '../../../core/clock.ts'
-import type { Link, Prepared } from '../connection/database.ts'
+import type { Database, Prepared } from '../connection/database.ts'
 import { CANCELLED, payloadOf } from './channel.ts'
 
 const EVERY_MS = 10
@@ -16,12 +16,12 @@ const EVERY_MS = 10
 export const NOTIFY: Prepared = { name: 'notify', text: 'SELECT pg_notify($1, $2)' }
 
 export interface NotifierOptions {
-  readonly link: Pick<Link, 'query'>
+  readonly db: Pick<Database, 'query'>
   readonly channel: string
   readonly clock: Clock
   readonly timers: Timers
   /** Encodes the pending entries. The default announces queues that may have ready jobs. */
-  readonly payloadOf?: (told: ReadonlySet<string | null>) => string
+  readonly payloadOf?: (pending: ReadonlySet<string | null>) => string
 }
 
 export class Notifier {
@@ -39,14 +39,14 @@ export class Notifier {
   }
 
   /** Announces that the queue may have ready jobs. null means any queue. */
-  tell(queue: string | null): void {
+  notify(queue: string | null): void {
     if (this.isClosed) return
     this.queues.add(queue)
     this.next()
   }
 
   /** Announces that a running job was asked to stop, or was cancelled by force. */
-  tellCancelled(): void {
+  notifyCancelled(): void {
     if (this.isClosed) return
     this.isCancelDue = true
     this.next()
@@ -80,14 +80,14 @@ export class Notifier {
   }
 
   private send(): void {
-    const { link, channel, clock } = this.options
+    const { db, channel, clock } = this.options
     const payload = this.isCancelDue ? CANCELLED : (this.options.payloadOf ?? payloadOf)(this.queues)
     if (this.isCancelDue) this.isCancelDue = false
     else this.queues.clear()
     this.sentAt = clock.monotonic()
     this.isSending = true
     // Errors are ignored, because idle workers find the jobs by polling.
-    const sent = link.query(NOTIFY, [channel, payload]).catch(() => {})
+    const sent = db.query(NOTIFY, [channel, payload]).catch(() => {})
     void sent.then(() => {
       this.isSending = false
       if (!this.isClosed) this.next()

@@ -1,33 +1,42 @@
 /** Creates the notifier and listener that a store's settings call for. */
 import { Client, type Pool } from 'pg'
-import { type LinkOptions, wiringOf } from '../connection/connect.ts'
+import { type OpenOptions, wiringOf } from '../connection/connect.ts'
 import type { PostgresDatabase } from '../connection/database.ts'
 import { type PostgresLocation, serverOf, type Target } from '../connection/location.ts'
 import { clientConfig } from '../connection/own-pool.ts'
 import { driverTls } from '../connection/tls.ts'
 import type { Wiring } from '../connection/wiring.ts'
-import { channelOf, endsPayloadOf } from './channel.ts'
-import { Ends } from './finish-notifications.ts'
+import { channelOf, finishPayloadOf } from './channel.ts'
+import { FinishNotifications } from './finish-notifications.ts'
 import { Listener, type ListeningClient } from './listener.ts'
 import { NOTIFY, Notifier } from './notifier.ts'
 import { SharedConnection } from './shared-client.ts'
 import { Wake } from './wake.ts'
 
-export interface OpenWakeOptions extends LinkOptions {
+export interface OpenWakeOptions extends OpenOptions {
   readonly location: PostgresLocation
 }
 
 /** The LISTEN connection is opened when the first worker subscribes. */
-export async function openWake(link: PostgresDatabase, options: OpenWakeOptions): Promise<{ wake: Wake; ends: Ends }> {
+export async function openWake(
+  db: PostgresDatabase,
+  options: OpenWakeOptions,
+): Promise<{ wake: Wake; ends: FinishNotifications }> {
   const { location, namespace } = options
   const wiring = wiringOf(options)
   const { clock, timers } = wiring
   const channel = channelOf(location.schema, namespace)
-  const notifier = location.isNotifying ? new Notifier({ link, channel, clock, timers }) : null
-  const source = location.isNotifying ? await listeningTo(location, { link, wiring, channel }) : null
-  const telling = notifier && new Notifier({ link, channel, clock, timers, payloadOf: endsPayloadOf })
+  const notifier = location.isNotifying ? new Notifier({ db, channel, clock, timers }) : null
+  const source = location.isNotifying ? await listeningTo(location, { db, wiring, channel }) : null
+  const finishNotifier = notifier && new Notifier({ db, channel, clock, timers, payloadOf: finishPayloadOf })
   if (source === null) {
-    const ends = new Ends({ clock, timers, notifier: telling, listen: null, isHearing: () => false })
+    const ends = new FinishNotifications({
+      clock,
+      timers,
+      notifier: finishNotifier,
+      listen: null,
+      isReceiving: () => false,
+    })
     return { wake: new Wake({ clock, notifier, listener: null }), ends }
   }
   let onHint = (_marks: readonly string[] | null): void => {}
@@ -36,20 +45,20 @@ export async function openWake(link: PostgresDatabase, options: OpenWakeOptions)
     ...source,
     channel,
     wiring,
-    say: (payload) => link.query(NOTIFY, [channel, payload]),
+    sendProbe: (payload) => db.query(NOTIFY, [channel, payload]),
     onHint: (marks) => onHint(marks),
     onCancelled: () => onCancelled(),
-    onEnds: (said) => ends.heard(said),
+    onFinishes: (message) => ends.received(message),
   })
   const wake = new Wake({ clock, notifier, listener })
-  onHint = (marks) => wake.heard(marks)
-  onCancelled = () => wake.heardCancelled()
-  const ends = new Ends({
+  onHint = (marks) => wake.received(marks)
+  onCancelled = () => wake.receivedCancel()
+  const ends = new FinishNotifications({
     clock,
     timers,
-    notifier: telling,
+    notifier: finishNotifier,
     listen: () => listener.start(),
-    isHearing: () => listener.isReliable,
+    isReceiving: () => listener.isReliable,
   })
   return { wake, ends }
 }
@@ -67,18 +76,18 @@ const connections = new WeakMap<Pool, SharedConnection>()
  */
 async function listeningTo(
   location: PostgresLocation,
-  { link, wiring, channel }: { readonly link: PostgresDatabase; readonly wiring: Wiring; readonly channel: string },
+  { db, wiring, channel }: { readonly db: PostgresDatabase; readonly wiring: Wiring; readonly channel: string },
 ): Promise<Source | null> {
   const { listen } = location
   if (listen === null) return null
   if (listen !== undefined) return listeningAt(listen, wiring)
-  if (location.isPooled || link.facts.isPooled) return null
+  if (location.isPooled || db.facts.isPooled) return null
   if (location.kind === 'url') return listeningAt(location.target, wiring)
   // Pass the pool's options object itself, because a copy would lose its non-enumerable password.
   const { pool } = location
   const connection = connections.get(pool) ?? new SharedConnection(() => new Client(pool.options))
   connections.set(pool, connection)
-  return { server: link.facts.server, makeClient: () => connection.client(channel) }
+  return { server: db.facts.server, makeClient: () => connection.client(channel) }
 }
 
 async function listeningAt(target: Target, wiring: Wiring): Promise<Source> {

@@ -9,7 +9,7 @@ import { quoted } from '../statement.ts'
 import type { ListeningClient } from './listener.ts'
 
 /** One physical connection and the stores that use it. */
-class Line {
+class PhysicalConnection {
   readonly client: Client
   readonly members = new Set<SharedClient>()
   readonly connected: Promise<unknown>
@@ -30,7 +30,7 @@ class Line {
 
 export class SharedConnection {
   private readonly makeClient: () => Client
-  private line: Line | null = null
+  private physical: PhysicalConnection | null = null
 
   constructor(makeClient: () => Client) {
     this.makeClient = makeClient
@@ -40,49 +40,49 @@ export class SharedConnection {
     return new SharedClient(channel, () => this.current())
   }
 
-  private current(): Line {
-    if (this.line !== null) return this.line
+  private current(): PhysicalConnection {
+    if (this.physical !== null) return this.physical
     const client = this.makeClient()
-    const line = new Line(client)
-    this.line = line
+    const physical = new PhysicalConnection(client)
+    this.physical = physical
     const ended = (): void => {
-      if (this.line === line) this.line = null
-      for (const member of [...line.members]) member.ended()
+      if (this.physical === physical) this.physical = null
+      for (const member of [...physical.members]) member.ended()
     }
     client.on('error', () => {})
     client.once('end', ended)
     // The error itself reaches callers through `connect`.
-    line.connected.catch(ended)
+    physical.connected.catch(ended)
     client.on('notification', (message) => {
-      for (const member of line.members) member.emit('notification', message)
+      for (const member of physical.members) member.emit('notification', message)
     })
-    return line
+    return physical
   }
 }
 
 class SharedClient extends EventEmitter implements ListeningClient {
   readonly connection = { stream: { destroy: (): void => this.leave() } }
   private readonly channel: string
-  private readonly findLine: () => Line
-  private line: Line | null = null
+  private readonly findPhysical: () => PhysicalConnection
+  private physical: PhysicalConnection | null = null
   private unanswered = 0
 
-  constructor(channel: string, findLine: () => Line) {
+  constructor(channel: string, findPhysical: () => PhysicalConnection) {
     super()
     this.channel = channel
-    this.findLine = findLine
+    this.findPhysical = findPhysical
   }
 
   async connect(): Promise<void> {
-    const line = this.findLine()
-    this.line = line
-    line.members.add(this)
-    await this.answered(line.connected)
+    const physical = this.findPhysical()
+    this.physical = physical
+    physical.members.add(this)
+    await this.answered(physical.connected)
   }
 
   query(text: string, values?: unknown[]): Promise<{ readonly rowCount: number | null }> {
-    if (this.line === null) return Promise.reject(new Error('the connection has ended'))
-    return this.answered(this.line.query(text, values))
+    if (this.physical === null) return Promise.reject(new Error('the connection has ended'))
+    return this.answered(this.physical.query(text, values))
   }
 
   private async answered<T>(work: Promise<T>): Promise<T> {
@@ -93,17 +93,17 @@ class SharedClient extends EventEmitter implements ListeningClient {
   }
 
   ended(): void {
-    const { line } = this
-    this.line = null
-    if (line?.members.delete(this) === true) this.emit('end')
+    const { physical } = this
+    this.physical = null
+    if (physical?.members.delete(this) === true) this.emit('end')
   }
 
   private leave(): void {
-    const { line, channel, unanswered } = this
+    const { physical, channel, unanswered } = this
     this.ended()
-    if (line === null) return
-    if (line.members.size === 0 || unanswered > 0) line.client.connection.stream.destroy()
-    else if (![...line.members].some((member) => member.channel === channel))
-      line.query(`UNLISTEN ${quoted(channel)}`).catch(() => {})
+    if (physical === null) return
+    if (physical.members.size === 0 || unanswered > 0) physical.client.connection.stream.destroy()
+    else if (![...physical.members].some((member) => member.channel === channel))
+      physical.query(`UNLISTEN ${quoted(channel)}`).catch(() => {})
   }
 }

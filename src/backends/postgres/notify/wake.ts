@@ -7,7 +7,7 @@ import type { CancelListener, HintListener, HintSubscription } from '../../backe
 import { markOf } from './channel.ts'
 
 /** The minimum interval between a busy worker's notifications that a queue has more jobs. */
-const PASS_ON_MS = 50
+const LEFTOVER_NOTIFY_MS = 50
 
 interface Subscriber {
   /** Queue names by mark. */
@@ -22,7 +22,7 @@ interface Subscriber {
 export interface WakeOptions {
   readonly clock: Clock
   /** Notifies other processes, or null if notifications are disabled. */
-  readonly notifier: { tell(queue: string | null): void; tellCancelled(): void; close(): void } | null
+  readonly notifier: { notify(queue: string | null): void; notifyCancelled(): void; close(): void } | null
   /** Receives notifications from other processes, or null if listening is disabled. */
   readonly listener: { readonly isReliable: boolean; start(): void; close(): Promise<void> } | null
 }
@@ -76,7 +76,7 @@ export class Wake {
       return
     }
     this.wakeAll(mark === null ? null : [mark])
-    this.options.notifier?.tell(queue)
+    this.options.notifier?.notify(queue)
   }
 
   /** Registers topics that a worker in this process claims from. */
@@ -88,30 +88,30 @@ export class Wake {
    * Called when a claim found job types that its worker cannot handle. The wrong worker may have been woken, so all
    * are.
    */
-  passedOver(queue: string): void {
+  foundJobsForOthers(queue: string): void {
     this.wakeAll([markOf(queue)])
-    this.options.notifier?.tell(queue)
+    this.options.notifier?.notify(queue)
   }
 
   /** Called when a claim left ready jobs that other workers can take. */
   left(queue: string): void {
     const now = this.options.clock.monotonic()
-    if (now - (this.passedAt.get(queue) ?? Number.NEGATIVE_INFINITY) < PASS_ON_MS) return
+    if (now - (this.passedAt.get(queue) ?? Number.NEGATIVE_INFINITY) < LEFTOVER_NOTIFY_MS) return
     this.passedAt.set(queue, now)
-    this.options.notifier?.tell(queue)
+    this.options.notifier?.notify(queue)
   }
 
   /** Called when this process cancelled a running job. */
   cancelled(): void {
-    this.options.notifier?.tellCancelled()
+    this.options.notifier?.notifyCancelled()
   }
 
-  heardCancelled(): void {
+  receivedCancel(): void {
     for (const { onCancel } of this.subscribers) onCancel?.()
   }
 
   /** Handles a notification from another process. */
-  heard(marks: readonly string[] | null): void {
+  received(marks: readonly string[] | null): void {
     this.wakeAll(marks)
   }
 

@@ -1,7 +1,7 @@
 --! args: limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 SELECT page.id, page.revision, page.look_at, page.body, clock.now,
---@include next_look
+--@include next_schedule_check
 FROM clock LEFT JOIN LATERAL (
   SELECT schedule.id, schedule.revision, schedule.look_at, schedule.body FROM holdfast.schedule AS schedule
   WHERE schedule.ns = $1 AND schedule.look_at <= clock.now ORDER BY schedule.look_at LIMIT $2::bigint

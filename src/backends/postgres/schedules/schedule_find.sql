@@ -1,7 +1,7 @@
 --! rows: id text
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 SELECT page.id, page.revision, page.look_at, page.body, clock.now,
---@include next_look
+--@include next_schedule_check
 FROM clock LEFT JOIN (
   SELECT schedule.id, schedule.revision, schedule.look_at, schedule.body
   FROM unnest($2::text[]) WITH ORDINALITY AS input (id, i) JOIN holdfast.schedule AS schedule ON

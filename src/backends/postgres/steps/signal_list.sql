@@ -4,9 +4,9 @@ SELECT input.query, sent.*
 FROM unnest($2::integer[], $3::bigint[], $4::text[]) AS input (query, seq, id) CROSS JOIN LATERAL (
   SELECT number, at, name, value FROM holdfast.job_signal WHERE job_seq = input.seq AND name IS NOT NULL
   UNION ALL
-  SELECT kept.signal, kept.at, kept.name, kept.value FROM holdfast.archive AS archive
-  CROSS JOIN LATERAL json_to_recordset(archive.steps) AS kept (signal integer, at bigint, name text, value text)
-  WHERE kept.name IS NOT NULL
+  SELECT archived.signal, archived.at, archived.name, archived.value FROM holdfast.archive AS archive
+  CROSS JOIN LATERAL json_to_recordset(archive.steps) AS archived (signal integer, at bigint, name text, value text)
+  WHERE archived.name IS NOT NULL
 --@include record_by_id
   ORDER BY number
 ) AS sent

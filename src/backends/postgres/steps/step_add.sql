@@ -1,7 +1,7 @@
 -- Stores step checkpoints. The preceding `job_update` has verified the lease, and locks the job's row until commit.
 --! rows: id text, token text, number integer, head text, value value, takes integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
-held AS MATERIALIZED (
+leased AS MATERIALIZED (
   SELECT job.seq, input.number, input.head, input.value, input.takes
   FROM unnest($2::text[], $3::text[], $4::integer[], $5::text[], $6::text[], $7::integer[]) WITH ORDINALITY
     AS input (id, token, number, head, value, takes, i)
@@ -9,9 +9,9 @@ held AS MATERIALIZED (
 --@include by_id
 ),
 taken AS (
-  UPDATE holdfast.job_signal AS signal SET name = NULL, value = NULL FROM held
-  WHERE held.takes IS NOT NULL AND signal.job_seq = held.seq AND signal.number = held.takes
+  UPDATE holdfast.job_signal AS signal SET name = NULL, value = NULL FROM leased
+  WHERE leased.takes IS NOT NULL AND signal.job_seq = leased.seq AND signal.number = leased.takes
 )
 INSERT INTO holdfast.job_step (job_seq, number, at, head, value)
-SELECT held.seq, held.number, clock.now, held.head, held.value FROM clock, held
+SELECT leased.seq, leased.number, clock.now, leased.head, leased.value FROM clock, leased
 ON CONFLICT DO NOTHING

@@ -5,7 +5,7 @@ FROM clock, unnest($2::text[]) WITH ORDINALITY AS input (id, i) CROSS JOIN LATER
   SELECT job.seq, coalesce(job.signals, 0) AS signals FROM holdfast.job AS job WHERE true
 --@include by_id
   UNION ALL
-  SELECT archive.seq, (SELECT coalesce(max(kept.signal), 0) FROM json_to_recordset(archive.steps) AS kept (signal integer))
+  SELECT archive.seq, (SELECT coalesce(max(archived.signal), 0) FROM json_to_recordset(archive.steps) AS archived (signal integer))
   FROM holdfast.archive AS archive WHERE true
 --@include record_by_id
   LIMIT 1

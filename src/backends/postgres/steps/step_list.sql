@@ -8,9 +8,9 @@ CROSS JOIN LATERAL (
     FROM (
       SELECT live.number, live.at, live.head, live.value FROM holdfast.job_step AS live WHERE live.job_seq = input.seq
       UNION ALL
-      SELECT kept.number, kept.at, kept.head, kept.value
+      SELECT archived.number, archived.at, archived.head, archived.value
       FROM holdfast.archive AS archive
-      CROSS JOIN LATERAL json_to_recordset(archive.steps) AS kept (number integer, at bigint, head text, value text)
+      CROSS JOIN LATERAL json_to_recordset(archive.steps) AS archived (number integer, at bigint, head text, value text)
       WHERE archive.steps IS NOT NULL
 --@include record_by_id
     ) AS step

@@ -2,15 +2,15 @@
 -- for this lock and then sees the checkpoint. FOR KEY SHARE would not block it. The job's row is updated only once, so
 -- that the job's transactions do not conflict under REPEATABLE READ.
 --! args: id text, token text, number integer, head text, value value
-WITH held AS MATERIALIZED (
+WITH leased AS MATERIALIZED (
   SELECT job.seq, job.recorded FROM holdfast.job AS job
   WHERE job.ns = $1 AND job.id = $2::text AND job.state || '' = 'running' AND job.token = $3::text
   FOR NO KEY UPDATE
 ),
 marked AS (
   UPDATE holdfast.job AS job SET recorded = true
-  WHERE job.ns = $1 AND job.id = $2::text AND EXISTS (SELECT 1 FROM held WHERE NOT held.recorded)
+  WHERE job.ns = $1 AND job.id = $2::text AND EXISTS (SELECT 1 FROM leased WHERE NOT leased.recorded)
 )
 INSERT INTO holdfast.job_step (job_seq, number, at, head, value)
-SELECT held.seq, $4::integer, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint, $5::text, $6::text FROM held
+SELECT leased.seq, $4::integer, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint, $5::text, $6::text FROM leased
 RETURNING 1 AS written

@@ -31,9 +31,9 @@ export function publishing(clock: Pick<Clock, 'monotonic'>): (request: Publish) 
 function* publishAgain(request: Publish): Plan<Published> {
   const { stream, nonce, events } = request
   const rows = [...new Set(events.map(({ partition }) => partition))].map((partition) => ({ partition }))
-  const [held] = yield* read<{ stream_id: number }>('part_lock', rows, { stream })
-  if (held === undefined) return { offsets: null }
-  const [sent] = yield* read<{ firsts: string }>('sent_find', [{ stream_id: held.stream_id, nonce }])
+  const [locked] = yield* read<{ stream_id: number }>('part_lock', rows, { stream })
+  if (locked === undefined) return { offsets: null }
+  const [sent] = yield* read<{ firsts: string }>('sent_find', [{ stream_id: locked.stream_id, nonce }])
   return sent === undefined
     ? yield* publishNow(request)
     : { offsets: offsetsFrom(firstsIn(sent.firsts, stream), events) }

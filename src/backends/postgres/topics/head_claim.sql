@@ -15,7 +15,7 @@ policy AS MATERIALIZED (
   WHERE policy.ns = $1 AND policy.lane = $2::text AND (policy.paused OR policy.limited) AND NOT EXISTS (SELECT FROM fence)
 ),
 topic AS MATERIALIZED (
-  SELECT topic.partitions, topic.first_line, topic.partitions_before IS NOT NULL OR EXISTS (SELECT FROM policy) AS is_held
+  SELECT topic.partitions, topic.first_line, topic.partitions_before IS NOT NULL OR EXISTS (SELECT FROM policy) AS needs_lock
   FROM holdfast.topic AS topic WHERE topic.ns = $1 AND topic.lane = $2::text
 ),
 ready AS MATERIALIZED (
@@ -26,11 +26,11 @@ ready AS MATERIALIZED (
     WHERE job.ns = $1 AND job.lane = $2::text AND job.line = topic.first_line + wanted.partition
     ORDER BY (job.lease_epoch = 0), (coalesce(job.place, job.seq)), job.seq LIMIT 1
   ) AS head
-  WHERE NOT topic.is_held AND wanted.partition < topic.partitions
+  WHERE NOT topic.needs_lock AND wanted.partition < topic.partitions
     AND head.state || '' = 'queued' AND ($9::text[] IS NULL OR head.type = ANY ($9::text[]))
   WINDOW first AS (ORDER BY head.run_at, head.seq)
 ),
-granted AS (
+claimed AS (
   UPDATE holdfast.job AS job SET
     state = 'running', attempts = job.attempts + 1, worker_id = $5, started_at = clock.now, updated_at = clock.now,
     lease_expires_at = clock.now + $7::bigint, lease_epoch = greatest(job.lease_epoch + 1, clock.now_us),
@@ -42,10 +42,10 @@ granted AS (
 --@include by_seq
   RETURNING job.*, input.i - 1 + $8::bigint AS ordinal
 )
---@include granted_jobs
+--@include claimed_jobs
 UNION ALL
 SELECT 2, NULL, NULL, NULL, NULL, NULL, NULL,
-  (EXISTS (SELECT FROM topic WHERE is_held) AND NOT EXISTS (SELECT FROM policy WHERE paused))::integer,
-  ((SELECT count(*) FROM ready) > (SELECT count(*) FROM granted))::integer,
+  (EXISTS (SELECT FROM topic WHERE needs_lock) AND NOT EXISTS (SELECT FROM policy WHERE paused))::integer,
+  ((SELECT count(*) FROM ready) > (SELECT count(*) FROM claimed))::integer,
   NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, clock.now
 FROM clock

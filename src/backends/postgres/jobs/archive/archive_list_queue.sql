@@ -1,12 +1,12 @@
 -- Lists a queue's archived jobs. For a state other than `completed`, it scans the queue index or the state index,
 -- whichever has fewer records according to the counters. `|| ''` rules out the other index.
 --! rows: before bigint, type text, limit bigint, queue text, state text, floor bigint
-WITH kept AS MATERIALIZED (SELECT lane, state, sum(jobs) AS jobs FROM holdfast.counter WHERE ns = $1 GROUP BY lane, state)
+WITH totals AS MATERIALIZED (SELECT lane, state, sum(jobs) AS jobs FROM holdfast.counter WHERE ns = $1 GROUP BY lane, state)
 SELECT page.* FROM unnest($2::bigint[], $3::text[], $4::bigint[], $5::text[], $6::text[], $7::bigint[])
   AS input (before, type, "limit", lane, state, floor)
 CROSS JOIN LATERAL (
-  SELECT input.state <> 'completed' AND (SELECT coalesce(sum(jobs), 0) FROM kept WHERE kept.state = input.state)
-    < (SELECT coalesce(sum(jobs), 0) FROM kept WHERE kept.lane = input.lane) AS is_by_state OFFSET 0
+  SELECT input.state <> 'completed' AND (SELECT coalesce(sum(jobs), 0) FROM totals WHERE totals.state = input.state)
+    < (SELECT coalesce(sum(jobs), 0) FROM totals WHERE totals.lane = input.lane) AS is_by_state OFFSET 0
 ) AS way
 CROSS JOIN LATERAL (
 SELECT seq, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts, max_attempts,

@@ -20,5 +20,5 @@ rest AS (
   RETURNING archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key
 ),
 gone AS (SELECT * FROM undated UNION ALL SELECT * FROM rest),
---@include forgetting
+--@include uncount_archived
 SELECT 1 FROM gone

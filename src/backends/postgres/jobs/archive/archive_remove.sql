@@ -5,5 +5,5 @@ WITH gone AS (
 --@include record_by_id
   RETURNING archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key, input.i
 ),
---@include forgetting
+--@include uncount_archived
 SELECT i, 0 AS now FROM gone

@@ -2,7 +2,7 @@
 -- it reads all states of the queue, since most records are completed. For any other state, it reads all queues.
 --! args: queue text, state text, after bigint, limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
-looked AS (
+scanned AS (
   (
     SELECT seq, id, lane, state, token, finished_at, created_at FROM holdfast.archive
     WHERE $3::text = 'completed' AND ns = $1 AND lane = $2::text AND seq > $4::bigint ORDER BY seq LIMIT $5::bigint
@@ -15,4 +15,4 @@ looked AS (
   )
 )
 SELECT seq, id, lane, state, token, clock.now - finished_at AS age_ms, clock.now - created_at AS enqueued_ms
-FROM looked, clock ORDER BY seq
+FROM scanned, clock ORDER BY seq

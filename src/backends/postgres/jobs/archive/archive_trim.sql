@@ -27,5 +27,5 @@ gone AS (
   WHERE archive.ns = ANY (ARRAY[picked.ns]) AND archive.lane = picked.lane AND archive.seq = picked.seq
   RETURNING archive.seq, archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key
 ),
---@include forgetting
+--@include uncount_archived
 SELECT seq FROM gone

@@ -8,24 +8,31 @@ import { Load } from '../../../shared/claim-bytes.ts'
 import type { QueueClaim } from '../../../sql/limits/limited-claim.ts'
 import { atomically, type Plan, read } from '../../../sql/plan.ts'
 import { claimHeads, type HeadClaimResult, partitionsOf } from '../../../sql/topics/heads.ts'
-import { type AckAndClaimRow, grant, grantPicked, readClaimResult, turnQueues } from './claim.ts'
+import {
+  type AckAndClaimRow,
+  ackAndClaimQueues,
+  claimArgs,
+  claimQueues,
+  leasePicked,
+  readClaimResult,
+} from './claim.ts'
 
-export const turn = (request: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> =>
+export const ackAndClaim = (request: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> =>
   request.claims.some(({ partitions }) => partitions !== undefined)
     ? ackAndClaimWithTopics(request)
-    : turnQueues(request)
+    : ackAndClaimQueues(request)
 
 function* ackAndClaimWithTopics({ acks, claims, resend }: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> {
   // The acks commit before topics are claimed, so the next job of each partition is already its head.
   const queues = claims.map((claim) => (isTopicFirst(claim) ? { ...claim, limit: 0 } : claim))
-  const { claimResults, ...settled } = yield* turnQueues({ acks, claims: queues, resend })
+  const { claimResults, ...acked } = yield* ackAndClaimQueues({ acks, claims: queues, resend })
   const all: ClaimResult[] = []
   for (const [index, first] of claimResults.entries()) {
     const claim = claims[index]
-    const isHeld = resend && first.jobs.length > 0
-    all.push(claim === undefined || isHeld ? first : yield* withHeads(claim, first))
+    const isAlreadyLeased = resend && first.jobs.length > 0
+    all.push(claim === undefined || isAlreadyLeased ? first : yield* withHeads(claim, first))
   }
-  return { ...settled, claimResults: all }
+  return { ...acked, claimResults: all }
 }
 
 /** Whether the claim lists a topic first and also has ordinary queues, which are then served after the topics. */
@@ -54,7 +61,7 @@ function* withHeads(claim: Claim, first: ClaimResult): Plan<ClaimResult> {
   }
   const limit = claim.limit - jobs.length
   const rest =
-    isTopicFirst(claim) && limit > 0 && !load.isFull ? yield* grant({ ...claim, limit, ...load.rest }, []) : null
+    isTopicFirst(claim) && limit > 0 && !load.isFull ? yield* claimQueues({ ...claim, limit, ...load.rest }, []) : null
   return {
     ...first,
     jobs: [...jobs, ...(rest?.jobs ?? [])],
@@ -67,13 +74,10 @@ function* withHeads(claim: Claim, first: ClaimResult): Plan<ClaimResult> {
 
 function* claimTopic(queueClaim: QueueClaim): Plan<HeadClaimResult> {
   const { claim, queue, wanted, ordinal, load } = queueClaim
-  const args = {
-    ...{ queue, partitions: partitionsOf(claim, queue), limit: wanted, ordinal },
-    ...{ worker_id: claim.workerId, nonce: claim.nonce, lease_ms: claim.leaseMs },
-    ...{ types: claim.types ?? null, bytes: load.rest.bytes ?? null },
-  }
-  const seen = yield* readClaimResult(yield* read<AckAndClaimRow>('head_claim', [args]))
-  if (seen.isBlocked) return yield* atomically(() => claimHeads(queueClaim, grantPicked), true)
-  for (const { payload } of seen.grant.jobs) load.add(payload.length)
-  return { jobs: seen.grant.jobs, more: seen.grant.more, throttle: null }
+  const partitions = partitionsOf(claim, queue)
+  const args = { ...claimArgs(claim, wanted, false, ordinal), queue, partitions, bytes: load.rest.bytes ?? null }
+  const batch = yield* readClaimResult(yield* read<AckAndClaimRow>('head_claim', [args]))
+  if (batch.isBlocked) return yield* atomically(() => claimHeads(queueClaim, leasePicked), true)
+  for (const { payload } of batch.result.jobs) load.add(payload.length)
+  return { jobs: batch.result.jobs, more: batch.result.more, throttle: null }
 }

@@ -31,27 +31,31 @@ import { atomically, change, type Plan, type Row, read } from '../../../sql/plan
 import { inClaimOrder } from './lock-order.ts'
 
 /** The kinds of row that `job_claim` and `job_ack_and_claim` return. */
-const ENDED = 0
-const GRANTED = 1
-const SEEN = 2
+const FINISHED = 0
+const CLAIMED = 1
+const SUMMARY = 2
 
 export type AckAndClaimRow = readonly [kind: number, i: number | null, ...TimedRow]
 
-export function* turnQueues({ acks, claims, resend }: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> {
+export function* ackAndClaimQueues({
+  acks,
+  claims,
+  resend,
+}: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> {
   const [claim] = claims
   const completes = acks.filter((one): one is Complete => one.kind === 'complete' && !hasProgressOrSteps(one))
   const isPlain = claims.length === 1 && !resend && completes.length > 0 && isDistinct(acks)
   // `job_ack_and_claim` reports jobs by their position, and the runner sends them in claim order.
-  if (claim !== undefined && isPlain) return yield* turnAtOnce(acks, inClaimOrder(completes), claim)
+  if (claim !== undefined && isPlain) return yield* ackAndClaimInOneStatement(acks, inClaimOrder(completes), claim)
   const { ackResults, endedParents } = yield* applyAcks(acks)
   const claimResults: ClaimResult[] = []
-  for (const one of claims) claimResults.push(yield* grant(one, resend ? yield* alreadyClaimedBy(one) : []))
+  for (const one of claims) claimResults.push(yield* claimQueues(one, resend ? yield* alreadyClaimedBy(one) : []))
   return { ackResults, claimResults, ...endedParentsField(endedParents) }
 }
 
 const isDistinct = (acks: readonly Ack[]): boolean => new Set(acks.map(({ id }) => id)).size === acks.length
 
-function* turnAtOnce(
+function* ackAndClaimInOneStatement(
   acks: readonly Ack[],
   completes: readonly Complete[],
   claim: Claim,
@@ -59,9 +63,9 @@ function* turnAtOnce(
   const ackResults = new Map<Ack, AckResult>()
   const atOnce = new Set<Ack>(completes)
   const others = acks.filter((one) => !atOnce.has(one))
-  const settled = yield* applyAcks(others)
+  const acked = yield* applyAcks(others)
   others.forEach((ack, index) => {
-    ackResults.set(ack, settled.ackResults[index] ?? 'leaseLost')
+    ackResults.set(ack, acked.ackResults[index] ?? 'leaseLost')
   })
   yield* storeFinalUpdates(completes)
   const rows = yield* read<AckAndClaimRow>(
@@ -69,7 +73,7 @@ function* turnAtOnce(
     completes.map(completionRow),
     claimArgs(claim, claim.limit, false),
   )
-  for (const place of listIn(rows.find(([kind]) => kind === ENDED)?.[3] ?? null)) {
+  for (const place of listIn(rows.find(([kind]) => kind === FINISHED)?.[3] ?? null)) {
     const ack = completes[Number(place) - 1]
     if (ack !== undefined) ackResults.set(ack, 'applied')
   }
@@ -82,12 +86,12 @@ function* turnAtOnce(
   const first = yield* readClaimResult(rows)
   // Children released by these acks became ready after the statement above had claimed.
   const hasReleased = explained.endedParents.some(({ released }) => released !== undefined)
-  const isAnew = first.isBlocked || (hasReleased && first.grant.jobs.length === 0)
-  const granted = isAnew ? yield* grant(claim, []) : yield* claimRest(claim, first)
+  const mustClaimAgain = first.isBlocked || (hasReleased && first.result.jobs.length === 0)
+  const claimed = mustClaimAgain ? yield* claimQueues(claim, []) : yield* claimRest(claim, first)
   return {
     ackResults: acks.map((ack) => ackResults.get(ack) ?? 'leaseLost'),
-    claimResults: [{ ...granted, more: granted.more || (hasReleased && !isAnew) }],
-    ...endedParentsField([...settled.endedParents, ...explained.endedParents]),
+    claimResults: [{ ...claimed, more: claimed.more || (hasReleased && !mustClaimAgain) }],
+    ...endedParentsField([...acked.endedParents, ...explained.endedParents]),
   }
 }
 
@@ -101,7 +105,7 @@ const completionRow = ({ id, token, keepMs, durationMs, output, keepOutputMs }: 
 })
 
 /** `ordinal` is the position within the claim of the first job that this statement claims. */
-const claimArgs = (
+export const claimArgs = (
   { queues, workerId, nonce, leaseMs, types, bytes }: Claim,
   limit: number,
   isForced: boolean,
@@ -122,23 +126,23 @@ const claimArgs = (
  * Runs one claim. `leased` lists the jobs that an earlier send of the same claim leased. If there are any, no more are
  * claimed.
  */
-export function* grant(claim: Claim, held: readonly ClaimedJob[]): Plan<ClaimResult> {
-  const limit = held.length > 0 ? 0 : claim.limit
+export function* claimQueues(claim: Claim, leased: readonly ClaimedJob[]): Plan<ClaimResult> {
+  const limit = leased.length > 0 ? 0 : claim.limit
   const first = yield* claimOnce(claimArgs(claim, limit, false))
   if (!first.isBlocked) {
-    const granted = yield* claimRest({ ...claim, limit }, first)
-    return { ...granted, jobs: [...held, ...granted.jobs] }
+    const claimed = yield* claimRest({ ...claim, limit }, first)
+    return { ...claimed, jobs: [...leased, ...claimed.jobs] }
   }
   // Paused queues are skipped: nothing in them is promoted or expired.
   const rows = yield* read<QueueRow>('queue_list', [{}])
   const policies = new Map(rows.flatMap((row) => (row.is_topic === 1 ? [] : [[row.lane, row]])))
   const queues = claim.queues.filter((queue) => policies.get(queue)?.paused !== 1)
   yield* promoteDue(queues, MOVED_PER_CLAIM_MAX)
-  const burial = { queues, limit: MOVED_PER_CLAIM_MAX, keepDead: claim }
-  const deadlined: JobId[] = [...(yield* deadLetterExpired(burial))]
+  const expiry = { queues, limit: MOVED_PER_CLAIM_MAX, keepDead: claim }
+  const deadlined: JobId[] = [...(yield* deadLetterExpired(expiry))]
   // Force the claim, because other sessions may have locked due jobs, and more may have become due since.
   const second = yield* claimRest({ ...claim, limit }, yield* claimOnce(claimArgs(claim, limit, true)))
-  return { ...second, jobs: [...held, ...second.jobs], deadlined }
+  return { ...second, jobs: [...leased, ...second.jobs], deadlined }
 }
 
 /**
@@ -146,41 +150,41 @@ export function* grant(claim: Claim, held: readonly ClaimedJob[]): Plan<ClaimRes
  * because it has limits or parked jobs, or has job types that this worker cannot handle. Each such queue gets its own
  * transaction, and each run of ordinary queues between them gets one statement. This preserves the claim's queue order.
  */
-function* claimRest(claim: Claim, first: Seen): Plan<ClaimResult> {
-  if (first.mixed === null && first.apart.length + first.limited.length === 0) return first.grant
+function* claimRest(claim: Claim, first: ClaimBatch): Plan<ClaimResult> {
+  if (first.mixed === null && first.separate.length + first.limited.length === 0) return first.result
   const { queues } = claim
   const jobs: ClaimedJob[] = []
   const throttled: Throttle[] = []
   const forOthers: string[] = []
-  const apart = new Set<string>()
+  const separate = new Set<string>()
   const limited = new Set(first.limited)
   const load = new Load(claim.bytes)
   let more = false
   let mixed: string | null = null
   let at = 0
-  const nextApart = (): number => {
+  const nextSeparate = (): number => {
     let index = at
-    while (index < queues.length && queues[index] !== mixed && !apart.has(queues[index] ?? '')) index += 1
+    while (index < queues.length && queues[index] !== mixed && !separate.has(queues[index] ?? '')) index += 1
     return index
   }
-  const take = (seen: Seen): void => {
-    jobs.push(...seen.grant.jobs)
-    for (const { payload } of seen.grant.jobs) load.add(payload.length)
-    for (const queue of seen.apart) apart.add(queue)
-    mixed = seen.mixed
-    more ||= mixed === null && seen.grant.more
-    at = nextApart()
+  const take = (batch: ClaimBatch): void => {
+    jobs.push(...batch.result.jobs)
+    for (const { payload } of batch.result.jobs) load.add(payload.length)
+    for (const queue of batch.separate) separate.add(queue)
+    mixed = batch.mixed
+    more ||= mixed === null && batch.result.more
+    at = nextSeparate()
   }
   take(first)
   for (let queue = queues[at]; queue !== undefined && !load.isFull; queue = queues[at]) {
     const wanted = claim.limit - jobs.length
     // With no capacity left, skip the queue if more work is already known to exist. A queue that has parked jobs but no
     // longer has a limit is still visited, so that those jobs are unparked.
-    if (wanted === 0 && more && (limited.has(queue) || !apart.has(queue))) at += 1
-    else if (queue === mixed || apart.has(queue)) {
+    if (wanted === 0 && more && (limited.has(queue) || !separate.has(queue))) at += 1
+    else if (queue === mixed || separate.has(queue)) {
       const queueClaim = { claim, queue, wanted, ordinal: jobs.length, load }
       const claimQueue = queue === mixed ? claimMixed : claimLimited
-      const given = yield* atomically(() => claimQueue(queueClaim, grantPicked), true)
+      const given = yield* atomically(() => claimQueue(queueClaim, leasePicked), true)
       jobs.push(...given.jobs)
       more ||= given.more
       if (given.throttle !== null) throttled.push(given.throttle)
@@ -188,12 +192,14 @@ function* claimRest(claim: Claim, first: Seen): Plan<ClaimResult> {
       if (given.isForOthers) forOthers.push(queue)
       at += 1
     } else {
-      const plain = { ...claim, queues: queues.slice(at, nextApart()), ...load.rest }
+      const plain = { ...claim, queues: queues.slice(at, nextSeparate()), ...load.rest }
       take(yield* claimOnce(claimArgs(plain, wanted, true, jobs.length)))
     }
   }
   return {
-    ...{ ...first.grant, jobs, more: more || at < queues.length },
+    ...first.result,
+    jobs,
+    more: more || at < queues.length,
     ...(throttled.length > 0 && { throttled }),
     ...(limited.size > 0 && { limited: queues.filter((queue) => limited.has(queue)) }),
     ...(forOthers.length > 0 && { forOthers }),
@@ -201,51 +207,51 @@ function* claimRest(claim: Claim, first: Seen): Plan<ClaimResult> {
 }
 
 /** Leases the jobs that were selected under a queue's limits. */
-export function* grantPicked(
+export function* leasePicked(
   picked: readonly Candidate[],
   { claim, ordinal }: QueueClaim,
 ): Plan<readonly ClaimedJob[]> {
   const { workerId, nonce, leaseMs } = claim
   const row = { seqs: picked.map(({ seq }) => seq), ordinal, worker_id: workerId, nonce, lease_ms: leaseMs }
-  return (yield* readClaimResult(yield* read<AckAndClaimRow>('job_grant', [row]))).grant.jobs
+  return (yield* readClaimResult(yield* read<AckAndClaimRow>('job_grant', [row]))).result.jobs
 }
 
 /** Blocks all claims until the transaction ends, so that later claims see its changes. */
 export const fence = (): Plan<number> => change('queue_fence', [{}])
 
-interface Seen {
+interface ClaimBatch {
   readonly isBlocked: boolean
   /** The first queue with job types that this worker cannot handle, or null. */
   readonly mixed: string | null
   readonly limited: readonly string[]
   /** Queues that need a separate claim, because they have ready jobs under a limit or have parked jobs. */
-  readonly apart: readonly string[]
-  readonly grant: ClaimResult
+  readonly separate: readonly string[]
+  readonly result: ClaimResult
 }
 
 const listIn = (text: string | null): readonly string[] => (text ? text.split('/') : [])
 
-function* claimOnce(args: Row): Plan<Seen> {
+function* claimOnce(args: Row): Plan<ClaimBatch> {
   return yield* readClaimResult(yield* read<AckAndClaimRow>('job_claim', [args]))
 }
 
 /** Decodes the rows of a claim. A corrupt job is dead-lettered, so that it cannot block its queue. */
-export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<Seen> {
+export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<ClaimBatch> {
   const jobs: { readonly ordinal: number; readonly job: ClaimedJob }[] = []
   let isBlocked = false
   let limited: readonly string[] = []
-  let apart: readonly string[] = []
+  let separate: readonly string[] = []
   let mixed: string | null = null
   let more = false
   let dueInMs: number | null = null
   for (const [kind, i, ...row] of rows) {
-    if (kind === GRANTED) {
+    if (kind === CLAIMED) {
       const job = yield* decode(row)
       if (job !== null) jobs.push({ ordinal: i ?? 0, job })
-    } else if (kind === SEEN) {
+    } else if (kind === SUMMARY) {
       const [, , , , , blocked, moreReady] = row
       limited = listIn(row[1])
-      apart = listIn(row[2])
+      separate = listIn(row[2])
       mixed = row[3]
       isBlocked = blocked === 1
       more = moreReady === 1
@@ -254,7 +260,13 @@ export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<Seen> {
     }
   }
   jobs.sort((a, b) => a.ordinal - b.ordinal)
-  return { isBlocked, mixed, limited, apart, grant: { jobs: jobs.map(({ job }) => job), more, dueInMs, deadlined: [] } }
+  return {
+    isBlocked,
+    mixed,
+    limited,
+    separate,
+    result: { jobs: jobs.map(({ job }) => job), more, dueInMs, deadlined: [] },
+  }
 }
 
 function* decode(row: TimedRow): Plan<ClaimedJob | null> {

@@ -8,12 +8,14 @@ import type { Request } from '../../../protocol/index.ts'
 import { sqlStateOf } from '../../connection/errors.ts'
 
 /** 22P02 is invalid_text_representation. */
-export const isUnreadable = (error: unknown): boolean => sqlStateOf(error) === '22P02'
+export const isInvalidJson = (error: unknown): boolean => sqlStateOf(error) === '22P02'
 
 /** Returns the request with its invalid JSON payloads converted to bytes, or null if all payloads are valid. */
 export function asBytes({ jobs, ...rest }: Request<'job.enqueue'>): Request<'job.enqueue'> | null {
-  const kept = jobs.map((job) => (isJson(job.payload) ? job : { ...job, payload: Buffer.from(String(job.payload)) }))
-  return kept.every((job, index) => job === jobs[index]) ? null : { ...rest, jobs: kept }
+  const converted = jobs.map((job) =>
+    isJson(job.payload) ? job : { ...job, payload: Buffer.from(String(job.payload)) },
+  )
+  return converted.every((job, index) => job === jobs[index]) ? null : { ...rest, jobs: converted }
 }
 
 function isJson(payload: Payload): boolean {

@@ -26,7 +26,7 @@ ended AS (
     NULL::text AS attempt_failure, input.duration_ms, NULL::text AS failure, NULL::text AS failure_if_none,
     NULL::integer AS new_crashes, NULL::text AS dlq_code, input.output, input.keep_output_ms, 1 AS keeps_token, NULL::json AS steps
 ),
---@include ending,
+--@include archive_finished,
 --@include claim
 -- One row lists the input positions of the finished jobs. This branch comes first so that the delete runs before the
 -- claim: the delete may wait for a lock, and must not hold the claim's locks meanwhile (see `lock-order.ts`).
@@ -34,4 +34,4 @@ SELECT 0, NULL, NULL, string_agg(ended.i::text, '/'), NULL, NULL, NULL, NULL, NU
   NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL
 FROM ended
 UNION ALL
---@include grant
+--@include claim_result

@@ -8,4 +8,4 @@ WITH clock AS MATERIALIZED (
 ),
 --@include fence,
 --@include claim
---@include grant
+--@include claim_result

@@ -6,7 +6,7 @@ WITH clock AS MATERIALIZED (
   SELECT us / 1000 AS now, us AS now_us
   FROM (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000000)::bigint AS us) AS tick
 ),
-granted AS (
+claimed AS (
   UPDATE holdfast.job AS job SET
     state = 'running', parked = job.line IS NOT NULL, own_key = CASE WHEN job.line IS NOT NULL THEN job.own_key END,
     concurrency_key = CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END,
@@ -19,4 +19,4 @@ granted AS (
 --@include by_seq
   RETURNING job.*, input.i - 1 + $3::bigint AS ordinal
 )
---@include granted_jobs
+--@include claimed_jobs

@@ -3,7 +3,7 @@
  *
  * That order must be the claim order, because claims lock running jobs too. A claim whose snapshot still shows a job as queued locks
  * the job's newest version, finds it running, and keeps the lock until commit. `SKIP LOCKED` does not prevent every wait either: if
- * another claim of the job commits just as it is being skipped, PostgreSQL waits for whoever has locked the updated version.
+ * another claim of the job commits just as it is being skipped, PostgreSQL waits for the session that locked the updated version.
  */
 
 /** Sorts rows by their lease token, `epoch:worker:nonce.ordinal`. The sort is stable, and rows without a token come first. */

@@ -10,7 +10,7 @@ import { createdAs, enqueue, enqueueRow } from '../../../sql/jobs/enqueue.ts'
 import { type Plan, read } from '../../../sql/plan.ts'
 import { sqlStateOf } from '../../connection/errors.ts'
 import type { Runner } from '../../runner.ts'
-import { asBytes, isUnreadable } from '../claim/invalid-json.ts'
+import { asBytes, isInvalidJson } from '../claim/invalid-json.ts'
 
 type Enqueue = Request<'job.enqueue'>
 type Enqueued = Reply<'job.enqueue'>
@@ -23,7 +23,7 @@ export async function runEnqueue(runner: Runner, request: Enqueue): Promise<Enqu
     const added = await runner.run(() => addAlike(request.jobs))
     return added ?? (await runAny(runner, request))
   } catch (error) {
-    if (isUnreadable(error)) return runAny(runner, request)
+    if (isInvalidJson(error)) return runAny(runner, request)
     // Nothing was written. An id already exists, so this is a resend even though the request says otherwise.
     // @guard postgres-batch-deduplicates-id
     if (sqlStateOf(error) === UNIQUE_VIOLATION) return runAny(runner, { ...request, resend: true })
@@ -40,7 +40,7 @@ async function runAny(runner: Runner, request: Enqueue): Promise<Enqueued> {
   try {
     return await runner.run(() => enqueue(request), isAtomic)
   } catch (error) {
-    const readable = isUnreadable(error) ? asBytes(request) : null
+    const readable = isInvalidJson(error) ? asBytes(request) : null
     if (readable === null) throw error
     return runner.run(() => enqueue(readable), isAtomic)
   }

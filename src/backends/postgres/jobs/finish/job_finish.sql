@@ -25,7 +25,7 @@ ended AS (
       holdfast.step_take(job.seq, job.signals IS NOT NULL, input.keep_ms IS NULL OR input.keep_ms > 0)
     END AS steps
 ),
---@include traces,
---@include fed,
---@include ending
+--@include delete_history,
+--@include feed_events,
+--@include archive_finished
 SELECT i, now FROM ended

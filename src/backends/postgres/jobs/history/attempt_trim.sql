@@ -2,7 +2,7 @@
 -- stored more. A locked job is skipped until its next attempt.
 --! args: first bigint, newest bigint
 --! rows: id text
-WITH held AS MATERIALIZED (
+WITH locked AS MATERIALIZED (
   SELECT job.seq,
     (SELECT past.lease_epoch FROM holdfast.attempt AS past WHERE past.job_seq = ANY (ARRAY[job.seq])
       ORDER BY past.lease_epoch LIMIT 1 OFFSET $2::bigint - 1) AS first_epoch,
@@ -14,8 +14,8 @@ WITH held AS MATERIALIZED (
   FOR UPDATE OF job SKIP LOCKED
 ),
 gone AS (
-  DELETE FROM holdfast.attempt AS past USING held
-  WHERE past.job_seq = ANY (ARRAY[held.seq]) AND past.lease_epoch > held.first_epoch AND past.lease_epoch < held.newest_epoch
+  DELETE FROM holdfast.attempt AS past USING locked
+  WHERE past.job_seq = ANY (ARRAY[locked.seq]) AND past.lease_epoch > locked.first_epoch AND past.lease_epoch < locked.newest_epoch
   RETURNING past.job_seq
 )
 UPDATE holdfast.job AS job SET left_out = coalesce(job.left_out, 0) + input.count

@@ -1,7 +1,7 @@
 -- Stores progress, and deletes the oldest log lines to make room for new ones. Resent lines are not counted twice.
 -- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text, token text, progress value, has_lines integer, first_number integer, room integer
-WITH noted AS (
+WITH updated AS (
   UPDATE holdfast.job AS job SET
     progress = CASE
       WHEN input.progress IS NULL THEN job.progress WHEN left(input.progress, 2) <> E'\\x' THEN input.progress::json
@@ -21,12 +21,12 @@ WITH noted AS (
 ),
 trimmed AS (
   DELETE FROM holdfast.job_log AS log
-  USING noted CROSS JOIN LATERAL (
+  USING updated CROSS JOIN LATERAL (
     SELECT old.lease_epoch, old.number FROM holdfast.job_log AS old
-    WHERE old.job_seq = noted.seq AND NOT (old.lease_epoch = noted.lease_epoch AND old.number >= noted.first_number)
-    ORDER BY old.lease_epoch DESC, old.number DESC LIMIT 1 OFFSET noted.room
+    WHERE old.job_seq = updated.seq AND NOT (old.lease_epoch = updated.lease_epoch AND old.number >= updated.first_number)
+    ORDER BY old.lease_epoch DESC, old.number DESC LIMIT 1 OFFSET updated.room
   ) AS over
-  WHERE noted.has_lines <> 0 AND log.job_seq = ANY (ARRAY[noted.seq])
+  WHERE updated.has_lines <> 0 AND log.job_seq = ANY (ARRAY[updated.seq])
     AND (log.lease_epoch, log.number) <= (over.lease_epoch, over.number)
 )
-SELECT i, 0 AS now FROM noted
+SELECT i, 0 AS now FROM updated

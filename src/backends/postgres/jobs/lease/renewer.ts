@@ -4,7 +4,7 @@ import { RENEWER_OPEN_MS, type Renewer, type RenewerOptions } from '../../../lea
 import { renew } from '../../../sql/jobs/lease.ts'
 import { changeGroups } from '../../../sql/streams/group.ts'
 import { targetOfPool } from '../../connection/caller-pool.ts'
-import { linkOver, wiringOf } from '../../connection/connect.ts'
+import { databaseOver, wiringOf } from '../../connection/connect.ts'
 import type { PostgresLocation, Target } from '../../connection/location.ts'
 import { OwnPool } from '../../connection/own-pool.ts'
 import { type DriverTls, driverTls } from '../../connection/tls.ts'
@@ -34,14 +34,14 @@ export async function openPostgresRenewer(place: PostgresPlace, options: Renewer
   const deadlines = new Deadlines(wiring.clock, wiring.timers)
   const tls = place.tls ?? (await driverTls(target.tls))
   const source = new OwnPool({ target, tls, connections: 1, isPlain: isPooled }, wiring, deadlines)
-  const link = await linkOver({ source, wiring, deadlines, isPooled }, RENEWER_OPEN_MS)
+  const db = await databaseOver({ source, wiring, deadlines, isPooled }, RENEWER_OPEN_MS)
   const statements = new Statements(schema)
   // `scope` is the namespace's number.
-  const runnerOf = (ns: number): Runner => new Runner(link, statements, ns)
+  const runnerOf = (ns: number): Runner => new Runner(db, statements, ns)
   return {
     renew: (request, scope) => runnerOf(scope).run(() => renew(request)),
     renewPartitions: (request, scope) => runnerOf(scope).run(() => changeGroups(request)),
-    close: () => link.close(),
+    close: () => db.close(),
   }
 }
 

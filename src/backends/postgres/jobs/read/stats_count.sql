@@ -15,7 +15,7 @@ timed (lane) AS (
     WHERE job.ns = $1 AND job.lane > timed.lane AND job.state IN ('scheduled', 'retry_wait') ORDER BY job.lane LIMIT 1
   ) FROM timed WHERE $2::text IS NULL AND timed.lane IS NOT NULL
 ),
-held (lane) AS (
+waiting_queue (lane) AS (
   (
     SELECT lane FROM given
     UNION ALL (SELECT lane FROM holdfast.child WHERE $2::text IS NULL AND ns = $1 ORDER BY lane LIMIT 1)
@@ -23,8 +23,8 @@ held (lane) AS (
   UNION ALL
   SELECT (
     SELECT child.lane FROM holdfast.child AS child
-    WHERE child.ns = $1 AND child.lane > held.lane ORDER BY child.lane LIMIT 1
-  ) FROM held WHERE $2::text IS NULL AND held.lane IS NOT NULL
+    WHERE child.ns = $1 AND child.lane > waiting_queue.lane ORDER BY child.lane LIMIT 1
+  ) FROM waiting_queue WHERE $2::text IS NULL AND waiting_queue.lane IS NOT NULL
 ),
 --@include queued_jobs
 SELECT lane, 'queued' AS state, jobs, oldest_ms, 0::bigint AS due FROM queued
@@ -45,11 +45,11 @@ SELECT timed.lane, found.state, 0, found.oldest_ms, found.due FROM clock CROSS J
   ) AS part GROUP BY part.state
 ) AS found WHERE timed.lane IS NOT NULL
 UNION ALL
-SELECT held.lane, 'waiting', found.jobs, NULL, 0 FROM held CROSS JOIN LATERAL (
+SELECT waiting_queue.lane, 'waiting', found.jobs, NULL, 0 FROM waiting_queue CROSS JOIN LATERAL (
   SELECT count(*) AS jobs FROM (
-    SELECT FROM holdfast.child AS child WHERE child.ns = $1 AND child.lane = held.lane LIMIT $3::bigint
+    SELECT FROM holdfast.child AS child WHERE child.ns = $1 AND child.lane = waiting_queue.lane LIMIT $3::bigint
   ) AS part
-) AS found WHERE held.lane IS NOT NULL
+) AS found WHERE waiting_queue.lane IS NOT NULL
 UNION ALL
 SELECT lane, state, count(*), NULL, 0 FROM holdfast.job
 WHERE ns = $1 AND state = 'running' AND ($2::text IS NULL OR lane IN (SELECT lane FROM given)) GROUP BY lane, state

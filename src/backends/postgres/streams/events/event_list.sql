@@ -18,10 +18,10 @@ SELECT part.i, event.place, event.at, event.type, event.key,
   CASE WHEN event.payload_bytes IS NULL THEN event.payload ELSE E'\\x' || encode(event.payload_bytes, 'hex') END,
   NULL::bigint, NULL::bigint, NULL::integer, event.trace
 FROM part CROSS JOIN LATERAL (
-  SELECT kept.*, sum(kept.size) OVER (ORDER BY kept.place ROWS UNBOUNDED PRECEDING) AS load
+  SELECT page.*, sum(page.size) OVER (ORDER BY page.place ROWS UNBOUNDED PRECEDING) AS load
   FROM (
     SELECT event.*, coalesce(octet_length(event.payload), octet_length(event.payload_bytes)) AS size FROM holdfast.event AS event
     WHERE event.part = part.part AND event.place > part.after ORDER BY event.place LIMIT part.most
-  ) AS kept
+  ) AS page
 ) AS event
 WHERE part.bytes IS NULL OR event.load - event.size < part.bytes

@@ -1,15 +1,15 @@
 -- Assigns offsets to events published in application transactions, and returns the partitions that may have more.
 -- Concurrent calls wait for the partition lock, and then see only the remaining events and the updated counter.
 --! rows: part integer
-WITH held AS MATERIALIZED (
+WITH locked AS MATERIALIZED (
   SELECT part.part, part.last FROM (SELECT * FROM unnest($2::integer[]) AS input (part) ORDER BY part) AS input
   CROSS JOIN LATERAL (
     SELECT own.part, own.last FROM holdfast.part AS own WHERE own.part = input.part AND own.ns = $1 FOR NO KEY UPDATE
   ) AS part
 ),
 waiting AS MATERIALIZED (
-  SELECT held.last, one.* FROM held CROSS JOIN LATERAL (
-    SELECT waiting.* FROM holdfast.event_waiting AS waiting WHERE waiting.part = held.part ORDER BY waiting.seq LIMIT 5000 FOR UPDATE
+  SELECT locked.last, one.* FROM locked CROSS JOIN LATERAL (
+    SELECT waiting.* FROM holdfast.event_waiting AS waiting WHERE waiting.part = locked.part ORDER BY waiting.seq LIMIT 5000 FOR UPDATE
   ) AS one
 ),
 numbered AS MATERIALIZED (SELECT waiting.*, row_number() OVER (PARTITION BY part ORDER BY seq) AS nth FROM waiting),

@@ -17,14 +17,14 @@ wanted AS MATERIALIZED (
   ) AS part
   WHERE stream.ns = $1 AND stream.stream = $2::text AND stream.partitions > (SELECT max(partition) FROM input)
 ),
-held AS MATERIALIZED (
+locked AS MATERIALIZED (
   SELECT part.part, wanted.events FROM (SELECT * FROM wanted ORDER BY part) AS wanted
   CROSS JOIN LATERAL (SELECT own.part FROM holdfast.part AS own WHERE own.part = wanted.part FOR NO KEY UPDATE) AS part
   WHERE NOT EXISTS (SELECT FROM wanted WHERE is_waiting)
 ),
 taken AS (
-  UPDATE holdfast.part AS part SET last = part.last + held.events FROM held WHERE part.part = ANY (ARRAY[held.part])
-  RETURNING part.part, part.partition, part.stream_id, part.last - held.events AS before,
+  UPDATE holdfast.part AS part SET last = part.last + locked.events FROM locked WHERE part.part = ANY (ARRAY[locked.part])
+  RETURNING part.part, part.partition, part.stream_id, part.last - locked.events AS before,
     floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS at
 ),
 added AS (
@@ -34,7 +34,7 @@ added AS (
     CASE WHEN left(input.payload, 2) = E'\\x' THEN decode(substr(input.payload, 3), 'hex') END, input.trace
   FROM input JOIN taken ON taken.partition = input.partition
 ),
-noted AS (
+inserted AS (
   INSERT INTO holdfast.sent (at, ns, stream_id, nonce, firsts)
   SELECT max(at), $1, stream_id, $3::text, json_agg(json_build_array(partition, before + 1))::text FROM taken GROUP BY stream_id
 )

@@ -9,10 +9,10 @@ wanted AS MATERIALIZED (
 --@include part_of_stream
   WHERE coalesce(input.place, 0) <= part.last
 )
-UPDATE holdfast.stream_group AS held SET
-  place = greatest(held.place, wanted.place), held_until = coalesce(clock.now + wanted.lease_ms, held.held_until)
+UPDATE holdfast.stream_group AS grp SET
+  place = greatest(grp.place, wanted.place), held_until = coalesce(clock.now + wanted.lease_ms, grp.held_until)
 FROM clock, wanted
-WHERE held.stream_id = ANY (ARRAY[wanted.stream_id]) AND held.name = wanted.name AND held.partition = wanted.partition
-  AND CASE WHEN wanted.epoch IS NULL THEN held.holder IS NULL OR held.held_until <= clock.now ELSE held.epoch = wanted.epoch END
-  AND (wanted.holder IS NULL OR held.holder = wanted.holder)
+WHERE grp.stream_id = ANY (ARRAY[wanted.stream_id]) AND grp.name = wanted.name AND grp.partition = wanted.partition
+  AND CASE WHEN wanted.epoch IS NULL THEN grp.holder IS NULL OR grp.held_until <= clock.now ELSE grp.epoch = wanted.epoch END
+  AND (wanted.holder IS NULL OR grp.holder = wanted.holder)
 RETURNING wanted.i, clock.now

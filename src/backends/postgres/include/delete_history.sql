@@ -2,6 +2,6 @@
 past AS (
   DELETE FROM holdfast.attempt AS attempt USING ended WHERE ended.recorded AND attempt.job_seq = ANY (ARRAY[ended.seq])
 ),
-said AS (
+deleted_logs AS (
   DELETE FROM holdfast.job_log AS log USING ended WHERE ended.recorded AND log.job_seq = ANY (ARRAY[ended.seq])
 )

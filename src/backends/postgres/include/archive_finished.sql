@@ -1,7 +1,7 @@
 -- Archives the jobs in `ended` (the deleted job rows with their outcomes), updates the counters and frees unretained
--- keys. It copies the attempts and logs of `recorded` jobs by index. traces.sql deletes those rows in the same
+-- keys. It copies the attempts and logs of `recorded` jobs by index. delete_history.sql deletes those rows in the same
 -- statement, but they are still visible here.
-kept AS (
+archived AS (
   INSERT INTO holdfast.archive (
     seq, created_at, updated_at, run_at, lease_epoch, finished_at, deadline_at, timeout_ms, keep_result_ms, started_at,
     keep_until, output_until, duration_ms, expiry_day, ns, priority, attempts, max_attempts, crashes, max_crashes,
