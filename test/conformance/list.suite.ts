@@ -1,4 +1,4 @@
-/** Lists choose by what a store does not look at, too, and go on exactly where a page ended. Assertion 128. */
+/** Tests list filters, including those that the client applies, and exact cursor pagination. */
 import { defineJob, type Holdfast, handle, type JobRecord, type ListOptions } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { codeOf } from '../support/event.ts'
@@ -6,7 +6,7 @@ import type { SuiteContext } from './harness.ts'
 
 const task = defineJob<unknown>('task')
 
-/** All pages, and what happens between them. */
+/** Reads all pages, and calls `between` after each. */
 async function pagesOf(hf: Holdfast, options: ListOptions, between?: () => Promise<unknown>): Promise<JobRecord[][]> {
   const pages: JobRecord[][] = []
   let cursor: string | null = null
@@ -26,7 +26,7 @@ const many = (hf: Holdfast, count: number, n: (index: number) => number) =>
 
 export function listSuite({ harness }: SuiteContext): void {
   describe('list', () => {
-    it('128 a list chooses by key, worker, metadata and time', async () => {
+    it('filters by key, worker, metadata and time', async () => {
       const hf = await harness().connect()
       const old = await hf.enqueue(task, null, { concurrencyKey: 'ü', metadata: { tenant: 42, plan: 'pro', x: [1] } })
       await hf.runUntilEmpty({ handlers: [handle(task, () => 1)], id: 'w-1' })
@@ -46,7 +46,7 @@ export function listSuite({ harness }: SuiteContext): void {
       expect(await hf.list({ since: between, key: 'none' })).toEqual({ jobs: [], cursor: null, looked: 3 })
     })
 
-    it('128 pages of chosen jobs have each of them once, while others come', async () => {
+    it('returns each matching job once across pages while new jobs arrive', async () => {
       const hf = await harness().connect()
       const jobs = await many(hf, 260, (index) => (index % 13 === 0 || (index > 100 && index < 110) ? 1 : 0))
       const wanted = jobs.filter((_, index) => index % 13 === 0 || (index > 100 && index < 110)).map(({ id }) => id)
@@ -57,7 +57,7 @@ export function listSuite({ harness }: SuiteContext): void {
       expect(found.sort()).toEqual(wanted.sort())
     })
 
-    it('128 a page that ends in time says where it goes on, and not that there are none', async () => {
+    it('returns a cursor when a page runs out of time before it finds a match', async () => {
       const hf = await harness().connect()
       const [rare] = await many(hf, 700, (index) => (index === 0 ? 1 : 0))
       const first = await hf.list({ metadata: { n: 1 }, within: 0 })
@@ -69,7 +69,7 @@ export function listSuite({ harness }: SuiteContext): void {
       expect((await hf.list({ metadata: { n: 1 } })).jobs.map(({ id }) => id)).toEqual([rare?.id])
     })
 
-    it('128 what cannot be chosen by is refused by name', async () => {
+    it('rejects invalid filters', async () => {
       const hf = await harness().connect()
       const wrong: readonly (readonly [object, string])[] = [
         [{ metadata: { a: {} } }, 'INVALID_ARGUMENT'],

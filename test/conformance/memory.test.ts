@@ -1,4 +1,4 @@
-/** The memory store passes every suite that its capabilities ask for. */
+/** Runs the conformance suites on the memory store. */
 import { MEMORY_CAPABILITIES, MemoryBackend } from '#dist/src/backends/memory/backend.js'
 import { describeBackend } from './harness.ts'
 

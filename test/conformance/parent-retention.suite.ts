@@ -1,4 +1,4 @@
-/** A child reads the outputs of its parents under every retention setting. */
+/** Tests that a child can read the outputs of its parents under every retention setting. */
 import { type ConnectOptions, defineJob, type EnqueueOptions, handle, inThread, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { codeOf } from '../support/event.ts'

@@ -1,4 +1,4 @@
-/** Limits of queues with real workers: what is free again is taken up, what crashed is given back, policies are checked. Assertion 120. */
+/** Tests queue limits with real workers: reuse of freed capacity, recovery after crashes, and policy validation. */
 import { defineJob, type Holdfast, HoldfastError, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
@@ -13,8 +13,8 @@ const task = defineJob<number, number>('task')
 export function policyWorkerSuite(context: SuiteContext): void {
   const { harness, capabilities } = context
   if (!capabilities.rateLimits) return
-  describe('policy of workers', () => {
-    it('120 never more than k run over many workers, and all jobs are done', async () => {
+  describe('queue limits with workers', () => {
+    it('enforces maxInFlight and maxPerKey across workers and completes all jobs', async () => {
       const clients = await Promise.all([harness().connect(), harness().connect(), harness().connect()])
       const [hf] = clients
       await hf.setPolicy('default', { maxInFlight: 3, maxPerKey: 2 })
@@ -47,7 +47,7 @@ export function policyWorkerSuite(context: SuiteContext): void {
       expect(await hf.policy('default')).toMatchObject({ inFlight: 0, parked: 0, fullKeys: [] })
     })
 
-    it('120 a worker that waits for a slot is woken when somebody else frees it', async () => {
+    it('wakes a throttled worker when another client frees capacity', async () => {
       const raw = await harness().raw()
       let isIdle = () => false
       const wrap = (backend: Backend): Backend => {
@@ -83,7 +83,7 @@ export function policyWorkerSuite(context: SuiteContext): void {
       expect(ran).toEqual(queues)
     })
 
-    it('120 a worker waits for the next token and is not given up on', async () => {
+    it('waits for the next rate limit token without busy polling', async () => {
       const hf = await harness().connect()
       await hf.setPolicy('default', { rate: { limit: 20, per: '1s', burst: 1 } })
       await hf.enqueueMany([1, 2, 3].map((input) => ({ job: task, input })))
@@ -98,13 +98,13 @@ export function policyWorkerSuite(context: SuiteContext): void {
         poll: '1h',
       })
       await eventually(() => startedAt.length === 3, 'three starts')
-      // At least 50 ms apart by the store's clock; the first of two may be seen late.
+      // The starts are at least 50 ms apart by the store's clock, but the test may observe the first of two late.
       expect((startedAt[2] ?? 0) - (startedAt[0] ?? 0)).toBeGreaterThan(50)
       await worker.stop()
       expect((await hf.policy('default')).throttles[0]?.count).toBeLessThan(40)
     })
 
-    it('120 of a queue under limits a worker takes no more than it has slots for', async () => {
+    it('claims no more jobs from a limited queue than the worker has slots', async () => {
       const asked: number[] = []
       const wrap = (backend: Backend): Backend =>
         over(backend, {
@@ -127,7 +127,7 @@ export function policyWorkerSuite(context: SuiteContext): void {
       expect(Math.max(...asked)).toBeLessThanOrEqual(3)
     })
 
-    it('120 a limit that is raised or removed lets waiting work begin at once', async () => {
+    it('starts waiting jobs immediately when a limit is raised or removed', async () => {
       const [hf, operator] = await Promise.all([harness().connect(), harness().connect()])
       await operator.setPolicy('default', { maxInFlight: 1 })
       const open = gate()
@@ -150,7 +150,7 @@ export function policyWorkerSuite(context: SuiteContext): void {
       open.open()
     })
 
-    it('120 the slots of a holder that is killed come back with its lease', async () => {
+    it('frees the capacity of a killed worker when its lease is reaped', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       await hf.setPolicy('default', { maxInFlight: 1, maxPerKey: 1 })
@@ -168,7 +168,7 @@ export function policyWorkerSuite(context: SuiteContext): void {
       expect((await claimOne(raw)).id).toBe(id)
     })
 
-    it('120 a policy is merged, read back and checked', async () => {
+    it('merges, returns and validates a queue policy', async () => {
       const hf = await harness().connect()
       await hf.setPolicy('mail', { maxInFlight: 5, rate: { limit: 100, per: '1m' } })
       await hf.setPolicy('mail', { maxPerKey: 2, rate: null })

@@ -1,4 +1,4 @@
-/** Limits of queues, as the store obeys them for whoever claims and enqueues. Assertions 120 and 121. */
+/** Tests that the store enforces queue limits on every claim and enqueue. */
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { PolicyChange, QueueUsage } from '#dist/src/backends/protocol/index.js'
@@ -42,7 +42,7 @@ async function fill(raw: Backend, count: number): Promise<readonly string[]> {
   return jobs.map(({ id }) => id)
 }
 
-/** Claims with everybody at once until nobody is given anything; gives what was granted. */
+/** Claims concurrently on all connections until none gets a job. Returns the claimed ids. */
 async function claimAll(stores: readonly Backend[], limitOfEach = 3): Promise<readonly string[]> {
   const granted: string[] = []
   for (;;) {
@@ -57,14 +57,14 @@ async function claimAll(stores: readonly Backend[], limitOfEach = 3): Promise<re
 export function policySuite({ harness, capabilities }: SuiteContext): void {
   const raws = (count: number) => Promise.all(Array.from({ length: count }, () => harness().raw()))
   if (!capabilities.rateLimits) {
-    it('120 a store without limits refuses them by name', async () => {
+    it('rejects queue limits with UNSUPPORTED on a store without them', async () => {
       const hf = await harness().connect()
       expect(await codeOf(hf.setPolicy(QUEUE, { maxInFlight: 1 }))).toBe('UNSUPPORTED')
     })
     return
   }
-  describe('policy', () => {
-    it('120 never more than maxInFlight run, however many claim at once', async () => {
+  describe('queue limits', () => {
+    it('never exceeds maxInFlight under concurrent claims', async () => {
       const stores = await raws(6)
       const [raw] = stores as [Backend]
       await fill(raw, 40)
@@ -86,7 +86,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       }
     })
 
-    it('120 a throttled claim spends no attempt and its decision is on record', async () => {
+    it('records a throttled claim without using an attempt', async () => {
       const raw = await harness().raw()
       const ids = await fill(raw, 3)
       await limit(raw, { maxInFlight: 1 })
@@ -109,7 +109,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       cancelled,
       release,
     }
-    it('120 every end of an attempt gives its slot back', async () => {
+    it('frees capacity for every way an attempt can end', async () => {
       const raw = await harness().raw()
       await limit(raw, { maxInFlight: 1, maxPerKey: 1 })
       for (const [name, end] of Object.entries(ENDS)) {
@@ -133,7 +133,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       expect(await usageOf(raw)).toMatchObject({ inFlight: 0, fullKeys: [] })
     })
 
-    it('120 what a turn ends makes room for what it claims', async () => {
+    it('lets the acks of an ackAndClaim call free capacity for its claims', async () => {
       const raw = await harness().raw()
       await limit(raw, { maxInFlight: 1, maxPerKey: 1 })
       const jobs = tenants(['t', 't', 't', 't'])
@@ -148,7 +148,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       expect(await usageOf(raw)).toMatchObject({ inFlight: 1, fullKeys: ['t'] })
     })
 
-    it('120 limits are raised, lowered and removed while jobs run', async () => {
+    it('raises, lowers and removes limits while jobs run', async () => {
       const raw = await harness().raw()
       await fill(raw, 10)
       await limit(raw, { maxInFlight: 3 })
@@ -164,7 +164,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       expect((await raw.call('queue.policy', { changes: [] })).policies).toEqual([])
     })
 
-    it('120 nothing is claimed once a pause was answered, nor beyond a limit once it was', async () => {
+    it('applies a pause or a limit to every claim made after the change returns', async () => {
       const stores = await raws(5)
       const [raw] = stores as [Backend]
       for (let round = 0; round < 8; round += 1) {
@@ -176,7 +176,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
         const after = stores.slice(1).map((each, n) => claim(each, { workerId: `v${n}`, limit: 2 }))
         const given = (await Promise.all(after)).flat()
         const held = [...(await Promise.all(before)).flat(), ...given]
-        // Those that were asked before may come after the change, and are under the limit then.
+        // Claims that were sent before the change may arrive after it. The new limit then applies to them.
         expect(held.length).toBe(change.paused === true ? inFlight : Math.max(1, inFlight))
         if (inFlight > 0 || change.paused === true) expect(given).toEqual([])
         for (const job of held) await settle(raw, complete(job))
@@ -184,7 +184,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       }
     })
 
-    it('120 starts follow the rate: its burst at once, then as the tokens come', async () => {
+    it('allows the burst of a rate limit immediately, then starts jobs as tokens refill', async () => {
       const stores = await raws(4)
       const [raw] = stores as [Backend]
       await fill(raw, 20)
@@ -209,7 +209,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       expect((await claim(raw, { limit: 20 })).length).toBe(20 - granted)
     })
 
-    it('120 a flood of one key does not hold up the others, and keeps its own order', async () => {
+    it('keeps a flood of one key in order without blocking other keys', async () => {
       const raw = await harness().raw()
       await limit(raw, { maxPerKey: 2 })
       const flood = tenants(Array.from({ length: 2_500 }, () => 'flood'))
@@ -236,7 +236,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       }
     })
 
-    it('120 what waits for its key is queued: it is listed, cancelled, promoted, buried and replayed as ever', async () => {
+    it('lists, cancels, promotes, dead-letters and replays jobs that maxPerKey has deferred', async () => {
       const raw = await harness().raw()
       const now = harness().now()
       await limit(raw, { maxPerKey: 1 })
@@ -276,7 +276,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       expect(await usageOf(raw)).toMatchObject({ parked: 0, inFlight: 0 })
     })
 
-    it('120 without maxPerKey what it had set aside runs in its old order', async () => {
+    it('runs deferred jobs in their original order after maxPerKey is removed', async () => {
       const raw = await harness().raw()
       await limit(raw, { maxPerKey: 1 })
       const jobs = tenants(['t', 't', 't'])
@@ -290,7 +290,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       expect((await raw.call('queue.policy', { changes: [] })).policies).toEqual([])
     })
 
-    it('120 maxPerKey holds however many claim at once', async () => {
+    it('never exceeds maxPerKey under concurrent claims', async () => {
       const stores = await raws(6)
       const [raw] = stores as [Backend]
       await limit(raw, { maxPerKey: 2, maxInFlight: 7 })
@@ -307,7 +307,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       }
     })
 
-    it('120 a claim that was repeated after a lost answer is given the same jobs under limits', async () => {
+    it('returns the same jobs for a resent claim on a limited queue', async () => {
       const raw = await harness().raw()
       await fill(raw, 5)
       await limit(raw, { maxInFlight: 2, rate: per(100, 1_000) })
@@ -318,12 +318,12 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       expect(await usageOf(raw)).toMatchObject({ inFlight: 2 })
     })
 
-    it('121 beyond the enqueue rate nothing is stored, the caller is told when to come again, and it is on record', async () => {
+    it('rejects an enqueue over the rate limit with a retry delay, and records the throttle', async () => {
       const raw = await harness().raw()
       const hf = await harness().connect()
       await hf.setPolicy(QUEUE, { enqueueRate: { limit: 3, per: '60s' } })
       const kept = [await hf.enqueue('task', 1, { idempotencyKey: 'a' }), await hf.enqueue('task', 2)]
-      // What was there before is not counted.
+      // A deduplicated enqueue does not count against the limit.
       expect((await hf.enqueue('task', 1, { idempotencyKey: 'a' })).deduplicated).toBe(true)
       kept.push(await hf.enqueue('task', 3))
       const refused = await rejection(hf.enqueue('task', 4))
@@ -343,7 +343,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       expect((await raw.call('queue.stats', { queues: [QUEUE] })).queues[0]?.counts.queued).toBe(9)
     })
 
-    it('121 of a batch as much is stored as the rate permits, and the error names what', async () => {
+    it('stores the part of a batch that the enqueue rate allows, and lists it in the error', async () => {
       const hf = await harness().connect()
       await hf.setPolicy('strict', { enqueueRate: { limit: 2, per: '1h' } })
       const entry = (queue: string) => ({ job: 'task', input: 1, options: { queue } })
@@ -355,7 +355,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       expect((await hf.stats('strict')).total).toBe(2)
     })
 
-    it('121 the rate of enqueues holds however many enqueue at once', async () => {
+    it('enforces the enqueue rate under concurrent enqueues', async () => {
       const clients = await Promise.all(Array.from({ length: 4 }, () => harness().connect()))
       const [hf] = clients as [Awaited<ReturnType<Harness['connect']>>]
       await hf.setPolicy(QUEUE, { enqueueRate: { limit: 10, per: '1d' } })

@@ -1,4 +1,4 @@
-/** The PostgreSQL store passes every suite that its capabilities ask for, on a private server whose clock the tests move. */
+/** Runs the conformance suites on a private PostgreSQL server with an adjustable clock. */
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll } from 'vitest'
 import { POSTGRES_CAPABILITIES, PostgresBackend } from '#dist/src/backends/postgres/backend.js'
@@ -45,7 +45,7 @@ describeBackend({
           await work(client)
           await client.query('COMMIT')
         } finally {
-          // What is open then is rolled back.
+          // Closing the connection rolls back an open transaction.
           await client.end()
         }
       },

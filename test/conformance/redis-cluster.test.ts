@@ -1,4 +1,7 @@
-/** The Redis store passes the same suites on a private Cluster of three primaries with a replica each, whose clocks the tests move. */
+/**
+ * Runs the conformance suites on a private Redis Cluster with adjustable clocks. It has three primaries with one
+ * replica each.
+ */
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll } from 'vitest'
 import { REDIS_CAPABILITIES, RedisBackend } from '#dist/src/backends/redis/backend.js'

@@ -1,4 +1,4 @@
-/** The Redis store passes every suite that its capabilities ask for, on a private server whose clock the tests move. */
+/** Runs the conformance suites on a private Redis server with an adjustable clock. */
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll } from 'vitest'
 import { REDIS_CAPABILITIES, RedisBackend } from '#dist/src/backends/redis/backend.js'

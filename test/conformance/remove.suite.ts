@@ -1,4 +1,4 @@
-/** Jobs that are deleted on request, by id or by state and age. Assertion 127. */
+/** Tests deleting jobs by id, or by state and age. */
 import { defineJob, handle, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { codeOf } from '../support/event.ts'
@@ -10,7 +10,7 @@ const HOUR = 3_600_000
 
 export function removeSuite({ harness }: SuiteContext): void {
   describe('remove and purge', () => {
-    it('127 of a removed job nothing is left, and its key is free', async () => {
+    it('deletes all data of a removed job and frees its idempotency key', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const key = { idempotencyKey: 'one' }
@@ -36,13 +36,13 @@ export function removeSuite({ harness }: SuiteContext): void {
       expect((await hf.stats()).total).toBe(0)
       for (const idempotencyKey of ['one', 'two', 'three'])
         expect((await hf.enqueue(task, 'y', { idempotencyKey })).deduplicated).toBe(false)
-      // Neither a time that comes nor a deadline that passes finds anything of them.
+      // Maintenance finds no trace of the removed jobs when their run times and deadlines pass.
       await harness().advance(2 * HOUR)
       expect(await hf.maintain()).toMatchObject({ promoted: 0, deadlined: 0, pruned: 0 })
       expect((await hf.stats()).counts).toMatchObject({ queued: 3, dlq: 0 })
     })
 
-    it('127 a running job is not removed under the hands of its worker', async () => {
+    it('does not remove or purge a running job', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const { id } = await put(raw)
@@ -60,18 +60,18 @@ export function removeSuite({ harness }: SuiteContext): void {
       expect(await settle(raw, complete(lease))).toBe('gone')
     })
 
-    it('127 whoever waits for the result of a removed job is told', async () => {
+    it('rejects pending result() calls when the job is removed', async () => {
       const hf = await harness().connect()
       const other = await harness().connect()
       const { id } = await hf.enqueue(task, 1, { delay: '1h' })
       const waiting = [hf, other].map((client) => codeOf(client.result(id, { timeout: '10s' })))
-      // Whoever has not looked yet would find that there is no such job.
+      // Let both clients poll once first. Otherwise they would report JOB_NOT_FOUND.
       await Promise.all([hf, other].map((client) => codeOf(client.result(id, { timeout: 1 }))))
       await hf.remove(id)
       expect(await Promise.all(waiting)).toEqual(['RESULT_NOT_KEPT', 'RESULT_NOT_KEPT'])
     })
 
-    it('127 what waits for its key in a limited queue goes too, and holds up nobody', async () => {
+    it('removes jobs that maxPerKey has deferred without blocking later jobs', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       await hf.setPolicy('default', { maxPerKey: 1 })
@@ -90,7 +90,7 @@ export function removeSuite({ harness }: SuiteContext): void {
       expect((await claim(raw, { limit: 3 })).map(({ id }) => id)).toEqual([last.id])
     })
 
-    it('127 a purge takes the old ones of its states and its queue, a few at a time', async () => {
+    it('purges by queue, state and age in bounded batches', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const jobs = (queue: string, delayMs = 0) => Array.from({ length: 5 }, () => definition({ queue, delayMs }))

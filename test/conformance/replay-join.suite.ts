@@ -141,7 +141,7 @@ export function replayJoinSuite({ capabilities, harness }: SuiteContext): void {
 
     it('retains the replay of a cancelled parent whose own retention has run out', async () => {
       const graph = await failed({ a: [], b: [], x: ['a'], join: ['a', 'x', 'b'] }, ['a', 'b'], { keepCompleted: 0 })
-      // Maintenance drops the links of an expired parent one round before it removes the record.
+      // Maintenance drops the dependencies of an expired parent one round before it removes the record.
       await (await harness().raw()).call('dependency.due', { told: [], forget: [graph.id('x')], limit: 0 })
       await graph.replay('a')
       await graph.run()
@@ -171,7 +171,7 @@ export function replayJoinSuite({ capabilities, harness }: SuiteContext): void {
       const graph = new Graph(await harness().connect(), [])
       await graph.enqueue(JOIN)
       await graph.hf.cancel(graph.id('a'))
-      // Both plan the join. The plan of `a`, which still takes `b` for healthy, is stored first.
+      // Both replays plan the join. The plan of `a`, which still assumes that `b` is healthy, is stored first.
       let storeA = (): void => {}
       const planOfB = new Promise<void>((resolve) => {
         storeA = resolve

@@ -1,4 +1,4 @@
-/** What is still there after the process has ended and another opens the store. Assertions 71, 119. */
+/** Tests what survives when a process exits and another one opens the store. */
 import { defineJob, handle, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { claim, claimOne, complete, picture, put, settle } from '../support/protocol.ts'
@@ -11,7 +11,7 @@ export function restartSuite(context: SuiteContext): void {
   if (!capabilities.durableJobs) return
 
   describe('restart', () => {
-    it('71 keys still answer after a restart', async () => {
+    it('deduplicates by idempotency key after a restart', async () => {
       const hf = await harness().connect()
       const waiting = await hf.enqueue(task, 1, { idempotencyKey: 'waiting' })
       const done = await hf.enqueue(task, 2, { idempotencyKey: 'done', queue: 'run' })
@@ -29,7 +29,7 @@ export function restartSuite(context: SuiteContext): void {
     })
 
     if (isSharedByProcesses(context)) {
-      it('71 keys of a process that was killed answer in the next one', async () => {
+      it('deduplicates by the idempotency keys of a killed process', async () => {
         const child = harness().spawn('enqueue.mjs', 'killed')
         const [, key = '', id = ''] = (await child.line('created')).split(' ')
         await child.kill()
@@ -38,7 +38,7 @@ export function restartSuite(context: SuiteContext): void {
       })
     }
 
-    it('119 every accepted job is still there after a restart, as it was', async () => {
+    it('preserves every accepted job unchanged across a restart', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const failing = handle(task, () => {
@@ -72,7 +72,7 @@ export function restartSuite(context: SuiteContext): void {
       expect(new Set(due)).toEqual(new Set([retrying.id, scheduled.id]))
     })
 
-    it('119 ids, order and lease epochs go on where they were', async () => {
+    it('continues ids, ordering and lease epochs after a restart', async () => {
       const raw = await harness().raw()
       const first = await put(raw)
       const lease = await claimOne(raw)

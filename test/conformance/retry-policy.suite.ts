@@ -1,4 +1,4 @@
-/** Which retry policy counts, and for how long. Assertions 52–55. */
+/** Tests which retry policy applies to a job, and for how long. */
 import { type AttemptRecord, defineJob, handle, type RetryOption, type RetryPolicy, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { SuiteContext } from './harness.ts'
@@ -10,7 +10,7 @@ const failing = (options: { readonly retry?: RetryOption } = {}) =>
 
 export function retryPolicySuite({ harness, capabilities }: SuiteContext): void {
   describe('retry policy', () => {
-    it('52 the policy of the job wins over its contract, that over its queue, that over its worker', async () => {
+    it('resolves the policy in the order job, job definition, queue, worker', async () => {
       const hf = await harness().connect()
       const own = { retry: retry.fixed(11, '1s') }
       const contract = { retry: retry.fixed(12, '2s') }
@@ -29,11 +29,11 @@ export function retryPolicySuite({ harness, capabilities }: SuiteContext): void 
       expect(await run(failing(), 'special', {}, all)).toEqual([13, 3_000])
       expect(await run(failing(), 'plain', {}, all)).toEqual([14, 4_000])
       expect((await run(failing(), 'bare', {}, {}))[0]).toBe(7)
-      // A budget of its own stays with the job whatever policy gives the delays.
+      // A job's own maxAttempts applies regardless of which policy provides the delays.
       expect(await run(failing(contract), 'budget', { maxAttempts: 3 }, all)).toEqual([3, 2_000])
     })
 
-    it('53 remaining retries follow the policy of the first failure', async () => {
+    it('keeps using the policy of the first failure for the remaining retries', async () => {
       const hf = await harness().connect()
       const { id } = await hf.enqueue('task', null)
       await hf.runUntilEmpty({ handlers: [failing({ retry: retry.fixed(4, '10s') })] })
@@ -60,7 +60,7 @@ export function retryPolicySuite({ harness, capabilities }: SuiteContext): void 
     })
 
     if (capabilities.durableJobs) {
-      it('53 the policy of the first failure outlives a restart', async () => {
+      it('keeps the policy of the first failure across a restart', async () => {
         const first = await harness().connect()
         const { id } = await first.enqueue('task', null)
         await first.runUntilEmpty({ handlers: [failing({ retry: retry.fixed(4, '10s') })] })
@@ -72,7 +72,7 @@ export function retryPolicySuite({ harness, capabilities }: SuiteContext): void 
       })
     }
 
-    it('54 without retries there is one run; fixed(4, 5s) is four runs, five seconds apart', async () => {
+    it('runs once with retry.none(), and four times 5 s apart with retry.fixed(4, 5s)', async () => {
       const hf = await harness().connect()
       const once = await hf.enqueue('task', null, { retry: retry.none() })
       const four = await hf.enqueue('task', null, { retry: retry.fixed(4, '5s') })
@@ -91,7 +91,7 @@ export function retryPolicySuite({ harness, capabilities }: SuiteContext): void 
       }
     })
 
-    it('55 a policy function that fails gives way to the default of the worker, and that is recorded', async () => {
+    it("falls back to the worker's policy and records the error when a policy function fails", async () => {
       const hf = await harness().connect()
       const broken: readonly RetryOption[] = [
         () => {
@@ -114,7 +114,7 @@ export function retryPolicySuite({ harness, capabilities }: SuiteContext): void 
       }
     })
 
-    it('55 a policy function that works is told of the failure and decides', async () => {
+    it('passes the failure to a policy function and uses the policy that it returns', async () => {
       const hf = await harness().connect()
       const told: unknown[] = []
       const handler = failing({

@@ -1,4 +1,4 @@
-/** When a failed job runs again. Assertions 38–42. */
+/** Tests when a failed job runs again. */
 import fc from 'fast-check'
 import { defineJob, handle, RetryAfter, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
@@ -14,7 +14,7 @@ const failing = handle(task, () => {
 
 export function retrySuite({ harness }: SuiteContext): void {
   describe('retry', () => {
-    it('38 delays are 1, 2, 4, 8, 16, 16', async () => {
+    it('backs off exponentially up to the cap: 1, 2, 4, 8, 16, 16 seconds', async () => {
       const policy = retry.exponential({ attempts: 8, base: '1s', cap: '16s', jitter: 0 })
       const wanted = [1, 2, 4, 8, 16, 16].map((seconds) => seconds * 1_000)
       expect(wanted.map((_, n) => retryDelayMs(policy, n + 1, systemRandom))).toEqual(wanted)
@@ -30,7 +30,7 @@ export function retrySuite({ harness }: SuiteContext): void {
       }
     })
 
-    it('39 jitter keeps every delay within its share and under the cap', async () => {
+    it('keeps jittered delays within the jitter range and under the cap', async () => {
       fc.assert(
         fc.property(
           fc.integer({ min: 1, max: 60_000 }),
@@ -64,7 +64,7 @@ export function retrySuite({ harness }: SuiteContext): void {
       expect(new Set(delays.slice(0, 20)).size).toBeGreaterThan(5)
     })
 
-    it('40 a job that always fails runs maxAttempts times and is dead', async () => {
+    it('dead-letters a job that fails maxAttempts times', async () => {
       const hf = await harness().connect()
       const { id } = await hf.enqueue(task, null, { maxAttempts: 3, retry: retry.immediate(99) })
       let calls = 0
@@ -92,7 +92,7 @@ export function retrySuite({ harness }: SuiteContext): void {
       ])
     })
 
-    it('40 the default budget is seven runs', async () => {
+    it('allows seven attempts by default', async () => {
       const hf = await harness().connect()
       const { id } = await hf.enqueue(task, null)
       let runs = 0
@@ -104,7 +104,7 @@ export function retrySuite({ harness }: SuiteContext): void {
       expect(await hf.get(id)).toMatchObject({ state: 'dlq', attempts: 7, maxAttempts: 7 })
     })
 
-    it('41 a failure with budget left waits at least its delay, without a lease', async () => {
+    it('ends the lease and waits at least the retry delay after a retryable failure', async () => {
       const raw = await harness().raw()
       const { id } = await put(raw)
       const lease = await claimOne(raw)
@@ -116,12 +116,12 @@ export function retrySuite({ harness }: SuiteContext): void {
       expect(job.retry?.kind).toBe('exponential')
       expect(await renew(raw, lease)).toBe('leaseLost')
       expect(await settle(raw, complete(lease))).toBe('leaseLost')
-      // The same settlement sent again after a lost reply does not push the time out.
+      // Resending the ack after a lost reply does not postpone the retry.
       expect(await settle(raw, retryIn(lease, 90_000))).toBe('alreadyApplied')
       expect((await stored(raw, id)).runAt).toBe(job.runAt)
     })
 
-    it('41 a delay that the handler asks for counts instead of the policy', async () => {
+    it("uses the delay of RetryAfter instead of the policy's delay", async () => {
       const hf = await harness().connect()
       const { id } = await hf.enqueue(task, null, { retry: retry.fixed(5, '1s') })
       await hf.runUntilEmpty({
@@ -136,7 +136,7 @@ export function retrySuite({ harness }: SuiteContext): void {
       expect(job?.retry).toMatchObject({ kind: 'fixed', baseMs: 1_000 })
     })
 
-    it('42 a job that waits for its retry is given out when it is due, and not before', async () => {
+    it('hands out a retry when it is due and not before', async () => {
       const raw = await harness().raw()
       const { id } = await put(raw)
       await settle(raw, retryIn(await claimOne(raw), 3_600_000))
@@ -147,7 +147,7 @@ export function retrySuite({ harness }: SuiteContext): void {
       expect(await claimOne(raw, { workerId: 'next' })).toMatchObject({ id, attempt: 2 })
     })
 
-    it('42 a due retry takes its place by its due time, however often it came back', async () => {
+    it('orders retries by due time, regardless of their attempt count', async () => {
       const raw = await harness().raw()
       const [slow, fast] = [await put(raw), await put(raw)]
       const leases = await claim(raw, { limit: 2 })

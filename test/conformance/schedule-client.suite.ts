@@ -1,4 +1,4 @@
-/** Schedules as their users see them: one job a tick, whoever looks and whatever happened meanwhile. Assertions 85–90. */
+/** Tests schedules through the public API. Each tick creates one job, regardless of concurrent clients and downtime. */
 import { defineJob, type Holdfast, handle, type JobContext, type ScheduleOptions } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { valueIn } from '../observe/exposition.ts'
@@ -21,7 +21,7 @@ const seenBy = ({ jobId: id, scheduleId: schedule, scheduledFor }: JobContext<un
   ...{ id, schedule, at: scheduledFor?.getTime() ?? 0 },
 })
 
-/** Runs what can run, the ticks that have come too; gives what the handlers saw, by tick. */
+/** Fires due ticks and runs all jobs. Returns what the handlers saw, sorted by tick. */
 async function runs(hf: Holdfast): Promise<readonly Seen[]> {
   const seen: Seen[] = []
   await hf.runUntilEmpty({ handlers: [handle(report, (_, ctx) => String(seen.push(seenBy(ctx))))] })
@@ -33,7 +33,7 @@ const ticksOf = (seen: readonly Seen[], start: number, distance = HOUR): readonl
 
 export function scheduleClientSuite({ capabilities, harness }: SuiteContext): void {
   if (!capabilities.schedules) {
-    it('88 a client refuses schedules by name where its store has none', async () => {
+    it('rejects the schedule API with UNSUPPORTED on a store without schedules', async () => {
       const hf = await harness().connect()
       for (const call of [
         () => hf.schedule('a', report, input, hourly),
@@ -47,7 +47,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
     return
   }
 
-  /** The first registration; `every` counts from here. */
+  /** Registers a new schedule and returns the time from which `every` counts. */
   const begin = async (hf: Holdfast, options: ScheduleOptions = hourly, id = 'a'): Promise<number> => {
     const { nextAt, outcome } = await hf.schedule(id, report, input, options)
     expect(outcome).toBe('created')
@@ -55,7 +55,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
   }
 
   describe('schedules', () => {
-    it('88 what is wrong is one error that names it, and nothing is stored', async () => {
+    it('rejects invalid options with an error that names them, and stores nothing', async () => {
       const hf = await harness().connect()
       const wrong: readonly (readonly [object, string, string])[] = [
         [{}, 'INVALID_ARGUMENT', 'cron'],
@@ -96,7 +96,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       expect(await hf.schedules()).toEqual([])
     })
 
-    it('88 six fields have the seconds first, and five are never read as six', async () => {
+    it('reads the first of six cron fields as seconds, and the first of five as minutes', async () => {
       const hf = await harness().connect()
       const { nextAt: six } = await hf.schedule('six', report, input, { cron: '*/5 * * * * *' })
       const { nextAt: five } = await hf.schedule('five', report, input, { cron: '*/5 * * * *' })
@@ -106,7 +106,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       expect(second).toMatchObject({ id: 'six', next: [six, (six ?? 0) + 5 * SECOND, (six ?? 0) + 10 * SECOND] })
     })
 
-    it('89 each tick is a job of its own, as far from the one before as it says, and its deadline goes with it', async () => {
+    it('creates a separate job for each tick, with a deadline relative to the tick', async () => {
       const hf = await harness().connect()
       const start = await begin(hf, { ...hourly, deadline: '10m', traceId: 'T', metadata: { team: 'blue' } })
       expect((await hf.stats()).total).toBe(0)
@@ -125,7 +125,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       expect(await runs(hf)).toEqual([])
     })
 
-    it('89 the same again changes nothing at any start; another input counts from the next tick, another rule from now', async () => {
+    it('ignores an identical registration, applies a new input from the next tick and a new rule from now', async () => {
       const start = await begin(await harness().connect())
       if (capabilities.durableJobs) await harness().restart()
       const hf = await harness().connect()
@@ -175,7 +175,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       expect(ticksOf(await runs(hf), startAt)).toEqual([0])
     })
 
-    it('89 of many processes that look at once each tick has one job, and schedules do not get in each other’s way', async () => {
+    it('creates one job per tick and schedule when many clients fire concurrently', async () => {
       const clients = await Promise.all([1, 2, 3, 4].map(() => harness().connect()))
       const [hf] = clients as [Holdfast]
       const created = await Promise.all(clients.map((client) => client.schedule('a', report, input, hourly)))
@@ -192,7 +192,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       expect(new Set(seen.map(({ schedule, at }) => `${schedule} ${at}`)).size).toBe(6)
     })
 
-    it('89 a worker of any kind fires it unasked', async () => {
+    it('fires schedules from any running worker automatically', async () => {
       const hf = await harness().connect()
       const worker = await harness().worker(hf, { handlers: [handle(report, (_, ctx) => JSON.stringify(seenBy(ctx)))] })
       const done = nextEvent(worker, 'completed')
@@ -201,7 +201,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       expect(JSON.parse(String(await hf.result(jobId)))).toEqual({ id: jobId, schedule: 'a', at: nextAt })
     })
 
-    it('90 of the ticks while nobody was there run the last, none, or all, as it says', async () => {
+    it('runs the last, none or all of the missed ticks according to catchUp', async () => {
       const hf = await harness().connect()
       const ways = { last: [5], none: [], all: [1, 2, 3, 4, 5] }
       const starts = new Map<string, number>()
@@ -219,7 +219,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       expect((await runs(hf)).map(({ schedule }) => schedule).sort()).toEqual(['all', 'last'])
     })
 
-    it('85 a run that has not ended lets the next tick run beside it, be passed over, or wait', async () => {
+    it('allows, skips or queues a tick that overlaps an unfinished job according to overlap', async () => {
       const hf = await harness().connect()
       for (const overlap of ['allow', 'skip', 'queue'] as const) {
         const start = await begin(hf, { ...hourly, overlap, queue: overlap }, overlap)
@@ -227,7 +227,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
         await harness().advance(HOUR)
         await hf.maintain()
         expect((await counts()).queued).toBe(1)
-        // Nobody runs it.
+        // No worker runs the first job, so the next tick overlaps it.
         await harness().advance(HOUR)
         await hf.maintain()
         expect([overlap, (await counts()).queued]).toEqual([overlap, overlap === 'allow' ? 2 : 1])
@@ -334,7 +334,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
     })
 
     if (capabilities.continuations) {
-      it('86 what a run has chained runs before the next tick', async () => {
+      it('runs the jobs chained to a scheduled job before the next tick', async () => {
         const hf = await harness().connect()
         const start = await begin(hf, { ...hourly, overlap: 'queue', catchUp: 'all' })
         await harness().advance(3.5 * HOUR)
@@ -349,7 +349,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       })
     }
 
-    it('87 runs one after the other need no topic and no setting; what waited is made up for as it says', async () => {
+    it("runs missed ticks one at a time with overlap 'queue', without a topic", async () => {
       const hf = await harness().connect()
       const start = await begin(hf, { ...hourly, overlap: 'queue', catchUp: 'all' })
       await harness().advance(4.5 * HOUR)
@@ -367,7 +367,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       expect(seen).toEqual([1, 2, 3, 4])
     })
 
-    it('89 it can be paused, run by hand, and removed', async () => {
+    it('pauses, triggers, resumes and removes a schedule', async () => {
       const hf = await harness().connect()
       const start = await begin(hf)
       await hf.pauseSchedule('a')
@@ -393,7 +393,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
         expect(await codeOf(call)).toBe('SCHEDULE_NOT_FOUND')
     })
 
-    it('89 retries and replays know the tick, and a replay makes no schedule', async () => {
+    it('keeps the tick time on dead-lettered and replayed jobs, and creates no new schedule', async () => {
       const hf = await harness().connect()
       const start = await begin(hf, { ...hourly, maxAttempts: 1 })
       await harness().advance(HOUR)
@@ -405,7 +405,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       expect(await hf.schedules()).toHaveLength(1)
     })
 
-    it('89 a job that ended is there for whoever would make it again, also where nothing is kept', async () => {
+    it('briefly retains a finished scheduled job for deduplication, even with zero retention', async () => {
       const hf = await harness().connect({ keepCompleted: 0 })
       await begin(hf)
       await harness().advance(HOUR)
@@ -417,7 +417,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
     })
 
     if (capabilities.partitions) {
-      it('89 its jobs can go to a topic', async () => {
+      it('enqueues scheduled jobs to a topic', async () => {
         const hf = await harness().connect({ topics: { reports: { partitions: 4 } } })
         const byReader = defineJob<{ readonly to: string }, string>('report', { topic: 'reports', key: ({ to }) => to })
         await hf.schedule('a', byReader, input, { every: '1h' })

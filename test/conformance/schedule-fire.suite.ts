@@ -1,4 +1,6 @@
-/** The jobs that schedules enqueue, by the protocol itself: one a tick, whoever fires it, in whatever queues. Assertion 83. */
+/**
+ * Tests at the protocol level that each tick enqueues its jobs once, in any queues, no matter which client fires it.
+ */
 import { expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import { announce, beatOf } from '../support/protocol.ts'
@@ -17,7 +19,7 @@ const countOf = async (raw: Backend): Promise<number> => {
 export function scheduleFireSuite({ capabilities, harness }: SuiteContext): void {
   if (!capabilities.schedules) return
 
-  it('83 two that fire the same 1,000 ticks make 1,000 jobs', async () => {
+  it('creates 1,000 jobs when two clients fire the same 1,000 ticks', async () => {
     const raws = [await harness().raw(), await harness().raw()] as const
     const [raw] = raws
     const ids = Array.from({ length: 20 }, (_, index) => `s${index}`)
@@ -28,7 +30,7 @@ export function scheduleFireSuite({ capabilities, harness }: SuiteContext): void
     expect((await announce(raw, [beatOf('w')])) as object).toEqual({ noted: 1 })
   })
 
-  it('83 a tick has jobs in several queues, in a topic too, and those that are there stand by id or key', async () => {
+  it("enqueues a tick's jobs to several queues and a topic, deduplicating by id and key", async () => {
     const raw = await harness().raw()
     if (capabilities.partitions)
       await raw.call('topic.describe', { changes: [{ topic: 'orders', partitions: 1, kind: 'register' }], lines: null })
@@ -45,7 +47,7 @@ export function scheduleFireSuite({ capabilities, harness }: SuiteContext): void
     expect((await raw.call('job.list', LIST_ALL)).jobs).toHaveLength(jobs.length)
   })
 
-  it('83 changes of the same schedule in one call are made one after the other', async () => {
+  it('applies several changes to one schedule in a call in order', async () => {
     const raw = await harness().raw()
     const [first, second, third] = [recordOf('r1'), recordOf('r2'), recordOf('r3')]
     const outcomes = await changeSchedules(
@@ -63,7 +65,7 @@ export function scheduleFireSuite({ capabilities, harness }: SuiteContext): void
     expect(states).toEqual(['queued', null, 'queued'])
   })
 
-  it('83 a tick with jobs for two queues, of which one takes none now, has both later, and others of the call are not held up', async () => {
+  it('enqueues both jobs of a tick later if one queue is rate limited, without blocking other schedules', async () => {
     const raw = await harness().raw()
     const enqueueRate = { limit: 1, perMs: 60 * SECOND, burst: 1 }
     await raw.call('queue.policy', { changes: [{ queue: 'mail', enqueueRate }] })

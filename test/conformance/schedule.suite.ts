@@ -1,4 +1,4 @@
-/** How stores keep schedules, by the protocol itself: of all who find a tick due one enqueues its job. Assertions 88–90. */
+/** Tests schedule storage at the protocol level. Only one of the clients that find a tick due enqueues its job. */
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type {
@@ -13,7 +13,7 @@ import { announce, beatOf, claimOne, complete, definition, settle, stored } from
 import type { SuiteContext } from './harness.ts'
 
 const HOUR = 3_600_000
-/** Bytes that are no text: a store keeps them unread. */
+/** A body that is not valid UTF-8. The store must treat it as opaque bytes. */
 const BODY = new Uint8Array([0, 255, 10, 195, 40])
 
 const recordOf = (
@@ -40,7 +40,7 @@ const jobsIn = async (raw: Backend): Promise<number> => {
 
 export function scheduleSuite({ capabilities, harness }: SuiteContext): void {
   if (!capabilities.schedules) {
-    it('88 a store without schedules refuses them by name', async () => {
+    it('rejects schedule requests with UNSUPPORTED on a store without schedules', async () => {
       const raw = await harness().raw()
       expect(await codeOf(change(raw))).toBe('UNSUPPORTED')
       expect(await codeOf(list(raw))).toBe('UNSUPPORTED')
@@ -49,7 +49,7 @@ export function scheduleSuite({ capabilities, harness }: SuiteContext): void {
   }
 
   describe('schedule', () => {
-    it('88 a record is kept as it is, and replaced only for somebody who has seen the latest', async () => {
+    it('stores a record verbatim and replaces it only from the latest revision', async () => {
       const raw = await harness().raw()
       const lookAt = harness().now() + HOUR
       const [first, second, third] = [recordOf('r1', lookAt), recordOf('r2', null, BODY), recordOf('r3', lookAt + 1)]
@@ -65,7 +65,7 @@ export function scheduleSuite({ capabilities, harness }: SuiteContext): void {
       expect(await jobsIn(raw)).toBe(0)
     })
 
-    it('89 of all who find a tick due one enqueues its job, in the same step', async () => {
+    it('lets one of several clients advance a due schedule and enqueue its job atomically', async () => {
       const raws = [await harness().raw(), await harness().raw(), await harness().raw()]
       const [raw] = raws as [Backend]
       await change(raw, { id: 'a', from: null, to: recordOf('r0', harness().now()) })
@@ -82,7 +82,7 @@ export function scheduleSuite({ capabilities, harness }: SuiteContext): void {
       expect(await jobsIn(raw)).toBe(1)
     })
 
-    it('89 each change of a call stands by itself', async () => {
+    it('applies each change in a call independently', async () => {
       const raw = await harness().raw()
       const to = recordOf('r1', null)
       await change(raw, { id: 'taken', from: null, to })
@@ -99,7 +99,7 @@ export function scheduleSuite({ capabilities, harness }: SuiteContext): void {
       expect(found.map((job) => job !== null)).toEqual([true, false, true])
     })
 
-    it('89 a change that is sent again is applied, and its jobs are enqueued once, also those that have ended', async () => {
+    it('accepts a resent change and enqueues its jobs once, even if they have finished', async () => {
       const raw = await harness().raw()
       const jobs = [definition(), definition({ queue: 'other' })]
       const first = { id: 'a', from: null, to: recordOf('r1', harness().now()), jobs }
@@ -108,13 +108,13 @@ export function scheduleSuite({ capabilities, harness }: SuiteContext): void {
       expect(await settle(raw, { ...complete(job), keepMs: HOUR })).toBe('applied')
       expect(await change(raw, first)).toEqual(['applied'])
       expect(await jobsIn(raw)).toBe(2)
-      // Somebody else, who does not know that they are there, makes the very same.
+      // Another client enqueues the same jobs without knowing that they exist.
       expect(await change(raw, { id: 'a', from: 'r1', to: recordOf('r2', null), jobs })).toEqual(['applied'])
       expect(await jobsIn(raw)).toBe(2)
       expect((await stored(raw, job.id)).state).toBe('completed')
     })
 
-    it('89 a queue that takes no job for now has the schedule wait, and no job is lost or made twice', async () => {
+    it('defers a tick while its queue is rate limited, without losing or duplicating the job', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       await hf.setPolicy('default', { enqueueRate: { limit: 1, per: '1m' } })
@@ -128,12 +128,12 @@ export function scheduleSuite({ capabilities, harness }: SuiteContext): void {
       )
       await harness().advance(HOUR)
       if (outcome === 'refused') expect(await change(raw, fired)).toEqual(['applied'])
-      // Whoever looks for what is due brings those that came too early.
+      // Listing due schedules also enqueues the deferred jobs.
       await list(raw, { due: true })
       expect(await jobsIn(raw)).toBe(2)
     })
 
-    it('89 one that was removed can be made again, and fires for nobody who knew it before', async () => {
+    it('recreates a removed schedule and rejects changes based on its old revision', async () => {
       const raw = await harness().raw()
       await change(raw, { id: 'a', from: null, to: recordOf('r1', harness().now()) })
       expect(await change(raw, { id: 'a', from: 'r0', to: null })).toEqual(['conflict'])
@@ -147,7 +147,7 @@ export function scheduleSuite({ capabilities, harness }: SuiteContext): void {
       expect(await jobsIn(raw)).toBe(0)
     })
 
-    it('90 what is due comes in the order of its time, and everybody is told how long it is until then', async () => {
+    it('lists due schedules in time order and returns the time until the next one', async () => {
       const raw = await harness().raw()
       const now = harness().now()
       const made = { later: now + HOUR, third: now + 3_000, first: now + 1_000, second: now + 2_000, never: null }
@@ -170,7 +170,7 @@ export function scheduleSuite({ capabilities, harness }: SuiteContext): void {
       expect(Math.abs(nowMs + (nextInMs ?? 0) - made.later)).toBeLessThan(2_000)
     })
 
-    it('90 a beat says when the first schedule is due, and nothing where there is none', async () => {
+    it('returns the time until the next schedule in the heartbeat reply, if there is one', async () => {
       const raw = await harness().raw()
       const beat = () => announce(raw, [beatOf('worker-a')])
       expect(await beat()).toEqual({ noted: 1 })
@@ -186,7 +186,7 @@ export function scheduleSuite({ capabilities, harness }: SuiteContext): void {
       expect(await beat()).toEqual({ noted: 1 })
     })
 
-    it('88 all are listed by id, in pages, or those that are named', async () => {
+    it('lists schedules by id in pages, or by given ids', async () => {
       const raw = await harness().raw()
       const ids = ['B', 'a', 'a-b', 'a.c', 'a_d', 'ab', 'Übung: täglich']
       const to = recordOf('r1', null)

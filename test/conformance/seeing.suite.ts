@@ -1,6 +1,6 @@
 /**
- * What those who look on are told: who paused a queue and why, what has ended and how long it took, how long jobs waited. Assertion 128.
- * A runner names in `sees` what its store keeps so far.
+ * Tests monitoring data: who paused a queue and why, throughput and duration series, and queue latency. Each backend's
+ * test file lists in `sees` which of these its store records.
  */
 import { defineJob, handle, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
@@ -26,7 +26,7 @@ async function policyOf(raw: Backend, ...changes: readonly Omit<PolicyChange, 'q
 }
 
 function pauses({ harness }: SuiteContext): void {
-  it('128 a pause tells by whom, why and since when, until it ends', async () => {
+  it('reports who paused a queue, why and since when, until it is resumed', async () => {
     const [hf, raw] = [await harness().connect(), await harness().raw()]
     const { id } = await hf.enqueue(task, null)
     const from = harness().now()
@@ -44,7 +44,7 @@ function pauses({ harness }: SuiteContext): void {
     expect(await hf.policies()).toEqual([])
   })
 
-  it('128 a queue that is paused again has the new words, and the old time', async () => {
+  it('updates the author and reason but keeps the start time when a queue is paused again', async () => {
     const raw = await harness().raw()
     const first = await policyOf(raw, { paused: true, pause: { by: 'anna', reason: 'one' } })
     await harness().advance(60_000)
@@ -57,7 +57,7 @@ function pauses({ harness }: SuiteContext): void {
     expect(later?.pause?.since).toBeGreaterThanOrEqual((first?.pause?.since ?? 0) + 60_000)
   })
 
-  it('128 limits that are set meanwhile leave a pause as it is', async () => {
+  it('keeps a pause unchanged when limits are set', async () => {
     const raw = await harness().raw()
     const paused = await policyOf(raw, { paused: true, pause: { by: 'anna', reason: 'one' } })
     const limited = await policyOf(raw, { maxInFlight: 3 })
@@ -73,7 +73,7 @@ const point = (queue: string, type: string, ...numbers: readonly number[]): Seri
 const beat = (raw: Backend, series: readonly SeriesPoint[], workers: readonly string[] = ['w']) =>
   raw.call('worker.heartbeat', { workers: workers.map((id) => beatOf(id)), gone: [], forgetAfterMs: 300_000, series })
 
-/** Without zeros at the ends of numbers, in the order of the names. */
+/** Normalizes buckets for comparison: trims trailing zeros and sorts the points by queue and type. */
 const toldOf = (buckets: readonly SeriesBucket[]): readonly (readonly SeriesPoint[])[] =>
   buckets.map(({ points }) =>
     points
@@ -87,10 +87,10 @@ const toldOf = (buckets: readonly SeriesBucket[]): readonly (readonly SeriesPoin
 function series({ harness }: SuiteContext): void {
   const read = async (raw: Backend, kind: typeof MINUTES | typeof TENS = MINUTES, since = 0) =>
     raw.call('store.series', { everyMs: kind.everyMs, since })
-  /** To the first second of a bucket of either kind. */
+  /** Advances the clock to the first second of a new bucket of both sizes. */
   const toStart = () => harness().advance(TENS.everyMs - (harness().now() % TENS.everyMs) + 1_000)
 
-  it('128 what workers count is added up by queue, type and time', async () => {
+  it('sums the counts of workers by queue, type and time bucket', async () => {
     const [raw, other] = [await harness().raw(), await harness().raw()]
     expect((await read(raw)).buckets).toEqual([])
     await toStart()
@@ -115,7 +115,7 @@ function series({ harness }: SuiteContext): void {
     expect([ten, rest]).toEqual([[point('', '', 7), point('mail', 'other', 4), ...sum.slice(2)], []])
   })
 
-  it('128 a worker counts what it ends, by the time that it has stopped at the latest', async () => {
+  it("reports a worker's outcome counts by the time it has stopped", async () => {
     const [hf, raw] = [await harness().connect(), await harness().raw()]
     const failing = defineJob<unknown>('failing', { retry: retry.fixed(2, 0) })
     const fail = (): never => {
@@ -140,7 +140,7 @@ function series({ harness }: SuiteContext): void {
     expect(quantileIn(sumOf('task'), 'run', 0.5)).toBeGreaterThan(0)
   })
 
-  it('128 buckets are kept for their time, and each namespace has its own', async () => {
+  it('expires buckets after their retention and keeps namespaces separate', async () => {
     const [raw, other] = [await harness().raw(), await harness().raw('b')]
     await toStart()
     await beat(raw, [point('mail', 'send', 1)])
@@ -151,14 +151,14 @@ function series({ harness }: SuiteContext): void {
     expect(toldOf((await read(raw)).buckets)).toEqual([[point('mail', 'send', 4)]])
     expect(toldOf((await read(raw, TENS)).buckets)).toHaveLength(2)
     await harness().advance(TENS.keepMs + 2 * TENS.everyMs)
-    // A beat may take away one bucket at a time.
+    // A store may remove only one bucket per heartbeat.
     for (let beats = 0; beats < 3; beats += 1) await beat(raw, [point('mail', 'send', 8)])
     expect(toldOf((await read(raw, TENS)).buckets)).toEqual([[point('mail', 'send', 24)]])
   })
 }
 
 function waits({ harness }: SuiteContext): void {
-  it('128 a claimed job tells how long it could have run and did not', async () => {
+  it('reports the queue latency of a claimed job, measured from its due time', async () => {
     const raw = await harness().raw()
     const about = (ms: number) => [ms, ms + 5_000] as const
     const waited = async (): Promise<readonly [job: Parameters<typeof release>[0], ms: number]> => {
@@ -185,10 +185,10 @@ const PARTS: Readonly<Record<SeeingPart, (context: SuiteContext) => void>> = { p
 
 export function seeingSuite(context: SuiteContext): void {
   const { harness, sees } = context
-  describe('seeing', () => {
+  describe('monitoring', () => {
     for (const part of sees) PARTS[part](context)
 
-    it('128 workers say the release of the application, if it has one', async () => {
+    it('lists the application release of each worker that has one', async () => {
       const [hf, other] = [await harness().connect({ release: 'v214' }), await harness().connect()]
       for (const client of [hf, other])
         await harness().worker(client, { handlers: [handle(task, () => 1)], id: client === hf ? 'new' : 'old' })
@@ -240,7 +240,7 @@ export function seeingSuite(context: SuiteContext): void {
       expect((await hf.stats('open')).oldestReadyMs).toBeGreaterThan(0)
     })
 
-    it('128 counts may end behind a number, and never below it', async () => {
+    it('may stop counting jobs above atMost, but never below it', async () => {
       const raw = await harness().raw()
       await raw.call('job.enqueue', { jobs: Array.from({ length: 5 }, () => definition()) })
       const queued = async (atMost: number) =>
@@ -250,7 +250,7 @@ export function seeingSuite(context: SuiteContext): void {
       expect(await queued(2)).toBeLessThanOrEqual(5)
     })
 
-    it('128 who pauses a queue with words that are none is told so, and nothing is paused', async () => {
+    it('rejects invalid pause options and leaves the queue running', async () => {
       const hf = await harness().connect()
       for (const options of [{ reason: '' }, { reason: 'a\nb' }, { by: 'x'.repeat(129) }, { why: 'x' }])
         expect(await codeOf(hf.pause(QUEUE, options))).toBe('INVALID_ARGUMENT')

@@ -1,4 +1,4 @@
-/** The SQLite store passes every suite that its capabilities ask for, on a file of its own for each test. */
+/** Runs the conformance suites on SQLite, with a new file for each test. */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -30,7 +30,7 @@ describeBackend({
           await work(database)
           database.exec('COMMIT')
         } finally {
-          // What is open then is rolled back.
+          // Closing the connection rolls back an open transaction.
           database.close()
         }
       },

@@ -1,4 +1,4 @@
-/** Steps in a transaction of the application. Assertion 159. */
+/** Tests `ctx.transaction`, which runs a step inside a database transaction of the application. */
 import { defineJob, handle, inThread, type JobContext, retry, type WorkerOptions } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
@@ -14,14 +14,14 @@ const books = await import(MODULE.href)
 const task = defineJob<unknown>('task', { retry: retry.immediate(3) })
 const LEASE_MS = 60_000
 
-/** Whether the transaction of the first run has committed. */
+/** Each kill point, and whether the first run's transaction has committed by then. */
 const KILLS = [
   ['killed in the function', false],
   ['killed before the commit', false],
   ['killed in the commit', true],
   ['killed behind the commit', true],
 ] as const
-/** The same, and how many attempts it takes. */
+/** Each failure, whether the first run's transaction commits, and the number of attempts needed. */
 const MISHAPS = [
   ['function throws', false, 2],
   ['commit refused', false, 2],
@@ -36,9 +36,9 @@ function booking(where: 'inline' | 'thread' | 'process'): WorkerOptions {
 }
 
 export function stepTransactionSuite({ capabilities, harness }: SuiteContext): void {
-  describe('transactions of a handler', () => {
+  describe('handler transactions', () => {
     const open: WorkerOptions['transaction'] = (work) => harness().store.transact?.(work)
-    /** Gives what the handler has returned, and what is stored of its steps. */
+    /** Runs one job. Returns its output and its stored steps. */
     const run = async (
       handler: (context: JobContext) => unknown,
       options: Partial<WorkerOptions> = { transaction: open },
@@ -54,7 +54,7 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
     }
 
     if (!capabilities.transactionalEnqueue) {
-      it('159 a store that has no transactions refuses them by name', async () => {
+      it('rejects ctx.transaction with UNSUPPORTED on a store without transactions', async () => {
         const { output } = await run((context) => refusalOf(context.transaction('book', () => 1)))
         expect(output).toMatch(/^UNSUPPORTED .*has no ctx\.transaction/)
       })
@@ -77,7 +77,7 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
       ((await books.bookings(harness().store.url)) as string[]).filter((each) => each === id).length
 
     for (const where of ['inline', 'thread', 'process'] as const) {
-      it(`159 ${where}: the row is there once, whatever fails`, async () => {
+      it(`${where}: writes the row exactly once despite failures`, async () => {
         const hf = await harness().connect()
         await rowsOf('')
         await harness().worker(hf, booking(where))
@@ -92,7 +92,7 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
     }
 
     for (const [mishap, isFirst] of KILLS.filter((_, index) => hasTurn(index + 2, 4))) {
-      it(`159 a worker ${mishap} leaves the row there once`, async () => {
+      it(`writes the row exactly once when the worker is ${mishap}`, async () => {
         const hf = await harness().connect()
         await rowsOf('')
         const job = await hf.enqueue(task, { url: harness().store.url, mishap })
@@ -106,7 +106,7 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
       })
     }
 
-    it('159 who has lost the lease commits nothing', async () => {
+    it('commits nothing after the lease is lost', async () => {
       const leases: LeaseRef[] = []
       const wrap = (backend: Backend): Backend =>
         over(backend, {
@@ -122,7 +122,7 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
       let refusal = ''
       const transaction: WorkerOptions['transaction'] = async (work) => {
         await settle(await harness().raw(), release(leases[0] as LeaseRef))
-        // The next holder has the job, and is about to give the same number.
+        // The next worker holds the job and is about to use the same checkpoint number.
         const next = booking('inline')
         const stale = async (own: typeof work): Promise<unknown> => {
           refusal = await refusalOf(Promise.resolve(options.transaction?.(work)))
@@ -137,7 +137,7 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
       expect(await rowsOf(job.id)).toBe(1)
     })
 
-    it('159 one that the database rolls back for a conflict runs again, five times at most', async () => {
+    it('reruns a transaction after a serialization failure, five times at most', async () => {
       let calls = 0
       const conflicts = (times: number) => (): number => {
         calls += 1
@@ -151,7 +151,7 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
       expect([output, calls]).toEqual([[3, '40001 could not serialize'], 8])
     })
 
-    it('159 a race with a step has the same winner in every run', async () => {
+    it('resolves a race between a transaction and a step the same way in every run', async () => {
       const winners = new Set<string>()
       await run(async ({ transaction, step, attempt }) => {
         const both = [transaction('book', () => 'book'), step('mail', () => 'mail')]
@@ -162,14 +162,14 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
       expect(winners.size).toBe(1)
     })
 
-    it('159 a worker without the option ends the job at once', async () => {
+    it('fails the job permanently if the worker has no transaction option', async () => {
       const { message } = await rejection(
         run(({ transaction, attempt }) => transaction(`book:${attempt}`, () => 1), {}),
       )
       expect(message).toContain("INVALID_ARGUMENT: ctx.transaction('book:1')")
     })
 
-    it('159 mistakes are refused with what to do, and nothing is stored', async () => {
+    it('rejects misuse with an actionable error and stores nothing', async () => {
       const book = (context: JobContext) => refusalOf(context.transaction('book', () => 1))
       const rollsBack: typeof open = (work) =>
         harness()

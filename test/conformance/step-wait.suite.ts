@@ -1,4 +1,4 @@
-/** Sleeps and waits for signals as handlers use them, and steps in threads and processes. Assertions 143–144, 146–150. */
+/** Tests `ctx.sleep` and `ctx.waitFor`, and steps in threads and child processes. */
 import { defineJob, type Holdfast, handle, inThread, type JobContext, retry } from 'holdfast'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { codeOf, eventually, within } from '../support/event.ts'
@@ -11,13 +11,13 @@ type Run = (context: JobContext) => unknown
 export function stepWaitSuite({ capabilities, harness }: SuiteContext): void {
   if (!capabilities.steps) return
 
-  describe('sleeps of a handler', () => {
+  describe('handler sleeps and signal waits', () => {
     const connect = (): Promise<Holdfast> => harness().connect()
     const runAll = async (hf: Holdfast, run: Run): Promise<void> => {
       await hf.runUntilEmpty({ handlers: [handle(task, (_, context) => run(context))] })
     }
 
-    it('143 a job that sleeps has no slot, and goes on behind its sleep when that is over', async () => {
+    it('suspends a sleeping job without a slot, and resumes after the sleep', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
       const calls: string[] = []
@@ -48,7 +48,7 @@ export function stepWaitSuite({ capabilities, harness }: SuiteContext): void {
       ])
     })
 
-    it('143 a job that sleeps leaves its slot and its place in `maxInFlight` to another', async () => {
+    it("frees a sleeping job's slot and maxInFlight capacity for another job", async () => {
       const hf = await connect()
       await hf.setPolicy('default', { maxInFlight: 1 })
       const [sleeper, other] = [await hf.enqueue(task, 'sleeps'), await hf.enqueue(task, 'looks')]
@@ -59,7 +59,7 @@ export function stepWaitSuite({ capabilities, harness }: SuiteContext): void {
       expect(await within(other.result(), 'the place of a sleeper')).toBe('scheduled')
     })
 
-    it('143 a sleep of 400 days sets no timer that overflows, and ends no sooner', async () => {
+    it('sleeps 400 days without a timer overflow or an early wakeup', async () => {
       const warned = vi.spyOn(process, 'emitWarning')
       onTestFinished(() => warned.mockRestore())
       const hf = await connect()
@@ -74,7 +74,7 @@ export function stepWaitSuite({ capabilities, harness }: SuiteContext): void {
       expect(warned.mock.calls.flat()).not.toContain('TimeoutOverflowWarning')
     })
 
-    it('143 a wait that has lost a race does not put away a handler that goes on', async () => {
+    it('does not suspend a running handler for a wait that lost a race', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
       await runAll(hf, async (context) => {
@@ -108,7 +108,7 @@ export function stepWaitSuite({ capabilities, harness }: SuiteContext): void {
       expect((await hf.steps(job.id)).find(({ name }) => name === 'paid:1')?.outcome).toBe('lost')
     })
 
-    it('144 `retryNow` ends the wait that would have ended first', async () => {
+    it('ends the earliest pending wait on retryNow', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
       const nap: Run = async (context) => {
@@ -125,7 +125,7 @@ export function stepWaitSuite({ capabilities, harness }: SuiteContext): void {
       expect(await job.result()).toEqual([undefined])
     })
 
-    it('146 a sleep makes the budget whole', async () => {
+    it('resets the attempt count after a sleep', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1, { maxAttempts: 2, retry: retry.immediate(2) })
       let failures = 0
@@ -145,7 +145,7 @@ export function stepWaitSuite({ capabilities, harness }: SuiteContext): void {
       expect(await job.result()).toBe(20)
     })
 
-    it('147 a signal is received that was sent before the first run, while the job runs, and while it sleeps', async () => {
+    it('receives signals sent before the first run, during a run, and while suspended', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
       expect(await hf.signal(job.id, 'early', { by: 'ada' })).toBe('stored')
@@ -165,7 +165,7 @@ export function stepWaitSuite({ capabilities, harness }: SuiteContext): void {
       expect(await job.result()).toEqual([{ by: 'ada' }, 2, null])
     })
 
-    it('147 a signal that comes in the last moment of a short wait is received', async () => {
+    it('receives a signal that arrives at the last moment of a short wait', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
       await runAll(hf, async (context) => {
@@ -178,7 +178,7 @@ export function stepWaitSuite({ capabilities, harness }: SuiteContext): void {
       expect(await job.result()).toBe('just in time')
     })
 
-    it('148 signals of one name go to the waits for it in order', async () => {
+    it('delivers signals with the same name to their waits in order', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
       for (const n of [1, 2, 3]) await hf.signal(job.id, 'order', n, { key: `order ${n}` })
@@ -191,7 +191,7 @@ export function stepWaitSuite({ capabilities, harness }: SuiteContext): void {
       expect(await job.result()).toEqual([1, 2, 3])
     })
 
-    it('149 a wait whose time is over gives nothing, in every later run too', async () => {
+    it('returns undefined for a wait that timed out, in later runs too', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
       const answers: unknown[] = []
@@ -207,7 +207,7 @@ export function stepWaitSuite({ capabilities, harness }: SuiteContext): void {
       expect(await hf.steps(job.id)).toMatchObject([{ name: 'answer', outcome: 'timed_out' }])
     })
 
-    it('150 a signal to a job that has ended, or is not there, is told so', async () => {
+    it('reports a signal to a finished job, and rejects a signal to an unknown job', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
       await runAll(hf, () => 1)
@@ -218,7 +218,7 @@ export function stepWaitSuite({ capabilities, harness }: SuiteContext): void {
     })
 
     for (const isolation of ['thread', 'process'] as const) {
-      it(`143 in a ${isolation} steps do the same, and a job that sleeps leaves it free`, async () => {
+      it(`runs steps the same way in a ${isolation}, and frees it while the job sleeps`, async () => {
         const hf = await connect()
         const job = await hf.enqueue(task, 1)
         const module = new URL('../support/handlers/steps.mjs', import.meta.url)

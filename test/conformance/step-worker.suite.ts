@@ -1,4 +1,4 @@
-/** Steps as handlers use them. Assertions 133–142, 150–151, 153–154, 156–158, 160, 162. */
+/** Tests `ctx.step` in handlers. */
 import { defineJob, type Holdfast, handle, type JobContext, retry, type WorkerOptions } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
@@ -15,7 +15,7 @@ const running = (run: Run): WorkerOptions => ({
   killGrace: 200,
 })
 
-/** Notes what is called, and by what it was told. */
+/** Runs steps and records the names of those whose function was called. */
 class Calls {
   readonly names: string[] = []
   step<T>(context: Context, name: string, value: T): Promise<T> {
@@ -28,15 +28,15 @@ class Calls {
 
 export function stepWorkerSuite(context: SuiteContext): void {
   const { capabilities, harness } = context
-  describe('steps of a handler', () => {
+  describe('handler steps', () => {
     const connect = (): Promise<Holdfast> => harness().connect()
-    /** Runs what is ready, a job that fails again and again too. */
+    /** Runs all ready jobs, including their immediate retries. */
     const runAll = async (hf: Holdfast, run: Run): Promise<void> => {
       await hf.runUntilEmpty(running(run))
     }
 
     if (!capabilities.steps) {
-      it('150 a store without steps refuses them by name', async () => {
+      it('rejects the step API with UNSUPPORTED on a store without steps', async () => {
         const hf = await connect()
         const { id } = await hf.enqueue(task, 1, { maxAttempts: 1 })
         expect(await codeOf(hf.signal(id, 'go'))).toBe('UNSUPPORTED')
@@ -51,7 +51,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       return
     }
 
-    it('133 a step that was stored does not run again, however often the job is tried', async () => {
+    it('does not rerun a checkpointed step on any retry', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
       const calls = new Calls()
@@ -70,7 +70,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       ])
     })
 
-    it('133 a step resolves when its result is stored, and not before', async () => {
+    it('resolves a step only after its checkpoint is stored', async () => {
       const [asked, answered] = [gate(), gate()]
       const wrap = (backend: Backend): Backend => {
         const call: Backend['call'] = async (type, request) => {
@@ -98,7 +98,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect(events).toEqual(['called', 'stored', 'resolved'])
     })
 
-    it('134 a step that failed runs again in the next run, with the same key', async () => {
+    it('reruns a failed step on the next attempt with the same key', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
       const keys: string[] = []
@@ -122,7 +122,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
     })
 
     if (isSharedByProcesses(context)) {
-      it('134 a process killed inside a step leaves all before it done, and only that one is called again', async () => {
+      it('reruns only the interrupted step after its process is killed', async () => {
         const hf = await connect()
         const job = await hf.enqueue(task, 1)
         const child = harness().spawn('stepper.mjs', String(LEASE_MS), '4')
@@ -141,7 +141,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       })
     }
 
-    it('134 jobs that a step enqueues are there once, though it ran twice', async () => {
+    it("enqueues a step's jobs once even if the step runs twice", async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
       const child = defineJob<number>('child', { queue: 'children' })
@@ -174,7 +174,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect(items.sort().join('')).toBe('aaabcdee')
     })
 
-    it('135 a name that has a result is refused, and the job is dead at once', async () => {
+    it('dead-letters a job that reuses the name of a completed step', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
       await runAll(hf, async (context) => {
@@ -208,7 +208,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect([ids.size, ...seen]).toEqual([2, ['fan out'], 1])
     })
 
-    it('136 the name of a step that failed may be used again in the same run', async () => {
+    it('allows the name of a failed step to be reused in the same run', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
       let calls = 0
@@ -222,7 +222,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
           try {
             return await context.step('flaky', work)
           } catch {
-            // Tried again by the handler itself.
+            // The loop retries the step.
           }
         }
       })
@@ -230,7 +230,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect((await hf.get(job.id))?.attempts).toBe(1)
     })
 
-    it('137 nothing of this kind fits into a step', async () => {
+    it('rejects steps, sleeps and waits nested inside a step', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
       const reasons: unknown[] = []
@@ -247,7 +247,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect(await hf.get(job.id)).toMatchObject({ state: 'completed' })
     })
 
-    it('138 values come back alike in the first run and in later ones', async () => {
+    it('returns equal values on the first run and on later runs', async () => {
       const hf = await connect()
       await hf.enqueue(task, 1)
       const value = { at: new Date(5), big: 12n, bytes: new Uint8Array([1, 2]), zero: -0, list: [undefined, null] }
@@ -261,7 +261,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect(Object.is((seen[2] as typeof value).zero, -0)).toBe(true)
     })
 
-    it('139 a race has the same winner in every run', async () => {
+    it('resolves a race between steps the same way in every run', async () => {
       const hf = await connect()
       const winners: string[][] = []
       const count = 20
@@ -289,7 +289,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       for (const each of winners) expect([each.length, new Set(each).size]).toEqual([3, 1])
     })
 
-    it('140 what runs beside a step that fails is kept', async () => {
+    it('checkpoints a step that runs in parallel with a failing step', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
       const calls = new Calls()
@@ -311,7 +311,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect(calls.names).toEqual(['slow'])
     })
 
-    it('141 steps are found by name when the code has changed between two runs', async () => {
+    it('matches checkpoints by name when the code changes between runs', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
       const calls = new Calls()
@@ -326,7 +326,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect(calls.names).toEqual(['a', 'b', 'c', 'new'])
     })
 
-    it('142 a step that is a sleep now is refused', async () => {
+    it('rejects a sleep that reuses the name of a stored step', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
       await runAll(hf, async (context) => {
@@ -337,7 +337,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect(await hf.get(job.id)).toMatchObject({ state: 'dlq', lastFailure: { code: 'BAD_STEP' }, attempts: 2 })
     })
 
-    it('151 when a running job is cancelled no further step begins, and what runs is stored', async () => {
+    it('stores the running step and starts no further step when the job is cancelled', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
       const [begun, cancelled] = [gate(), gate()]
@@ -364,7 +364,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect((await hf.steps(job.id)).map(({ name }) => name)).toEqual(['first'])
     })
 
-    it('153 a step with a retry is repeated in place, and its last failure ends the job', async () => {
+    it('retries a step within the attempt, and dead-letters the job on its last failure', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
       const attempts: number[] = []
@@ -383,7 +383,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect(await hf.get(job.id)).toMatchObject({ state: 'dlq', attempts: 1, lastFailure: failure })
     })
 
-    it('154 a stored failure that is caught is thrown alike in the next run, without a call', async () => {
+    it('rethrows a stored step failure on the next run without calling the step', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
       const errors: Error[] = []
@@ -404,7 +404,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect({ ...second, cause: second?.cause }).toEqual({ ...first, cause: first?.cause })
     })
 
-    it('156 a worker that stops begins no step, and gives the job back uncharged', async () => {
+    it('starts no new step on a stopping worker, and releases the job without using an attempt', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
       const calls = new Calls()
@@ -431,7 +431,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect(calls.names).toEqual(['0', '1', '2', '3', '4'])
     })
 
-    it('157 a replay goes on from a step, and takes over what was stored before it', async () => {
+    it('replays from a given step and copies the checkpoints before it', async () => {
       const hf = await connect()
       const source = await hf.enqueue(task, 1)
       const calls = new Calls()
@@ -451,7 +451,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect(await codeOf(hf.replay(source.id, { fromStep: 'a', resume: true }))).toBe('INVALID_ARGUMENT')
     })
 
-    it('158 a replay that resumes does only what had not gone well', async () => {
+    it('runs only failed and remaining steps on a replay with resume', async () => {
       const hf = await connect()
       const source = await hf.enqueue(task, 1)
       const calls = new Calls()
@@ -475,7 +475,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect(calls.names).toEqual(['a', 'charge', 'charge', 'b'])
     })
 
-    it('162 a job without steps sends nothing about them and leaves nothing, also when it is tried again', async () => {
+    it('sends and stores no step data for a job without steps, even on retry', async () => {
       const sent: string[] = []
       const wrap = (backend: Backend): Backend => {
         const call: Backend['call'] = (type, request) => {
@@ -492,7 +492,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect(await hf.steps(job.id)).toEqual([])
     })
 
-    it('160 a result that is too large ends the job, and says which step it was and what to do', async () => {
+    it('dead-letters a job whose step result is too large, naming the step and the fix', async () => {
       const hf = await harness().connect({ payloadBytesMax: 2_000 })
       const job = await hf.enqueue(task, 1)
       await runAll(hf, (context) => context.step('list', () => 'x'.repeat(3_000)))

@@ -1,4 +1,4 @@
-/** Steps, sleeps and signals as the messages about them have them. Assertions 143–144, 147–152, 155, 160–162. */
+/** Tests checkpoints, sleeps and signals at the protocol level. */
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import {
@@ -68,14 +68,14 @@ const signalTo = async (raw: Backend, id: string, signal: Partial<NewSignal> = {
 export function stepSuite({ capabilities, harness }: SuiteContext): void {
   if (!capabilities.steps) return
 
-  describe('step', () => {
+  describe('step protocol', () => {
     const claimed = async (more: Parameters<typeof put>[1] = {}): Promise<{ raw: Backend; job: ClaimedJob }> => {
       const raw = await harness().raw()
       await put(raw, more)
       return { raw, job: await claimOne(raw) }
     }
 
-    it('155 what the holder of the lease has stored is there for the next one, in order and with its time', async () => {
+    it('gives the next lease holder the stored checkpoints in order, with timestamps', async () => {
       const { raw, job } = await claimed()
       const before = harness().now()
       expect(await write(raw, job, entry(1), entry(2, { value: new Uint8Array([1, 2, 255]) }))).toBe('applied')
@@ -94,7 +94,7 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
       expect(numbersOf(await read(raw, job.id, 2))).toEqual([3])
     })
 
-    it('155 a record that comes twice is stored once, as it came first', async () => {
+    it('keeps the first version of a checkpoint that is sent twice', async () => {
       const { raw, job } = await claimed()
       await write(raw, job, entry(1), entry(2))
       expect(await write(raw, job, entry(2, { value: '"again"' }), entry(3))).toBe('applied')
@@ -106,7 +106,7 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
       ])
     })
 
-    it('155 who has lost the lease stores nothing, and neither does an end that is refused', async () => {
+    it('stores no checkpoint from an update or ack under a lost lease', async () => {
       const { raw, job } = await claimed()
       await write(raw, job, entry(1))
       await harness().advance(60_000)
@@ -120,7 +120,7 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
       expect(await write(raw, next, entry(2, { value: '"mine"' }))).toBe('applied')
     })
 
-    it('155 of several jobs that are asked for at once each gets its own records and signals', async () => {
+    it("returns each job's own checkpoints and signals in a batched read", async () => {
       const { raw, job } = await claimed()
       await put(raw)
       const other = await claimOne(raw)
@@ -140,7 +140,7 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
       ])
     })
 
-    it('160 many records come in pages', async () => {
+    it('returns many checkpoints in pages', async () => {
       const { raw, job } = await claimed()
       const count = STEPS_PAGE + 5
       await write(raw, job, ...Array.from({ length: count }, (_, index) => entry(index + 1)))
@@ -155,7 +155,7 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
       expect(numbers).toEqual(Array.from({ length: count }, (_, index) => index + 1))
     })
 
-    it('143 a job that is put away is scheduled without a lease, and due when its time has come', async () => {
+    it('stores a suspended job as scheduled without a lease, and makes it claimable when due', async () => {
       const { raw, job } = await claimed()
       expect(await settle(raw, { ...wait(job), note: { ...NOTE, steps: [entry(1)] } })).toBe('applied')
       expect(await settle(raw, wait(job))).toBe('alreadyApplied')
@@ -168,7 +168,7 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
       expect(await claimOne(raw)).toMatchObject({ id: job.id, resumed: true })
     })
 
-    it('144 a job that is made due while it sleeps finds a signal without a name; one that never slept finds none', async () => {
+    it('adds an unnamed signal when a suspended job is promoted, but not for a delayed job', async () => {
       const { raw, job } = await claimed()
       await settle(raw, wait(job))
       expect((await raw.call('job.promote', { ids: [job.id] })).outcomes).toEqual(['promoted'])
@@ -179,7 +179,7 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
       expect((await claimOne(raw)).resumed).toBeUndefined()
     })
 
-    it('162 a job that was never put away has the budget that it had; a sleeper has all of it again', async () => {
+    it('keeps the attempt and crash counts on retry, and resets them on suspension', async () => {
       const { raw, job } = await claimed()
       expect(job).not.toHaveProperty('resumed')
       await settle(raw, { ...retryIn(job, 0), crashes: 2 } as Ack)
@@ -190,7 +190,7 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
       expect((await history(raw, job.id)).map(({ outcome }) => outcome)).toEqual(['failed', 'running'])
     })
 
-    it('147 a signal is kept from before the first run until it is taken, and wakes who sleeps until it comes', async () => {
+    it('retains a signal until it is consumed, and wakes a job that waits for it', async () => {
       const raw = await harness().raw()
       const { id } = await put(raw)
       expect(await signalTo(raw, id, { value: '"early"' })).toBe('stored')
@@ -213,7 +213,7 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
       ])
     })
 
-    it('147 a signal that races with its job going to sleep is never slept through', async () => {
+    it("never misses a signal that races with the job's suspension", async () => {
       const raw = await harness().raw()
       const other = await harness().raw()
       for (let round = 0; round < RACES; round += 1) {
@@ -228,7 +228,7 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
       }
     })
 
-    it('148 signals come in their order, and one of each key', async () => {
+    it('keeps signals in order and deduplicates them by key', async () => {
       const { raw, job } = await claimed()
       for (const value of ['1', '2', '3']) await signalTo(raw, job.id, { value, key: `order ${value}` })
       expect(await signalTo(raw, job.id, { value: '4', key: 'order 2' })).toBe('stored')
@@ -237,7 +237,7 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
       expect((await read(raw, job.id)).signals.map(({ value }) => value)).toEqual(['2', '3'])
     })
 
-    it('150 a signal to a job that has ended, or is not there, is told so', async () => {
+    it('reports a signal to a finished or unknown job', async () => {
       const { raw, job } = await claimed()
       await settle(raw, complete(job))
       expect(await signalTo(raw, job.id)).toBe('already_terminal')
@@ -245,14 +245,14 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
       expect(await signalTo(raw, other)).toBe('not_found')
     })
 
-    it('149 a job that sleeps past its time says nothing of a signal that it does not wait for', async () => {
+    it('does not wake a suspended job for a signal that it does not wait for', async () => {
       const { raw, job } = await claimed()
       await signalTo(raw, job.id)
       expect(await settle(raw, wait(job))).toBe('applied')
       expect(await claim(raw)).toEqual([])
     })
 
-    it('151 a sleeper is cancelled at once, and a job whose cancellation was asked for does not go to sleep', async () => {
+    it('cancels a suspended job immediately, and does not suspend a job with a cancel request', async () => {
       const { raw, job } = await claimed()
       await settle(raw, wait(job))
       const cancel = { ids: [job.id], force: false, keepMs: null }
@@ -266,7 +266,7 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
       expect(await stored(raw, second.id)).toMatchObject({ state: 'cancelled', lastFailure: { code: 'CANCELLED' } })
     })
 
-    it('152 a deadline that passes in a sleep ends in the dead letters', async () => {
+    it('dead-letters a job whose deadline passes while it is suspended', async () => {
       const { raw, job } = await claimed({ deadlineAt: harness().now() + HOUR })
       await settle(raw, wait(job, { delayMs: 5 * HOUR }))
       await harness().advance(2 * HOUR)
@@ -274,7 +274,7 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
       expect(await stored(raw, job.id)).toMatchObject({ state: 'dlq', dlqCode: 'DEADLINE_EXCEEDED' })
     })
 
-    it('160 more signals than a job may keep are refused until one is taken', async () => {
+    it('rejects signals over the per-job limit until one is consumed', async () => {
       const { raw, job } = await claimed()
       const signals = Array.from({ length: SIGNALS_MAX }, (_, index) => ({
         ...{ id: job.id, name: 'go', key: `full ${index}`, value: '' },
@@ -287,7 +287,7 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
       expect((await read(raw, job.id)).signals.length).toBe(SIGNALS_MAX)
     })
 
-    it('161 with a job go its records and signals', async () => {
+    it('removes checkpoints and signals together with their job', async () => {
       const { raw, job } = await claimed()
       await write(raw, job, entry(1))
       await signalTo(raw, job.id)

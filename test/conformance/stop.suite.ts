@@ -1,4 +1,4 @@
-/** Workers that get more and fewer slots, and workers that stop. Assertions 123, 124. */
+/** Tests adding and removing worker slots, and stopping workers. */
 import { defineJob, type HoldfastError, handle, inThread, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { eventually, gate, within } from '../support/event.ts'
@@ -7,12 +7,12 @@ import type { SuiteContext } from './harness.ts'
 
 const task = defineJob<unknown>('task')
 const THREAD_MODULE = new URL('../support/handlers/conformance.mjs', import.meta.url)
-/** No lease runs out within a test: what comes back was given back. */
+/** Long enough that no lease expires during a test, so a requeued job must have been released. */
 const LEASE = '10m'
 
 export function stopSuite({ harness }: SuiteContext): void {
   describe('stop', () => {
-    it('123 a slot that is added takes a job at once; one that is removed is waited for; the last one stays', async () => {
+    it('uses an added slot immediately, drains a removed slot, and keeps at least one', async () => {
       const hf = await harness().connect()
       const ends = new Map(['a', 'b', 'c'].map((name) => [name, gate()]))
       const begun: unknown[] = []
@@ -41,7 +41,7 @@ export function stopSuite({ harness }: SuiteContext): void {
       ends.get('c')?.open()
     })
 
-    it('123 a slot is a thread where the handler runs in one', async () => {
+    it('adds and removes threads with slots for a handler that runs in a thread', async () => {
       const hf = await harness().connect()
       const contract = defineJob<unknown>('isolated')
       const handlers = [inThread(contract, THREAD_MODULE)]
@@ -61,7 +61,7 @@ export function stopSuite({ harness }: SuiteContext): void {
       await hf.cancel(third.id)
     })
 
-    it('124 nothing is claimed after the call, and what ends by itself is stored', async () => {
+    it('claims nothing after stop() and stores the results of running jobs', async () => {
       let claims = 0
       const hf = await harness().connect({
         wrap: (backend) =>
@@ -91,7 +91,7 @@ export function stopSuite({ harness }: SuiteContext): void {
       for (const { id } of rest) expect(await hf.get(id)).toMatchObject({ state: 'queued', attempts: 0 })
     })
 
-    it('124 what has not ended at the deadline is given back at once, uncharged, and runs elsewhere', async () => {
+    it('releases unfinished jobs at the stop deadline without using an attempt', async () => {
       const hf = await harness().connect()
       const begun = gate()
       const reasons: HoldfastError[] = []
@@ -107,13 +107,13 @@ export function stopSuite({ harness }: SuiteContext): void {
       await within(first.stop({ deadline: 20 }), 'stop')
       expect(reasons.map(({ code }) => code)).toEqual(['SHUTTING_DOWN'])
       expect(await hf.get(job.id)).toMatchObject({ state: 'queued', attempts: 0, leaseExpiresAt: null })
-      // C028: another worker of the same client, which has stopped one already.
+      // The same client can start another worker after it has stopped one.
       await harness().worker(hf, { handlers: [handle(task, () => 'of the second')] })
       expect(await job.result()).toBe('of the second')
       expect(await hf.get(job.id)).toMatchObject({ state: 'completed', attempts: 1 })
     })
 
-    it('124 a handler that ignores its signal is given up after the grace, and what it returns later is refused', async () => {
+    it('abandons a handler that ignores its signal after the grace period, and rejects its later writes', async () => {
       const hf = await harness().connect()
       const [begun, end, ended] = [gate(), gate(), gate<string>()]
       const job = await hf.enqueue(task, 'deaf', { retry: retry.none() })
@@ -139,7 +139,7 @@ export function stopSuite({ harness }: SuiteContext): void {
       expect(await hf.get(job.id)).toMatchObject({ state: 'completed', output: 'of the second', progress: null })
     })
 
-    it('124 a thread in an endless loop is ended with its worker, which costs the job nothing', async () => {
+    it('terminates a thread in an endless loop on stop, without using an attempt', async () => {
       const hf = await harness().connect()
       const contract = defineJob<unknown>('isolated')
       const handlers = [inThread(contract, THREAD_MODULE)]

@@ -1,4 +1,4 @@
-/** The store as a whole: what it declares, namespaces, retention. Assertions 117, 126, 127. */
+/** Tests store-wide behaviour: declared capabilities, namespaces and retention. */
 import { readFile } from 'node:fs/promises'
 import { defineJob, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
@@ -11,7 +11,7 @@ const task = defineJob<unknown>('task')
 const MATRIX = new URL('../../docs/backends.md', import.meta.url)
 const HOUR = 3_600_000
 
-/** The column of a store in the table that users read. */
+/** Reads a store's column from the capability table in docs/backends.md. */
 async function published(store: string): Promise<Record<string, string>> {
   const [table = ''] = /^\| Capability [\s\S]*?\n\n/m.exec(await readFile(MATRIX, 'utf8')) ?? []
   const rows = table
@@ -35,7 +35,7 @@ const print = (value: unknown): string => {
 
 export function storeSuite({ column, harness, capabilities }: SuiteContext): void {
   describe('store', () => {
-    it('117 the store declares what docs/backends.md says', async () => {
+    it('declares the capabilities that docs/backends.md lists', async () => {
       const hf = await harness().connect()
       const declared = Object.fromEntries(Object.entries(hf.capabilities).map(([key, value]) => [key, print(value)]))
       expect(declared).toEqual(await published(column))
@@ -44,7 +44,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       expect(Object.isFrozen(hf.capabilities.ordering)).toBe(true)
     })
 
-    it('117 what is not offered is refused by name', async () => {
+    it('names each missing capability in the error from require()', async () => {
       const hf = await harness().connect()
       const flags = Object.entries(capabilities).filter(([, value]) => typeof value === 'boolean')
       for (const [flag, value] of flags) {
@@ -62,7 +62,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       }
     })
 
-    it('126 C045 two namespaces of one store share nothing', async () => {
+    it('isolates two namespaces in one store', async () => {
       const [a, b] = [await harness().connect({ namespace: 'a' }), await harness().connect({ namespace: 'b' })]
       const [rawA, rawB] = [await harness().raw('a'), await harness().raw('b')]
       const key = { idempotencyKey: 'same' }
@@ -93,7 +93,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       expect((await b.get(inB.id))?.state).toBe('queued')
     })
 
-    it('127 retention removes ended jobs whose time is over, and nothing else', async () => {
+    it('removes only finished jobs whose retention has expired', async () => {
       const hf = await harness().connect({ keepCompleted: '1h', keepCancelled: '2h' })
       const raw = await harness().raw()
       const completed = await hf.enqueue(task, 'x', { queue: 'run' })
@@ -128,7 +128,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       expect((await hf.get(failed.id))?.state).toBe('dlq')
     })
 
-    it('127 retention works in bounded batches', async () => {
+    it('applies retention in bounded batches', async () => {
       const hf = await harness().connect({ keepCompleted: '1h', keepDead: '1h' })
       const raw = await harness().raw()
       const jobs = await hf.enqueueMany(
@@ -151,7 +151,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       for (const { id } of jobs) expect(await history(raw, id)).toEqual([])
     })
 
-    it('127 outputs can go before their jobs, and what is kept for 0 is gone at once', async () => {
+    it('expires outputs before their jobs, and removes jobs with zero retention immediately', async () => {
       const hf = await harness().connect()
       const none = await harness().connect({ keepCompleted: 0 })
       const job = await hf.enqueue(task, 'x', { keepResult: '1h' })
@@ -167,7 +167,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       expect((await none.enqueue(task, 'x', { idempotencyKey: 'brief' })).deduplicated).toBe(false)
     })
 
-    it('127 each queue may keep its ended jobs for a time of its own, dead letters by their deadline included', async () => {
+    it('applies per-queue retention, also to jobs that missed their deadline', async () => {
       const retention = {
         completed: '2h',
         queues: { brief: { completed: '1h', cancelled: '1h', dead: '1h' }, none: { completed: 0 } },
@@ -212,7 +212,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       expect(await here()).toEqual(['dead', 'idle late', 'late'])
     })
 
-    it('127 a queue keeps so many of its ended jobs at most, the latest, and everything else', async () => {
+    it('keeps only the latest finished jobs of a queue up to the retention count', async () => {
       const retention = {
         completed: { count: 2 },
         cancelled: { count: 1 },
@@ -240,7 +240,8 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
         const { jobs } = await hf.list({ queue, limit: 100 })
         return jobs.map(({ id, state }) => `${state} ${ids[queue]?.indexOf(id)}`).sort()
       }
-      // What came first goes first: of seven, the last two that completed are numbers 5 and 6; the keyed one came after them.
+      // The oldest jobs are removed first. Of the seven, jobs 5 and 6 completed last, and the keyed job was enqueued
+      // after them.
       expect(await left('many')).toEqual(['completed 3', 'completed 5', 'completed 6', 'dlq 4'])
       expect((await left('all')).length).toBe(7)
       expect(await left('default')).toEqual(
@@ -253,7 +254,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       expect([counts.completed, counts.dlq]).toEqual([3, 1])
     })
 
-    it('127 what is too many goes in bounded batches, keys and attempts with it', async () => {
+    it('removes jobs over the retention count in bounded batches, with their keys and attempts', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const requests = Array.from({ length: 60 }, (_, n) => ({
@@ -285,7 +286,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       expect((await hf.enqueue(task, 'again', { idempotencyKey: 'key-59' })).deduplicated).toBe(true)
     })
 
-    it('127 one maintenance removes all that is too many, also more than one call does', async () => {
+    it('removes all jobs over the retention count in one maintain(), even beyond one batch', async () => {
       const hf = await harness().connect({ retention: { completed: { count: 3 } } })
       const ids = (await hf.enqueueMany(Array.from({ length: 600 }, (_, n) => ({ job: task, input: n })))).map(
         ({ id }) => id,
@@ -296,7 +297,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       expect((await hf.list()).jobs.map(({ id }) => ids.indexOf(id))).toEqual([599, 598, 597, 1])
     })
 
-    it('127 two that trim at once remove nothing that is to stay', async () => {
+    it('removes no extra jobs when several clients apply the retention count concurrently', async () => {
       const hf = await harness().connect({ retention: { completed: { count: 10 } } })
       const other = await harness().connect({ retention: { completed: { count: 10 } } })
       await hf.enqueueMany(Array.from({ length: 50 }, (_, n) => ({ job: task, input: n })))

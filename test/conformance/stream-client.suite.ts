@@ -1,4 +1,4 @@
-/** Streams as their users have them: publishing, reading, groups by hand. Assertions 108–114. */
+/** Tests streams through the public API: publishing, reading, and managing groups manually. */
 import { defineJob, type EventStream, type Holdfast, handle, inThread, type StreamEvent } from 'holdfast'
 import { expect, it } from 'vitest'
 import { z } from 'zod'
@@ -20,7 +20,7 @@ const offsetsOf = (events: readonly { readonly offset: number }[]): readonly num
 const inOrder = (events: readonly { readonly offset: number }[]): readonly number[] =>
   [...offsetsOf(events)].sort((a, b) => a - b)
 
-/** Publishes one by one without waiting, as requests of a service do. */
+/** Publishes each event in its own concurrent call, as the requests of a service would. */
 const publish = (orders: EventStream<Orders>, last: number, from = 1) =>
   Promise.all(upTo(last, from).map((id) => orders.publish('created', { id })))
 
@@ -29,7 +29,7 @@ const ordersOf = (hf: Holdfast, partitions = 1): EventStream<Orders> => hf.strea
 export function streamClientSuite(context: SuiteContext): void {
   const { capabilities, harness } = context
   if (!capabilities.streams) {
-    it('108 a store without streams refuses them by name', async () => {
+    it('rejects the stream API with UNSUPPORTED on a store without streams', async () => {
       const hf = await harness().connect()
       expect(await rejection(() => void hf.stream('orders'))).toMatchObject({
         code: 'UNSUPPORTED',
@@ -40,7 +40,7 @@ export function streamClientSuite(context: SuiteContext): void {
     return
   }
 
-  it('108 events of several producers have offsets without a gap, in the order in which each published them', async () => {
+  it("assigns gapless offsets to the events of several producers, in each producer's order", async () => {
     const clients = [await harness().connect(), await harness().connect()] as const
     const [one, two] = clients.map((hf) => ordersOf(hf)) as [EventStream<Orders>, EventStream<Orders>]
     const [first, second] = await Promise.all([publish(one, 150), publish(two, 300, 151)])
@@ -54,7 +54,7 @@ export function streamClientSuite(context: SuiteContext): void {
     expect(await two.publish('created', { id: 0 })).toEqual({ partition: 0, offset: 301 })
   })
 
-  it('108 a publish whose answer was lost is not stored twice, and many share a message', async () => {
+  it('batches concurrent publishes and stores no duplicate after a lost reply', async () => {
     let messages = 0
     const wrap = (backend: Parameters<typeof losingReplies>[0]) =>
       losingReplies(backend, (type) => type === 'stream.publish' && ++messages === 1)
@@ -64,7 +64,7 @@ export function streamClientSuite(context: SuiteContext): void {
     expect(messages).toBeLessThan(10)
   })
 
-  it('108 values are what they were, keys stay in one partition, and what cannot be kept is refused', async () => {
+  it('preserves event values, keeps each key in one partition, and rejects invalid events', async () => {
     const hf = await harness().connect({ payloadBytesMax: 1_000 })
     const orders = ordersOf(hf, 4)
     const at = new Date('2030-01-01T00:00:00Z')
@@ -88,7 +88,7 @@ export function streamClientSuite(context: SuiteContext): void {
     expect(await codeOf(() => hf.stream('no/name'))).toBe('INVALID_NAME')
   })
 
-  it('108 with schemas only events that satisfy them are stored', async () => {
+  it('stores only events that match their schema', async () => {
     const hf = await harness().connect()
     const orders = hf.stream('orders', { events: { created: z.object({ id: z.number() }) } })
     expect(await codeOf(orders.publish('created', { id: 'x' } as never))).toBe('VALIDATION_FAILED')
@@ -100,7 +100,7 @@ export function streamClientSuite(context: SuiteContext): void {
     expect(idsOf(await ordersOf(hf).read())).toEqual([2])
   })
 
-  it('108 the number of partitions is stored with the stream, and another one is refused', async () => {
+  it("stores a stream's partition count and rejects a different count", async () => {
     const hf = await harness().connect()
     await ordersOf(hf, 3).groups()
     const error = await rejection(ordersOf(hf, 4).publish('created', { id: 1 }))
@@ -111,7 +111,7 @@ export function streamClientSuite(context: SuiteContext): void {
     expect((await hf.streams())[0]?.keep).toEqual({ ageMs: HOUR, events: 10 })
   })
 
-  it('108 a handler publishes too, on the main thread and in another', async () => {
+  it('publishes from handlers, inline and in a thread', async () => {
     const hf = await harness().connect()
     const [inline, threaded] = [defineJob('inline'), defineJob('threaded')]
     const module = new URL('../support/handlers/publish.mjs', import.meta.url)
@@ -130,7 +130,7 @@ export function streamClientSuite(context: SuiteContext): void {
     ])
   })
 
-  it('109 what is next stays next until it is acknowledged', async () => {
+  it('returns the same events from readNext until they are acknowledged', async () => {
     const orders = ordersOf(await harness().connect())
     await publish(orders, 5)
     const first = await orders.readNext('billing', 3)
@@ -142,7 +142,7 @@ export function streamClientSuite(context: SuiteContext): void {
     expect(await orders.lag('billing')).toBe(2)
   })
 
-  it('110 C151 only legal moves: nothing beyond the end, never back but by seek, sixteen at once', async () => {
+  it("moves a group's offset back only by seek and never past the end, also under concurrent acks", async () => {
     const orders = ordersOf(await harness().connect())
     await publish(orders, 20)
     const places = upTo(20).map((offset) => ({ partition: 0, offset }))
@@ -167,13 +167,13 @@ export function streamClientSuite(context: SuiteContext): void {
     expect(await codeOf(orders.seek('billing', { partition: 0, offset: 21 }))).toBe('INVALID_ARGUMENT')
   })
 
-  it('111 C154 groups are apart, and what was read and not acknowledged comes again, that and no more', async () => {
+  it('keeps groups independent and redelivers exactly the unacknowledged events', async () => {
     const before = ordersOf(await harness().connect())
     await publish(before, 12)
     const read = await before.readNext('billing', 10)
     await before.ack('billing', read.slice(0, 5))
     await before.readNext('mail', 1)
-    // What had read them is gone.
+    // Simulate the loss of the process that read the events.
     if (capabilities.durableJobs) await harness().restart()
     const orders = capabilities.durableJobs ? ordersOf(await harness().connect()) : before
     expect(idsOf(await orders.readNext('billing', 5))).toEqual(upTo(10, 6))
@@ -187,7 +187,7 @@ export function streamClientSuite(context: SuiteContext): void {
   })
 
   if (isSharedByProcesses(context)) {
-    it('111 C154 what a killed process had read and not acknowledged comes again in order, and nothing else', async () => {
+    it('redelivers exactly the unacknowledged events of a killed process, in order', async () => {
       const orders = ordersOf(await harness().connect())
       await publish(orders, 12)
       const child = harness().spawn('stream-reader.mjs')
@@ -198,7 +198,7 @@ export function streamClientSuite(context: SuiteContext): void {
     })
   }
 
-  it('112 C153 pruning waits for the slowest group; forced, it says who missed how many, and so does the next read', async () => {
+  it('prunes only up to the slowest group unless forced, and then reports the missed events', async () => {
     const orders = ordersOf(await harness().connect())
     await publish(orders, 10)
     await orders.readNext('slow')
@@ -222,7 +222,7 @@ export function streamClientSuite(context: SuiteContext): void {
     expect(await orders.prune({ through: 1_000 })).toEqual({ removed: 2, missed: [] })
   })
 
-  it('112 what a stream does not keep goes by itself, and never ahead of a group', async () => {
+  it('applies stream retention without removing events that a group has not read', async () => {
     const hf = await harness().connect()
     const orders = hf.stream<Orders>('orders', { keep: { events: 2 } })
     await publish(orders, 5)
@@ -240,7 +240,7 @@ export function streamClientSuite(context: SuiteContext): void {
     expect(idsOf(await orders.read())).toEqual([10])
   })
 
-  it('113 who follows a stream while others publish sees every event once, in order', async () => {
+  it('shows a reader every event once and in order while others publish', async () => {
     const clients = await Promise.all(upTo(4).map(() => harness().connect()))
     const [reader, ...writers] = clients.map((hf) => ordersOf(hf)) as [EventStream<Orders>, ...EventStream<Orders>[]]
     const seen: number[] = []
@@ -254,7 +254,7 @@ export function streamClientSuite(context: SuiteContext): void {
     expect(seen).toEqual(upTo(120))
   })
 
-  it('113 an event of a transaction is there when that commits, behind all that was read before, and never where it does not', async () => {
+  it('appends an event of a transaction on commit, after all events already read, and drops it on rollback', async () => {
     const hf = await harness().connect()
     const orders = ordersOf(hf)
     if (!capabilities.transactionalEnqueue) {
@@ -267,7 +267,7 @@ export function streamClientSuite(context: SuiteContext): void {
     const seen: number[] = []
     await transact(async (transaction) => {
       const { offset } = await hf.publishTx(transaction, 'orders', 'created', { id: 2 })
-      // Where nobody waits for the transaction others publish meanwhile.
+      // If the open transaction does not block the stream, other clients can publish meanwhile.
       if (offset === null) await orders.publish('created', { id: 3 })
       seen.push(...idsOf(await orders.read()))
     })
@@ -285,7 +285,7 @@ export function streamClientSuite(context: SuiteContext): void {
   })
 
   if (capabilities.transactionalEnqueue)
-    it('113 many events of a transaction keep their order, and none is written where one is refused', async () => {
+    it('keeps the order of a batch published in a transaction, and writes none of an invalid batch', async () => {
       const hf = await harness().connect()
       const stream = hf.stream('many', { partitions: 3 })
       const { partition } = await stream.publish('first', 0, { key: 'a' })
@@ -306,7 +306,7 @@ export function streamClientSuite(context: SuiteContext): void {
       })
     })
 
-  it('114 reading the past moves no group, and a limit is 1 to 1,000', async () => {
+  it('reads past events without moving a group, and clamps the limit to 1 to 1,000', async () => {
     const orders = ordersOf(await harness().connect())
     await orders.publishMany(upTo(1_005).map((id) => ({ type: 'created', value: { id } })))
     await orders.ack('billing', (await orders.readNext('billing', 7)).slice(-1))

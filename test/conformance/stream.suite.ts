@@ -1,4 +1,4 @@
-/** Streams as the messages about them have them: offsets, groups, leases of partitions, pruning. Assertions 108–112, 114–115. */
+/** Tests streams at the protocol level: offsets, groups, partition leases and pruning. */
 import { expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import {
@@ -38,7 +38,7 @@ async function read(raw: Backend, wanted: Partial<EventRead> = {}): Promise<read
 const group = (raw: Backend, name: string, ...changes: readonly GroupChange[]): Promise<Reply<'stream.group'>> =>
   raw.call('stream.group', { stream: STREAM, group: name, changes })
 
-/** What came of one change. */
+/** Applies one change to a group and returns its outcome. */
 const outcome = async (raw: Backend, name: string, change: GroupChange): Promise<GroupOutcome | undefined> =>
   (await group(raw, name, change)).outcomes[0]
 
@@ -60,7 +60,7 @@ const offsetsOf = (events: readonly StoredEvent[]): readonly number[] => events.
 export function streamSuite({ capabilities, harness }: SuiteContext): void {
   if (!capabilities.streams) return
 
-  it('108 each partition counts 1, 2, 3 … whoever publishes, and never again what was pruned', async () => {
+  it('numbers the events of each partition consecutively, and never reuses pruned offsets', async () => {
     const raws = [await harness().raw(), await harness().raw()] as const
     const [raw] = raws
     await make(raw)
@@ -85,7 +85,7 @@ export function streamSuite({ capabilities, harness }: SuiteContext): void {
     expect(await publish(raws[1], [event(1), event(2, 1)])).toEqual([41, 21])
   })
 
-  it('108 what is published again after a lost answer is there once', async () => {
+  it('stores a publish once when it is resent after a lost reply', async () => {
     const raw = await harness().raw()
     await make(raw)
     const events = [event(1), event(2, 1), event(3)]
@@ -96,7 +96,7 @@ export function streamSuite({ capabilities, harness }: SuiteContext): void {
     expect(offsetsOf(await read(raw))).toEqual(upTo(4))
   })
 
-  it('109 reading moves nothing', async () => {
+  it("does not move a group's offset on read", async () => {
     const raw = await harness().raw()
     await make(raw)
     await publish(
@@ -110,7 +110,7 @@ export function streamSuite({ capabilities, harness }: SuiteContext): void {
     expect((await group(raw, 'billing')).positions[0]?.offset).toBe(0)
   })
 
-  it('110 an acknowledgement never moves back, nor beyond the end; only a seek goes back', async () => {
+  it('never moves an offset back or past the end on ack, and moves it back on seek', async () => {
     const raw = await harness().raw()
     await make(raw)
     await publish(
@@ -139,7 +139,7 @@ export function streamSuite({ capabilities, harness }: SuiteContext): void {
     }
   })
 
-  it('111 groups are where they are, each for itself, and stay there', async () => {
+  it('stores an independent, durable position for each group', async () => {
     const raw = await harness().raw()
     await make(raw)
     await publish(
@@ -161,7 +161,7 @@ export function streamSuite({ capabilities, harness }: SuiteContext): void {
     expect((await group(again, 'mail')).positions).toEqual([])
   })
 
-  it('112 pruning stops at the slowest group, unless it is forced, and says who missed how much', async () => {
+  it('stops pruning at the slowest group unless forced, and reports the missed events', async () => {
     const raw = await harness().raw()
     await make(raw)
     await publish(
@@ -184,7 +184,7 @@ export function streamSuite({ capabilities, harness }: SuiteContext): void {
     expect(offsetsOf(await read(raw))).toEqual([11])
   })
 
-  it('114 a read gives as much as was asked for, at least one event, and says where the partition begins and ends', async () => {
+  it("honours read limits, returns at least one event, and reports the partition's bounds", async () => {
     const raw = await harness().raw()
     await make(raw)
     await publish(
@@ -203,7 +203,7 @@ export function streamSuite({ capabilities, harness }: SuiteContext): void {
     ])
   })
 
-  it('114 who waits is told of events that another process publishes', async () => {
+  it('notifies a subscriber of events that another client publishes', async () => {
     const raw = await harness().raw()
     const other = await harness().raw()
     await make(raw)
@@ -211,7 +211,7 @@ export function streamSuite({ capabilities, harness }: SuiteContext): void {
     const stop = raw.awaitEnds(streamHint(STREAM), () => {
       hints += 1
     })
-    // The first may come from the beginning of the wait itself.
+    // The first notification may come from starting the subscription.
     for (const wanted of upTo(3))
       await eventually(async () => {
         await publish(other, [event(wanted)])
@@ -220,7 +220,7 @@ export function streamSuite({ capabilities, harness }: SuiteContext): void {
     stop()
   })
 
-  it('115 one consumer holds a partition of a group, and an older one can acknowledge nothing', async () => {
+  it("leases a group's partition to one consumer, and rejects acks of an earlier holder", async () => {
     const raw = await harness().raw()
     await make(raw)
     await publish(
@@ -234,7 +234,7 @@ export function streamSuite({ capabilities, harness }: SuiteContext): void {
     expect((await group(raw, 'billing', ack(1, old), hold('a', old))).outcomes).toEqual(['done', 'done'])
     expect((await group(raw, 'other', hold('b'))).outcomes).toEqual(['done'])
     await harness().advance(2 * MINUTE)
-    // Late, but nobody else was given it.
+    // The lease has expired, but the ack is accepted because no other consumer has taken the partition.
     expect(await outcome(raw, 'billing', ack(2, old))).toBe('done')
     const second = (await group(raw, 'billing', hold('b'))).positions[0]
     expect(second?.epoch).toBeGreaterThan(old)

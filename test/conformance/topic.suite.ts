@@ -1,4 +1,4 @@
-/** Topics: strict order by key, in partitions. Assertions 79, 96–102, 105–107. */
+/** Tests topics, which run the jobs of each key in strict order within partitions. */
 import { defineJob, type Holdfast, handle, type JobId, retry, type WorkerOptions } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
@@ -29,14 +29,14 @@ const HOUR = 3_600_000
 const topics = { orders: { partitions: PARTITIONS } }
 const order = defineJob<Order, string>('order', { topic: 'orders', key: ({ customer }) => customer })
 
-/** A key of each partition, and another one of the first. */
+/** Returns the `nth` key that hashes to the given partition. */
 const keyIn = (partition: number, nth = 0, count = PARTITIONS): string =>
   Array.from({ length: 1_000 }, (_, index) => `c-${index}`).filter(
     (key) => partitionOf(hashOfKey(key), count) === partition,
   )[nth] ?? ''
 const [a, b] = [keyIn(0), keyIn(1)]
 
-/** A claim that takes part in the topic, as a worker makes it. */
+/** Claim options that cover all partitions of the topic. */
 const everywhere: Partial<Claim> = { queues: ['orders'], partitions: { orders: [0, 1, 2, 3] }, limit: 10 }
 const heads = (raw: Backend, overrides: Partial<Claim> = {}) => claim(raw, { ...everywhere, ...overrides })
 const inputOf = ({ payload }: Pick<ClaimedJob, 'payload'>): Order => JSON.parse(String(payload))
@@ -47,7 +47,7 @@ async function put(hf: Holdfast, customer: string, count: number): Promise<reado
   return (await hf.enqueueMany(requests)).map(({ id }) => id)
 }
 
-/** Runs what can run; gives the starts in their order. */
+/** Runs all runnable jobs and returns them in start order. */
 async function starts(hf: Holdfast, run: (input: Order) => unknown = () => 'done'): Promise<readonly string[]> {
   const started: string[] = []
   const handler = handle(order, (input) => {
@@ -72,7 +72,7 @@ async function sharedTopic(harness: Harness, ids: readonly string[]) {
 
 export function topicSuite({ capabilities, harness }: SuiteContext): void {
   if (!capabilities.partitions) {
-    it('101 a store without topics refuses them by name', async () => {
+    it('rejects topics with UNSUPPORTED on a store without them', async () => {
       const hf = await harness().connect()
       expect(await codeOf(harness().connect({ topics }))).toBe('UNSUPPORTED')
       expect(await codeOf(hf.enqueue(order, { customer: a, n: 1 }))).toBe('UNSUPPORTED')
@@ -84,7 +84,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
   }
 
   describe('topic', () => {
-    it('96 jobs of one key start in the order of their enqueues and never overlap, over several workers', async () => {
+    it('starts the jobs of a key in enqueue order and without overlap, across workers', async () => {
       const clients = [await harness().connect({ topics }), await harness().connect({ topics })]
       const [hf] = clients as [Holdfast]
       const customers = [a, keyIn(0, 1), b, keyIn(2)]
@@ -100,14 +100,14 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
         return 'done'
       })
       const ids = (await Promise.all(customers.map((customer) => put(hf, customer, 12)))).flat()
-      // Both take part in all partitions: what keeps the order is the store alone.
+      // Both workers claim from all partitions, so only the store enforces the order.
       await Promise.all(clients.map((client) => client.runUntilEmpty({ handlers: [handler] })))
       expect(await Promise.all(ids.map((id) => hf.result(id)))).toEqual(ids.map(() => 'done'))
       const inOrder = Array.from({ length: 12 }, (_, index) => index + 1)
       for (const customer of customers) expect(seen.get(customer)).toEqual(inOrder)
     })
 
-    it('97 a head that fails keeps its place, and explain says who is behind it', async () => {
+    it('keeps a failing head in place, and explains that it blocks the next job', async () => {
       const hf = await harness().connect({ topics })
       const first = await hf.enqueue(order, { customer: a, n: 1 }, { retry: retry.fixed(3, '1h') })
       const [second = ''] = await put(hf, a, 1)
@@ -127,7 +127,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       expect(await starts(hf)).toEqual([`${a} 1`, `${a} 1`])
     })
 
-    it('98 a delayed head blocks its partition until it is due; to hurry a follower takes its delay and not its place', async () => {
+    it("blocks a partition behind a delayed head, and keeps a follower's position on retryNow", async () => {
       const hf = await harness().connect({ topics })
       const head = await hf.enqueue(order, { customer: a, n: 1 }, { delay: '2h' })
       const follower = await hf.enqueue(order, { customer: a, n: 2 }, { delay: '1h' })
@@ -143,7 +143,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       expect(await starts(hf)).toEqual([1, 2, 3, 4].map((n) => `${a} ${n}`))
     })
 
-    it('99 the next one starts when the head has ended, however, and not before', async () => {
+    it('starts the next job only after the head has finished, with any outcome', async () => {
       const hf = await harness().connect({ topics })
       const raw = await harness().raw()
       await put(hf, a, 4)
@@ -158,7 +158,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       expect((await claimOne(raw, everywhere)).id).toBe(last.id)
     })
 
-    it('99 a follower that is cancelled, or past its deadline, is passed over', async () => {
+    it('skips a follower that was cancelled or missed its deadline', async () => {
       const hf = await harness().connect({ topics })
       const head = await hf.enqueue(order, { customer: a, n: 1 }, { delay: '2h' })
       const [, gone = ''] = await put(hf, a, 2)
@@ -171,7 +171,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       expect(await starts(hf)).toEqual([`${a} 1`])
     })
 
-    it('99 a replay stands where its source stood, before all that waits', async () => {
+    it("puts a replay in its source's position, ahead of waiting jobs", async () => {
       const hf = await harness().connect({ topics })
       const [first = '', second = ''] = await put(hf, a, 4)
       await hf.cancel(second)
@@ -182,7 +182,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       expect(await starts(hf)).toEqual([1, 2, 3, 4].map((n) => `${a} ${n}`))
     })
 
-    it('100 partitions and topics do not hold each other up, and a paused topic starts nothing', async () => {
+    it('runs partitions and topics independently, and starts nothing in a paused topic', async () => {
       const hf = await harness().connect({ topics: { ...topics, bills: { partitions: PARTITIONS } } })
       const raw = await harness().raw()
       await put(hf, a, 2)
@@ -196,12 +196,12 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       expect(await heads(raw)).toEqual([])
       await hf.resume('orders')
       expect(await heads(raw, { partitions: { orders: [1, 2] } })).toHaveLength(1)
-      // Whoever names no partitions, as earlier releases, gets nothing of a topic.
+      // A claim without partitions, as earlier releases send it, gets no jobs from a topic.
       expect(await claim(raw, { queues: ['orders'], limit: 10 })).toEqual([])
       expect((await heads(raw)).map(inputOf)).toEqual([{ customer: a, n: 2 }])
     })
 
-    it('100 a head that a limit holds back, or that its claimer has no handler for, blocks its own partition only', async () => {
+    it('blocks only its own partition when a head is throttled or has no handler', async () => {
       const hf = await harness().connect({ topics })
       const raw = await harness().raw()
       await hf.setPolicy('orders', { maxPerKey: 1 })
@@ -217,7 +217,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       expect((await heads(raw)).map(({ type }) => type)).toEqual(['other'])
     })
 
-    it('100 a head that no worker has a handler for is a dead letter in the end, and the next one starts', async () => {
+    it('eventually dead-letters a head that no worker can handle, and starts the next job', async () => {
       const hf = await harness().connect({ topics })
       const raw = await harness().raw()
       const head = await hf.enqueue('nobody', 1, { topic: 'orders', key: a })
@@ -235,7 +235,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       expect((await heads(raw, types)).map(inputOf)).toEqual([{ customer: a, n: 1 }])
     })
 
-    it('101 what fits no topic is refused by name, and nothing is written', async () => {
+    it('rejects invalid topic options and stores nothing', async () => {
       const hf = await harness().connect({ topics })
       const stranger = await harness().connect()
       const input = { customer: a, n: 1 }
@@ -260,7 +260,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       expect(await codeOf(() => defineJob('x', { topic: 'orders', queue: 'q', key: () => 1 }))).toBe('INVALID_ARGUMENT')
     })
 
-    it('102 jobs that several clients enqueue at once run in the order in which they were stored', async () => {
+    it('runs jobs from concurrent clients in the order in which they were stored', async () => {
       const clients = await Promise.all([1, 2, 3].map(() => harness().connect({ topics })))
       await Promise.all(
         clients.flatMap((hf, client) =>
@@ -274,7 +274,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       expect(started).toEqual(jobs.map(({ id }) => id).reverse())
     })
 
-    it('102 another number of partitions breaks the order of no key', async () => {
+    it('preserves the order of every key when a topic is repartitioned', async () => {
       const hf = await harness().connect({ topics })
       const raw = await harness().raw()
       const [moved, other] = [keyIn(PARTITIONS, 0, 2 * PARTITIONS), keyIn(1, 0, 2 * PARTITIONS)]
@@ -297,7 +297,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       await hf.repartition('orders', 2)
     })
 
-    it('105 when a worker dies the job it ran runs again, before what stands behind it', async () => {
+    it('reruns the job of a dead worker before the jobs behind it', async () => {
       const hf = await harness().connect({ topics })
       const raw = await harness().raw()
       await put(hf, a, 2)
@@ -309,7 +309,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       expect(await starts(hf)).toEqual([`${a} 1`, `${a} 2`])
     })
 
-    it('105 workers that join and leave all the time keep the order, and leave no partition standing', async () => {
+    it('keeps the order and serves every partition while workers join and leave', async () => {
       const hf = await harness().connect({ topics })
       const started: Order[] = []
       const handler = handle(order, async (input) => {
@@ -369,7 +369,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
         expect(started.filter(({ customer }) => customer === key).map(({ n }) => n)).toEqual([1, 2, 3, 4, 5])
     })
 
-    it('106 who lost the head can write nothing, and the head stays where it is', async () => {
+    it('rejects writes from a worker that lost the head, and keeps the head in place', async () => {
       const hf = await harness().connect({ topics })
       const raw = await harness().raw()
       await put(hf, a, 2)
@@ -390,13 +390,13 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
         head: { id: old.id, state: 'running' },
       })
       expect(topic?.partitions[1]).toEqual({ partition: 1, depth: 0, head: null, owner: null, epoch: null })
-      // Whoever fences a resource of the partition by these numbers is never given a lower one.
+      // Epochs never decrease within a partition, so applications can use them as fencing tokens.
       await settle(raw, complete(now))
       await harness().advance(1)
       expect(Number((await claimOne(raw, everywhere)).token.split(':')[0])).toBeGreaterThan(epochs[0])
     })
 
-    it('107 a poison head is failed by hand while it runs; its result is refused and the next one starts', async () => {
+    it('dead-letters a running head with failHead, fences off its worker, and starts the next job', async () => {
       const hf = await harness().connect({ topics })
       const [poison = '', next = '', last = ''] = await put(hf, a, 3)
       const handler = handle(order, ({ n }) => (n === 1 ? new Promise<string>(() => {}) : 'done'))
@@ -416,7 +416,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
     })
 
     if (capabilities.transactionalEnqueue) {
-      it('79 a job of a topic is there when the transaction commits, and one that was rolled back holds up nobody', async () => {
+      it('adds a topic job on commit, and does not block the partition after a rollback', async () => {
         const hf = await harness().connect({ topics })
         const { transact } = harness().store
         if (transact === undefined) throw new Error('the runner of this store opens no transactions')

@@ -1,6 +1,6 @@
 /**
- * Workers with different handlers on one queue: each is given only what it has a handler for, and what nobody knows holds up nobody.
- * Assertion 12.
+ * Tests workers with different handlers on one queue. Each worker gets only the types that it can handle, and jobs of
+ * unknown types block no other job.
  */
 import { defineJob, handle } from 'holdfast'
 import { expect, it } from 'vitest'
@@ -22,7 +22,7 @@ import type { SuiteContext } from './harness.ts'
 const task = defineJob<unknown>('task')
 
 export function unknownTypeSuite({ harness }: SuiteContext): void {
-  it('12 C015 a type without a handler waits for a worker that knows it, and this one goes on and ends', async () => {
+  it('leaves a job without a handler for another worker, and runs the remaining jobs', async () => {
     const hf = await harness().connect()
     const types = ['nobody', '__proto__', 'constructor', 'toString', 'Task']
     const strays = await Promise.all(types.map((type) => hf.enqueue(type, 1)))
@@ -36,7 +36,7 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
     for (const { id } of strays) expect(await hf.get(id)).toMatchObject({ state: 'completed', attempts: 1 })
   })
 
-  it('12 two services on one queue run each their own jobs, and none is dead', async () => {
+  it('lets two services on one queue each run their own jobs without dead letters', async () => {
     const clients = await Promise.all([harness().connect(), harness().connect()])
     const [mail, image] = [defineJob<number, number>('mail.send'), defineJob<number, number>('image.resize')]
     const ran = new Map<string, number>()
@@ -54,14 +54,14 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
     expect(Object.fromEntries(ran)).toEqual({ mail: 200, image: 200 })
   })
 
-  it('12 an idle worker that knows the type is woken, whoever was woken before it', async () => {
+  it('wakes an idle worker that handles the type, even if other workers were woken first', async () => {
     const hf = await harness().connect()
     for (const type of ['a', 'b', 'c'])
       await harness().worker(hf, { handlers: [handle(defineJob(type), () => type)], poll: '1h' })
     for (const type of ['c', 'b', 'a', 'b', 'c']) expect(await (await hf.enqueue(type, 1)).result()).toBe(type)
   })
 
-  it('12 a claim is given only the types that it names, and what it passed over keeps its place', async () => {
+  it('returns only the requested types from a claim, and keeps skipped jobs in order', async () => {
     const raw = await harness().raw()
     const jobs = Array.from({ length: 12 }, (_, n) =>
       definition({ type: ['a', 'b', 'c'][n % 3] ?? '', priority: n === 10 ? 1 : 0 }),
@@ -74,7 +74,7 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
     expect(first).toMatchObject({ more: false })
     expect(first.throttled).toBeUndefined()
     expect(await claim(raw, { types: ['nobody'], limit: 9 })).toEqual([])
-    // Known to another worker since: in the one order of both types, by priority first.
+    // A worker that handles both skipped types gets them in one merged order, by priority first.
     const [b1, b2, b3, urgent] = idsOf('b')
     const [c1, c2, c3, c4] = idsOf('c')
     const late = await put(raw, { type: 'b' })
@@ -83,7 +83,7 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
     expect(await stored(raw, c1 ?? '')).toMatchObject({ state: 'running', attempts: 1, concurrencyKey: null })
   })
 
-  it('12 a claim without types is given what others passed over', async () => {
+  it('returns skipped jobs to a claim without a type filter', async () => {
     const raw = await harness().raw()
     const job = await put(raw, { type: 'b' })
     expect(await claim(raw, { types: ['a'] })).toEqual([])
@@ -91,7 +91,7 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
     expect(given?.id).toBe(job.id)
   })
 
-  it('12 jobs that wait for a worker with their type keep their key, and limits hold for them', async () => {
+  it('keeps the concurrency key of skipped jobs and applies limits to them', async () => {
     const raw = await harness().raw()
     await raw.call('queue.policy', { changes: [{ queue: 'default', maxPerKey: 1 }] })
     const first = await put(raw, { type: 'b', concurrencyKey: 'k' })
@@ -103,7 +103,7 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
     expect(await stored(raw, first.id)).toMatchObject({ state: 'queued', concurrencyKey: 'k' })
     await raw.call('job.cancel', { ids: [unwanted.id], force: false, keepMs: null })
     expect(await stored(raw, unwanted.id)).toMatchObject({ state: 'cancelled', concurrencyKey: 'k' })
-    // The key is taken, whoever has it.
+    // A running job of another type occupies the key.
     expect(await claim(raw, { types: ['b'], limit: 5 })).toEqual([])
     if (own !== undefined) expect(await settle(raw, complete(own))).toBe('applied')
     expect(await claim(raw, { types: ['a'], limit: 5 })).toEqual([])
@@ -114,7 +114,7 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
     expect(await stored(raw, second.id)).toMatchObject({ state: 'queued', concurrencyKey: 'k' })
   })
 
-  it('12 what no live worker has known for `unknownTypeAfter` is a dead letter, and nothing with `never`', async () => {
+  it("dead-letters a type that no live worker handles after unknownTypeAfter, unless that is 'never'", async () => {
     const hf = await harness().connect({ unknownTypeAfter: '1h' })
     const patient = await harness().connect({ unknownTypeAfter: 'never' })
     const raw = await harness().raw()
@@ -134,7 +134,7 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
     expect(await codeOf(harness().connect({ unknownTypeAfter: 'soon' as '1d' }))).toBe('INVALID_DURATION')
   })
 
-  it('12 upkeep makes dead letters only of what has been unknown to all for long enough', async () => {
+  it('dead-letters jobs in maintenance only if their type was continuously unknown for long enough', async () => {
     const raw = await harness().raw()
     await announce(raw, [beatOf('a')])
     const job = await put(raw, { type: 'b' })
@@ -159,7 +159,7 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
     expect((await maintain(['b', 'c'])).aside).toEqual(types)
     await harness().advance(50_000)
     expect((await maintain(['b'])).unknownDead ?? []).toEqual([])
-    // Nobody looked for longer than the gap: it may have been known meanwhile.
+    // No check ran for longer than `gapMs`, so a worker may have handled the type meanwhile. The timer restarts.
     await harness().advance(70_000)
     expect((await maintain(['b', 'c'])).unknownDead ?? []).toEqual([])
     await harness().advance(50_000)

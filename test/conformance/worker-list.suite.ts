@@ -1,4 +1,7 @@
-/** Which workers there are: heard of every few seconds by the store's clock, and nothing but answers depends on it. Assertion 128. */
+/**
+ * Tests the worker list. Workers send a heartbeat every few seconds, timed by the store's clock. Job processing must
+ * not depend on it.
+ */
 import { defineJob, type Holdfast, handle, type WorkerInfo } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
@@ -16,7 +19,7 @@ const idsOf = async (hf: Holdfast): Promise<readonly string[]> => (await hf.work
 const find = (hf: Holdfast, id: string): Promise<WorkerInfo> =>
   eventually(async () => (await hf.workers()).find((worker) => worker.id === id), `the worker ${id}`)
 
-/** The store, but for beats, which it never takes. */
+/** Wraps a backend so that it rejects all heartbeats. */
 const deaf = (backend: Backend): Backend =>
   over(backend, {
     call: (type, request) =>
@@ -26,8 +29,8 @@ const deaf = (backend: Backend): Backend =>
   })
 
 export function workerListSuite({ harness }: SuiteContext): void {
-  describe('the list of workers', () => {
-    it('128 a worker is in it with what it does, until it has stopped', async () => {
+  describe('worker list', () => {
+    it('lists a worker with its queues and job types until it stops', async () => {
       const hf = await harness().connect()
       const other = await harness().connect()
       expect(await hf.workers()).toEqual([])
@@ -55,7 +58,7 @@ export function workerListSuite({ harness }: SuiteContext): void {
       expect(await other.workers()).toEqual([])
     })
 
-    it('128 one that drains is known until it has, also when it started a moment ago', async () => {
+    it('lists a draining worker until it has stopped, even if it just started', async () => {
       const hf = await harness().connect()
       const [started, held] = [gate(), gate()]
       const handler = handle(task, async () => {
@@ -76,7 +79,7 @@ export function workerListSuite({ harness }: SuiteContext): void {
       expect(await hf.workers()).toEqual([])
     })
 
-    it('128 one that is not heard of for 15 s counts as dead, and after 5 minutes nothing is left of it', async () => {
+    it('marks a worker dead after 15 s without a heartbeat, and removes it after 5 minutes', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
       await announce(raw, [beatOf('dies'), beatOf('lives')])
@@ -93,11 +96,11 @@ export function workerListSuite({ harness }: SuiteContext): void {
       expect(await idsOf(hf)).toEqual(['lives'])
       await announce(raw, [beatOf('lives')])
       await harness().advance(-FORGET_MS)
-      // The record itself is gone, not only too old to be shown.
+      // Turning the clock back shows that the record was deleted, not just hidden by its age.
       expect(await idsOf(hf)).toEqual(['lives'])
     })
 
-    it('128 a beat again and one that says goodbye are of the same worker; namespaces share none', async () => {
+    it('updates and removes workers by id, and keeps namespaces separate', async () => {
       const [hf, other] = [await harness().connect(), await harness().connect({ namespace: 'b' })]
       const raw = await harness().raw()
       await announce(raw, [beatOf('a'), beatOf('b')])
@@ -111,7 +114,7 @@ export function workerListSuite({ harness }: SuiteContext): void {
       expect(await hf.workers()).toEqual([])
     })
 
-    it('128 a worker that cannot be announced works all the same', async () => {
+    it('keeps processing jobs when heartbeats are rejected', async () => {
       const hf = await harness().connect({ wrap: deaf })
       await harness().worker(hf, { handlers: [handle(task, () => 'done')], id: 'unheard' })
       expect(await (await hf.enqueue(task, null)).result({ timeout: '10s' })).toBe('done')

@@ -1,4 +1,4 @@
-/** Workers as a whole: concurrency, readiness, life without hints. Assertions 118, 122, 125. */
+/** Tests worker concurrency, startup, and operation without notifications. */
 import { defineJob, handle, inThread } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { codeOf, eventually, gate, within } from '../support/event.ts'
@@ -10,7 +10,7 @@ const module = (name: string) => new URL(`../support/handlers/${name}`, import.m
 
 export function workerSuite({ harness }: SuiteContext): void {
   describe('worker', () => {
-    it('118 without any hint every job ends within poll and run time', async () => {
+    it('finishes every job within the poll interval and its run time without notifications', async () => {
       const pollMs = 200
       const hf = await harness().connect({ hints: false })
       const producer = await harness().connect()
@@ -27,7 +27,7 @@ export function workerSuite({ harness }: SuiteContext): void {
       expect(Math.max(...tookMs)).toBeLessThan(pollMs * 1.2 + 1_500)
     })
 
-    it('118 a delayed job needs no hint either', async () => {
+    it('runs a delayed job when it is due without notifications', async () => {
       const hf = await harness().connect({ hints: false })
       const job = await hf.enqueue(task, 'x', { delay: 120 })
       const before = harness().now()
@@ -36,7 +36,7 @@ export function workerSuite({ harness }: SuiteContext): void {
       expect(harness().now() - before).toBeGreaterThanOrEqual(100)
     })
 
-    it('122 no more handlers run at once than the worker has slots, and all slots are used', async () => {
+    it('uses all slots and never runs more handlers than it has slots', async () => {
       const hf = await harness().connect()
       let running = 0
       let most = 0
@@ -56,7 +56,7 @@ export function workerSuite({ harness }: SuiteContext): void {
       expect(most).toBe(3)
     })
 
-    it('122 one slow handler does not hold up the others', async () => {
+    it('does not let one slow handler block the others', async () => {
       const hf = await harness().connect()
       const end = gate()
       const handler = handle(task, async (input) => {
@@ -73,11 +73,11 @@ export function workerSuite({ harness }: SuiteContext): void {
       expect(await slow.result()).toBe('slow')
     })
 
-    it('125 a worker that has started hears of the very next job', async () => {
+    it('picks up a job that is enqueued right after the worker starts', async () => {
       const hf = await harness().connect()
       const producer = await harness().connect()
       for (let round = 0; round < 5; round += 1) {
-        // With polls this far apart only its first claim or a hint can bring the job.
+        // With such a long poll interval, only the first claim or a notification can deliver the job.
         const queue = `lane-${round}`
         await harness().worker(hf, { handlers: [handle(task, (x) => x)], queues: [queue], poll: '10m' })
         const job = await producer.enqueue(task, round, { queue })
@@ -85,7 +85,7 @@ export function workerSuite({ harness }: SuiteContext): void {
       }
     })
 
-    it('125 an idle worker hears of every job', async () => {
+    it('notifies an idle worker of every job', async () => {
       let idle = gate()
       const hf = await harness().connect({ wrap: (backend) => tellingEmptyClaims(backend, () => idle.open()) })
       const producer = await harness().connect()
@@ -95,12 +95,12 @@ export function workerSuite({ harness }: SuiteContext): void {
         const job = await producer.enqueue(task, round)
         expect(await job.result({ timeout: '8s' })).toBe(round)
         idle = gate()
-        // The claim that went with the settlement may have been answered already.
+        // The claim that was sent with the ack may have returned already, so trigger another one.
         if (round < 4) await producer.enqueue(task, 'between')
       }
     })
 
-    it('125 a worker whose thread modules do not load never starts', async () => {
+    it('fails to start a worker whose thread module does not load', async () => {
       const hf = await harness().connect()
       const job = await hf.enqueue(task, 1)
       for (const name of ['load-throws.mjs', 'load-missing-default.mjs', 'no-such-file.mjs']) {
@@ -111,7 +111,7 @@ export function workerSuite({ harness }: SuiteContext): void {
       expect((await hf.health()).claiming.workers).toBe(0)
     })
 
-    it('125 two workers of one client do not share an id; one may be used again when its worker has stopped', async () => {
+    it('rejects a duplicate worker id on one client until the first worker has stopped', async () => {
       const hf = await harness().connect()
       const options = { handlers: [handle(task, () => 1)], id: 'the-one' }
       const first = await harness().worker(hf, options)
@@ -121,7 +121,7 @@ export function workerSuite({ harness }: SuiteContext): void {
       expect(second.id).toBe('the-one')
     })
 
-    it('125 a listener for an event that there is not is refused', async () => {
+    it('rejects a listener for an unknown event', async () => {
       const hf = await harness().connect()
       const worker = await harness().worker(hf, { handlers: [handle(task, () => 1)] })
       for (const listen of ['on', 'once'] as const) {
@@ -132,7 +132,7 @@ export function workerSuite({ harness }: SuiteContext): void {
       }
     })
 
-    it('125 wrong options are refused before anything starts', async () => {
+    it('rejects invalid options before starting', async () => {
       const hf = await harness().connect()
       const handlers = [handle(task, () => 1)]
       for (const [options, code] of [

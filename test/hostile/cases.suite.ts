@@ -1,4 +1,7 @@
-/** What users of job systems were bitten by: leases and crashes, retries, priorities, duplicates, errors. Each test has the number of its case. */
+/**
+ * Tests problems that users of other job queues have run into: leases and crashes, retries, priorities, duplicates and
+ * errors.
+ */
 import { appendFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -9,11 +12,11 @@ import { eventually, gate, nextEvent, within } from '../support/event.ts'
 
 const task = defineJob<unknown>('task')
 const LEASE_MS = 400
-/** Of a process that is killed, which the clock that is moved brings to its end. */
+/** Lease of a process that gets killed. The test expires it by advancing the clock. */
 const DEAD_LEASE_MS = 60_000
-/** Renewed in time on a busy machine, too. */
+/** Long enough to be renewed in time on a busy machine. */
 const HEALTHY_LEASE_MS = 1_200
-/** What the default concurrency of a worker holds. */
+/** The number of jobs that a worker holds at the default concurrency. */
 const HELD = 6
 const BEHAVIOUR = new URL('../support/handlers/thread-behaviour.mjs', import.meta.url)
 
@@ -34,8 +37,8 @@ function runFile(): { readonly path: string; runs(): readonly string[] } {
 export function casesSuite(context: SuiteContext): void {
   const { harness } = context
 
-  describe('cases of leases and crashes', () => {
-    it('C007 a handler that awaits several leases is one run of one attempt', async () => {
+  describe('leases and crashes', () => {
+    it('runs a handler that lasts several lease periods once, in one attempt', async () => {
       const hf = await harness().connect()
       let runs = 0
       const job = await hf.enqueue(task, 1)
@@ -52,7 +55,7 @@ export function casesSuite(context: SuiteContext): void {
     })
 
     if (isSharedByProcesses(context)) {
-      it('C018 a job that was lost between its end and its settlement runs again, and those behind a limit of one follow in order', async () => {
+      it('reruns a job that was lost before its ack, then the jobs behind it in order with maxInFlight 1', async () => {
         const hf = await harness().connect()
         const file = runFile()
         await hf.setPolicy('default', { maxInFlight: 1 })
@@ -68,7 +71,7 @@ export function casesSuite(context: SuiteContext): void {
         expect((await hf.stats()).counts).toMatchObject({ completed: 3, running: 0 })
       })
 
-      it('C008 all jobs of a killed process run elsewhere after the lease, by themselves', async () => {
+      it('automatically reruns all jobs of a killed process on another worker after the lease', async () => {
         const hf = await harness().connect()
         const file = runFile()
         const jobs = await hf.enqueueMany(Array.from({ length: HELD }, (_, n) => ({ job: task, input: n })))
@@ -86,7 +89,7 @@ export function casesSuite(context: SuiteContext): void {
       })
     }
 
-    it('C012 the limit of a key holds for as long as a job runs, however many leases that takes', async () => {
+    it('enforces maxPerKey for a job that lasts several lease periods', async () => {
       const hf = await harness().connect()
       await hf.setPolicy('default', { maxPerKey: 1 })
       let running = 0
@@ -106,7 +109,7 @@ export function casesSuite(context: SuiteContext): void {
       expect(together).toEqual([1, 1])
     })
 
-    it('C010 a job that ends its thread every time is dead after its crashes, and fifty others are done', async () => {
+    it('dead-letters a job that always exits its thread, and completes 50 other jobs', async () => {
       const hf = await harness().connect()
       const poison = defineJob<unknown>('poison', { retry: retry.fixed(3, 1), maxCrashes: 3 })
       const good = await hf.enqueueMany(
@@ -121,7 +124,7 @@ export function casesSuite(context: SuiteContext): void {
       expect((await hf.stats()).counts).toMatchObject({ completed: 50, dlq: 1 })
     })
 
-    it('C016 an operator cancels a running job: one outcome, and the worker goes on', async () => {
+    it('records one outcome when a running job is cancelled, and keeps the worker running', async () => {
       const hf = await harness().connect()
       const [entered, left] = [gate(), gate()]
       const stubborn = handle(task, async (input, { signal }) => {
@@ -144,8 +147,8 @@ export function casesSuite(context: SuiteContext): void {
     })
   })
 
-  describe('cases of retry and priority', () => {
-    it('C098 a delay alone is no silent single attempt: a policy without its number of attempts is refused by name', async () => {
+  describe('retries and priorities', () => {
+    it('rejects a retry policy without a number of attempts instead of running once', async () => {
       const hf = await harness().connect()
       for (const policy of [{ kind: 'fixed', delay: 5 }, { backoff: 1_000 }, 5]) {
         const refused = hf.enqueue(task, 1, { retry: policy as never })
@@ -158,7 +161,7 @@ export function casesSuite(context: SuiteContext): void {
       expect((await hf.get(job.id))?.maxAttempts).toBe(7)
     })
 
-    it('C099 three attempts are three runs, with the gaps of the policy, and the last one knows that it is', async () => {
+    it("runs three attempts with the policy's delays, and flags the last attempt", async () => {
       const hf = await harness().connect()
       const seen: (readonly [attempt: number, isLast: boolean])[] = []
       const policy = retry.exponential({ attempts: 3, base: 1_000, jitter: 0 })
@@ -186,7 +189,7 @@ export function casesSuite(context: SuiteContext): void {
       expect(await hf.get(job.id)).toMatchObject({ state: 'dlq', dlqCode: 'MAX_ATTEMPTS_EXCEEDED' })
     })
 
-    it('C103 a crash and a failure spend one budget, and the history tells one from the other', async () => {
+    it('counts crashes and failures against the same max attempts, and records them distinctly', async () => {
       const hf = await harness().connect()
       const mixed = defineJob<unknown>('mixed', { retry: retry.fixed(4, '1h') })
       const job = await hf.enqueue(mixed, { act: 'exit', code: 1 })
@@ -204,7 +207,7 @@ export function casesSuite(context: SuiteContext): void {
       expect(await hf.get(job.id)).toMatchObject({ state: 'dlq', dlqCode: 'MAX_ATTEMPTS_EXCEEDED', attempts: 4 })
     })
 
-    it('C104 priority holds for what comes late, what was delayed and what is tried again', async () => {
+    it('applies priority to late, delayed and retried jobs', async () => {
       const hf = await harness().connect()
       await hf.enqueueMany(Array.from({ length: 5 }, (_, n) => ({ job: task, input: `low ${n}` })))
       await hf.enqueue(task, 'delayed', { priority: 5, delay: '1s' })
@@ -234,7 +237,7 @@ export function casesSuite(context: SuiteContext): void {
       expect(order.filter((input) => String(input).startsWith('low'))).toHaveLength(5)
     })
 
-    it('C105 priority is strict: the others wait while more important jobs keep coming, and run when none come any more', async () => {
+    it('runs lower priorities only when no higher-priority job is left', async () => {
       const hf = await harness().connect()
       const lows = Array.from({ length: 10 }, (_, n) => `low ${n}`)
       const highs = Array.from({ length: 30 }, (_, n) => `high ${n}`)
@@ -254,7 +257,7 @@ export function casesSuite(context: SuiteContext): void {
       expect(order).toEqual([...highs, ...lows])
     })
 
-    it('C106 jobs keep their order through pause and resume', async () => {
+    it('keeps job order across pause and resume', async () => {
       const hf = await harness().connect()
       const order: unknown[] = []
       for (const n of [1, 2, 3, 4]) {
@@ -268,8 +271,8 @@ export function casesSuite(context: SuiteContext): void {
     })
   })
 
-  describe('cases of duplicates', () => {
-    it('C107 a used key says so, with id and state, for as long as its job is kept; then it is free', async () => {
+  describe('duplicates', () => {
+    it('returns the existing id and state for a used key, and frees the key after retention', async () => {
       const hf = await harness().connect({ keepCompleted: '1h' })
       const first = await hf.enqueue(task, 1, { idempotencyKey: 'k' })
       await hf.runUntilEmpty({ handlers: [handle(task, () => 1)] })
@@ -282,7 +285,7 @@ export function casesSuite(context: SuiteContext): void {
     })
 
     if (isSharedByProcesses(context)) {
-      it('C109 four processes with two hundred enqueues each of fifty keys make fifty jobs, and all are told the same ids', async () => {
+      it('creates 50 jobs with consistent ids when four processes enqueue 50 keys 200 times each', async () => {
         const hf = await harness().connect()
         const children = Array.from({ length: 4 }, () => harness().spawn('keys.mjs', '200', '50'))
         await Promise.all(children.map((child) => child.line('ready')))
@@ -295,8 +298,8 @@ export function casesSuite(context: SuiteContext): void {
     }
   })
 
-  describe('cases of counting', () => {
-    it('C138 what has ended is counted from the store, each job once, also when the observer is replaced half way', async () => {
+  describe('counting', () => {
+    it('counts and lists each completed job once, even if the reading client is replaced halfway', async () => {
       const jobs = 20_000
       const hf = await harness().connect({ keepCompleted: '1h' })
       for (let from = 0; from < jobs; from += 1_000)
@@ -330,8 +333,8 @@ export function casesSuite(context: SuiteContext): void {
     }, 90_000)
   })
 
-  describe('cases of errors', () => {
-    it('C120 whatever is thrown is a failure with a name, a message and a code', async () => {
+  describe('errors', () => {
+    it('records any thrown value as a failure with a code and a message', async () => {
       const hf = await harness().connect()
       const thrown: readonly unknown[] = [
         'x',
@@ -356,7 +359,7 @@ export function casesSuite(context: SuiteContext): void {
       }
     })
 
-    it('C122 an error with functions, cycles and sockets comes out of a thread as itself', async () => {
+    it("preserves the name and message of a thread's error that contains functions, cycles and sockets", async () => {
       const hf = await harness().connect()
       const contract = defineJob<unknown>('thread')
       const job = await hf.enqueue(contract, { act: 'throws', message: 'the real one' }, { retry: retry.none() })

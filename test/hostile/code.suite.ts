@@ -1,4 +1,4 @@
-/** The caller's own code at its worst: listeners, schemas, loggers, inspectors and handlers that throw where they are called. */
+/** Tests application code that throws: listeners, schemas, loggers, inspectors and handlers. */
 import { type AppContext, defineJob, type Handler, handle, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { SuiteContext } from '../conformance/harness.ts'
@@ -10,7 +10,7 @@ const broken = (message: string) => (): never => {
   throw new Error(message)
 }
 
-/** A schema as a library would give it, with an answer that none would. */
+/** Builds a Standard Schema around a misbehaving `validate` function. */
 const schemaOf = (validate: (value: unknown) => unknown) =>
   ({ '~standard': { version: 1, vendor: 'test', validate: validate as () => { value: unknown } } }) as const
 
@@ -28,7 +28,7 @@ const ANSWERS: readonly [name: string, validate: (value: unknown) => unknown][] 
   ],
 ]
 
-/** Two levels of reference a level: 2^60 leaves when written out. */
+/** Returns 60 nested arrays that each reference the next twice, which is 2^60 leaves when serialized. */
 function manyfold(): unknown {
   let value: unknown = [1]
   for (let level = 0; level < 60; level += 1) value = [value, value]
@@ -42,7 +42,7 @@ export function hostileCodeSuite({ harness }: SuiteContext): void {
     const job = await hf.enqueue('task', input, { retry: retry.none() })
     const error = await rejection(within(job.result(), 'the job ends'))
     expect(error.code).toBe('JOB_DEAD')
-    // Or it would take the next job, which is for another handler.
+    // Otherwise this worker would claim the next job, which is meant for another handler.
     await worker.stop()
     return (await hf.get(job.id))?.lastFailure
   }
@@ -52,7 +52,7 @@ export function hostileCodeSuite({ harness }: SuiteContext): void {
       ['throws', broken('a listener')],
       ['rejects', () => Promise.reject(new Error('a listener'))],
     ] as const) {
-      it(`C124 a listener that ${how} holds up no job and no other listener`, async () => {
+      it(`keeps jobs and other listeners running when a listener ${how}`, async () => {
         const hf = await harness().connect()
         const handlers = [
           handle(task, (n) => {
@@ -70,7 +70,7 @@ export function hostileCodeSuite({ harness }: SuiteContext): void {
     }
 
     for (const [how, validate] of ANSWERS) {
-      it(`a schema that ${how} fails its job alone`, async () => {
+      it(`fails only the affected job when a schema ${how}`, async () => {
         const schema = schemaOf(validate)
         const reading = defineJob('task', { input: schema })
         expect(await endsDead(handle(reading, () => 1))).toMatchObject({ code: 'BAD_PAYLOAD' })
@@ -80,7 +80,7 @@ export function hostileCodeSuite({ harness }: SuiteContext): void {
       })
     }
 
-    it('a context used after the end, by a handler that awaits nothing, harms nobody', async () => {
+    it('ignores unawaited context calls that are made after the handler has returned', async () => {
       const hf = await harness().connect()
       const late = gate()
       const used = gate()
@@ -98,12 +98,12 @@ export function hostileCodeSuite({ harness }: SuiteContext): void {
       expect(await (await hf.enqueue(task, 1)).result()).toBe('done')
       late.open()
       await used.passed
-      // The runner fails on rejections that nobody handles; they are known one turn later.
+      // Wait one tick so that the test runner would see any unhandled rejection.
       await new Promise(setImmediate)
       expect((await hf.stats()).total).toBe(1)
     })
 
-    it('a logger that throws stops nothing, and what is no logger is refused', async () => {
+    it('keeps working when the logger throws, and rejects an invalid logger', async () => {
       const child = () => logger
       const levels = {
         trace: broken('t'),
@@ -127,18 +127,18 @@ export function hostileCodeSuite({ harness }: SuiteContext): void {
       expect(await codeOf(harness().connect({ logger: console as never }))).toBe('INVALID_ARGUMENT')
     })
 
-    it('an inspector that throws stops nothing', async () => {
+    it('keeps working when the inspector throws', async () => {
       const hf = await harness().connect({ inspect: broken('inspect') })
       await harness().worker(hf, { handlers: [handle(task, (n) => n)] })
       expect(await within((await hf.enqueue(task, 5)).result(), 'the job ends')).toBe(5)
     })
 
-    it('a value that cannot be read is the fault of the caller', async () => {
+    it('rejects an input with a throwing getter as INVALID_PAYLOAD', async () => {
       const trap = { get inside(): never { throw new Error('trap') } } // biome-ignore format: one line says it
       expect(await codeOf((await harness().connect()).enqueue(task, trap))).toBe('INVALID_PAYLOAD')
     })
 
-    it('options that are no object, or have a name that no release knows, are refused', async () => {
+    it('rejects options that are not an object or have an unknown key', async () => {
       const hf = await harness().connect()
       const worker = await harness().worker(hf, { handlers: [handle(task, (n) => n)] })
       const job = await hf.enqueue(task, 1)
@@ -160,7 +160,7 @@ export function hostileCodeSuite({ harness }: SuiteContext): void {
       expect(await codeOf(() => hf.require(null as never))).toBe('INVALID_ARGUMENT')
     })
 
-    it('a thrown object that refers to its parts many times over is described in bounded time', async () => {
+    it('describes a thrown object with heavily shared references in bounded time', async () => {
       const handler = handle(task, () => {
         throw manyfold()
       })

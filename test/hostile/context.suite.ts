@@ -1,4 +1,7 @@
-/** Code of the application runs in the context in which its worker was made, whatever requests the same process serves. */
+/**
+ * Tests that application code runs in the async context in which its worker was created, regardless of other requests
+ * in the process.
+ */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { defineJob, handle, inThread, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
@@ -9,7 +12,7 @@ import { silent } from '../support/silent.ts'
 const tenant = new AsyncLocalStorage<string>()
 const LOGS_MODULE = new URL('../support/handlers/logs.mjs', import.meta.url)
 
-/** Who was seen where. */
+/** Records which tenants were active in each callback. */
 class Sightings {
   readonly #seen = new Map<string, Set<string | undefined>>()
 
@@ -26,8 +29,8 @@ class Sightings {
 const asTenant = <T>(n: number, run: () => Promise<T>): Promise<T> => tenant.run(`tenant ${n}`, run)
 
 export function contextSuite({ harness }: SuiteContext): void {
-  describe('the context of a worker', () => {
-    it('is that of its handlers, listeners, policies and loggers, whoever enqueues and whatever handlers enter', async () => {
+  describe('async context of a worker', () => {
+    it('applies to handlers, listeners, retry policies and loggers, regardless of who enqueues', async () => {
       const seen = new Sightings()
       const logger = Object.assign(Object.create(silent), {
         warn: () => seen.note('logger'),
@@ -55,7 +58,7 @@ export function contextSuite({ harness }: SuiteContext): void {
       expect(seen.all).toEqual(Object.fromEntries(places.map((place) => [place, ['worker']])))
     })
 
-    it('is that of the signal of a job that somebody cancels, and of what a thread logs', async () => {
+    it('applies to the abort signal of a cancelled job and to logs from a thread', async () => {
       const seen = new Sightings()
       const child = () => logger
       const info = () => seen.note('logger')
