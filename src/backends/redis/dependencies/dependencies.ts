@@ -1,4 +1,7 @@
-/** Jobs that wait for others: notes them under their parents, and tells them how these have ended. A parent and its child may be in two slots. */
+/**
+ * Registers children with their parents, and notifies children when a parent has finished. A parent and its child may
+ * be in different Cluster slots.
+ */
 import type { JobDefinition, JobId, JobState, ParentPolicy } from '../../../core/job.ts'
 import type {
   Link,
@@ -14,7 +17,7 @@ import { hasGone, listOf, meaningOf, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, localId } from '../session.ts'
 import type { LinkContext } from './due-dependencies.ts'
 
-/** By the letters of `state.lua`. */
+/** Job states by the letters that the Lua scripts return. */
 export const STATES: Readonly<Record<string, JobState | null>> = {
   n: null,
   r: 'running',
@@ -43,7 +46,7 @@ export async function makeLinks(
         const by = answer.length > 1 && { madeGoodBy: `${queue}/${answer.slice(1)}` }
         parents[index] = state === null ? null : { state, isResolvedByReplay: by !== false, ...by }
       })
-      // After the notes: a queue that nobody has is in no list, and those that wait ask anyway.
+      // The queue is registered only if it has a parent, so a nonexistent queue is never listed. Children poll anyway.
       if (answers.some((answer) => answer !== 'n')) {
         session.links.met(queue)
         await registry.noteLinks(queue)
@@ -77,7 +80,7 @@ export interface TellContext extends LinkContext {
   readonly onEnded: (queue: string) => void
 }
 
-/** In their order: a job may be told of several parents. */
+/** Applies the notifications in order, because one child may be notified about several parents. */
 export async function tellChildren(
   { session, queues, onEnded }: TellContext,
   { news, lostAfterMs }: Request<'dependency.notify'>,
@@ -105,14 +108,14 @@ const POLICIES: Readonly<Record<ParentPolicy, string>> = { cancel: 'c', run: 'r'
 
 export const isHeld = ({ after }: JobDefinition): boolean => after !== undefined && after.parents.length > 0
 
-/** Of a replay others may wait without having said so. */
+/** A replay counts too, because the children of the original job may be waiting for it. */
 export const hasDependencies = (job: JobDefinition): boolean =>
   job.replayOf !== null || job.children !== undefined || job.after !== undefined
 
 const withinQueue = (ids: readonly JobId[], queue: string): string =>
   ids.map((id) => (id.startsWith(queue) && id[queue.length] === '/' ? id.slice(queue.length + 1) : id)).join(' ')
 
-/** What `link_enqueue.lua` takes behind the arguments of the jobs; null: none of them has links. */
+/** Returns the dependency arguments that follow the job arguments of an enqueue, or null if no job has dependencies. */
 export function linkArguments(jobs: readonly JobDefinition[]): readonly RedisArgument[] | null {
   const args: RedisArgument[] = []
   jobs.forEach((job, index) => {

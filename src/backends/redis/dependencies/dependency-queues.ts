@@ -1,4 +1,4 @@
-/** Queues in which this process has met links, and parents that ended there, kept until the next reply that can tell of them. */
+/** Tracks the queues in which this process has seen dependencies, and buffers finished parents until the next reply. */
 import type { TerminalState } from '../../../core/job.ts'
 import type { EndedParent, WithEndedParents } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
@@ -6,10 +6,10 @@ import { listOf, meaningOf, textOf } from '../reply.ts'
 
 export const ENDED: Readonly<Record<string, TerminalState>> = { C: 'completed', K: 'cancelled', D: 'dlq' }
 
-/** What is beyond is left to `dependency.due`. */
+/** The size of the buffer. `dependency.due` finds any further finished parents. */
 const KEPT_MAX = 1000
 
-/** Of each its id, the letter of its state and `g` when a replay made it good, and children. */
+/** Each entry has the parent's id, its state letter (followed by `g` if a replay resolved it), and its children. */
 export function readEnded(queue: string, reply: RedisReply | undefined): readonly EndedParent[] {
   return listOf(reply).map((each) => {
     const [id = '', state = '', ...children] = listOf(each).map(textOf)
@@ -25,7 +25,7 @@ export function readEnded(queue: string, reply: RedisReply | undefined): readonl
 export class DependencyQueues {
   private readonly queues = new Set<string>()
   private ended: EndedParent[] = []
-  /** Told of queues where jobs have ended and the feed is to hear of it. */
+  /** Called when a script has written feed events in a queue. */
   onFed: (queue: string) => void = () => {}
 
   has(queue: string): boolean {
@@ -36,14 +36,17 @@ export class DependencyQueues {
     this.queues.add(queue)
   }
 
-  /** What a script that minds links answers behind its own: the parents that it has ended, 1 when no links are left, and 1 when the feed was told. */
+  /**
+   * Reads the values that a dependency-aware script appends to its reply: the parents that it finished, 1 if the queue
+   * has no dependencies left, and 1 if it wrote feed events.
+   */
   hear(queue: string, [ended, isOver, isFed]: readonly RedisReply[]): void {
     if (isFed === 1) this.onFed(queue)
     if (this.ended.length < KEPT_MAX) this.ended.push(...readEnded(queue, ended))
     if (isOver === 1) this.queues.delete(queue)
   }
 
-  /** For the reply to whatever may have ended them. */
+  /** Empties the buffer of finished parents into the reply of a message that may have finished them. */
   news(): WithEndedParents {
     if (this.ended.length === 0) return {}
     const endedParents = this.ended

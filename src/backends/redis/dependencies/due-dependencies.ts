@@ -1,4 +1,7 @@
-/** What is left over of links: parents nobody has told of, questions of those that wait, and parents that retention would remove. */
+/**
+ * Finds pending dependency work: unsent notifications, children whose poll is due, and parents that retention would
+ * remove.
+ */
 import type { JobId } from '../../../core/job.ts'
 import type { Reply, Request } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
@@ -15,7 +18,7 @@ export interface LinkContext {
 const LOOKED_AT = ['untold', 'leaving', 'questions'] as const
 const QUEUES_A_PROBE = 200
 
-/** Of these queues those where something is to be named. In a Cluster each queue is elsewhere. */
+/** Returns the queues that have due work. In a Cluster each queue has its own slot, so each needs its own call. */
 async function dueQueues(session: RedisSession, queues: readonly string[]): Promise<readonly string[]> {
   const most = session.servers.facts().isCluster ? 1 : QUEUES_A_PROBE
   const parts = chunksOf(queues, most, () => 0).map(async (part) => {
@@ -26,11 +29,11 @@ async function dueQueues(session: RedisSession, queues: readonly string[]): Prom
   return (await Promise.all(parts)).flat()
 }
 
-/** The queues are those that the registry has listed last. */
+/** Checks the queues from the registry's last listing. */
 export const isAnyLinkDue = async (session: RedisSession, { dependencyQueues }: QueueRegistry): Promise<boolean> =>
   dependencyQueues.length > 0 && (await dueQueues(session, dependencyQueues)).length > 0
 
-/** Notes what is known, then goes from queue to queue until there is enough of each kind. */
+/** Records the caller's progress, then collects due work queue by queue, up to `limit` entries of each kind. */
 export async function dependenciesDue(
   { session, registry }: LinkContext,
   { told, forget, finishedChildren, limit }: Request<'dependency.due'>,
@@ -44,7 +47,7 @@ export async function dependenciesDue(
   const leaving: Reply<'dependency.due'>['leaving'][number][] = []
   const queues = [...(await dueQueues(session, registry.dependencyQueues))]
   for (const [index, queue] of queues.entries()) {
-    // Where one look was not enough for all that ask, nothing else is named twice.
+    // A queue is visited again if it has more due polls. That visit must not return the other kinds a second time.
     const wanted = queues.indexOf(queue) < index ? [questions] : [ended, questions, leaving]
     const left = [ended, questions, leaving].map((each) => (wanted.includes(each) ? limit - each.length : 0))
     if (left.every((each) => each <= 0)) break
@@ -54,7 +57,7 @@ export async function dependenciesDue(
     ended.push(...readEnded(queue, over))
     for (const entry of listOf(asking)) {
       const [child, ...parents] = listOf(entry)
-      // Somebody deleted these by hand.
+      // The child's parent list was deleted manually, so release the child.
       if (parents.length === 0)
         await session.run('dependency_notify', queue, [queue, 0, textOf(child), '', 'w', '', '', '', ''])
       else questions.push({ child: nameOf(child), parents: parents.map(textOf) })
@@ -82,7 +85,7 @@ async function noteTold(session: RedisSession, told: Request<'dependency.due'>['
   await Promise.all(calls)
 }
 
-/** As in `dependency_forget.lua`. */
+/** Must match the limit in `dependency_forget.lua`. */
 const NOTES_MAX = 1000
 
 async function forgetNotes(

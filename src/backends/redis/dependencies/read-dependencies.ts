@@ -1,4 +1,4 @@
-/** Reads jobs with what they wait for, and who waits for them. */
+/** Reads jobs together with the parents that block them and the children that depend on them. */
 import { CHILDREN_MAX, CHILDREN_SEEN, type Reply, type Request, type StoredJob } from '../../protocol/index.ts'
 import { type JobView, readJobs } from '../jobs/read.ts'
 import { listOf, numberOf, textOf } from '../reply.ts'

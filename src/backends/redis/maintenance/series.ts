@@ -1,6 +1,6 @@
 /**
- * What ended on the namespace, in buckets of time under its own tag: each is a hash that goes by itself. The names of all queues and types are kept once
- * beside them, so that a bucket is read by them.
+ * Stores time series of finished attempts under the namespace's hash tag. Each time bucket is a hash with an expiry.
+ * The queue and type names are stored once, separately, and give the fields to read from a bucket.
  */
 import { type Reply, type Request, SERIES_BUCKETS, type SeriesBucket, type SeriesPoint } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
@@ -19,7 +19,7 @@ export async function addSeries(session: RedisSession, points: readonly SeriesPo
   await Promise.all(added)
 }
 
-/** A call reads as many hashes, of up to 1,000 fields each. */
+/** The number of hashes that one call reads. Each has up to 1,000 fields. */
 const BUCKETS_A_CALL = 20
 
 export async function readSeries(

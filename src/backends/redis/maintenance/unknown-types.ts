@@ -1,4 +1,7 @@
-/** Upkeep of jobs that claims set aside since their workers had no handler: which types there are, and those that nobody has known for too long. */
+/**
+ * Maintenance for jobs that were deferred because the claiming worker had no handler for them. It lists their types,
+ * and dead-letters jobs whose type has had no handler for too long.
+ */
 import type { JobId } from '../../../core/job.ts'
 import { ASIDE_TYPES_MAX, type QueueType, type Request } from '../../protocol/index.ts'
 import { unknownTypeFailure } from '../../rules.ts'
@@ -11,7 +14,7 @@ export interface TypesAside {
   readonly dead: readonly JobId[]
 }
 
-/** One queue; `left`: how many jobs may still be buried in this call. */
+/** Processes one queue. `left` is the number of jobs that this call may still dead-letter. */
 export async function keepTypes(
   session: RedisSession,
   queue: string,

@@ -1,4 +1,4 @@
-/** Who works on the namespace: one record a worker under the namespace's own tag, and the time of its last beat. */
+/** Stores one record for each worker, with the time of its last heartbeat, under the namespace's hash tag. */
 import type { Reply, Request, SeenWorker } from '../../protocol/index.ts'
 import { readWorker, writeWorker } from '../../shared/worker-record.ts'
 import { listOf, numberOf, optionalNumber, textOf } from '../reply.ts'
@@ -7,7 +7,7 @@ import { addSeries } from './series.ts'
 
 const BEATS_A_CALL = 50
 
-/** One command for the workers of a process. */
+/** Sends the heartbeats of a process's workers in batches. */
 export async function beat(
   session: RedisSession,
   { workers, gone, forgetAfterMs, series }: Request<'worker.heartbeat'>,
@@ -18,7 +18,7 @@ export async function beat(
     const records = part.flatMap((worker) => [worker.id, writeWorker(worker)])
     scheduleInMs = optionalNumber(listOf(await session.runShared('worker_heartbeat', [forgetAfterMs, ...records]))[1])
   }
-  // A chart with a gap is better than a worker that nobody has heard of.
+  // A gap in a chart is better than a failed heartbeat, so errors are ignored.
   if (series !== undefined && series.length > 0) await addSeries(session, series).catch(() => {})
   return { noted: workers.length, ...(scheduleInMs !== null && { scheduleInMs }) }
 }

@@ -1,7 +1,8 @@
 /**
- * Hints that jobs have ended, told only while somebody waits for results: who waits says so in the queue itself, for a while and again
- * while it lasts; a turn that settles in such a queue is told, and says so on a channel of the namespace. So ending a job costs
- * nothing more while nobody waits, and a lost word costs the time of a poll. Events of streams are told in the same way, by their partitions.
+ * Sends hints about finished jobs, but only while a client is waiting for results. A waiting client sets an expiring
+ * marker in the queue and keeps refreshing it. A worker whose ack finds the marker publishes the queue's name on the
+ * namespace's channel. Finishing a job therefore costs nothing extra without waiters, and a lost hint delays a waiter
+ * only until its next poll. Stream events use the same mechanism, with a marker in each partition.
  */
 import type { Clock, TimerHandle, Timers } from '../../../core/clock.ts'
 import type { LuaScript } from '../../../lua/script.ts'
@@ -12,14 +13,14 @@ import type { RedisSession } from '../session.ts'
 
 const SAY_AGAIN_MS = 10_000
 const REMEMBERED_MS = 30_000
-/** How often this process tells of one queue. */
+/** The minimum interval between two hints from this process about one queue. */
 const TELL_MS = 20
 
 export interface EndsOptions {
   readonly session: RedisSession
   readonly clock: Clock
   readonly timers: Timers
-  /** The partitions of a stream, as if each were a queue. */
+  /** Returns the pseudo-queue names of a stream's partitions. */
   readonly placesOf: (stream: string) => Promise<readonly string[]>
 }
 
@@ -28,7 +29,7 @@ const STREAM = streamHint('')
 export class Ends {
   private readonly options: EndsOptions
   private readonly listeners = new EndListeners()
-  /** A write that no replica needs to have. */
+  /** Sets the marker. The script is flagged as not writing, so that it does not wait for replicas. */
   private readonly wait: LuaScript
   private readonly told = new Set<string>()
   private timer: TimerHandle = null
@@ -52,7 +53,7 @@ export class Ends {
     return this.listeners.add(queue, listener)
   }
 
-  /** Jobs of a queue in which somebody waits have ended here. Those of a moment are told together. */
+  /** Called when this process has finished jobs in a queue with waiters. Hints in quick succession are coalesced. */
   ended(queue: string): void {
     this.told.add(queue)
     if (this.isTelling) return
@@ -73,7 +74,7 @@ export class Ends {
     }
     const channel = endsChannel(session.namespace)
     for (const queue of this.told) {
-      // Refused or lost: whoever waits polls.
+      // If the hint is denied or lost, waiters find the result by polling.
       session.servers.command('PUBLISH', channel, [channel, queue]).catch(() => {})
     }
     this.told.clear()

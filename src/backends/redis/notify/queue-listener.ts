@@ -1,13 +1,18 @@
-/** What becomes of queues that have work: told to whoever wakes workers. */
+/** Receives events about queues that have work, in order to wake workers. */
 export interface QueueListener {
-  /** The list in which the script that stores jobs may leave a wake-up by itself; null: whoever stores them says `ready` afterwards. */
+  /**
+   * Returns the wake list that the enqueue script may push to directly. If null, the caller must call `ready`
+   * afterwards.
+   */
   listFor(queue: string): string | null
-  /** Something of the queue can start sooner than before. */
+  /** A job in the queue can start sooner than before. */
   ready(queue: string): void
-  /** A call was sent that may make something ready: an idle worker of this process can ask behind it, before the answer is here. */
+  /**
+   * A call that may make a job ready was sent. An idle local worker can pipeline a claim without waiting for the reply.
+   */
   soon(queue: string): void
-  /** Work is left after a turn; `isClaimed` when the turn claimed what it could. */
+  /** Work remains after an ack-and-claim. `isClaimed` is true if the call claimed as much as it could. */
   left(queue: string, isClaimed: boolean): void
-  /** Whoever came for it had no handler: others may have one. */
+  /** The worker that was woken cannot run the job, but other workers may be able to. */
   strange(queue: string): void
 }

@@ -1,7 +1,9 @@
 /**
- * Wakes one idle worker, not all. A queue that became ready leaves one token in its wake list; of all processes that wait there, one
- * takes it. A worker that leaves work behind passes a token on. Everything here is a hint: a lost token costs the time of a poll.
- * States: `idle` (no worker wants hints), `waiting` (one blocking pop for all wanted queues), `backing off` (the pop failed).
+ * Wakes one idle worker instead of all. When a queue becomes ready, one token is pushed to its wake list, and one of
+ * the processes that block on the list pops it. A worker that leaves work behind pushes another token. Tokens are only
+ * hints: a lost token delays a job until the next poll.
+ *
+ * States: idle (no worker wants hints), waiting (one blocking pop for all wanted queues), backing off (the pop failed).
  */
 import type { Clock, TimerHandle, Timers } from '../../../core/clock.ts'
 import { nonce, type Random } from '../../../core/random.ts'
@@ -12,21 +14,23 @@ import { numberOf } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
 import type { QueueListener } from './queue-listener.ts'
 
-/** One blocking pop; long enough to cost nothing, short enough that a wait which died unseen is replaced. */
+/**
+ * The timeout of one blocking pop. It is long enough to be cheap, and short enough to replace a pop that died silently.
+ */
 const WAIT_MS = 25_000
-/** Pause between two pops, for the worker that the first one woke. */
+/** The pause between two pops, which lets the woken worker claim first. */
 const REARM_MS = 1
 const BACKOFF_CAP_MS = 1_000
 const BACKOFF_BASE_MS = 50
-/** Tokens that may lie in one list: one worker wakes the next while there is work. */
+/** The maximum number of tokens in a list. One is enough, because each worker wakes the next while there is work. */
 const TOKENS_MAX = 1
-/** How many processes are told of a type that was not there before, or of a job that one of them alone takes. */
+/** The number of processes to wake for a job that only some workers can run: a new job type, or a job in a topic. */
 const STRANGE_WAKES = 16
-/** So many tokens lie in a list only when nobody waits there. */
+/** A list reaches this many tokens only if no process is blocked on it. */
 const UNTAKEN = 2
-/** How often a busy worker passes on that there is more. */
+/** The minimum interval at which a busy worker signals that more work remains. */
 const PASS_ON_MS = 20
-/** Whoever has more queues than this takes all their tokens at once, after so many one by one. */
+/** A worker with more queues than this clears all their tokens at once after popping this many individually. */
 const TOKENS_ONE_BY_ONE = 32
 
 interface Subscriber {
@@ -34,7 +38,7 @@ interface Subscriber {
   readonly lists: readonly string[]
   readonly listener: HintListener
   isWanted: boolean
-  /** Tokens that were popped for it. */
+  /** The number of tokens popped for this subscriber. */
   tokens: number
 }
 
@@ -49,13 +53,13 @@ export class Wake implements QueueListener {
   private readonly options: WakeOptions
   private readonly subscribers = new Set<Subscriber>()
   private readonly passedAt = new Map<string, number>()
-  /** Topics of which all are being told; true: again after that. */
+  /** The topics for which a broadcast is in progress. True means that another must follow. */
   private readonly telling = new Map<string, boolean>()
-  /** For whom the pop under way is; null: none is. */
+  /** The subscribers that the current pop serves, or null if no pop is in flight. */
   private popping: readonly Subscriber[] | null = null
   private isNudged = false
   private readonly nudge: string
-  /** A write that no replica needs to have. */
+  /** Pushes a token. The script is flagged as not writing, so that it does not wait for replicas. */
   private readonly hint: LuaScript
   private isClosed = false
   private failures = 0
@@ -67,21 +71,23 @@ export class Wake implements QueueListener {
     this.nudge = nudgeKey(options.session.namespace, nonce(options.random))
   }
 
-  /** The namespace's keys are in another slot than the queue's, so in a Cluster no script can reach both. */
+  /** In a Cluster, wake lists and queues are in different slots, so the enqueue script cannot push a token. */
   listFor(queue: string): string | null {
     const { namespace, servers } = this.options.session
     if (this.options.session.isTopic(queue)) return null
     return servers.facts().isCluster || this.hasIdle(queue) ? null : wakeKey(namespace, queue)
   }
 
-  /** A job of a topic is taken by one worker alone, and nobody here knows by which. */
+  /** Only one specific worker can claim a job in a topic, and it is unknown here, so all are woken. */
   ready(queue: string): void {
     const isWoken = this.wakeOwn(queue)
     if (this.options.session.isTopic(queue)) void this.tellAll(queue)
     else if (!isWoken) this.push(queue)
   }
 
-  /** Whoever has just settled is not idle before this turn of the event loop is over. */
+  /**
+   * Deferred, because a worker that has just acknowledged a job becomes idle only at the end of this event loop tick.
+   */
   soon(queue: string): void {
     this.options.timers.defer(() => this.wakeOwn(queue))
   }
@@ -97,7 +103,7 @@ export class Wake implements QueueListener {
         if (tokens >= UNTAKEN) break
       }
     } catch {
-      // As for one token: a poll finds the work.
+      // Polling finds the work if the tokens are lost.
     }
     const isAgain = this.telling.get(queue) === true
     this.telling.delete(queue)
@@ -111,7 +117,7 @@ export class Wake implements QueueListener {
     this.push(queue)
   }
 
-  /** The next one that is woken may have no handler either, so several are. */
+  /** Wakes several workers, because the next one may have no handler either. */
   strange(queue: string): void {
     for (const { isWanted, queues, listener } of [...this.subscribers])
       if (isWanted && queues.has(queue)) listener(queue)
@@ -122,7 +128,7 @@ export class Wake implements QueueListener {
     return [...this.subscribers].some(({ isWanted, queues }) => isWanted && queues.has(queue))
   }
 
-  /** An idle worker of this process needs no token. */
+  /** Wakes an idle worker in this process, which needs no token. */
   private wakeOwn(queue: string): boolean {
     const idle = [...this.subscribers].filter(({ isWanted, queues }) => isWanted && queues.has(queue))
     const woken = this.options.session.isTopic(queue) ? idle : idle.slice(0, 1)
@@ -133,7 +139,7 @@ export class Wake implements QueueListener {
   private push(queue: string): void {
     const { session } = this.options
     session.servers.run(this.hint, [wakeKey(session.namespace, queue)], [TOKENS_MAX]).catch(() => {
-      // The poll of whoever is idle finds the work.
+      // Idle workers find the work by polling.
     })
   }
 
@@ -154,7 +160,7 @@ export class Wake implements QueueListener {
     }
   }
 
-  /** Starts the blocking pop; one that stands and lacks a queue is interrupted. */
+  /** Starts the blocking pop, or interrupts the current one if it does not cover every wanted queue. */
   private wait(): void {
     if (this.isClosed || this.timer !== null) return
     const idle = [...this.subscribers].filter(({ isWanted, queues }) => isWanted && queues.size > 0)
@@ -183,7 +189,7 @@ export class Wake implements QueueListener {
       servers.run(this.hint, [this.nudge], [TOKENS_MAX]),
       servers.command('PEXPIRE', this.nudge, [this.nudge, 2 * WAIT_MS]),
     ]).catch(() => {
-      // The pop ends by itself within its time.
+      // The pop still ends at its timeout.
     })
   }
 
@@ -192,16 +198,17 @@ export class Wake implements QueueListener {
     this.isNudged = false
     this.failures = 0
     if (queue !== null) this.takeAllTokens(queue)
-    // Whoever wanted it is busy by now: somebody else may be idle.
+    // The worker that wanted the token is busy now, so pass it on to a process that may be idle.
     if (queue !== null && !this.wakeOwn(queue)) this.push(queue)
-    // The woken worker claims first; it is probably busy then and wants no more of this.
+    // Let the woken worker claim first. It will probably be busy afterwards and no longer want hints.
     if (queue === null) this.wait()
     else this.timer = this.options.timers.set(() => this.waitAgain(), REARM_MS, true)
   }
 
   /**
-   * While all were busy, a token may have been left in each of thousands of lists, and every pop names them all to take one. Now and then they
-   * go together, and their worker looks at all its queues. Those of topics may be for somebody else.
+   * While all workers were busy, thousands of lists may each have received a token, and every pop sends all list names
+   * to take just one. So the tokens are periodically deleted together, and the worker checks all its queues. The tokens
+   * of topics are left alone, because they may be meant for another worker.
    */
   private takeAllTokens(queue: string): void {
     const taker = [...this.subscribers].find(({ isWanted, queues }) => isWanted && queues.has(queue))

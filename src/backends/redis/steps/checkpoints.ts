@@ -1,4 +1,7 @@
-/** Reads what jobs have stored of their steps, sends them signals, and hands a replay the records of its source. The layout is in `shelf.lua`. */
+/**
+ * Reads the checkpoints of jobs, delivers signals, and copies the checkpoints of a job to its replay.
+ * `docs/keyspace.md` describes the storage layout.
+ */
 import type { JobDefinition, Payload } from '../../../core/job.ts'
 import {
   type JobSteps,
@@ -29,7 +32,7 @@ export async function steps(session: RedisSession, { queries }: Request<'job.ste
       asked.slice(0, pages.length).forEach(({ index }, place) => {
         jobs[index] = pages[place] === null ? null : pageOf(listOf(pages[place]))
       })
-      // The earliest, also of the clocks of a Cluster: no wait is taken for over before it is.
+      // Cluster nodes have different clocks. Use the earliest, so that no wait is considered over too soon.
       nowMs = Math.min(nowMs || Number.POSITIVE_INFINITY, numberOf(now))
       done += pages.length
     }
@@ -57,7 +60,10 @@ interface Entry {
 
 const TIME_DIGITS = 13
 
-/** Of pairs of a number and a text: the time, a line of JSON, the value. A damaged one has no head, which fails whoever reads it. */
+/**
+ * Decodes pairs of a number and an entry. An entry consists of a timestamp, a line of JSON and the value. A corrupt
+ * entry gets an empty head, which makes its reader fail.
+ */
 function entriesOf(pairs: readonly RedisReply[]): readonly Entry[] {
   return Array.from({ length: pairs.length / 2 }, (_, index) => {
     const bytes = bufferOf(pairs[2 * index + 1])
@@ -80,7 +86,10 @@ const SIGNALLED: Readonly<Record<string, Extract<SignalOutcome, string> | 'damag
   x: 'damaged',
 }
 
-/** One script after the other, so that signals keep their order. `onReady` is told of queues in which a job was woken. */
+/**
+ * Runs the scripts sequentially to preserve the order of the signals. Calls `onReady` for queues in which a job was
+ * woken.
+ */
 export async function signal(
   session: RedisSession,
   { signals }: Request<'job.signal'>,
@@ -120,7 +129,10 @@ async function signalFinished(
 
 export const inheritsSteps = ({ steps }: JobDefinition): boolean => steps !== undefined
 
-/** The records go first, in calls of the usual size, so that no claim finds the job without them. Upkeep removes those whose job never came. */
+/**
+ * Stores the inherited checkpoints before the job, in batches, so that no claim finds the job without them. Maintenance
+ * removes checkpoints whose job was never stored.
+ */
 export async function enqueueWithSteps(
   context: EnqueueContext,
   request: Request<'job.enqueue'>,
@@ -143,7 +155,7 @@ export async function enqueueWithSteps(
   }
   const reply = await enqueue(context, request)
   for (const { queue, local, index } of heirs) {
-    // What was stored must be answered, whatever becomes of this: upkeep does the same later.
+    // Delete the unused checkpoints. A failure must not hide the enqueue's result, and maintenance cleans up later.
     if (reply.results[index]?.outcome !== 'created') await session.run('job_inherit', queue, [local]).catch(() => null)
   }
   return reply

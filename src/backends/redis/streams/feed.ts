@@ -1,6 +1,7 @@
 /**
- * The feed on Redis. A script that ends jobs can write to the slot of its queue alone, so each queue has a list of its own (`feed`), from which any process carries
- * it over to the partitions of the stream and cuts it then. A partition knows how far it has each queue: what is carried twice is there once.
+ * The job event feed on Redis. A script that finishes jobs can write only to its queue's slot, so each queue has its
+ * own outbox (the `feed` key). Any process relays the outbox to the partitions of the feed stream and then trims it.
+ * Each partition records how far it has received each queue, so an entry that is relayed twice is stored once.
  */
 
 import type { Clock, Timers } from '../../../core/clock.ts'
@@ -22,7 +23,7 @@ export interface FeedOptions {
   readonly records: StreamRecords
   readonly clock: Clock
   readonly timers: Timers
-  /** Told when somebody waits for events. */
+  /** Called when events were relayed and a consumer is waiting for them. */
   readonly onPublished: (hint: string) => void
 }
 
@@ -35,18 +36,18 @@ const STATES: Readonly<Record<string, JobState>> = {
   W: 'retry_wait',
 }
 
-/** Entries of a queue that are carried at once, each with the jobs that one call has ended. */
+/** The number of outbox entries to relay at once. Each entry contains the jobs that one call finished. */
 const ENTRIES = 20
-/** How long ends of this process wait for others that are carried with them. */
+/** How long this process waits to batch its own events before relaying them. */
 const SOON_MS = 20
-/** Who polls looks so often for what other processes have left. */
+/** How often a polling reader checks for events that other processes have not relayed. */
 const LOOK_MS = 1_000
 
 export class Feed {
   private readonly options: FeedOptions
-  /** Queues of which this process has ended jobs since they were carried. */
+  /** The queues in which this process has written events since their last relay. */
   private readonly dirty = new Set<string>()
-  /** By queue the last carrying that was asked for, and whether it has begun. */
+  /** The latest requested relay of each queue, and whether it has started. */
   private readonly carrying = new Map<string, { readonly done: Promise<void>; hasBegun: boolean }>()
   private isArmed = false
   private running: Promise<void> | null = null
@@ -58,7 +59,10 @@ export class Feed {
     options.session.links.onFed = (queue) => this.isFed(queue)
   }
 
-  /** Resolves when whoever ends a job from now on tells of it, or nobody does. The same for moves; undefined: as it was. */
+  /**
+   * Enables or disables the feed, and resolves when the setting applies to every queue. `hasMoves` controls
+   * non-terminal state changes, and is left unchanged if undefined.
+   */
   async turn(isOn: boolean, hasMoves: boolean | undefined): Promise<void> {
     const { session, registry } = this.options
     await registry.feed(isOn, hasMoves)
@@ -68,9 +72,9 @@ export class Feed {
     if (!isOn) await this.carry()
   }
 
-  /** Resolves when all that had ended before is in the stream. */
+  /** Resolves when all events written before this call are in the stream. */
   carry(): Promise<void> {
-    // One that is under way may have passed a queue already.
+    // A relay that is in progress may already have passed a queue, so another one must follow.
     if (this.running !== null) {
       this.next ??= this.running.catch(() => {}).then(() => this.start())
       return this.next
@@ -88,7 +92,9 @@ export class Feed {
     return running
   }
 
-  /** For those who come again and again: what this process has ended, and now and then all. */
+  /**
+   * A cheaper relay for frequent readers: it covers this process's events on every call, and all queues periodically.
+   */
   async carryNow(): Promise<void> {
     if (this.options.clock.monotonic() - this.lookedAt >= LOOK_MS) await this.carry()
     else await this.carryDirty()
@@ -113,7 +119,7 @@ export class Feed {
     this.options.timers.set(
       () => {
         this.isArmed = false
-        // What fails stays in its queue, for whoever looks next.
+        // After a failure the events remain in the outbox for the next relay.
         this.carryDirty().catch(() => {})
       },
       SOON_MS,
@@ -121,7 +127,10 @@ export class Feed {
     )
   }
 
-  /** One after the other: two at once would both send what neither has cut yet, and the more so the busier the server is. */
+  /**
+   * Serializes the relays of one queue. Concurrent relays would both send the entries that neither has trimmed yet, and
+   * the duplicate work would grow with the server's load.
+   */
   private carryQueue(queue: string): Promise<void> {
     const before = this.carrying.get(queue)
     if (before?.hasBegun === false) return before.done
@@ -176,14 +185,14 @@ export class Feed {
   }
 }
 
-/** Texts of one length sort as the ids do. */
+/** Pads a stream id to a fixed length, so that string order matches id order. */
 const sortable = (id: string): string =>
   id
     .split('-')
     .map((part) => part.padStart(16, '0'))
     .join('-')
 
-/** As `feed.lua` writes it. The place begins with the time. */
+/** Decodes an outbox event. `place` is the entry's stream id, which starts with the timestamp. */
 function readChange(
   queue: string,
   id: string,

@@ -1,12 +1,13 @@
 /**
- * The epochs that consumers of this process hold partitions with. Once a server has been changed, events may be lost that they have read, and others may
- * come under the same offsets: so an epoch from before is not good any more, and whoever has it takes the partition anew, from where its group is.
+ * Tracks the epochs of the partition leases that this process's consumers hold. After a server change, events that a
+ * consumer has read may be lost, and new events may reuse their offsets. Earlier epochs are therefore treated as stale,
+ * and the consumer must lease the partition again and restart from its group's stored offset.
  */
 export class HeldEpochs {
   private held = new Map<string, number>()
   private readonly doubted = new Map<string, number>()
 
-  /** The epoch that is to be given back before the partition is held again. */
+  /** Returns the stale epoch that must be released before the partition is leased again. */
   doubtedIn(place: string): number | undefined {
     return this.doubted.get(place)
   }

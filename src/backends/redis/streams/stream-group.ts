@@ -1,6 +1,7 @@
 /**
- * One call about a group: its changes in their order, then where it is in every partition. That the group is there stands in the slot of the namespace,
- * where it is in that of each partition: who joins is noted there first, so that pruning waits for it, and takes its place wherever it comes first.
+ * Handles one `stream.group` call: applies the changes in order, then reads the group's position in every partition. A
+ * group's membership is stored in the namespace's slot, and its positions in the slots of the partitions. A new group
+ * is registered first, so that pruning waits for it. Its position in a partition is created on first access.
  */
 import { delay, type Timers } from '../../../core/clock.ts'
 import type { GroupChange, GroupOutcome, GroupPosition, GroupStart, Reply, Request } from '../../protocol/index.ts'
@@ -16,12 +17,12 @@ export interface GroupContext {
   readonly session: RedisSession
   readonly records: StreamRecords
   readonly epochs: HeldEpochs
-  /** Where groups were last in each partition. */
+  /** The last known position of each group in each partition. */
   readonly seen: Map<string, GroupPosition>
   readonly timers: Timers
 }
 
-/** How long a partition of a Cluster is waited for that no change is about. */
+/** How long to wait for a Cluster partition that no change in the call affects. */
 const PATIENCE_MS = 250
 
 const OUTCOMES: Readonly<Record<string, GroupOutcome>> = { d: 'done', h: 'held', l: 'lost', b: 'beyond' }
@@ -30,7 +31,7 @@ type PlacedChange = Exclude<GroupChange, { readonly kind: 'join' | 'drop' }>
 
 interface Pending {
   readonly change: PlacedChange
-  /** Among all changes of the call. */
+  /** The index of the change in the request. */
   readonly index: number
 }
 
@@ -39,7 +40,7 @@ export class GroupCall {
   private readonly request: Request<'stream.group'>
   private readonly outcomes: GroupOutcome[]
   private record: StreamRecord | null = null
-  /** Whether what is known of the group was asked for in this call. */
+  /** True if the group's membership was read from Redis during this call. */
   private isFresh = false
   private learning: Promise<void> | null = null
   private pending: Pending[] = []
@@ -54,7 +55,7 @@ export class GroupCall {
     const { stream, changes } = this.request
     this.record = await this.context.records.find(stream)
     if (this.record === null) return { outcomes: this.outcomes, positions: [] }
-    // Somebody else may have dropped it; whoever does not join hears of that from the partitions.
+    // Another process may have dropped the group. A call that does not join learns that from the partitions.
     if (this.member === undefined || changes.some(isJoining)) await this.learn(this.record)
     for (const [index, change] of changes.entries()) await this.prepare(change, index)
     const positions = await this.flush(true)
@@ -101,7 +102,7 @@ export class GroupCall {
     await together(places.map((place) => session.run('stream_leave', place, [group, join])))
   }
 
-  /** Reads once more what is known of the group, unless that is another than `seen` by now. */
+  /** Rereads the stream's record, unless it has already been replaced since `seen`. */
   private async learn(seen: StreamRecord | null): Promise<void> {
     if (this.record !== seen) return
     this.learning ??= this.context.records.read(this.request.stream).then((record) => {
@@ -112,7 +113,7 @@ export class GroupCall {
     await this.learning
   }
 
-  /** Sends what is pending, and where all positions are wanted, asks every partition. */
+  /** Sends the pending changes. With `isWhole`, also reads the positions of all other partitions. */
   private async flush(isWhole: boolean): Promise<readonly GroupPosition[]> {
     const { pending } = this
     this.pending = []
@@ -130,7 +131,10 @@ export class GroupCall {
     return (await together(calls)).flatMap((position) => position ?? [])
   }
 
-  /** While a partition cannot be reached, a group goes on in the others. One that begins at the end must have been told where that is. */
+  /**
+   * Falls back to the last known position, so that one unreachable partition does not block the others. A group that
+   * starts at the end has no fallback until it has read that offset once.
+   */
   private async orLastSeen(position: Promise<GroupPosition | null>, partition: number): Promise<GroupPosition | null> {
     const { member } = this
     const begun = member?.from === 'start' ? { offset: 0, epoch: 0, holder: null, heldMs: null } : undefined
@@ -144,7 +148,7 @@ export class GroupCall {
     return `${placeOf(this.request.stream, partition)} ${this.request.group}`
   }
 
-  /** null: there is no such group. */
+  /** Applies the changes for one partition. Returns null if the group does not exist. */
   private async change(partition: number, own: readonly Pending[]): Promise<GroupPosition | null> {
     const { session, epochs, seen } = this.context
     const name = this.nameIn(partition)
@@ -189,11 +193,11 @@ type Joining = Extract<GroupChange, { readonly from: GroupStart }>
 const isJoining = (change: GroupChange): change is Joining =>
   change.kind === 'join' || (change.kind === 'hold' && change.epoch === null)
 
-/** What becomes of a change where there is no such group. */
+/** The outcome of a change to a group that does not exist. */
 const refusalOf = (change: PlacedChange): GroupOutcome =>
   change.kind === 'seek' || change.epoch === null ? 'unknown' : 'lost'
 
-/** Kind, epoch, number and holder, as `stream_group` takes them. */
+/** Returns the arguments of `stream_group` for one change: kind, epoch, number and holder. */
 function argumentsOf(change: PlacedChange): readonly RedisArgument[] {
   switch (change.kind) {
     case 'hold':

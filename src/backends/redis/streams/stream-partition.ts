@@ -1,6 +1,6 @@
 /**
- * One partition of a stream, which has a slot of its own: its events are a native stream of Redis whose ids are their offsets, so that the server
- * itself refuses an offset twice. Payloads go through no script but the one that appends them.
+ * Reads one partition of a stream. Each partition has its own slot, and is a native Redis stream whose entry ids are
+ * the offsets, so the server itself rejects a duplicate offset. Payloads pass through Lua only when they are appended.
  */
 
 import {
@@ -19,10 +19,10 @@ import { bufferOf, listOf, numberOf, optionalText, storedValue } from '../reply.
 import type { RedisSession } from '../session.ts'
 import type { Member } from './stream-record.ts'
 
-/** What stands for a queue in the names of its keys. No queue can have it. */
+/** The pseudo-queue name used in the partition's keys. No real queue can have this name. */
 export const placeOf = (stream: string, partition: number): string => `${streamHint(stream)}/${partition}`
 
-/** The two arguments of an event. */
+/** Encodes an event as two script arguments. */
 export const packEvent = ({ type, key, payload }: NewEvent): readonly RedisArgument[] => [
   key === null ? type : `${type}\n${key}`,
   valueArgument(payload),
@@ -37,7 +37,7 @@ export const packEvents = (events: readonly NewEvent[]): readonly RedisArgument[
 /** The fields of a group in the `positions` hash: its position and its crash record. */
 export const fieldsOf = (group: string): readonly string[] => [group, `${group}\ncrashes`]
 
-/** Digits of a time, in front of what is said of an event. */
+/** The number of digits in the timestamp at the start of an event's header. */
 const TIME_LENGTH = 13
 const NEWLINE = 10
 
@@ -67,7 +67,7 @@ export async function eventsAfter(
   return listOf(reply).map((entry) => readEvent(entry, partition))
 }
 
-/** How a partition stands, and where groups are in it, as `stream_describe` tells both. */
+/** The offsets of a partition and the raw positions of groups in it, as `stream_describe` returns them. */
 export interface PartitionView extends StreamPartition {
   readonly nowMs: number
   readonly places: readonly (string | null)[]
@@ -85,7 +85,7 @@ export function readView([now, end, first, places]: readonly RedisReply[]): Part
 export const lookAt = async (session: RedisSession, place: string, groups: readonly string[]): Promise<PartitionView> =>
   readView(listOf(await session.run('stream_describe', place, groups)))
 
-/** Where a group is. One without a place, or with that of an earlier time, will begin where it joined. */
+/** Decodes a group's position. If it has none, or only one from an earlier join, the group's starting point applies. */
 export function positionOf(
   { join, from }: Member,
   { nowMs, first, end }: PartitionView,
@@ -106,7 +106,10 @@ export function positionOf(
   }
 }
 
-/** How much more than all before the next look of a read may bring that is bounded in bytes: Redis can only be told how many events. */
+/**
+ * XRANGE can limit only the number of events, so a read with a byte limit fetches in growing batches. Each batch is at
+ * most this many times the number of events read so far.
+ */
 const GROWTH = 8
 
 async function eventsWithin(session: RedisSession, read: EventRead): Promise<readonly StoredEvent[]> {
@@ -130,7 +133,7 @@ async function eventsWithin(session: RedisSession, read: EventRead): Promise<rea
 export async function readPartition(session: RedisSession, read: EventRead): Promise<EventsRead> {
   const looking = lookAt(session, placeOf(read.stream, read.partition), [])
   const [{ first, end }, events] = await Promise.all([looking, eventsWithin(session, read)])
-  // Between the two some may have come, or gone; or somebody has deleted some by hand.
+  // Events may have been published or pruned between the two reads, or deleted manually.
   const [next] = events
   const last = Math.max(end, events.at(-1)?.offset ?? 0)
   const isGap = next !== undefined && next.offset > Math.max(first, read.after + 1)

@@ -1,4 +1,4 @@
-/** Removes the oldest events of a stream, partition by partition, a bounded number in each step. */
+/** Removes the oldest events of a stream, one partition at a time and in bounded batches. */
 import type { Reply, Request } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import { listOf, numberOf } from '../reply.ts'
@@ -6,7 +6,7 @@ import type { RedisSession } from '../session.ts'
 import { eventsAfter, lookAt, placeOf } from './stream-partition.ts'
 import type { StreamRecord, StreamRecords } from './stream-record.ts'
 
-/** What one script removes: a fraction of a millisecond. */
+/** The number of events that one script removes, which takes a fraction of a millisecond. */
 const STEP_EVENTS = 10_000
 
 export interface PruneContext {
@@ -31,7 +31,7 @@ export async function prune(context: PruneContext, request: Request<'stream.prun
 
 interface Bounds {
   readonly limit: number
-  /** By group, added to. */
+  /** Accumulates the number of unacknowledged events removed for each group. */
   readonly missed: Map<string, number>
 }
 
@@ -65,7 +65,8 @@ class PartitionPrune {
       const joins = Math.max(record.joins, seen)
       const [removed, more, lost] = await this.send(record, { through, limit, joins })
       if (more === undefined) {
-        // A group has joined that this process has not heard of. What is read now has it, unless it has gone again.
+        // A group has joined since the record was cached. Reread the record, which includes the group unless it was
+        // dropped.
         seen = numberOf(removed)
         continue
       }
@@ -89,8 +90,8 @@ class PartitionPrune {
   }
 
   /**
-   * The last of the oldest events that are old enough, or one beyond `limit` of them; 0: none is. Times rise with offsets, so a few single events
-   * tell: in steps that double, then halve.
+   * Returns the offset of the newest event that is old enough to prune, searching at most `limit` + 1 events.
+   * Timestamps increase with offsets, so an exponential search followed by a binary search needs only a few reads.
    */
   async lastOfAge(limit: number): Promise<number> {
     const { olderThanMs, stream } = this.request

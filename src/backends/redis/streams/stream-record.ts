@@ -1,6 +1,7 @@
 /**
- * What is known of the streams of a namespace, in its own slot: how many partitions each has, what it keeps, and which groups read it. The number of
- * partitions never changes, and a group is asked for anew wherever a partition does not know it: so both are remembered here.
+ * Reads and caches the metadata of streams, which is stored in the namespace's slot: partition count, retention and
+ * consumer groups. Caching is safe because the partition count never changes, and the groups are reread whenever a
+ * partition does not recognize one.
  */
 import type { GroupStart, StreamChange, StreamKeep } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
@@ -8,10 +9,12 @@ import { streamsKey } from '../key.ts'
 import { listOf, optionalText, textOf } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
 
-/** A group as it joined: places of an earlier time, which a partition may still have, are not its own. */
+/**
+ * One membership of a group. A partition may still have a position from an earlier membership, which does not apply.
+ */
 export interface Member {
   readonly group: string
-  /** Which join of the stream it was. */
+  /** The sequence number of this join within the stream. */
   readonly join: number
   readonly from: GroupStart
 }
@@ -19,14 +22,14 @@ export interface Member {
 export interface StreamRecord {
   readonly partitions: number
   readonly keep: StreamKeep
-  /** How many groups have ever joined. */
+  /** The total number of joins so far. */
   readonly joins: number
   readonly members: readonly Member[]
 }
 
 const numberOrNull = (word = '-'): number | null => (word === '-' ? null : Number(word))
 
-/** As `stream_make` and `stream_join` write it. */
+/** Parses the format that `stream_make` and `stream_join` write. */
 function readRecord(text: string): StreamRecord {
   const [head = '', ...lines] = text.split('\n').slice(0, -1)
   const [partitions, ageMs, events, joins] = head.split(' ')
@@ -51,12 +54,12 @@ export class StreamRecords {
     this.key = streamsKey(session.namespace)
   }
 
-  /** As it was last seen; null: there is no such stream. */
+  /** Returns the cached record, or reads it. Returns null if the stream does not exist. */
   async find(stream: string): Promise<StreamRecord | null> {
     return this.known.get(stream) ?? this.read(stream)
   }
 
-  /** Without asking. */
+  /** Returns the cached record without querying Redis. */
   remembered(stream: string): StreamRecord | undefined {
     return this.known.get(stream)
   }
@@ -70,7 +73,7 @@ export class StreamRecords {
     return new Map(found.flatMap(([name, record]) => (record === null ? [] : [[name, record]])))
   }
 
-  /** By name. */
+  /** Returns all streams, sorted by name. */
   async all(): Promise<ReadonlyMap<string, StreamRecord>> {
     const reply = listOf(await this.session.servers.command('HGETALL', this.key, [this.key]))
     const found: (readonly [string, StreamRecord])[] = []
@@ -87,7 +90,7 @@ export class StreamRecords {
     this.take(stream, await this.session.runShared('stream_make', [stream, partitions ?? 1, kept]))
   }
 
-  /** Nothing happens to a group that is there already. */
+  /** Adds a group. An existing group is unchanged. */
   async join(stream: string, group: string, from: GroupStart): Promise<StreamRecord | null> {
     const letter = from === 'start' ? 's' : 'e'
     return this.take(stream, await this.session.runShared('stream_join', [stream, group, letter]))
@@ -97,7 +100,7 @@ export class StreamRecords {
     return this.take(stream, await this.session.runShared('stream_join', [stream, group, '']))
   }
 
-  /** Another server may know others. */
+  /** Clears the cache after a server change. */
   forget(): void {
     this.known.clear()
   }

@@ -1,4 +1,6 @@
-/** The messages about streams on Redis. One about several partitions is a script for each, since each may be on a node of its own. */
+/**
+ * Handles the stream messages on Redis. Each partition may be on a different node, so each gets its own script call.
+ */
 import type { Clock, Timers } from '../../../core/clock.ts'
 import {
   FEED,
@@ -26,7 +28,7 @@ export interface StreamsOptions {
   readonly timers: Timers
   readonly clock: Clock
   readonly registry: QueueRegistry
-  /** Told of streams whose events somebody waits for, when there are some. */
+  /** Called when events were published to a stream that a consumer is waiting on. */
   readonly onPublished: (hint: string) => void
 }
 
@@ -101,7 +103,7 @@ export class Streams {
     return { offsets }
   }
 
-  /** All or none; answers the offset of the first. */
+  /** Appends events to one partition atomically, and returns the offset of the first. */
   private async append(
     { stream, nonce, resend }: Request<'stream.publish'>,
     [partition, events]: readonly [number, readonly NewEvent[]],
@@ -122,13 +124,13 @@ export class Streams {
   }
 
   async group(request: Request<'stream.group'>): Promise<Reply<'stream.group'>> {
-    // Who reads by hand asks first where the group is.
+    // A manual read starts by asking for the group's position, so the feed must be up to date by then.
     if (request.stream === FEED && request.changes.every(({ kind }) => kind === 'join')) await this.feed.carry()
     const { session, records, epochs, seen, timers } = this
     return new GroupCall({ session, records, epochs, seen, timers }, request).take()
   }
 
-  /** Tells whether there is more to be removed of the feed. */
+  /** Applies retention to the feed. Returns true if more events remain to be removed. */
   async pruneFeed(): Promise<boolean> {
     const record = await this.records.read(FEED)
     if (record === null) return false
@@ -140,13 +142,13 @@ export class Streams {
     return prune({ session: this.session, records: this.records }, request)
   }
 
-  /** Where it must be said that somebody waits for events of this stream. */
+  /** Returns the pseudo-queue names in which a consumer of this stream must set its wait marker. */
   async placesOf(stream: string): Promise<readonly string[]> {
     const record = await this.records.find(stream)
     return record === null ? [] : partitionsOf(record).map((partition) => placeOf(stream, partition))
   }
 
-  /** A server may be another one than before. */
+  /** Discards the cached state after a server change. */
   doubt(): void {
     this.records.forget()
     this.epochs.doubtAll()
