@@ -1,6 +1,6 @@
 /**
- * The memory store behind the backend interface. Stores opened under one name share their jobs within the process;
- * an unnamed store is private to its client.
+ * The memory backend. Clients in one process that open the same name share a store. An unnamed store is private to its
+ * client.
  */
 import type { Backend, BackendOptions, CancelListener, HintListener, HintSubscription } from '../backend.ts'
 import type { Capabilities } from '../capabilities.ts'
@@ -28,7 +28,7 @@ export const MEMORY_CAPABILITIES: Capabilities = Object.freeze({
   rateLimits: true,
 })
 
-/** What may make jobs ready. */
+/** The messages that may make jobs ready. */
 const FILLING: ReadonlySet<MessageType> = new Set<MessageType>([
   'job.enqueue',
   'job.promote',
@@ -45,7 +45,7 @@ interface Shared {
   readonly ends: EndListeners
 }
 
-/** Named stores of this process, by name and namespace. They live as long as the process, as a database would. */
+/** The named stores of this process, by name and namespace. Like a database, they outlive their clients. */
 const named = new Map<string, Shared>()
 
 function share(name: string, { namespace, clock }: BackendOptions): Shared {
@@ -83,7 +83,7 @@ export class MemoryBackend implements Backend {
       if (this.shared.ends.isAwaited) this.shared.ends.tell(queuesEnded(type, request))
       if (FILLING.has(type)) this.hint(null)
       else if (type !== 'job.ackAndClaim' || this.shared.store.hasHadPolicies) {
-        // What follows in a topic goes to the same worker as a rule, which asks as it settles.
+        // After an ack, the same worker usually claims the topic's next job in the same call, so no hint is needed.
         const isTaken = type !== 'job.ackAndClaim'
         for (const queue of freedQueues(type, request, reply))
           if (this.shared.store.isLimited(queue) || (isTaken && this.shared.store.isTopic(queue))) this.hint(queue)

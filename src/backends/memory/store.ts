@@ -1,6 +1,6 @@
 /**
- * The reference model: the protocol on plain maps, with the injected clock as the store's clock.
- * Synchronous and single-threaded, so every handler is atomic. The other stores are tested against it.
+ * The reference implementation of the protocol, on plain maps and the injected clock. It is synchronous and
+ * single-threaded, so every handler is atomic. The other stores are tested against it.
  */
 
 import type { Clock } from '../../core/clock.ts'
@@ -41,7 +41,7 @@ export class MemoryStore {
   private readonly clock: Clock
   private readonly jobs = new Map<JobId, JobRow>()
   private readonly running = new InFlightSet<JobRow>()
-  /** Terminal rows and outputs with an end of their time. */
+  /** Finished jobs whose record or output has an expiry time. */
   private readonly expiring = new Set<JobRow>()
   private readonly queues = new Map<string, Queue>()
   private readonly keys = new Map<string, JobRow>()
@@ -54,7 +54,7 @@ export class MemoryStore {
     this.movedOn(row)
   })
   private sequence = 0
-  /** Until then no queue has limits. */
+  /** False until the first policy is set. Until then no queue can have limits. */
   hasHadPolicies = false
 
   private readonly kept = {
@@ -259,7 +259,7 @@ export class MemoryStore {
     return taken
   }
 
-  /** What this very claim was given when it was first sent, in the same order. */
+  /** Returns the jobs that this claim received when it was first sent, in the same order. */
   private grantedBefore({ workerId, nonce }: Claim): JobRow[] {
     const ordinalOf = ({ run }: JobRow): number => Number(run.token?.slice(run.token.lastIndexOf('.') + 1))
     return this.running
@@ -338,7 +338,7 @@ export class MemoryStore {
     return (this.queues.get(queue)?.topic ?? null) !== null
   }
 
-  /** Whether a start in the queue may wait for an attempt to end. */
+  /** Returns whether a limit may make jobs in the queue wait for a running attempt to finish. */
   isLimited(queue: string): boolean {
     return this.queues.get(queue)?.limiter?.holdsClaims === true
   }

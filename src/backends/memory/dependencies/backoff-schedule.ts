@@ -1,22 +1,22 @@
-/** Jobs that somebody has to look at again and again, each time after twice as long. */
+/** Schedules repeated checks of jobs with exponential backoff. */
 import type { JobId } from '../../../core/job.ts'
 import { LOOK_AGAIN } from '../../protocol/index.ts'
 
 interface Look {
   readonly at: number
-  /** From this look to the next. */
+  /** The delay from this check to the next. */
   readonly waitMs: number
 }
 
 export class Intervals {
   private readonly looks = new Map<JobId, Look>()
 
-  /** From `at` on; one that is known stays as it is. */
+  /** Schedules the first check at `at`. A job that is already scheduled is unchanged. */
   add(id: JobId, at: number, waitMs: number = LOOK_AGAIN.firstMs): void {
     if (!this.looks.has(id)) this.looks.set(id, { at, waitMs })
   }
 
-  /** First looked at after the shortest wait. */
+  /** Schedules the first check after the initial delay. */
   addLater(id: JobId, now: number): void {
     this.add(id, now + LOOK_AGAIN.firstMs, 2 * LOOK_AGAIN.firstMs)
   }
@@ -30,7 +30,7 @@ export class Intervals {
     return false
   }
 
-  /** Up to `limit` that are due, the first ones first, and puts off their next look. */
+  /** Returns up to `limit` due jobs, earliest first, and postpones their next check. */
   take(now: number, limit: number): readonly JobId[] {
     const due = [...this.looks].filter(([, { at }]) => at <= now).sort(([, a], [, b]) => a.at - b.at)
     return due.slice(0, limit).map(([id, { waitMs }]) => {

@@ -1,4 +1,4 @@
-/** The jobs of the memory store that wait for others, with the parents that they still wait for. */
+/** Tracks the `waiting` jobs of the memory store and the parents that still block them. */
 import type { Failure, JobId } from '../../../core/job.ts'
 import type { NotificationOutcome, ParentNotification, Reply, Request } from '../../protocol/index.ts'
 import { bury } from '../jobs/ack.ts'
@@ -8,7 +8,7 @@ import { Intervals } from './backoff-schedule.ts'
 interface Held {
   readonly row: JobRow
   readonly open: Set<JobId>
-  /** Since when a parent of it is not there; null: it knows of none. */
+  /** When a parent was first reported missing, or null if none was. */
   unknownSince: number | null
 }
 
@@ -27,7 +27,7 @@ export class HeldRows {
     this.questions.addLater(id, now)
   }
 
-  /** Told of each that waits no more. */
+  /** Called when a job stops waiting. */
   delete(id: JobId): void {
     this.held.delete(id)
     this.questions.delete(id)
@@ -63,7 +63,7 @@ export class HeldRows {
     // @guard memory-child-waits-for-all-parents
     if (open.size > 0) return 'waits'
     this.delete(news.child)
-    // Its delay begins now.
+    // The job's delay starts when it is released.
     row.runAt = row.definition.runAt ?? now + row.definition.delayMs
     row.move(row.runAt > now ? 'schedule' : 'queue', now)
     this.onMoved(row)

@@ -1,4 +1,4 @@
-/** Jobs of the memory store that wait for others: the notes under their parents, and they themselves. */
+/** Job dependencies in the memory store. Combines the index of parents with the set of blocked children. */
 import type { JobId } from '../../../core/job.ts'
 import type { Reply, Request, StoredJob, WithEndedParents } from '../../protocol/index.ts'
 import type { JobRow } from '../jobs/row.ts'
@@ -10,20 +10,20 @@ export class Links {
   private readonly notes: Notes
   private readonly held: HeldRows
 
-  /** `onMoved`: told of every job that waits for others no more. */
+  /** `onMoved` is called for every job that stops waiting for its parents. */
   constructor(jobs: ReadonlyMap<JobId, JobRow>, onMoved: (row: JobRow) => void) {
     this.notes = new Notes(jobs)
     this.held = new HeldRows(onMoved)
   }
 
-  /** Told of every new job. */
+  /** Called for every new job. */
   stored(row: JobRow, now: number): void {
     if (row.state === 'waiting') this.held.add(row, now)
     const { id, children } = row.definition
     if (children !== undefined) this.notes.add(id, children)
   }
 
-  /** Told of every job that has ended. */
+  /** Called for every job that finishes. */
   ended(row: JobRow): void {
     if (row.definition.after !== undefined) this.held.delete(row.definition.id)
     this.notes.ended(row)
@@ -34,12 +34,14 @@ export class Links {
     }
   }
 
-  /** Whether retention has to leave the job where it is; it is named as leaving then. */
+  /**
+   * Returns true if the job has children, so that retention must skip it. `dependency.due` then reports it as expired.
+   */
   keeps(row: JobRow, now: number): boolean {
     return this.notes.keeps(row.definition.id, now)
   }
 
-  /** Told of every record that is removed. */
+  /** Called for every job that is removed. */
   removed(id: JobId): void {
     this.notes.removed(id)
   }
@@ -56,18 +58,18 @@ export class Links {
     return { ...this.notes.due(request, now), questions: this.held.due(request.limit, now) }
   }
 
-  /** A reply that may have ended jobs, with what is to be told of that. */
+  /** Adds the parents that have just finished to a reply. */
   withNews<T extends object>(reply: T): T & WithEndedParents {
     const endedParents = this.notes.news()
     return endedParents.length === 0 ? reply : { ...reply, endedParents }
   }
 
-  /** Whether `dependency.due` has something to name. */
+  /** Returns whether `dependency.due` has work to return. */
   isDue(now: number): boolean {
     return this.notes.isDue(now) || this.held.isDue(now)
   }
 
-  /** A job as `job.get` gives it. */
+  /** Returns the job with its dependency fields, for `job.get`. */
   view(row: JobRow, childrenAfter: JobId | undefined): StoredJob {
     const { id } = row.definition
     const children = this.notes.childrenOf(id, childrenAfter)

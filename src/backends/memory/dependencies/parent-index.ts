@@ -1,6 +1,6 @@
 /**
- * What is noted under the parents of the memory store: which jobs wait for them, and who of these was told. A note outlives the record of its
- * parent until everybody was told, and keeps retention away from it.
+ * Indexes the children of each parent in the memory store, and tracks which of them have been notified. An entry
+ * protects its parent from retention, and outlives a removed parent until all children have been notified.
  */
 import { isTerminal, type JobDefinition, type JobId, type TerminalState } from '../../../core/job.ts'
 import { CHILDREN_MAX, CHILDREN_SEEN, type EndedParent, type Reply, type Request } from '../../protocol/index.ts'
@@ -11,7 +11,7 @@ import { Intervals } from './backoff-schedule.ts'
 interface Noted {
   readonly untold: Set<JobId>
   readonly told: Set<JobId>
-  /** null: it has not ended. */
+  /** The parent's terminal state, or null if it is unfinished. */
   ended: TerminalState | null
 }
 
@@ -20,20 +20,20 @@ const NOBODY: readonly EndedParent[] = []
 export class Notes {
   private readonly jobs: ReadonlyMap<JobId, JobRow>
   private readonly notes = new Map<JobId, Noted>()
-  /** Parents that have ended and have children to tell. */
+  /** Finished parents with pending notifications. */
   private readonly unheard = new Set<JobId>()
-  /** Ended badly, and the replay that has made it good. */
+  /** Maps a failed parent to the completed replay that resolved it. */
   private readonly madeGood = new Map<JobId, JobId>()
   /** Parents that retention would remove. */
   private readonly leaving = new Intervals()
-  /** Ended since the last reply that names such parents. */
+  /** Parents that have finished since the last reply that reported finished parents. */
   private fresh: JobId[] = []
 
   constructor(jobs: ReadonlyMap<JobId, JobRow>) {
     this.jobs = jobs
   }
 
-  /** Notes the children with which a job was stored. */
+  /** Registers the children that were enqueued together with a job. */
   add(id: JobId, children: readonly JobId[]): void {
     for (const child of children) this.note(id, child, null)
   }
@@ -56,11 +56,11 @@ export class Notes {
   private note(parent: JobId, child: JobId, ended: TerminalState | null): void {
     const noted = this.notes.get(parent) ?? { untold: new Set(), told: new Set(), ended }
     this.notes.set(parent, noted)
-    // Who notes it under an ended one sees from the reply how that stands.
+    // If the parent has already finished, the caller learns that from the reply, so the child counts as notified.
     if (!noted.untold.has(child) && !noted.told.has(child)) (ended === null ? noted.untold : noted.told).add(child)
   }
 
-  /** Told of every job that has ended. */
+  /** Called for every job that finishes. */
   ended({ definition, state }: JobRow): void {
     const { id, replayOf } = definition
     if (replayOf !== null && state === 'completed') this.makeGood(replayOf, definition)
@@ -70,7 +70,7 @@ export class Notes {
     if (noted.untold.size > 0) this.hasToTell(id)
   }
 
-  /** Whoever knows of the bad end hears anew; so do those who wait for what was replayed before. */
+  /** Resolves every failed job in the replay chain, and notifies all their children again. */
   private makeGood(replayed: JobId, { id: by, queue }: JobDefinition): void {
     for (let id: JobId | null = replayed; id !== null && queueOf(id) === queue; ) {
       const source = this.jobs.get(id)
@@ -91,7 +91,7 @@ export class Notes {
     this.fresh.push(id)
   }
 
-  /** What belongs into the reply of whatever has ended jobs. */
+  /** Returns and clears the parents to report in the next reply. */
   news(): readonly EndedParent[] {
     if (this.fresh.length === 0) return NOBODY
     const ended = this.fresh.flatMap((id) => this.entryOf(id))
@@ -106,14 +106,16 @@ export class Notes {
     return [{ parent, state: noted.ended, isResolvedByReplay: this.madeGood.has(parent), children }]
   }
 
-  /** Whether retention has to leave the job where it is; it is named as leaving then. */
+  /**
+   * Returns true if the job has children, so that retention must skip it. `dependency.due` then reports it as expired.
+   */
   keeps(id: JobId, now: number): boolean {
     if (this.notes.size === 0 || !this.notes.has(id)) return false
     this.leaving.add(id, now)
     return true
   }
 
-  /** Told of every record that is removed. */
+  /** Called for every job that is removed. */
   removed(id: JobId): void {
     if (this.madeGood.size > 0) this.madeGood.delete(id)
     this.leaving.delete(id)
@@ -157,7 +159,7 @@ export class Notes {
     this.leaving.delete(parent)
   }
 
-  /** As `job.get` gives them; null: none. */
+  /** Returns the children for `job.get`, or null if there are none. */
   childrenOf(
     parent: JobId,
     after: JobId | undefined,

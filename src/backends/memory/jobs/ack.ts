@@ -1,4 +1,4 @@
-/** Applies one settlement to a row of the memory store, guarded by the whole lease token. */
+/** Applies acks and job updates to the rows of the memory store. Both require the complete fencing token. */
 import type { Failure, JobId } from '../../../core/job.ts'
 import type { Ack, AckResult, Checkpoint, JobUpdate, Reply, Request } from '../../protocol/index.ts'
 import { STATES_AFTER } from '../../rules.ts'
@@ -10,7 +10,7 @@ function keepSteps({ run }: JobRow, steps: readonly Checkpoint[], now: number): 
   run.steps.store(steps, now)
 }
 
-/** What the holder of the lease says. Lines that came before are known by their numbers. */
+/** Stores an update from the lease holder. Line numbers identify the log lines that were already stored. */
 function takeNote(row: JobRow, { progress, lines, keepLines, steps }: JobUpdate, now: number): void {
   const { run } = row
   if (steps !== undefined) keepSteps(row, steps, now)
@@ -44,7 +44,7 @@ export function settle(row: JobRow, ack: Ack, now: number): AckResult {
   }
   const { kind } = ack
   if (ack.note !== undefined) takeNote(row, ack.note, now)
-  // A reaper may have decided to requeue before the cancellation was asked for.
+  // This includes a requeue that a reaper decided on before the cancellation was requested.
   if (row.run.cancelRequested && kind !== 'complete' && kind !== 'dead' && kind !== 'cancel') {
     const failure = 'failure' in ack ? ack.failure : { code: 'CANCELLED', message: 'cancelled on request' }
     end(row, { ...ack, kind: 'cancel', failure }, now)
@@ -98,7 +98,7 @@ function putAway(row: JobRow, { delayMs, awaits, seen }: Kind<'wait'>, now: numb
   row.runAt = now + delayMs
   // @guard memory-suspend-checks-signals
   if (awaits.length === 0 || run.steps.signalled <= seen) return
-  // Nobody would wake it for a signal that came since the run looked.
+  // A signal arrived after the run last checked. Nothing else would wake the job for it, so queue the job now.
   row.runAt = now
   row.move('due', now)
 }
@@ -129,7 +129,7 @@ function end(row: JobRow, ack: Kind<'complete' | 'dead' | 'cancel'>, now: number
   row.run.keepUntil = ack.keepMs === null ? null : now + ack.keepMs
 }
 
-/** Ends a job that waits; an earlier failure stays its last one. */
+/** Dead-letters a job without an ack. If the job failed before, that failure remains its `lastFailure`. */
 export function bury(row: JobRow, failure: Failure, { now, keepMs }: { now: number; keepMs: number | null }): void {
   row.move('die', now)
   row.run.dlqCode = failure.code

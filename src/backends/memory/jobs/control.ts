@@ -1,4 +1,7 @@
-/** What callers do to single jobs of the memory store: cancel, remove, make ready, send a signal. Whoever holds one that is taken learns of it from its next write. */
+/**
+ * Cancels, removes, promotes and signals jobs in the memory store. A worker whose job is cancelled by force finds out
+ * on its next write.
+ */
 
 import type { InFlightSet } from '../../../core/in-flight-set.ts'
 import { type Failure, isTerminal, type JobId } from '../../../core/job.ts'
@@ -8,7 +11,7 @@ import { bury } from './ack.ts'
 import type { Queue } from './queue.ts'
 import { type JobRow, record } from './row.ts'
 
-/** What this needs of the store. */
+/** The parts of the store that these operations use. */
 export interface Controlled {
   readonly jobs: ReadonlyMap<JobId, JobRow>
   readonly running: InFlightSet<JobRow>
@@ -20,7 +23,7 @@ export interface Controlled {
 interface Ending {
   readonly now: number
   readonly keepMs: number | null
-  /** Absent: it is cancelled. */
+  /** The failure to dead-letter the job with. If absent, the job is cancelled. */
   readonly dead?: Failure | undefined
 }
 
@@ -74,7 +77,7 @@ export function remove(store: Controlled, row: JobRow | undefined, now: number):
   if (isTerminal(row.state)) store.forget(row)
   else {
     endNow(store, row, { now, keepMs: 0 })
-    // Jobs that wait for it hold up retention, not a person.
+    // Children protect a parent from retention, but not from an explicit removal.
     if (store.jobs.has(row.definition.id)) store.forget(row)
   }
   return 'removed'

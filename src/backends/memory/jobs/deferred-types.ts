@@ -1,6 +1,7 @@
 /**
- * Jobs of one queue that claims passed over since they were for workers with other handlers, by type, each in the order in which it would
- * run. Whoever claims with such a type finds them again in their place. Also since when no live worker knows a type.
+ * Holds the jobs of one queue that claims skipped because the worker had no handler for them. Jobs are grouped by type
+ * in run order, so a worker that handles the type claims them in their original position. Also tracks how long each
+ * type has had no live handler.
  */
 
 import type { TypeRoll } from '../../protocol/index.ts'
@@ -8,15 +9,15 @@ import type { Load } from '../../shared/claim-bytes.ts'
 import type { JobRow } from './row.ts'
 import { byReadiness, isCurrent, RowQueue } from './row-heap.ts'
 
-/** Where claims take jobs from that are ready. */
+/** The source of ready jobs for one claim. */
 export interface ReadyRows {
   firstReady(): JobRow | undefined
   takeReady(): JobRow | undefined
-  /** Whether the claim may have it. */
+  /** Returns whether the claim accepts the job's type. */
   isFor(row: JobRow): boolean
-  /** Keeps one that it may not have. */
+  /** Defers a job that the claim does not accept. */
   setAside(row: JobRow): void
-  /** What was taken and does not start is found again by itself: nobody has to keep it. */
+  /** True if a job that is taken but not started keeps its position, so the caller need not park it. */
   readonly keepsPlaces?: boolean
 }
 
@@ -41,7 +42,7 @@ export class TypesAside {
     this.queues.set(type, queue)
   }
 
-  /** The first of these types; null: of all. */
+  /** Returns the first job of these types, or of any type if `types` is null. */
   first(types: ReadonlySet<string> | null): JobRow | undefined {
     let best: JobRow | undefined
     for (const [type, queue] of this.queues) {
@@ -52,12 +53,12 @@ export class TypesAside {
     return best
   }
 
-  /** Takes one that `first` gave. */
+  /** Removes a job that `first` returned. */
   take(row: JobRow): void {
     this.queues.get(row.definition.type)?.pop()
   }
 
-  /** Told after a waiting row moved on by another way than `take`. */
+  /** Called when a waiting job changes state other than through `take`. */
   dropped(): void {
     for (const queue of this.queues.values()) queue.noteStale()
   }
@@ -75,7 +76,7 @@ export class TypesAside {
     this.unknown.delete(type)
   }
 
-  /** Takes note that no live worker knows the type; gives the rows that have waited for one for too long. */
+  /** Records that no live worker handles the type, and returns the jobs that have waited too long for one. */
   stillUnknown(type: string, { gapMs, deadAfterMs }: TypeRoll, now: number): readonly JobRow[] {
     const before = this.unknown.get(type)
     const since = before === undefined || now - before.saidAt > gapMs ? now : before.since
@@ -86,9 +87,9 @@ export class TypesAside {
   }
 }
 
-/** What is ready in a queue for workers with handlers for `types`; null: for all. */
+/** Returns the queue's ready jobs of the given types, or of all types if `types` is null. */
 export function readyFor(ready: RowQueue, aside: TypesAside, types: ReadonlySet<string> | null): ReadyRows {
-  // Most jobs are of the type of the one before: a comparison instead of a look-up.
+  // Most jobs have the same type as the previous one, and a comparison is cheaper than a set lookup.
   let last: string | null = null
   const isFor = ({ definition: { type } }: JobRow): boolean => {
     if (type === last || types === null) return true
@@ -120,7 +121,7 @@ export function readyFor(ready: RowQueue, aside: TypesAside, types: ReadonlySet<
   return { isFor, firstReady, takeReady, setAside: (row) => aside.add(row) }
 }
 
-/** Takes up to `wanted` rows, until the load is full. */
+/** Takes up to `wanted` jobs, stopping early at the byte limit. */
 export function upTo(wanted: number, ready: ReadyRows, load: Load): readonly JobRow[] {
   const rows: JobRow[] = []
   while (rows.length < wanted && !load.isFull) {

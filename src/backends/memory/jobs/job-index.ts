@@ -1,24 +1,24 @@
 /**
- * All rows of a queue in the order of their sequences, on sheets that know what is on them. Counts and lists read the sheets, and the rows of
- * only those that can have what they want.
+ * Indexes all jobs of a queue by sequence number, in pages that summarize their contents. Counting reads only the
+ * summaries, and listing skips pages that cannot match.
  */
 import { JOB_STATES, type JobState } from '../../../core/job.ts'
 
-/** What a ledger reads of a row. */
+/** The fields of a row that the index uses. */
 export interface Listed {
   readonly definition: { readonly type: string }
   readonly sequence: number
   readonly state: JobState
   readonly runAt: number
-  /** null: the store does not have it. */
+  /** The page that contains the row, or null if the row is not stored. */
   sheet: Sheet<this> | null
 }
 
 export interface Wanted {
-  /** null: any. */
+  /** Null matches any value. */
   readonly states: readonly JobState[] | null
   readonly type: string | null
-  /** A sequence. */
+  /** Matches only sequence numbers below this one. */
   readonly before: number
 }
 
@@ -36,19 +36,19 @@ export const noJobs = (): Record<JobState, number> => ({
 })
 
 export class Sheet<Row extends Listed> {
-  /** Up to half of them have been removed. */
+  /** Up to half of these may be removed rows that have not been compacted yet. */
   rows: Row[] = []
   size = 0
   readonly counts = noJobs()
-  /** Also of rows that have been removed. */
+  /** Includes the types of removed rows. */
   readonly types = new Set<string>()
-  /** No queued row has an earlier `runAt`. */
+  /** A lower bound on the `runAt` of the queued rows. */
   readyFrom = Number.POSITIVE_INFINITY
 
-  /** Told with 1 when a row has come to its state, and with -1 before it leaves that. */
+  /** Called with 1 after a row enters a state, and with -1 before it leaves the state. */
   count({ state, runAt }: Row, change: 1 | -1): void {
     const { counts } = this
-    // The states that every job has are named: a key that varies costs a look-up.
+    // The common states use fixed property names, because a computed key is slower.
     if (state === 'queued') {
       counts.queued += change
       if (runAt < this.readyFrom) this.readyFrom = runAt
@@ -75,7 +75,7 @@ const fits = (row: Listed, { states, type, before }: Wanted): boolean =>
 export class Ledger<Row extends Listed> {
   private last = new Sheet<Row>()
   private readonly sheets = [this.last]
-  /** One that the last sheet has: most jobs are of the type of the one before. */
+  /** A type that the last page is known to have. Most jobs have the same type as the previous one. */
   private lastType: string | null = null
 
   add(row: Row): void {
@@ -111,7 +111,7 @@ export class Ledger<Row extends Listed> {
     return sums
   }
 
-  /** The earliest `runAt` of the queued rows; infinite: there is none. */
+  /** Returns the earliest `runAt` of the queued rows, or Infinity if there are none. */
   readyFrom(): number {
     let earliest = Number.POSITIVE_INFINITY
     for (const sheet of this.sheets) {
@@ -122,7 +122,7 @@ export class Ledger<Row extends Listed> {
     return earliest
   }
 
-  /** The oldest first. */
+  /** Yields the queued rows, oldest first. */
   *queued(): Generator<Row, undefined> {
     for (const { counts, rows } of this.sheets) if (counts.queued > 0) yield* rows.filter(isQueued)
   }

@@ -1,4 +1,7 @@
-/** Removes the jobs of a queue that are old enough, a bounded number at a time. Looks at every row: this store is for tests and small work. */
+/**
+ * Removes old jobs from a queue in bounded batches. It scans every row, which is acceptable for a store meant for tests
+ * and small workloads.
+ */
 import { isTerminal } from '../../../core/job.ts'
 import type { Reply, Request } from '../../protocol/index.ts'
 import { cursorAt, placeAt } from '../../shared/cursor.ts'

@@ -1,4 +1,7 @@
-/** The jobs of one queue that wait, in their orders: ready (priority, time, sequence), due (time) and deadline (time); and its policy. */
+/**
+ * One queue of the memory store: its policy, and its waiting jobs in three orders. Ready jobs are ordered by priority,
+ * time and sequence number, delayed jobs by due time, and jobs with a deadline by that deadline.
+ */
 import type { JobDefinition } from '../../../core/job.ts'
 import type { PauseNote, QueueLimits } from '../../protocol/index.ts'
 import { bucketUnder, isLimited } from '../../shared/limits.ts'
@@ -14,13 +17,13 @@ export type Pause = PauseNote & { readonly since: number }
 
 export class Queue {
   readonly name: string
-  /** null: it is not paused. */
+  /** Null if the queue is not paused. */
   pause = null as Pause | null
-  /** null: no limits. It stays after the last limit was taken away for as long as jobs are set aside. */
+  /** Null if the queue has no limits. The limiter outlives the last limit for as long as it has parked jobs. */
   limiter: Limiter | null = null
   readonly ledger = new Ledger<JobRow>()
   readonly aside = new TypesAside()
-  /** null: an ordinary queue. */
+  /** Null unless the queue is a topic. */
   topic: TopicLines | null = null
   private readonly ready = new RowQueue(byReadiness, isCurrent)
   private readonly due = new RowQueue(byRunAt, isCurrent)
@@ -37,7 +40,7 @@ export class Queue {
     this.name = name
   }
 
-  /** Takes in a row that has just come to wait, by its state. */
+  /** Adds a row that has just entered a waiting state to the matching order. */
   add(row: JobRow): void {
     this.feed.moved(row)
     if (row.state === 'queued') {
@@ -46,7 +49,7 @@ export class Queue {
     if (row.definition.deadlineAt !== null) this.deadlines.push(row)
   }
 
-  /** Told after a waiting row moved on by another way than a claim. */
+  /** Called when a waiting job changes state other than through a claim. */
   dropped(): void {
     this.ready.noteStale()
     this.due.noteStale()
@@ -56,13 +59,13 @@ export class Queue {
     this.topic?.dropped()
   }
 
-  /** What is ready for a worker with handlers for `types`; null: for any. Of a topic only in the partitions. */
+  /** Returns the ready jobs of the given types (null means all). For a topic, only `partitions` are considered. */
   readyFor(types: ReadonlySet<string> | null, partitions: readonly number[] = []): ReadyRows {
     if (this.topic !== null) return this.topic.readyFor(partitions, types, this.aside)
     return readyFor(this.ready, this.aside, types)
   }
 
-  /** Moves what is due into the ready order; returns how many. */
+  /** Promotes due jobs to `queued` and returns their number. */
   promoteDue(now: number): number {
     let count = 0
     for (let row = this.due.peek(); row !== undefined && row.runAt <= now; row = this.due.peek()) {
@@ -84,26 +87,26 @@ export class Queue {
     return this.due.peek()?.runAt ?? null
   }
 
-  /** Whether it takes all of these that are for it. */
+  /** Returns whether the queue would accept all of these jobs that are addressed to it. */
   hasRoomFor(jobs: readonly JobDefinition[], now: number): boolean {
     const own = jobs.filter(({ queue }) => queue === this.name)
     if (own.some(({ keyHash }) => (keyHash !== undefined) !== (this.topic !== null))) return false
     return own.length <= (this.limiter?.roomAt(now) ?? own.length)
   }
 
-  /** Sets the limits, all of them. */
+  /** Replaces all limits. */
   limit(limits: QueueLimits): void {
     if (this.limiter !== null) this.limiter.change(limits, bucketUnder)
     else if (isLimited(limits)) this.limiter = new Limiter(limits)
     this.tidy()
   }
 
-  /** Lets go of a limiter that limits nothing any more. */
+  /** Discards the limiter once it has no limits and no parked jobs. */
   tidy(): void {
     if (this.limiter !== null && !isLimited(this.limiter.limits) && !this.limiter.hasParked) this.limiter = null
   }
 
-  /** The rows whose deadline has passed while they waited. */
+  /** Removes and returns the waiting jobs whose deadline has passed. */
   takeDeadlined(now: number): Set<JobRow> {
     const rows = new Set<JobRow>()
     for (

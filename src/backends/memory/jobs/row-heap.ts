@@ -1,11 +1,12 @@
 /**
- * Rows of a queue in one order. Stale entries are skipped when they come up: an entry counts only while its row still has the ticket it was
- * put in with. An order is rebuilt when more than half of it is stale, so cancelling millions leaves nothing behind.
+ * A priority queue of rows with lazy deletion. An entry is valid only while its row has the ticket that it was inserted
+ * with, and stale entries are skipped when they reach the front. The structure is rebuilt when more than half of it is
+ * stale, so cancelling millions of jobs does not leak memory.
  */
 import TinyQueue from 'tinyqueue'
 import type { JobRow } from './row.ts'
 
-/** `runAt` is the row's when it entered: a row that moves on and comes back at another time must not disturb the order it left. */
+/** `runAt` is a copy from the time of insertion, so that a later change to the row cannot corrupt the order. */
 export interface Entry {
   readonly row: JobRow
   readonly ticket: number
@@ -20,8 +21,8 @@ export const byRunAt: Order = (a, b) => a.runAt - b.runAt || a.row.sequence - b.
 export const byDeadline: Order = (a, b) => (a.row.definition.deadlineAt ?? 0) - (b.row.definition.deadlineAt ?? 0)
 
 /**
- * Rows in an order, minus those that moved on. Most rows arrive in order already and go to the back of a plain array;
- * the rest go to a heap. Measured 2026-11-29 with 200,000 jobs: 174 k turns/s with a heap alone, see the commit for this.
+ * Most rows arrive in order and are appended to a plain array. Only the others go into a heap. With a heap alone,
+ * 200,000 jobs ran at 174 k ack-and-claim calls per second (measured 2026-11-29).
  */
 export class RowQueue {
   private run: (Entry | undefined)[] = []
@@ -44,7 +45,7 @@ export class RowQueue {
     else this.heap.push(entry)
   }
 
-  /** The first live row, left in place. */
+  /** Returns the first live row without removing it. */
   peek(): JobRow | undefined {
     for (let entry = this.first(); entry !== undefined; entry = this.first()) {
       if (this.isLive(entry)) return entry.row
@@ -81,7 +82,7 @@ export class RowQueue {
     }
   }
 
-  /** Live rows, in no order. Looks at all of them. */
+  /** Returns the live rows in no particular order. Takes linear time. */
   rows(): readonly JobRow[] {
     const entries = [...this.run.slice(this.head), ...this.heap.data]
     return entries.flatMap((entry) => (entry !== undefined && this.isLive(entry) ? [entry.row] : []))
@@ -103,13 +104,13 @@ export class RowQueue {
     }
   }
 
-  /** Of live rows. Looks at all of them. */
+  /** The number of live rows. Takes linear time. */
   get size(): number {
     const add = (sum: number, entry?: Entry): number => (entry !== undefined && this.isLive(entry) ? sum + 1 : sum)
     return this.run.reduce(add, 0) + this.heap.data.reduce(add, 0)
   }
 
-  /** Told when a row leaves by another way than `pop`. */
+  /** Called when a row leaves other than through `pop`. */
   noteStale(): void {
     this.staleHint += 1
     if (this.staleHint <= 1_000 || this.staleHint * 2 <= this.heap.length + this.run.length - this.head) return
@@ -120,12 +121,12 @@ export class RowQueue {
   }
 }
 
-/** An entry that its row has not left. */
+/** True if the row has not changed state since the entry was inserted. */
 export const isCurrent = (entry: Entry): boolean => entry.row.ticket === entry.ticket
 
 type Rows = Iterator<JobRow, undefined>
 
-/** The newest rows of lists that each begin with their newest. */
+/** Merges lists that are sorted newest first, and returns the newest `count` rows. */
 export function newestOf(lists: readonly Rows[], count: number): readonly JobRow[] {
   const fronts = new TinyQueue<{ row: JobRow; older: Rows }>([], (a, b) => b.row.sequence - a.row.sequence)
   const readOn = (older: Rows): void => {

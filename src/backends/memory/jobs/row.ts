@@ -1,6 +1,6 @@
 /**
- * One job inside the memory store. A row's state changes only through `move`, which refuses what the
- * machine does not allow: here the machine itself guards, elsewhere Lua and SQL must agree with it.
+ * One job in the memory store. A row changes state only through `move`, which rejects transitions that the lifecycle
+ * state machine does not allow. The Lua and SQL backends must agree with that machine.
  */
 
 import { HoldfastError } from '../../../core/errors.ts'
@@ -22,8 +22,9 @@ import type { CheckpointStore } from '../steps/checkpoint-store.ts'
 import type { Sheet } from './job-index.ts'
 
 /**
- * What a row has once it was claimed or ended: kept apart so that a job which only waits costs little.
- * `token` outlives the lease so that a repeated settlement is recognised, and is wiped when others take the job.
+ * The fields that a job needs only once it has been claimed or has finished. They are allocated lazily, so that a
+ * waiting job uses little memory. `token` outlives the lease so that a resent ack is recognized, and is cleared when
+ * the job is taken from its worker.
  */
 class Run {
   attempts = 0
@@ -46,9 +47,9 @@ class Run {
   progress: Payload | null = null
   log: StoredLine[] | null = null
   history: AttemptRecord[] | null = null
-  /** null: it has stored no step, and was sent no signal. */
+  /** Null until the job has a checkpoint or a signal. */
   steps: CheckpointStore | null = null
-  /** Attempts that are no longer in the history. */
+  /** The number of attempts that were dropped from the history. */
   leftOut = 0
 
   constructor({ maxAttempts, retry }: JobDefinition) {
@@ -58,15 +59,16 @@ class Run {
 }
 
 /**
- * A text that was put together, as by `JSON.stringify`, is a tree of pieces until somebody reads it. Read while it is young, it is kept as one
- * piece; later the collector would have to move the pieces first and their copy too.
+ * Flattens a V8 rope string by reading it. A concatenated string, such as the result of `JSON.stringify`, is a tree of
+ * pieces until it is first read. Flattening it while it is young spares the garbage collector from moving both the
+ * pieces and the later flat copy.
  */
 function flatten(text: Payload): void {
   if (typeof text === 'string') ANYTHING.test(text)
 }
 const ANYTHING = /^/
 
-/** Mutable; held by the store's map and by the orders of its queue. */
+/** A mutable job record, referenced by the store's map and by its queue's orders. */
 export class JobRow implements Member {
   readonly definition: JobDefinition
   readonly sequence: number
@@ -74,9 +76,9 @@ export class JobRow implements Member {
   state: JobState
   updatedAt: number
   runAt: number
-  /** Raised when the row enters an order again, so that entries left behind in one are known as stale. */
+  /** Incremented on every state change, which invalidates the row's earlier entries in the queue's orders. */
   ticket = 0
-  /** The ticket with which it was set aside by a claim that found its key at the limit. */
+  /** The row's ticket when a claim last parked or deferred it. */
   parkedTicket = -1
   place = -1
   sheet: Sheet<this> | null = null
@@ -100,19 +102,19 @@ export class JobRow implements Member {
   }
 
   /**
-   * Lets go of what the run made. A dead row that the collector has moved to the old generation would otherwise keep it
-   * alive, and have it copied, until the next full collection.
+   * Releases the run data. Otherwise a removed row in the old generation would keep that data alive, and make the
+   * garbage collector copy it, until the next full collection.
    */
   forget(): void {
     this.ran = null
   }
 
-  /** The same for reading: never made by a read. */
+  /** Read-only access to `run` that does not attach run data to the row. */
   get view(): Readonly<Run> {
     return this.ran ?? new Run(this.definition)
   }
 
-  /** A row that becomes queued has its `runAt` by then. */
+  /** Changes the state. If the row becomes `queued`, set `runAt` first. */
   move(event: JobEventType, now: number): void {
     const next = nextState(this.state, event)
     if (next === null) {
@@ -127,7 +129,7 @@ export class JobRow implements Member {
     this.ticket += 1
   }
 
-  /** True while `token` is the valid lease: expiry alone does not end it, the next owner does. */
+  /** True while `token` is the current lease. An expired lease stays valid until the job is reaped or claimed again. */
   isHeldBy(token: LeaseToken): boolean {
     return this.state === 'running' && this.run.token === token
   }
@@ -135,7 +137,7 @@ export class JobRow implements Member {
 
 type Ending = Pick<AttemptRecord, 'outcome' | 'durationMs' | 'failure'>
 
-/** Puts the attempt that ends now into the history. */
+/** Appends the finishing attempt to the history. */
 export function record({ run }: JobRow, now: number, { outcome, durationMs, failure }: Ending): void {
   run.history ??= []
   run.history.push({

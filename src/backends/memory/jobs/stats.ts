@@ -6,7 +6,7 @@ import { TopicRow } from '../topics/topic.ts'
 import { noJobs } from './job-index.ts'
 import type { Queue } from './queue.ts'
 
-/** `wanted` null: all queues. */
+/** A null `wanted` selects all queues. */
 export function statsOf(
   wanted: readonly string[] | null,
   queues: ReadonlyMap<string, Queue>,

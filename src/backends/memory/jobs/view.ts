@@ -1,4 +1,7 @@
-/** What is seen of a row of the memory store: as a claimer gets it, as a reader gets it, and its attempts. Reads change nothing. */
+/**
+ * Converts rows of the memory store to protocol replies: claimed jobs, job records and attempts. Nothing here changes a
+ * row.
+ */
 import type { AttemptRecord } from '../../../core/job.ts'
 import type {
   ClaimedJob,
@@ -18,10 +21,12 @@ import type { Queue } from './queue.ts'
 import type { JobRow } from './row.ts'
 import { newestOf } from './row-heap.ts'
 
-/** What is read is the reader's own, as from every other store. */
+/** Readers get their own copy, as they do from every other store. */
 const copied = <T>(value: T): T => (value === null ? value : structuredClone(value))
 
-/** The attempts in order; the one that runs, or that completed the job, is read off the row itself. */
+/**
+ * Returns the attempts in order. The running or successful attempt is not in the history, so it is built from the row.
+ */
 export function attemptsOf(row: JobRow): readonly AttemptRecord[] {
   const { view } = row
   const past = abridged(copied(view.history) ?? [], view.leftOut)
@@ -47,7 +52,7 @@ export function statesOf(
   return withProgress === true ? { states, progress: ids.map((id) => jobs.get(id)?.view.progress ?? null) } : { states }
 }
 
-/** A job as its claimer gets it. */
+/** Converts a row to a claimed job. */
 export function claimedOf(row: JobRow, now: number): ClaimedJob {
   const { definition, run } = row
   return {
@@ -73,7 +78,7 @@ export function claimedOf(row: JobRow, now: number): ClaimedJob {
   }
 }
 
-/** A job as it is read. Without values in lists. */
+/** Converts a row to a job record. Lists pass `withValues: false` to omit the payload and output. */
 export function storedOf(row: JobRow, withValues: boolean): StoredJob {
   const { definition, view } = row
   const isRunning = row.state === 'running'
@@ -116,7 +121,7 @@ export function storedOf(row: JobRow, withValues: boolean): StoredJob {
   }
 }
 
-/** What a query finds in the log of a job. */
+/** Returns the job's log lines that match the query. */
 export function linesOf(row: JobRow | undefined, { after, limit }: LogQuery): readonly StoredLine[] {
   const log = row?.view.log ?? []
   if (after === null) return log.slice(0, limit)
@@ -139,7 +144,7 @@ export function stepsOf(
   return { jobs: queries.map(read), nowMs }
 }
 
-/** A lease that has run out, as a reaper gets it. */
+/** Converts a row to an expired lease for the reaper. */
 export function expiredOf({ definition, run }: JobRow, now: number): ExpiredLease {
   return {
     id: definition.id,
@@ -155,7 +160,7 @@ export function expiredOf({ definition, run }: JobRow, now: number): ExpiredLeas
   }
 }
 
-/** How many ready rows of its queue come first, up to `limit`; null: it is not ready, or goes by a key. */
+/** Counts the ready jobs ahead of this one, up to `limit`. Returns null if it is not ready, or is ordered by a key. */
 export function aheadOf(row: JobRow | undefined, queues: ReadonlyMap<string, Queue>, limit: number): number | null {
   if (row?.state !== 'queued' || row.definition.concurrencyKey !== null || row.parkedTicket === row.ticket) return null
   if (row instanceof TopicRow) return null
@@ -172,12 +177,12 @@ function isBefore(a: JobRow, b: JobRow): boolean {
   return (byPriority || a.runAt - b.runAt || a.sequence - b.sequence) < 0
 }
 
-/** A page of those that are wanted, the newest first. */
+/** Returns one page of matching jobs, newest first. */
 export function listOf(queues: ReadonlyMap<string, Queue>, query: Request<'job.list'>): Reply<'job.list'> {
   const sought = { states: query.states, type: query.type, before: sequenceBefore(query.cursor) }
   const meant = query.queue === null ? [...queues.values()] : [queues.get(query.queue)]
   const lists = meant.flatMap((queue) => queue?.ledger.newest(sought) ?? [])
-  // One more than asked for tells whether there is a next page.
+  // One extra row shows whether there is a next page.
   const wanted = newestOf(lists, query.limit + 1)
   const page = wanted.slice(0, query.limit)
   const last = page.at(-1)

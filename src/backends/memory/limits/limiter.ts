@@ -1,6 +1,6 @@
 /**
- * The limits of one queue of the memory store, how much of them is used, and the jobs set aside while their key is at its limit. What is in
- * flight is counted from the rows that run, so no end of an attempt can forget to give a slot back.
+ * Enforces the limits of one queue in the memory store, and holds the jobs that are parked while their concurrency key
+ * is at its limit. In-flight counts are computed from the running rows, so a slot can never leak.
  */
 
 import type {
@@ -36,7 +36,7 @@ export interface Taken {
 
 const keyOf = ({ definition }: JobRow): string | null => definition.concurrencyKey
 
-/** How many of the rows have which key. */
+/** Counts the running jobs, in total and per concurrency key. */
 function tally(running: Iterable<JobRow>): { readonly inFlight: number; readonly keys: Map<string, number> } {
   const keys = new Map<string, number>()
   let inFlight = 0
@@ -68,12 +68,12 @@ export class Limiter {
     this.limits = limits
   }
 
-  /** Whether claims have to look at it. */
+  /** True if claims must go through the limiter. */
   get holdsClaims(): boolean {
     return limitsClaims(this.limits) || this.hasParked
   }
 
-  /** Time until the queue accepts another job; 0: it was accepted. */
+  /** Takes an enqueue token. Returns 0 on success, otherwise the time until a token is available. */
   admit(now: number): number {
     const { enqueueRate } = this.limits
     if (enqueueRate === null) return 0
@@ -83,13 +83,13 @@ export class Limiter {
     return waitMs
   }
 
-  /** How many jobs `admit` would accept. */
+  /** Returns the number of jobs that `admit` would accept. */
   roomAt(now: number): number {
     const { enqueueRate } = this.limits
     return enqueueRate === null ? Number.POSITIVE_INFINITY : tokensAt(enqueueRate, this.arrivals, now)
   }
 
-  /** Up to `wanted` rows, in the order in which they run, as far as the limits permit. */
+  /** Takes up to `wanted` jobs in run order, as far as the limits allow. */
   take(
     ready: ReadyRows,
     wanted: number,
@@ -108,7 +108,7 @@ export class Limiter {
     return { rows, more: mayGiveMore(allowance, outcome), throttle: reason === null ? null : { reason, inMs } }
   }
 
-  /** `isKept`: a key was at its limit, and its job stays where it was. */
+  /** The returned flag is true if a job was skipped in place because its key was at the limit. */
   private pick(
     ready: ReadyRows,
     allowed: number,
@@ -168,7 +168,7 @@ export class Limiter {
     return false
   }
 
-  /** Told after a waiting row moved on by another way than `take`. */
+  /** Called when a waiting job changes state other than through `take`. */
   dropped(): void {
     for (const queue of this.parked.values()) queue.noteStale()
   }

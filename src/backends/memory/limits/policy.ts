@@ -1,4 +1,4 @@
-/** Policies of the queues of the memory store, as they are set and read. */
+/** Sets and reads queue policies in the memory store. */
 
 import type { PauseNote, PolicyChange, QueuePolicy, QueueUsage } from '../../protocol/index.ts'
 import { changed, isLimited, NO_LIMITS } from '../../shared/limits.ts'
@@ -8,13 +8,13 @@ import { Limiter } from './limiter.ts'
 
 const NO_UPDATE: PauseNote = { by: null, reason: null }
 
-/** What is not named stays as it is. */
+/** Omitted fields are unchanged. */
 export function changePolicy(queue: Queue, { paused, pause = NO_UPDATE, ...limits }: PolicyChange, now: number): void {
   if (paused !== undefined) queue.pause = paused ? { ...pause, since: queue.pause?.since ?? now } : null
   queue.limit(changed(queue.limiter?.limits ?? NO_LIMITS, limits))
 }
 
-/** None for a queue that has no policy. */
+/** Returns an empty array if the queue has no policy. */
 export function policyOf({ name, pause, limiter }: Queue): QueuePolicy[] {
   const limits = limiter?.limits ?? NO_LIMITS
   if (pause === null) return isLimited(limits) ? [{ queue: name, paused: false, ...limits }] : []

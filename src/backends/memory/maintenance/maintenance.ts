@@ -1,4 +1,7 @@
-/** The upkeep of the memory store: what retention gives up, what time does to waiting jobs, and jobs of types that no worker knows. */
+/**
+ * Maintenance for the memory store: applies retention, promotes due jobs, and dead-letters jobs that are past their
+ * deadline or whose type no worker handles.
+ */
 import type { JobId } from '../../../core/job.ts'
 import { ASIDE_TYPES_MAX, type QueueType, type Reply, type Request } from '../../protocol/index.ts'
 import { unknownTypeFailure } from '../../rules.ts'
@@ -10,7 +13,7 @@ import type { JobRow } from '../jobs/row.ts'
 import type { Streams } from '../streams/streams.ts'
 import { surplusOf } from './retention-by-count.ts'
 
-/** What upkeep needs of the store. */
+/** The parts of the store that maintenance uses. */
 export interface Kept {
   readonly jobs: ReadonlyMap<JobId, JobRow>
   readonly expiring: Set<JobRow>

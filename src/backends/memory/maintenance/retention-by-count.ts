@@ -1,10 +1,13 @@
-/** The ended rows that are too many of their queue and state. Looks at every row: this store is for tests and small work. */
+/**
+ * Finds the finished jobs that exceed the retention count for their queue and state. It scans every row, which is
+ * acceptable for a store meant for tests and small workloads.
+ */
 import { isTerminal, type TerminalState } from '../../../core/job.ts'
 import type { KeepCounts } from '../../protocol/index.ts'
 import { countsIn } from '../../shared/retention.ts'
 import type { JobRow } from '../jobs/row.ts'
 
-/** Those that came first. */
+/** Returns the excess rows, which are the oldest of each queue and state. */
 export function surplusOf(rows: Iterable<JobRow>, counts: KeepCounts): readonly JobRow[] {
   const groups = new Map<string, JobRow[]>()
   for (const row of rows) {

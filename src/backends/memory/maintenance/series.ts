@@ -1,4 +1,4 @@
-/** What ended on the memory store, in buckets of time. */
+/** Time series of finished attempts in the memory store. */
 import { addNumbers } from '../../../core/series.ts'
 import { type Reply, type Request, SERIES_BUCKETS, type SeriesPoint } from '../../protocol/index.ts'
 
@@ -9,7 +9,7 @@ interface Summed {
 }
 
 export class Series {
-  /** For each kind of bucket those that are kept, by their beginnings. */
+  /** The retained buckets of each size, keyed by their start time. */
   private readonly kinds = SERIES_BUCKETS.map((kind) => ({ ...kind, buckets: new Map<number, Map<string, Summed>>() }))
 
   add(points: readonly SeriesPoint[], now: number): void {

@@ -1,4 +1,4 @@
-/** The workers of the memory store by id, and when each was heard of last. */
+/** The last heartbeat of each worker in the memory store. */
 import type { Heartbeat, Reply, Request } from '../../protocol/index.ts'
 import type { Schedules } from '../schedules/schedules.ts'
 
@@ -8,7 +8,7 @@ interface Heard {
 }
 
 export class Workers {
-  /** Those heard of last come last. */
+  /** Ordered from the oldest heartbeat to the newest. */
   private readonly heard = new Map<string, Heard>()
 
   beat(

@@ -1,16 +1,16 @@
-/** The schedules of the memory store: records by id that are replaced only for somebody who has seen the latest. */
+/** The schedules of the memory store. Records are replaced by compare-and-swap on their revision. */
 import type { JobDefinition, JobId } from '../../../core/job.ts'
 import type { Reply, Request, ScheduleChange, ScheduleOutcome, ScheduleRecord } from '../../protocol/index.ts'
 import type { Queue } from '../jobs/queue.ts'
 
-/** What it needs of the store. */
+/** The parts of the store that schedules use. */
 interface Jobs {
   readonly jobs: { has(id: JobId): boolean }
   queue(name: string): Queue
   enqueue(jobs: readonly JobDefinition[]): unknown
 }
 
-/** Enqueues all of these; false: a queue would refuse one, so none was. */
+/** Enqueues all jobs or none. Returns false if a queue would reject any of them. */
 function enqueueAll(definitions: readonly JobDefinition[], { jobs, queue, enqueue }: Jobs, now: number): boolean {
   const fresh = definitions.filter(({ id }) => !jobs.has(id))
   if (!fresh.every((each) => queue(each.queue).hasRoomFor(fresh, now))) return false
@@ -20,7 +20,7 @@ function enqueueAll(definitions: readonly JobDefinition[], { jobs, queue, enqueu
 
 export class Schedules {
   private readonly records = new Map<string, ScheduleRecord>()
-  /** undefined: to be looked for again. */
+  /** Caches the earliest check time. Undefined means that it must be recomputed. */
   private first: number | null | undefined = null
 
   change({ changes }: Request<'schedule.change'>, store: Jobs, now: number): Reply<'schedule.change'> {
@@ -54,7 +54,7 @@ export class Schedules {
     return { schedules: schedules.slice(0, limit), nowMs: now, nextInMs: this.nextInMs(now) }
   }
 
-  /** Until somebody has to look; null: nobody has to. */
+  /** Returns the time until the next check, or null if none is pending. */
   nextInMs(now: number): number | null {
     if (this.first === undefined) {
       this.first = null

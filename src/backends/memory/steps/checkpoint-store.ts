@@ -1,4 +1,7 @@
-/** What a job of the memory store has done, and the signals that were sent to it. Made with the first of either; gone with what its runs have made. */
+/**
+ * The checkpoints and signals of one job in the memory store. It is created on first use and removed with the job's run
+ * data.
+ */
 import type { JobId } from '../../../core/job.ts'
 import {
   type Checkpoint,
@@ -13,9 +16,9 @@ import {
 } from '../../protocol/index.ts'
 
 export class CheckpointStore {
-  /** Of a job that was put away: the signals that wake it. null: it never was. */
+  /** The signals that wake the job from its latest suspension. Null if it was never suspended. */
   awaits: readonly string[] | null = null
-  /** How many signals it was ever sent. */
+  /** The total number of signals that the job has received. */
   signalled = 0
   /** The replays that continue this finished job. */
   readonly replays: JobId[] = []
@@ -44,7 +47,7 @@ export class CheckpointStore {
     return outcomeWhenFinished([...this.replays], this.keys.has(key))
   }
 
-  /** Without a name it ends the wait that would have ended first. */
+  /** Adds a signal. An unnamed signal ends the wait with the earliest deadline. */
   wake(at: number, name = '', value: NewSignal['value'] = ''): void {
     this.signalled += 1
     this.signals.push({ number: this.signalled, name, at, value })

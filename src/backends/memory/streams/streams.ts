@@ -1,4 +1,4 @@
-/** Streams of the memory store: for each partition its events in order, and where each group is in them. */
+/** The streams of the memory store: the events of each partition, and the positions of each consumer group. */
 import { toStored } from '../../../core/lane-aliases.ts'
 import {
   type EventsRead,
@@ -20,9 +20,12 @@ import { feedPruning, Pruning } from '../../shared/stream-pruning.ts'
 import type { JobRow } from '../jobs/row.ts'
 
 interface Partition {
-  /** The oldest first. */
+  /** Oldest first. */
   events: StoredEvent[]
-  /** So many at the front of `events` are pruned: they are cut off when they are an eighth, so that pruning a few does not copy all. */
+  /**
+   * The number of pruned events at the front of `events`. They are cut off only when they make up an eighth of the
+   * array, so that a small prune does not copy it.
+   */
   pruned: number
   end: number
 }
@@ -31,7 +34,7 @@ interface Log {
   readonly partitions: readonly Partition[]
   keep: StreamKeep
   readonly groups: Map<string, readonly StoredPosition[]>
-  /** By nonce, the oldest first. */
+  /** Recent publishes by nonce, oldest first, for deduplicating a resend. */
   readonly sent: Map<string, { readonly at: number; readonly offsets: readonly number[] }>
 }
 
@@ -42,7 +45,7 @@ const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
 export class Streams {
   private readonly logs = new Map<string, Log>()
-  /** Where the ends of jobs are written; null: nowhere. */
+  /** The job event feed, or null if it is disabled. */
   private fed: Log | null = null
   private hasMoves = false
 
@@ -71,17 +74,17 @@ export class Streams {
     this.hasMoves = isFed && (hasMoves ?? this.hasMoves)
   }
 
-  /** Told of every job that is new, or in another state and has not ended. */
+  /** Called for every new job and every non-terminal state change. */
   moved(row: JobRow): void {
     if (this.hasMoves && this.fed !== null) tell(this.fed, row)
   }
 
-  /** Told of every job that has ended. */
+  /** Called for every job that finishes. */
   ended(row: JobRow): void {
     if (this.fed !== null) tell(this.fed, row)
   }
 
-  /** True: there is more to be removed. */
+  /** Applies retention to the feed. Returns true if more events remain to be removed. */
   pruneFeed(now: number): boolean {
     const log = this.logs.get(FEED)
     return log !== undefined && this.prune(feedPruning(log.keep), now).more

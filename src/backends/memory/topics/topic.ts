@@ -1,4 +1,7 @@
-/** The jobs of one topic of the memory store, in a line for each partition. Only the head of a line can start, and nobody else before it has ended. */
+/**
+ * One topic of the memory store, with a queue for each partition. Only the head of a partition can start, and no other
+ * job in the partition can start until it has finished.
+ */
 import { isTerminal, type JobDefinition, type JobId } from '../../../core/job.ts'
 import { partitionOf, partitionsBefore } from '../../../partitions/partition.ts'
 import type { PartitionLine, Topic } from '../../protocol/index.ts'
@@ -14,7 +17,7 @@ interface Standing {
   readonly at: number
 }
 
-/** A job of a topic, and where it stands. */
+/** A job in a topic, with its partition and its position there. */
 export class TopicRow extends JobRow {
   readonly line: Line
   readonly at: number
@@ -29,11 +32,11 @@ export class TopicRow extends JobRow {
 const placeOf = (row: JobRow): number => (row instanceof TopicRow ? row.at : row.sequence)
 const byPlace: Order = (a, b) => placeOf(a.row) - placeOf(b.row) || a.row.sequence - b.row.sequence
 
-/** The unfinished jobs of a partition in their order. */
+/** The unfinished jobs of one partition, in order. */
 class Line {
   readonly partition: number
   private readonly rows = new RowQueue(byPlace, ({ row }) => !isTerminal(row.state))
-  /** What was granted once stays the head until it ends, whatever is put before it. */
+  /** A job that has been claimed remains the head until it finishes, even if a replay is inserted before it. */
   private started: JobRow | null = null
 
   constructor(partition: number) {
@@ -72,7 +75,9 @@ interface Arrival {
 export class TopicLines {
   private readonly topic: string
   private lines: readonly Line[]
-  /** Of the number before: a line of now opens when those that can have its keys are empty. */
+  /**
+   * The partitions from before a repartition. A new partition opens once the old ones that can have its keys are empty.
+   */
   private oldLines: readonly Line[] = []
 
   constructor(topic: string, partitions: number) {
@@ -80,7 +85,7 @@ export class TopicLines {
     this.lines = linesOf(partitions)
   }
 
-  /** False while jobs of an earlier number are left. */
+  /** Returns false, and changes nothing, while an earlier repartition is still draining. */
   repartition(partitions: number): boolean {
     if (partitions === this.lines.length) return true
     if (this.isDraining) return false
@@ -95,27 +100,27 @@ export class TopicLines {
     return false
   }
 
-  /** Puts a new job into its line: at the end, or where the job stood that it replays. */
+  /** Adds a job at the end of its partition. A replay takes the position of the original job. */
   enter(definition: JobDefinition, { sequence, now, jobs }: Arrival): TopicRow {
     const { keyHash = 0, replayOf } = definition
     const source = replayOf === null ? undefined : jobs.get(replayOf)
     const stood = source instanceof TopicRow ? source : null
     const old = this.oldLines.find((each) => each === stood?.line && each.head !== undefined)
     const line = old ?? (this.lines[partitionOf(keyHash, this.lines.length)] as Line)
-    // What it replays may not be kept any more: it was before all that waits.
+    // The original may have been removed by retention. It preceded all waiting jobs, so the replay then goes first.
     const at = replayOf !== null && queueOf(replayOf) === this.topic ? (stood?.at ?? 0) : sequence
     const row = new TopicRow(definition, { sequence, now, line, at })
     line.push(row)
     return row
   }
 
-  /** The earliest `runAt` of the heads that are queued; infinite: there is none. */
+  /** Returns the earliest `runAt` of the queued heads, or Infinity if there are none. */
   readyFrom(): number {
     const lines = [...this.oldLines, ...this.lines]
     return Math.min(...lines.flatMap(({ head }) => (head?.state === 'queued' ? head.runAt : [])))
   }
 
-  /** Told of a row that a claim was given. */
+  /** Called when a job is claimed. */
   start(row: JobRow): void {
     if (row instanceof TopicRow) row.line.start(row)
   }
@@ -124,7 +129,7 @@ export class TopicLines {
     for (const line of [...this.oldLines, ...this.lines]) line.dropped()
   }
 
-  /** The heads that can start, in the order in which they became ready. */
+  /** Returns the heads that can start, in the order in which they became ready. */
   readyFor(partitions: readonly number[], types: ReadonlySet<string> | null, aside: TypesAside): ReadyRows {
     const isFor = ({ definition }: JobRow): boolean => types === null || types.has(definition.type)
     const heads: JobRow[] = []

@@ -1,11 +1,11 @@
-/** Which queues of the memory store are topics, and what is in their lines. */
+/** Registers, repartitions and describes topics in the memory store. */
 import { isTerminal } from '../../../core/job.ts'
 import type { Reply, Request } from '../../protocol/index.ts'
 import type { Queue } from '../jobs/queue.ts'
 import type { JobRow } from '../jobs/row.ts'
 import { TopicLines } from './topic.ts'
 
-/** What this needs of the store. */
+/** The parts of the store that topics use. */
 interface Content {
   readonly jobs: ReadonlyMap<string, JobRow>
   readonly queues: ReadonlyMap<string, Queue>
