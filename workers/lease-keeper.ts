@@ -1,10 +1,10 @@
 /**
- * The thread that renews leases in Redis or PostgreSQL while the main event loop is blocked. It runs a `LeaseStandIn`
+ * The thread that renews leases in Redis or PostgreSQL while the main event loop is blocked. It runs a `BackgroundRenewer`
  * over its own connection, and reads the current leases from tables in shared memory. Unexpected errors end the thread,
  * and the main thread then starts a new one.
  */
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads'
-import { LeaseStandIn } from '../src/backends/lease/background-renewer.ts'
+import { BackgroundRenewer } from '../src/backends/lease/background-renewer.ts'
 import { openAfterMs } from '../src/backends/lease/lease-policy.ts'
 import type { FromKeeper, KeeperData, LeasePlace, ToKeeper } from '../src/backends/lease/lease-thread-messages.ts'
 import { RemoteLogin } from '../src/backends/lease/remote-login.ts'
@@ -45,24 +45,24 @@ async function connect(place: LeasePlace, options: RenewerOptions): Promise<Rene
   }
 }
 
-function run(port: MessagePort, { place, originMs, boards, isAsking }: KeeperData): void {
+function run(port: MessagePort, { place, originMs, tables, requestsLogin }: KeeperData): void {
   const post = (message: FromKeeper): void => port.postMessage(message)
   const clock = { now: () => Date.now(), monotonic: () => sharedMonotonic() - originMs }
   const remote = new RemoteLogin(() => post({ kind: 'login' }), systemTimers)
-  const login = isAsking ? { login: () => remote.read() } : {}
-  const opening = delay(openAfterMs(boards.map(({ terms }) => terms)), systemTimers).then(() =>
+  const login = requestsLogin ? { login: () => remote.read() } : {}
+  const opening = delay(openAfterMs(tables.map(({ terms }) => terms)), systemTimers).then(() =>
     connect(place, { clock, timers: systemTimers, random: systemRandom, ...login }),
   )
   let renewer: Renewer | null = null
-  const standIn = new LeaseStandIn({
+  const backgroundRenewer = new BackgroundRenewer({
     clock,
     timers: systemTimers,
     renew: async (request, scope) => (await opening).renew(request, scope),
     renewPartitions: async (request, scope) => (await opening).renewPartitions(request, scope),
   })
-  for (const { id, terms, pages, scope } of boards) standIn.add(id, terms, pages, scope)
+  for (const { id, terms, pages, scope } of tables) backgroundRenewer.add(id, terms, pages, scope)
   const close = async (): Promise<void> => {
-    standIn.stop()
+    backgroundRenewer.stop()
     // If the connection is not open yet, there is nothing to close or to wait for.
     await renewer?.close()
   }
@@ -79,17 +79,17 @@ function run(port: MessagePort, { place, originMs, boards, isAsking }: KeeperDat
   )
   port.on('message', (message: ToKeeper) => {
     switch (message.kind) {
-      case 'board':
-        standIn.add(message.id, message.terms, message.pages, message.scope)
+      case 'table':
+        backgroundRenewer.add(message.id, message.terms, message.pages, message.scope)
         return
       case 'page':
-        standIn.addPage(message.id, message.memory)
+        backgroundRenewer.addPage(message.id, message.memory)
         return
       case 'end':
-        standIn.remove(message.id)
+        backgroundRenewer.remove(message.id)
         return
       case 'login':
-        remote.heard(message.login)
+        remote.receive(message.login)
         return
       case 'close':
         void close().finally(() => process.exit())

@@ -4,7 +4,7 @@
  * `src/backends/sqlite`.
  */
 import { type MessagePort, parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads'
-import { LeaseStandIn } from '../src/backends/lease/background-renewer.ts'
+import { BackgroundRenewer } from '../src/backends/lease/background-renewer.ts'
 import { storeError, toWire } from '../src/backends/sqlite/connection/errors.ts'
 import { type NumberedCall, StoreHost } from '../src/backends/sqlite/connection/host.ts'
 import type { FromThread, ThreadData, ToThread } from '../src/backends/sqlite/connection/thread-messages.ts'
@@ -31,19 +31,19 @@ const surroundings = {
 class StoreWorker {
   private readonly port: MessagePort
   private readonly host: StoreHost
-  private readonly standIn: LeaseStandIn
+  private readonly backgroundRenewer: BackgroundRenewer
   private watch: NodeJS.Timeout | undefined
 
   constructor(port: MessagePort, { store, leaseTables, originMs }: ThreadData) {
     this.port = port
     this.host = new StoreHost(store, surroundings, (message: FromThread) => port.postMessage(message))
-    this.standIn = new LeaseStandIn({
+    this.backgroundRenewer = new BackgroundRenewer({
       clock: { monotonic: () => sharedMonotonic() - originMs },
       timers: systemTimers,
       renew: async (request) => this.host.renew('lease.renew', request),
       renewPartitions: async (request) => this.host.renew('stream.group', request),
     })
-    for (const { id, terms, pages } of leaseTables) this.standIn.add(id, terms, pages)
+    for (const { id, terms, pages } of leaseTables) this.backgroundRenewer.add(id, terms, pages)
   }
 
   listen(): void {
@@ -66,7 +66,7 @@ class StoreWorker {
    * renewals run first.
    */
   private runAll(batch: readonly ToThread[]): void {
-    this.standIn.first()
+    this.backgroundRenewer.renewIfPaused()
     let calls: NumberedCall[] = []
     for (const message of batch) {
       if (message.kind === 'call') {
@@ -89,14 +89,14 @@ class StoreWorker {
       case 'watch':
         this.setWatch(message.isWatching)
         return
-      case 'board':
-        this.standIn.add(message.id, message.terms, message.pages)
+      case 'table':
+        this.backgroundRenewer.add(message.id, message.terms, message.pages)
         return
       case 'page':
-        this.standIn.addPage(message.id, message.memory)
+        this.backgroundRenewer.addPage(message.id, message.memory)
         return
       case 'end':
-        this.standIn.remove(message.id)
+        this.backgroundRenewer.remove(message.id)
         return
       default:
         message satisfies never
@@ -112,7 +112,7 @@ class StoreWorker {
 
   private close(): void {
     clearInterval(this.watch)
-    this.standIn.stop()
+    this.backgroundRenewer.stop()
     this.host.close()
     this.port.close()
   }

@@ -8,7 +8,7 @@ import { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { MeterSwitch } from '../actors/kernel/meter.ts'
 import type { SpanSwitch } from '../actors/kernel/spans.ts'
 import { closed } from '../actors/kernel/store-call.ts'
-import { EndCount } from '../actors/maintenance/attempt-counts.ts'
+import { AttemptCounts } from '../actors/maintenance/attempt-counts.ts'
 import { type Capabilities, requireCapabilities } from '../backends/capabilities.ts'
 import { openBackend } from '../backends/open.ts'
 import { areTimersReal, systemClock, systemTimers } from '../core/clock.ts'
@@ -264,12 +264,12 @@ function build(platform: Platform): Built {
   const { namespace, retention, unknownTypeMs, payloadBytesMax } = options
   const { tracing = null } = platform
   const meter: MeterSwitch = { on: tracing }
-  const [spans, ends]: [SpanSwitch, EndCount] = [{ on: tracing }, new EndCount()]
+  const [spans, ends]: [SpanSwitch, AttemptCounts] = [{ on: tracing }, new AttemptCounts()]
   const backend = new BackendActor({
     ...platform,
     callDeadlineMs: options.callDeadlineMs,
     meter,
-    onEndedParents: (parents) => dependencyResolver.tell(parents),
+    onEndedParents: (parents) => dependencyResolver.notify(parents),
   })
   const warn = platform.warn ?? toWarn(options.logger, clock)
   const results = new ResultWaiters({ namespace, backend, clock, timers })

@@ -14,8 +14,8 @@ export async function closeStore(
 ): Promise<void> {
   for (const each of waiters) each.close()
   runtimes.clear()
-  if (dependencyResolver.isUnderWay)
-    await Promise.race([dependencyResolver.settle(), delay(NOTIFY_TIMEOUT_MS, timers, true)])
+  if (dependencyResolver.isBusy)
+    await Promise.race([dependencyResolver.flush(), delay(NOTIFY_TIMEOUT_MS, timers, true)])
   try {
     await backend.close()
   } catch (error) {

@@ -1,7 +1,7 @@
 /** Connects a client to its Prometheus metrics, and declares `hf.metrics()`. */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { MeterSwitch } from '../actors/kernel/meter.ts'
-import type { EndCount } from '../actors/maintenance/attempt-counts.ts'
+import type { AttemptCounts } from '../actors/maintenance/attempt-counts.ts'
 import type { Clock, Timers } from '../core/clock.ts'
 import { Metrics } from '../observe/metrics.ts'
 import type { QueueAndType } from '../observe/process-metrics.ts'
@@ -30,7 +30,7 @@ interface Parts {
   readonly streams: StreamOperations
   readonly runtimes: ReadonlySet<Runtime>
   readonly meter: MeterSwitch
-  readonly ends: EndCount
+  readonly ends: AttemptCounts
   /** Null if the application did not pass a registry. */
   readonly registry: MetricsRegistry | null
 }

@@ -220,7 +220,7 @@ export class StoreOperations {
       leaseMs: DEFAULTS.leaseMs,
       retention,
       onReaped: (each) => unattended.reaped(each),
-      onDependenciesDue: () => dependencyResolver.look(),
+      onDependenciesDue: () => dependencyResolver.processDue(),
     })
     const maintenance = {
       backend,
@@ -286,7 +286,7 @@ export class StoreOperations {
 function leasesOf(workers: readonly LocalWorker[], { leaseKeeper }: Capabilities): Health['leases'] {
   const keepers = workers.map(({ keeper }) => keeper)
   return {
-    keeper: keepers.every(({ hasStandIn }) => hasStandIn) ? leaseKeeper : 'main',
+    keeper: keepers.every(({ hasBackgroundRenewer }) => hasBackgroundRenewer) ? leaseKeeper : 'main',
     blocks: keepers.reduce((sum, { blocks }) => sum + blocks, 0),
     longestBlockMs: Math.max(0, ...keepers.map(({ longestBlockMs }) => longestBlockMs)),
   }

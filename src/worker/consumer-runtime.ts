@@ -7,7 +7,7 @@ import type { HeartbeatSender } from '../actors/maintenance/heartbeat.ts'
 import type { BatchFailure } from '../actors/streams/batch-run.ts'
 import { GroupCalls } from '../actors/streams/group-calls.ts'
 import { LeaseGuard } from '../actors/streams/lease-guard.ts'
-import { GroupShares } from '../actors/streams/partition-assignment.ts'
+import { GroupAssignment } from '../actors/streams/partition-assignment.ts'
 import { type PartitionEnvironment, PartitionRun } from '../actors/streams/partition-run.ts'
 import type { Quarantine } from '../actors/streams/quarantine.ts'
 import { Slots } from '../actors/streams/slots.ts'
@@ -50,7 +50,7 @@ export class ConsumerRuntime {
   private readonly config: ConsumerConfig
   private readonly calls: GroupCalls
   private readonly slots: Slots
-  private readonly shares: GroupShares
+  private readonly shares: GroupAssignment
   private readonly membership: HeartbeatSender
   private readonly supervisor: Supervisor
   private readonly env: PartitionEnvironment
@@ -84,16 +84,16 @@ export class ConsumerRuntime {
     // A process can use one id for its worker and for consumers of several groups. Ids cannot contain `@`, so this is
     // unique.
     const member = { id: `${id}@${this.group}`, concurrency: settings.concurrency }
-    this.shares = new GroupShares({ backend, group: this.group, partitions, look: () => member })
+    this.shares = new GroupAssignment({ backend, group: this.group, partitions, status: () => member })
     this.supervisor = new Supervisor({ clock, logger, onEscalate: () => void this.stop(0) })
     this.membership = registerMember(
       engine,
       { id: member.id, queues: [], types: [], leaseMs: settings.leaseMs },
-      { look: () => this.present, onHeartbeat: () => this.onHeartbeat() },
+      { status: () => this.present, onHeartbeat: () => this.onHeartbeat() },
     )
     this.env = {
       ...{ stream, group, clock, random, logger, inContext, settings, timers, spans: engine.spans },
-      ...{ consumer: id, link: this.calls, slots: this.slots, handler: config.handler },
+      ...{ consumer: id, calls: this.calls, slots: this.slots, handler: config.handler },
       guard: new LeaseGuard(clock, timers),
       quarantine: config.quarantine,
       ...this.callbacks(),
@@ -107,7 +107,7 @@ export class ConsumerRuntime {
     const names = { stream, group }
     return {
       onProgress,
-      bury: async (event: StoredEvent, failure: BatchFailure): Promise<void> => {
+      deadLetter: async (event: StoredEvent, failure: BatchFailure): Promise<void> => {
         const jobId = await bury(event, failure)
         const { partition, offset } = event
         logger.error({ ...names, partition, offset, job_id: jobId }, 'an event was skipped and dead-lettered')
@@ -196,7 +196,7 @@ export class ConsumerRuntime {
   async refresh(): Promise<void> {
     if (!this.isReady) return
     try {
-      const assigned = await this.shares.won()
+      const assigned = await this.shares.assigned()
       this.engine.inContext(() => this.take(new Set(assigned)))
     } catch (error) {
       this.env.onError(error as HoldfastError)

@@ -6,7 +6,7 @@ import type { DependencyResolver } from '../actors/dependencies/dependency-resol
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { MeterSwitch } from '../actors/kernel/meter.ts'
 import type { SpanSwitch } from '../actors/kernel/spans.ts'
-import type { EndCount } from '../actors/maintenance/attempt-counts.ts'
+import type { AttemptCounts } from '../actors/maintenance/attempt-counts.ts'
 import type { Scheduler } from '../actors/schedules/scheduler.ts'
 import { captureContext, type InContext, timersIn } from '../core/async-context.ts'
 import type { Clock, Timers } from '../core/clock.ts'
@@ -70,7 +70,7 @@ export interface Engine {
   readonly schedulers: Set<Pick<Scheduler, 'next'>>
   readonly inspect: Inspect | null
   readonly meter: MeterSwitch
-  readonly ends: EndCount
+  readonly ends: AttemptCounts
   /** The application's release name, or null if it is not set. */
   readonly release: string | null
   readonly spans: SpanSwitch

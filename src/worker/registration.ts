@@ -3,7 +3,7 @@
  * none of the queues that its job definitions use.
  */
 import { hostname } from 'node:os'
-import { HeartbeatSender, type MembershipOptions, type WorkerIdentity } from '../actors/maintenance/heartbeat.ts'
+import { type HeartbeatOptions, HeartbeatSender, type WorkerIdentity } from '../actors/maintenance/heartbeat.ts'
 import { DEFAULTS } from '../core/options/config.ts'
 import type { Warn } from '../core/telemetry.ts'
 import { NODE_VERSION, VERSION } from '../core/version.ts'
@@ -11,7 +11,7 @@ import type { WorkerEngine, WorkerSettings } from './engine.ts'
 
 const NAMES_MAX = 10
 
-type HeartbeatHooks = Pick<MembershipOptions, 'look' | 'onHeartbeat'>
+type HeartbeatHooks = Pick<HeartbeatOptions, 'status' | 'onHeartbeat'>
 
 export function registerWorker(engine: WorkerEngine, settings: WorkerSettings, hooks: HeartbeatHooks): HeartbeatSender {
   const { id, queues, handlers, leaseMs, typeLeases } = settings

@@ -7,15 +7,15 @@ import type { AttemptEnvironment } from '../actors/attempt/attempt.ts'
 import type { JobActor } from '../actors/attempt/job-actor.ts'
 import { eventOf } from '../actors/attempt/lifecycle.ts'
 import { UpdateWriter } from '../actors/attempt/update-writer.ts'
-import type { Ending } from '../actors/dispatch/ack-queue.ts'
+import type { PendingAck } from '../actors/dispatch/ack-queue.ts'
 import { Dispatcher } from '../actors/dispatch/dispatcher.ts'
 import { Notifier } from '../actors/dispatch/notifier.ts'
-import { TRIAL_MS } from '../actors/dispatch/quarantine.ts'
+import { QUARANTINE_MS } from '../actors/dispatch/quarantine.ts'
 import { Shutdown } from '../actors/dispatch/shutdown.ts'
 import { Supervisor } from '../actors/kernel/supervisor.ts'
 import { CancelWatch } from '../actors/lease/cancel-watch.ts'
 import { type Keeper, makeKeepers } from '../actors/lease/lease-keepers.ts'
-import type { HeartbeatSender, MembershipOptions } from '../actors/maintenance/heartbeat.ts'
+import type { HeartbeatOptions, HeartbeatSender } from '../actors/maintenance/heartbeat.ts'
 import { type Reaped, Reaper } from '../actors/maintenance/reaper.ts'
 import { type LostSlot, LostSlots } from '../actors/pool/lost-slots.ts'
 import type { PoolActor } from '../actors/pool/pool-actor.ts'
@@ -81,13 +81,13 @@ export class Runtime {
       ...{ backend, clock, timers, warn, leaseMs, maxBlockedMs, typeLeases },
       onBlocked: (blockedMs) => this.blocked(blockedMs),
     })
-    const cancels = new CancelWatch({ timers, keeper, isTold: () => notifier.hearsCancels })
-    const onCancel = (): void => inContext(() => cancels.heard())
+    const cancels = new CancelWatch({ timers, keeper, hasReliableHints: () => notifier.hearsCancels })
+    const onCancel = (): void => inContext(() => cancels.onHint())
     const wake = (queue: string | null): void => inContext(() => this.shares.hinted(queue))
     const notifier = new Notifier(backend.backend, queues, { wake, onCancel })
     this.shares = new PartitionAssignment({
       ...{ backend, clock, timers, warn, queues, declared: settings.topics, takesAll: settings.isPassing },
-      look: () => this.present,
+      status: () => this.present,
       onChange: (queue) => this.dispatcher.wake(queue),
     })
     this.scheduler = new Scheduler({
@@ -102,7 +102,7 @@ export class Runtime {
       namesAllQueues: settings.isPassing,
       partitions: () => this.shares.next(),
       mayClaim: () => this.mayClaim,
-      onSettled: (ending, ackResult) => this.acknowledged(ending, ackResult),
+      onAcknowledged: (ending, ackResult) => this.acknowledged(ending, ackResult),
       onLost: (actor) => this.lost(actor),
       onDeadlined: (ids) => this.unattended.deadLettered(ids, DEADLINE_PASSED),
       onError: (error) => this.failed(error),
@@ -112,23 +112,23 @@ export class Runtime {
       reapMs: settings.reapMs,
       afterGap: () => this.keeper.afterGap(),
       onReaped: (reaped) => this.reaped(reaped),
-      onDependenciesDue: () => engine.dependencyResolver.look(),
+      onDependenciesDue: () => engine.dependencyResolver.processDue(),
       onUnknown: (ids) => this.unattended.deadLettered(ids, UNKNOWN_TYPE),
       onOverdue: (ids) => this.unattended.deadLettered(ids, DEADLINE_PASSED),
     })
     this.keeper = keeper
     this.shutdown = new Shutdown({ timers, dispatcher: this.dispatcher, keeper, killGraceMs: settings.killGraceMs })
     // A worker that is not claiming must not offer to own partitions, because they would stall.
-    const look = () => ({
+    const status = () => ({
       ...this.present,
       ...this.shares.offered(this.isClaiming),
       ...env.steps.watch.heartbeatFields(),
     })
-    const onHeartbeat: MembershipOptions['onHeartbeat'] = (answer) => {
+    const onHeartbeat: HeartbeatOptions['onHeartbeat'] = (answer) => {
       void this.shares.refresh()
       if (answer?.scheduleInMs !== undefined) this.scheduler.next(answer.scheduleInMs)
     }
-    this.membership = registerWorker(engine, settings, { look, onHeartbeat })
+    this.membership = registerWorker(engine, settings, { status, onHeartbeat })
     // Actors stop in reverse order, so the worker keeps sending heartbeats until it has drained.
     this.parts = [this.scheduler, this.membership, ...keepers, reaper, cancels, notifier, this.dispatcher]
   }
@@ -180,7 +180,7 @@ export class Runtime {
   }
 
   private get isClaiming(): boolean {
-    return this.stopping === null && this.mayClaim && !this.dispatcher.trial.isOn
+    return this.stopping === null && this.mayClaim && !this.dispatcher.quarantine.isActive
   }
 
   /** The worker's current status. */
@@ -194,16 +194,16 @@ export class Runtime {
     const { id: workerId, maxBlockedMs, pollMs, typeLeases } = this.settings
     const leaseMs = Math.min(this.settings.leaseMs, ...typeLeases.values())
     const { running, concurrency: slots, isStopping } = this.present
-    const leaseSurvivalMs = this.keeper.hasStandIn ? Math.max(leaseMs, maxBlockedMs) : leaseMs
-    const trialMs = this.dispatcher.trial.isOn ? TRIAL_MS : 0
+    const leaseSurvivalMs = this.keeper.hasBackgroundRenewer ? Math.max(leaseMs, maxBlockedMs) : leaseMs
+    const trialMs = this.dispatcher.quarantine.isActive ? QUARANTINE_MS : 0
     const quietMaxMs = QUIET_POLLS * pollMs + this.engine.backend.deadlineMs + trialMs
     const facts = { workerId, running, slots, isStopping, fatal: this.fatal, leaseSurvivalMs, quietMaxMs }
     return judgeWorker({
-      ...this.dispatcher.pulse.read(),
+      ...this.dispatcher.claimHealth.read(),
       ...facts,
       lostSlots: this.lostSlots,
       unloaded: this.pool?.moduleFailures.problems ?? [],
-      tooHeavy: this.dispatcher.claims.load.tooHeavy,
+      slowInputWarning: this.dispatcher.claims.load.slowInputWarning,
     })
   }
 
@@ -219,7 +219,7 @@ export class Runtime {
     const isOver = (): boolean => this.stopping !== null || this.fatal !== null
     await this.shares.refresh()
     await this.scheduler.fireAll()
-    const release = async () => (await this.engine.dependencyResolver.settle()) || this.scheduler.fireAll()
+    const release = async () => (await this.engine.dependencyResolver.flush()) || this.scheduler.fireAll()
     await untilEmpty({ dispatcher: this.dispatcher, release, isOver })
     return !isOver()
   }
@@ -272,7 +272,7 @@ export class Runtime {
     await delay(0, this.engine.timers)
   }
 
-  private acknowledged({ actor, ack }: Ending, ackResult: AckResult): void {
+  private acknowledged({ actor, ack }: PendingAck, ackResult: AckResult): void {
     // A job that lost its lease in quarantine is released, but must still be reported as lost.
     const wasLost = ack.kind === 'release' && ack.started && actor.abortedBy?.code === 'LEASE_LOST'
     if (ackResult === 'leaseLost' || ackResult === 'gone' || (wasLost && ackResult === 'applied')) {
@@ -312,7 +312,7 @@ export class Runtime {
   }
 
   private blocked(blockedMs: number): void {
-    this.dispatcher.pulse.stoodStill(blockedMs)
+    this.dispatcher.claimHealth.recordBlocked(blockedMs)
     this.engine.meter.on?.blocked(blockedMs)
     this.engine.logger.warn(
       { blocked_ms: Math.round(blockedMs), worker_id: this.settings.id },

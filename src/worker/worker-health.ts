@@ -1,5 +1,5 @@
 /** Derives the health of one local worker from its own state, without calling the store. */
-import type { PulseReading } from '../actors/dispatch/claim-health.ts'
+import type { ClaimHealthReading } from '../actors/dispatch/claim-health.ts'
 
 /** The health of one worker in this process, as reported by `health()`. */
 export interface WorkerHealth {
@@ -23,7 +23,7 @@ export interface WorkerHealth {
   readonly isStopping: boolean
 }
 
-export interface WorkerFacts extends PulseReading {
+export interface WorkerFacts extends ClaimHealthReading {
   readonly workerId: string
   readonly slots: number
   readonly running: number
@@ -31,7 +31,7 @@ export interface WorkerFacts extends PulseReading {
   /** One sentence for each reason why some job types cannot start. */
   readonly unloaded: readonly string[]
   /** Describes a job whose input takes longer to transfer than its lease lasts. Null if there is none. */
-  readonly tooHeavy: string | null
+  readonly slowInputWarning: string | null
   readonly isStopping: boolean
   /** The error that stopped the worker, or null. */
   readonly fatal: Error | null
@@ -63,7 +63,7 @@ function problemsOf(facts: WorkerFacts): readonly string[] {
   const { slots, running, isStopping, fatal, leaseSurvivalMs, blockedMs, quietMs, quietMaxMs } = facts
   if (fatal !== null) return [`stopped after a fatal error: ${fatal.message}`]
   const problems: string[] = [...facts.unloaded]
-  if (facts.tooHeavy !== null) problems.push(facts.tooHeavy)
+  if (facts.slowInputWarning !== null) problems.push(facts.slowInputWarning)
   if (facts.failuresInARow > 0) problems.push(failing(facts))
   else if (facts.lastClaimMs === null && !isStopping) problems.push('no claim has succeeded yet')
   // A worker without a free slot does not claim, so its inactivity is normal.

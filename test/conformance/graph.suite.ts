@@ -128,8 +128,8 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       expect(await run(hf)).toEqual(['bad'])
       const error = await errorOf(child.result())
       expect(error).toMatchObject({ code: 'JOB_CANCELLED', details: { failure: { code: 'PARENT_FAILED' } } })
-      expect(error.message).toContain(`${page.id}, which it waits for, is in the dead letters`)
-      expect((await errorOf(grandchild.result())).message).toContain(`${child.id}, which it waits for, was cancelled`)
+      expect(error.message).toContain(`parent job ${page.id} was dead-lettered`)
+      expect((await errorOf(grandchild.result())).message).toContain(`parent job ${child.id} was cancelled`)
       expect(await cancelled).toMatchObject({ jobId: child.id, state: 'cancelled', type: 'publish' })
       expect(await hf.explain(child.id)).toMatchObject({
         summary: expect.stringContaining(`cancelled before it ran; PARENT_FAILED: ${page.id}`),

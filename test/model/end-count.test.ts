@@ -1,6 +1,6 @@
 /** What a worker counts for charts: every end once, whatever beats are lost, in no more points than a beat carries. */
 import { expect, test } from 'vitest'
-import { EndCount } from '#dist/src/actors/maintenance/attempt-counts.js'
+import { AttemptCounts } from '#dist/src/actors/maintenance/attempt-counts.js'
 import { SERIES_POINTS_MAX, type SeriesPoint } from '#dist/src/backends/protocol/index.js'
 import { outcomeIn, quantileIn, SERIES_OUTCOMES } from '#dist/src/core/series.js'
 
@@ -10,7 +10,7 @@ const countsOf = ({ queue, type, numbers }: SeriesPoint) => [
 ]
 
 test('ends are counted by queue and type until they are taken', () => {
-  const count = new EndCount()
+  const count = new AttemptCounts()
   expect(count.take()).toEqual([])
   const mail = { queue: 'a', type: 'mail', waitedMs: 900 }
   for (const state of ['completed', 'retry_wait', 'dlq', 'cancelled', 'completed', 'queued'] as const)
@@ -34,7 +34,7 @@ test('ends are counted by queue and type until they are taken', () => {
 })
 
 test('what a beat has no room for goes without names, and none is lost', () => {
-  const count = new EndCount()
+  const count = new AttemptCounts()
   for (let type = 0; type < SERIES_POINTS_MAX + 50; type += 1)
     for (let times = 0; times <= type; times += 1) count.ended({ queue: 'a', type: `${type}` }, 1, 'completed')
   const points = count.take()

@@ -63,12 +63,12 @@ describe('a lease board', () => {
     const both = sides()
     const slot = both.board.put(lease(1), 10)
     const first = only(both)
-    first.page.noteRenewed(first.lease, 50)
+    first.page.recordRenewal(first.lease, 50)
     expect([both.board.renewedAt(slot), only(both).lease.confirmedAt]).toEqual([50, 50])
     both.board.clear(slot)
     expect(both.board.put(lease(2), 20)).toBe(slot)
     expect([both.board.renewedAt(slot), only(both).lease.confirmedAt]).toEqual([Number.NEGATIVE_INFINITY, 20])
-    first.page.noteRenewed(first.lease, 70)
+    first.page.recordRenewal(first.lease, 70)
     expect([both.board.renewedAt(slot), only(both).lease.confirmedAt]).toEqual([Number.NEGATIVE_INFINITY, 20])
   })
 
@@ -85,8 +85,8 @@ describe('a lease board', () => {
 
   test('the beat is seen by the other side', () => {
     const both = sides()
-    expect(both.pages[0]?.beatAt).toBe(5)
-    both.board.beat(7)
-    expect(both.pages[0]?.beatAt).toBe(7)
+    expect(both.pages[0]?.heartbeatAt).toBe(5)
+    both.board.heartbeat(7)
+    expect(both.pages[0]?.heartbeatAt).toBe(7)
   })
 })

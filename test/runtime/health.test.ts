@@ -20,7 +20,7 @@ const sound: WorkerFacts = {
   leaseSurvivalMs: 30_000,
   quietMaxMs: 15_000,
   unloaded: [],
-  tooHeavy: null,
+  slowInputWarning: null,
   quietMs: 100,
   lastClaimMs: 100,
   failuresInARow: 0,
@@ -65,15 +65,15 @@ describe('a worker', () => {
 
 it('a standstill is told for a minute, the longest first', () => {
   let now = 0
-  const pulse = new ClaimHealth(() => now)
-  expect(pulse.read()).toMatchObject({ blockedMs: 0, quietMs: null, lastClaimMs: null })
-  pulse.stoodStill(5_000)
-  pulse.stoodStill(2_000)
-  expect(pulse.read().blockedMs).toBe(5_000)
+  const claimHealth = new ClaimHealth(() => now)
+  expect(claimHealth.read()).toMatchObject({ blockedMs: 0, quietMs: null, lastClaimMs: null })
+  claimHealth.recordBlocked(5_000)
+  claimHealth.recordBlocked(2_000)
+  expect(claimHealth.read().blockedMs).toBe(5_000)
   now = 60_001
-  expect(pulse.read().blockedMs).toBe(0)
-  pulse.stoodStill(2_000)
-  expect(pulse.read().blockedMs).toBe(2_000)
+  expect(claimHealth.read().blockedMs).toBe(0)
+  claimHealth.recordBlocked(2_000)
+  expect(claimHealth.read().blockedMs).toBe(2_000)
 })
 
 async function healthOf({ client, world }: VirtualClient) {

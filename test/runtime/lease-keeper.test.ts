@@ -1,7 +1,7 @@
 /** Leases while a main loop stands still, alone or with its thread: what is renewed, by whom, and what comes first after it. Virtual time. */
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import { LeaseStandIn } from '#dist/src/backends/lease/background-renewer.js'
+import { BackgroundRenewer } from '#dist/src/backends/lease/background-renewer.js'
 import type { MessageType, Request } from '#dist/src/backends/protocol/index.js'
 import { connectWith } from '#dist/src/client/client.js'
 import { defineJob, type EnqueueOptions, handle } from '#dist/src/definitions/job-definition.js'
@@ -19,7 +19,7 @@ interface Scene extends VirtualClient {
   /** The calls of the main loop, in order. */
   readonly calls: MessageType[]
   /** What the thread asked to renew, one entry a call. */
-  readonly standIns: Request<'lease.renew'>[]
+  readonly backgroundRenewals: Request<'lease.renew'>[]
   endHandlers(): void
   /** Runs in this process. */
   ran(): number
@@ -43,7 +43,7 @@ interface SceneOptions {
 async function scene(options: SceneOptions = {}): Promise<Scene> {
   const { worker = {}, job = {}, jobs = 1, hasThread = false, isFar = false, renewing, checking } = options
   const calls: MessageType[] = []
-  const standIns: Request<'lease.renew'>[] = []
+  const backgroundRenewals: Request<'lease.renew'>[] = []
   const known: { thread?: VirtualProcess; process?: VirtualProcess } = {}
   let granted = 0
   const changes = (store: Backend): Partial<Backend> => ({
@@ -60,12 +60,16 @@ async function scene(options: SceneOptions = {}): Promise<Scene> {
       const { thread } = known
       if (!hasThread || thread === undefined) return null
       const renew = (request: Request<'lease.renew'>) => {
-        standIns.push(request)
+        backgroundRenewals.push(request)
         return store.call('lease.renew', request)
       }
-      const standIn = new LeaseStandIn({ clock: thread, timers: thread, renew })
-      standIn.add(1, terms, [])
-      return { isReady: true, addPage: (memory) => standIn.addPage(1, memory), stop: () => standIn.stop() }
+      const backgroundRenewer = new BackgroundRenewer({ clock: thread, timers: thread, renew })
+      backgroundRenewer.add(1, terms, [])
+      return {
+        isReady: true,
+        addPage: (memory) => backgroundRenewer.addPage(1, memory),
+        stop: () => backgroundRenewer.stop(),
+      }
     },
   })
   const virtual = virtualClient(changes)
@@ -92,7 +96,7 @@ async function scene(options: SceneOptions = {}): Promise<Scene> {
   return {
     ...virtual,
     calls,
-    standIns,
+    backgroundRenewals,
     endHandlers: () => {
       for (const end of ends.splice(0)) end()
     },
@@ -206,8 +210,8 @@ describe('while the main loop stands still', () => {
     const here = await scene({ hasThread: true })
     const runs = await other(here)
     await stand(here, 4 * LEASE_MS)
-    expect(here.standIns.length).toBeGreaterThanOrEqual(9)
-    expect(here.standIns.length).toBeLessThanOrEqual(12)
+    expect(here.backgroundRenewals.length).toBeGreaterThanOrEqual(9)
+    expect(here.backgroundRenewals.length).toBeLessThanOrEqual(12)
     here.endHandlers()
     await pass(here, 200)
     expect([runs(), await ends(here)]).toEqual([0, ['completed after 1']])
@@ -216,7 +220,7 @@ describe('while the main loop stands still', () => {
   it('its thread has nothing to do as long as the loop runs', async () => {
     const here = await scene({ hasThread: true })
     await pass(here, 10 * LEASE_MS)
-    expect(here.standIns).toEqual([])
+    expect(here.backgroundRenewals).toEqual([])
     expect(here.calls.filter((type) => type === 'lease.renew').length).toBeGreaterThan(25)
   })
 
@@ -252,6 +256,6 @@ describe('while the main loop stands still', () => {
     here.process.pause()
     await here.store.call('job.cancel', { ids: [job?.id ?? ''], force: true, keepMs: null })
     await pass(here, 4 * LEASE_MS)
-    expect(here.standIns.length).toBe(1)
+    expect(here.backgroundRenewals.length).toBe(1)
   })
 })

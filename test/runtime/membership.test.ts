@@ -131,7 +131,7 @@ describe('a worker', () => {
     virtual.answer = 'denied'
     await virtual.client.worker({ handlers })
     await virtual.world.run(60_000)
-    const told = () => virtual.warnings.filter(({ msg }) => msg.includes('announced')).length
+    const told = () => virtual.warnings.filter(({ msg }) => msg.includes("worker's heartbeat")).length
     expect([told(), virtual.beats.length > 10]).toEqual([1, true])
     virtual.answer = 'soon'
     await virtual.world.run(70_000)

@@ -165,10 +165,10 @@ describe('patience', () => {
         if (failure !== null) throw failure
         return request
       },
-      patience: {
+      timeout: {
         deadlines: new Deadlines({ monotonic: () => now }, timers),
         ms: 100,
-        late: (isSent) => new Error(isSent ? 'sent' : 'not sent'),
+        toError: (isSent) => new Error(isSent ? 'sent' : 'not sent'),
       },
     })
     const outcomes = new Map<number, string>()

@@ -29,11 +29,11 @@ describe('how much', () => {
     load.answered(jobsOf(4, MB), 900)
     expect(load.next(100)).toEqual({ limit: 2, bytes: 2 * MB })
     load.answered(jobsOf(2, MB), 900)
-    expect([load.next(100), load.tooHeavy]).toEqual([{ limit: 1, bytes: MB }, null])
+    expect([load.next(100), load.slowInputWarning]).toEqual([{ limit: 1, bytes: MB }, null])
     load.answered(jobsOf(1, MB), 1_100)
-    expect(load.tooHeavy).toMatch(/job a\/0 \(1\.0 MB\) took 1100 ms.*lease of 2000 ms/)
+    expect(load.slowInputWarning).toMatch(/job a\/0 \(1\.0 MB\) took 1100 ms.*lease of 2000 ms/)
     load.answered([], 1)
-    expect(load.tooHeavy).toBeNull()
+    expect(load.slowInputWarning).toBeNull()
     load.answered(jobsOf(1, MB), 10)
     expect(load.next(100).bytes).toBe(MB)
   })
@@ -66,7 +66,7 @@ describe('how many', () => {
     const due: (() => void)[] = []
     const timers = { set: (run: () => void) => due.push(run), clear: () => undefined, defer: () => undefined }
     const prefetch = prefetchAfter([0.1], 10)
-    for (let count = 0; count < 6; count += 1) prefetch.hold({} as JobActor, 0)
+    for (let count = 0; count < 6; count += 1) prefetch.add({} as JobActor, 0)
     const told: boolean[] = []
     const rest = (): void => prefetch.rest(timers, 2, () => told.push(prefetch.isResting))
     rest()
@@ -83,12 +83,12 @@ describe('how many', () => {
     const prefetch = new Prefetch(3)
     const actors = ['a', 'b', 'c'].map((id) => ({ job: { id } }) as JobActor)
     actors.forEach((actor, index) => {
-      prefetch.hold(actor, index * 10)
+      prefetch.add(actor, index * 10)
     })
     expect(prefetch.hasRoom(0)).toBe(false)
     expect(prefetch.hasRoom(1)).toBe(true)
     expect(prefetch.take()).toBe(actors[0])
-    expect(prefetch.takeHeldSince(15)).toEqual([actors[1]])
+    expect(prefetch.takeBufferedUntil(15)).toEqual([actors[1]])
     expect(prefetch.size).toBe(1)
   })
 })

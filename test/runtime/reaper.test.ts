@@ -33,7 +33,7 @@ function store(rounds: readonly (readonly number[])[], ackResult: string): { bac
     if (asked.length > 10) throw new Error('it goes on and on')
     return { ackResults: decisions.map(() => ackResult), expired: named.map(lease) }
   }
-  return { backend: { ask, silence: new OutageTracker() } as unknown as BackendActor, asked }
+  return { backend: { ask, outages: new OutageTracker() } as unknown as BackendActor, asked }
 }
 
 const reap = (backend: BackendActor): Promise<number> =>

@@ -1,7 +1,7 @@
 /** Jobs that may end their process: which they are, and that one worker never has two of them at once while one is on trial. C010. */
 import { type ConnectOptions, defineJob, handle, type JobHandle, type WorkerOptions } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import { isSuspect, TRIAL_MS } from '#dist/src/actors/dispatch/quarantine.js'
+import { isSuspect, QUARANTINE_MS } from '#dist/src/actors/dispatch/quarantine.js'
 import type { Reply, Request } from '#dist/src/backends/protocol/index.js'
 import { type Gate, gate } from '../support/event.ts'
 import { virtualClient } from '../support/virtual-client.ts'
@@ -197,7 +197,7 @@ describe('dangerous jobs in one worker', () => {
     await work('w', () => 3_600_000, { concurrency: 3 })
     await world.run(world.time + 50)
     await ordinary(1)
-    await world.run(world.time + TRIAL_MS - 100)
+    await world.run(world.time + QUARANTINE_MS - 100)
     expect(runs.map(({ input }) => input)).toEqual(['crashed 0'])
     await world.run(world.time + 200)
     expect(runs.map(({ input }) => input).sort()).toEqual(['crashed 0', 'crashed 1', 'fresh'])
@@ -322,7 +322,7 @@ it('a worker is well during a trial however short its poll and the deadline of a
   const { world, client, runs, crashed, work } = stage({ callDeadline: '1s' })
   await crashed(names(2))
   await work('w', () => 3_600_000, { concurrency: 3, poll: 100 })
-  await world.run(world.time + TRIAL_MS - 100)
+  await world.run(world.time + QUARANTINE_MS - 100)
   expect(runs).toHaveLength(1)
   const asked = client.health()
   await world.run(world.time + 10)

@@ -1,7 +1,7 @@
 /** Leases of types beside the worker's own: what is asked for when, by whom, and what that costs. C021. Virtual time. */
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import { LeaseStandIn } from '#dist/src/backends/lease/background-renewer.js'
+import { BackgroundRenewer } from '#dist/src/backends/lease/background-renewer.js'
 import type { MessageType, Request } from '#dist/src/backends/protocol/index.js'
 import { connectWith } from '#dist/src/client/client.js'
 import { defineJob, handle } from '#dist/src/definitions/job-definition.js'
@@ -29,7 +29,7 @@ interface Scene extends VirtualClient {
   /** What the main loop does, in order: calls, and handlers that begin. */
   readonly acts: string[]
   readonly renewals: Renewal[]
-  readonly standIns: Renewal[]
+  readonly backgroundRenewals: Renewal[]
   /** Ids of jobs by their type. */
   readonly ids: Map<string, string>
   /** The codes with which signals fired, by type. */
@@ -53,14 +53,14 @@ async function scene({
   isCut = false,
 }: SceneOptions = {}): Promise<Scene> {
   const known: { thread?: VirtualProcess; here?: Scene } = {}
-  const note = (into: 'renewals' | 'standIns', { leases, leaseMs }: Request<'lease.renew'>): void => {
+  const note = (into: 'renewals' | 'backgroundRenewals', { leases, leaseMs }: Request<'lease.renew'>): void => {
     const { here } = known
     const typeOf = (id: string): string => [...(here?.ids ?? [])].find(([, each]) => each === id)?.[0] ?? id
     here?.[into].push({ at: here.world.time, leaseMs, types: leases.map(({ id }) => typeOf(id)).sort() })
   }
   const acts: string[] = []
   let boards = 0
-  let standIn: LeaseStandIn | null = null
+  let backgroundRenewer: BackgroundRenewer | null = null
   const changes = (store: Backend): Partial<Backend> => ({
     call: (type: MessageType, request: never) => {
       acts.push(type)
@@ -71,15 +71,15 @@ async function scene({
     keepLeases: (terms) => {
       const { thread } = known
       if (!hasThread || thread === undefined) return null
-      standIn ??= new LeaseStandIn({
+      backgroundRenewer ??= new BackgroundRenewer({
         clock: thread,
         timers: thread,
         renew: (request) => {
-          note('standIns', request)
+          note('backgroundRenewals', request)
           return store.call('lease.renew', request)
         },
       })
-      const [own, id] = [standIn, ++boards]
+      const [own, id] = [backgroundRenewer, ++boards]
       own.add(id, terms, [])
       return { isReady: true, addPage: (memory) => own.addPage(id, memory), stop: () => own.remove(id) }
     },
@@ -87,7 +87,7 @@ async function scene({
   const virtual = virtualClient(changes)
   const here: Scene = {
     ...virtual,
-    ...{ acts, renewals: [], standIns: [], ids: new Map(), signals: new Map(), isCut },
+    ...{ acts, renewals: [], backgroundRenewals: [], ids: new Map(), signals: new Map(), isCut },
   }
   known.here = here
   known.thread = virtual.world.process('thread')
@@ -207,7 +207,7 @@ describe('the lease of a type', () => {
       ['plain', LEASE_MS, 8],
       ['slow', 12_000, 8],
     ] as const) {
-      const own = here.standIns.filter((each) => each.leaseMs === leaseMs)
+      const own = here.backgroundRenewals.filter((each) => each.leaseMs === leaseMs)
       expect([types, own.length >= least, own.every((each) => each.types.join() === types)]).toEqual([
         types,
         true,

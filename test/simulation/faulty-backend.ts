@@ -4,7 +4,7 @@
  * The network delays, loses, cuts, repeats and reorders as its faults say, all by one seeded source of chance.
  */
 import type { Backend, HintListener, HintSubscription, LeaseKeeping } from '#dist/src/backends/backend.js'
-import { LeaseStandIn } from '#dist/src/backends/lease/background-renewer.js'
+import { BackgroundRenewer } from '#dist/src/backends/lease/background-renewer.js'
 import type { LeaseTerms } from '#dist/src/backends/lease/lease-policy.js'
 import { MEMORY_CAPABILITIES } from '#dist/src/backends/memory/backend.js'
 import { MemoryStore } from '#dist/src/backends/memory/store.js'
@@ -135,7 +135,7 @@ export class FaultyBackend implements Backend {
   readonly limits = { enqueueJobs: 10, acksPerCall: 10, claimJobs: 10 }
   readonly overlapsAcks: boolean
   readonly onChange = neverChanges
-  private readonly thread: { readonly standIn: LeaseStandIn; readonly way: FaultyBackend } | null
+  private readonly thread: { readonly backgroundRenewer: BackgroundRenewer; readonly way: FaultyBackend } | null
   private boards = 0
   private ownFaults: Faults
   private readonly process: VirtualProcess
@@ -153,7 +153,7 @@ export class FaultyBackend implements Backend {
 
   private startThread(thread: VirtualProcess, { faults, overlapsAcks }: FaultyOptions): FaultyBackend['thread'] {
     const way = new FaultyBackend(thread, this.store, { faults, random: this.random.fork(), overlapsAcks })
-    const standIn = new LeaseStandIn({
+    const backgroundRenewer = new BackgroundRenewer({
       clock: thread,
       timers: thread,
       renew: (request) => {
@@ -163,7 +163,7 @@ export class FaultyBackend implements Backend {
         )
       },
     })
-    return { standIn, way }
+    return { backgroundRenewer, way }
   }
 
   get faults(): Faults {
@@ -177,11 +177,15 @@ export class FaultyBackend implements Backend {
 
   keepLeases(terms: LeaseTerms): LeaseKeeping | null {
     if (this.thread === null) return null
-    const { standIn } = this.thread
+    const { backgroundRenewer } = this.thread
     this.boards += 1
     const id = this.boards
-    standIn.add(id, terms, [])
-    return { isReady: true, addPage: (memory) => standIn.addPage(id, memory), stop: () => standIn.remove(id) }
+    backgroundRenewer.add(id, terms, [])
+    return {
+      isReady: true,
+      addPage: (memory) => backgroundRenewer.addPage(id, memory),
+      stop: () => backgroundRenewer.remove(id),
+    }
   }
 
   call<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {

@@ -36,8 +36,8 @@ export interface DependencyResolverOptions {
   readonly onEnded: (id: JobId, state: 'cancelled' | 'dlq', failure: Failure) => void
 }
 
-type Told = Request<'dependency.due'>['told'][number]
-type Leaving = Reply<'dependency.due'>['leaving'][number]
+type Notified = Request<'dependency.due'>['told'][number]
+type ExpiringParent = Reply<'dependency.due'>['leaving'][number]
 
 /** A parent whose children had all finished when they were read. */
 interface UnusedParent {
@@ -52,14 +52,14 @@ const UNSTORED_MS = 600_000
 /** The maximum number of entries of each kind in one `dependency.due` reply. */
 const LIMIT = 100
 /** The approximate number of children to notify or confirm per call. A batch takes the store a few milliseconds. */
-const AT_ONCE = 500
+const BATCH_SIZE = 500
 
 export class DependencyResolver {
   readonly #options: DependencyResolverOptions
-  #asked: Link[] = []
-  #unnoted: Link[] = []
+  #toCheck: Link[] = []
+  #unregistered: Link[] = []
   #ended: EndedParent[] = []
-  #told: Told[] = []
+  #notified: Notified[] = []
   #forget: readonly UnusedParent[] = []
   #isDue = false
   #round: Promise<void> | null = null
@@ -69,23 +69,23 @@ export class DependencyResolver {
   }
 
   /** Notifies the children of the finished parents that a reply reported. */
-  tell(parents: readonly EndedParent[]): void {
-    const untold = parents.filter(({ children }) => children.length > 0)
-    if (untold.length === 0) return
-    this.#ended.push(...untold)
+  notify(parents: readonly EndedParent[]): void {
+    const withChildren = parents.filter(({ children }) => children.length > 0)
+    if (withChildren.length === 0) return
+    this.#ended.push(...withChildren)
     void this.#start()
   }
 
   /** Checks the parents of newly stored children, because a parent may have finished since the child was registered. */
-  ask(links: readonly Link[]): void {
+  checkParents(links: readonly Link[]): void {
     if (links.length === 0) return
-    this.#asked.push(...links)
+    this.#toCheck.push(...links)
     void this.#start()
   }
 
   /** Registers children that were stored without being registered with their parents. */
-  note(links: readonly Link[]): void {
-    this.#unnoted.push(...links)
+  register(links: readonly Link[]): void {
+    this.#unregistered.push(...links)
     void this.#start()
   }
 
@@ -95,17 +95,17 @@ export class DependencyResolver {
   }
 
   /** Processes the pending notifications and polls that the store has. Resolves when that work is done. */
-  look(): Promise<void> {
+  processDue(): Promise<void> {
     this.#isDue = true
     return this.#start()
   }
 
-  get isUnderWay(): boolean {
+  get isBusy(): boolean {
     return this.#round !== null
   }
 
   /** Waits for the current round. Returns false if no round was running. */
-  async settle(): Promise<boolean> {
+  async flush(): Promise<boolean> {
     if (this.#round === null) return false
     await this.#round
     return true
@@ -117,7 +117,7 @@ export class DependencyResolver {
   }
 
   get #hasMore(): boolean {
-    const lists = [this.#asked, this.#unnoted, this.#ended, this.#told, this.#forget]
+    const lists = [this.#toCheck, this.#unregistered, this.#ended, this.#notified, this.#forget]
     return this.#isDue || lists.some(({ length }) => length > 0)
   }
 
@@ -133,35 +133,36 @@ export class DependencyResolver {
       await this.#step()
     } catch (thrown) {
       // It is safe to drop this work, because `dependency.due` reports it again.
-      this.#asked = []
-      this.#unnoted = []
+      this.#toCheck = []
+      this.#unregistered = []
       this.#ended = []
-      this.#told = []
+      this.#notified = []
       this.#forget = []
       this.#isDue = false
       const { code, message } = thrown as HoldfastError
-      if (code !== 'CLOSED') this.#options.warn({ code, err: message }, 'jobs that wait for others are told later')
+      if (code !== 'CLOSED')
+        this.#options.warn({ code, err: message }, 'could not notify dependent jobs; the reaper will retry')
     }
   }
 
   async #step(): Promise<void> {
-    if (this.#asked.length + this.#unnoted.length > 0) {
-      await this.#check(this.#asked.splice(0))
-      await this.#answer(this.#unnoted.splice(0))
+    if (this.#toCheck.length + this.#unregistered.length > 0) {
+      await this.#check(this.#toCheck.splice(0))
+      await this.#registerAndNotify(this.#unregistered.splice(0))
       return
     }
-    if (this.#ended.length > 0 && this.#told.reduce((sum, { children }) => sum + children.length, 0) < AT_ONCE) {
-      const [some = []] = chunksOf(this.#ended, ({ children }) => children.length, { size: AT_ONCE })
+    if (this.#ended.length > 0 && this.#notified.reduce((sum, { children }) => sum + children.length, 0) < BATCH_SIZE) {
+      const [some = []] = chunksOf(this.#ended, ({ children }) => children.length, { size: BATCH_SIZE })
       const ended = this.#ended.splice(0, some.length)
-      await this.#send(ended.flatMap((parent) => parent.children.map((child) => this.#newsOf(parent, child))))
-      this.#told.push(...ended)
+      await this.#send(ended.flatMap((parent) => parent.children.map((child) => this.#notificationFor(parent, child))))
+      this.#notified.push(...ended)
       return
     }
     // Other processes may be about to send their own notifications, so ask for more only when necessary.
-    const isMore = this.#isDue || this.#told.some(({ children }) => children.length >= CHILDREN_MAX)
-    const told = this.#told.splice(0).map(({ parent, children }) => ({ parent, children }))
+    const isMore = this.#isDue || this.#notified.some(({ children }) => children.length >= CHILDREN_MAX)
+    const notified = this.#notified.splice(0).map(({ parent, children }) => ({ parent, children }))
     const request = {
-      told,
+      told: notified,
       forget: this.#forget.map(({ parent }) => parent),
       finishedChildren: this.#forget.map(({ childCount }) => childCount),
       limit: isMore ? LIMIT : 0,
@@ -171,16 +172,18 @@ export class DependencyResolver {
     const { ended, questions, leaving } = await this.#options.backend.ask('dependency.due', request)
     this.#ended.push(...ended)
     if (isMore && [ended, questions, leaving].some(({ length }) => length >= LIMIT)) this.#isDue = true
-    await this.#answer(questions.flatMap(({ child, parents }) => parents.map((parent) => ({ parent, child }))))
-    if (leaving.length > 0) this.#forget = await this.#withoutChildren(leaving)
+    await this.#registerAndNotify(
+      questions.flatMap(({ child, parents }) => parents.map((parent) => ({ parent, child }))),
+    )
+    if (leaving.length > 0) this.#forget = await this.#findUnused(leaving)
   }
 
   /** Builds the notification for one child. A parent without a state is missing from the store. */
-  #newsOf(
-    { parent, ...standing }: { readonly parent: JobId } & Partial<ParentStatus>,
+  #notificationFor(
+    { parent, ...status }: { readonly parent: JobId } & Partial<ParentStatus>,
     child: JobId,
   ): ParentNotification {
-    const { state, isResolvedByReplay } = standing
+    const { state, isResolvedByReplay } = status
     if (state === 'completed' || isResolvedByReplay === true) return { parent, child, ended: 'well' }
     const { cancelledMs: keepCancelledMs, deadMs: keepDeadMs } = retentionIn(this.#options.retention, queueOf(child))
     const ended = state === undefined ? 'unknown' : 'badly'
@@ -188,7 +191,7 @@ export class DependencyResolver {
   }
 
   async #send(news: readonly ParentNotification[]): Promise<void> {
-    for (const some of chunksOf(news, () => 1, { size: AT_ONCE })) {
+    for (const some of chunksOf(news, () => 1, { size: BATCH_SIZE })) {
       const { outcomes } = await this.#options.backend.ask('dependency.notify', {
         news: some,
         lostAfterMs: LOST_AFTER_MS,
@@ -207,29 +210,29 @@ export class DependencyResolver {
       links.map(({ parent }) => parent),
       this.#options.backend,
     )
-    const isOver = ({ parent }: Link): boolean => {
+    const isFinished = ({ parent }: Link): boolean => {
       const state = states.get(parent) ?? null
       return state === null || isTerminal(state)
     }
-    const over = links.filter(isOver)
-    if (over.length > 0) await this.#answer(over)
+    const finished = links.filter(isFinished)
+    if (finished.length > 0) await this.#registerAndNotify(finished)
   }
 
   /** Registers the children with their parents again, and notifies them of parents that are finished or missing. */
-  async #answer(links: readonly Link[]): Promise<void> {
-    for (const some of chunksOf(links, () => 1, { size: AT_ONCE })) {
+  async #registerAndNotify(links: readonly Link[]): Promise<void> {
+    for (const some of chunksOf(links, () => 1, { size: BATCH_SIZE })) {
       const { parents } = await this.#options.backend.ask('dependency.create', { links: some })
       const news = some.flatMap(({ parent, child }, index) => {
-        const standing = parents[index] ?? null
-        if (standing !== null && !isTerminal(standing.state)) return []
-        return [this.#newsOf({ parent, ...standing }, child)]
+        const status = parents[index] ?? null
+        if (status !== null && !isTerminal(status.state)) return []
+        return [this.#notificationFor({ parent, ...status }, child)]
       })
       if (news.length > 0) await this.#send(news)
     }
   }
 
   /** Returns the parents whose children have all finished. */
-  async #withoutChildren(leaving: readonly Leaving[]): Promise<readonly UnusedParent[]> {
+  async #findUnused(leaving: readonly ExpiringParent[]): Promise<readonly UnusedParent[]> {
     const states = await readStates(
       leaving.flatMap(({ children }) => children),
       this.#options.backend,
@@ -244,7 +247,7 @@ export class DependencyResolver {
 
   /** Returns the number of children, or null if one of them has not finished. */
   async #countIfFinished(
-    { parent, endedAgoMs, children }: Leaving,
+    { parent, endedAgoMs, children }: ExpiringParent,
     first: ReadonlyMap<JobId, JobState | null>,
   ): Promise<number | null> {
     const hasEnded = (state: JobState | null): boolean =>
@@ -263,8 +266,7 @@ export class DependencyResolver {
 }
 
 function failureOf(parent: JobId, state: ParentStatus['state'] | undefined): Failure {
-  if (state === undefined)
-    return { code: 'PARENT_LOST', message: `${parent}, which it waits for, is not there any more` }
-  const what = state === 'dlq' ? 'is in the dead letters' : 'was cancelled'
-  return { code: 'PARENT_FAILED', message: `${parent}, which it waits for, ${what}` }
+  if (state === undefined) return { code: 'PARENT_LOST', message: `parent job ${parent} no longer exists` }
+  const what = state === 'dlq' ? 'was dead-lettered' : 'was cancelled'
+  return { code: 'PARENT_FAILED', message: `parent job ${parent} ${what}` }
 }

@@ -8,37 +8,37 @@ import type { Ack, Claim } from '../../backends/protocol/index.ts'
 import { type AttemptEnvironment, ackRelease } from '../attempt/attempt.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 
-export interface Ending {
+export interface PendingAck {
   readonly actor: JobActor
   readonly ack: Ack
 }
 
 /** Builds the ack that releases a job which never started. The release does not use an attempt. */
-export const givenBack = (actor: JobActor, env: Pick<AttemptEnvironment, 'retention'>): Ending => ({
+export const releaseOf = (actor: JobActor, env: Pick<AttemptEnvironment, 'retention'>): PendingAck => ({
   actor,
   ack: ackRelease(env, actor.job, null),
 })
 
 /** An ack-and-claim call in flight. `sentAt` is the monotonic time just before the call was sent. */
 export interface SentCall {
-  readonly endings: readonly Ending[]
+  readonly pendingAcks: readonly PendingAck[]
   readonly claim: Claim | null
   readonly sentAt: number
 }
 
 export class AckQueue {
-  private endings: Ending[] = []
+  private pendingAcks: PendingAck[] = []
   /** The number of acks at the front of the queue that must each be sent in a call of their own. */
   private suspects = 0
   private unanswered: Claim | null = null
 
   get size(): number {
-    return this.endings.length
+    return this.pendingAcks.length
   }
 
   /** True if no ack is pending and no claim has to be resent. */
   get isEmpty(): boolean {
-    return this.endings.length === 0 && this.unanswered === null
+    return this.pendingAcks.length === 0 && this.unanswered === null
   }
 
   get unansweredClaim(): Claim | null {
@@ -49,28 +49,28 @@ export class AckQueue {
     return this.suspects > 0
   }
 
-  add(ending: Ending): void {
-    this.endings.push(ending)
+  add(pending: PendingAck): void {
+    this.pendingAcks.push(pending)
   }
 
-  take(limit: number): readonly Ending[] {
+  take(limit: number): readonly PendingAck[] {
     if (this.suspects > 0) {
       this.suspects -= 1
-      return this.endings.splice(0, 1)
+      return this.pendingAcks.splice(0, 1)
     }
-    if (this.endings.length <= limit) {
-      const all = this.endings
-      this.endings = []
+    if (this.pendingAcks.length <= limit) {
+      const all = this.pendingAcks
+      this.pendingAcks = []
       return all
     }
-    return this.endings.splice(0, limit)
+    return this.pendingAcks.splice(0, limit)
   }
 
   /** Returns the acks of a failed call to the front of the queue. With `isolate`, they are resent one at a time. */
-  putBack(endings: readonly Ending[], isolate: boolean): void {
+  putBack(pendingAcks: readonly PendingAck[], isolate: boolean): void {
     // @guard dispatcher-resends-unanswered-acks
-    this.endings = [...endings, ...this.endings]
-    if (isolate) this.suspects += endings.length
+    this.pendingAcks = [...pendingAcks, ...this.pendingAcks]
+    if (isolate) this.suspects += pendingAcks.length
   }
 
   /** Remembers a claim that the store may have applied. The claim must be resent unchanged. */
@@ -86,5 +86,5 @@ export class AckQueue {
 }
 
 /** Returns true if the call acknowledges a job that will run again. */
-export const putsBack = ({ endings }: SentCall): boolean =>
-  endings.some(({ ack: { kind } }) => kind === 'retry' || kind === 'wait')
+export const requeuesJob = ({ pendingAcks }: SentCall): boolean =>
+  pendingAcks.some(({ ack: { kind } }) => kind === 'retry' || kind === 'wait')

@@ -10,7 +10,7 @@ export class CallsInFlight {
   /** The claim in flight, or null if there is none. */
   claim: Claim | null = null
 
-  get isNone(): boolean {
+  get isEmpty(): boolean {
     return this.count === 0
   }
 
@@ -29,7 +29,7 @@ export class CallsInFlight {
     this.claim ??= claim
   }
 
-  landed({ claim }: SentCall): void {
+  finished({ claim }: SentCall): void {
     this.count = Math.max(0, this.count - 1)
     if (claim !== null) this.claim = null
   }

@@ -5,9 +5,9 @@
 import type { HoldfastError } from '../../core/errors.ts'
 
 /** A blocked event loop is reported for this long after the block ended. */
-const BLOCKED_TOLD_MS = 60_000
+const REPORT_BLOCKED_MS = 60_000
 
-export interface PulseReading {
+export interface ClaimHealthReading {
   /** Milliseconds since a claim was last sent or finished. Null before the first claim. */
   readonly quietMs: number | null
   /** Milliseconds since a claim last succeeded. Null if none has succeeded yet. */
@@ -20,7 +20,7 @@ export interface PulseReading {
 
 export class ClaimHealth {
   private readonly monotonic: () => number
-  private movedAt: number | null = null
+  private lastActivityAt: number | null = null
   private answeredAt: number | null = null
   private failures = 0
   private error: HoldfastError | null = null
@@ -32,32 +32,32 @@ export class ClaimHealth {
 
   /** Records that a claim was sent. */
   sent(): void {
-    this.movedAt = this.monotonic()
+    this.lastActivityAt = this.monotonic()
   }
 
   /** Records that a claim succeeded (`error` is null) or failed. */
   ended(error: HoldfastError | null): void {
     const now = this.monotonic()
-    this.movedAt = now
+    this.lastActivityAt = now
     this.error = error
     if (error === null) this.answeredAt = now
     this.failures = error === null ? 0 : this.failures + 1
   }
 
-  stoodStill(ms: number): void {
+  recordBlocked(ms: number): void {
     const { blockedMs } = this.read()
     if (ms >= blockedMs) this.blocked = { at: this.monotonic(), ms }
   }
 
-  read(): PulseReading {
+  read(): ClaimHealthReading {
     const now = this.monotonic()
-    const { movedAt, answeredAt, blocked } = this
+    const { lastActivityAt, answeredAt, blocked } = this
     return {
-      quietMs: movedAt === null ? null : now - movedAt,
+      quietMs: lastActivityAt === null ? null : now - lastActivityAt,
       lastClaimMs: answeredAt === null ? null : now - answeredAt,
       failuresInARow: this.failures,
       lastError: this.error,
-      blockedMs: blocked === null || now - blocked.at > BLOCKED_TOLD_MS ? 0 : blocked.ms,
+      blockedMs: blocked === null || now - blocked.at > REPORT_BLOCKED_MS ? 0 : blocked.ms,
     }
   }
 }

@@ -23,9 +23,9 @@ export class ClaimRequests {
   private readonly stealing: WorkStealing
   private othersInMs: number | null = null
   /** The number of upcoming claims that must not prefetch. */
-  private bareClaims = 0
+  private claimsWithoutPrefetch = 0
   /** True if the next claim should ask for more jobs than there are free slots. */
-  isMoreWorthHolding = false
+  shouldPrefetch = false
 
   constructor(options: DispatcherOptions) {
     this.options = options
@@ -37,15 +37,17 @@ export class ClaimRequests {
   }
 
   /** Records the result of a claim. Must be called before the next claim is built. */
-  answered(grant: ClaimResult, tookMs: number): void {
-    const { jobs, more, limited } = grant
-    this.othersInMs = this.queues.answered(grant)
-    this.stealing.answered(grant)
+  answered(result: ClaimResult, tookMs: number): void {
+    const { jobs, more, limited } = result
+    this.othersInMs = this.queues.answered(result)
+    this.stealing.answered(result)
     this.load.answered(jobs, tookMs)
-    if (this.load.tooHeavy !== null) this.options.env.warn({ code: 'INPUT_TOO_HEAVY' }, this.load.tooHeavy)
-    this.bareClaims = jobs.some(isSuspect) ? this.queues.length : Math.max(0, this.bareClaims - 1)
+    if (this.load.slowInputWarning !== null)
+      this.options.env.warn({ code: 'INPUT_TOO_HEAVY' }, this.load.slowInputWarning)
+    this.claimsWithoutPrefetch = jobs.some(isSuspect) ? this.queues.length : Math.max(0, this.claimsWithoutPrefetch - 1)
     // In a queue with limits, a prefetched job would use up capacity that another worker could use to run a job.
-    this.isMoreWorthHolding = more && limited === undefined && this.bareClaims === 0 && !this.queues.isLimitedInLine
+    this.shouldPrefetch =
+      more && limited === undefined && this.claimsWithoutPrefetch === 0 && !this.queues.hasLimitedCandidate
   }
 
   /** Builds a claim for `wanted` jobs, capped at the store's limit for one claim. */
@@ -55,7 +57,7 @@ export class ClaimRequests {
     return {
       workerId: env.workerId,
       nonce: nonce(env.random),
-      queues: this.queues.next(this.isMoreWorthHolding, topics !== undefined),
+      queues: this.queues.next(this.shouldPrefetch, topics !== undefined),
       ...this.load.next(Math.min(wanted, backend.backend.limits.claimJobs)),
       leaseMs,
       types: env.pool?.moduleFailures.startable(this.types) ?? this.types,

@@ -11,24 +11,24 @@ const BYTES_MAX = 32 * 1024 * 1024
 /** Below this size, a slow reply is not caused by the inputs. */
 const BYTES_MIN = 64 * 1024
 /** A reply counts as slow if it takes more than this fraction of the lease duration. */
-const LATE = 0.25
+const SLOW_FRACTION = 0.25
 
-const tellOf = ({ id, payload }: ClaimedJob, tookMs: number, leaseMs: number): string =>
-  `the input of job ${id} (${(payload.length / 1e6).toFixed(1)} MB) took ${Math.round(tookMs)} ms to come, too long for a lease of ${leaseMs} ms: give the worker a longer 'lease'`
+const describeSlowInput = ({ id, payload }: ClaimedJob, tookMs: number, leaseMs: number): string =>
+  `the input of job ${id} (${(payload.length / 1e6).toFixed(1)} MB) took ${Math.round(tookMs)} ms to load, which is too long for a lease of ${leaseMs} ms. Increase the worker's 'lease' option`
 
 export class ClaimLoad {
   private readonly leaseMs: number
-  private readonly most: number
+  private readonly maxBytes: number
   private bytes: number
   /** The average input size in the last claim result. */
   private average = 0
   /** A warning if a single input took so long to load that its lease may expire before the job starts, else null. */
-  tooHeavy: string | null = null
+  slowInputWarning: string | null = null
 
   constructor(leaseMs: number) {
     this.leaseMs = leaseMs
-    this.most = Math.max(BYTES_MIN, Math.min(BYTES_MAX, leaseMs * BYTES_PER_MS))
-    this.bytes = this.most
+    this.maxBytes = Math.max(BYTES_MIN, Math.min(BYTES_MAX, leaseMs * BYTES_PER_MS))
+    this.bytes = this.maxBytes
   }
 
   /**
@@ -37,21 +37,22 @@ export class ClaimLoad {
    */
   next(wanted: number): Pick<Claim, 'limit' | 'bytes'> {
     const { average, bytes } = this
-    const isMuch = average * wanted > bytes
-    return { limit: isMuch ? Math.max(1, Math.floor(bytes / average)) : wanted, bytes }
+    const exceedsLimit = average * wanted > bytes
+    return { limit: exceedsLimit ? Math.max(1, Math.floor(bytes / average)) : wanted, bytes }
   }
 
   /** Adjusts the limit from the jobs in a reply and the time that the reply took. */
   answered(jobs: readonly ClaimedJob[], tookMs: number): void {
     const [first] = jobs
-    this.tooHeavy = null
+    this.slowInputWarning = null
     if (first === undefined) return
-    let carried = 0
-    for (const { payload } of jobs) carried += payload.length
-    this.average = carried / jobs.length
-    const isLate = carried > BYTES_MIN && tookMs > LATE * this.leaseMs
-    if (isLate) this.bytes = Math.max(BYTES_MIN, Math.min(this.bytes, carried) / 2)
-    else this.bytes = Math.min(this.most, this.bytes * 2)
-    if (isLate && jobs.length === 1 && tookMs > this.leaseMs / 2) this.tooHeavy = tellOf(first, tookMs, this.leaseMs)
+    let totalBytes = 0
+    for (const { payload } of jobs) totalBytes += payload.length
+    this.average = totalBytes / jobs.length
+    const isSlow = totalBytes > BYTES_MIN && tookMs > SLOW_FRACTION * this.leaseMs
+    if (isSlow) this.bytes = Math.max(BYTES_MIN, Math.min(this.bytes, totalBytes) / 2)
+    else this.bytes = Math.min(this.maxBytes, this.bytes * 2)
+    if (isSlow && jobs.length === 1 && tookMs > this.leaseMs / 2)
+      this.slowInputWarning = describeSlowInput(first, tookMs, this.leaseMs)
   }
 }

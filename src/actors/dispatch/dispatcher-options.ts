@@ -6,7 +6,7 @@ import type { JobActor } from '../attempt/job-actor.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 import type { Keeper } from '../lease/lease-keepers.ts'
 import type { TopicPartitions } from '../topics/partition-assignment.ts'
-import type { Ending, SentCall } from './ack-queue.ts'
+import type { PendingAck, SentCall } from './ack-queue.ts'
 import type { WakeUps } from './notifier.ts'
 
 export interface DispatcherOptions {
@@ -27,7 +27,7 @@ export interface DispatcherOptions {
   /** Returns false while so many slots are lost to stuck handlers that claimed jobs could not run. */
   readonly mayClaim?: () => boolean
   /** Called with the store's result for each ack. */
-  readonly onSettled: (ending: Ending, ackResult: AckResult) => void
+  readonly onAcknowledged: (pending: PendingAck, ackResult: AckResult) => void
   readonly onLost: (actor: JobActor) => void
   readonly onDeadlined: (ids: readonly string[]) => void
   readonly onError: (error: HoldfastError) => void
@@ -35,7 +35,7 @@ export interface DispatcherOptions {
 
 export type DispatcherMessage =
   | { readonly type: 'wake' }
-  | { readonly type: 'heldTooLong' }
-  | { readonly type: 'over'; readonly actor: JobActor; readonly ack: Ack | null }
-  | { readonly type: 'turned'; readonly turn: SentCall; readonly reply: Reply<'job.ackAndClaim'> }
-  | { readonly type: 'notTurned'; readonly turn: SentCall; readonly error: HoldfastError }
+  | { readonly type: 'prefetchOverdue' }
+  | { readonly type: 'attemptFinished'; readonly actor: JobActor; readonly ack: Ack | null }
+  | { readonly type: 'replied'; readonly call: SentCall; readonly reply: Reply<'job.ackAndClaim'> }
+  | { readonly type: 'failed'; readonly call: SentCall; readonly error: HoldfastError }

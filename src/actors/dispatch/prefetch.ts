@@ -10,7 +10,7 @@ import type { TimerHandle, Timers } from '../../core/clock.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 
 /** The longest time that a job may wait in the buffer. */
-export const HELD_MS = 50
+export const MAX_WAIT_MS = 50
 /** The buffer is sized so that all of its jobs start within this time. */
 const DRAIN_MS = 10
 /** Handlers that take longer than this on average gain nothing from prefetching. */
@@ -20,7 +20,7 @@ const REST_MS = DRAIN_MS / 2
 /** The weight of the latest attempt in the moving average. */
 const WEIGHT = 0.1
 
-interface Held {
+interface BufferedJob {
   readonly actor: JobActor
   readonly since: number
 }
@@ -28,12 +28,12 @@ interface Held {
 export class Prefetch {
   private readonly limit: number
   /** Entries before `head` were already taken. `shift` would move the whole array for each job. */
-  private held: (Held | undefined)[] = []
+  private buffer: (BufferedJob | undefined)[] = []
   private head = 0
   private averageMs: number | null = null
   private timer: TimerHandle = null
   private restTimer: TimerHandle = null
-  private plenty = 0
+  private restAboveSize = 0
 
   /** A `limit` of 0 disables prefetching. */
   constructor(limit: number) {
@@ -41,7 +41,7 @@ export class Prefetch {
   }
 
   get size(): number {
-    return this.held.length - this.head
+    return this.buffer.length - this.head
   }
 
   /**
@@ -57,8 +57,8 @@ export class Prefetch {
   }
 
   /** Called when a job waited too long. That proves that the running handlers are slow, whatever the average says. */
-  turnedSlow(): void {
-    this.averageMs = Math.max(this.averageMs ?? 0, HELD_MS)
+  markSlow(): void {
+    this.averageMs = Math.max(this.averageMs ?? 0, MAX_WAIT_MS)
   }
 
   /** Returns the target number of jobs beyond the free slots, including the jobs already buffered. */
@@ -68,19 +68,19 @@ export class Prefetch {
     return Math.min(this.limit, wanted)
   }
 
-  hold(actor: JobActor, now: number): void {
+  add(actor: JobActor, now: number): void {
     if (this.head > 0) {
-      this.held = this.held.slice(this.head)
+      this.buffer = this.buffer.slice(this.head)
       this.head = 0
     }
-    this.held.push({ actor, since: now })
+    this.buffer.push({ actor, since: now })
   }
 
   /** Removes and returns the oldest job. */
   take(): JobActor | undefined {
     if (this.size === 0) return undefined
-    const first = this.held[this.head]
-    this.held[this.head] = undefined
+    const first = this.buffer[this.head]
+    this.buffer[this.head] = undefined
     this.head += 1
     return first?.actor
   }
@@ -91,12 +91,12 @@ export class Prefetch {
     this.timer = timers.set(() => {
       this.timer = null
       overdue()
-    }, HELD_MS)
+    }, MAX_WAIT_MS)
   }
 
   /** True while the dispatcher should delay its next call. */
   get isResting(): boolean {
-    return this.restTimer !== null && this.size > this.plenty
+    return this.restTimer !== null && this.size > this.restAboveSize
   }
 
   /**
@@ -104,7 +104,7 @@ export class Prefetch {
    * their jobs one at a time, and one call per job would cost more than a short job itself.
    */
   rest(timers: Timers, slots: number, rested: () => void): void {
-    this.plenty = Math.max(slots, this.extra(slots) / 2)
+    this.restAboveSize = Math.max(slots, this.extra(slots) / 2)
     if (this.size <= slots || this.restTimer !== null) return
     this.restTimer = timers.set(() => {
       this.restTimer = null
@@ -120,15 +120,15 @@ export class Prefetch {
   }
 
   /** Removes and returns the jobs that were buffered at or before `since`. */
-  takeHeldSince(since: number): readonly JobActor[] {
-    return this.takeMatching((_actor, heldAt) => heldAt <= since)
+  takeBufferedUntil(since: number): readonly JobActor[] {
+    return this.takeMatching((_actor, bufferedAt) => bufferedAt <= since)
   }
 
   /** Removes and returns the prefetched jobs that match, in claim order. */
-  takeMatching(matches: (actor: JobActor, heldAt: number) => boolean): readonly JobActor[] {
-    const held = this.held.filter((each) => each !== undefined)
-    this.held = held.filter(({ actor, since }) => !matches(actor, since))
+  takeMatching(matches: (actor: JobActor, bufferedAt: number) => boolean): readonly JobActor[] {
+    const buffer = this.buffer.filter((each) => each !== undefined)
+    this.buffer = buffer.filter(({ actor, since }) => !matches(actor, since))
     this.head = 0
-    return held.filter(({ actor, since }) => matches(actor, since)).map(({ actor }) => actor)
+    return buffer.filter(({ actor, since }) => matches(actor, since)).map(({ actor }) => actor)
   }
 }

@@ -15,7 +15,7 @@ import { ackRelease } from '../attempt/attempt.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 
 /** How long a suspected poison job must run before another suspect may start next to it. */
-export const TRIAL_MS = 10_000
+export const QUARANTINE_MS = 10_000
 /** A job with this many consecutive crashes is a suspect, however high its `maxCrashes` is. */
 const SUSPECT_CRASHES = 2
 
@@ -35,45 +35,45 @@ export function isSuspect({
 
 export class Quarantine {
   private readonly timers: Timers
-  private readonly over: () => void
-  private held: JobActor | null = null
+  private readonly onElapsed: () => void
+  private waiting: JobActor | null = null
   private running: JobActor | null = null
   private timer: TimerHandle = null
 
   /** `onElapsed` is called when a suspect has run for `QUARANTINE_MS`. */
-  constructor(timers: Timers, over: () => void) {
+  constructor(timers: Timers, onElapsed: () => void) {
     this.timers = timers
-    this.over = over
+    this.onElapsed = onElapsed
   }
 
   /** True while a suspect is waiting or running. The dispatcher must not claim during that time. */
-  get isOn(): boolean {
-    return this.held !== null || this.running !== null
+  get isActive(): boolean {
+    return this.waiting !== null || this.running !== null
   }
 
   /** True while a suspect waits to start. The dispatcher reserves a slot for it. */
-  get isHolding(): boolean {
-    return this.held !== null
+  get hasWaiting(): boolean {
+    return this.waiting !== null
   }
 
   /** Accepts a suspect. Returns false if another suspect is already waiting or running. */
-  hold(actor: JobActor): boolean {
-    if (this.isOn) return false
-    this.held = actor
+  add(actor: JobActor): boolean {
+    if (this.isActive) return false
+    this.waiting = actor
     return true
   }
 
   /** Starts the quarantine timer and returns the waiting suspect, if there is one. The caller starts the job. */
   start(): JobActor | null {
-    const actor = this.held
+    const actor = this.waiting
     if (actor === null) return null
-    this.held = null
+    this.waiting = null
     this.running = actor
-    const over = (): void => {
+    const onElapsed = (): void => {
       this.running = null
-      this.over()
+      this.onElapsed()
     }
-    this.timer = this.timers.set(over, TRIAL_MS, true)
+    this.timer = this.timers.set(onElapsed, QUARANTINE_MS, true)
     return actor
   }
 
@@ -95,10 +95,10 @@ export class Quarantine {
   }
 
   /** Removes and returns the job that waits for its start, if there is one and it matches. */
-  takeHeld(matches: (actor: JobActor) => boolean = () => true): readonly JobActor[] {
-    const actor = this.held
+  takeWaiting(matches: (actor: JobActor) => boolean = () => true): readonly JobActor[] {
+    const actor = this.waiting
     if (actor === null || !matches(actor)) return []
-    this.held = null
+    this.waiting = null
     return [actor]
   }
 }

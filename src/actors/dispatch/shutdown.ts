@@ -23,8 +23,8 @@ export interface ShutdownOptions {
 export class Shutdown {
   private readonly options: ShutdownOptions
   /** One timer for each call to `drain`. The first timer to fire ends the wait for handlers. */
-  private readonly patience: TimerHandle[] = []
-  private loosePatience: () => void = () => {}
+  private readonly deadlineTimers: TimerHandle[] = []
+  private onDeadline: () => void = () => {}
   private draining: Promise<void> | null = null
 
   constructor(options: ShutdownOptions) {
@@ -37,47 +37,47 @@ export class Shutdown {
    */
   drain(deadlineMs: number): Promise<void> {
     const { timers } = this.options
-    const isOver = new Promise<void>((resolve) => {
-      this.loosePatience = this.draining === null ? resolve : this.loosePatience
+    const deadlinePassed = new Promise<void>((resolve) => {
+      this.onDeadline = this.draining === null ? resolve : this.onDeadline
     })
-    if (this.draining === null || this.patience.length > 0) {
-      this.patience.push(timers.set(() => this.loosePatience(), deadlineMs))
+    if (this.draining === null || this.deadlineTimers.length > 0) {
+      this.deadlineTimers.push(timers.set(() => this.onDeadline(), deadlineMs))
     }
-    this.draining ??= this.run(isOver)
+    this.draining ??= this.run(deadlinePassed)
     return this.draining
   }
 
-  private async run(patienceIsOver: Promise<void>): Promise<void> {
+  private async run(deadlinePassed: Promise<void>): Promise<void> {
     const { timers, dispatcher, keeper, killGraceMs } = this.options
     dispatcher.drain()
     const isQuiet = dispatcher.until((each) => each.isQuiet)
-    await Promise.race([isQuiet, patienceIsOver])
-    for (const timer of this.patience.splice(0)) timers.clear(timer)
+    await Promise.race([isQuiet, deadlinePassed])
+    for (const timer of this.deadlineTimers.splice(0)) timers.clear(timer)
     if (dispatcher.isQuiet) return
     for (const actor of keeper.actors) {
       // @guard shutdown-aborts-running-jobs
       actor.abort(abortReason('SHUTTING_DOWN', 'the worker is stopping', actor.job.id))
     }
-    await this.atMost(
+    await this.waitAtMost(
       dispatcher.until(({ active }) => active === 0),
       killGraceMs + DEFAULTS.lostAfterMs + DEFAULTS.stopSilenceMs,
     )
-    await this.tellTheStore()
+    await this.flushAcks()
   }
 
   /** Waits until all acks are delivered, or until the store has not replied for `stopSilenceMs`. */
-  private async tellTheStore(): Promise<void> {
+  private async flushAcks(): Promise<void> {
     const { dispatcher } = this.options
     for (let before = -1; !dispatcher.isQuiet && dispatcher.counts.answered > before; ) {
       before = dispatcher.counts.answered
-      await this.atMost(
+      await this.waitAtMost(
         dispatcher.until(({ isQuiet, counts }) => isQuiet || counts.answered > before),
         DEFAULTS.stopSilenceMs,
       )
     }
   }
 
-  private async atMost(work: Promise<void>, ms: number): Promise<void> {
+  private async waitAtMost(work: Promise<void>, ms: number): Promise<void> {
     const { timers } = this.options
     let timer: TimerHandle = null
     const timeout = new Promise<void>((resolve) => {

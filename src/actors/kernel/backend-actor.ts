@@ -13,7 +13,7 @@ import type { JobDefinition } from '../../core/job.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import type { Random } from '../../core/random.ts'
 import { Deadlines } from '../../core/time/deadlines.ts'
-import { Merger, type Patience } from './merger.ts'
+import { Merger, type RequestTimeout } from './merger.ts'
 import type { MeterSwitch } from './meter.ts'
 import type { OutageTracker } from './outage-tracker.ts'
 import { type Publish, type Published, publishMerger } from './publish-merger.ts'
@@ -56,8 +56,8 @@ export interface BackendActorOptions {
 
 type Enqueue = Request<'job.enqueue'>
 type Enqueued = Reply<'job.enqueue'>
-type Turn = Request<'job.ackAndClaim'>
-type Turned = Reply<'job.ackAndClaim'>
+type AckAndClaim = Request<'job.ackAndClaim'>
+type AckAndClaimReply = Reply<'job.ackAndClaim'>
 
 export class BackendActor {
   readonly backend: Backend
@@ -68,8 +68,8 @@ export class BackendActor {
    * same key, and must not delay other enqueues.
    */
   private readonly keyedEnqueues: Merger<Enqueue, Enqueued>
-  private readonly claims: Merger<Turn, Turned>
-  private readonly acks: Merger<Turn, Turned>
+  private readonly claims: Merger<AckAndClaim, AckAndClaimReply>
+  private readonly acks: Merger<AckAndClaim, AckAndClaimReply>
   /** One merger per stream. */
   private readonly publishes = new Map<string, Merger<Publish, Published>>()
   private readonly deadlines: Deadlines
@@ -105,23 +105,23 @@ export class BackendActor {
       join: joinEnqueues,
       split: splitEnqueued,
       call: (request, until) =>
-        this.caller.call('job.enqueue', request, this.budgetMs(until), (same, mayBeDone) =>
+        this.caller.call('job.enqueue', request, this.remainingMs(until), (same, mayBeDone) =>
           mayBeDone ? { ...same, resend: true } : same,
         ),
       defer: (run) => this.timers.defer(run),
-      patience: this.patienceFor('job.enqueue'),
+      timeout: this.timeoutFor('job.enqueue'),
     })
   }
 
   /** Returns the time left for a call whose earliest request expires at `until`. */
-  private budgetMs(until: number | null): number {
+  private remainingMs(until: number | null): number {
     return until === null ? this.deadlineMs : Math.max(1, until - this.clock.monotonic())
   }
 
-  private patienceFor(type: MessageType): Patience {
+  private timeoutFor(type: MessageType): RequestTimeout {
     const { backend, deadlines, deadlineMs: ms } = this
-    const late = (isSent: boolean) => (isSent ? unanswered(backend.name, type, ms) : unsent(backend.name, type, ms))
-    return { deadlines, ms, late }
+    const toError = (isSent: boolean) => (isSent ? unanswered(backend.name, type, ms) : unsent(backend.name, type, ms))
+    return { deadlines, ms, toError }
   }
 
   private publishesTo(stream: string): Merger<Publish, Published> {
@@ -132,17 +132,17 @@ export class BackendActor {
       waitingMax: WAITING_JOBS_MAX,
       weigh,
       call: (request, until) =>
-        this.caller.call('stream.publish', request, this.budgetMs(until), (same, mayBeDone) =>
+        this.caller.call('stream.publish', request, this.remainingMs(until), (same, mayBeDone) =>
           mayBeDone ? { ...same, resend: true } : same,
         ),
       defer: (run) => this.timers.defer(run),
-      patience: this.patienceFor('stream.publish'),
+      timeout: this.timeoutFor('stream.publish'),
     })
     this.publishes.set(stream, merger)
     return merger
   }
 
-  private ackMerger(): Merger<Turn, Turned> {
+  private ackMerger(): Merger<AckAndClaim, AckAndClaimReply> {
     return new Merger({
       inFlightMax: ACK_CALLS_IN_FLIGHT,
       sizeMax: this.backend.limits.acksPerCall,
@@ -153,7 +153,7 @@ export class BackendActor {
         claims: requests.flatMap(({ claims }) => claims),
         resend: requests.some(({ resend }) => resend),
       }),
-      split: splitTurned,
+      split: splitAckAndClaim,
       call: (request) =>
         this.caller.call('job.ackAndClaim', request, this.deadlineMs, (same, mayBeDone) =>
           this.revised(same, mayBeDone),
@@ -170,12 +170,12 @@ export class BackendActor {
     this.withdrawn.add(claim)
   }
 
-  private revised(turn: Turn, mayBeDone: boolean): Turn {
+  private revised(request: AckAndClaim, mayBeDone: boolean): AckAndClaim {
     const isWithdrawn = (claim: Claim): boolean => this.withdrawn.has(claim)
     // @guard dispatcher-marks-resent-claim
-    if (!turn.claims.some(isWithdrawn)) return mayBeDone ? { ...turn, resend: true } : turn
-    const claims = turn.claims.map((claim) => (isWithdrawn(claim) ? { ...claim, limit: 0 } : claim))
-    return { ...turn, claims, resend: true }
+    if (!request.claims.some(isWithdrawn)) return mayBeDone ? { ...request, resend: true } : request
+    const claims = request.claims.map((claim) => (isWithdrawn(claim) ? { ...claim, limit: 0 } : claim))
+    return { ...request, claims, resend: true }
   }
 
   /** Sends one message and waits up to `callDeadlineMs` for the reply. Rejects with a HoldfastError. */
@@ -189,8 +189,8 @@ export class BackendActor {
   private send(type: MessageType, request: unknown): Promise<unknown> {
     if (this.isClosed) return Promise.reject(closed())
     if (type === 'job.ackAndClaim') {
-      const turn = request as Turn
-      return (turn.claims.length === 0 ? this.acks : this.claims).send(turn)
+      const call = request as AckAndClaim
+      return (call.claims.length === 0 ? this.acks : this.claims).send(call)
     }
     if (type === 'job.enqueue') {
       const enqueue = request as Enqueue
@@ -219,12 +219,12 @@ export class BackendActor {
     const { transactional } = this.backend
     if (transactional !== null) return transactional
     const details = { capability: 'transactionalEnqueue' }
-    throw new HoldfastError('UNSUPPORTED', 'this store does not offer transactionalEnqueue', { details })
+    throw new HoldfastError('UNSUPPORTED', 'this store does not support transactionalEnqueue', { details })
   }
 
   /** The periods in which the store did not respond. */
-  get silence(): OutageTracker {
-    return this.caller.silence
+  get outages(): OutageTracker {
+    return this.caller.outages
   }
 
   /** Returns when a call of this type last succeeded, and the failures since then. */
@@ -243,7 +243,10 @@ export class BackendActor {
     const { closeDeadlineMs } = DEFAULTS
     try {
       await withDeadline(this.backend.close(), closeDeadlineMs, this.timers, () => {
-        return new HoldfastError('STORE_TIMEOUT', `${this.backend.name}: was not closed within ${closeDeadlineMs} ms`)
+        return new HoldfastError(
+          'STORE_TIMEOUT',
+          `${this.backend.name}: closing the store timed out after ${closeDeadlineMs} ms`,
+        )
       })
     } finally {
       this.caller.abandon()
@@ -267,15 +270,15 @@ function splitEnqueued(reply: Enqueued, requests: readonly Enqueue[]): readonly 
   })
 }
 
-function splitTurned(reply: Turned, requests: readonly Turn[]): readonly Turned[] {
-  let ackResult = 0
-  let grant = 0
+function splitAckAndClaim(reply: AckAndClaimReply, requests: readonly AckAndClaim[]): readonly AckAndClaimReply[] {
+  let ackEnd = 0
+  let claimEnd = 0
   return requests.map(({ acks, claims }) => {
-    ackResult += acks.length
-    grant += claims.length
+    ackEnd += acks.length
+    claimEnd += claims.length
     return {
-      ackResults: reply.ackResults.slice(ackResult - acks.length, ackResult),
-      claimResults: reply.claimResults.slice(grant - claims.length, grant),
+      ackResults: reply.ackResults.slice(ackEnd - acks.length, ackEnd),
+      claimResults: reply.claimResults.slice(claimEnd - claims.length, claimEnd),
     }
   })
 }

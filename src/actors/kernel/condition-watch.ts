@@ -1,7 +1,7 @@
 /** Lets callers wait for a condition on a mutable object. Code that changes the object must call `check`. */
 export class Watch<T> {
   private readonly subject: T
-  private checks: (() => void)[] = []
+  private waiters: (() => void)[] = []
 
   constructor(subject: T) {
     this.subject = subject
@@ -11,18 +11,18 @@ export class Watch<T> {
   until(condition: (subject: T) => boolean): Promise<void> {
     if (condition(this.subject)) return Promise.resolve()
     return new Promise((resolve) => {
-      const check = (): void => {
+      const evaluate = (): void => {
         if (condition(this.subject)) resolve()
-        else this.checks.push(check)
+        else this.waiters.push(evaluate)
       }
-      this.checks.push(check)
+      this.waiters.push(evaluate)
     })
   }
 
-  look(): void {
-    if (this.checks.length === 0) return
-    const checks = this.checks
-    this.checks = []
-    for (const check of checks) check()
+  check(): void {
+    if (this.waiters.length === 0) return
+    const waiters = this.waiters
+    this.waiters = []
+    for (const evaluate of waiters) evaluate()
   }
 }

@@ -29,11 +29,11 @@ interface Round<Q, R> {
 }
 
 /** The time limit for a request. It counts from submission, so it includes the wait for earlier calls. */
-export interface Patience {
+export interface RequestTimeout {
   readonly deadlines: Deadlines
   readonly ms: number
   /** Builds the error for a request that timed out. */
-  readonly late: (isSent: boolean) => Error
+  readonly toError: (isSent: boolean) => Error
 }
 
 export interface MergerOptions<Q, R> {
@@ -50,7 +50,7 @@ export interface MergerOptions<Q, R> {
   readonly call: (request: Q, until: number | null) => Promise<R>
   readonly defer?: Timers['defer']
   /** By default, requests wait without a limit. A request that is sent at once has only the deadline of its call. */
-  readonly patience?: Patience
+  readonly timeout?: RequestTimeout
 }
 
 export class Merger<Q, R> {
@@ -74,10 +74,10 @@ export class Merger<Q, R> {
       this.isRefusing = true
       return Promise.reject(this.overloaded())
     }
-    if (this.mayGoAtOnce) return this.callAlone(request, own)
+    if (this.canSendAtOnce) return this.callAlone(request, own)
     const answer = new Promise<R>((resolve, reject) => {
       const waiting: Waiting<Q, R> = { request, size: own, resolve, reject, round: null }
-      this.limitPatience(waiting)
+      this.applyTimeout(waiting)
       this.waiting.push(waiting)
       this.waitingSize += own
     })
@@ -94,23 +94,23 @@ export class Merger<Q, R> {
 
   private overloaded(): HoldfastError {
     const { waitingMax } = this.options
-    const problem = `more than ${waitingMax} jobs or events wait for the store, of which large ones count as several`
+    const problem = `more than ${waitingMax} jobs or events are waiting to be sent to the store (large ones count as several). Await earlier calls before sending more`
     return new HoldfastError('OVERLOADED', problem, { details: { limit: waitingMax, outcome: 'notDone' } })
   }
 
-  private limitPatience(waiting: Waiting<Q, R>): void {
-    const { patience } = this.options
-    if (patience === undefined) return
-    const round = this.round ?? this.openRound(patience)
+  private applyTimeout(waiting: Waiting<Q, R>): void {
+    const { timeout } = this.options
+    if (timeout === undefined) return
+    const round = this.round ?? this.openRound(timeout)
     round.members.push(waiting)
     round.unanswered += 1
     waiting.round = round
   }
 
-  private openRound({ deadlines, ms, late }: Patience): Round<Q, R> {
+  private openRound({ deadlines, ms, toError }: RequestTimeout): Round<Q, R> {
     const { defer } = this.options
     const members: Waiting<Q, R>[] = []
-    const round = { members, deadline: deadlines.add(ms, () => this.expire(members, late)), unanswered: 0 }
+    const round = { members, deadline: deadlines.add(ms, () => this.expire(members, toError)), unanswered: 0 }
     if (defer === undefined) return round
     this.round = round
     defer(() => this.closeRound(round))
@@ -122,29 +122,29 @@ export class Merger<Q, R> {
   }
 
   /** Rejects the requests of an expired round. This has no effect on requests that already have their reply. */
-  private expire(members: readonly Waiting<Q, R>[], late: Patience['late']): void {
+  private expire(members: readonly Waiting<Q, R>[], toError: RequestTimeout['toError']): void {
     this.isRefusing = false
     const sent = new Set(members)
     const unsent = new Set(this.waiting.filter((waiting) => sent.delete(waiting)))
     this.waiting = this.waiting.filter((waiting) => !unsent.has(waiting))
     for (const waiting of unsent) {
       this.waitingSize -= waiting.size
-      waiting.reject(late(false))
+      waiting.reject(toError(false))
     }
-    for (const waiting of sent) waiting.reject(late(true))
+    for (const waiting of sent) waiting.reject(toError(true))
   }
 
   private answered({ round }: Waiting<Q, R>): void {
     if (round === null) return
     round.unanswered -= 1
     if (round.unanswered > 0) return
-    this.options.patience?.deadlines.delete(round.deadline)
+    this.options.timeout?.deadlines.delete(round.deadline)
     // The deadline is gone, so later requests in this event loop iteration need a new round.
     this.closeRound(round)
   }
 
   /** With `defer`, a request skips batching only if no call is in flight. Under load, more requests will follow it. */
-  private get mayGoAtOnce(): boolean {
+  private get canSendAtOnce(): boolean {
     const { inFlightMax, defer } = this.options
     const isFree = this.inFlight < (defer === undefined ? inFlightMax : 1)
     return isFree && this.waiting.length === 0 && !this.isGathering
@@ -164,18 +164,18 @@ export class Merger<Q, R> {
     this.inFlightSize += size
     return this.options.call(request, null).then(
       (reply) => {
-        this.landed(size)
+        this.callFinished(size)
         return reply
       },
       (error: unknown) => {
-        this.landed(size)
+        this.callFinished(size)
         throw error
       },
     )
   }
 
   /** After a call with several requests, their callers may submit again at once, so wait for them before sending. */
-  private landed(size: number, answered = 1): void {
+  private callFinished(size: number, answered = 1): void {
     const { defer } = this.options
     this.inFlight -= 1
     this.inFlightSize -= size
@@ -214,13 +214,14 @@ export class Merger<Q, R> {
     const until = batch.reduce((first, { round }) => Math.min(first, round?.deadline.at ?? first), Infinity)
     call(requests.length === 1 ? first : join(requests), until === Infinity ? null : until).then(
       (reply) => {
-        this.landed(size, batch.length)
+        this.callFinished(size, batch.length)
         const replies = requests.length === 1 ? [reply] : split(reply, requests)
         batch.forEach((waiting, index) => {
           const own = replies[index]
           this.answered(waiting)
           if (own !== undefined) waiting.resolve(own)
-          else waiting.reject(new HoldfastError('INTERNAL', 'the store left a merged request unanswered'))
+          else
+            waiting.reject(new HoldfastError('INTERNAL', "the store's reply has no result for a request in the batch"))
         })
       },
       (error: unknown) => {
@@ -228,7 +229,7 @@ export class Merger<Q, R> {
         const later = isNotDone(error) ? batch.filter(({ round }) => round !== null && round.deadline.at > until) : []
         this.waiting.unshift(...later)
         for (const waiting of later) this.waitingSize += waiting.size
-        this.landed(size, batch.length)
+        this.callFinished(size, batch.length)
         for (const waiting of batch) {
           if (later.includes(waiting)) continue
           this.answered(waiting)

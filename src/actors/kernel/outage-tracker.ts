@@ -11,7 +11,7 @@ interface Span {
 
 /** Shorter outages are ignored. They cannot cost a worker its lease, because the shortest lease is 100 ms. */
 const SHORTEST_MS = 30
-const KEPT = 20
+const MAX_SPANS = 20
 
 export class OutageTracker {
   private readonly spans: Span[] = []
@@ -31,7 +31,7 @@ export class OutageTracker {
   add(from: number, to: number): void {
     if (to - from < SHORTEST_MS) return
     this.spans.push({ from, to })
-    if (this.spans.length > KEPT) this.spans.shift()
+    if (this.spans.length > MAX_SPANS) this.spans.shift()
   }
 
   /** Returns the full length in milliseconds of the longest outage that overlaps the given period. */

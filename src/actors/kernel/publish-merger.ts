@@ -9,7 +9,7 @@ export type Publish = Request<'stream.publish'>
 export type Published = Reply<'stream.publish'>
 
 interface PublishMergerOptions
-  extends Required<Pick<MergerOptions<Publish, Published>, 'sizeMax' | 'waitingMax' | 'call' | 'defer' | 'patience'>> {
+  extends Required<Pick<MergerOptions<Publish, Published>, 'sizeMax' | 'waitingMax' | 'call' | 'defer' | 'timeout'>> {
   readonly weigh: (events: readonly NewEvent[]) => number
 }
 

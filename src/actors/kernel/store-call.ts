@@ -28,7 +28,7 @@ export interface StoreCallOptions {
 }
 
 /** A call in flight, or the backoff before its next try. */
-interface UnderWay extends Member {
+interface PendingCall extends Member {
   readonly end: () => void
 }
 
@@ -53,15 +53,15 @@ interface Locked {
  * Calls that add data fail at once on a full store, so that the application can react. Other calls are retried, because
  * finishing jobs frees space.
  */
-const isToldAtOnce = (type: MessageType, { code }: HoldfastError): boolean =>
+const failsFast = (type: MessageType, { code }: HoldfastError): boolean =>
   code === 'STORE_FULL' && (type === 'job.enqueue' || type === 'queue.policy')
 
 export class StoreCaller {
-  readonly silence = new OutageTracker()
+  readonly outages = new OutageTracker()
   private readonly options: StoreCallOptions
   private readonly contacts = new Map<MessageType, StoreContact>()
   private readonly locked = new Map<MessageType, Locked>()
-  private readonly pending = new InFlightSet<UnderWay>()
+  private readonly pending = new InFlightSet<PendingCall>()
   private readonly deadlines: Deadlines
   private isClosed = false
 
@@ -93,7 +93,7 @@ export class StoreCaller {
   async call<T extends MessageType>(
     type: T,
     request: Request<T>,
-    budgetMs: number,
+    timeLimitMs: number,
     revise: Revise<Request<T>> = (same) => same,
   ): Promise<Reply<T>> {
     const { clock, random } = this.options
@@ -102,12 +102,12 @@ export class StoreCaller {
     for (let failures = 0; ; failures += 1) {
       if (this.isClosed) throw closed()
       const sentAt = clock.monotonic()
-      const leftMs = Math.max(1, startedAt + budgetMs - sentAt)
-      const locked = this.lockInWayOf(type, { sentAt, leftMs, isFirst: failures === 0 })
+      const leftMs = Math.max(1, startedAt + timeLimitMs - sentAt)
+      const locked = this.blockingLockError(type, { sentAt, leftMs, isFirst: failures === 0 })
       if (locked !== null) throw mayBeDone ? asUnknown(locked) : locked
       try {
         const reply = await this.once(type, revise(request, mayBeDone), Math.min(this.options.callDeadlineMs, leftMs))
-        this.note(type, request, { lastOkAt: clock.now(), failuresInARow: 0, lastError: null })
+        this.recordContact(type, request, { lastOkAt: clock.now(), failuresInARow: 0, lastError: null })
         if (this.locked.size > 0) this.locked.delete(type)
         const { endedParents } = reply as WithEndedParents
         if (endedParents !== undefined) this.options.onEndedParents?.(endedParents)
@@ -116,12 +116,12 @@ export class StoreCaller {
         const error = toStoreError(thrown)
         if (error.code === 'STORE_BUSY')
           this.locked.set(type, { at: sentAt, tookMs: clock.monotonic() - sentAt, error })
-        this.note(type, request, { ...this.contact(type), failuresInARow: failures + 1, lastError: error })
+        this.recordContact(type, request, { ...this.contact(type), failuresInARow: failures + 1, lastError: error })
         const waitMs = random.next() * Math.min(BACKOFF_CAP_MS, BACKOFF_BASE_MS * 2 ** Math.min(failures, 10))
-        const isOver = clock.monotonic() - startedAt + waitMs >= budgetMs
+        const isOutOfTime = clock.monotonic() - startedAt + waitMs >= timeLimitMs
         mayBeDone ||= callOutcome(error) === 'unknown'
         // @guard store-call-reports-unknown-outcome
-        if (!error.retryable || isOver || isToldAtOnce(type, error)) throw mayBeDone ? asUnknown(error) : error
+        if (!error.retryable || isOutOfTime || failsFast(type, error)) throw mayBeDone ? asUnknown(error) : error
         await this.pause(waitMs)
       }
     }
@@ -134,7 +134,7 @@ export class StoreCaller {
    * A first try is still sent from time to time. Otherwise, if all calls had short deadlines, none would discover that
    * the lock is free again.
    */
-  private lockInWayOf(
+  private blockingLockError(
     type: MessageType,
     { sentAt, leftMs, isFirst }: { readonly sentAt: number; readonly leftMs: number; readonly isFirst: boolean },
   ): HoldfastError | null {
@@ -147,7 +147,7 @@ export class StoreCaller {
   }
 
   /** Ignores calls with only acks, because they do not show whether jobs can be claimed. */
-  private note(type: MessageType, request: object, contact: StoreContact): void {
+  private recordContact(type: MessageType, request: object, contact: StoreContact): void {
     if ('claims' in request && Array.isArray(request.claims) && request.claims.length === 0) return
     this.contacts.set(type, contact)
   }
@@ -155,28 +155,28 @@ export class StoreCaller {
   private once<T extends MessageType>(type: T, request: Request<T>, deadlineMs: number): Promise<Reply<T>> {
     const { backend, clock } = this.options
     return new Promise((resolve, reject) => {
-      this.silence.asked(clock.monotonic())
+      this.outages.asked(clock.monotonic())
       const work = backend.call(type, request)
-      const underWay = { place: -1, end: () => reject(closed()) }
+      const pendingCall = { place: -1, end: () => reject(closed()) }
       const deadline = this.deadlines.add(deadlineMs, () => {
-        this.pending.delete(underWay)
+        this.pending.delete(pendingCall)
         reject(unanswered(backend.name, type, deadlineMs))
       })
-      this.pending.add(underWay)
-      const over = (): void => {
+      this.pending.add(pendingCall)
+      const cleanUp = (): void => {
         this.deadlines.delete(deadline)
-        this.pending.delete(underWay)
+        this.pending.delete(pendingCall)
       }
       work.then(
         (reply) => {
-          over()
-          this.silence.answered(clock.monotonic(), this.pending.size > 0)
+          cleanUp()
+          this.outages.answered(clock.monotonic(), this.pending.size > 0)
           resolve(reply)
         },
         (error: unknown) => {
-          over()
+          cleanUp()
           // A non-retryable error also shows that the store is responding.
-          if (!toStoreError(error).retryable) this.silence.answered(clock.monotonic(), this.pending.size > 0)
+          if (!toStoreError(error).retryable) this.outages.answered(clock.monotonic(), this.pending.size > 0)
           reject(error)
         },
       )
@@ -186,29 +186,29 @@ export class StoreCaller {
   private pause(waitMs: number): Promise<void> {
     const { timers } = this.options
     return new Promise((resolve) => {
-      const underWay = {
+      const pendingCall = {
         place: -1,
         end: (): void => {
           timers.clear(timer)
-          this.pending.delete(underWay)
+          this.pending.delete(pendingCall)
           resolve()
         },
       }
-      const timer = timers.set(underWay.end, waitMs)
-      this.pending.add(underWay)
+      const timer = timers.set(pendingCall.end, waitMs)
+      this.pending.add(pendingCall)
     })
   }
 }
 
 export function unanswered(name: string, type: MessageType, deadlineMs: number): HoldfastError {
-  return new HoldfastError('STORE_TIMEOUT', `${name}: ${type} was not answered within ${Math.round(deadlineMs)} ms`, {
+  return new HoldfastError('STORE_TIMEOUT', `${name}: ${type} timed out after ${Math.round(deadlineMs)} ms`, {
     details: { outcome: 'unknown' satisfies FailedCallOutcome, message: type },
   })
 }
 
 /** The error for a request that timed out while it was queued behind unanswered calls. */
 export function unsent(name: string, type: MessageType, deadlineMs: number): HoldfastError {
-  const message = `${name}: ${type} was not sent within ${deadlineMs} ms, since calls before it were not answered`
+  const message = `${name}: ${type} was not sent within ${deadlineMs} ms, because earlier calls are still waiting for the store`
   return new HoldfastError('STORE_TIMEOUT', message, {
     details: { outcome: 'notDone' satisfies FailedCallOutcome, message: type },
   })
@@ -225,7 +225,7 @@ function callOutcome(error: HoldfastError): FailedCallOutcome {
 /** Marks the outcome as unknown. The last try had no effect, but an earlier try may have been applied. */
 function asUnknown(error: HoldfastError): HoldfastError {
   if (callOutcome(error) === 'unknown') return error
-  return new HoldfastError(error.code, `${error.message}; an earlier try may have been done`, {
+  return new HoldfastError(error.code, `${error.message}; an earlier try may have been applied`, {
     details: { ...error.details, outcome: 'unknown' satisfies FailedCallOutcome },
     cause: error,
   })
@@ -233,5 +233,5 @@ function asUnknown(error: HoldfastError): HoldfastError {
 
 function toStoreError(thrown: unknown): HoldfastError {
   if (isHoldfastError(thrown)) return thrown
-  return new HoldfastError('INTERNAL', 'the store failed in a way it should have explained', { cause: thrown })
+  return new HoldfastError('INTERNAL', 'the backend threw an unexpected error', { cause: thrown })
 }

@@ -10,25 +10,25 @@ import type { JobActor } from '../attempt/job-actor.ts'
 import { Actor } from '../kernel/actor.ts'
 
 /** Hints that arrive within this time share one renewal. */
-const HEARD_MS = 200
-const LOOK_MS = 1_000
+const DEBOUNCE_MS = 200
+const POLL_MS = 1_000
 /** An attempt younger than this will probably finish before the reply arrives. */
-const YOUNG_MS = 150
+const MIN_AGE_MS = 150
 
-type CancelWatchMessage = { readonly type: 'heard' } | { readonly type: 'due' } | { readonly type: 'look' }
+type CancelWatchMessage = { readonly type: 'hint' } | { readonly type: 'due' } | { readonly type: 'poll' }
 
 export interface CancelWatchOptions {
   readonly timers: Timers
   readonly keeper: { readonly actors: readonly JobActor[]; renewNow(): Promise<void> }
   /** Returns true while the store reliably delivers cancellation hints. */
-  readonly isTold: () => boolean
+  readonly hasReliableHints: () => boolean
 }
 
 export class CancelWatch extends Actor<CancelWatchMessage> {
   private readonly options: CancelWatchOptions
-  private heardTimer: TimerHandle = null
+  private debounceTimer: TimerHandle = null
   private isArmed = false
-  private lookTimer: TimerHandle = null
+  private pollTimer: TimerHandle = null
 
   constructor(options: CancelWatchOptions) {
     super('cancel-watch')
@@ -36,17 +36,17 @@ export class CancelWatch extends Actor<CancelWatchMessage> {
   }
 
   /** Reports that a running job may have been cancelled. */
-  heard(): void {
-    this.tell({ type: 'heard' })
+  onHint(): void {
+    this.tell({ type: 'hint' })
   }
 
   protected override onStart(): void {
-    this.lookTimer = this.options.timers.set(() => this.tell({ type: 'look' }), LOOK_MS, true)
+    this.pollTimer = this.options.timers.set(() => this.tell({ type: 'poll' }), POLL_MS, true)
   }
 
   protected override onStop(): void {
-    this.options.timers.clear(this.lookTimer)
-    this.options.timers.clear(this.heardTimer)
+    this.options.timers.clear(this.pollTimer)
+    this.options.timers.clear(this.debounceTimer)
     this.isArmed = false
   }
 
@@ -57,7 +57,7 @@ export class CancelWatch extends Actor<CancelWatchMessage> {
 
   protected override receive(message: CancelWatchMessage): void {
     switch (message.type) {
-      case 'heard':
+      case 'hint':
         this.arm()
         return
       case 'due':
@@ -65,8 +65,8 @@ export class CancelWatch extends Actor<CancelWatchMessage> {
         // The hint may be about an attempt that is still too young, so check again later.
         if (!this.renew() && this.running.length > 0) this.arm()
         return
-      case 'look':
-        if (!this.options.isTold()) this.renew()
+      case 'poll':
+        if (!this.options.hasReliableHints()) this.renew()
         this.onStart()
         return
       default: {
@@ -82,11 +82,11 @@ export class CancelWatch extends Actor<CancelWatchMessage> {
   private arm(): void {
     if (this.isArmed) return
     this.isArmed = true
-    this.heardTimer = this.options.timers.set(() => this.tell({ type: 'due' }), HEARD_MS, true)
+    this.debounceTimer = this.options.timers.set(() => this.tell({ type: 'due' }), DEBOUNCE_MS, true)
   }
 
   private renew(): boolean {
-    if (!this.running.some(({ durationMs }) => durationMs >= YOUNG_MS)) return false
+    if (!this.running.some(({ durationMs }) => durationMs >= MIN_AGE_MS)) return false
     void this.options.keeper.renewNow()
     return true
   }

@@ -35,14 +35,14 @@ import type { BackendActor } from '../kernel/backend-actor.ts'
 const BLOCKED_MS = 1_000
 
 type KeeperMessage =
-  | { readonly type: 'beat' }
+  | { readonly type: 'heartbeat' }
   | {
       readonly type: 'renewed'
-      readonly asked: readonly JobActor[]
+      readonly attempts: readonly JobActor[]
       readonly sentAt: number
       readonly outcomes: readonly RenewOutcome[]
     }
-  | { readonly type: 'notRenewed'; readonly error: HoldfastError }
+  | { readonly type: 'renewalFailed'; readonly error: HoldfastError }
 
 export interface LeaseKeeperOptions {
   readonly backend: BackendActor
@@ -59,19 +59,19 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
   blocks = 0
   longestBlockMs = 0
   private readonly options: LeaseKeeperOptions
-  private readonly held = new InFlightSet<JobActor>()
+  private readonly leased = new InFlightSet<JobActor>()
   /** Adopted leases that have not been renewed yet, and so still have the duration that the claim asked for. */
-  private readonly granted = new Set<JobActor>()
-  private keeping: LeaseKeeping | null = null
-  private board: LeaseTable | null = null
+  private readonly adopted = new Set<JobActor>()
+  private registration: LeaseKeeping | null = null
+  private table: LeaseTable | null = null
   private timer: TimerHandle = null
-  private underWay: Promise<void> | null = null
+  private inFlight: Promise<void> | null = null
   /** The renewal that `renewNow` has queued behind the one in flight. */
-  private following: Promise<void> | null = null
+  private nextRenewal: Promise<void> | null = null
   private heartbeatDueAt = 0
   private renewDueAt = 0
   /** The last time at which the event loop was known to be running, or at which a catch-up began. */
-  private soundAt = 0
+  private responsiveAt = 0
   private gapEndedAt = Number.NEGATIVE_INFINITY
   private catchingUp: Promise<void> | null = null
 
@@ -82,8 +82,8 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
 
   /** Starts renewing the job's lease, even while the event loop is blocked. */
   hold(actor: JobActor): void {
-    this.held.add(actor)
-    if (this.board !== null) actor.tableSlot = this.board.put(actor.job, actor.leaseConfirmedAt)
+    this.leased.add(actor)
+    if (this.table !== null) actor.tableSlot = this.table.put(actor.job, actor.leaseConfirmedAt)
   }
 
   /**
@@ -92,14 +92,14 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
    */
   adopt(actors: readonly JobActor[]): void {
     if (actors.length === 0) return
-    for (const actor of actors) this.granted.add(actor)
+    for (const actor of actors) this.adopted.add(actor)
     void this.request(actors, (message) => this.tell(message))
   }
 
   drop(actor: JobActor): void {
-    this.held.delete(actor)
-    if (this.granted.size > 0) this.granted.delete(actor)
-    this.board?.clear(actor.tableSlot)
+    this.leased.delete(actor)
+    if (this.adopted.size > 0) this.adopted.delete(actor)
+    this.table?.clear(actor.tableSlot)
     actor.tableSlot = -1
   }
 
@@ -109,12 +109,12 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
   limit(actor: JobActor, untilMs: number | null): void {
     if (actor.renewUntil === untilMs) return
     actor.renewUntil = untilMs
-    this.board?.limit(actor.tableSlot, untilMs ?? Number.POSITIVE_INFINITY)
+    this.table?.limit(actor.tableSlot, untilMs ?? Number.POSITIVE_INFINITY)
   }
 
   /** True while the lease thread is ready to renew leases for a blocked event loop. */
-  get hasStandIn(): boolean {
-    return this.keeping?.isReady === true
+  get hasBackgroundRenewer(): boolean {
+    return this.registration?.isReady === true
   }
 
   /**
@@ -123,20 +123,20 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
    * renewals. `now` is monotonic.
    */
   afterGap(now = this.options.clock.monotonic()): Promise<void> | null {
-    const isSound = this.state !== 'active' || !isAfterGap(now - this.soundAt, this.options.terms)
-    return isSound ? this.catchingUp : this.catchUp()
+    const isResponsive = this.state !== 'active' || !isAfterGap(now - this.responsiveAt, this.options.terms)
+    return isResponsive ? this.catchingUp : this.catchUp()
   }
 
   /** Renews all leases before use if a claim took so long that its leases may already have expired. */
-  doubt(claimedAt: number): void {
+  verifyClaim(claimedAt: number): void {
     const { clock, terms } = this.options
     if (isAfterGap(clock.monotonic() - claimedAt, terms)) void this.catchUp()
   }
 
   private catchUp(): Promise<void> {
     const { clock, timers } = this.options
-    this.soundAt = clock.monotonic()
-    this.gapEndedAt = this.soundAt
+    this.responsiveAt = clock.monotonic()
+    this.gapEndedAt = this.responsiveAt
     const work: Promise<void> = Promise.all([this.renewNow(), delay(0, timers)]).then(() => {
       if (this.catchingUp === work) this.catchingUp = null
     })
@@ -146,7 +146,7 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
 
   /** The attempts whose leases are renewed, including finished attempts whose ack is pending. */
   get actors(): readonly JobActor[] {
-    return this.held.list()
+    return this.leased.list()
   }
 
   /**
@@ -154,27 +154,27 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
    * or the call failed. Never rejects.
    */
   renewNow(): Promise<void> {
-    if (this.underWay === null) return this.renew()
-    this.following ??= this.underWay.then(() => {
-      this.following = null
+    if (this.inFlight === null) return this.renew()
+    this.nextRenewal ??= this.inFlight.then(() => {
+      this.nextRenewal = null
       // Any renewal in flight at this point was sent after `renewNow` was called.
-      return this.underWay ?? this.renew()
+      return this.inFlight ?? this.renew()
     })
-    return this.following
+    return this.nextRenewal
   }
 
   protected override onStart(): void {
     const { backend, clock, terms } = this.options
-    this.keeping = terms.maxBlockedMs === 0 ? null : backend.backend.keepLeases(terms)
-    const { keeping } = this
-    if (keeping !== null) this.board = new LeaseTable(clock.monotonic(), (memory) => keeping.addPage(memory))
+    this.registration = terms.maxBlockedMs === 0 ? null : backend.backend.keepLeases(terms)
+    const { registration } = this
+    if (registration !== null) this.table = new LeaseTable(clock.monotonic(), (memory) => registration.addPage(memory))
     this.renewDueAt = clock.monotonic() + renewEveryMs(terms)
     this.arm()
   }
 
   protected override onStop(): void {
     this.options.timers.clear(this.timer)
-    this.keeping?.stop()
+    this.registration?.stop()
   }
 
   protected override onRestart(): void {
@@ -187,23 +187,23 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
     const now = clock.monotonic()
     const waitMs = heartbeatEveryMs(terms)
     this.heartbeatDueAt = now + waitMs
-    this.soundAt = now
-    this.board?.beat(now)
-    this.timer = timers.set(() => this.tell({ type: 'beat' }), waitMs, true)
+    this.responsiveAt = now
+    this.table?.heartbeat(now)
+    this.timer = timers.set(() => this.tell({ type: 'heartbeat' }), waitMs, true)
   }
 
   protected override receive(message: KeeperMessage): void {
     switch (message.type) {
-      case 'beat':
-        this.beat()
+      case 'heartbeat':
+        this.heartbeat()
         return
       case 'renewed':
-        message.asked.forEach((actor, index) => {
+        message.attempts.forEach((actor, index) => {
           this.apply(actor, message.outcomes[index] ?? 'gone', message.sentAt)
         })
         return
-      case 'notRenewed':
-        this.options.warn({ code: message.error.code, leases: this.held.size }, 'leases could not be renewed')
+      case 'renewalFailed':
+        this.options.warn({ code: message.error.code, leases: this.leased.size }, 'leases could not be renewed')
         this.giveUpOverdue()
         return
       default:
@@ -211,18 +211,18 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
     }
   }
 
-  private beat(): void {
+  private heartbeat(): void {
     const { clock, terms, onBlocked } = this.options
     const now = clock.monotonic()
     const lateMs = now - this.heartbeatDueAt
-    const isGap = isAfterGap(now - this.soundAt, terms)
+    const isGap = isAfterGap(now - this.responsiveAt, terms)
     void this.afterGap()
     this.arm()
     // Timers can fire slightly early.
     const isDue = now >= this.renewDueAt - heartbeatEveryMs(terms) / 2
     if (isDue) this.renewDueAt = now + renewEveryMs(terms)
     if (isDue && !isGap) {
-      if (this.underWay === null) void this.renew()
+      if (this.inFlight === null) void this.renew()
       else this.giveUpOverdue(this.gapEndedAt)
     }
     if (lateMs <= BLOCKED_MS) return
@@ -233,29 +233,29 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
 
   private renew(): Promise<void> {
     const { clock } = this.options
-    if (this.held.size === 0) return Promise.resolve()
-    const asked = this.held.list().filter((actor) => !isExhausted(actor, clock.monotonic()))
-    if (asked.length === 0) return Promise.resolve()
-    this.underWay = this.request(asked, (message) => {
-      this.underWay = null
+    if (this.leased.size === 0) return Promise.resolve()
+    const attempts = this.leased.list().filter((actor) => !isExhausted(actor, clock.monotonic()))
+    if (attempts.length === 0) return Promise.resolve()
+    this.inFlight = this.request(attempts, (message) => {
+      this.inFlight = null
       // The message is handled in a microtask that runs before the callers waiting for this renewal.
       this.tell(message)
     })
-    return this.underWay
+    return this.inFlight
   }
 
-  private request(asked: readonly JobActor[], answered: (message: KeeperMessage) => void): Promise<void> {
+  private request(attempts: readonly JobActor[], answered: (message: KeeperMessage) => void): Promise<void> {
     const { backend, clock, terms } = this.options
-    const leases = asked.map(({ job }) => ({ id: job.id, token: job.token }))
+    const leases = attempts.map(({ job }) => ({ id: job.id, token: job.token }))
     const sentAt = clock.monotonic()
     return backend.ask('lease.renew', { leases, leaseMs: terms.leaseMs }).then(
-      ({ outcomes }) => answered({ type: 'renewed', asked, sentAt, outcomes }),
-      (error: HoldfastError) => answered({ type: 'notRenewed', error }),
+      ({ outcomes }) => answered({ type: 'renewed', attempts, sentAt, outcomes }),
+      (error: HoldfastError) => answered({ type: 'renewalFailed', error }),
     )
   }
 
   private apply(actor: JobActor, outcome: RenewOutcome, sentAt: number): void {
-    if (!this.held.has(actor)) return
+    if (!this.leased.has(actor)) return
     switch (outcome) {
       case 'renewed':
         this.confirm(actor, sentAt)
@@ -275,22 +275,22 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
   }
 
   private confirm(actor: JobActor, at: number): void {
-    this.granted.delete(actor)
+    this.adopted.delete(actor)
     actor.leaseConfirmedAt = at
-    this.board?.confirm(actor.tableSlot, at)
+    this.table?.confirm(actor.tableSlot, at)
   }
 
   /**
-   * Aborts the attempts whose leases have gone unconfirmed for too long. After a gap, the time counts from `askedAt`,
+   * Aborts the attempts whose leases have gone unconfirmed for too long. After a gap, the time counts from `notBefore`,
    * the end of the gap. Finished attempts are skipped, because the store decides whether their ack is still valid.
    */
-  private giveUpOverdue(askedAt = Number.NEGATIVE_INFINITY): void {
+  private giveUpOverdue(notBefore = Number.NEGATIVE_INFINITY): void {
     const { clock, terms } = this.options
     const now = clock.monotonic()
-    for (const actor of this.held.list()) {
-      const renewedAt = this.board?.renewedAt(actor.tableSlot) ?? Number.NEGATIVE_INFINITY
-      const confirmedAt = Math.max(actor.leaseConfirmedAt, renewedAt, askedAt)
-      const isAsClaimed = this.granted.has(actor) && renewedAt < actor.leaseConfirmedAt
+    for (const actor of this.leased.list()) {
+      const renewedAt = this.table?.renewedAt(actor.tableSlot) ?? Number.NEGATIVE_INFINITY
+      const confirmedAt = Math.max(actor.leaseConfirmedAt, renewedAt, notBefore)
+      const isAsClaimed = this.adopted.has(actor) && renewedAt < actor.leaseConfirmedAt
       if (actor.isOver || !isOverdue(now - confirmedAt, isAsClaimed ? terms.paceMs : terms.leaseMs)) continue
       this.drop(actor)
       actor.abort(abortReason('LEASE_LOST', 'the lease could not be renewed in time', actor.job.id))

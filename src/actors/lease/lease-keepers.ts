@@ -12,7 +12,16 @@ import { LeaseKeeper, type LeaseKeeperOptions } from './lease-keeper.ts'
 /** The lease keeper interface that the rest of the worker uses. */
 export type Keeper = Pick<
   LeaseKeeper,
-  'hold' | 'drop' | 'limit' | 'doubt' | 'afterGap' | 'renewNow' | 'actors' | 'hasStandIn' | 'blocks' | 'longestBlockMs'
+  | 'hold'
+  | 'drop'
+  | 'limit'
+  | 'verifyClaim'
+  | 'afterGap'
+  | 'renewNow'
+  | 'actors'
+  | 'hasBackgroundRenewer'
+  | 'blocks'
+  | 'longestBlockMs'
 >
 
 export interface KeepersOptions extends Omit<LeaseKeeperOptions, 'terms'> {
@@ -27,8 +36,8 @@ export function makeKeepers({ leaseMs, maxBlockedMs, typeLeases, ...shared }: Ke
   readonly keeper: Keeper
   readonly keepers: readonly LeaseKeeper[]
 } {
-  const ofWorker = new LeaseKeeper({ ...shared, terms: { leaseMs, paceMs: leaseMs, maxBlockedMs } })
-  if (typeLeases.size === 0) return { keeper: ofWorker, keepers: [ofWorker] }
+  const defaultKeeper = new LeaseKeeper({ ...shared, terms: { leaseMs, paceMs: leaseMs, maxBlockedMs } })
+  if (typeLeases.size === 0) return { keeper: defaultKeeper, keepers: [defaultKeeper] }
   const byDuration = new Map<number, LeaseKeeper>()
   const byType = new Map<string, LeaseKeeper>()
   for (const [type, ownMs] of typeLeases) {
@@ -38,28 +47,28 @@ export function makeKeepers({ leaseMs, maxBlockedMs, typeLeases, ...shared }: Ke
     byDuration.set(ownMs, keeper)
     byType.set(type, keeper)
   }
-  return { keeper: new TypeKeepers(ofWorker, byType), keepers: [ofWorker, ...byDuration.values()] }
+  return { keeper: new TypeKeepers(defaultKeeper, byType), keepers: [defaultKeeper, ...byDuration.values()] }
 }
 
 class TypeKeepers implements Keeper {
-  private readonly ofWorker: LeaseKeeper
+  private readonly defaultKeeper: LeaseKeeper
   private readonly byType: ReadonlyMap<string, LeaseKeeper>
   private readonly all: readonly LeaseKeeper[]
   /** The jobs claimed since the last `verifyClaim`, grouped by the keeper that must change their lease duration. */
-  private readonly granted: ReadonlyMap<LeaseKeeper, JobActor[]>
+  private readonly adopted: ReadonlyMap<LeaseKeeper, JobActor[]>
 
-  constructor(ofWorker: LeaseKeeper, byType: ReadonlyMap<string, LeaseKeeper>) {
+  constructor(defaultKeeper: LeaseKeeper, byType: ReadonlyMap<string, LeaseKeeper>) {
     const others = [...new Set(byType.values())]
-    this.ofWorker = ofWorker
+    this.defaultKeeper = defaultKeeper
     this.byType = byType
-    this.all = [ofWorker, ...others]
-    this.granted = new Map(others.map((keeper) => [keeper, []]))
+    this.all = [defaultKeeper, ...others]
+    this.adopted = new Map(others.map((keeper) => [keeper, []]))
   }
 
   hold(actor: JobActor): void {
     const keeper = this.of(actor)
     keeper.hold(actor)
-    this.granted.get(keeper)?.push(actor)
+    this.adopted.get(keeper)?.push(actor)
   }
 
   drop(actor: JobActor): void {
@@ -71,9 +80,9 @@ class TypeKeepers implements Keeper {
   }
 
   /** Called after all jobs of a claim were passed to `hold`, and before any of them starts. */
-  doubt(claimedAt: number): void {
-    for (const [keeper, actors] of this.granted) keeper.adopt(actors.splice(0))
-    for (const keeper of this.all) keeper.doubt(claimedAt)
+  verifyClaim(claimedAt: number): void {
+    for (const [keeper, actors] of this.adopted) keeper.adopt(actors.splice(0))
+    for (const keeper of this.all) keeper.verifyClaim(claimedAt)
   }
 
   afterGap(now?: number): Promise<void> | null {
@@ -89,19 +98,19 @@ class TypeKeepers implements Keeper {
     return this.all.flatMap(({ actors }) => actors)
   }
 
-  get hasStandIn(): boolean {
-    return this.all.every(({ hasStandIn }) => hasStandIn)
+  get hasBackgroundRenewer(): boolean {
+    return this.all.every(({ hasBackgroundRenewer }) => hasBackgroundRenewer)
   }
 
   get blocks(): number {
-    return this.ofWorker.blocks
+    return this.defaultKeeper.blocks
   }
 
   get longestBlockMs(): number {
-    return this.ofWorker.longestBlockMs
+    return this.defaultKeeper.longestBlockMs
   }
 
   private of({ job }: JobActor): LeaseKeeper {
-    return this.byType.get(job.type) ?? this.ofWorker
+    return this.byType.get(job.type) ?? this.defaultKeeper
   }
 }

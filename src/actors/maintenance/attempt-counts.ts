@@ -12,7 +12,7 @@ interface Ended {
   readonly waitedMs?: number
 }
 
-const NAMELESS: Ended = { queue: '', type: '' }
+const UNLABELLED: Ended = { queue: '', type: '' }
 
 /** Maps the job's new state to the attempt's outcome. Returns null for a released job, which is not counted. */
 function outcomeOf(state: JobState): SeriesOutcome | null {
@@ -22,7 +22,7 @@ function outcomeOf(state: JobState): SeriesOutcome | null {
 
 type Queues = Map<string, Map<string, number[]>>
 
-export class EndCount {
+export class AttemptCounts {
   private readonly queues: Queues = new Map()
   /** The counts already sent to the store. They are retained so that metrics can report totals since startup. */
   private readonly taken: Queues = new Map()
@@ -41,7 +41,7 @@ export class EndCount {
     if (count === 0) return
     this.isEmpty = false
     addNumbers(
-      this.numbersOf(NAMELESS),
+      this.numbersOf(UNLABELLED),
       SERIES_OUTCOMES.map((each) => (each === outcome ? count : 0)),
     )
   }
@@ -83,7 +83,7 @@ export class EndCount {
     points.sort((a, b) => b.ends - a.ends)
     const rest: number[] = []
     for (const { point } of points.splice(SERIES_POINTS_MAX - 1)) addNumbers(rest, point.numbers)
-    return [...points.map(({ point }) => point), { ...NAMELESS, numbers: rest }]
+    return [...points.map(({ point }) => point), { ...UNLABELLED, numbers: rest }]
   }
 
   /** Restores counts that could not be sent, so that the next heartbeat includes them. */

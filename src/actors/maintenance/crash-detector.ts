@@ -13,9 +13,9 @@ import type { BackendActor } from '../kernel/backend-actor.ts'
  * Leases are renewed after a third of their duration. A worker that sent a heartbeat after half of it was alive when
  * the renewal was due, so it did not crash.
  */
-const LATE = 1 / 2
+const ALIVE_AFTER = 1 / 2
 /** An outage shorter than this fraction of the lease duration does not prevent a renewal. */
-const HARMLESS = 1 / 3
+const HARMLESS_OUTAGE = 1 / 3
 /** Allows for the time that a heartbeat spends in transit, which makes a worker look younger than it is. */
 const HEARTBEAT_LATENCY_MS = 250
 
@@ -24,8 +24,8 @@ export interface CrashDetector {
 }
 
 /** Reads the worker list. `leaseMs` is assumed for workers that do not report their lease duration. */
-export async function callWitness(backend: BackendActor, clock: Clock, leaseMs: number): Promise<CrashDetector> {
-  const { workers, nowMs } = await heardOf(backend)
+export async function loadCrashDetector(backend: BackendActor, clock: Clock, leaseMs: number): Promise<CrashDetector> {
+  const { workers, nowMs } = await listWorkers(backend)
   const byId = new Map(workers.map((worker) => [worker.id, worker]))
   const now = clock.monotonic()
   return {
@@ -33,9 +33,9 @@ export async function callWitness(backend: BackendActor, clock: Clock, leaseMs: 
       const worker = byId.get(lease.workerId)
       const ownMs = worker?.leaseMs ?? leaseMs
       const expiredAt = now - lease.expiredForMs
-      if (backend.silence.longest(expiredAt - ownMs, expiredAt) >= HARMLESS * ownMs) return false
+      if (backend.outages.longest(expiredAt - ownMs, expiredAt) >= HARMLESS_OUTAGE * ownMs) return false
       if (worker === undefined || isReplaced(worker, nowMs - lease.startedAt)) return true
-      return worker.heartbeatAgoMs >= lease.expiredForMs + LATE * ownMs
+      return worker.heartbeatAgoMs >= lease.expiredForMs + ALIVE_AFTER * ownMs
     },
   }
 }
@@ -46,7 +46,7 @@ function isReplaced({ heartbeatAgoMs, upMs }: SeenWorker, leasedAgoMs: number): 
 }
 
 /** Returns an empty list on a non-retryable error, such as a missing permission. No worker then counts as alive. */
-async function heardOf(backend: BackendActor): Promise<Reply<'worker.list'>> {
+async function listWorkers(backend: BackendActor): Promise<Reply<'worker.list'>> {
   const request = { forgetAfterMs: DEFAULTS.workerForgetMs, limit: DEFAULTS.workerListMax }
   try {
     return await backend.ask('worker.list', request)

@@ -12,7 +12,7 @@ import type { Random } from '../../core/random.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { Actor } from '../kernel/actor.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
-import type { EndCount } from './attempt-counts.ts'
+import type { AttemptCounts } from './attempt-counts.ts'
 
 const JITTER = 0.1
 /** The maximum number of queue names, and of type names, in a heartbeat. */
@@ -32,7 +32,7 @@ export interface WorkerIdentity {
   readonly release?: string
 }
 
-export interface MembershipOptions {
+export interface HeartbeatOptions {
   readonly backend: BackendActor
   readonly clock: Clock
   readonly timers: Timers
@@ -40,59 +40,60 @@ export interface MembershipOptions {
   readonly warn: Warn
   readonly identity: WorkerIdentity
   /** The attempt counts that are sent with each heartbeat. */
-  readonly ends: Pick<EndCount, 'take' | 'putBack'>
+  readonly ends: Pick<AttemptCounts, 'take' | 'putBack'>
   /** Returns the worker's current status. */
-  readonly look: () => Pick<Heartbeat, 'concurrency' | 'running' | 'isStopping' | 'topics' | 'groups' | 'steps'>
+  readonly status: () => Pick<Heartbeat, 'concurrency' | 'running' | 'isStopping' | 'topics' | 'groups' | 'steps'>
   /** Called after each heartbeat with the reply, or with null if the heartbeat failed. */
   readonly onHeartbeat?: (answer: Reply<'worker.heartbeat'> | null) => void
 }
 
-type MembershipMessage =
-  { readonly type: 'beat' } | { readonly type: 'over'; readonly answer: Reply<'worker.heartbeat'> | HoldfastError }
+type HeartbeatMessage =
+  | { readonly type: 'heartbeat' }
+  | { readonly type: 'finished'; readonly answer: Reply<'worker.heartbeat'> | HoldfastError }
 
-export class HeartbeatSender extends Actor<MembershipMessage> {
-  private readonly options: MembershipOptions
+export class HeartbeatSender extends Actor<HeartbeatMessage> {
+  private readonly options: HeartbeatOptions
   private readonly startedAt: number
   private timer: TimerHandle = null
-  private underWay: Promise<void> | null = null
+  private inFlight: Promise<void> | null = null
   private hasFailed = false
-  private isStoreSilent = false
+  private isStoreUnresponsive = false
 
-  constructor(options: MembershipOptions) {
-    super('membership')
+  constructor(options: HeartbeatOptions) {
+    super('heartbeat')
     this.options = options
     this.startedAt = options.clock.monotonic()
   }
 
   /** Startup does not wait for the first heartbeat, because a worker can run jobs without being registered. */
   protected override onStart(): void {
-    this.tell({ type: 'beat' })
+    this.tell({ type: 'heartbeat' })
   }
 
   /** Sends a heartbeat now, for a status change that other workers should see at once. */
   heartbeatNow(): void {
-    this.tell({ type: 'beat' })
+    this.tell({ type: 'heartbeat' })
   }
 
   /** Marks the store as unresponsive. Stopping then sends the deregistration without waiting for the reply. */
   giveUpOnStore(): void {
-    this.isStoreSilent = true
+    this.isStoreUnresponsive = true
   }
 
   /** Waits for a heartbeat in flight before deregistering, because it would register the worker again. */
   protected override async onStop(): Promise<void> {
     const { timers } = this.options
     timers.clear(this.timer)
-    const left = (this.underWay ?? Promise.resolve()).then(() => this.leave())
-    if (this.isStoreSilent) left.catch(() => {})
-    else await withDeadline(left, DEFAULTS.stopSilenceMs, timers, unheard).catch(() => {})
+    const deregistered = (this.inFlight ?? Promise.resolve()).then(() => this.deregister())
+    if (this.isStoreUnresponsive) deregistered.catch(() => {})
+    else await withDeadline(deregistered, DEFAULTS.stopSilenceMs, timers, deregisterTimeout).catch(() => {})
   }
 
-  private async leave(): Promise<void> {
-    await this.say([], [this.options.identity.id])
+  private async deregister(): Promise<void> {
+    await this.send([], [this.options.identity.id])
   }
 
-  private say(workers: readonly Heartbeat[], gone: readonly string[]): Promise<Reply<'worker.heartbeat'>> {
+  private send(workers: readonly Heartbeat[], gone: readonly string[]): Promise<Reply<'worker.heartbeat'>> {
     const { backend, ends } = this.options
     const series: readonly SeriesPoint[] = ends.take()
     const request = { workers, gone, forgetAfterMs: DEFAULTS.workerForgetMs, ...(series.length > 0 && { series }) }
@@ -106,29 +107,29 @@ export class HeartbeatSender extends Actor<MembershipMessage> {
     this.arm()
   }
 
-  protected override receive(message: MembershipMessage): void {
-    if (message.type === 'beat') this.beat()
-    else this.over(message.answer)
+  protected override receive(message: HeartbeatMessage): void {
+    if (message.type === 'heartbeat') this.heartbeat()
+    else this.handleResult(message.answer)
   }
 
-  private beat(): void {
-    if (this.underWay !== null || this.state !== 'active') return
-    this.underWay = this.say([this.worker()], []).then(
+  private heartbeat(): void {
+    if (this.inFlight !== null || this.state !== 'active') return
+    this.inFlight = this.send([this.worker()], []).then(
       (reply) => this.ended(reply),
       (error: HoldfastError) => this.ended(error),
     )
   }
 
   private ended(answer: Reply<'worker.heartbeat'> | HoldfastError): void {
-    this.underWay = null
-    this.tell({ type: 'over', answer })
+    this.inFlight = null
+    this.tell({ type: 'finished', answer })
   }
 
-  private over(answer: Reply<'worker.heartbeat'> | HoldfastError): void {
+  private handleResult(answer: Reply<'worker.heartbeat'> | HoldfastError): void {
     const error = answer instanceof HoldfastError ? answer : null
     // Warn once per outage. A database role without the permission would otherwise cause endless warnings.
     if (error !== null && !this.hasFailed && this.state === 'active')
-      this.options.warn({ code: error.code, err: error.message }, 'this worker could not be announced to the store')
+      this.options.warn({ code: error.code, err: error.message }, "could not send the worker's heartbeat")
     this.hasFailed = error !== null
     if (this.state === 'active') this.options.onHeartbeat?.(answer instanceof HoldfastError ? null : answer)
     this.arm()
@@ -140,15 +141,15 @@ export class HeartbeatSender extends Actor<MembershipMessage> {
     if (this.state !== 'active') return
     const waitMs = DEFAULTS.heartbeatMs * (1 + JITTER * (2 * random.next() - 1))
     // This timer keeps the process alive. A full worker or a consumer without partitions may have no other timer.
-    this.timer = timers.set(() => this.tell({ type: 'beat' }), waitMs)
+    this.timer = timers.set(() => this.tell({ type: 'heartbeat' }), waitMs)
   }
 
   private worker(): Heartbeat {
-    const { clock, identity, look } = this.options
+    const { clock, identity, status } = this.options
     const { queues, types } = identity
     return {
       ...identity,
-      ...look(),
+      ...status(),
       queues: queues.slice(0, NAMES_MAX),
       types: types.slice(0, NAMES_MAX),
       moreQueues: Math.max(0, queues.length - NAMES_MAX),
@@ -158,4 +159,5 @@ export class HeartbeatSender extends Actor<MembershipMessage> {
   }
 }
 
-const unheard = (): HoldfastError => new HoldfastError('STORE_TIMEOUT', 'the store did not hear that a worker has left')
+const deregisterTimeout = (): HoldfastError =>
+  new HoldfastError('STORE_TIMEOUT', 'timed out while deregistering the worker')

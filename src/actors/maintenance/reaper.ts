@@ -18,9 +18,9 @@ import type { Warn } from '../../core/telemetry.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
 import { Actor } from '../kernel/actor.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
-import { callWitness } from './crash-detector.ts'
+import { loadCrashDetector } from './crash-detector.ts'
 import { keepCountsOf, keepDeadOf } from './retention-request.ts'
-import { rollOf } from './unknown-types.ts'
+import { classifyTypes } from './unknown-types.ts'
 
 export interface Reaped {
   readonly lease: ExpiredLease
@@ -88,7 +88,7 @@ export class Reaper extends Actor<ReaperMessage> {
     const dueAt = clock.monotonic() + waitMs
     const due = (): void => {
       // A late timer counts as an outage: if the machine was suspended, its other workers could not renew either.
-      backend.silence.add(dueAt, clock.monotonic())
+      backend.outages.add(dueAt, clock.monotonic())
       this.tell({ type })
     }
     this.timerOf.set(type, timers.set(due, waitMs, true))
@@ -99,7 +99,7 @@ export class Reaper extends Actor<ReaperMessage> {
       () => this.rearm(message.type),
       (error: HoldfastError) => {
         if (this.state === 'active')
-          this.options.warn({ code: error.code }, `${message.type} failed; it is tried again`)
+          this.options.warn({ code: error.code }, `the reaper's ${message.type} task failed and will be retried`)
         this.rearm(message.type)
       },
     )
@@ -139,8 +139,8 @@ export async function reapExpired(
       if (dependenciesDue === true) await onDependenciesDue()
       return count
     }
-    const witness = await callWitness(backend, clock, leaseMs)
-    decided = expired.map((lease) => ({ lease, ack: decideLease(lease, witness.hasDied(lease), retention) }))
+    const detector = await loadCrashDetector(backend, clock, leaseMs)
+    decided = expired.map((lease) => ({ lease, ack: decideLease(lease, detector.hasDied(lease), retention) }))
   }
 }
 
@@ -188,10 +188,10 @@ export interface MaintainResult {
   readonly unknown: number
 }
 
-type Maintaining = Pick<ReaperOptions, 'backend' | 'retention' | 'unknownTypeMs' | 'onUnknown' | 'onOverdue'>
+type MaintainOptions = Pick<ReaperOptions, 'backend' | 'retention' | 'unknownTypeMs' | 'onUnknown' | 'onOverdue'>
 
 /** Runs maintenance in bounded batches until nothing is due. Also checks for job types that no live worker handles. */
-export async function maintainStore(options: Maintaining): Promise<MaintainResult> {
+export async function maintainStore(options: MaintainOptions): Promise<MaintainResult> {
   const { backend, retention, unknownTypeMs, onUnknown, onOverdue } = options
   let total: MaintainResult = { pruned: 0, outputsDropped: 0, promoted: 0, deadlined: 0, unknown: 0 }
   const keepCounts = keepCountsOf(retention)
@@ -217,6 +217,6 @@ export async function maintainStore(options: Maintaining): Promise<MaintainResul
     if (types !== undefined || aside.length === 0 || unknownTypeMs === null) return total
     const { workerLiveMs: forgetAfterMs, workerListMax: limit } = DEFAULTS
     const { workers } = await backend.ask('worker.list', { forgetAfterMs, limit })
-    types = rollOf(aside, workers, unknownTypeMs)
+    types = classifyTypes(aside, workers, unknownTypeMs)
   }
 }

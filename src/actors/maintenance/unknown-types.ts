@@ -5,7 +5,7 @@
 import type { QueueType, SeenWorker, TypeRoll } from '../../backends/protocol/index.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 
-const knows =
+const handles =
   ({ queue, type }: QueueType) =>
   (worker: SeenWorker): boolean =>
     (worker.queues.includes(queue) || worker.moreQueues > 0) && (worker.types.includes(type) || worker.moreTypes > 0)
@@ -14,12 +14,16 @@ const knows =
  * Splits job types into known and unknown. `workers` holds at most `DEFAULTS.workerListMax` live workers. A full list
  * may be incomplete, so every type then counts as known.
  */
-export function rollOf(aside: readonly QueueType[], workers: readonly SeenWorker[], deadAfterMs: number): TypeRoll {
-  const isWhole = workers.length < DEFAULTS.workerListMax
-  const isKnown = (one: QueueType): boolean => !isWhole || workers.some(knows(one))
+export function classifyTypes(
+  waitingTypes: readonly QueueType[],
+  workers: readonly SeenWorker[],
+  deadAfterMs: number,
+): TypeRoll {
+  const isComplete = workers.length < DEFAULTS.workerListMax
+  const isKnown = (one: QueueType): boolean => !isComplete || workers.some(handles(one))
   return {
-    known: aside.filter(isKnown),
-    unknown: aside.filter((one) => !isKnown(one)),
+    known: waitingTypes.filter(isKnown),
+    unknown: waitingTypes.filter((one) => !isKnown(one)),
     gapMs: DEFAULTS.unknownTypeGapMs,
     deadAfterMs,
   }

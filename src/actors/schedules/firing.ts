@@ -12,7 +12,7 @@ import { evaluate, fired, isDue } from '../../schedules/evaluate.ts'
 import { occurrenceOf } from '../../schedules/occurrence.ts'
 import { readRecord, type Schedule, toRecord } from '../../schedules/schedule.ts'
 import { type BackendActor, weightOf } from '../kernel/backend-actor.ts'
-import { livingOf } from './unfinished-runs.ts'
+import { unfinishedOf } from './unfinished-runs.ts'
 
 export interface FiringContext {
   readonly backend: BackendActor
@@ -33,15 +33,15 @@ export interface Fired {
   /** The number of due schedules found, including any that another process fired first. */
   readonly due: number
   /** The ids of the due schedules that wait for a job to finish. */
-  readonly held: readonly string[]
+  readonly blocked: readonly string[]
   readonly nowMs: number
   /** The time until the next check, or null if no check is needed. */
   readonly nextInMs: number | null
 }
 
-const SCHEDULES_AT_ONCE = 100
+const SCHEDULES_PER_PAGE = 100
 /** The maximum number of ticks that one schedule fires in one call. */
-const TICKS_AT_ONCE = 100
+const TICKS_PER_CALL = 100
 
 /** A due schedule. `isBusy` is true if it still has unfinished jobs. */
 interface Due extends Schedule {
@@ -53,21 +53,21 @@ interface Due extends Schedule {
 /** Fires one page of due schedules. */
 export async function fireDue(context: FiringContext, { ids, until }: FiringQuery = {}): Promise<Fired> {
   const { backend } = context
-  const query = { ...(ids !== undefined && { ids }), due: ids === undefined, after: null, limit: SCHEDULES_AT_ONCE }
+  const query = { ...(ids !== undefined && { ids }), due: ids === undefined, after: null, limit: SCHEDULES_PER_PAGE }
   const { schedules, nowMs, nextInMs } = await backend.ask('schedule.list', query)
   const now = Math.min(nowMs, until ?? nowMs)
   const due = schedules.flatMap((stored) => dueOf(context, stored, now))
-  const busy = await withLiving(backend, due)
+  const busy = await withUnfinished(backend, due)
   let left = busy
   let jobs = 0
   // A rate-limited queue may reject the batch. Retry with one tick, then with none, which postpones the tick.
-  for (const ticksMax of [Math.min(TICKS_AT_ONCE, backend.backend.limits.enqueueJobs), 1, 0]) {
-    const { made, refused } = await fire(context, left, { now, nowMs, ticksMax })
-    jobs += made
+  for (const ticksMax of [Math.min(TICKS_PER_CALL, backend.backend.limits.enqueueJobs), 1, 0]) {
+    const { created, refused } = await fire(context, left, { now, nowMs, ticksMax })
+    jobs += created
     left = refused
   }
-  const held = busy.filter(({ isBusy }) => isBusy).map(({ id }) => id)
-  return { jobs, due: due.length, held, nowMs, nextInMs }
+  const blocked = busy.filter(({ isBusy }) => isBusy).map(({ id }) => id)
+  return { jobs, due: due.length, blocked, nowMs, nextInMs }
 }
 
 /** Skips a schedule that this process cannot read. Another process may be able to fire it. */
@@ -78,18 +78,21 @@ function dueOf({ warn }: FiringContext, stored: StoredSchedule, now: number): re
   } catch (cause) {
     warn(
       { code: 'SCHEDULE_UNREADABLE', schedule_id: stored.id, err: toFailure(cause).message },
-      'a schedule cannot be run here',
+      'skipped a schedule that this process cannot read',
     )
     return []
   }
 }
 
-async function withLiving(backend: BackendActor, schedules: readonly Omit<Due, 'isBusy'>[]): Promise<readonly Due[]> {
+async function withUnfinished(
+  backend: BackendActor,
+  schedules: readonly Omit<Due, 'isBusy'>[],
+): Promise<readonly Due[]> {
   return Promise.all(
     schedules.map(async (schedule) => {
       const { progress } = schedule
       if (progress.running.length === 0) return { ...schedule, isBusy: false }
-      const running = await livingOf(backend, progress.running)
+      const running = await unfinishedOf(backend, progress.running)
       return { ...schedule, progress: { ...progress, running }, isBusy: running.length > 0 }
     }),
   )
@@ -106,19 +109,19 @@ async function fire(
   context: FiringContext,
   schedules: readonly Due[],
   moment: Moment,
-): Promise<{ readonly made: number; readonly refused: readonly Due[] }> {
+): Promise<{ readonly created: number; readonly refused: readonly Due[] }> {
   const changes = schedules.flatMap((due) => changeOf(context, due, moment))
   const refused = new Set<string>()
-  let made = 0
+  let created = 0
   const weigh = ({ jobs = [] }: ScheduleChange): number => 1 + jobs.reduce((sum, job) => sum + weightOf(job), 0)
   for (const some of chunksOf(changes, weigh, { size: context.backend.backend.limits.enqueueJobs })) {
     const { outcomes } = await context.backend.ask('schedule.change', { changes: some })
     some.forEach(({ id, jobs = [] }, index) => {
-      if (outcomes[index] === 'applied') made += jobs.length
+      if (outcomes[index] === 'applied') created += jobs.length
       if (outcomes[index] === 'refused') refused.add(id)
     })
   }
-  return { made, refused: schedules.filter(({ id }) => refused.has(id)) }
+  return { created, refused: schedules.filter(({ id }) => refused.has(id)) }
 }
 
 function changeOf({ random, warn }: FiringContext, due: Due, moment: Moment): readonly ScheduleChange[] {
@@ -127,7 +130,7 @@ function changeOf({ random, warn }: FiringContext, due: Due, moment: Moment): re
   if (ticksMax === 0)
     warn(
       { code: 'SCHEDULE_HELD', schedule_id: id, queue: plan.job.queue, lane: plan.job.queue },
-      'a queue takes no job of a schedule, which waits',
+      "the queue rejected a schedule's job; the tick is postponed",
     )
   const step = evaluate(due, { now, isBusy, ticksMax })
   if (step === null) return []

@@ -12,7 +12,7 @@ import { toRecord } from '../../schedules/schedule.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 import type { FiringContext } from './firing.ts'
 import { readSchedule } from './read-schedule.ts'
-import { livingOf } from './unfinished-runs.ts'
+import { unfinishedOf } from './unfinished-runs.ts'
 
 const DELAY_MS = { min: 1_000, max: 30_000 }
 /** Ticks and other replays change the schedule at the same time. */
@@ -50,7 +50,7 @@ async function delayOf(
     if (found === null || found.schedule.plan.overlap === 'allow') return 0
     const { plan, progress } = found.schedule
     const place = progress.running.indexOf(job.id)
-    const ahead = await livingOf(backend, place === -1 ? progress.running : progress.running.slice(0, place))
+    const ahead = await unfinishedOf(backend, place === -1 ? progress.running : progress.running.slice(0, place))
     if (place === -1) {
       const to = toRecord({ plan, progress: { ...progress, running: [...ahead, job.id] } }, nonce(random), nowMs)
       const changes = [{ id: scheduleId, from: found.revision, to }]

@@ -15,7 +15,7 @@ import { type Fired, type FiringContext, type FiringQuery, fireDue } from './fir
 /** Jitter for the timer. All processes know the same tick, and the later ones find it already fired. */
 const SPREAD_MS = 25
 /** The retry delay after a failed call, or while a due schedule cannot be read by this process. */
-const AGAIN_MS = 1_000
+const RETRY_MS = 1_000
 
 export interface SchedulerOptions extends FiringContext {
   readonly clock: Clock
@@ -32,20 +32,20 @@ type SchedulerMessage =
   | { readonly type: 'next'; readonly inMs: number }
   | { readonly type: 'ended'; readonly scheduleId: string }
   | { readonly type: 'due' }
-  | { readonly type: 'over'; readonly inMs: number | null }
+  | { readonly type: 'finished'; readonly inMs: number | null }
 
 export class Scheduler extends Actor<SchedulerMessage> {
   private readonly options: SchedulerOptions
   private timer: TimerHandle = null
   /** The monotonic time at which `timer` fires. */
   private firesAt = 0
-  private underWay: Promise<void> | null = null
+  private inFlight: Promise<void> | null = null
   private isDue = false
   /** Schedules with a run that just finished, which may unblock their next tick. */
-  private readonly awaited = new Set<string>()
+  private readonly unblocked = new Set<string>()
   private until: number | null = null
   /** In one-shot mode, the schedules blocked by an unfinished run. The next `fireAll` checks them again. */
-  private readonly held: string[] = []
+  private readonly blocked: string[] = []
   private jobs = 0
 
   constructor(options: SchedulerOptions) {
@@ -67,9 +67,9 @@ export class Scheduler extends Actor<SchedulerMessage> {
   async fireAll(): Promise<boolean> {
     this.isDue ||= this.until === null
     // The worker is idle now, so the runs that blocked these schedules may have finished.
-    for (const id of this.held.splice(0)) this.awaited.add(id)
-    this.look()
-    while (this.underWay !== null) await this.underWay
+    for (const id of this.blocked.splice(0)) this.unblocked.add(id)
+    this.fireIfDue()
+    while (this.inFlight !== null) await this.inFlight
     const { jobs } = this
     this.jobs = 0
     return jobs > 0
@@ -82,11 +82,11 @@ export class Scheduler extends Actor<SchedulerMessage> {
   protected override async onStop(): Promise<void> {
     this.options.listeners.delete(this)
     this.options.timers.clear(this.timer)
-    await this.underWay
+    await this.inFlight
   }
 
   protected override onRestart(): void {
-    this.arm(AGAIN_MS)
+    this.arm(RETRY_MS)
   }
 
   protected override receive(message: SchedulerMessage): void {
@@ -95,18 +95,18 @@ export class Scheduler extends Actor<SchedulerMessage> {
         this.arm(message.inMs)
         return
       case 'ended':
-        this.awaited.add(message.scheduleId)
-        this.look()
+        this.unblocked.add(message.scheduleId)
+        this.fireIfDue()
         return
       case 'due':
         this.timer = null
         this.isDue = true
-        this.look()
+        this.fireIfDue()
         return
-      case 'over':
-        this.underWay = null
+      case 'finished':
+        this.inFlight = null
         this.arm(message.inMs)
-        this.look()
+        this.fireIfDue()
         return
       default:
         message satisfies never
@@ -127,30 +127,30 @@ export class Scheduler extends Actor<SchedulerMessage> {
     this.timer = timers.set(() => this.tell({ type: 'due' }), waitMs, true)
   }
 
-  private look(): void {
+  private fireIfDue(): void {
     const { backend } = this.options.backend
-    if (this.underWay !== null || this.state !== 'active' || !backend.capabilities.schedules) return
-    if (!this.isDue && this.awaited.size === 0) return
-    this.underWay = this.fire().then(
-      (inMs) => void this.tell({ type: 'over', inMs }),
+    if (this.inFlight !== null || this.state !== 'active' || !backend.capabilities.schedules) return
+    if (!this.isDue && this.unblocked.size === 0) return
+    this.inFlight = this.fire().then(
+      (inMs) => void this.tell({ type: 'finished', inMs }),
       (error: HoldfastError) => {
         if (error.code !== 'CLOSED')
-          this.options.warn({ code: error.code, err: error.message }, 'schedules were not fired')
-        this.tell({ type: 'over', inMs: AGAIN_MS })
+          this.options.warn({ code: error.code, err: error.message }, 'could not fire schedules; retrying')
+        this.tell({ type: 'finished', inMs: RETRY_MS })
       },
     )
   }
 
   /** Returns the time until the next check. */
   private async fire(): Promise<number | null> {
-    const ids = [...this.awaited]
+    const ids = [...this.unblocked]
     const { isDue } = this
-    this.awaited.clear()
+    this.unblocked.clear()
     this.isDue = false
     let inMs = ids.length === 0 ? null : (await this.fireSome({ ids })).nextInMs
     while (isDue) {
       const { due, nextInMs } = await this.fireSome({})
-      inMs = nextInMs === 0 ? AGAIN_MS : nextInMs
+      inMs = nextInMs === 0 ? RETRY_MS : nextInMs
       if (due === 0) break
     }
     return inMs
@@ -161,7 +161,7 @@ export class Scheduler extends Actor<SchedulerMessage> {
     const fired = await fireDue(options, { ...query, ...(until !== null && { until }) })
     if (options.isPassing) {
       this.until ??= fired.nowMs
-      this.held.push(...fired.held)
+      this.blocked.push(...fired.blocked)
     }
     this.jobs += fired.jobs
     if (fired.jobs > 0) options.onFired()

@@ -7,14 +7,14 @@ import type { BackendActor } from '../kernel/backend-actor.ts'
 import { childrenOf } from '../kernel/read-children.ts'
 
 /** The maximum chain depth to follow. A longer chain counts as finished if it has finished up to this depth. */
-const LINKS_MAX = 1_000
+const DEPTH_MAX = 1_000
 
 /** Replaces each finished job by its unfinished descendants. Keeps the order, because replays start in this order. */
-export async function livingOf(backend: BackendActor, ids: readonly JobId[]): Promise<readonly JobId[]> {
-  const living = new Set<JobId>()
+export async function unfinishedOf(backend: BackendActor, ids: readonly JobId[]): Promise<readonly JobId[]> {
+  const unfinished = new Set<JobId>()
   let all = [...new Set(ids)]
-  for (let links = 0; links < LINKS_MAX; links += 1) {
-    const open = all.filter((id) => !living.has(id))
+  for (let depth = 0; depth < DEPTH_MAX; depth += 1) {
+    const open = all.filter((id) => !unfinished.has(id))
     if (open.length === 0) break
     const { states } = await backend.ask('job.states', { ids: open })
     const ended: JobId[] = []
@@ -23,15 +23,15 @@ export async function livingOf(backend: BackendActor, ids: readonly JobId[]): Pr
       // A job that no longer exists has finished and has no waiting children.
       if (state === null) return
       if (isTerminal(state)) ended.push(id)
-      else living.add(id)
+      else unfinished.add(id)
     })
-    const followers = await followersOf(backend, ended)
-    all = [...new Set(all.flatMap((id) => (living.has(id) ? [id] : (followers.get(id) ?? []))))]
+    const children = await childrenByParent(backend, ended)
+    all = [...new Set(all.flatMap((id) => (unfinished.has(id) ? [id] : (children.get(id) ?? []))))]
   }
-  return all.filter((id) => living.has(id))
+  return all.filter((id) => unfinished.has(id))
 }
 
-async function followersOf(
+async function childrenByParent(
   backend: BackendActor,
   ended: readonly JobId[],
 ): Promise<ReadonlyMap<JobId, readonly JobId[]>> {
@@ -55,7 +55,7 @@ const PAGE = { limit: 100, budgetMs: 200 }
  * Searches the schedule's queue for its unfinished jobs. A schedule only tracks its jobs while overlap is forbidden, so this search
  * provides the first list. It is bounded, because it delays `hf.schedule()`.
  */
-export async function searchLiving(
+export async function searchUnfinished(
   backend: BackendActor,
   scheduleId: string,
   { plan, progress }: Schedule,
@@ -75,5 +75,5 @@ export async function searchLiving(
       cursor = found.cursor
     }
   }
-  return livingOf(backend, ids)
+  return unfinishedOf(backend, ids)
 }

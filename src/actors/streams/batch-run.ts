@@ -68,7 +68,7 @@ export interface Batch {
 }
 
 /** The result of a batch. A failure describes the last attempt. An `interrupted` batch is neither done nor failed. */
-export type AckResult = 'done' | 'interrupted' | BatchFailure
+export type BatchResult = 'done' | 'interrupted' | BatchFailure
 
 class BatchContext implements ConsumeContext {
   readonly stream: string
@@ -148,7 +148,7 @@ export class BatchRun {
     this.abandon()
   }
 
-  async run(): Promise<AckResult> {
+  async run(): Promise<BatchResult> {
     const { batch } = this
     for (let attempt = 1; ; attempt += 1) {
       const thrown = await this.once(attempt)
@@ -258,8 +258,8 @@ export class BatchRun {
     const { clock, random, settings } = this.env
     const { events, partition } = this.batch
     const failure = toFailure(thrown, (value) => retryDelay(value, clock))
-    const budget = { attempt, maxAttempts: settings.retry.attempts, crashes: 0, maxCrashes: Number.POSITIVE_INFINITY }
-    const decision = decideFailure(failure, budget, settings.retry, random)
+    const attempts = { attempt, maxAttempts: settings.retry.attempts, crashes: 0, maxCrashes: Number.POSITIVE_INFINITY }
+    const decision = decideFailure(failure, attempts, settings.retry, random)
     const [first = 0, last = first] = [events[0]?.offset, events.at(-1)?.offset]
     const retryInMs = decision.next === 'retry' ? decision.delayMs : null
     return { partition, first, last, attempt, failure, retryInMs }

@@ -6,10 +6,10 @@ import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
 
 export class LeaseGuard {
   /** Null if no thread renews the leases. */
-  board: LeaseTable | null = null
+  table: LeaseTable | null = null
   private readonly clock: Clock
   private readonly timers: Timers
-  private keeping: LeaseKeeping | null = null
+  private registration: LeaseKeeping | null = null
   private timer: TimerHandle = null
 
   constructor(clock: Clock, timers: Timers) {
@@ -18,20 +18,20 @@ export class LeaseGuard {
   }
 
   start(backend: Backend, terms: LeaseTerms): void {
-    const keeping = terms.maxBlockedMs === 0 ? null : backend.keepLeases(terms)
-    if (keeping === null) return
-    this.keeping = keeping
-    this.board = new LeaseTable(this.clock.monotonic(), (memory) => keeping.addPage(memory))
+    const registration = terms.maxBlockedMs === 0 ? null : backend.keepLeases(terms)
+    if (registration === null) return
+    this.registration = registration
+    this.table = new LeaseTable(this.clock.monotonic(), (memory) => registration.addPage(memory))
     this.heartbeat(heartbeatEveryMs(terms))
   }
 
   private heartbeat(everyMs: number): void {
-    this.board?.beat(this.clock.monotonic())
+    this.table?.heartbeat(this.clock.monotonic())
     this.timer = this.timers.set(() => this.heartbeat(everyMs), everyMs, true)
   }
 
   stop(): void {
     this.timers.clear(this.timer)
-    this.keeping?.stop()
+    this.registration?.stop()
   }
 }

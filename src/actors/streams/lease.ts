@@ -10,7 +10,7 @@ import type { GroupOutcome } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { GroupCalls } from './group-calls.ts'
 
-export interface ClaimResult {
+export interface LeaseInfo {
   readonly partition: number
   readonly epoch: number
   /** The holder as stored: a working or a stopped consumer (see `holder.ts`). */
@@ -23,31 +23,31 @@ export interface ClaimResult {
 }
 
 interface LeaseOptions {
-  readonly link: GroupCalls
+  readonly calls: GroupCalls
   /** The table shared with the lease thread, or null if there is no such thread. */
-  readonly board: LeaseTable | null
+  readonly table: LeaseTable | null
   readonly onLost: (lease: Lease) => void
   readonly onError: (error: HoldfastError) => void
 }
 
 export class Lease {
-  readonly grant: ClaimResult
+  readonly info: LeaseInfo
   isLost = false
   private until: number
   /** The slot in the lease table, or -1 if the lease is not in the table. */
   private slot: number
   private acknowledged: number
   private done: number
-  private underWay: Promise<void> | null = null
+  private inFlight: Promise<void> | null = null
   private readonly options: LeaseOptions
 
-  constructor(grant: ClaimResult, options: LeaseOptions) {
-    this.grant = grant
-    this.until = grant.until
-    this.acknowledged = grant.offset
-    this.done = grant.offset
+  constructor(info: LeaseInfo, options: LeaseOptions) {
+    this.info = info
+    this.until = info.until
+    this.acknowledged = info.offset
+    this.done = info.offset
     this.options = options
-    this.slot = options.board?.put(toLeaseRef(grant), grant.until - grant.leaseMs) ?? -1
+    this.slot = options.table?.put(toLeaseRef(info), info.until - info.leaseMs) ?? -1
   }
 
   /** The number of processed events whose ack the store has not confirmed yet. */
@@ -61,32 +61,32 @@ export class Lease {
 
   /** Like `isOverAt`, but also counts renewals by the lease thread. */
   hasExpiredAt(now: number): boolean {
-    const renewedAt = this.options.board?.renewedAt(this.slot) ?? Number.NEGATIVE_INFINITY
-    return this.isOverAt(now) && now >= renewedAt + this.grant.leaseMs
+    const renewedAt = this.options.table?.renewedAt(this.slot) ?? Number.NEGATIVE_INFINITY
+    return this.isOverAt(now) && now >= renewedAt + this.info.leaseMs
   }
 
   /** The lease thread does not renew the lease after this monotonic time. */
   limit(until: number): void {
-    this.options.board?.limit(this.slot, until)
+    this.options.table?.limit(this.slot, until)
   }
 
   /** Stops renewals by the lease thread. */
   unguard(): void {
-    this.options.board?.clear(this.slot)
+    this.options.table?.clear(this.slot)
     this.slot = -1
   }
 
   /** The group change that renews this lease. */
   get renewal() {
-    const { partition, holder, leaseMs, epoch } = this.grant
+    const { partition, holder, leaseMs, epoch } = this.info
     return { kind: 'hold', partition, holder, leaseMs, epoch, from: 'start' } as const
   }
 
   /** Applies the outcome of a renewal that was sent at `sentAt`. */
   renewed(outcome: GroupOutcome | undefined, sentAt: number): void {
     if (outcome === 'done') {
-      this.until = sentAt + this.grant.leaseMs
-      this.options.board?.confirm(this.slot, sentAt)
+      this.until = sentAt + this.info.leaseMs
+      this.options.table?.confirm(this.slot, sentAt)
     } else this.lose()
   }
 
@@ -106,17 +106,17 @@ export class Lease {
   /** Resolves when all processed events are acknowledged, or when acknowledging has failed. */
   flush(): Promise<void> {
     const hasMore = this.acknowledged < this.done && !this.isLost
-    if (hasMore) this.underWay ??= this.send()
-    return this.underWay ?? Promise.resolve()
+    if (hasMore) this.inFlight ??= this.send()
+    return this.inFlight ?? Promise.resolve()
   }
 
   private async send(): Promise<void> {
-    const { link, onError } = this.options
-    const { partition, epoch } = this.grant
+    const { calls, onError } = this.options
+    const { partition, epoch } = this.info
     try {
       while (this.acknowledged < this.done && !this.isLost) {
         const offset = this.done
-        const outcome = await link.changeOne({ kind: 'ack', partition, offset, epoch })
+        const outcome = await calls.changeOne({ kind: 'ack', partition, offset, epoch })
         if (outcome === 'done') this.acknowledged = offset
         else this.lose()
       }
@@ -124,7 +124,7 @@ export class Lease {
       onError(error as HoldfastError)
     } finally {
       // Clear this in the same tick as the loop's last check, or a new ack could be left unsent.
-      this.underWay = null
+      this.inFlight = null
     }
   }
 }

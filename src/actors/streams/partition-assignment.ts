@@ -9,20 +9,20 @@ import { type Member, PartitionOwners } from '../../partitions/owners.ts'
 import { loadRendezvous } from '../../partitions/rendezvous.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 
-export interface GroupSharesOptions {
+export interface GroupAssignmentOptions {
   readonly backend: BackendActor
   /** The group's name as it appears in heartbeats. */
   readonly group: string
   readonly partitions: number
   /** Returns this consumer, which counts as a member even before its first heartbeat is stored. */
-  readonly look: () => Member
+  readonly status: () => Member
 }
 
-export class GroupShares {
-  private readonly options: GroupSharesOptions
-  private winners: PartitionOwners | null = null
+export class GroupAssignment {
+  private readonly options: GroupAssignmentOptions
+  private owners: PartitionOwners | null = null
 
-  constructor(options: GroupSharesOptions) {
+  constructor(options: GroupAssignmentOptions) {
     this.options = options
   }
 
@@ -30,13 +30,13 @@ export class GroupShares {
    * Returns the partitions assigned to this consumer. Rejects if the store is unavailable, and the caller then keeps
    * its previous assignment.
    */
-  async won(): Promise<readonly number[]> {
-    const { group, partitions, look } = this.options
-    this.winners ??= new PartitionOwners(group, await loadRendezvous())
+  async assigned(): Promise<readonly number[]> {
+    const { group, partitions, status } = this.options
+    this.owners ??= new PartitionOwners(group, await loadRendezvous())
     const others = (await this.workers()).filter((worker) => worker.groups?.includes(group) === true)
-    const self = look()
+    const self = status()
     const members = [self, ...others.filter(({ id }) => id !== self.id)]
-    return this.winners.among(members, partitions).flatMap((id, partition) => (id === self.id ? [partition] : []))
+    return this.owners.among(members, partitions).flatMap((id, partition) => (id === self.id ? [partition] : []))
   }
 
   /** If the worker list cannot be read, each consumer assumes that it is alone, and the leases decide. */

@@ -10,7 +10,7 @@
  */
 import type { EventsRead, StoredEvent } from '../../backends/protocol/index.ts'
 import { HoldfastError } from '../../core/errors.ts'
-import { type AckResult, type BatchEnvironment, type BatchFailure, BatchRun } from './batch-run.ts'
+import { type BatchEnvironment, type BatchFailure, type BatchResult, BatchRun } from './batch-run.ts'
 import {
   afterCrash,
   type CrashRecord,
@@ -32,10 +32,10 @@ const UNACKNOWLEDGED_MAX = 1_000
 
 export interface PartitionEnvironment extends BatchEnvironment {
   readonly consumer: string
-  readonly link: GroupCalls
+  readonly calls: GroupCalls
   readonly guard: LeaseGuard
   /** Dead-letters an event. Rejects if the dead letter could not be stored. */
-  readonly bury: (event: StoredEvent, failure: BatchFailure) => Promise<void>
+  readonly deadLetter: (event: StoredEvent, failure: BatchFailure) => Promise<void>
   readonly onStopped: (failure: BatchFailure) => void
   readonly onMissed: (partition: number, events: number) => void
   /** The previous consumer of the partition crashed or lost its lease, with the events after `offset` unacknowledged. */
@@ -58,7 +58,7 @@ export class PartitionRun {
   private readonly pause: Pause
   private readonly buffer: StoredEvent[] = []
   /** The next read, which is in flight while the handler processes the events of the previous read. */
-  private ahead: Promise<EventsRead | null> | null = null
+  private nextRead: Promise<EventsRead | null> | null = null
   /** The last offset that was read. */
   private readTo = 0
   private missed = 0
@@ -73,7 +73,7 @@ export class PartitionRun {
     this.env = env
     this.pause = new Pause(env.timers)
     this.idle = this.run()
-    this.over = this.idle.then(() => this.giveBack()).catch(env.onError)
+    this.over = this.idle.then(() => this.release()).catch(env.onError)
   }
 
   /** Reports that new events may be available. */
@@ -131,20 +131,20 @@ export class PartitionRun {
     let record = inherited
     // A run that finds its own record has only lost its lease for a while.
     if (inherited.heldBy !== null && inherited.heldBy !== this.crashes.heldBy) {
-      const { link, settings, onCrashed } = this.env
-      const { first = 1, end = 0 } = (await link.read({ partition, after: Number.MAX_SAFE_INTEGER - 1 })) ?? {}
-      const offset = Math.max(lease.grant.offset, first - 1)
+      const { calls, settings, onCrashed } = this.env
+      const { first = 1, end = 0 } = (await calls.read({ partition, after: Number.MAX_SAFE_INTEGER - 1 })) ?? {}
+      const offset = Math.max(lease.info.offset, first - 1)
       const aheadMax = UNACKNOWLEDGED_MAX + EVENTS_MAX
       record = afterCrash(inherited, { offset, end, batchSize: settings.batch, aheadMax })
       if (offset < end) onCrashed(partition, offset)
     } else if (record.suspect !== null) record = withSuspect(record, record.suspect.offset, false)
-    await this.record(lease, { ...record, heldBy: lease.grant.epoch })
+    await this.record(lease, { ...record, heldBy: lease.info.epoch })
     this.inherited = null
   }
 
   private async record(lease: Lease, record: CrashRecord): Promise<void> {
-    const { partition, epoch } = lease.grant
-    const outcome = await this.env.link.changeOne({ kind: 'record', partition, epoch, text: JSON.stringify(record) })
+    const { partition, epoch } = lease.info
+    const outcome = await this.env.calls.changeOne({ kind: 'record', partition, epoch, text: JSON.stringify(record) })
     if (outcome === 'done') this.crashes = record
     else lease.lose()
   }
@@ -155,8 +155,8 @@ export class PartitionRun {
 
   /** Checks the group before acquiring the partition, because acquiring would recreate a deleted group. */
   private async isFree(): Promise<boolean> {
-    const { link, consumer, onDropped } = this.env
-    const { positions } = await link.change([])
+    const { calls, consumer, onDropped } = this.env
+    const { positions } = await calls.change([])
     if (positions.length === 0) onDropped()
     const position = positions[this.partition]
     return position !== undefined && (position.holder === null || position.holder === consumer)
@@ -164,30 +164,30 @@ export class PartitionRun {
 
   /** Acquires the partition. Returns null if another consumer holds it. */
   private async hold(holder: string): Promise<Lease | null> {
-    const { link, settings, clock, guard, onError } = this.env
+    const { calls, settings, clock, guard, onError } = this.env
     const { partition } = this
     const { leaseMs, from } = settings
     const until = clock.monotonic() + leaseMs
     // Release this consumer's previous lease first. The new lease gets a new epoch.
-    const before = this.lease === null ? [] : [{ kind: 'free', partition, epoch: this.lease.grant.epoch } as const]
+    const before = this.lease === null ? [] : [{ kind: 'free', partition, epoch: this.lease.info.epoch } as const]
     const changes = [...before, { kind: 'hold', partition, holder, leaseMs, epoch: null, from } as const]
-    const { outcomes, positions } = await link.change(changes)
+    const { outcomes, positions } = await calls.change(changes)
     this.lease?.unguard()
     const { offset, epoch, crashRecord } = positions[partition] ?? {}
     const isHeld = outcomes.at(-1) === 'done' && offset !== undefined && epoch !== undefined
     if (!isHeld && outcomes.at(-1) !== 'held')
-      throw new HoldfastError('INVALID_STATE', `the stream ${link.stream} is not there any more`)
+      throw new HoldfastError('INVALID_STATE', `the stream ${calls.stream} no longer exists`)
     this.buffer.length = 0
     if (!isHeld) {
       this.lease = null
       return null
     }
     this.readTo = offset
-    this.ahead = null
+    this.nextRead = null
     this.missed = 0
     this.inherited = parseCrashRecord(crashRecord)
-    const grant = { partition, epoch, holder, leaseMs, until, offset }
-    this.lease = new Lease(grant, { link, board: guard.board, onError, onLost: (lease) => this.lost(lease) })
+    const info = { partition, epoch, holder, leaseMs, until, offset }
+    this.lease = new Lease(info, { calls, table: guard.table, onError, onLost: (lease) => this.lost(lease) })
     return this.lease
   }
 
@@ -195,7 +195,7 @@ export class PartitionRun {
     if (this.lease !== lease) return
     this.lease = null
     this.buffer.length = 0
-    const message = `partition ${this.partition} of ${this.env.stream} was given to another consumer, or moved`
+    const message = `lost partition ${this.partition} of ${this.env.stream}: another consumer took it, or the group's position was moved`
     // @guard lost-partition-aborts-handler
     this.batch?.abort(new HoldfastError('LEASE_LOST', message, { details: { partition: this.partition } }))
     this.pause.end()
@@ -204,11 +204,11 @@ export class PartitionRun {
 
   private async fill(lease: Lease): Promise<void> {
     if (lease.unacknowledged > UNACKNOWLEDGED_MAX) await lease.flush()
-    const reading = this.ahead ?? this.read()
-    this.ahead = null
+    const reading = this.nextRead ?? this.read()
+    this.nextRead = null
     const read = await reading
     if (read === null || lease.isLost) return
-    this.passGap(read)
+    this.skipGap(read)
     this.buffer.push(...read.events)
     this.readTo = read.events.at(-1)?.offset ?? this.readTo
     if (read.events.length === 0) {
@@ -216,9 +216,9 @@ export class PartitionRun {
       return
     }
     if (this.readTo < read.end) {
-      this.ahead = this.read()
+      this.nextRead = this.read()
       // Avoid an unhandled rejection. The error surfaces when the next `fill` awaits this read.
-      this.ahead.catch(() => undefined)
+      this.nextRead.catch(() => undefined)
     }
     this.env.onProgress()
     // Yield to the event loop. An in-process store and a fast handler would otherwise starve other work.
@@ -226,11 +226,11 @@ export class PartitionRun {
   }
 
   private read(): Promise<EventsRead | null> {
-    this.pause.beginLook()
-    return this.env.link.read({ partition: this.partition, after: this.readTo })
+    this.pause.clearHint()
+    return this.env.calls.read({ partition: this.partition, after: this.readTo })
   }
 
-  private passGap({ first, end }: EventsRead): void {
+  private skipGap({ first, end }: EventsRead): void {
     const gap = first - 1 - this.readTo
     if (gap > 0) {
       // @guard consumer-reports-missed-events
@@ -249,12 +249,12 @@ export class PartitionRun {
     if (lease.isLost || outcome === 'interrupted') return
     if (outcome !== 'done') {
       // @guard consumer-stops-at-failed-event
-      if (!this.env.settings.skipsPoison) return this.standStill(outcome)
+      if (!this.env.settings.skipsPoison) return this.stopAtFailure(outcome)
       if (events.length > 1) {
         for (const event of events) if (!this.isOver(lease)) await this.deliver(lease, [event])
         return
       }
-      for (const event of events) await this.env.bury(event, outcome)
+      for (const event of events) await this.env.deadLetter(event, outcome)
     }
     this.buffer.splice(0, events.length)
     this.missed = 0
@@ -272,13 +272,16 @@ export class PartitionRun {
     return { partition: this.partition, first: offset, last: offset, attempt, failure, retryInMs: null }
   }
 
-  private async handle(lease: Lease, events: readonly StoredEvent[]): Promise<AckResult> {
+  private async handle(lease: Lease, events: readonly StoredEvent[]): Promise<BatchResult> {
     const { partition, missed } = this
     const offset = events[0]?.offset ?? 0
     const recordRunning = (isRunning: boolean): Promise<void> =>
       this.record(lease, withSuspect(this.crashes, offset, isRunning))
     this.batch = new BatchRun(this.env, {
-      ...{ events, partition, missed, epoch: lease.grant.epoch },
+      events,
+      partition,
+      missed,
+      epoch: lease.info.epoch,
       pause: (ms) => this.pause.take(ms),
       isOver: () => this.isOver(lease),
       isStillHeld: () => this.isStillHeld(lease),
@@ -296,8 +299,8 @@ export class PartitionRun {
   private async isStillHeld(lease: Lease): Promise<boolean> {
     const now = this.env.clock.monotonic()
     // Synchronous handlers can follow each other without a timer firing in between. `maxBlocked` applies to each.
-    this.env.guard.board?.beat(now)
-    if (lease.isOverAt(now) && !lease.isLost) lease.renewed(await this.env.link.changeOne(lease.renewal), now)
+    this.env.guard.table?.heartbeat(now)
+    if (lease.isOverAt(now) && !lease.isLost) lease.renewed(await this.env.calls.changeOne(lease.renewal), now)
     return !this.isOver(lease)
   }
 
@@ -305,7 +308,7 @@ export class PartitionRun {
    * Stops at a failed event. The consumer keeps the partition, so that no other consumer retries the same event, and
    * marks itself as stopped in the group's status.
    */
-  private async standStill(failure: BatchFailure): Promise<void> {
+  private async stopAtFailure(failure: BatchFailure): Promise<void> {
     await this.lease?.flush()
     if (this.lease === null) return
     const stopped = await this.hold(stoppedHolder(this.env.consumer))
@@ -317,16 +320,16 @@ export class PartitionRun {
     while (!this.isOver(stopped)) await this.pause.take(this.env.settings.leaseMs)
   }
 
-  private async giveBack(): Promise<void> {
+  private async release(): Promise<void> {
     const { lease, partition } = this
     if (lease === null) return
-    const { epoch } = lease.grant
+    const { epoch } = lease.info
     await lease.flush()
     lease.unguard()
     const text = this.crashes.crashes === 0 ? null : JSON.stringify({ ...this.crashes, heldBy: null })
     // An inherited record stays as it is, so that the next consumer counts the crash.
     const released = this.inherited === null ? [{ kind: 'record', partition, epoch, text } as const] : []
-    await this.env.link.change([...released, { kind: 'free', partition, epoch }])
+    await this.env.calls.change([...released, { kind: 'free', partition, epoch }])
     this.lease = null
   }
 }

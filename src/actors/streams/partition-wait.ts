@@ -25,7 +25,7 @@ export class Pause {
   }
 
   /** Call this before a read, because the read covers all earlier hints. */
-  beginLook(): void {
+  clearHint(): void {
     this.isHinted = false
   }
 

@@ -13,7 +13,7 @@ import { type Member, PartitionOwners } from '../../partitions/owners.ts'
 import { type Choose, loadRendezvous } from '../../partitions/rendezvous.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 
-export interface TopicSharesOptions {
+export interface PartitionAssignmentOptions {
   readonly backend: BackendActor
   readonly clock: Clock
   readonly timers: Timers
@@ -23,7 +23,7 @@ export interface TopicSharesOptions {
   readonly declared: readonly string[]
   /** For short-lived workers: claim from every partition, without taking ownership away from other workers. */
   readonly takesAll: boolean
-  readonly look: () => Member
+  readonly status: () => Member
   /** Called when new jobs may be claimable. */
   readonly onChange: (queue?: string | null) => void
 }
@@ -40,22 +40,22 @@ export interface TopicPartitions {
 }
 
 /** The minimum time between refreshes caused by hints, which are mostly about jobs. It grows with the worker count. */
-const LOOK_MS = 1_000
-const LOOK_MS_A_WORKER = 50
+const REFRESH_MS = 1_000
+const REFRESH_MS_PER_WORKER = 50
 
 export class PartitionAssignment {
-  private readonly options: TopicSharesOptions
-  private readonly winners = new Map<string, PartitionOwners>()
+  private readonly options: PartitionAssignmentOptions
+  private readonly owners = new Map<string, PartitionOwners>()
   private choose: Choose | null = null
   private topics: readonly string[]
   private partitions: TopicPartitions | undefined
-  private lookedAt = Number.NEGATIVE_INFINITY
+  private refreshedAt = Number.NEGATIVE_INFINITY
   private workers = 0
   private timer: TimerHandle = null
-  private underWay: Promise<void> | null = null
+  private inFlight: Promise<void> | null = null
   private isKnown = false
 
-  constructor(options: TopicSharesOptions) {
+  constructor(options: PartitionAssignmentOptions) {
     this.options = options
     this.topics = options.declared
   }
@@ -78,12 +78,12 @@ export class PartitionAssignment {
     this.options.onChange(queue)
     if (this.timer !== null || !this.isMember) return
     const { clock, timers } = this.options
-    const pauseMs = Math.max(LOOK_MS, LOOK_MS_A_WORKER * this.workers)
-    const look = (): void => {
+    const pauseMs = Math.max(REFRESH_MS, REFRESH_MS_PER_WORKER * this.workers)
+    const refresh = (): void => {
       this.timer = null
       void this.refresh()
     }
-    this.timer = timers.set(look, Math.max(0, this.lookedAt + pauseMs - clock.monotonic()), true)
+    this.timer = timers.set(refresh, Math.max(0, this.refreshedAt + pauseMs - clock.monotonic()), true)
   }
 
   /** The partitions that the next claim can ask for. Undefined if the worker has no topics. */
@@ -97,19 +97,19 @@ export class PartitionAssignment {
   refresh(): Promise<void> {
     const { backend, warn } = this.options
     if (!backend.backend.capabilities.partitions || (this.isKnown && this.topics.length === 0)) return Promise.resolve()
-    this.underWay ??= this.look()
+    this.inFlight ??= this.reassign()
       .catch((error: HoldfastError) => {
-        if (error.code !== 'CLOSED') warn({ code: error.code }, 'this worker could not look at its topics')
+        if (error.code !== 'CLOSED') warn({ code: error.code }, "could not refresh the worker's topic partitions")
       })
       .finally(() => {
-        this.underWay = null
+        this.inFlight = null
       })
-    return this.underWay
+    return this.inFlight
   }
 
-  private async look(): Promise<void> {
+  private async reassign(): Promise<void> {
     const { backend, clock, queues, takesAll, onChange } = this.options
-    this.lookedAt = clock.monotonic()
+    this.refreshedAt = clock.monotonic()
     const { topics } = await backend.ask('topic.describe', { changes: [], lines: [] })
     const own = topics.filter(({ topic }) => queues.includes(topic))
     this.isKnown = true
@@ -117,9 +117,9 @@ export class PartitionAssignment {
     if (own.length === 0) return
     const all = Object.fromEntries(own.map((topic) => [topic.topic, numbersOf(topic)]))
     const workers = takesAll ? [] : await this.others()
-    const { id } = this.options.look()
+    const { id } = this.options.status()
     const shared = Object.keys(all).filter((topic) => membersOf(topic, workers).some((member) => member.id !== id))
-    const partitions = { all, own: takesAll ? all : await this.winAmong(own, workers), shared }
+    const partitions = { all, own: takesAll ? all : await this.ownedAmong(own, workers), shared }
     const isSame = JSON.stringify(partitions) === JSON.stringify(this.partitions)
     this.partitions = partitions
     if (!isSame) onChange()
@@ -138,16 +138,16 @@ export class PartitionAssignment {
     }
   }
 
-  private async winAmong(topics: readonly Topic[], workers: readonly SeenWorker[]): Promise<Partitions> {
+  private async ownedAmong(topics: readonly Topic[], workers: readonly SeenWorker[]): Promise<Partitions> {
     this.choose ??= await loadRendezvous()
     const choose = this.choose
-    const self = this.options.look()
+    const self = this.options.status()
     return Object.fromEntries(
       topics.map((topic) => {
-        const winners = this.winners.get(topic.topic) ?? new PartitionOwners(topic.topic, choose)
-        this.winners.set(topic.topic, winners)
+        const owners = this.owners.get(topic.topic) ?? new PartitionOwners(topic.topic, choose)
+        this.owners.set(topic.topic, owners)
         const members = [self, ...membersOf(topic.topic, workers).filter(({ id }) => id !== self.id)]
-        const ids = winners.among(members, countOf(topic))
+        const ids = owners.among(members, countOf(topic))
         return [topic.topic, numbersOf(topic).filter((partition) => ids[partition] === self.id)]
       }),
     )

@@ -7,11 +7,18 @@
  */
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
 import type { LeaseRef, Reply, Request } from '../protocol/index.ts'
-import { isAfterGap, isGivenUp, type LeaseTerms, lookEveryMs, needsStandIn, retryAfterMs } from './lease-policy.ts'
-import { LeasePage, type NotedLease } from './lease-table.ts'
+import {
+  checkEveryMs,
+  isAfterGap,
+  isGivenUp,
+  type LeaseTerms,
+  needsBackgroundRenewal,
+  retryAfterMs,
+} from './lease-policy.ts'
+import { LeasePage, type TableLease } from './lease-table.ts'
 import { type RenewPartitions, toRenewal } from './partition-leases.ts'
 
-export interface StandInOptions {
+export interface BackgroundRenewerOptions {
   readonly clock: Pick<Clock, 'monotonic'>
   readonly timers: Timers
   /** Renews job leases. Rejects if the renewal may not have been applied, and is then retried. */
@@ -26,18 +33,18 @@ interface Watched {
   readonly pages: LeasePage[]
   /** The marks of the leases that the store refused to renew, keyed by page and slot. */
   readonly refused: Map<string, number>
-  lookedAt: number
+  checkedAt: number
   isRenewing: boolean
   timer: TimerHandle
 }
 
-type Due = readonly { readonly page: LeasePage; readonly place: string; readonly lease: NotedLease }[]
+type Due = readonly { readonly page: LeasePage; readonly place: string; readonly lease: TableLease }[]
 
-export class LeaseStandIn {
-  private readonly options: StandInOptions
-  private readonly boards = new Map<number, Watched>()
+export class BackgroundRenewer {
+  private readonly options: BackgroundRenewerOptions
+  private readonly tables = new Map<number, Watched>()
 
-  constructor(options: StandInOptions) {
+  constructor(options: BackgroundRenewerOptions) {
     this.options = options
   }
 
@@ -48,34 +55,34 @@ export class LeaseStandIn {
       scope,
       pages: pages.map((memory) => new LeasePage(memory)),
       refused: new Map(),
-      lookedAt: this.options.clock.monotonic(),
+      checkedAt: this.options.clock.monotonic(),
       isRenewing: false,
       timer: null,
     }
-    this.boards.set(id, watched)
-    this.arm(watched, lookEveryMs(terms))
+    this.tables.set(id, watched)
+    this.arm(watched, checkEveryMs(terms))
   }
 
   addPage(id: number, memory: SharedArrayBuffer): void {
-    this.boards.get(id)?.pages.push(new LeasePage(memory))
+    this.tables.get(id)?.pages.push(new LeasePage(memory))
   }
 
   remove(id: number): void {
-    const watched = this.boards.get(id)
-    this.boards.delete(id)
+    const watched = this.tables.get(id)
+    this.tables.delete(id)
     if (watched !== undefined) this.options.timers.clear(watched.timer)
   }
 
   stop(): void {
-    for (const id of [...this.boards.keys()]) this.remove(id)
+    for (const id of [...this.tables.keys()]) this.remove(id)
   }
 
   /** Renews overdue leases if this thread was paused. The host calls this before other store calls. */
-  first(): void {
-    if (this.boards.size === 0) return
+  renewIfPaused(): void {
+    if (this.tables.size === 0) return
     const now = this.options.clock.monotonic()
-    for (const watched of this.boards.values()) {
-      if (isAfterGap(now - watched.lookedAt, watched.terms)) this.look(watched)
+    for (const watched of this.tables.values()) {
+      if (isAfterGap(now - watched.checkedAt, watched.terms)) this.check(watched)
     }
   }
 
@@ -83,14 +90,14 @@ export class LeaseStandIn {
     const { timers } = this.options
     timers.clear(watched.timer)
     watched.timer = timers.set(() => {
-      this.arm(watched, lookEveryMs(watched.terms))
-      this.look(watched)
+      this.arm(watched, checkEveryMs(watched.terms))
+      this.check(watched)
     }, waitMs)
   }
 
-  private look(watched: Watched): void {
+  private check(watched: Watched): void {
     const now = this.options.clock.monotonic()
-    watched.lookedAt = now
+    watched.checkedAt = now
     const due = dueOf(watched, now)
     if (watched.isRenewing || due.length === 0) return
     watched.isRenewing = true
@@ -100,10 +107,10 @@ export class LeaseStandIn {
         watched.isRenewing = false
         due.forEach((each, index) => {
           // The main thread learns about a lost lease or a cancellation from its own next renewal.
-          if (renewed[index] === true) each.page.noteRenewed(each.lease, now)
+          if (renewed[index] === true) each.page.recordRenewal(each.lease, now)
           else watched.refused.set(each.place, each.lease.mark)
         })
-        watched.pages[0]?.countStandIn()
+        watched.pages[0]?.countBackgroundRenewal()
       },
       () => {
         watched.isRenewing = false
@@ -125,19 +132,19 @@ export class LeaseStandIn {
   }
 
   private isWatched(watched: Watched): boolean {
-    return [...this.boards.values()].includes(watched)
+    return [...this.tables.values()].includes(watched)
   }
 }
 
 function dueOf({ terms, pages, refused }: Watched, now: number): Due {
-  const silentMs = now - (pages[0]?.beatAt ?? now)
+  const silentMs = now - (pages[0]?.heartbeatAt ?? now)
   // @guard blocked-worker-stops-renewing
   if (isGivenUp(silentMs, terms)) return []
   return pages.flatMap((page, number) =>
     page.held().flatMap((lease) => {
       const place = `${number} ${lease.slot}`
       const isRefused = refused.get(place) === lease.mark
-      return !isRefused && needsStandIn(lease, { now, silentMs }, terms) ? [{ page, place, lease }] : []
+      return !isRefused && needsBackgroundRenewal(lease, { now, silentMs }, terms) ? [{ page, place, lease }] : []
     }),
   )
 }

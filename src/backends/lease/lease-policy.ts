@@ -26,12 +26,12 @@ const RENEWALS = 3
  * The fraction of the lease duration after which the lease thread renews even though the main thread is responsive.
  * This covers renewals by the main thread that do not reach the store.
  */
-const STAND_IN_AFTER = 0.5
+const BACKGROUND_AFTER = 0.5
 /**
  * The number of lease thread checks and main thread heartbeats per lease duration. Even the latest background renewal
  * then has a third of the lease left.
  */
-const LOOKS = 6
+const CHECKS = 6
 /** The main thread counts as blocked after this fraction of the lease duration without a heartbeat. */
 const SILENT = 0.25
 /** A pause longer than this fraction of the lease duration is a gap, in which leases may have been lost. */
@@ -50,7 +50,7 @@ const OPEN_MS_MAX = 1_000
 export const renewEveryMs = ({ paceMs }: LeaseTerms): number => paceMs / RENEWALS
 
 /** How often the lease thread checks the leases. */
-export const lookEveryMs = ({ paceMs }: LeaseTerms): number => paceMs / LOOKS
+export const checkEveryMs = ({ paceMs }: LeaseTerms): number => paceMs / CHECKS
 
 /** How long the lease thread waits before it connects to the store. */
 export const openAfterMs = (all: readonly LeaseTerms[]): number =>
@@ -60,7 +60,7 @@ export const openAfterMs = (all: readonly LeaseTerms[]): number =>
 export const retryAfterMs = ({ paceMs }: LeaseTerms): number => Math.max(10, Math.min(250, paceMs / 20))
 
 /** How often the main thread writes its heartbeat to the lease table. */
-export const heartbeatEveryMs = ({ paceMs }: LeaseTerms): number => Math.min(HEARTBEAT_MS_MAX, paceMs / LOOKS)
+export const heartbeatEveryMs = ({ paceMs }: LeaseTerms): number => Math.min(HEARTBEAT_MS_MAX, paceMs / CHECKS)
 
 /** Returns true after a pause so long that all leases must be renewed before any other work. */
 export const isAfterGap = (silentMs: number, { paceMs }: LeaseTerms): boolean => silentMs > GAP * paceMs
@@ -84,11 +84,11 @@ export const isExhausted = ({ renewUntil }: Pick<HeldLease, 'renewUntil'>, now: 
   renewUntil !== null && now >= renewUntil
 
 /** Returns true if the lease thread should renew the lease. `silentMs` is the age of the main thread's heartbeat. */
-export function needsStandIn(
+export function needsBackgroundRenewal(
   lease: HeldLease,
   { now, silentMs }: { readonly now: number; readonly silentMs: number },
   { paceMs }: LeaseTerms,
 ): boolean {
-  const after = silentMs > SILENT * paceMs ? 1 / RENEWALS : STAND_IN_AFTER
+  const after = silentMs > SILENT * paceMs ? 1 / RENEWALS : BACKGROUND_AFTER
   return now - lease.confirmedAt >= after * paceMs && !isExhausted(lease, now)
 }

@@ -33,7 +33,7 @@ interface AsciiBuffer extends Buffer {
   latin1Slice(start: number, end: number): string
 }
 
-export interface NotedLease extends LeaseRef {
+export interface TableLease extends LeaseRef {
   readonly slot: number
   /** Distinguishes this lease from earlier and later leases in the same slot. */
   readonly mark: number
@@ -44,7 +44,7 @@ export interface NotedLease extends LeaseRef {
 /** One page of the shared memory. Both threads use this class to access it. */
 export class LeasePage {
   readonly memory: SharedArrayBuffer
-  private readonly beats: Float64Array
+  private readonly heartbeats: Float64Array
   private readonly counts: Int32Array
   private readonly marks: Int32Array
   private readonly lengths: Int32Array
@@ -57,7 +57,7 @@ export class LeasePage {
 
   constructor(memory = new SharedArrayBuffer(PAGE_BYTES)) {
     this.memory = memory
-    this.beats = new Float64Array(memory, 0, 1)
+    this.heartbeats = new Float64Array(memory, 0, 1)
     this.counts = new Int32Array(memory, 8, 2)
     this.marks = new Int32Array(memory, MARKS_AT, SLOTS)
     this.lengths = new Int32Array(memory, LENGTHS_AT, SLOTS)
@@ -69,12 +69,12 @@ export class LeasePage {
   }
 
   /** The time of the main thread's last heartbeat. */
-  get beatAt(): number {
-    return this.beats[0] ?? 0
+  get heartbeatAt(): number {
+    return this.heartbeats[0] ?? 0
   }
 
-  set beatAt(at: number) {
-    this.beats[0] = at
+  set heartbeatAt(at: number) {
+    this.heartbeats[0] = at
   }
 
   /** Main thread only. Fills a free slot. The mark is written last, so that a reader never sees a partial entry. */
@@ -103,13 +103,13 @@ export class LeasePage {
 
   /** Returns the send time of the lease thread's last renewal of the slot's current lease, or -Infinity. */
   renewedAt(slot: number): number {
-    const isOfNow = Atomics.load(this.renewedMarks, slot) === this.marks[slot]
-    return isOfNow ? (this.renewed[slot] ?? 0) : Number.NEGATIVE_INFINITY
+    const isCurrent = Atomics.load(this.renewedMarks, slot) === this.marks[slot]
+    return isCurrent ? (this.renewed[slot] ?? 0) : Number.NEGATIVE_INFINITY
   }
 
   /** Lease thread only. Returns the current leases. */
-  held(): readonly NotedLease[] {
-    const leases: NotedLease[] = []
+  held(): readonly TableLease[] {
+    const leases: TableLease[] = []
     const used = Atomics.load(this.counts, 0)
     for (let slot = 0; slot < used; slot += 1) {
       const lease = this.read(slot)
@@ -119,7 +119,7 @@ export class LeasePage {
   }
 
   /** Returns null if the slot is free or was rewritten during the read. */
-  private read(slot: number): NotedLease | null {
+  private read(slot: number): TableLease | null {
     const mark = Atomics.load(this.marks, slot)
     if (mark === 0) return null
     const lengths = this.lengths[slot] ?? 0
@@ -137,18 +137,18 @@ export class LeasePage {
   }
 
   /** Lease thread only. Records that a request sent at `at` renewed the lease. */
-  noteRenewed({ slot, mark }: NotedLease, at: number): void {
+  recordRenewal({ slot, mark }: TableLease, at: number): void {
     Atomics.store(this.renewedMarks, slot, 0)
     this.renewed[slot] = at
     Atomics.store(this.renewedMarks, slot, mark)
   }
 
   /** The number of renewal calls that the lease thread has made. */
-  get standIns(): number {
+  get backgroundRenewals(): number {
     return Atomics.load(this.counts, 1)
   }
 
-  countStandIn(): void {
+  countBackgroundRenewal(): void {
     Atomics.add(this.counts, 1, 1)
   }
 }
@@ -166,7 +166,7 @@ export class LeaseTable {
 
   private addPage(now: number): void {
     const page = new LeasePage()
-    page.beatAt = now
+    page.heartbeatAt = now
     const first = this.pages.length * SLOTS
     this.pages.push(page)
     // Use the lowest slots first, so that the lease thread scans only a few slots of a worker with few jobs.
@@ -175,9 +175,9 @@ export class LeaseTable {
   }
 
   /** Records the main thread's heartbeat, which shows that the event loop is running. */
-  beat(now: number): void {
+  heartbeat(now: number): void {
     const [first] = this.pages
-    if (first !== undefined) first.beatAt = now
+    if (first !== undefined) first.heartbeatAt = now
   }
 
   /**
@@ -209,8 +209,8 @@ export class LeaseTable {
     return this.pageOf(slot)?.renewedAt(slot % SLOTS) ?? Number.NEGATIVE_INFINITY
   }
 
-  get standIns(): number {
-    return this.pages.reduce((sum, page) => sum + page.standIns, 0)
+  get backgroundRenewals(): number {
+    return this.pages.reduce((sum, page) => sum + page.backgroundRenewals, 0)
   }
 
   private pageOf(slot: number): LeasePage | undefined {

@@ -3,30 +3,30 @@
  */
 import type { LeaseKeeping } from '../backend.ts'
 import type { LeaseTerms } from './lease-policy.ts'
-import type { LeaseTableMessage, ToStandIn } from './lease-thread-messages.ts'
+import type { LeaseTableMessage, RenewerMessage } from './lease-thread-messages.ts'
 
-export interface BoardsOptions {
+export interface LeaseTablesOptions {
   /** Posts a message to the current thread, if one is running. */
-  readonly post: (message: ToStandIn) => void
+  readonly post: (message: RenewerMessage) => void
   readonly isReady: () => boolean
 }
 
 export class LeaseTables {
-  private readonly options: BoardsOptions
-  private readonly boards = new Map<number, LeaseTableMessage & { readonly pages: SharedArrayBuffer[] }>()
+  private readonly options: LeaseTablesOptions
+  private readonly tables = new Map<number, LeaseTableMessage & { readonly pages: SharedArrayBuffer[] }>()
   private lastId = 0
 
-  constructor(options: BoardsOptions) {
+  constructor(options: LeaseTablesOptions) {
     this.options = options
   }
 
   get size(): number {
-    return this.boards.size
+    return this.tables.size
   }
 
   /** Returns all tables, for a newly started thread. */
   list(): readonly LeaseTableMessage[] {
-    return [...this.boards.values()].map((board) => ({ ...board, pages: [...board.pages] }))
+    return [...this.tables.values()].map((table) => ({ ...table, pages: [...table.pages] }))
   }
 
   open(terms: LeaseTerms, scope = 0): LeaseKeeping {
@@ -34,9 +34,9 @@ export class LeaseTables {
     this.lastId += 1
     const id = this.lastId
     const pages: SharedArrayBuffer[] = []
-    const board = { kind: 'board', id, terms, pages, scope } as const
-    this.boards.set(id, board)
-    post({ ...board, pages: [] })
+    const table = { kind: 'table', id, terms, pages, scope } as const
+    this.tables.set(id, table)
+    post({ ...table, pages: [] })
     return {
       get isReady() {
         return isReady()
@@ -46,7 +46,7 @@ export class LeaseTables {
         post({ kind: 'page', id, memory })
       },
       stop: () => {
-        if (this.boards.delete(id)) post({ kind: 'end', id })
+        if (this.tables.delete(id)) post({ kind: 'end', id })
       },
     }
   }

@@ -9,7 +9,7 @@ import type { LeaseTerms } from './lease-policy.ts'
 export type LeasePlace = RedisPlace | PostgresPlace
 
 export interface LeaseTableMessage {
-  readonly kind: 'board'
+  readonly kind: 'table'
   readonly id: number
   readonly terms: LeaseTerms
   readonly pages: readonly SharedArrayBuffer[]
@@ -22,18 +22,18 @@ export interface KeeperData {
   readonly place: LeasePlace
   /** The offset between the process-wide monotonic clock and the main thread's clock. */
   readonly originMs: number
-  readonly boards: readonly LeaseTableMessage[]
+  readonly tables: readonly LeaseTableMessage[]
   /** True if the thread must ask the main thread for credentials for each connection. */
-  readonly isAsking: boolean
+  readonly requestsLogin: boolean
 }
 
 /** The messages that every lease-renewing thread accepts, including the SQLite store thread. */
-export type ToStandIn =
+export type RenewerMessage =
   | LeaseTableMessage
   | { readonly kind: 'page'; readonly id: number; readonly memory: SharedArrayBuffer }
   | { readonly kind: 'end'; readonly id: number }
 
-export type ToKeeper = ToStandIn | { readonly kind: 'login'; readonly login: Login } | { readonly kind: 'close' }
+export type ToKeeper = RenewerMessage | { readonly kind: 'login'; readonly login: Login } | { readonly kind: 'close' }
 
 /** `refused` means that the store rejected the connection permanently, so retrying is pointless. */
 export type FromKeeper =

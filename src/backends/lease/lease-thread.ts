@@ -23,7 +23,7 @@ import type { FromKeeper, KeeperData, LeasePlace, ToKeeper } from './lease-threa
 const BACK_OFF_BASE_MS = 100
 const BACK_OFF_MAX_MS = 10_000
 /** Give up after this many consecutive threads have exited before they were ready. */
-const FUTILE_MAX = 5
+const FAILED_STARTS_MAX = 5
 /** How long `close` waits for the thread to close its connection before terminating it. */
 const CLOSE_WAIT_MS = 500
 
@@ -39,7 +39,7 @@ export interface LeaseThreadOptions {
 
 export class LeaseThread {
   private readonly options: LeaseThreadOptions
-  private readonly boards: LeaseTables
+  private readonly tables: LeaseTables
   private worker: Worker | null = null
   private isReady = false
   private isGivenUp = false
@@ -49,14 +49,14 @@ export class LeaseThread {
 
   constructor(options: LeaseThreadOptions) {
     this.options = options
-    this.boards = new LeaseTables({
+    this.tables = new LeaseTables({
       post: (message) => this.post(message),
       isReady: () => this.isReady,
     })
   }
 
   keep(terms: LeaseTerms, scope?: number): LeaseKeeping {
-    const keeping = this.boards.open(terms, scope)
+    const keeping = this.tables.open(terms, scope)
     this.start()
     return keeping
   }
@@ -86,8 +86,8 @@ export class LeaseThread {
     const workerData: KeeperData = {
       place,
       originMs: sharedMonotonic() - clock.monotonic(),
-      boards: this.boards.list(),
-      isAsking: login !== undefined,
+      tables: this.tables.list(),
+      requestsLogin: login !== undefined,
     }
     const worker = new Worker(workerFile(), {
       ...threadOptions(),
@@ -102,14 +102,14 @@ export class LeaseThread {
     })
     worker.on('message', (message: FromKeeper) => {
       if (message.kind === 'ready') this.becomeReady()
-      else if (message.kind === 'login') void this.tellLogin()
+      else if (message.kind === 'login') void this.sendLogin()
       else this.giveUp(message.message)
     })
     worker.once('exit', () => this.ended(why))
   }
 
   /** Sends nothing if the credentials cannot be read. The thread asks again later. */
-  private async tellLogin(): Promise<void> {
+  private async sendLogin(): Promise<void> {
     try {
       const login = await this.options.login?.()
       if (login !== undefined) this.post({ kind: 'login', login })
@@ -125,7 +125,7 @@ export class LeaseThread {
     if (this.isGivenUp) return
     this.isGivenUp = true
     const fields = { code: 'LEASE_KEEPER', err: problem }
-    this.options.warn(fields, 'no thread can renew leases; while the main loop is blocked, nobody does')
+    this.options.warn(fields, 'the lease thread cannot run; leases are not renewed while the event loop is blocked')
   }
 
   private ended(cause: unknown): void {
@@ -134,17 +134,17 @@ export class LeaseThread {
     if (this.isClosed || this.isGivenUp) return
     const { timers, random, warn } = this.options
     this.failures += 1
-    const problem = cause instanceof Error ? cause.message : 'it ended by itself'
-    if (this.failures > FUTILE_MAX) {
+    const problem = cause instanceof Error ? cause.message : 'the thread exited without an error'
+    if (this.failures > FAILED_STARTS_MAX) {
       this.giveUp(problem)
       return
     }
-    warn({ code: 'LEASE_KEEPER', err: problem }, 'the thread that renews leases has ended; another one is started')
+    warn({ code: 'LEASE_KEEPER', err: problem }, 'the lease thread exited and will be restarted')
     const waitMs = random.next() * Math.min(BACK_OFF_MAX_MS, BACK_OFF_BASE_MS * 2 ** this.failures)
     this.timer = timers.set(
       () => {
         this.timer = null
-        if (this.boards.size > 0) this.start()
+        if (this.tables.size > 0) this.start()
       },
       waitMs,
       true,
@@ -160,11 +160,11 @@ export function openLeaseThread(
   place: LeasePlace | null,
   options: Omit<LeaseThreadOptions, 'place'>,
 ): LeaseThread | null {
-  const crossing = place === null ? null : copyOf(place)
-  if (crossing !== null) return new LeaseThread({ ...options, place: crossing })
+  const cloned = place === null ? null : copyOf(place)
+  if (cloned !== null) return new LeaseThread({ ...options, place: cloned })
   options.warn(
     { code: 'LEASE_KEEPER' },
-    'the given client or pool has options that cannot be handed to a thread: leases are renewed on the main loop alone',
+    'the client or pool has options that cannot be cloned to the lease thread, such as functions; leases are not renewed while the event loop is blocked',
   )
   return null
 }

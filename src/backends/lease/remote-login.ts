@@ -29,7 +29,7 @@ export class RemoteLogin {
     return withDeadline(answer, ANSWER_MS, this.timers, () => new Error('the main loop is blocked')).catch(() => last)
   }
 
-  heard(login: Login): void {
+  receive(login: Login): void {
     this.last = login
     for (const resolve of this.waiting.splice(0)) resolve(login)
   }

@@ -114,7 +114,7 @@ async function storeGraph(
     // A parent that was not stored as `waiting` may have finished before its children were stored, so check it again.
     const mayHaveEnded = (parent: JobId): boolean => stateOf(results.get(parent)) !== 'waiting'
     const separate = jobs.filter(({ id }) => !isWithParents(results.get(id)))
-    context.dependencyResolver.ask(dependenciesOf(separate).filter(({ parent }) => mayHaveEnded(parent)))
+    context.dependencyResolver.checkParents(dependenciesOf(separate).filter(({ parent }) => mayHaveEnded(parent)))
   }
   return definitions.map(({ id }) => results.get(id) as EnqueueResult)
 }

@@ -128,7 +128,7 @@ async function enqueueLater(
     if (probing !== null) await probing
     const result = await traced(spans, [prepared], ([job = prepared]) => awaitSteps(store.enqueue(job), caller.execute))
     store.written?.(prepared, result, caller.onEnd ?? null)
-    if (prepared.after !== undefined) caller.onEnd?.(() => dependencyResolver.note(dependenciesOf([prepared])))
+    if (prepared.after !== undefined) caller.onEnd?.(() => dependencyResolver.register(dependenciesOf([prepared])))
     return result
   } catch (error) {
     throw toHoldfastError(store, error)

@@ -89,7 +89,7 @@ export class JobOperations {
     }
     const { results } = await backend.ask('job.enqueue', { jobs, resend })
     // @guard enqueue-checks-finished-parents
-    if (definition.after !== undefined) dependencyResolver.ask(dependenciesOf(jobs))
+    if (definition.after !== undefined) dependencyResolver.checkParents(dependenciesOf(jobs))
     return this.#handle(results[0])
   }
 

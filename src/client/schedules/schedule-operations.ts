@@ -2,7 +2,7 @@
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { fireDue } from '../../actors/schedules/firing.ts'
 import { type Found, readSchedule } from '../../actors/schedules/read-schedule.ts'
-import { searchLiving } from '../../actors/schedules/unfinished-runs.ts'
+import { searchUnfinished } from '../../actors/schedules/unfinished-runs.ts'
 import { refuseWithout } from '../../backends/capabilities.ts'
 import type { Reply, Request } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
@@ -108,7 +108,7 @@ export class ScheduleOperations {
   async #withUntrackedJobs(id: string, found: Found | null, schedule: Schedule): Promise<Schedule> {
     const { plan, progress } = schedule
     if (plan.overlap === 'allow' || (found !== null && found.schedule.plan.overlap !== 'allow')) return schedule
-    const running = await searchLiving(this.#context.backend, id, found?.schedule ?? schedule)
+    const running = await searchUnfinished(this.#context.backend, id, found?.schedule ?? schedule)
     return { plan, progress: { ...progress, running } }
   }
 

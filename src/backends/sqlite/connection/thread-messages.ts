@@ -1,5 +1,5 @@
 /** The messages between the backend on the main thread and the store thread. All of them are plain data. */
-import type { LeaseTableMessage, ToStandIn } from '../../lease/lease-thread-messages.ts'
+import type { LeaseTableMessage, RenewerMessage } from '../../lease/lease-thread-messages.ts'
 import type { MessageType, Reply } from '../../protocol/index.ts'
 import type { SqliteStoreOptions } from '../store.ts'
 import type { WireError } from './errors.ts'
@@ -20,7 +20,7 @@ export type ToThread =
   | (Call & { readonly kind: 'call'; readonly id: number })
   /** Starts or stops polling for commits of other connections. */
   | { readonly kind: 'watch'; readonly isWatching: boolean }
-  | ToStandIn
+  | RenewerMessage
   | { readonly kind: 'close' }
 
 export type FromThread =

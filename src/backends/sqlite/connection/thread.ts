@@ -5,7 +5,7 @@
 import { Worker } from 'node:worker_threads'
 import { HoldfastError } from '../../../core/errors.ts'
 import { threadOptions, type WorkerRole, workerFile } from '../../../worker-file.ts'
-import type { ToStandIn } from '../../lease/lease-thread-messages.ts'
+import type { RenewerMessage } from '../../lease/lease-thread-messages.ts'
 import type { MessageType, Reply } from '../../protocol/index.ts'
 import { fromWire } from './errors.ts'
 import type { Call } from './group-commit.ts'
@@ -88,7 +88,7 @@ export class StoreThread {
   }
 
   /** Updates the leases that the thread renews while the main thread is blocked. */
-  tell(message: ToStandIn): void {
+  tell(message: RenewerMessage): void {
     this.post(message)
   }
 
