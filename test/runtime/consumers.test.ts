@@ -1,4 +1,4 @@
-/** Consumers of several processes in virtual time: who has which partition when one joins, leaves, dies or stands still. */
+/** Tests partition ownership when consumers in several processes join, stop, crash or pause. Runs in virtual time. */
 import type { ConsumeHandler, ConsumeOptions, Consumer, EventStream } from 'holdfast'
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
@@ -37,7 +37,7 @@ class Scene {
     return { process, orders: hf.stream('orders', { partitions: this.partitions }) }
   }
 
-  /** A process with a consumer of its own. */
+  /** Starts a new process with its own consumer. */
   async join(id: string, handler: ConsumeHandler = () => {}, options: ConsumeOptions = {}): Promise<Shop> {
     const client = this.client(id)
     const starting = client.orders.consume('billing', handler, { ...options, id })
@@ -158,10 +158,10 @@ describe('events that crash their consumer', () => {
 })
 
 describe('consumers of one group', () => {
-  // Or the world would go on while the module loads.
+  // Load the module first, or virtual time would advance while it loads.
   beforeAll(() => loadRendezvous().then(() => undefined))
 
-  it('share the partitions within 10 s of a start, and of a stop', async () => {
+  it('rebalance the partitions within 10 s after a consumer starts or stops', async () => {
     const scene = new Scene()
     const one = await scene.join('a')
     await scene.pass(1_000)
@@ -176,7 +176,7 @@ describe('consumers of one group', () => {
     expect(two.consumer.partitions).toHaveLength(PARTITIONS)
   })
 
-  it('take over what one had that died, when its leases have run out', async () => {
+  it('take over the partitions of a crashed consumer when its leases expire', async () => {
     const scene = new Scene()
     const [one, two] = [await scene.join('a'), await scene.join('b')]
     await scene.pass(10_000)
@@ -188,7 +188,7 @@ describe('consumers of one group', () => {
     expect(two.consumer.partitions).toHaveLength(PARTITIONS)
   })
 
-  it('acknowledge nothing of what they had before they stood still for longer than their lease', async () => {
+  it('do not acknowledge events after a pause longer than the lease', async () => {
     const scene = new Scene(1)
     const seen: string[] = []
     const reasons: unknown[] = []
@@ -216,10 +216,10 @@ describe('consumers of one group', () => {
     expect(reasons).toMatchObject([{ code: 'LEASE_LOST' }])
     expect(lost).toEqual([{ partition: 0 }])
     expect(await scene.is(producer.orders.lag('billing'))).toBe(1)
-    // Its handler has ended all the same, and nothing more is begun for it.
+    // The running handler still finished, but no further handler started.
     expect(seen.filter((text) => text.startsWith('a'))).toEqual(['a 1', 'a 2'])
   })
-  it('begin nothing, after they stood still, for a partition that waited until others had ended', async () => {
+  it('do not start a batch that was waiting for a slot when the process paused', async () => {
     const scene = new Scene(2)
     const begun: string[] = []
     const work = async (): Promise<void> => {
@@ -228,7 +228,7 @@ describe('consumers of one group', () => {
     }
     const one = await scene.join('a', work, { concurrency: 1 })
     const { orders } = scene.client('p')
-    // Those without a key go to each partition in turn.
+    // Events without a key go to the partitions in rotation.
     for (const value of [1, 2]) await scene.is(orders.publish('created', value))
     await scene.pass(2_000)
     expect(begun).toEqual(['a'])
@@ -239,7 +239,7 @@ describe('consumers of one group', () => {
     await scene.pass(10_000)
     expect(begun).toEqual(['a', 'b', 'b'])
   })
-  it('read no further than 2,000 events while the store acknowledges none, since they would come again after a crash', async () => {
+  it('read at most 2,000 events ahead of the acknowledged offset', async () => {
     let isSlow = true
     const slow: (() => void)[] = []
     const { world, client } = virtualClient((store) => ({

@@ -1,4 +1,7 @@
-/** Tests of applications replace the timers of the process: the engine goes on, and what is due in the memory store follows their `Date`. */
+/**
+ * Applications often use fake timers in their tests. The engine must keep running, and the memory store must follow the
+ * fake `Date`.
+ */
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { connect, defineJob, handle } from 'holdfast'
@@ -12,10 +15,10 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-test('with all timers replaced work goes on, and a job of tomorrow runs when Date says tomorrow', {
+test('keeps working under fake timers, and runs a delayed job when the fake Date reaches its time', {
   timeout: 10_000,
 }, async () => {
-  // All that there is, `queueMicrotask` and `hrtime` too, but for `nextTick`, which vitest itself needs.
+  // Fake everything except `nextTick`, which vitest needs.
   vi.useFakeTimers({
     toFake: [
       'setTimeout',
@@ -42,8 +45,8 @@ test('with all timers replaced work goes on, and a job of tomorrow runs when Dat
   await hf.close()
 })
 
-test('timers that were replaced before the package was loaded are refused by name', () => {
-  // In a process of its own, since this one has the package already.
+test('rejects with TIMERS_REPLACED if the timers were replaced before the package was loaded', () => {
+  // Use a child process, because this process has already loaded the package.
   const script = `
     globalThis.setTimeout = () => ({ unref() {} })
     const { connect } = await import(${JSON.stringify(`${DIST}/src/index.js`)})

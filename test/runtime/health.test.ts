@@ -1,4 +1,4 @@
-/** What `health()` says of a worker: its own claims count, not what others were answered, and a worker that stands still is told. */
+/** Tests how `health()` judges a worker: by the results of its own claims, and by whether it is stalled or blocked. */
 import { defineJob, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { ClaimHealth } from '#dist/src/actors/dispatch/claim-health.js'
@@ -30,14 +30,14 @@ const sound: WorkerFacts = {
 const problemsOf = (facts: Partial<WorkerFacts>) => judgeWorker({ ...sound, ...facts }).problems
 
 describe('a worker', () => {
-  it('is well while its claims are answered, also when it has nothing to claim for', () => {
+  it('is healthy while its claims succeed, or while it has no reason to claim', () => {
     expect(judgeWorker(sound)).toMatchObject({ ok: true, problems: [] })
     expect(problemsOf({ running: 2, quietMs: 3_600_000, lastClaimMs: 3_600_000 })).toEqual([])
     expect(problemsOf({ isStopping: true, quietMs: 3_600_000 })).toEqual([])
     expect(problemsOf({ lostSlots: 3, blockedMs: 29_999 })).toEqual([])
   })
 
-  it('is not when a claim failed, with the reason', () => {
+  it('is unhealthy after a failed claim, and reports the error', () => {
     const lastError = new HoldfastError('STORE_DENIED', 'not yours')
     expect(problemsOf({ failuresInARow: 1, lastError, lastClaimMs: 2_000 })).toEqual([
       'its last claim failed: not yours (the last successful claim was 2 s ago)',
@@ -48,12 +48,12 @@ describe('a worker', () => {
     expect(problemsOf({ lastClaimMs: null })).toEqual(['no claim has succeeded yet'])
   })
 
-  it('is not when it stands still with a free slot', () => {
+  it('is unhealthy when it has a free slot but has stopped claiming', () => {
     expect(problemsOf({ running: 1, quietMs: 15_000 })).toEqual([])
     expect(problemsOf({ running: 1, quietMs: 15_100 })).toEqual(['has a free slot but has not claimed for 15.1 s'])
   })
 
-  it('is not when it has given up, or was blocked for longer than its leases are kept', () => {
+  it('is unhealthy after a fatal error, or after a block that outlasts its leases', () => {
     expect(problemsOf({ fatal: new Error('enough'), failuresInARow: 9 })).toEqual([
       'stopped after a fatal error: enough',
     ])
@@ -63,7 +63,7 @@ describe('a worker', () => {
   })
 })
 
-it('a standstill is told for a minute, the longest first', () => {
+it('reports the longest event loop block for one minute', () => {
   let now = 0
   const claimHealth = new ClaimHealth(() => now)
   expect(claimHealth.read()).toMatchObject({ blockedMs: 0, quietMs: null, lastClaimMs: null })
@@ -86,7 +86,7 @@ const isClaim = (type: string, request: object): boolean =>
   type === 'job.ackAndClaim' && (request as Request<'job.ackAndClaim'>).claims.length > 0
 
 describe('health()', () => {
-  it('is not made well by settlements that work while claims do not', async () => {
+  it('stays unhealthy while claims fail, even if acks succeed', async () => {
     let isRefusing = false
     const refusing = (store: Backend): Partial<Backend> => ({
       overlapsAcks: true,
@@ -116,7 +116,7 @@ describe('health()', () => {
     expect(await healthOf(virtual)).toMatchObject({ ok: true, problems: [] })
   })
 
-  it('tells of a claim that is never answered, within the time that a call may take', async () => {
+  it('reports an unanswered claim within the call deadline', async () => {
     let isSilent = false
     const virtual = virtualClient(
       (store) => ({
@@ -132,7 +132,7 @@ describe('health()', () => {
     expect(await healthOf(virtual)).toMatchObject({ ok: false, store: { ok: true }, claiming: { ok: false } })
   })
 
-  it('counts handlers that ignore their signal until they end', async () => {
+  it('counts a handler that ignores its signal as a lost slot until it finishes', async () => {
     const virtual = virtualClient(() => ({}))
     const ends: (() => void)[] = []
     const deaf = handle(task, () => new Promise<void>((resolve) => ends.push(resolve)))
@@ -148,14 +148,14 @@ describe('health()', () => {
     expect(await healthOf(virtual)).toMatchObject({ ok: true, claiming: { each: [{ lostSlots: 0 }] } })
   })
 
-  it('refuses what is no option of it', async () => {
+  it('rejects invalid options', async () => {
     const { client } = virtualClient(() => ({}))
     for (const options of [null, { right: true }, { rights: 'yes' }])
       await expect(client.health(options as never)).rejects.toMatchObject({ code: 'INVALID_ARGUMENT' })
     await client.close()
   })
 
-  it('never rejects, also when the client is closed', async () => {
+  it('resolves even when the client is closed', async () => {
     const virtual = virtualClient(() => ({}))
     await virtual.client.close()
     expect(await virtual.client.health()).toMatchObject({ ok: false, problems: [expect.stringMatching(/closed/)] })
@@ -168,7 +168,7 @@ describe("the store's clock", () => {
     [-3_000, -3_000],
     [0.3, 0],
     [-0.3, 0],
-  ])('%s ms from that of the process is told as %s ms ahead', async (offMs, told) => {
+  ])('reports an offset of %s ms as %s ms ahead', async (offMs, told) => {
     const { world, process, client } = virtualClient((store) => ({
       call: async (type, request) => {
         const reply = await store.call(type, request)
@@ -177,7 +177,7 @@ describe("the store's clock", () => {
     }))
     const health = client.health()
     await settledAt(world, health)
-    // `toBe` tells -0, which is lost in JSON, from 0.
+    // `toBe` distinguishes 0 from -0, which does not survive JSON.
     expect((await health).store.clockAheadMs).toBe(told)
     const closed = client.close()
     await settledAt(world, closed)

@@ -1,4 +1,7 @@
-/** A worker that lives long: the heap after 200,000 jobs is what it was after 50,000, and nothing gathers listeners. */
+/**
+ * Checks a long-running worker for leaks. The heap must not grow between 50,000 and 200,000 jobs, and listeners must
+ * not accumulate.
+ */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -15,7 +18,7 @@ const task = defineJob<number>('task')
 const BATCH = 1_000
 const SLACK_BYTES = 10 * 2 ** 20
 
-/** Enqueues and waits in step with the worker, so that nothing but the worker's own can pile up. */
+/** Enqueues at the worker's pace, so that a backlog cannot be mistaken for a leak. */
 async function run(hf: Holdfast, count: number, done: () => number): Promise<number> {
   const goal = done() + count
   for (let n = 0; n < count; n += BATCH) {
@@ -31,7 +34,7 @@ async function run(hf: Holdfast, count: number, done: () => number): Promise<num
 }
 
 it.each(['memory', 'sqlite'])(
-  'C136 %s: the heap stays as it is',
+  '%s: the heap does not grow with the number of jobs',
   async (store) => {
     const folder = mkdtempSync(join(tmpdir(), 'holdfast-heap-'))
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }))

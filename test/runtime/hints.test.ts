@@ -1,4 +1,6 @@
-/** Wake-ups: asked for by idle workers only, and the poll behind them. What is held is renewed when the store may be another. */
+/**
+ * Tests wake-ups, which only idle workers ask for, and the fallback poll. Also tests lease renewal after a failover.
+ */
 import { describe, expect, it } from 'vitest'
 import type { Backend, HintListener } from '#dist/src/backends/backend.js'
 import type { Reply, Request } from '#dist/src/backends/protocol/index.js'
@@ -9,15 +11,15 @@ import { type VirtualClient, virtualClient } from '../support/virtual-client.ts'
 
 const task = defineJob<number>('task')
 
-/** A store that notes who wants wake-ups, and hints only when the test says so. */
+/** Wraps a store to record requests for wake-ups. It sends a hint only when the test calls `hint`. */
 function hinted(isReliable: () => boolean = () => false) {
   const wants: boolean[] = []
   const subscribed: string[][] = []
-  let turns = 0
+  let calls = 0
   let hint: HintListener = () => {}
   const virtual = virtualClient((store) => ({
     call: (type, request) => {
-      if (type === 'job.ackAndClaim') turns += 1
+      if (type === 'job.ackAndClaim') calls += 1
       return store.call(type, request)
     },
     subscribe: (queues, listener) => {
@@ -34,7 +36,7 @@ function hinted(isReliable: () => boolean = () => false) {
       }
     },
   }))
-  return { ...virtual, wants, subscribed, turns: () => turns, hint: (queue: string | null) => hint(queue) }
+  return { ...virtual, wants, subscribed, calls: () => calls, hint: (queue: string | null) => hint(queue) }
 }
 
 describe('a worker asks for wake-ups', () => {
@@ -45,7 +47,7 @@ describe('a worker asks for wake-ups', () => {
       })
     })
 
-  it('while it has a free slot and found nothing, and tells the store only when that changes', async () => {
+  it('while it has a free slot and no work, and reports only changes to the store', async () => {
     const virtual = hinted()
     const { world, client, wants, hint, subscribed } = virtual
     const worker = await client.worker({ handlers: [working(virtual)], queues: ['a', 'b'], concurrency: 1, poll: '1h' })
@@ -64,7 +66,7 @@ describe('a worker asks for wake-ups', () => {
     expect(wants).toEqual([true, false, true, false])
   })
 
-  it('with one slot of two in use, but not when its last free slot was taken away', async () => {
+  it('while one of two slots is free, but not after its last free slot is removed', async () => {
     const virtual = hinted()
     const { world, client, wants, hint } = virtual
     const worker = await client.worker({ handlers: [working(virtual)], concurrency: 2, poll: '1h' })
@@ -80,40 +82,40 @@ describe('a worker asks for wake-ups', () => {
     expect(wants.at(-1)).toBe(true)
   })
 
-  it('not about queues of others', async () => {
+  it('and ignores hints about other queues', async () => {
     const virtual = hinted()
-    const { world, client, hint, turns } = virtual
+    const { world, client, hint, calls } = virtual
     await client.worker({ handlers: [working(virtual)], queues: ['a'], poll: '1h' })
     await world.run(10)
     hint('b')
     await world.run(20)
-    expect(turns()).toBe(1)
+    expect(calls()).toBe(1)
     hint('a')
     await world.run(30)
-    expect(turns()).toBe(2)
+    expect(calls()).toBe(2)
   })
 })
 
-it('a worker polls half as often while its wake-ups are reliable, from the next wait on', async () => {
+it('a worker polls half as often while wake-ups are reliable', async () => {
   let isReliable = true
-  const { world, client, turns } = hinted(() => isReliable)
+  const { world, client, calls } = hinted(() => isReliable)
   await client.worker({ handlers: [handle(task, () => 1)], poll: 1_000 })
   await world.run(200_000)
-  const rare = turns()
+  const rare = calls()
   isReliable = false
   await world.run(400_000)
-  const usual = turns() - rare
-  // One poll each 2 s, then each 1 s, and a fifth of jitter.
+  const usual = calls() - rare
+  // One poll every 2 s, then every 1 s, with 20% jitter.
   expect([rare > 80, rare < 125, usual > 165, usual < 251]).toEqual([true, true, true, true])
 })
 
-it('a worker whose claims fail polls as often as without wake-ups, and asks for none', async () => {
+it('a worker whose claims fail polls at the normal rate and asks for no wake-ups', async () => {
   const wants: boolean[] = []
-  let turns = 0
+  let calls = 0
   const { world, client } = virtualClient(
     () => ({
       call: async () => {
-        turns += 1
+        calls += 1
         throw new HoldfastError('STORE_CORRUPT', 'no', { details: { outcome: 'refused' } })
       },
       subscribe: () => ({ want: (isWanted) => wants.push(isWanted), isReliable: true, stop: () => {} }),
@@ -122,14 +124,14 @@ it('a worker whose claims fail polls as often as without wake-ups, and asks for 
   )
   await client.worker({ handlers: [handle(task, () => 1)], poll: 1_000, reap: '1h' })
   await world.run(50_000)
-  expect(turns).toBeGreaterThan(41)
+  expect(calls).toBeGreaterThan(41)
   expect(wants).toEqual([])
 })
 
-describe('when the store may be another', () => {
+describe('after a possible failover', () => {
   type Renewal = Request<'lease.renew'>
 
-  /** Renewals are answered by the test; `change` is what the store calls. */
+  /** Lets the test reply to renewals. `change` simulates the store's failover notification. */
   async function renewing() {
     const renewals: { readonly request: Renewal; readonly answer: Gate<Reply<'lease.renew'> | HoldfastError> }[] = []
     const listeners = new Set<() => Promise<void>>()
@@ -165,7 +167,7 @@ describe('when the store may be another', () => {
   }
   const renewed = { outcomes: ['renewed'] } as const
 
-  it('all that is held is renewed at once, and the answer dealt with before the store is told', async () => {
+  it('renews all leases at once, and handles the reply before the store continues', async () => {
     const { world, renewals, change, isAborted } = await renewing()
     const { isDone } = change()
     await world.settle()
@@ -180,7 +182,7 @@ describe('when the store may be another', () => {
     expect([isDone(), wasAborted]).toEqual([true, true])
   })
 
-  it('a renewal that is under way does not count: one more is sent after it, and only one', async () => {
+  it('sends exactly one more renewal if one is already in flight', async () => {
     const { world, renewals, change } = await renewing()
     await world.run(10_020)
     expect(renewals.length).toBe(1)
@@ -197,7 +199,7 @@ describe('when the store may be another', () => {
     expect(renewals.length).toBe(2)
   })
 
-  it('a renewal that fails ends the wait as well, and the next tick tries again', async () => {
+  it('stops waiting when the renewal fails, and retries on the next timer', async () => {
     const { world, renewals, change, isAborted } = await renewing()
     const { isDone } = change()
     await world.settle()
@@ -208,7 +210,7 @@ describe('when the store may be another', () => {
     expect(renewals.length).toBe(2)
   })
 
-  it('a worker that has stopped hears of it no more', async () => {
+  it('a stopped worker removes its listener', async () => {
     const { world, listeners, worker } = await renewing()
     expect(listeners.size).toBe(1)
     void worker.stop({ deadline: 10 })

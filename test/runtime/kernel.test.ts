@@ -1,4 +1,4 @@
-/** The kernel of the actors: bounded mailboxes, answers with a deadline, restarts up to a limit, then escalation. */
+/** Tests the actor kernel: bounded mailboxes, replies with a deadline, restarts and escalation. */
 import { describe, expect, it } from 'vitest'
 import { Actor } from '#dist/src/actors/kernel/actor.js'
 import { Supervisor } from '#dist/src/actors/kernel/supervisor.js'
@@ -35,14 +35,14 @@ class Probe extends Actor<Message> {
 }
 
 describe('an actor', () => {
-  it('answers, or the question fails at its deadline', async () => {
+  it('replies to ask(), or the call fails at its deadline', async () => {
     const probe = new Probe('probe')
     await probe.start()
     expect(await probe.ask<string>((reply) => ({ type: 'echo', reply }), 1_000, systemTimers)).toBe('heard')
     await expect(probe.ask(() => ({ type: 'silence' }), 20, systemTimers)).rejects.toMatchObject({ code: 'INTERNAL' })
   })
 
-  it('refuses what its mailbox cannot hold, and everything once it has stopped', async () => {
+  it('rejects messages when its mailbox is full or it has stopped', async () => {
     const probe = new Probe('probe')
     await probe.start()
     let accepted = 0
@@ -71,7 +71,7 @@ describe('a supervisor', () => {
     expect(escalations).toHaveLength(1)
   })
 
-  it('stops its children in reverse order, also those started before one that does not start', async () => {
+  it('stops the started children in reverse order when a child fails to start', async () => {
     const ended: string[] = []
     const supervisor = new Supervisor({ clock: systemClock, logger: silent, onEscalate: () => {} })
     class Broken extends Probe {

@@ -1,4 +1,6 @@
-/** Leases while a main loop stands still, alone or with its thread: what is renewed, by whom, and what comes first after it. Virtual time. */
+/**
+ * Tests lease renewal during and after a blocked event loop, with and without the lease thread. Runs in virtual time.
+ */
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import { BackgroundRenewer } from '#dist/src/backends/lease/background-renewer.js'
@@ -16,15 +18,15 @@ const task = defineJob<number>('task')
 const LEASE_MS = 3_000
 
 interface Scene extends VirtualClient {
-  /** The calls of the main loop, in order. */
+  /** The main thread's store calls, in order. */
   readonly calls: MessageType[]
-  /** What the thread asked to renew, one entry a call. */
+  /** The lease thread's renewal requests. */
   readonly backgroundRenewals: Request<'lease.renew'>[]
   endHandlers(): void
-  /** Runs in this process. */
+  /** The number of handler runs in this process. */
   ran(): number
-  /** Jobs that the store has granted to this process. */
-  granted(): number
+  /** The number of jobs that this process has claimed. */
+  claimed(): number
 }
 
 interface SceneOptions {
@@ -32,27 +34,27 @@ interface SceneOptions {
   readonly job?: EnqueueOptions
   readonly jobs?: number
   readonly hasThread?: boolean
-  /** Answers to turns are under way for more than a beat, and reach the main loop only while it runs. */
-  readonly isFar?: boolean
+  /** Delays ack-and-claim replies by more than a heartbeat interval. They arrive only while the event loop runs. */
+  readonly hasSlowReplies?: boolean
   readonly renewing?: Promise<void>
-  /** What the schema of the input waits for. */
+  /** Input validation waits for this promise. */
   readonly checking?: Promise<void>
 }
 
-/** Jobs whose handlers wait, and a worker that has just claimed what fits. */
+/** Starts a worker that has just claimed jobs. Their handlers wait until `endHandlers` is called. */
 async function scene(options: SceneOptions = {}): Promise<Scene> {
-  const { worker = {}, job = {}, jobs = 1, hasThread = false, isFar = false, renewing, checking } = options
+  const { worker = {}, job = {}, jobs = 1, hasThread = false, hasSlowReplies = false, renewing, checking } = options
   const calls: MessageType[] = []
   const backgroundRenewals: Request<'lease.renew'>[] = []
   const known: { thread?: VirtualProcess; process?: VirtualProcess } = {}
-  let granted = 0
+  let claimed = 0
   const changes = (store: Backend): Partial<Backend> => ({
     call: async (type, request) => {
       calls.push(type)
       if (type === 'lease.renew') await renewing
       const reply = await store.call(type, request)
-      if ('claimResults' in reply) granted += reply.claimResults.flatMap((each) => each.jobs).length
-      if (isFar && type === 'job.ackAndClaim')
+      if ('claimResults' in reply) claimed += reply.claimResults.flatMap((each) => each.jobs).length
+      if (hasSlowReplies && type === 'job.ackAndClaim')
         await new Promise<void>((resolve) => known.process?.set(resolve, LEASE_MS / 5))
       return reply
     },
@@ -101,11 +103,11 @@ async function scene(options: SceneOptions = {}): Promise<Scene> {
       for (const end of ends.splice(0)) end()
     },
     ran: () => runs,
-    granted: () => granted,
+    claimed: () => claimed,
   }
 }
 
-/** Another process on the same store, with a worker that takes what it can. Gives the number of its runs. */
+/** Starts a worker in another process on the same store. Returns a function that counts its runs. */
 async function other({ world, store }: Scene): Promise<() => number> {
   const process = world.process('other')
   const options = { logger: silent }
@@ -119,8 +121,8 @@ async function other({ world, store }: Scene): Promise<() => number> {
   return () => runs
 }
 
-/** The main loop stands still for so long; its thread and everybody else go on. */
-async function stand({ world, process }: Scene, ms: number): Promise<void> {
+/** Blocks the event loop for `ms`. The lease thread and other processes keep running. */
+async function block({ world, process }: Scene, ms: number): Promise<void> {
   process.pause()
   await world.run(world.time + ms)
   process.resume()
@@ -134,7 +136,7 @@ async function ends({ client }: Scene): Promise<string[]> {
 }
 
 describe('after a gap', () => {
-  it('F3 the first call is a renewal, and nothing is started, settled, claimed or reaped before its answer', async () => {
+  it('renews leases before it starts, acknowledges, claims or reaps any job', async () => {
     const answer = gate()
     const here = await scene({ worker: { concurrency: 1 }, jobs: 3, renewing: answer.passed })
     here.calls.length = 0
@@ -153,11 +155,11 @@ describe('after a gap', () => {
     ])
   })
 
-  it('F4 no reaper of the process, and no maintain, takes what another worker of it holds', async () => {
+  it('neither a reaper nor maintain() recovers a job of another worker in the same process', async () => {
     const here = await scene()
     const idle = handle(defineJob('other'), () => {})
     await here.client.worker({ handlers: [idle], queues: ['default'], lease: 500, reap: 20 })
-    await stand(here, 4 * LEASE_MS)
+    await block(here, 4 * LEASE_MS)
     const maintained = here.client.maintain()
     await pass(here, 200)
     expect((await maintained).reaped).toBe(0)
@@ -168,17 +170,17 @@ describe('after a gap', () => {
     expect([keeper, blocks, longestBlockMs > 3.8 * LEASE_MS]).toEqual(['main', 2, true])
   })
 
-  it('a job that was granted unseen, and has gone to others since, is not started', async () => {
-    const here = await scene({ jobs: 0, isFar: true, worker: { poll: 50 } })
+  it('does not start a job that another worker took while the claim reply was delayed', async () => {
+    const here = await scene({ jobs: 0, hasSlowReplies: true, worker: { poll: 50 } })
     void here.client.enqueue(task, 7)
-    await here.world.run(here.world.time + 2_000, () => here.granted() > 0)
+    await here.world.run(here.world.time + 2_000, () => here.claimed() > 0)
     const runs = await other(here)
-    await stand(here, 2 * LEASE_MS)
+    await block(here, 2 * LEASE_MS)
     await pass(here, 500)
     expect([here.ran(), runs(), await ends(here)]).toEqual([0, 1, ['completed after 2']])
   })
 
-  it('L12 a handler whose input was checked meanwhile does not begin before the renewal, which tells that others have the job', async () => {
+  it('does not start a job that another worker took during input validation', async () => {
     const checking = gate()
     const here = await scene({ checking: checking.passed })
     const runs = await other(here)
@@ -190,7 +192,7 @@ describe('after a gap', () => {
     expect([here.ran(), runs(), await ends(here)]).toEqual([0, 1, ['completed after 2']])
   })
 
-  it('L12 a handler whose input was checked meanwhile begins after the renewal', async () => {
+  it('starts a job that was validated during the gap only after the renewal', async () => {
     const [checking, answer] = [gate(), gate()]
     const here = await scene({ checking: checking.passed, renewing: answer.passed })
     here.process.pause()
@@ -205,11 +207,11 @@ describe('after a gap', () => {
   })
 })
 
-describe('while the main loop stands still', () => {
-  it('F4 its thread renews, in time and not too often, and another process waits in vain', async () => {
+describe('while the event loop is blocked', () => {
+  it('the lease thread renews in time and not too often, so no other process gets the job', async () => {
     const here = await scene({ hasThread: true })
     const runs = await other(here)
-    await stand(here, 4 * LEASE_MS)
+    await block(here, 4 * LEASE_MS)
     expect(here.backgroundRenewals.length).toBeGreaterThanOrEqual(9)
     expect(here.backgroundRenewals.length).toBeLessThanOrEqual(12)
     here.endHandlers()
@@ -217,14 +219,14 @@ describe('while the main loop stands still', () => {
     expect([runs(), await ends(here)]).toEqual([0, ['completed after 1']])
   })
 
-  it('its thread has nothing to do as long as the loop runs', async () => {
+  it('the lease thread renews nothing while the event loop runs', async () => {
     const here = await scene({ hasThread: true })
     await pass(here, 10 * LEASE_MS)
     expect(here.backgroundRenewals).toEqual([])
     expect(here.calls.filter((type) => type === 'lease.renew').length).toBeGreaterThan(25)
   })
 
-  it('F4 beyond maxBlocked its jobs are given up, and what it does later is refused', async () => {
+  it('leases expire after maxBlocked, and the late ack is rejected', async () => {
     const here = await scene({ hasThread: true, worker: { maxBlocked: 2 * LEASE_MS } })
     const runs = await other(here)
     here.process.pause()
@@ -239,7 +241,7 @@ describe('while the main loop stands still', () => {
     expect((await here.client.list()).jobs[0]?.lastFailure?.code).toBe('LEASE_EXPIRED')
   })
 
-  it('F4 beyond its own timeout a job is given up, and not before', async () => {
+  it('a lease expires after the job timeout, and not before', async () => {
     const timeout = 2 * LEASE_MS
     const here = await scene({ hasThread: true, job: { timeout } })
     const runs = await other(here)
@@ -250,7 +252,7 @@ describe('while the main loop stands still', () => {
     expect(runs()).toBe(1)
   })
 
-  it('what the store has refused is not asked for again', async () => {
+  it('the lease thread does not retry a renewal that the store refused', async () => {
     const here = await scene({ hasThread: true })
     const [job] = (await here.client.list()).jobs
     here.process.pause()

@@ -1,4 +1,6 @@
-/** A process that has stopped its workers and closed its client ends by itself, whatever its handlers ran in. C023, C024, C028. */
+/**
+ * Checks that a process exits by itself after it stops its workers and closes its client, with every kind of isolation.
+ */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -13,13 +15,13 @@ const children: Child[] = []
 afterEach(() => Promise.all(children.splice(0).map((child) => child.kill())))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-test('C023 C028 handlers inline, in threads and in processes leave nothing that keeps the process', async () => {
+test('inline, thread and process handlers leave nothing that keeps the process alive', async () => {
   const child = new Child('leaver.mjs', [`sqlite:${join(folder, 'jobs.db')}`, 'default', 'everywhere'])
   children.push(child)
   const closed = await child.line('closed')
   await within(child.exited, 'the process ends by itself')
   const at = (line: string): number => Number(line.split(' ')[1])
-  // A second is what the contract of a clean close allows.
+  // A clean close must let the process exit within one second.
   expect(at(await child.line('exit')) - at(closed)).toBeLessThan(1_000)
   expect(child.lines.filter((line) => line.startsWith('unhandled'))).toEqual([])
   expect(child.lines.slice(0, 8)).toEqual(
@@ -28,14 +30,17 @@ test('C023 C028 handlers inline, in threads and in processes leave nothing that 
   expect(child.errors).toBe('')
 })
 
-test.each(['busy worker', 'busy consumer'])('a %s keeps its process, whatever its handler waits for', async (how) => {
-  const child = new Child('leaver.mjs', ['memory:', 'default', how])
-  children.push(child)
-  await within(child.exited, 'the process ends by itself')
-  expect(await child.line('closed')).toMatch(/^closed/)
-})
+test.each(['busy worker', 'busy consumer'])(
+  'a %s keeps its process alive, whatever its handler waits for',
+  async (how) => {
+    const child = new Child('leaver.mjs', ['memory:', 'default', how])
+    children.push(child)
+    await within(child.exited, 'the process ends by itself')
+    expect(await child.line('closed')).toMatch(/^closed/)
+  },
+)
 
-test('C024 a producer ends by itself, and its job is there', async () => {
+test('a producer exits by itself, and its job is stored', async () => {
   const url = `sqlite:${join(folder, 'producer.db')}`
   const child = new Child('leaver.mjs', [url, 'default', 'producer'])
   children.push(child)

@@ -1,4 +1,4 @@
-/** What a worker on many queues asks of its store follows the queues that have work, and none is forgotten. In virtual time. */
+/** Checks that a worker with many queues claims mostly from those with work, and starves none. Runs in virtual time. */
 import { defineJob, handle } from 'holdfast'
 import { expect, test } from 'vitest'
 import type { Backend, HintListener } from '#dist/src/backends/backend.js'
@@ -9,7 +9,7 @@ import { settledAt, virtualClient } from '../support/virtual-client.ts'
 const task = defineJob<null>('task')
 const QUEUES = Array.from({ length: 1_000 }, (_, index) => `l${index}`)
 const JOB_MS = 5
-/** Between two looks at all of these. */
+/** The interval between two scans of all these queues. */
 const PAUSE_MS = 100
 
 function scene(seenAs = (store: Backend) => store) {
@@ -37,7 +37,7 @@ function scene(seenAs = (store: Backend) => store) {
   return { client, options, claims, named, ran, done, pass, put, start }
 }
 
-test('a hint is followed by claims on its queue, then by one on all, then by the poll alone', async () => {
+test('a hint causes claims on its queue, then one claim on all queues, then only polls', async () => {
   let hint: HintListener = () => {}
   const { named, ran, pass, put, start } = scene((store) =>
     over(store, {
@@ -56,7 +56,7 @@ test('a hint is followed by claims on its queue, then by one on all, then by the
   expect(named).toEqual([1, 1, QUEUES.length])
 })
 
-test('busy queues take turns wherever they stand, and few claims name the others', async () => {
+test('busy queues are served in rotation, and few claims list the idle queues', async () => {
   const { named, ran, pass, put, start } = scene()
   const busy = ['l500', 'l501', 'l999']
   for (const queue of busy) await put(queue, 30)
@@ -66,7 +66,7 @@ test('busy queues take turns wherever they stand, and few claims name the others
   expect(named.filter((queues) => queues > busy.length).length).toBeLessThan(25)
 })
 
-test('without a hint an idle worker finds a job by its poll, and a busy one sooner', async () => {
+test('without hints, an idle worker finds a job by polling and a busy worker finds it sooner', async () => {
   const { ran, pass, put, start } = scene(withoutHints)
   await start()
   await put('l3', 1_000)
@@ -77,7 +77,7 @@ test('without a hint an idle worker finds a job by its poll, and a busy one soon
   expect(ran).toContain('l900')
 })
 
-test('beside a busy queue a delayed job starts on time, and a queue keeps its rate', async () => {
+test('next to a busy queue, a delayed job starts on time and a rate-limited queue keeps its rate', async () => {
   const { client, ran, done, pass, put, start } = scene(withoutHints)
   await done(client.setPolicy('l2', { rate: { limit: 1, per: 20 } }))
   await put('l1', 1, { delay: 40 })
@@ -90,7 +90,7 @@ test('beside a busy queue a delayed job starts on time, and a queue keeps its ra
   expect(ran.filter((queue) => queue === 'l2').length).toBeGreaterThanOrEqual(20)
 })
 
-test('jobs are taken ahead of the slots beside a queue with a limit, and never from it', async () => {
+test('prefetches from other queues, but never from a queue with a limit', async () => {
   const { client, claims, done, pass, put } = scene()
   await done(client.setPolicy('l0', { maxInFlight: 50 }))
   await put('l1', 600)
@@ -107,7 +107,7 @@ test('jobs are taken ahead of the slots beside a queue with a limit, and never f
   expect(ahead.filter(({ queues }) => queues.includes('l0'))).toEqual([])
 })
 
-test('runUntilEmpty leaves nothing in a queue that was filled behind it', async () => {
+test('runUntilEmpty also drains a queue that was filled after it was scanned', async () => {
   const { client, options, ran, done, pass, put } = scene(withoutHints)
   await put('l900', 5)
   const drained = client.runUntilEmpty(options)

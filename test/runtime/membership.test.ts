@@ -1,4 +1,4 @@
-/** How a worker announces itself: every five seconds, one beat at a time, a goodbye after the last of them, and never at anybody's cost. */
+/** Tests worker heartbeats: one every five seconds, one in flight at a time, and a deregistration on stop. */
 import { connect, defineJob, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Request } from '#dist/src/backends/protocol/index.js'
@@ -10,11 +10,11 @@ import { settledAt, type VirtualClient, virtualClient } from '../support/virtual
 const task = defineJob<unknown>('task')
 const handlers = [handle(task, () => {})]
 
-it('a worker whose queues hold none of those of its contracts says so, once', async () => {
+it('warns once if a worker claims from none of the queues of its job definitions', async () => {
   const said: unknown[] = []
   const logger = Object.assign(Object.create(silent), { warn: (...line: unknown[]) => said.push(line) })
   const hf = await connect('memory:', { logger })
-  // Its contract names no queue: each job may be given its queue when it is enqueued.
+  // This job definition sets no queue, so each job may get its queue at enqueue.
   await hf.worker({ handlers, queues: ['mail'] })
   const mailers = [handle(defineJob('send', { queue: 'mail' }), () => {})]
   await hf.worker({ handlers: mailers, queues: ['mail', 'default'] })
@@ -28,18 +28,18 @@ it('a worker whose queues hold none of those of its contracts says so, once', as
 
 type Answer = 'soon' | 'late' | 'never' | 'denied'
 
-/** A store that answers beats as told, and what it was sent of them, with the time. */
-function hearing(): VirtualClient & {
+/** Wraps a store to record heartbeats with their times. `answer` controls how it replies to them. */
+function recordingHeartbeats(): VirtualClient & {
   answer: Answer
-  readonly beats: { at: number; workers: number; gone: number; ended: number }[]
+  readonly heartbeats: { at: number; workers: number; gone: number; ended: number }[]
 } {
-  const beats: { at: number; workers: number; gone: number; ended: number }[] = []
+  const heartbeats: { at: number; workers: number; gone: number; ended: number }[] = []
   const virtual = virtualClient((store) => ({
     call: async (type, request) => {
       if (type !== 'worker.heartbeat') return store.call(type, request)
       const { workers, gone, series = [] } = request as Request<'worker.heartbeat'>
       const ended = series.reduce((sum, { numbers }) => sum + outcomeIn(numbers, 'completed'), 0)
-      beats.push({ at: virtual.world.time, workers: workers.length, gone: gone.length, ended })
+      heartbeats.push({ at: virtual.world.time, workers: workers.length, gone: gone.length, ended })
       const { answer } = told
       if (answer === 'denied') throw new HoldfastError('STORE_DENIED', 'no', { details: { outcome: 'refused' } })
       if (answer === 'never') return new Promise(() => {})
@@ -47,7 +47,7 @@ function hearing(): VirtualClient & {
       return store.call(type, request)
     },
   }))
-  const told = Object.assign(virtual, { answer: 'soon' as Answer, beats })
+  const told = Object.assign(virtual, { answer: 'soon' as Answer, heartbeats })
   return told
 }
 
@@ -57,12 +57,12 @@ async function timeOf(virtual: VirtualClient, work: Promise<unknown>): Promise<n
 }
 
 describe('a worker', () => {
-  it('beats at once and every five seconds', async () => {
-    const virtual = hearing()
+  it('sends a heartbeat at startup and every five seconds', async () => {
+    const virtual = recordingHeartbeats()
     await virtual.client.worker({ handlers })
     await virtual.world.run(60_000)
-    expect(virtual.beats[0]?.at).toBeLessThan(10)
-    const gaps = virtual.beats.slice(1).map(({ at }, index) => at - (virtual.beats[index]?.at ?? 0))
+    expect(virtual.heartbeats[0]?.at).toBeLessThan(10)
+    const gaps = virtual.heartbeats.slice(1).map(({ at }, index) => at - (virtual.heartbeats[index]?.at ?? 0))
     expect(gaps.length).toBeGreaterThanOrEqual(10)
     expect(gaps.length).toBeLessThanOrEqual(13)
     for (const gap of gaps) {
@@ -71,9 +71,9 @@ describe('a worker', () => {
     }
   })
 
-  it('says with the next beat what ended when one did not arrive, and with its last what is left', async () => {
-    const virtual = hearing()
-    const { client, world, beats } = virtual
+  it('resends the counts of a failed heartbeat, and sends the remaining counts on stop', async () => {
+    const virtual = recordingHeartbeats()
+    const { client, world, heartbeats } = virtual
     const worker = await client.worker({ handlers })
     await world.run(1_000)
     virtual.answer = 'denied'
@@ -81,35 +81,35 @@ describe('a worker', () => {
     await world.run(12_000)
     virtual.answer = 'soon'
     await world.run(24_000)
-    const told = beats.map(({ ended }) => ended)
+    const told = heartbeats.map(({ ended }) => ended)
     expect(told.filter((ended) => ended > 0).length).toBeGreaterThan(1)
     expect(told.at(-1)).toBe(0)
     await settledAt(world, client.enqueueMany([task, task].map((job) => ({ job, input: null }))))
     await world.run(world.time + 100)
     await settledAt(world, worker.stop())
-    expect(beats.slice(told.length).reduce((sum, { ended }) => sum + ended, 0)).toBe(2)
+    expect(heartbeats.slice(told.length).reduce((sum, { ended }) => sum + ended, 0)).toBe(2)
   })
 
-  it('has one beat under way at most, however long the store takes', async () => {
-    const virtual = hearing()
+  it('has at most one heartbeat in flight, however slow the store is', async () => {
+    const virtual = recordingHeartbeats()
     virtual.answer = 'never'
     await virtual.client.worker({ handlers })
     await virtual.world.run(9_900)
-    expect(virtual.beats).toHaveLength(1)
+    expect(virtual.heartbeats).toHaveLength(1)
     virtual.answer = 'soon'
     await virtual.world.run(30_000)
-    expect(virtual.beats.length).toBeGreaterThan(2)
+    expect(virtual.heartbeats.length).toBeGreaterThan(2)
   })
 
-  it('says goodbye after the beat that is under way, so that it is not announced again', async () => {
-    const virtual = hearing()
+  it('deregisters after the heartbeat in flight, so that it is not registered again', async () => {
+    const virtual = recordingHeartbeats()
     virtual.answer = 'late'
     const worker = await virtual.client.worker({ handlers })
     await virtual.world.run(5)
     virtual.answer = 'soon'
     expect(await timeOf(virtual, worker.stop())).toBeGreaterThanOrEqual(150)
     await virtual.world.run(virtual.world.time + 1_000)
-    expect(virtual.beats.map(({ workers, gone }) => [workers, gone])).toEqual([
+    expect(virtual.heartbeats.map(({ workers, gone }) => [workers, gone])).toEqual([
       [1, 0],
       [0, 1],
     ])
@@ -118,21 +118,21 @@ describe('a worker', () => {
     expect(await listed).toEqual([])
   })
 
-  it('does not wait for a store that hears no goodbye', async () => {
-    const virtual = hearing()
+  it('stops promptly when the store does not answer the deregistration', async () => {
+    const virtual = recordingHeartbeats()
     const worker = await virtual.client.worker({ handlers })
     await virtual.world.run(1_000)
     virtual.answer = 'never'
     expect(await timeOf(virtual, worker.stop())).toBeLessThanOrEqual(450)
   })
 
-  it('says once that it cannot be announced, and again after it could', async () => {
-    const virtual = hearing()
+  it('warns about failed heartbeats once per outage', async () => {
+    const virtual = recordingHeartbeats()
     virtual.answer = 'denied'
     await virtual.client.worker({ handlers })
     await virtual.world.run(60_000)
     const told = () => virtual.warnings.filter(({ msg }) => msg.includes("worker's heartbeat")).length
-    expect([told(), virtual.beats.length > 10]).toEqual([1, true])
+    expect([told(), virtual.heartbeats.length > 10]).toEqual([1, true])
     virtual.answer = 'soon'
     await virtual.world.run(70_000)
     virtual.answer = 'denied'
@@ -140,8 +140,8 @@ describe('a worker', () => {
     expect(told()).toBe(2)
   })
 
-  it('tells of what it does and lists 200 of its types', async () => {
-    const virtual = hearing()
+  it('reports its status and at most 200 job types', async () => {
+    const virtual = recordingHeartbeats()
     const held = handle(task, () => new Promise<void>(() => {}))
     const others = Array.from({ length: 249 }, (_, index) => handle(defineJob(`type-${index}`), () => {}))
     const worker = await virtual.client.worker({ handlers: [held, ...others], concurrency: 3, queues: ['default'] })

@@ -1,4 +1,4 @@
-/** Merging of requests: what goes at once, what goes together, and how calls in flight share what there is. */
+/** Tests which requests the merger sends at once, which it batches, and how it splits them over concurrent calls. */
 import { describe, expect, it } from 'vitest'
 import { Merger } from '#dist/src/actors/kernel/merger.js'
 import { Deadlines } from '#dist/src/core/time/deadlines.js'
@@ -8,10 +8,10 @@ type Numbers = readonly number[]
 
 interface Scene {
   readonly merger: Merger<Numbers, Numbers>
-  /** Calls as they were made, each answered when its gate opens: with the negatives, or an error. */
+  /** The calls so far. When its gate opens, a call returns the negated numbers or throws the given error. */
   readonly calls: { readonly request: Numbers; readonly answer: Gate<Error | null> }[]
-  /** Does what was deferred. */
-  readonly breathe: () => void
+  /** Runs the deferred callbacks. */
+  readonly runDeferred: () => void
 }
 
 function scene({ isGathering = true, inFlightMax = 2, sizeMax = 1_000 } = {}): Scene {
@@ -39,24 +39,24 @@ function scene({ isGathering = true, inFlightMax = 2, sizeMax = 1_000 } = {}): S
     },
     ...(isGathering ? { defer: (run) => deferred.push(run) } : {}),
   })
-  const breathe = (): void => {
+  const runDeferred = (): void => {
     for (const run of deferred.splice(0)) run()
   }
-  return { merger, calls, breathe }
+  return { merger, calls, runDeferred }
 }
 
 const requestsOf = ({ calls }: Scene): readonly Numbers[] => calls.map(({ request }) => request)
 
-describe('gathering', () => {
-  it('a request goes at once when nothing is under way, and another one beside it after what is ready', async () => {
+describe('with defer', () => {
+  it('sends the first request at once, and later ones after the ready callbacks have run', async () => {
     const all = scene()
-    const { merger, calls, breathe } = all
+    const { merger, calls, runDeferred } = all
     const first = merger.send([1])
     expect(requestsOf(all)).toEqual([[1]])
     const others = [merger.send([2, 3]), merger.send([4])]
     expect(requestsOf(all)).toEqual([[1]])
-    breathe()
-    breathe()
+    runDeferred()
+    runDeferred()
     expect(requestsOf(all)).toEqual([[1], [2, 3]])
     calls[0]?.answer.open(null)
     expect(await first).toEqual([-1])
@@ -66,7 +66,7 @@ describe('gathering', () => {
     expect(await Promise.all(others)).toEqual([[-2, -3], [-4]])
   })
 
-  it('a lone caller that comes again is never held up', async () => {
+  it('never delays a single sequential caller', async () => {
     const all = scene()
     for (let round = 0; round < 3; round += 1) {
       const sent = all.merger.send([round])
@@ -76,8 +76,8 @@ describe('gathering', () => {
     }
   })
 
-  it('of many callers that come again and again, one half goes while the other half is under way', async () => {
-    const { merger, calls, breathe } = scene()
+  it('splits many looping callers into two alternating halves', async () => {
+    const { merger, calls, runDeferred } = scene()
     let answered = 0
     const caller = async (own: number): Promise<void> => {
       for (let round = 0; round < 20; round += 1) {
@@ -87,7 +87,7 @@ describe('gathering', () => {
     }
     const done = Promise.all(Array.from({ length: 100 }, (_, own) => caller(own)))
     for (let next = 0; answered < 2_000; ) {
-      breathe()
+      runDeferred()
       if (next < calls.length) {
         calls[next]?.answer.open(null)
         next += 1
@@ -100,40 +100,43 @@ describe('gathering', () => {
   })
 })
 
-describe('with and without', () => {
-  it.each([true, false])('order and size are kept, and one that is too large goes alone: %s', async (isGathering) => {
-    const all = scene({ isGathering, inFlightMax: 1, sizeMax: 3 })
-    const { merger, calls, breathe } = all
-    const sent = [[1], [2], [3, 4], [5, 6, 7, 8], [9]].map((request) => merger.send(request))
-    for (let next = 0; next < 4; next += 1) {
-      breathe()
-      await eventually(() => calls.length > next, `call ${next}`)
-      calls[next]?.answer.open(null)
-      await sent[[0, 2, 3, 4][next] ?? 0]
-    }
-    expect(await Promise.all(sent)).toEqual([[-1], [-2], [-3, -4], [-5, -6, -7, -8], [-9]])
-    expect(requestsOf(all)).toEqual([[1], [2, 3, 4], [5, 6, 7, 8], [9]])
-  })
+describe('with and without defer', () => {
+  it.each([true, false])(
+    'keeps the order and the size limit, and sends an oversized request alone: %s',
+    async (isGathering) => {
+      const all = scene({ isGathering, inFlightMax: 1, sizeMax: 3 })
+      const { merger, calls, runDeferred } = all
+      const sent = [[1], [2], [3, 4], [5, 6, 7, 8], [9]].map((request) => merger.send(request))
+      for (let next = 0; next < 4; next += 1) {
+        runDeferred()
+        await eventually(() => calls.length > next, `call ${next}`)
+        calls[next]?.answer.open(null)
+        await sent[[0, 2, 3, 4][next] ?? 0]
+      }
+      expect(await Promise.all(sent)).toEqual([[-1], [-2], [-3, -4], [-5, -6, -7, -8], [-9]])
+      expect(requestsOf(all)).toEqual([[1], [2, 3, 4], [5, 6, 7, 8], [9]])
+    },
+  )
 
-  it.each([true, false])('a failure is told to all of its call and to nobody else: %s', async (isGathering) => {
-    const { merger, calls, breathe } = scene({ isGathering, inFlightMax: 1 })
+  it.each([true, false])('rejects only the requests of the failed call: %s', async (isGathering) => {
+    const { merger, calls, runDeferred } = scene({ isGathering, inFlightMax: 1 })
     const first = merger.send([1])
     const others = Promise.allSettled([merger.send([2]), merger.send([3])])
     calls[0]?.answer.open(null)
     expect(await first).toEqual([-1])
-    breathe()
+    runDeferred()
     await eventually(() => calls.length === 2, 'the second call')
     calls[1]?.answer.open(new Error('no'))
     expect((await others).map(({ status }) => status)).toEqual(['rejected', 'rejected'])
-    breathe()
+    runDeferred()
     const next = merger.send([4])
-    breathe()
+    runDeferred()
     await eventually(() => calls.length === 3, 'the third call')
     calls[2]?.answer.open(null)
     expect(await next).toEqual([-4])
   })
 
-  it.each([true, false])('what does not fit any more is refused, and not done: %s', async (isGathering) => {
+  it.each([true, false])('rejects with OVERLOADED when too much is waiting: %s', async (isGathering) => {
     const { merger } = scene({ isGathering, inFlightMax: 1 })
     void merger.send([0])
     void merger.send(Array.from({ length: 200 }, (_, index) => index))
@@ -141,8 +144,8 @@ describe('with and without', () => {
   })
 })
 
-describe('patience', () => {
-  it('is counted from when a request was handed over, and says whether it was sent', async () => {
+describe('the request timeout', () => {
+  it('counts from submission, and reports whether the request was sent', async () => {
     let now = 0
     let fire: (() => void) | null = null
     const timers = { set: (run: () => void) => (fire = run), clear: () => (fire = null), defer: () => {} }
@@ -189,7 +192,7 @@ describe('patience', () => {
     pass(30)
     calls[0]?.open(null)
     await settled([1, 'done'])
-    // 2 and 3 are under way, 4 waits.
+    // Requests 2 and 3 are in flight, and request 4 is waiting.
     expect(calls).toHaveLength(2)
     pass(30)
     await settled([1, 'done'], [2, 'sent'])

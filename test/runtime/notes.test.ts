@@ -1,4 +1,4 @@
-/** Progress and log lines between a handler and its store, in virtual time: when they are written, what is held, what a fault costs. */
+/** Tests how progress and log lines are buffered, written and retried. Runs in virtual time. */
 import { describe, expect, it } from 'vitest'
 import { AttemptUpdates } from '#dist/src/actors/attempt/attempt-updates.js'
 import type { JobUpdate, Request } from '#dist/src/backends/protocol/index.js'
@@ -14,7 +14,7 @@ interface Written {
   readonly note: JobUpdate
 }
 
-/** A store whose notes are seen, and fail while the test says so. */
+/** Wraps a store to record job updates. An update fails while `fails` returns an error. */
 function watched(fails: () => HoldfastError | null = () => null) {
   const written: Written[] = []
   const virtual: VirtualClient = virtualClient((store) => ({
@@ -36,7 +36,7 @@ function watched(fails: () => HoldfastError | null = () => null) {
   return { ...virtual, written, wait }
 }
 
-/** Runs one job; `run` is its handler. */
+/** Runs one job with `run` as its handler. */
 async function ran(virtual: ReturnType<typeof watched>, run: (ctx: JobContext) => unknown) {
   const { world, client } = virtual
   await client.worker({
@@ -52,8 +52,8 @@ async function ran(virtual: ReturnType<typeof watched>, run: (ctx: JobContext) =
 const unavailable = (): HoldfastError =>
   new HoldfastError('STORE_UNAVAILABLE', 'away', { details: { outcome: 'notDone' } })
 
-describe('notes', () => {
-  it('are written at most once in 250 ms an attempt, the latest value with the newest lines', async () => {
+describe('job updates', () => {
+  it('are written at most once per 250 ms, with the latest progress and the new log lines', async () => {
     const virtual = watched()
     const { id } = await ran(virtual, async (ctx) => {
       for (let step = 0; step < 100; step += 1) {
@@ -74,7 +74,7 @@ describe('notes', () => {
     )
   })
 
-  it('that nobody waits for cost a short attempt no call of their own', async () => {
+  it('cost a short attempt no extra call unless they are awaited', async () => {
     const virtual = watched()
     const { id } = await ran(virtual, async (ctx) => {
       ctx.log.info('begins')
@@ -85,7 +85,7 @@ describe('notes', () => {
     expect(await virtual.client.logs(id)).toHaveLength(2)
   })
 
-  it('hold no more lines than the job may keep, however fast they come', async () => {
+  it('send no more log lines than the job retains, however fast it logs', async () => {
     const virtual = watched()
     const { id } = await ran(virtual, (ctx) => {
       for (let line = 0; line < 50_000; line += 1) ctx.log.info(`line ${line}`)
@@ -94,7 +94,7 @@ describe('notes', () => {
     expect((await virtual.client.logs(id)).at(-1)?.msg).toBe('line 49999')
   })
 
-  it('are never more than twice as many as that in memory', () => {
+  it('buffer at most twice the retained number of log lines', () => {
     const owner = { keepLines: 10, changed: () => {}, ended: () => {}, mayWrite: () => false }
     const notes = new AttemptUpdates({ id: 'default/1', token: '1:w:n.0' }, owner, () => {})
     for (let line = 0; line < 1_000; line += 1) {
@@ -106,7 +106,7 @@ describe('notes', () => {
     )
   })
 
-  it('that failed are written again with what came since, each line once', async () => {
+  it('are retried after a failure, and each log line is stored once', async () => {
     let failures = 0
     const virtual = watched(() => (failures++ < 40 ? unavailable() : null))
     const { id } = await ran(virtual, async (ctx) => {
@@ -122,7 +122,7 @@ describe('notes', () => {
     )
   })
 
-  it('on their way when the attempt ends go with its end too, and are stored once', async () => {
+  it('are resent with the ack if still in flight, and are stored once', async () => {
     const virtual = watched(() => unavailable())
     const { id } = await ran(virtual, async (ctx) => {
       ctx.log.info('first')
@@ -136,7 +136,7 @@ describe('notes', () => {
     expect((await virtual.client.get(id))?.progress).toBe('on its way')
   })
 
-  it('tell who waits that they could not be stored, and a refused one ends only itself', async () => {
+  it('reject the awaiting caller when the store refuses them, without failing the job', async () => {
     const virtual = watched(() => new HoldfastError('STORE_FULL', 'full', { details: { outcome: 'refused' } }))
     const told: unknown[] = []
     const { outcome } = await ran(virtual, async (ctx) => {
@@ -147,7 +147,7 @@ describe('notes', () => {
     expect(outcome).toBe('done')
   })
 
-  it('go with a failure as with a success, and with nothing that is not kept', async () => {
+  it('are stored when the attempt fails', async () => {
     const virtual = watched()
     const { id } = await ran(virtual, (ctx) => {
       ctx.log.error('about to fail')

@@ -1,4 +1,7 @@
-/** A store that is away: stopping and closing have an end, nothing is lost for good, and the log stays short. Virtual time. */
+/**
+ * Tests store outages: stop and close finish in time, no job is lost, and warnings are rate limited. Runs in virtual
+ * time.
+ */
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
@@ -12,21 +15,21 @@ const task = defineJob<number>('task')
 const obedient = handle(task, async (_, { signal }) => {
   await new Promise((_resolve, reject) => signal.addEventListener('abort', () => reject(signal.reason)))
 })
-const deaf = handle(task, () => new Promise(() => {}))
+const ignoresSignal = handle(task, () => new Promise(() => {}))
 
-type Absence = 'silent' | 'refusing'
+type Outage = 'silent' | 'refusing'
 
-/** A store that can go away: calls are never answered, or refused at once. */
-function leaving(
+/** Wraps a store that can become unavailable. Its calls then either hang or fail at once. */
+function unreliableStore(
   options: Parameters<typeof virtualClient>[1] = {},
   more: (store: Backend) => Partial<Backend> = () => ({}),
 ) {
-  let absence: Absence | null = null
+  let failure: Outage | null = null
   const virtual = virtualClient(
     (store) => ({
       call: (type, request) => {
-        if (absence === null) return store.call(type, request)
-        if (absence === 'silent') return new Promise(() => {})
+        if (failure === null) return store.call(type, request)
+        if (failure === 'silent') return new Promise(() => {})
         return Promise.reject(new HoldfastError('STORE_UNAVAILABLE', 'away', { details: { outcome: 'notDone' } }))
       },
       ...more(store),
@@ -35,25 +38,25 @@ function leaving(
   )
   return {
     ...virtual,
-    leave: (how: Absence = 'silent') => {
-      absence = how
+    leave: (how: Outage = 'silent') => {
+      failure = how
     },
     comeBack: () => {
-      absence = null
+      failure = null
     },
   }
 }
 
-/** Time from now until `work` settles. */
+/** Returns the virtual time until `work` settles. */
 async function timeOf({ world }: VirtualClient, work: Promise<unknown>): Promise<number> {
   const since = world.time
   return (await settledAt(world, work)) - since
 }
 
-describe.each<Absence>(['silent', 'refusing'])('stop while the store is %s', (absence) => {
-  it('ends an idle worker within half a second of its deadline', async () => {
-    const virtual = leaving()
-    virtual.leave(absence)
+describe.each<Outage>(['silent', 'refusing'])('stop while the store is %s', (failure) => {
+  it('stops an idle worker within half a second of the deadline', async () => {
+    const virtual = unreliableStore()
+    virtual.leave(failure)
     const worker = await virtual.client.worker({ handlers: [obedient] })
     await virtual.world.run(300)
     const took = await timeOf(virtual, worker.stop({ deadline: 2_000 }))
@@ -61,13 +64,13 @@ describe.each<Absence>(['silent', 'refusing'])('stop while the store is %s', (ab
     expect(took).toBeLessThan(2_500)
   })
 
-  it('ends one whose handlers obey just as soon, and their jobs run again once their leases have run out', async () => {
-    const virtual = leaving()
+  it('stops as quickly when handlers obey their signal, and the jobs rerun after their leases expire', async () => {
+    const virtual = unreliableStore()
     const worker = await virtual.client.worker({ handlers: [obedient], lease: 5_000 })
     const jobs = await virtual.client.enqueueMany([1, 2].map((input) => ({ job: task, input })))
     await virtual.world.run(300)
     expect(worker.activeJobs).toBe(2)
-    virtual.leave(absence)
+    virtual.leave(failure)
     expect(await timeOf(virtual, worker.stop({ deadline: 2_000 }))).toBeLessThan(2_500)
     await virtual.world.run(virtual.world.time + 15_000)
     virtual.comeBack()
@@ -79,26 +82,26 @@ describe.each<Absence>(['silent', 'refusing'])('stop while the store is %s', (ab
     expect(states).toEqual(['completed', 'completed'])
   })
 
-  it('gives handlers that do not obey their grace on top', async () => {
-    const virtual = leaving()
-    const worker = await virtual.client.worker({ handlers: [deaf], killGrace: 700 })
+  it('adds the grace period for handlers that ignore their signal', async () => {
+    const virtual = unreliableStore()
+    const worker = await virtual.client.worker({ handlers: [ignoresSignal], killGrace: 700 })
     await virtual.client.enqueue(task, 1)
     await virtual.world.run(300)
-    virtual.leave(absence)
+    virtual.leave(failure)
     const took = await timeOf(virtual, worker.stop({ deadline: 2_000 }))
     expect(took).toBeGreaterThanOrEqual(2_700)
     expect(took).toBeLessThan(3_200)
   })
 
-  it('close ends as well, and leaves no timer behind that would keep the process alive', async () => {
-    const virtual = leaving({}, () => ({ close: () => new Promise(() => {}) }))
+  it('close() also finishes, and leaves no timer that would keep the process alive', async () => {
+    const virtual = unreliableStore({}, () => ({ close: () => new Promise(() => {}) }))
     await virtual.client.worker({ handlers: [obedient] })
     await virtual.client.enqueue(task, 1)
     await virtual.world.run(300)
-    virtual.leave(absence)
+    virtual.leave(failure)
     const enqueued = codeOf(virtual.client.enqueue(task, 2, { delay: '1h' }))
     const closing = virtual.client.close()
-    // The worker's own 30 s, the silence after them, and the 5 s of the store.
+    // The worker's 30 s deadline, the wait for the store to respond, and 5 s to close the store.
     expect(await timeOf(virtual, closing)).toBeLessThan(36_000)
     expect(['STORE_TIMEOUT', 'STORE_UNAVAILABLE']).toContain(await enqueued)
     expect(virtual.warnings.at(-1)?.msg).toBe('timed out while closing the store')
@@ -108,8 +111,8 @@ describe.each<Absence>(['silent', 'refusing'])('stop while the store is %s', (ab
   })
 })
 
-it('a call that is under way when the client is closed fails then, outcome unknown', async () => {
-  const virtual = leaving()
+it('a call in flight fails with CLOSED when the client is closed', async () => {
+  const virtual = unreliableStore()
   virtual.leave()
   const enqueued = virtual.client.enqueue(task, 1)
   const failure = enqueued.catch((error: HoldfastError) => error)
@@ -121,8 +124,8 @@ it('a call that is under way when the client is closed fails then, outcome unkno
   expect(virtual.world.eventsFired).toBe(eventsFired)
 })
 
-it('a call ends at its deadline, also when its last try began just before', async () => {
-  const virtual = leaving({ callDeadline: 1_000 })
+it('a call fails at its deadline, even if its last try has just started', async () => {
+  const virtual = unreliableStore({ callDeadline: 1_000 })
   virtual.leave('refusing')
   const enqueued = codeOf(virtual.client.enqueue(task, 1))
   await virtual.world.run(500)
@@ -131,21 +134,21 @@ it('a call ends at its deadline, also when its last try began just before', asyn
   expect(await enqueued).toBe('STORE_TIMEOUT')
 })
 
-it.each<Absence>(['silent', 'refusing'])('health() tells within 2 s of a store that is %s', async (absence) => {
-  const virtual = leaving()
-  virtual.leave(absence)
+it.each<Outage>(['silent', 'refusing'])('health() reports within 2 s that the store is %s', async (failure) => {
+  const virtual = unreliableStore()
+  virtual.leave(failure)
   const health = virtual.client.health()
   expect(await timeOf(virtual, health)).toBeLessThanOrEqual(2_000)
   expect(await health).toMatchObject({ ok: false, store: { ok: false } })
 })
 
-it('a store that is slow but answers is told of everything, however long that takes', async () => {
-  let turns = 0
+it('stop() delivers all acks to a slow store, however long that takes', async () => {
+  let calls = 0
   const virtual = virtualClient((store) => ({
     limits: { enqueueJobs: 10, acksPerCall: 1, claimJobs: 10 },
     call: async (type, request) => {
       if (type !== 'job.ackAndClaim') return store.call(type, request)
-      turns += 1
+      calls += 1
       await new Promise<void>((resolve) => {
         virtual.process.set(resolve, 300)
       })
@@ -156,17 +159,17 @@ it('a store that is slow but answers is told of everything, however long that ta
   const worker = await virtual.client.worker({ handlers: [obedient] })
   await virtual.world.run(1_000)
   expect(worker.activeJobs).toBe(5)
-  turns = 0
+  calls = 0
   const took = await timeOf(virtual, worker.stop({ deadline: 10 }))
-  expect(turns).toBeGreaterThanOrEqual(5)
+  expect(calls).toBeGreaterThanOrEqual(5)
   expect(took).toBeGreaterThan(1_400)
   for (const { id } of jobs) expect(await virtual.client.get(id)).toMatchObject({ state: 'queued', attempts: 0 })
 })
 
-it.each<Absence>(['silent', 'refusing'])(
-  'three outages longer than the lease, the store %s, cost 50 jobs no attempt and no trial',
-  async (absence) => {
-    const virtual = leaving()
+it.each<Outage>(['silent', 'refusing'])(
+  'three outages longer than the lease cost 50 jobs no attempt and no crash: store %s',
+  async (failure) => {
+    const virtual = unreliableStore()
     const { client, world, process } = virtual
     const patient = handle(task, async (_, { signal }) => {
       await new Promise<void>((resolve, reject) => {
@@ -179,7 +182,7 @@ it.each<Absence>(['silent', 'refusing'])(
     for (let outage = 1; outage <= 3; outage += 1) {
       await world.run(world.time + 25_000)
       expect((await Promise.all(workers)).map(({ activeJobs }) => activeJobs)).toEqual([25, 25])
-      virtual.leave(absence)
+      virtual.leave(failure)
       await world.run(world.time + 40_000)
       virtual.comeBack()
     }
@@ -190,18 +193,24 @@ it.each<Absence>(['silent', 'refusing'])(
 )
 
 describe('the log', () => {
-  it.each<Absence>(['silent', 'refusing'])(
-    'has one warning a second at most while the store is %s',
-    async (absence) => {
-      const virtual = leaving({ callDeadline: 40 })
+  it.each<Outage>(['silent', 'refusing'])(
+    'has at most one warning per second while the store is %s',
+    async (failure) => {
+      const virtual = unreliableStore({ callDeadline: 40 })
       const errors: HoldfastError[] = []
       for (let number = 0; number < 3; number += 1) {
-        const worker = await virtual.client.worker({ handlers: [deaf], concurrency: 2, poll: 10, reap: 10, lease: 600 })
+        const worker = await virtual.client.worker({
+          handlers: [ignoresSignal],
+          concurrency: 2,
+          poll: 10,
+          reap: 10,
+          lease: 600,
+        })
         worker.on('error', (error) => errors.push(error))
       }
       await virtual.client.enqueueMany([1, 2, 3].map((input) => ({ job: task, input })))
       await virtual.world.run(300)
-      virtual.leave(absence)
+      virtual.leave(failure)
       await virtual.world.run(60_300)
       const coded = virtual.warnings.filter(({ code }) => code !== undefined)
       expect(coded.length).toBeGreaterThan(50)
@@ -212,7 +221,7 @@ describe('the log', () => {
     },
   )
 
-  it('keeps codes apart, holds nothing back without one, and says how much it left out', () => {
+  it('limits each warning code separately, passes warnings without a code, and counts the suppressed ones', () => {
     const lines: unknown[] = []
     let now = 5
     const warn = limitWarnings((fields, message) => lines.push([fields, message]), { monotonic: () => now })
@@ -238,8 +247,10 @@ describe('the log', () => {
   })
 })
 
-describe('a store that somebody else has locked', () => {
-  /** Each try waits for the lock before it is refused; what is cut off before would be written when the lock is free. */
+describe('a store that another process has locked', () => {
+  /**
+   * Each try waits for the lock and then fails. A try that timed out earlier would still write once the lock is free.
+   */
   function locked(waitMs: number) {
     let isLocked = true
     let written = 0
@@ -259,7 +270,7 @@ describe('a store that somebody else has locked', () => {
     return { ...virtual, free, written: () => written }
   }
 
-  it('answers every enqueue that nothing was done, whenever it came, and writes none of them later', async () => {
+  it('fails every enqueue with the outcome notDone, and writes none of them later', async () => {
     const { world, process, client, free, written } = locked(1_500)
     const outcomes: unknown[] = []
     const answers: Promise<unknown>[] = []
@@ -275,7 +286,7 @@ describe('a store that somebody else has locked', () => {
     expect([written(), answers.length]).toEqual([1, 7])
   })
 
-  it('takes an enqueue that came late, though one before it has given up', async () => {
+  it('accepts a later enqueue after earlier ones have timed out', async () => {
     const { world, process, client, free } = locked(1_500)
     const outcomes: unknown[] = []
     const note = (outcome: unknown) => outcomes.push(outcome)
@@ -294,7 +305,7 @@ describe('a store that somebody else has locked', () => {
   })
 })
 
-it('a store without room says so at once to whoever brings a job, and is asked again for what ends one', async () => {
+it('a full store fails enqueues at once, while acks are retried', async () => {
   let isFull = false
   const virtual = virtualClient((store) => ({
     call: (type, request) =>

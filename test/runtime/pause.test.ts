@@ -1,4 +1,4 @@
-/** What a pause or a new limit does to jobs that a worker has claimed but not started. Runs in virtual time. */
+/** Tests how a pause or a new limit affects jobs that a worker has claimed but not started. Runs in virtual time. */
 import { defineJob, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { gate } from '../support/event.ts'

@@ -1,4 +1,6 @@
-/** Jobs held beyond the free slots: worth having while handlers are fast, given back uncharged when they turn slow. */
+/**
+ * Tests prefetching: a worker claims extra jobs while handlers are fast, and releases them when handlers become slow.
+ */
 import { connect, defineJob, type Holdfast, handle, type Worker } from 'holdfast'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { JobActor } from '#dist/src/actors/attempt/job-actor.js'
@@ -10,12 +12,12 @@ import { silent } from '../support/silent.ts'
 
 const task = defineJob<string>('task')
 
-describe('how much', () => {
+describe('the size of a claim', () => {
   const MB = 1_000_000
   const jobsOf = (count: number, bytes: number): readonly ClaimedJob[] =>
     Array.from({ length: count }, (_, n) => ({ id: `a/${n}`, payload: 'x'.repeat(bytes) }) as ClaimedJob)
 
-  it('what the lease can carry, and of large inputs no more jobs than that', () => {
+  it('is limited by the lease duration, so large inputs mean fewer jobs', () => {
     const load = new ClaimLoad(2_000)
     expect(load.next(100)).toEqual({ limit: 100, bytes: 8_192_000 })
     load.answered(jobsOf(8, MB), 100)
@@ -24,7 +26,7 @@ describe('how much', () => {
     expect(load.next(100).limit).toBe(100)
   })
 
-  it('half as much after an answer that took long, down to one job, which is told', () => {
+  it('halves after a slow reply, and warns when a single input is too slow', () => {
     const load = new ClaimLoad(2_000)
     load.answered(jobsOf(4, MB), 900)
     expect(load.next(100)).toEqual({ limit: 2, bytes: 2 * MB })
@@ -39,30 +41,30 @@ describe('how much', () => {
   })
 })
 
-describe('how many', () => {
+describe('the prefetch buffer', () => {
   const prefetchAfter = (durationsMs: readonly number[], limit = 200): Prefetch => {
     const prefetch = new Prefetch(limit)
     for (const ms of durationsMs) prefetch.record(ms)
     return prefetch
   }
 
-  it('none before anything is known, none for slow handlers, none when turned off', () => {
+  it('is empty without measurements, with slow handlers, or when disabled', () => {
     expect(prefetchAfter([]).extra(10)).toBe(0)
     expect(prefetchAfter([80]).extra(10)).toBe(0)
     expect(prefetchAfter([0.01], 0).extra(10)).toBe(0)
   })
 
-  it('as many as the slots can start within ten milliseconds, at most the limit', () => {
+  it('holds as many jobs as the slots can start in 10 ms, up to the limit', () => {
     expect(prefetchAfter([1]).extra(10)).toBe(100)
     expect(prefetchAfter([4]).extra(2)).toBe(5)
     expect(prefetchAfter([0.001]).extra(10)).toBe(200)
   })
 
-  it('fewer soon after handlers turn slow', () => {
+  it('shrinks soon after handlers become slow', () => {
     expect(prefetchAfter([0.1, 0.1, 0.1, 60]).extra(10)).toBe(0)
   })
 
-  it('a turn waits for threads until its time is up, or half of what is worth holding has started', () => {
+  it('delays the next call until the timer fires or the buffer is half empty', () => {
     const due: (() => void)[] = []
     const timers = { set: (run: () => void) => due.push(run), clear: () => undefined, defer: () => undefined }
     const prefetch = prefetchAfter([0.1], 10)
@@ -79,7 +81,7 @@ describe('how many', () => {
     expect(prefetch.isResting).toBe(false)
   })
 
-  it('gives out in order, and takes out what has waited too long', () => {
+  it('returns jobs in order, and removes the ones that have waited too long', () => {
     const prefetch = new Prefetch(3)
     const actors = ['a', 'b', 'c'].map((id) => ({ job: { id } }) as JobActor)
     actors.forEach((actor, index) => {
@@ -93,7 +95,7 @@ describe('how many', () => {
   })
 })
 
-describe('a worker whose handlers turn slow', () => {
+describe('a worker whose handlers become slow', () => {
   let hf: Holdfast
   let slow: Gate
   let slowStarted: Gate
@@ -124,12 +126,12 @@ describe('a worker whose handlers turn slow', () => {
     await hf.close()
   })
 
-  it('gives back what it holds, and another worker runs it uncharged', async () => {
+  it('releases prefetched jobs to another worker without using an attempt', async () => {
     const jobs = await fill()
     await start('first')
     await slowStarted.passed
     expect((await hf.stats()).counts.running).toBeGreaterThan(1)
-    await eventually(async () => (await hf.stats()).counts.running === 1, 'the held jobs are given back')
+    await eventually(async () => (await hf.stats()).counts.running === 1, 'the prefetched jobs are released')
     await start('second')
     await eventually(
       () => ran.filter((entry) => entry.startsWith('second rest')).length === 10,
@@ -141,29 +143,30 @@ describe('a worker whose handlers turn slow', () => {
     }
   })
 
-  it('does not take again what it gave back while the slow one runs, however long the backlog', async () => {
+  it('does not reclaim released jobs while the slow job runs, however long the backlog is', async () => {
     await fill()
     await hf.enqueueMany(Array.from({ length: 1_000 }, () => ({ job: task, input: 'later' })))
     await start('first')
     await slowStarted.passed
-    await eventually(async () => (await hf.stats()).counts.running === 1, 'the held jobs are given back')
+    await eventually(async () => (await hf.stats()).counts.running === 1, 'the prefetched jobs are released')
     const since = performance.now()
     await eventually(async () => {
       expect((await hf.stats()).counts.running).toBe(1)
       return performance.now() - since > 200
-    }, 'four times as long as a job may be held')
+    }, 'four times as long as a job may stay prefetched')
   })
 
-  it('starts a held job at once in a slot that was added', async () => {
+  it('starts a prefetched job at once in an added slot', async () => {
     await fill()
     const worker = await start('first')
     await slowStarted.passed
     worker.addSlot()
-    await eventually(() => ran.includes('first rest 0'), 'the new slot runs what was held')
+    await eventually(() => ran.includes('first rest 0'), 'the new slot runs a prefetched job')
   })
 
-  // It is held for 50 ms. On a machine that stands still for longer it is back before it is cancelled, which says nothing of held ones.
-  it('never runs a held job that was cancelled', { retry: 3 }, async () => {
+  // A job stays prefetched for only 50 ms. If the machine stalls for longer, the job is released before the cancel, so
+  // the test is retried.
+  it('never runs a prefetched job that was cancelled', { retry: 3 }, async () => {
     const jobs = await fill()
     await start('first')
     await slowStarted.passed
@@ -175,19 +178,19 @@ describe('a worker whose handlers turn slow', () => {
     expect(ran).not.toContain('first rest 9')
   })
 
-  it('holds nothing when told so', async () => {
+  it('prefetches nothing with prefetch: 0', async () => {
     await fill()
     await start('first', 0)
     await slowStarted.passed
     expect((await hf.stats()).counts.running).toBe(1)
   })
 
-  it('gives back what it holds when it stops', async () => {
+  it('releases prefetched jobs when it stops', async () => {
     await fill()
     const worker = await start('first')
     await slowStarted.passed
     const stopped = worker.stop()
-    await eventually(async () => (await hf.stats()).counts.queued === 10, 'the held jobs are queued again')
+    await eventually(async () => (await hf.stats()).counts.queued === 10, 'the prefetched jobs are queued again')
     slow.open()
     await stopped
     expect((await hf.stats()).counts).toMatchObject({ running: 0, queued: 10, completed: 41 })

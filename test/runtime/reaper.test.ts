@@ -1,4 +1,4 @@
-/** Rounds of taking back leases: they go on while something comes of them, and end when nothing does. */
+/** Checks that the reaper recovers expired leases batch by batch, and stops when a batch makes no progress. */
 import { expect, it } from 'vitest'
 import type { BackendActor } from '#dist/src/actors/kernel/backend-actor.js'
 import { OutageTracker } from '#dist/src/actors/kernel/outage-tracker.js'
@@ -23,7 +23,7 @@ const lease = (n: number): ExpiredLease => ({
   expiredForMs: 1,
 })
 
-/** A store that names these leases, round by round, and says the same of each decision. */
+/** A fake store that reports these expired leases, one list per call, and gives every decision the same result. */
 function store(rounds: readonly (readonly number[])[], ackResult: string): { backend: BackendActor; asked: number[] } {
   const asked: number[] = []
   const ask = async (type: string, { decisions }: { decisions: readonly unknown[] }) => {
@@ -43,19 +43,19 @@ const reap = (backend: BackendActor): Promise<number> =>
     onDependenciesDue: async () => {},
   })
 
-it('goes on until no lease is named any more', async () => {
+it('continues until the store reports no more expired leases', async () => {
   const { backend, asked } = store([[1, 2], [3], []], 'applied')
   expect(await reap(backend)).toBe(3)
   expect(asked).toEqual([0, 2, 1])
 })
 
-it('ends when nothing came of what was named, however often it is named', async () => {
+it('stops when a batch makes no progress, even if the same leases are reported again', async () => {
   const { backend, asked } = store([[1, 2]], 'lost')
   expect(await reap(backend)).toBe(0)
   expect(asked).toEqual([0, 2])
 })
 
-it('an idle worker that is told to pause for 0 ms between its looks pauses all the same', async () => {
+it('an idle worker with poll and reap intervals of 0 ms still waits between calls', async () => {
   let calls = 0
   const { client, world } = virtualClient((inner) => ({
     call: (type, request) => {
@@ -65,6 +65,6 @@ it('an idle worker that is told to pause for 0 ms between its looks pauses all t
   }))
   await client.worker({ handlers: [handle(defineJob('task'), () => {})], poll: 0, reap: 0 })
   await world.run(10_000)
-  // 50 ms each, with jitter, and what a worker says of itself.
+  // One poll and one reap every 50 ms, with jitter, plus the heartbeats.
   expect(calls).toBeLessThan(600)
 })

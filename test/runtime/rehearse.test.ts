@@ -1,4 +1,4 @@
-/** `rehearse` runs a handler without waiting, lets sound ones pass however they are killed, and names what is wrong with others. */
+/** Checks that `rehearse` skips waits, passes correct handlers at every crash point, and explains faults in others. */
 import { readFile } from 'node:fs/promises'
 import { defineJob, handle, type JobContext, retry } from 'holdfast'
 import { expect, test } from 'vitest'
@@ -12,7 +12,7 @@ const fails = (): never => {
   throw new Error('the bank is closed')
 }
 
-test('results stand in for steps, signals arrive, and a year takes no time', async () => {
+test('uses the given step results and signals, and skips a year of sleep', async () => {
   const handler = handlerOf(async (ctx) => {
     const list = await ctx.step('list', fails)
     await ctx.sleep('a year', '365d')
@@ -30,7 +30,7 @@ test('results stand in for steps, signals arrive, and a year takes no time', asy
   expect(steps.at(-1)).toMatchObject({ name: 'paid', outcome: 'timed_out' })
 })
 
-test('retries take no time, and a job that dies rejects with its failure', async () => {
+test('skips retry delays, and rejects with the failure of a dead-lettered job', async () => {
   const patient = handlerOf(({ step }) =>
     step('pay', ({ attempt }) => (attempt < 5 ? fails() : attempt), { retry: retry.fixed(5, '1m') }),
   )
@@ -43,7 +43,7 @@ test('retries take no time, and a job that dies rejects with its failure', async
   await expect(dying).rejects.toMatchObject({ code: 'JOB_DEAD', details: { failure: { message: 'no', step: 'pay' } } })
 })
 
-test('retry delays of a step next to a failed one take no time', async () => {
+test('skips the retry delays of a step that runs next to a failed step', async () => {
   const handler = handlerOf(({ step, attempt }) =>
     Promise.all([
       step('patient', (info) => (info.attempt < 3 ? fails() : attempt), { retry: retry.fixed(3, '1m') }),
@@ -53,7 +53,7 @@ test('retry delays of a step next to a failed one take no time', async () => {
   expect(await rehearse(handler, 1)).toMatchObject({ output: [1, 2], runs: 2 })
 })
 
-test('a sound handler passes: chance and real work in steps, races, children of its own type, transactions', async () => {
+test('passes a correct handler with randomness and I/O in steps, races, child jobs and transactions', async () => {
   let finals = 0
   const handler = handlerOf(async (ctx) => {
     try {
@@ -77,7 +77,7 @@ test('a sound handler passes: chance and real work in steps, races, children of 
   expect([runs, finals, steps.at(-1)?.kind]).toEqual([7, 3, 'transaction'])
 })
 
-test('a step whose result comes round again is not taken for lost state', async () => {
+test('does not report lost state for a step whose result repeats', async () => {
   let calls = 0
   const toss = (): number => {
     calls += 1
@@ -108,7 +108,7 @@ test.each<[string, Run]>([
   ["skips 'mail'", withState((count, ctx) => count > 0 && ctx.step('mail', () => false))],
   ["'b' returns 'pay 0' instead of 'pay 1'", withState((count, ctx) => ctx.step('b', () => `pay ${count}`))],
   ['the job fails', withState((count) => count > 0 || fails())],
-])('a crash shows: %s', async (said, run) => {
+])('a simulated crash reveals: %s', async (said, run) => {
   await rehearse(handlerOf(run), 1)
   await expect(rehearse(handlerOf(run), 1, CRASH)).rejects.toMatchObject({
     code: 'BAD_STEP',
@@ -123,7 +123,7 @@ test.each([
   [{ results: { book: 1, boook: 1 } }, "never called the step 'boook'"],
   [{ results: { book: 1 }, signals: { okk: 1 } }, "never waited for the signal 'okk'"],
   [{}, "'book' needs this option"],
-])('%j is refused', async (options, said) => {
+])('rejects the options %j', async (options, said) => {
   const refused = rehearse(
     handlerOf(({ transaction }) => transaction('book', () => 1)),
     1,

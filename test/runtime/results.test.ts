@@ -1,4 +1,7 @@
-/** Many who wait for results, in virtual time: how often the store is asked, what wakes them, and how long a wait may take. */
+/**
+ * Tests waiting for job results: how often the store is polled, what wakes a waiter, and timeouts. Runs in virtual
+ * time.
+ */
 import { describe, expect, it } from 'vitest'
 import type { Reply, Request } from '#dist/src/backends/protocol/index.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
@@ -7,9 +10,9 @@ import { settledAt, type VirtualClient, virtualClient } from '../support/virtual
 
 const task = defineJob<number>('task')
 
-/** A store that counts looks, fails or falls silent while the test says so, and hints when it is told to. */
+/** Wraps a store to record result polls. The test can make the polls fail or hang, and can send hints. */
 function watched() {
-  const looks: number[] = []
+  const polls: number[] = []
   const state: { fault: 'away' | 'silent' | null; hint: () => void; awaited: number } = {
     fault: null,
     hint: () => {},
@@ -18,7 +21,7 @@ function watched() {
   const virtual: VirtualClient = virtualClient((store) => ({
     call: (type, request) => {
       if (type !== 'job.states') return store.call(type, request)
-      looks.push(virtual.world.time)
+      polls.push(virtual.world.time)
       if (state.fault === 'silent') return new Promise<never>(() => {})
       const away = new HoldfastError('STORE_UNAVAILABLE', 'away', { details: { outcome: 'notDone' } })
       return state.fault === 'away' ? Promise.reject(away) : store.call(type, request)
@@ -31,34 +34,34 @@ function watched() {
       }
     },
   }))
-  return { ...virtual, looks, state }
+  return { ...virtual, polls, state }
 }
 
-/** Ends a job past the client, as another process would. */
+/** Completes a job directly in the store, as another process would. */
 async function complete({ store }: VirtualClient): Promise<void> {
   const claim = { workerId: 'w', nonce: 'n', queues: ['default'], limit: 1, leaseMs: 1_000, keepDeadMs: null }
-  const turn = (request: Partial<Request<'job.ackAndClaim'>>): Promise<Reply<'job.ackAndClaim'>> =>
+  const ackAndClaim = (request: Partial<Request<'job.ackAndClaim'>>): Promise<Reply<'job.ackAndClaim'>> =>
     store.call('job.ackAndClaim', { acks: [], claims: [], resend: false, ...request })
-  const [job] = (await turn({ claims: [claim] })).claimResults[0]?.jobs ?? []
+  const [job] = (await ackAndClaim({ claims: [claim] })).claimResults[0]?.jobs ?? []
   if (job === undefined) throw new Error('no job')
   const ending = { durationMs: 1, keepMs: null, output: '7', keepOutputMs: null }
-  await turn({ acks: [{ kind: 'complete', id: job.id, token: job.token, ...ending }] })
+  await ackAndClaim({ acks: [{ kind: 'complete', id: job.id, token: job.token, ...ending }] })
 }
 
 describe('waiting for results', () => {
-  it('of a thousand jobs is one look at a time, rarer and rarer', async () => {
-    const { world, client, looks } = watched()
+  it('shares one poll between a thousand jobs, with backoff', async () => {
+    const { world, client, polls } = watched()
     const jobs = await client.enqueueMany(Array.from({ length: 1_000 }, (_, n) => ({ job: task, input: n })))
     const waits = Promise.allSettled(jobs.map((job) => job.result({ timeout: '60s' })))
     await settledAt(world, waits)
-    expect(looks.length).toBeLessThan(80)
-    expect(looks.length).toBeGreaterThan(50)
+    expect(polls.length).toBeLessThan(80)
+    expect(polls.length).toBeGreaterThan(50)
     for (const each of await waits)
       expect(each).toMatchObject({ reason: { code: 'RESULT_TIMEOUT', details: { state: 'queued' } } })
   })
 
-  it('that begins at any moment shares the looks of the others', async () => {
-    const { world, process, client, looks } = watched()
+  it('shares polls between waits that start at different times', async () => {
+    const { world, process, client, polls } = watched()
     const jobs = await client.enqueueMany(Array.from({ length: 1_000 }, (_, n) => ({ job: task, input: n })))
     const waits = jobs.map(
       (job, n) =>
@@ -67,42 +70,42 @@ describe('waiting for results', () => {
         }),
     )
     await settledAt(world, Promise.all(waits))
-    // 3 s in which somebody begins, one look in 20 ms at most; then they come together.
-    expect(looks.length).toBeLessThan(3_000 / 20 + 33_000 / 20)
-    looks.slice(1).forEach((at, index) => {
-      expect(at - (looks[index] ?? 0)).toBeGreaterThanOrEqual(19.9)
+    // New waits start for 3 s, with at most one poll per 20 ms. After that, their polls coincide.
+    expect(polls.length).toBeLessThan(3_000 / 20 + 33_000 / 20)
+    polls.slice(1).forEach((at, index) => {
+      expect(at - (polls[index] ?? 0)).toBeGreaterThanOrEqual(19.9)
     })
   })
 
-  it('ends at once when a worker of the same client ends the job, without a look', async () => {
-    const { world, client, looks } = watched()
+  it('resolves without a poll when a worker of the same client finishes the job', async () => {
+    const { world, client, polls } = watched()
     const job = await client.enqueue(task, 1, { delay: 5_000 })
     const result = job.result()
     await world.run(world.time + 4_000)
-    const before = looks.length
+    const before = polls.length
     await client.worker({ handlers: [handle(task, (n) => n)] })
     const startedAt = world.time
     const endedAt = await settledAt(world, result)
     expect(await result).toBe(1)
     expect(endedAt).toBeGreaterThan(startedAt)
-    expect(looks.length - before).toBeLessThan(6)
+    expect(polls.length - before).toBeLessThan(6)
   })
 
-  it('looks when the store hints, less often while hints are about others, and stops listening with the last wait', async () => {
+  it('polls on a hint, backs off on unrelated hints, and unsubscribes after the last wait', async () => {
     const virtual = watched()
-    const { world, client, looks, state } = virtual
+    const { world, client, polls, state } = virtual
     const job = await client.enqueue(task, 1)
     const result = job.result({ timeout: '100s' })
     await world.run(world.time + 10_000)
     expect(state.awaited).toBe(1)
-    const before = looks.length
+    const before = polls.length
     for (let hints = 0; hints < 2_000; hints += 1) {
       state.hint()
       await world.run(world.time + 1)
     }
-    // Two seconds of hints about other jobs: 20, 40, 80 … 250 ms apart.
-    expect(looks.length - before).toBeGreaterThan(6)
-    expect(looks.length - before).toBeLessThan(20)
+    // Two seconds of hints about other jobs cause polls that are 20, 40, 80 … 250 ms apart.
+    expect(polls.length - before).toBeGreaterThan(6)
+    expect(polls.length - before).toBeLessThan(20)
     await complete(virtual)
     await world.run(world.time + 260)
     const hintedAt = world.time
@@ -112,7 +115,7 @@ describe('waiting for results', () => {
     expect(state.awaited).toBe(0)
   })
 
-  it('goes on through an outage, and finds what ended meanwhile', async () => {
+  it('survives an outage, and finds a job that finished during it', async () => {
     const virtual = watched()
     const { world, client, state } = virtual
     const job = await client.enqueue(task, 1)
@@ -125,7 +128,7 @@ describe('waiting for results', () => {
     expect(await result).toBe(7)
   })
 
-  it('ends within a second of its time, also when the store says nothing at all', async () => {
+  it('times out at most a second late when the store does not respond', async () => {
     const { world, client, state } = watched()
     const job = await client.enqueue(task, 1)
     state.fault = 'silent'
@@ -136,7 +139,7 @@ describe('waiting for results', () => {
     expect(endedAt - startedAt).toBeLessThanOrEqual(3_050)
   })
 
-  it('looks once more when its time is up', async () => {
+  it('polls once more at the timeout', async () => {
     const virtual = watched()
     const { world, client } = virtual
     const job = await client.enqueue(task, 1)

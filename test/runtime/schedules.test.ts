@@ -1,4 +1,7 @@
-/** Schedules in a worker, in virtual time: what they cost, when they are known, and what they do when something is in their way. */
+/**
+ * Tests how a worker discovers and fires schedules, what that costs, and what happens when a tick is blocked. Runs in
+ * virtual time.
+ */
 import { expect, it } from 'vitest'
 import type { MessageType } from '#dist/src/backends/protocol/index.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
@@ -10,7 +13,7 @@ import { settledAt, type VirtualClient, virtualClient } from '../support/virtual
 const task = defineJob<number>('task')
 const MINUTE = 60_000
 
-/** A worker whose handler notes ticks, in seconds since the world began, and a count of each message that went to its store. */
+/** Starts a worker that records ticks, in seconds of virtual time, and counts its store calls by type. */
 function working(changes: Parameters<typeof virtualClient>[0] = () => ({})) {
   const asked = new Map<MessageType, number>()
   const virtual = virtualClient((store) => {
@@ -37,7 +40,7 @@ async function done<T>({ world }: Pick<VirtualClient, 'world'>, work: Promise<T>
   return work
 }
 
-it('nothing is asked of a store without schedules, and little where the next tick is far', async () => {
+it('makes no schedule calls without schedules, or while the next tick is far away', async () => {
   const virtual = working()
   await virtual.world.run(10 * MINUTE)
   expect(virtual.count('schedule.list')).toBe(0)
@@ -47,7 +50,7 @@ it('nothing is asked of a store without schedules, and little where the next tic
   expect(virtual.count('schedule.list')).toBe(before)
 })
 
-it('a tick starts in its second, also of a schedule that is made nearer than the one that was waited for', async () => {
+it('fires each tick on time, including a new schedule that is due before the awaited one', async () => {
   const virtual = working()
   await virtual.world.run(1_000)
   await done(virtual, virtual.client.schedule('later', task, 1, { every: '50s' }))
@@ -59,7 +62,7 @@ it('a tick starts in its second, also of a schedule that is made nearer than the
   expect(virtual.ticks.every(([, tick, at]) => at - tick <= 1)).toBe(true)
 })
 
-it('an interval that starts now has its first run now, and no other one when a process says so again', async () => {
+it('an interval that starts now runs at once, and not again when it is registered again', async () => {
   const virtual = working()
   await virtual.world.run(5_000)
   const now = (): number => virtual.world.startMs + virtual.world.time
@@ -93,7 +96,7 @@ it('warns about a weekday number that Quartz reads as another day', async () => 
   expect(virtual.warnings).toMatchObject([{ code: 'SCHEDULE_CRON_AMBIGUOUS', schedule_id: 'a' }])
 })
 
-it('a schedule that another process made is known with the next beat', async () => {
+it('discovers a schedule from another process with the next heartbeat', async () => {
   const virtual = working()
   await virtual.world.run(20_000)
   const body = await elsewhere({ every: '7s' })
@@ -103,7 +106,7 @@ it('a schedule that another process made is known with the next beat', async () 
   expect(virtual.ticks.map(([id, tick]) => [id, tick])).toEqual([['a', 27], ['a', 34]]) // biome-ignore format: a table
 })
 
-/** The record of a schedule as another process writes it, 20 s after the world began. */
+/** Returns the record that another process would store for this schedule at 20 s of virtual time. */
 async function elsewhere(options: ScheduleOptions) {
   const virtual = virtualClient(() => ({}))
   await virtual.world.run(20_000)
@@ -112,7 +115,7 @@ async function elsewhere(options: ScheduleOptions) {
   return schedules[0]?.body ?? ''
 }
 
-it('a queue that takes no jobs has its schedule wait, and the others go on', async () => {
+it('postpones a schedule whose queue rejects jobs, and keeps firing the others', async () => {
   const virtual = working()
   await done(virtual, virtual.client.setPolicy('narrow', { enqueueRate: { limit: 1, per: '1m' } }))
   await done(virtual, virtual.client.schedule('held', task, 1, { every: '10s', queue: 'narrow', catchUp: 'all' }))
@@ -126,7 +129,7 @@ it('a queue that takes no jobs has its schedule wait, and the others go on', asy
   expect((await done(virtual, virtual.client.list({ queue: 'narrow' }))).jobs.map(({ scheduledFor }) => ((scheduledFor ?? 0) - virtual.world.startMs) / 10_000).map(Math.floor)).toEqual([3, 2, 1]) // biome-ignore format: one chain
 })
 
-it('one that a later release has made is left to others, and stops nobody', async () => {
+it('skips a schedule written by a later release, and keeps firing the others', async () => {
   const virtual = working()
   const to = { revision: 'r', lookAt: virtual.world.startMs, body: '{"form":99}' }
   await virtual.store.call('schedule.change', { changes: [{ id: 'new', from: null, to }] })
@@ -137,7 +140,7 @@ it('one that a later release has made is left to others, and stops nobody', asyn
   expect(virtual.count('schedule.list')).toBeLessThan(100)
 })
 
-it('an outage costs no tick that can be made up for', async () => {
+it('catches up on the ticks missed during an outage', async () => {
   let isDown = false
   const virtual = working((store) => ({
     call: (type, request) =>
@@ -154,7 +157,7 @@ it('an outage costs no tick that can be made up for', async () => {
   expect(virtual.ticks.map(([, tick]) => tick)).toEqual([10, 20, 30, 40, 50, 60, 70])
 })
 
-it('the next tick of a queue starts when the run before has ended, and not with a poll', async () => {
+it('with overlap: queue, the next tick starts as soon as the previous run finishes', async () => {
   const virtual = virtualClient(() => ({}))
   const { world, client, process } = virtual
   const starts: number[] = []
@@ -168,7 +171,7 @@ it('the next tick of a queue starts when the run before has ended, and not with 
   expect(starts).toEqual([10, 22, 34, 46, 59])
 })
 
-it('a tick that waits for a run waits for all that this has chained, however many', async () => {
+it('a blocked tick also waits for all jobs chained after the previous run', async () => {
   const { client, world } = virtualClient(() => ({}))
   const runs: number[] = []
   const handler = handle(task, async (_, ctx) => {

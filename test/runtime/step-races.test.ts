@@ -1,4 +1,4 @@
-/** A wait that has lost a race takes no signal and no wake-up. */
+/** Checks that a wait which has lost a race consumes no signal and does not wake its job. */
 import { connect, defineJob, handle, inThread, type JobContext, retry } from 'holdfast'
 import { expect, expectTypeOf, onTestFinished, test } from 'vitest'
 import { delay } from '#dist/src/core/clock.js'
@@ -15,32 +15,35 @@ const { default: dunning, FORMS } = (await import(MODULE.href)) as {
 }
 const HOUR = 3_600_000
 
-test.each(['inline', 'thread', 'process'] as const)('losers take no signal and no wake-up: %s', async (isolation) => {
-  const hf = await connect('memory:', { logger: silent })
-  onTestFinished(() => hf.close())
-  const early = await Promise.all(FORMS.map((form) => hf.enqueue(task, form)))
-  for (const { id } of early) for (const name of ['disputed', 'disputed', 'paid']) await hf.signal(id, name, name)
-  const handler = isolation === 'inline' ? handle(task, dunning) : inThread(task, MODULE, { isolation })
-  await hf.worker({ handlers: [handler], concurrency: 1, poll: 20 })
-  for (const job of early) expect(await job.result()).toEqual(['disputed', 'disputed', 'paid'])
+test.each(['inline', 'thread', 'process'] as const)(
+  'a losing wait consumes no signal and causes no wake-up: %s',
+  async (isolation) => {
+    const hf = await connect('memory:', { logger: silent })
+    onTestFinished(() => hf.close())
+    const early = await Promise.all(FORMS.map((form) => hf.enqueue(task, form)))
+    for (const { id } of early) for (const name of ['disputed', 'disputed', 'paid']) await hf.signal(id, name, name)
+    const handler = isolation === 'inline' ? handle(task, dunning) : inThread(task, MODULE, { isolation })
+    await hf.worker({ handlers: [handler], concurrency: 1, poll: 20 })
+    for (const job of early) expect(await job.result()).toEqual(['disputed', 'disputed', 'paid'])
 
-  for (const form of FORMS) {
-    const { id, result } = await hf.enqueue(task, form).then((job) => ({ id: job.id, result: () => job.result() }))
-    const suspendedIn = async (round: number): Promise<void> => {
-      const hasBegun = async () => (await hf.steps(id)).some(({ name }) => name === `pause:${round}`)
-      await eventually(async () => (await hasBegun()) && (await hf.get(id))?.state === 'scheduled', `round ${round}`)
-      const waits = (await hf.explain(id))?.steps?.waits.map(({ name }) => name)
-      expect(waits?.sort(), form).toEqual([`disputed:${round}`, `paid:${round}`, `pause:${round}`])
+    for (const form of FORMS) {
+      const { id, result } = await hf.enqueue(task, form).then((job) => ({ id: job.id, result: () => job.result() }))
+      const suspendedIn = async (round: number): Promise<void> => {
+        const hasBegun = async () => (await hf.steps(id)).some(({ name }) => name === `pause:${round}`)
+        await eventually(async () => (await hasBegun()) && (await hf.get(id))?.state === 'scheduled', `round ${round}`)
+        const waits = (await hf.explain(id))?.steps?.waits.map(({ name }) => name)
+        expect(waits?.sort(), form).toEqual([`disputed:${round}`, `paid:${round}`, `pause:${round}`])
+      }
+      await suspendedIn(1)
+      await hf.signal(id, 'disputed', 'disputed')
+      await suspendedIn(2)
+      await hf.retryNow(id)
+      await suspendedIn(3)
+      await hf.signal(id, 'paid', 'paid')
+      expect(await result(), form).toEqual(['disputed', 'no answer', 'paid'])
     }
-    await suspendedIn(1)
-    await hf.signal(id, 'disputed', 'disputed')
-    await suspendedIn(2)
-    await hf.retryNow(id)
-    await suspendedIn(3)
-    await hf.signal(id, 'paid', 'paid')
-    expect(await result(), form).toEqual(['disputed', 'no answer', 'paid'])
-  }
-})
+  },
+)
 
 test.each(FORMS)('a rehearsal gives each signal to a live wait: %s', async (form) => {
   const signals = [
@@ -72,7 +75,7 @@ async function scene(handler: (ctx: JobContext, pause: (ms: number) => Promise<v
   }
 }
 
-test('a loser does not wake its job, and can be awaited again', async () => {
+test('a losing wait does not wake its job, and can be awaited again', async () => {
   const job = await scene(async (ctx) => {
     const answer = ctx.waitFor('answer', { timeout: '30d' })
     await Promise.race([answer, ctx.sleep('short', 10), ctx.sleep('unused', '1h')])
@@ -112,7 +115,7 @@ test('one wait that races against each step of a loop ends the loop, and adds no
 test.each([
   [0.5, 'paid'],
   [1.5, 'too late'],
-])('when a signal and a sleep are both over, the earlier one wins: signal after %d h', async (hours, winner) => {
+])('the earlier of a signal and a sleep wins when both are done: signal after %d h', async (hours, winner) => {
   const job = await scene((ctx) =>
     Promise.race([ctx.sleep('pause', '1h').then(() => 'too late'), ctx.waitFor('paid', { timeout: '1d' })]),
   )

@@ -1,4 +1,7 @@
-/** What steps do on every store alike: side by side in each kind of handler, at their limits, and over long times. */
+/**
+ * Tests step behaviour that does not depend on the store: concurrent steps in each isolation mode, limits and long
+ * waits.
+ */
 
 import { connect, defineJob, handle, inThread, type JobContext, retry } from 'holdfast'
 import { pino } from 'pino'
@@ -15,7 +18,7 @@ const task = defineJob<unknown>('task', { retry: retry.immediate(10) })
 const MODULE = new URL('../support/handlers/parallel-steps.mjs', import.meta.url)
 const DAY = 86_400_000
 
-test.each(['inline', 'thread', 'process'] as const)('steps side by side: %s', async (isolation) => {
+test.each(['inline', 'thread', 'process'] as const)('runs steps concurrently: %s', async (isolation) => {
   const hf = await connect('memory:', { logger: silent })
   onTestFinished(() => hf.close())
   const handler =
@@ -26,49 +29,52 @@ test.each(['inline', 'thread', 'process'] as const)('steps side by side: %s', as
   expect((await hf.attempts(jobs[1]?.id ?? ''))[0]?.failure).toMatchObject({ message: 'at once', step: 'fails' })
 })
 
-test.each(['inline', 'thread', 'process'] as const)('mistakes are named, and not retried: %s', async (isolation) => {
-  const lines: { code?: string; steps: string[] }[] = []
-  const hf = await connect('memory:', {
-    logger: pino({ level: 'warn' }, { write: (line) => lines.push(JSON.parse(line)) }),
-  })
-  onTestFinished(() => hf.close())
-  const module = new URL('step-mistakes.mjs', MODULE)
-  const inline = handle(task, (await import(module.href)).default)
-  await hf.worker({
-    handlers: [isolation === 'inline' ? inline : inThread(task, module, { isolation })],
-    concurrency: 1,
-  })
-  for (const [mistake, dlqCode, said] of [
-    ['timeout', 'INVALID_ARGUMENT', "ctx.waitFor('a'): timeout"],
-    ['options', 'INVALID_ARGUMENT', "ctx.waitFor('a'): timeout"],
-    ['name', 'INVALID_DURATION', "ctx.sleep('1s'): until: expected a name and then a duration"],
-    ['span', 'INVALID_DURATION', 'to 10 years'],
-    ['retry', 'INVALID_ARGUMENT', "ctx.step('a'): retry"],
-    ['run', 'INVALID_ARGUMENT', "ctx.step('a'): run"],
-    ['store', 'UNSUPPORTED', "ctx.transaction('a'): "],
-    ['rows', 'BAD_OUTPUT', '`.rows`'],
-    ['large', 'BAD_OUTPUT', 'store it elsewhere'],
-  ] as const) {
-    const job = await hf.enqueue(task, mistake)
-    await codeOf(job.result())
-    expect(await hf.get(job.id), mistake).toMatchObject({
-      dlqCode,
-      attempts: 1,
-      lastFailure: { message: expect.stringContaining(said) },
+test.each(['inline', 'thread', 'process'] as const)(
+  'reports misuse of the step API without retrying: %s',
+  async (isolation) => {
+    const lines: { code?: string; steps: string[] }[] = []
+    const hf = await connect('memory:', {
+      logger: pino({ level: 'warn' }, { write: (line) => lines.push(JSON.parse(line)) }),
     })
-  }
-  await (await hf.enqueue(task, 'unawaited')).result()
-  const warned = lines.filter(({ code }) => code?.startsWith('STEPS_'))
-  expect(warned.map(({ code, steps }) => [code, ...steps.sort()])).toEqual([
-    ['STEPS_NOT_AWAITED', 'last', 'nap', 'throws'],
-  ])
-})
+    onTestFinished(() => hf.close())
+    const module = new URL('step-mistakes.mjs', MODULE)
+    const inline = handle(task, (await import(module.href)).default)
+    await hf.worker({
+      handlers: [isolation === 'inline' ? inline : inThread(task, module, { isolation })],
+      concurrency: 1,
+    })
+    for (const [mistake, dlqCode, said] of [
+      ['timeout', 'INVALID_ARGUMENT', "ctx.waitFor('a'): timeout"],
+      ['options', 'INVALID_ARGUMENT', "ctx.waitFor('a'): timeout"],
+      ['name', 'INVALID_DURATION', "ctx.sleep('1s'): until: expected a name and then a duration"],
+      ['span', 'INVALID_DURATION', 'to 10 years'],
+      ['retry', 'INVALID_ARGUMENT', "ctx.step('a'): retry"],
+      ['run', 'INVALID_ARGUMENT', "ctx.step('a'): run"],
+      ['store', 'UNSUPPORTED', "ctx.transaction('a'): "],
+      ['rows', 'BAD_OUTPUT', '`.rows`'],
+      ['large', 'BAD_OUTPUT', 'store it elsewhere'],
+    ] as const) {
+      const job = await hf.enqueue(task, mistake)
+      await codeOf(job.result())
+      expect(await hf.get(job.id), mistake).toMatchObject({
+        dlqCode,
+        attempts: 1,
+        lastFailure: { message: expect.stringContaining(said) },
+      })
+    }
+    await (await hf.enqueue(task, 'unawaited')).result()
+    const warned = lines.filter(({ code }) => code?.startsWith('STEPS_'))
+    expect(warned.map(({ code, steps }) => [code, ...steps.sort()])).toEqual([
+      ['STEPS_NOT_AWAITED', 'last', 'nap', 'throws'],
+    ])
+  },
+)
 
 test('the key of a step is the same in every release', () => {
   expect(stepKey('default/1', 'charge')).toBe('w1K0943oUuAa2YRkvY9G23r51iqeuxDzqIx07tm1foE')
 })
 
-/** Runs one job for as long as it is ready. */
+/** Runs one job until it finishes or is suspended. */
 async function played({ client, world }: VirtualClient, run: (ctx: JobContext) => unknown, known?: string) {
   const play = async () => {
     const id = known ?? (await client.enqueue(task, 1)).id
@@ -135,7 +141,7 @@ test('receipts are written while a step runs, and not for a step that finishes q
   expect(heads).toEqual(['quick', '', 'slow'])
 })
 
-test('a sleep that is sat out shows how long it took', async () => {
+test('a short sleep that keeps its slot records its duration', async () => {
   const { steps } = await played(
     virtualClient(() => ({})),
     async ({ sleep }) => {
@@ -145,7 +151,7 @@ test('a sleep that is sat out shows how long it took', async () => {
   expect(steps.map(({ durationMs }) => durationMs)).toEqual([200, 900])
 })
 
-test('what a step gives past its timeout is not stored', async () => {
+test('does not store a result that a step returns after its timeout', async () => {
   const virtual = virtualClient(() => ({}))
   const { steps } = await played(virtual, async ({ step }) => {
     const code = await step('slow', () => delay(200, virtual.process), { timeout: 100 }).catch((error) => error.code)
@@ -154,7 +160,7 @@ test('what a step gives past its timeout is not stored', async () => {
   expect(steps).toMatchObject([{ name: 'next', value: 'TIMEOUT' }])
 })
 
-test('a wait that nobody awaits yet does not put the job away', async () => {
+test('a wait that is not awaited yet does not suspend the job', async () => {
   const virtual = virtualClient(() => ({}))
   let isThrough = false
   const { job } = await played(virtual, async (ctx) => {
@@ -166,7 +172,7 @@ test('a wait that nobody awaits yet does not put the job away', async () => {
   expect([isThrough, job?.state]).toEqual([true, 'scheduled'])
 })
 
-test('a wait without time takes a signal that has come since the run last looked', async () => {
+test('a wait with timeout 0 receives a signal that arrived during the run', async () => {
   const virtual = virtualClient(() => ({}))
   const { steps } = await played(virtual, async (ctx) => {
     await ctx.waitFor('before', { signal: 'stop', timeout: 0 })
@@ -176,7 +182,7 @@ test('a wait without time takes a signal that has come since the run last looked
   expect(steps.map(({ outcome }) => outcome)).toEqual(['timed_out', 'done', 'done'])
 })
 
-test('a slow look for signals costs no record that is written meanwhile', async () => {
+test('a slow poll for signals loses no checkpoint that is written meanwhile', async () => {
   const virtual: VirtualClient = virtualClient((store) => ({
     call: (async (type, request) => {
       const way = () => delay(type === 'job.steps' ? 300 : 0, virtual.process)
@@ -191,7 +197,7 @@ test('a slow look for signals costs no record that is written meanwhile', async 
   expect(steps).toHaveLength(41)
 })
 
-test('record 10,001 is refused before its step is called, behind a warning', async () => {
+test('warns near the checkpoint limit, and rejects checkpoint 10,001 before its step runs', async () => {
   const virtual = virtualClient(() => ({}))
   let calls = 0
   const { job, steps } = await played(virtual, async (ctx) => {
@@ -205,7 +211,7 @@ test('record 10,001 is refused before its step is called, behind a warning', asy
   expect(virtual.warnings.filter(({ code }) => code === 'STEPS_NEAR_LIMIT')).toHaveLength(1)
 })
 
-test('too much in all records, too large a signal and signal 1,001 are refused by name', async () => {
+test('rejects oversized checkpoints, an oversized signal and signal 1,001 with specific errors', async () => {
   const virtual = virtualClient(() => ({}), { payloadBytesMax: 2_000 })
   const refusals: unknown[] = []
   const { steps } = await played(virtual, async (ctx) => {
@@ -220,7 +226,7 @@ test('too much in all records, too large a signal and signal 1,001 are refused b
   expect(steps).toHaveLength(16)
 })
 
-test('a sleep until a date does not end early where the store is slow to be reached', async () => {
+test('a sleep until a date does not end early when the store is slow', async () => {
   const inMs = 500
   const virtual: VirtualClient = virtualClient((store) => ({
     call: (async (type, request) => {

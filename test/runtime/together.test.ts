@@ -1,4 +1,6 @@
-/** Whole systems without faults: two processes on one file, and a handler that never yields beside handlers that do. */
+/**
+ * End-to-end tests without faults: two processes on one SQLite file, and a handler that never yields next to others.
+ */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -17,7 +19,7 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-test('two processes on one file: 2,000 jobs, each effect exactly once, and both took part', async () => {
+test('two processes share 2,000 jobs on one file, and run each exactly once', async () => {
   const url = `sqlite:${join(folder, 'jobs.db')}`
   const effects = join(folder, 'effects')
   const hf = await connect(url)
@@ -44,7 +46,7 @@ test('two processes on one file: 2,000 jobs, each effect exactly once, and both 
   }
 }, 90_000)
 
-test('an endless loop in a thread is stopped within half a second of its grace while 50 inline jobs finish beside it', async () => {
+test('stops an endless loop in a thread soon after its grace period, while 50 inline jobs finish', async () => {
   const hf = await connect('memory:', { logger: silent })
   const loops = defineJob<unknown>('loops', { timeout: TIMEOUT_MS, retry: retry.none(), queue: 'mixed' })
   const inline = defineJob<number, number>('inline', { queue: 'mixed' })
@@ -61,7 +63,7 @@ test('an endless loop in a thread is stopped within half a second of its grace w
   const [attempt] = await hf.attempts(loop.id)
   expect(attempt).toMatchObject({ outcome: 'failed', failure: { code: 'TIMEOUT' } })
   expect(attempt?.durationMs).toBeGreaterThanOrEqual(TIMEOUT_MS)
-  // The bound is the promise itself: timeout and grace, and the end of a thread with as much to spare as the grace is long.
+  // The bound is the timeout plus the grace period, plus another 500 ms for the thread to exit.
   expect(attempt?.durationMs).toBeLessThan(TIMEOUT_MS + 1_000)
   expect(worker.activeJobs).toBe(0)
   await hf.close()

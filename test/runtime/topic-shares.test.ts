@@ -1,4 +1,6 @@
-/** How live workers share the partitions of a topic: a preference that no order depends on, and that leaves nothing standing. Assertion 105. */
+/**
+ * Tests how live workers share the partitions of a topic. Ownership is only a preference, and no partition may starve.
+ */
 import { defineJob, handle, type JobContract } from 'holdfast'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { hashOfKey, partitionOf } from '#dist/src/partitions/partition.js'
@@ -24,7 +26,7 @@ async function scene(): Promise<
     await settledAt(virtual.world, enqueued)
     const ids = (await enqueued).map(({ id }) => id)
     const dueAt = virtual.world.time + options.delay
-    // The hint of these jobs is over by then.
+    // Wait until the hint about these jobs has been handled.
     await virtual.world.run(virtual.world.time + 100)
     await settledAt(virtual.world, leave())
     await virtual.world.run(dueAt + 25)
@@ -37,12 +39,12 @@ async function scene(): Promise<
 }
 
 describe('partitions', () => {
-  // Or the world would go on while the module loads.
+  // Load the module first, or virtual time would advance while it loads.
   beforeAll(() => loadRendezvous().then(() => undefined))
 
-  // At one time or another no beat comes to tell the others.
+  // Vary the timing, so that in some cases no heartbeat is due that would refresh the assignment.
   it.each([0, 700, 1_400, 2_100, 2_800, 3_500, 4_200])(
-    '105 each has one worker of those that live, and another one at once when that leaves: after %i ms',
+    'each have one live owner, and get a new owner at once when it stops: after %i ms',
     async (passedMs) => {
       const { client, world, round } = await scene()
       const handlers = [handle(task, () => {})]
@@ -55,7 +57,7 @@ describe('partitions', () => {
     },
   )
 
-  it('105 those of one that is silent, or says nothing of topics, are taken over within 15 s', async () => {
+  it('are taken over within 15 s from a worker that sends no heartbeats or reports no topics', async () => {
     const { client, store, world, round } = await scene()
     await announce(store, [beatOf('silent', { queues: ['orders'], topics: ['orders'], concurrency: 6 })])
     await announce(store, [beatOf('earlier-release', { queues: ['orders'], concurrency: 6 })])
@@ -74,7 +76,7 @@ describe('work stealing', () => {
   const other = defineJob<number>('other', { topic: 'orders', key: (n) => n })
   const keys = Array.from({ length: 100 }, (_, key) => key)
 
-  /** A topic whose other worker is alive and claims nothing. */
+  /** Sets up a topic whose other worker is alive but claims nothing. */
   async function withStuckWorker(changes: Parameters<typeof virtualClient>[0] = () => ({})) {
     const virtual = virtualClient(changes)
     const register = { topic: 'orders', partitions: PARTITIONS, kind: 'register' as const }

@@ -1,4 +1,6 @@
-/** Jobs that may end their process: which they are, and that one worker never has two of them at once while one is on trial. C010. */
+/**
+ * Tests the quarantine of suspected poison jobs: which jobs are suspects, and that a worker runs only one at a time.
+ */
 import { type ConnectOptions, defineJob, handle, type JobHandle, type WorkerOptions } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { isSuspect, QUARANTINE_MS } from '#dist/src/actors/dispatch/quarantine.js'
@@ -9,17 +11,17 @@ import { virtualClient } from '../support/virtual-client.ts'
 const task = defineJob<string>('task', { maxCrashes: 3 })
 const OPTIONS = { maxAttempts: 5 }
 
-describe('dangerous', () => {
+describe('isSuspect', () => {
   const budget = { crashes: 0, maxCrashes: 3, attempt: 1, maxAttempts: 7 }
   it.each([
     ['that has not run', {}, false],
     ['that has crashed once', { crashes: 1, attempt: 2 }, false],
     ['that has crashed twice in a row', { crashes: 2, attempt: 3 }, true],
-    ['that has crashed twice in a row and may do so often', { crashes: 2, attempt: 3, maxCrashes: 20 }, true],
-    ['that one more crash ends by the number of crashes', { crashes: 1, attempt: 2, maxCrashes: 2 }, true],
-    ['that one more crash ends by the number of attempts', { crashes: 1, attempt: 7 }, true],
-    ['that may crash once and has not', { maxCrashes: 1 }, false],
-    ['whose last attempt failed otherwise, at its last', { attempt: 7 }, false],
+    ['that has crashed twice in a row with a high maxCrashes', { crashes: 2, attempt: 3, maxCrashes: 20 }, true],
+    ['that is one crash away from maxCrashes', { crashes: 1, attempt: 2, maxCrashes: 2 }, true],
+    ['that has crashed and is on its last attempt', { crashes: 1, attempt: 7 }, true],
+    ['that has maxCrashes 1 and has not crashed', { maxCrashes: 1 }, false],
+    ['that is on its last attempt without a crash', { attempt: 7 }, false],
   ])('a job %s', (_name, changes, expected) => {
     expect(isSuspect({ ...budget, ...changes })).toBe(expected)
   })
@@ -32,7 +34,7 @@ interface Run {
   to: number
 }
 
-/** A store that takes a millisecond for each turn, and all runs in virtual time. */
+/** Wraps a store so that each ack-and-claim call takes 1 ms, and records all handler runs in virtual time. */
 function stage(options: ConnectOptions = {}, overlapsAcks = false) {
   const runs: Run[] = []
   const claims: number[] = []
@@ -62,13 +64,13 @@ function stage(options: ConnectOptions = {}, overlapsAcks = false) {
   )
   const { world, store, client } = scene
 
-  /** Jobs that have crashed twice. */
+  /** Enqueues jobs and makes each of them crash twice. */
   async function crashed(inputs: readonly string[]): Promise<readonly JobHandle<unknown>[]> {
     const jobs = await client.enqueueMany(inputs.map((input) => ({ job: task, input, options: OPTIONS })))
     for (const nonce of ['a', 'b']) {
       const claim = { workerId: 'dead', nonce, queues: ['default'], limit: jobs.length, leaseMs: 1, keepDeadMs: null }
-      const turn = { acks: [], claims: [claim], resend: false }
-      const { claimResults } = (await store.call('job.ackAndClaim', turn)) as Reply<'job.ackAndClaim'>
+      const ackAndClaim = { acks: [], claims: [claim], resend: false }
+      const { claimResults } = (await store.call('job.ackAndClaim', ackAndClaim)) as Reply<'job.ackAndClaim'>
       expect(claimResults[0]?.jobs).toHaveLength(jobs.length)
       await world.run(world.time + 10)
       expect((await client.maintain()).reaped).toBe(jobs.length)
@@ -107,7 +109,7 @@ function stage(options: ConnectOptions = {}, overlapsAcks = false) {
     holdRenewals: () => {
       renewals = gate()
     },
-    /** Until `go` the answer to whoever gives jobs back is awaited. */
+    /** Blocks calls that release jobs until `go` is called. */
     holdReleases: () => {
       holdsReleases = true
     },
@@ -123,39 +125,36 @@ const together = (runs: readonly Run[]): number =>
 const names = (count: number): string[] => Array.from({ length: count }, (_, n) => `crashed ${n}`)
 const isCrashed = ({ input }: Run): boolean => input.startsWith('crashed')
 
-describe('dangerous jobs in one worker', () => {
-  it.each([1, 4])(
-    'with %s slots run one after the other, the only lease of their kind when they start',
-    async (slots) => {
-      const { world, client, runs, claims, crashed, work, ordinary } = stage()
-      const jobs = await crashed(names(6))
-      const others = await ordinary(8)
-      const leases: number[] = []
-      await work(
-        'w',
-        (input) => {
-          if (input !== 'fresh') {
-            // The memory store answers with what is at this moment.
-            void client.list({ state: 'running' }).then(({ jobs: held }) => {
-              leases.push(held.filter(({ crashes }) => crashes > 0).length)
-            })
-          }
-          return 100
-        },
-        { concurrency: slots },
-      )
-      await world.run(world.time + 5_000)
-      expect(runs).toHaveLength(14)
-      expect(together(runs.filter(isCrashed))).toBe(1)
-      expect(leases).toEqual(Array(6).fill(1))
-      for (const { id } of [...jobs, ...others]) expect((await client.get(id))?.state).toBe('completed')
-      // Whoever was given back was not charged.
-      for (const { id } of jobs) expect((await client.get(id))?.attempts).toBe(3)
-      expect(claims.length).toBeLessThan(2 * runs.length + 4)
-    },
-  )
+describe('suspected poison jobs in one worker', () => {
+  it.each([1, 4])('run one at a time with %s slots, and no other suspect is leased when one starts', async (slots) => {
+    const { world, client, runs, claims, crashed, work, ordinary } = stage()
+    const jobs = await crashed(names(6))
+    const others = await ordinary(8)
+    const leases: number[] = []
+    await work(
+      'w',
+      (input) => {
+        if (input !== 'fresh') {
+          // The memory store replies with its state at this exact moment.
+          void client.list({ state: 'running' }).then(({ jobs: held }) => {
+            leases.push(held.filter(({ crashes }) => crashes > 0).length)
+          })
+        }
+        return 100
+      },
+      { concurrency: slots },
+    )
+    await world.run(world.time + 5_000)
+    expect(runs).toHaveLength(14)
+    expect(together(runs.filter(isCrashed))).toBe(1)
+    expect(leases).toEqual(Array(6).fill(1))
+    for (const { id } of [...jobs, ...others]) expect((await client.get(id))?.state).toBe('completed')
+    // The releases did not use an attempt.
+    for (const { id } of jobs) expect((await client.get(id))?.attempts).toBe(3)
+    expect(claims.length).toBeLessThan(2 * runs.length + 4)
+  })
 
-  it('nothing is claimed while one is on trial, and what runs already goes on', async () => {
+  it('stop all claims during the quarantine, while running jobs continue', async () => {
     const { world, runs, claims, crashed, work, ordinary } = stage()
     await crashed(names(2))
     await ordinary(2)
@@ -168,7 +167,7 @@ describe('dangerous jobs in one worker', () => {
     expect(runs).toHaveLength(4)
   })
 
-  it('one whose lease could not be renewed is back, uncharged, before the next starts', async () => {
+  it('are released without using an attempt if their lease cannot be renewed, before the next starts', async () => {
     const { world, client, runs, crashed, work, holdRenewals } = stage()
     await crashed(names(2))
     holdRenewals()
@@ -182,7 +181,7 @@ describe('dangerous jobs in one worker', () => {
     expect((await client.list({ state: 'queued' })).jobs).toMatchObject([{ attempts: 2 }])
   })
 
-  it('another worker takes what was given back', async () => {
+  it('can be claimed by another worker after their release', async () => {
     const { world, runs, crashed, work } = stage()
     await crashed(names(2))
     for (const name of ['one', 'two']) await work(name, () => 1_000, { concurrency: 4, poll: 50 })
@@ -191,7 +190,7 @@ describe('dangerous jobs in one worker', () => {
     expect(together(runs)).toBe(2)
   })
 
-  it('one that runs for hours keeps nobody waiting for longer than its trial', async () => {
+  it('delay other jobs only for the quarantine period, even if they run for hours', async () => {
     const { world, runs, crashed, work, ordinary } = stage()
     await crashed(names(2))
     await work('w', () => 3_600_000, { concurrency: 3 })
@@ -204,7 +203,7 @@ describe('dangerous jobs in one worker', () => {
   })
 })
 
-describe('a dangerous job that waits for its start', () => {
+describe('a suspected poison job that waits to start', () => {
   async function waiting() {
     const scene = stage()
     const [first, second] = await scene.crashed(names(2))
@@ -223,7 +222,7 @@ describe('a dangerous job that waits for its start', () => {
     return { ...scene, worker, first: first?.id ?? '', stateOf }
   }
 
-  it('starts when the others are back', async () => {
+  it('starts after the other suspects are released', async () => {
     const { world, runs, go, stateOf } = await waiting()
     go()
     await world.run(world.time + 150)
@@ -231,7 +230,7 @@ describe('a dangerous job that waits for its start', () => {
     expect(await stateOf()).toEqual(['completed', 3])
   })
 
-  it('never runs when its cancellation was asked for', async () => {
+  it('never runs after a cancel request', async () => {
     const { world, client, runs, go, first, stateOf } = await waiting()
     expect(await client.cancel(first)).toBe('requested')
     go()
@@ -240,19 +239,19 @@ describe('a dangerous job that waits for its start', () => {
     expect((await stateOf())[0]).toBe('cancelled')
   })
 
-  it('never runs when its lease was lost, and the next one does', async () => {
+  it('never runs after its lease is lost, and the next suspect runs instead', async () => {
     const { world, client, worker, runs, go, first } = await waiting()
     const lost: string[] = []
     worker.on('lost', ({ jobId }) => lost.push(jobId))
     expect(await client.cancel(first, { force: true })).toBe('cancelled')
-    // The keeper hears of it with its next renewal.
+    // The lease keeper notices the loss at its next renewal.
     await world.run(world.time + 600)
     go()
     await world.run(world.time + 1_000)
     expect([lost, runs.map(({ input }) => input)]).toEqual([[first], ['crashed 1']])
   })
 
-  it('goes back uncharged when its worker stops', async () => {
+  it('is released without using an attempt when its worker stops', async () => {
     const { world, runs, worker, go, stateOf } = await waiting()
     const stopped = worker.stop()
     go()
@@ -262,7 +261,7 @@ describe('a dangerous job that waits for its start', () => {
     expect(await stateOf()).toEqual(['queued', 2])
   })
 
-  it('goes back uncharged when no slot is left for it', async () => {
+  it('is released without using an attempt when its slot is removed', async () => {
     const scene = stage()
     await scene.ordinary(1)
     const worker = await scene.work('w', (input) => (input === 'fresh' ? 3_600_000 : 100), { concurrency: 3 })
@@ -280,7 +279,7 @@ describe('a dangerous job that waits for its start', () => {
   })
 })
 
-describe('dangerous jobs that come while fast ones take all slots', () => {
+describe('suspected poison jobs while fast jobs occupy all slots', () => {
   const first = (inputs: readonly string[]) => inputs.map((input) => ({ job: task, input, options: { priority: 9 } }))
 
   it.each([
@@ -288,7 +287,7 @@ describe('dangerous jobs that come while fast ones take all slots', () => {
     [['default'], true],
     [['other', 'default'], true],
     [['default', 'other'], true],
-  ])('have their turn all the same, in the queues %j, turns overlapping: %s', async (queues, overlapsAcks) => {
+  ])('are not starved: queues %j, overlapping calls %s', async (queues, overlapsAcks) => {
     const { world, client, runs, crashed, work, ordinary } = stage({}, overlapsAcks)
     await crashed(names(3))
     await ordinary(1_000)
@@ -300,11 +299,11 @@ describe('dangerous jobs that come while fast ones take all slots', () => {
     await world.run(world.time + 10_000)
     expect(runs).toHaveLength(3 + 1_000 + 1_000 * queues.length + 100)
     const last = runs.findLastIndex(isCrashed)
-    // Most of what was claimed beyond the slots meanwhile, and of the other queue as much.
+    // Allow for the jobs that were prefetched meanwhile from each queue.
     expect(last).toBeLessThan(100 + 200 * queues.length)
   })
 
-  it('are not claimed over and over', async () => {
+  it('are not claimed and released repeatedly', async () => {
     const { world, client, runs, claims, crashed, work } = stage()
     await crashed(names(20))
     await client.enqueueMany(first([...Array(100).fill('fast'), 'long']))
@@ -318,7 +317,7 @@ describe('dangerous jobs that come while fast ones take all slots', () => {
   })
 })
 
-it('a worker is well during a trial however short its poll and the deadline of a call', async () => {
+it('a worker stays healthy during a quarantine, even with a short poll interval and call deadline', async () => {
   const { world, client, runs, crashed, work } = stage({ callDeadline: '1s' })
   await crashed(names(2))
   await work('w', () => 3_600_000, { concurrency: 3, poll: 100 })

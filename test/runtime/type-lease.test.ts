@@ -1,4 +1,7 @@
-/** Leases of types beside the worker's own: what is asked for when, by whom, and what that costs. C021. Virtual time. */
+/**
+ * Tests lease durations set per job type: when they are requested, which thread renews them, and what they cost. Runs
+ * in virtual time.
+ */
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import { BackgroundRenewer } from '#dist/src/backends/lease/background-renewer.js'
@@ -26,15 +29,15 @@ interface Renewal {
 }
 
 interface Scene extends VirtualClient {
-  /** What the main loop does, in order: calls, and handlers that begin. */
+  /** The main thread's store calls and handler starts, in order. */
   readonly acts: string[]
   readonly renewals: Renewal[]
   readonly backgroundRenewals: Renewal[]
-  /** Ids of jobs by their type. */
+  /** Job ids by job type. */
   readonly ids: Map<string, string>
-  /** The codes with which signals fired, by type. */
+  /** The abort codes of the handlers' signals, by job type. */
   readonly signals: Map<string, string>
-  /** Renewals of the main loop are not answered. */
+  /** If true, the store never replies to the main thread's renewals. */
   isCut: boolean
 }
 
@@ -45,7 +48,7 @@ interface SceneOptions {
   readonly isCut?: boolean
 }
 
-/** One job of each type in a worker of process `p` whose handlers never end. */
+/** Starts a worker with one job of each type. The handlers never finish. */
 async function scene({
   worker = {},
   types = TYPES,
@@ -59,7 +62,7 @@ async function scene({
     here?.[into].push({ at: here.world.time, leaseMs, types: leases.map(({ id }) => typeOf(id)).sort() })
   }
   const acts: string[] = []
-  let boards = 0
+  let tables = 0
   let backgroundRenewer: BackgroundRenewer | null = null
   const changes = (store: Backend): Partial<Backend> => ({
     call: (type: MessageType, request: never) => {
@@ -79,7 +82,7 @@ async function scene({
           return store.call('lease.renew', request)
         },
       })
-      const [own, id] = [backgroundRenewer, ++boards]
+      const [own, id] = [backgroundRenewer, ++tables]
       own.add(id, terms, [])
       return { isReady: true, addPage: (memory) => own.addPage(id, memory), stop: () => own.remove(id) }
     },
@@ -107,7 +110,7 @@ async function scene({
 
 const pass = ({ world }: Scene, ms: number): Promise<void> => world.run(world.time + ms)
 
-/** Another process on the same store, whose worker takes what it can. Says when it ran which type. */
+/** Starts a worker in another process on the same store. Returns the time at which it ran each job type. */
 async function other({ world, store }: Scene, worker: Partial<WorkerOptions> = {}): Promise<Map<string, number>> {
   const process = world.process('other')
   const options = { logger: silent }
@@ -118,8 +121,8 @@ async function other({ world, store }: Scene, worker: Partial<WorkerOptions> = {
   return runs
 }
 
-describe('the lease of a type', () => {
-  it('is asked for once for all of a grant and each duration, before a handler starts; then each is renewed at its own pace', async () => {
+describe('the lease duration of a job type', () => {
+  it('is requested once per claim and duration before handlers start, then renewed at its own interval', async () => {
     const here = await scene()
     const first = here.acts.indexOf('lease.renew')
     expect(here.acts.slice(first, first + 6)).toEqual([
@@ -130,7 +133,7 @@ describe('the lease of a type', () => {
       [12_000, ['slow']],
     ])
     here.renewals.length = 0
-    // Beyond the first second, in which somebody may look for cancellations.
+    // Run well past the first second, in which a check for cancellations may add a renewal.
     await pass(here, 60_000)
     const each = (leaseMs: number): readonly Renewal[] => here.renewals.filter((one) => one.leaseMs === leaseMs)
     expect(each(2_000).every(({ types }) => types.join() === 'fast,quick')).toBe(true)
@@ -145,7 +148,7 @@ describe('the lease of a type', () => {
     }
   })
 
-  it('costs a worker whose types have none, or its own, nothing', async () => {
+  it('adds no calls if it is unset or equals the duration of the worker', async () => {
     const same = defineJob<unknown>('same', { lease: LEASE_MS })
     const here = await scene({ types: [plain, same] })
     expect(here.renewals).toEqual([])
@@ -153,7 +156,7 @@ describe('the lease of a type', () => {
     expect(new Set(here.renewals.map(({ types }) => types.join()))).toEqual(new Set(['plain,same']))
   })
 
-  it('C021 is over when its process was killed, and those of other types stand; the looks for it come as often as it needs', async () => {
+  it('decides how soon each job is recovered after its process is killed', async () => {
     const here = await scene()
     here.process.kill()
     const killedAt = here.world.time
@@ -170,7 +173,7 @@ describe('the lease of a type', () => {
     }
   })
 
-  it('is the one of the claim until the first renewal has worked', async () => {
+  it('does not apply until the first renewal succeeds', async () => {
     const here = await scene({ isCut: true, types: [fast, slow] })
     here.process.kill()
     const killedAt = here.world.time
@@ -182,7 +185,7 @@ describe('the lease of a type', () => {
     }
   })
 
-  it('is given up locally in its own time when nobody renews it, and no other is', async () => {
+  it('decides when the worker gives up each lease that it cannot renew', async () => {
     const here = await scene()
     here.isCut = true
     await pass(here, 2_500)
@@ -196,7 +199,7 @@ describe('the lease of a type', () => {
     expect([...here.signals.keys()]).toEqual(['fast', 'quick', 'plain', 'slow'])
   })
 
-  it('is renewed by the thread while the main loop stands still, at its own pace', async () => {
+  it('is renewed at its own interval by the lease thread while the event loop is blocked', async () => {
     const here = await scene({ hasThread: true })
     const runs = await other(here, { reap: 50 })
     here.process.pause()
@@ -220,7 +223,7 @@ describe('the lease of a type', () => {
     expect((await here.client.health()).leases.blocks).toBe(1)
   })
 
-  it('is renewed before anything else after a gap that only it is too short for', async () => {
+  it('is renewed first after a pause that is a gap only for this duration', async () => {
     const here = await scene()
     here.process.pause()
     await pass(here, 1_500)
@@ -232,7 +235,7 @@ describe('the lease of a type', () => {
     expect([first?.leaseMs, first?.types]).toEqual([2_000, ['fast', 'quick']])
   })
 
-  it('counts for health: a block that the shortest lease does not outlast is told', async () => {
+  it('makes health() report a block that outlasts the shortest lease', async () => {
     for (const [types, problems] of [
       [[plain], 0],
       [TYPES, 1],
@@ -246,7 +249,7 @@ describe('the lease of a type', () => {
     }
   })
 
-  it('is refused by name where it is no duration, or too short', async () => {
+  it('is rejected if it is not a duration or is too short', async () => {
     for (const [lease, code] of [
       ['soon', 'INVALID_DURATION'],
       [-1, 'INVALID_DURATION'],

@@ -1,4 +1,6 @@
-/** The file in which threads and processes begin: missing from the start it is told, taken away later it ends no worker. */
+/**
+ * Tests the lookup of the entry file for threads and processes. A missing file is an error, but later removal is not.
+ */
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -8,7 +10,7 @@ import { afterEach, expect, it } from 'vitest'
 const root = mkdtempSync(join(tmpdir(), 'holdfast-worker-file-'))
 afterEach(() => rmSync(root, { recursive: true, force: true }))
 
-it('is looked for until it was found, and no more', async () => {
+it('looks for the file until it is found, then caches the path', async () => {
   const dist = join(root, 'src')
   mkdirSync(dist, { recursive: true })
   writeFileSync(join(root, 'package.json'), '{"type":"module"}')
