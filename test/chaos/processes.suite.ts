@@ -66,11 +66,7 @@ export function processesSuite({ jobs: wanted, field: make }: Chaos): void {
     await folder?.remove()
   })
 
-  it(
-    `completes ${jobs} jobs under SIGKILL, SIGSTOP past the lease and restarts`,
-    () => play(jobs),
-    90_000,
-  )
+  it(`completes ${jobs} jobs under SIGKILL, SIGSTOP past the lease and restarts`, () => play(jobs), 90_000)
 }
 
 async function play(total: number): Promise<void> {

@@ -16,10 +16,10 @@ const schemaOf = (validate: (value: unknown) => unknown) =>
 
 const ANSWERS: readonly [name: string, validate: (value: unknown) => unknown][] = [
   ['throws', broken('the schema is broken')],
-  ['gives null', () => null],
-  ['resolves to nothing', () => Promise.resolve(undefined)],
+  ['returns null', () => null],
+  ['resolves to undefined', () => Promise.resolve(undefined)],
   [
-    'gives issues that cannot be read',
+    'returns unreadable issues',
     () => ({
       get issues(): never {
         throw new Error('the schema is broken')

@@ -1,6 +1,6 @@
 /**
- * Jobs that end the process they run in, among others that do nothing wrong, with a supervisor that starts the worker again each
- * time. F6; C010.
+ * Tests poison jobs that crash their process while healthy jobs run next to them. A supervisor restarts the worker
+ * after each crash.
  */
 import { defineJob, type EnqueueOptions, type Holdfast } from 'holdfast'
 import { describe, expect, it } from 'vitest'
@@ -22,7 +22,9 @@ export function poisonSuite(context: SuiteContext): void {
   if (!isSharedByProcesses(context)) return
   const { harness } = context
 
-  /** Everything is enqueued, the bad ones among the first; ends when nothing is left to do. */
+  /**
+   * Enqueues healthy jobs with the poison jobs near the front, and restarts the worker until all jobs have finished.
+   */
   async function supervise(inputs: readonly string[], options: EnqueueOptions): Promise<Ended> {
     const hf = await harness().connect()
     const first = await hf.enqueueMany(Array.from({ length: 2 }, () => ({ job: task, input: 'good', options })))
@@ -34,7 +36,8 @@ export function poisonSuite(context: SuiteContext): void {
       while (!isOver) {
         starts += 1
         await harness().spawn('poisoned.mjs', JSON.stringify({ lease: LEASE_MS, concurrency: 4 })).exited
-        // A server's clock ends what was held; processes that bring the store's clock with them wait for it.
+        // Advancing a server's clock expires the dead worker's leases. If the store uses each process's clock, they
+        // expire in real time.
         await harness().advance(LEASE_MS)
       }
     })()
@@ -54,13 +57,13 @@ export function poisonSuite(context: SuiteContext): void {
     return jobs.map((job) => job?.attempts ?? 0)
   }
 
-  describe('poison', () => {
+  describe('poison jobs', () => {
     it(
-      'C010 a job that ends its process is dead after three deaths, and fifty others with three attempts are done',
+      'dead-letters a job after it crashes its process three times, and completes 50 jobs with three attempts each',
       async () => {
         const ended = await supervise(['exit'], { maxAttempts: 3 })
         expect(ended.deaths).toBe(3)
-        // Who ran beside it has lost attempts, which their history shows as what they were, but never the last one.
+        // Jobs that ran next to the poison job lose attempts, recorded as crashes, but never their last attempt.
         expect(Math.max(...(await attemptsOf(ended)))).toBe(3)
         const [bad = ''] = ended.bad
         expect(await ended.hf.get(bad)).toMatchObject({ state: 'dlq', dlqCode: 'MAX_ATTEMPTS_EXCEEDED', attempts: 3 })
@@ -74,7 +77,7 @@ export function poisonSuite(context: SuiteContext): void {
     )
 
     it(
-      'F6 C010 of two such jobs, one of which crashes in a thread, each costs the others two crashes at most, so that five are enough',
+      'costs other jobs at most two crashes per poison job, including one that crashes in a thread',
       async () => {
         const ended = await supervise(['crash', 'exit'], { maxAttempts: 5, maxCrashes: 5 })
         expect(Math.max(...(await attemptsOf(ended)))).toBeLessThanOrEqual(5)

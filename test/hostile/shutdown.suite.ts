@@ -1,4 +1,4 @@
-/** Stopping and closing at awkward moments: twice, during a start, in the middle of a run; every promise settles. */
+/** Tests stopping and closing at awkward moments: twice, during startup, and mid-run. Every promise must settle. */
 import { defineJob, HoldfastError, handle, inThread } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
@@ -9,7 +9,9 @@ import { over } from '../support/faulty-backend.ts'
 const task = defineJob<unknown>('task')
 const noop = inThread(task, new URL('../support/handlers/noop.mjs', import.meta.url))
 
-/** The turns of a store that is away: they are lost `before` they reach it, or their answers are `after`. */
+/**
+ * Simulates an outage for ack-and-claim calls. With `before` the request is lost, and with `after` the reply is lost.
+ */
 function flaky(where: 'before' | 'after') {
   let isCut = false
   const counts = { lost: 0, answered: 0, granted: 0 }
@@ -49,7 +51,7 @@ function flaky(where: 'before' | 'after') {
 
 export function shutdownSuite({ harness }: SuiteContext): void {
   describe('shutdown', () => {
-    it('a closed client makes no worker', async () => {
+    it('rejects starting a worker on a closed client', async () => {
       const hf = await harness().connect()
       await hf.close()
       const handlers = [handle(task, () => 1)]
@@ -57,7 +59,7 @@ export function shutdownSuite({ harness }: SuiteContext): void {
       expect(await within(codeOf(hf.runUntilEmpty({ handlers })), 'runUntilEmpty')).toBe('CLOSED')
     })
 
-    it('a client closed while its worker starts leaves no worker behind', async () => {
+    it('leaves no worker behind when the client closes during worker startup', async () => {
       for (const handler of [handle(task, () => 1), noop]) {
         const hf = await harness().connect()
         const starting = codeOf(hf.worker({ handlers: [handler] }))
@@ -67,7 +69,7 @@ export function shutdownSuite({ harness }: SuiteContext): void {
       }
     })
 
-    it('runUntilEmpty ends when its client is closed', async () => {
+    it('rejects runUntilEmpty when its client is closed', async () => {
       const hf = await harness().connect()
       const begun = gate()
       const end = gate()
@@ -84,7 +86,7 @@ export function shutdownSuite({ harness }: SuiteContext): void {
       await closing
     })
 
-    it('every close resolves when the store is closed', async () => {
+    it('resolves concurrent close() calls only after running handlers have finished', async () => {
       const hf = await harness().connect()
       const end = gate()
       const begun = gate()
@@ -106,7 +108,7 @@ export function shutdownSuite({ harness }: SuiteContext): void {
       await within(Promise.all(both), 'both')
     })
 
-    it('a worker that stops is hurried by a second stop with less patience', async () => {
+    it('shortens a pending stop when a second stop has an earlier deadline', async () => {
       const hf = await harness().connect()
       const begun = gate()
       const handler = handle(task, async (_, { signal }) => {
@@ -122,7 +124,7 @@ export function shutdownSuite({ harness }: SuiteContext): void {
       expect(await hf.get(job.id)).toMatchObject({ state: 'queued', attempts: 0 })
     })
 
-    it('close ends handlers at its deadline, and gives their jobs back; a later call may hurry an earlier one', async () => {
+    it('releases running jobs at the close deadline, which a later close() can shorten', async () => {
       const hf = await harness().connect()
       const begun = gate()
       const handler = handle(task, () => {
@@ -140,7 +142,7 @@ export function shutdownSuite({ harness }: SuiteContext): void {
       expect(await other.get(job.id)).toMatchObject({ state: 'queued', attempts: 0 })
     })
 
-    it('a worker that was stopped has no slots to give or take', async () => {
+    it('rejects adding or removing slots on a stopped worker', async () => {
       const hf = await harness().connect()
       const worker = await hf.worker({ handlers: [handle(task, () => 1)] })
       await worker.stop()
@@ -148,7 +150,7 @@ export function shutdownSuite({ harness }: SuiteContext): void {
       await expect(worker.removeSlot()).rejects.toMatchObject({ code: 'CLOSED' })
     })
 
-    it('a worker that has stopped claims nothing when a store that was away is back', async () => {
+    it('claims nothing on a stopped worker when the store becomes available again', async () => {
       const link = flaky('before')
       const hf = await harness().connect({ wrap: link.wrap })
       const worker = await hf.worker({ handlers: [handle(task, () => 1)], lease: '10m', poll: 20 })
@@ -164,7 +166,7 @@ export function shutdownSuite({ harness }: SuiteContext): void {
       expect(link.granted()).toBe(0)
     })
 
-    it('what an answer brings to a worker that has stopped goes back at once, uncharged', async () => {
+    it('releases jobs that a late reply brings to a stopped worker, without using an attempt', async () => {
       const link = flaky('after')
       const hf = await harness().connect({ wrap: link.wrap })
       const worker = await hf.worker({ handlers: [handle(task, () => 1)], lease: '10m', poll: 20 })
@@ -177,7 +179,7 @@ export function shutdownSuite({ harness }: SuiteContext): void {
       expect(await hf.get(job.id)).toMatchObject({ attempts: 0 })
     })
 
-    it('removeSlot resolves though a slot is added while it waits', async () => {
+    it('resolves removeSlot when a slot is added while it waits', async () => {
       const hf = await harness().connect()
       const end = gate()
       const worker = await harness().worker(hf, { handlers: [handle(task, () => end.passed)], concurrency: 2 })

@@ -1,6 +1,6 @@
 /**
- * Slots that cannot be freed, as a worker and its client tell of them, and handlers in processes of their own: native calls, threads that
- * run out of memory, handlers that ignore their signal. F5, F7, F46, F47; C002, C027, C126.
+ * Tests slots that cannot be freed and how they are reported, and handlers in child processes. Covers native calls,
+ * threads that run out of memory, and handlers that ignore their signal.
  */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { createServer } from 'node:http'
@@ -38,7 +38,7 @@ export function slotsSuite({ harness }: SuiteContext): void {
     const start = (handlers: readonly Handler[], options: Partial<WorkerOptions> = {}): Promise<Worker> =>
       harness().worker(hf, { handlers, ...options })
 
-    /** Starts a job that sleeps in a native call, and gives back what can be killed to wake it. */
+    /** Starts a job that blocks in a native call. Returns its id and a function that unblocks it. */
     async function sleeper(name: string, timeout: number): Promise<{ id: string; wake: () => void }> {
       const file = join(folder, name)
       const { id } = await hf.enqueue(isolated, { act: 'sleep', file, seconds: 120 }, { timeout })
@@ -46,8 +46,8 @@ export function slotsSuite({ harness }: SuiteContext): void {
       return { id, wake: () => killPid(pid) }
     }
 
-    describe('F7 threads in native calls', () => {
-      it('are replaced, up to as many as there are slots; then nothing is claimed until one of them ends', async () => {
+    describe('threads blocked in native calls', () => {
+      it('are replaced up to the number of slots, after which the worker claims nothing until one exits', async () => {
         const worker = await start([inThread(isolated, MODULE)], { concurrency: 2 })
         const [lost, recovered] = [eventsOf(worker, 'slotLost'), eventsOf(worker, 'slotRecovered')]
         const first = await sleeper('first', 100)
@@ -65,7 +65,7 @@ export function slotsSuite({ harness }: SuiteContext): void {
         await eventually(() => worker.lostSlots === 2, 'both slots are lost')
         expect(await hf.health()).toMatchObject({ ok: false, claiming: { ok: false, workers: 0, lostSlots: 2 } })
         const waiting = await hf.enqueue(isolated, { act: 'echo', value: 'at last' })
-        // Every worker that may claim has looked by the time that another of the same store has done it.
+        // Once another worker on this store has run a job, the first worker has had time to claim too.
         const witness = await start([handle(defineJob('witness', { queue: 'apart' }), () => 'seen')])
         expect(await (await hf.enqueue('witness', null, { queue: 'apart' })).result()).toBe('seen')
         await witness.stop()
@@ -80,7 +80,7 @@ export function slotsSuite({ harness }: SuiteContext): void {
       })
     })
 
-    it('F7 runUntilEmpty gives up when its slots are lost, and does not wait for what never ends', async () => {
+    it('rejects runUntilEmpty instead of hanging when all slots are lost', async () => {
       const options = { timeout: 100, maxAttempts: 1 }
       const files = [1, 2, 3, 4].map((n) => join(folder, `stuck${n}`))
       const inputs = files.map((file) => ({ act: 'sleep', file, seconds: 120 }))
@@ -89,15 +89,15 @@ export function slotsSuite({ harness }: SuiteContext): void {
         const running = hf.runUntilEmpty({ handlers: [inThread(isolated, MODULE)], concurrency: 2, killGrace: 50 })
         const refusal = { code: 'INTERNAL', message: expect.stringMatching(/cannot be terminated/) }
         await expect(within(running, 'it gives up')).rejects.toMatchObject(refusal)
-        // The slot of the first that was lost may have been used once more before the second was.
+        // The first lost slot may have been reused once before the second was lost.
         expect((await hf.stats()).counts.queued).toBeGreaterThan(0)
       } finally {
         killWritten(files)
       }
     })
 
-    describe('F5 F7 a process', () => {
-      it('is killed in a native call after its grace, and no slot is lost', async () => {
+    describe('a handler process', () => {
+      it('is killed in a native call after the grace period, without losing a slot', async () => {
         const worker = await start([inThread(isolated, MODULE, { isolation: 'process' })], { concurrency: 1 })
         const lost = eventsOf(worker, 'slotLost')
         const { id } = await sleeper('one', 300)
@@ -107,7 +107,7 @@ export function slotsSuite({ harness }: SuiteContext): void {
         expect(lost).toEqual([])
       })
 
-      it('123 is a slot that comes and goes', async () => {
+      it('is added and removed with its slot', async () => {
         const worker = await start([inThread(isolated, MODULE, { isolation: 'process' })], { concurrency: 1 })
         const jobs = await Promise.all([1, 2].map(() => hf.enqueue(isolated, { act: 'untilAborted' })))
         const begun = async () => {
@@ -122,7 +122,7 @@ export function slotsSuite({ harness }: SuiteContext): void {
         expect(await within(removed, 'removeSlot')).toBe(1)
       })
 
-      it('124 in an endless loop is ended with its worker, and the job goes back', async () => {
+      it('is killed in an endless loop when the worker stops, and its job is released', async () => {
         const worker = await start([inThread(isolated, MODULE, { isolation: 'process' })])
         const job = await hf.enqueue(isolated, { act: 'loopBeginning' })
         await eventually(async () => (await hf.get(job.id))?.progress === 'begun', 'it loops')
@@ -131,8 +131,8 @@ export function slotsSuite({ harness }: SuiteContext): void {
       })
     })
 
-    describe('F46 F47 an inline handler that ignores its signal', () => {
-      it('loses its slot, which is used again at once, and its outcome is refused when it comes', async () => {
+    describe('an inline handler that ignores its signal', () => {
+      it('frees its slot for the next job, and its late result is discarded', async () => {
         const deaf = defineJob<unknown>('deaf', { timeout: 40, retry: retry.none() })
         const end = gate()
         const worker = await start([handle(deaf, () => end.passed)], { concurrency: 1 })
@@ -140,7 +140,7 @@ export function slotsSuite({ harness }: SuiteContext): void {
         const jobs = await Promise.all([1, 2, 3].map(() => hf.enqueue(deaf, null)))
         for (const job of jobs) await expect(job.result()).rejects.toMatchObject({ code: 'JOB_DEAD' })
         expect([worker.lostSlots, lost.map(({ where }) => where)]).toEqual([3, ['inline', 'inline', 'inline']])
-        // They hold memory and no thread: the worker goes on.
+        // Abandoned inline handlers hold memory but no thread, so the worker stays healthy.
         expect((await hf.health()).claiming).toMatchObject({ ok: true, lostSlots: 3 })
         end.open()
         await eventually(() => worker.lostSlots === 0, 'all have ended')
@@ -148,7 +148,7 @@ export function slotsSuite({ harness }: SuiteContext): void {
       })
     })
 
-    it('C027 a signal that reaches fetch ends it with the reason: timeout, cancellation, shutdown', async () => {
+    it('aborts a fetch with the reason of a timeout, cancellation or shutdown', async () => {
       const server = createServer(() => {}).listen(0, '127.0.0.1')
       await new Promise((resolve) => server.once('listening', resolve))
       const { port } = server.address() as AddressInfo
@@ -185,7 +185,7 @@ export function slotsSuite({ harness }: SuiteContext): void {
       }
     })
 
-    it('C002 a thread that computes for many leases keeps its own, while inline jobs go on', async () => {
+    it('keeps the lease of a CPU-bound thread for several lease periods while inline jobs run', async () => {
       const inline = defineJob<number, number>('inline', { queue: 'mixed' })
       const worker = await start([inThread(isolated, MODULE), handle(inline, async (n) => n)], {
         lease: 800,
@@ -200,7 +200,7 @@ export function slotsSuite({ harness }: SuiteContext): void {
       expect(lost).toEqual([])
     })
 
-    it('C126 F5 a thread that runs out of memory fails its attempt by name, and its neighbours end', async () => {
+    it('reports a thread that runs out of memory as a crash, and completes the other jobs', async () => {
       const worker = await start([inThread(isolated, MODULE, { maxHeapMb: 32 })], { concurrency: 2 })
       const greedy = await hf.enqueue(isolated, { act: 'fillHeap' }, { retry: retry.immediate(2) })
       const others = await Promise.all(

@@ -1,6 +1,7 @@
 /**
- * No handler begins once its attempt is over, whatever comes between the grant and the call: a schema that takes its time, one that takes
- * the loop, a module that loads. Such an attempt ends at once, with the outcome that its reason asks for. F6, F7, C2, L13, W6.
+ * Tests that a handler never starts after its attempt has ended. Between the claim and the call there can be a slow
+ * schema, a schema that blocks the event loop, or a module that is still loading. The attempt must end immediately,
+ * with the outcome that matches the reason.
  */
 import { appendFileSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -12,15 +13,18 @@ import type { SuiteContext } from '../conformance/harness.ts'
 import { block } from '../support/block.mjs'
 import { eventually, gate, nextEvent, within } from '../support/event.ts'
 
-/** The signal's grace must play no part. */
+/** The long grace period shows that these attempts end without waiting for it. */
 const OPTIONS = { killGrace: '1h', lease: '10m', concurrency: 1, prefetch: 0 } as const
-/** Enough to be claimed in, and to begin with a module; where a busy machine needs longer, a second job is given more. */
+/**
+ * Long enough to claim the job and start loading a module. If a busy machine misses it, `begin` retries with a longer
+ * deadline.
+ */
 const DEADLINE_MS = 400
 
 const checkedBy = (validate: (value: unknown) => { value: unknown } | Promise<{ value: unknown }>) =>
   defineJob('checked', { retry: retry.none(), input: { '~standard': { version: 1, vendor: 'test', validate } } })
 
-/** A module whose `setup()` waits for a file, and whose handler writes down that it was called. */
+/** The source of a module whose `setup()` waits for a file and whose handler records each call. */
 const moduleText = (folder: string): string => `
   import { appendFileSync, existsSync } from 'node:fs'
   import { setTimeout } from 'node:timers/promises'
@@ -36,7 +40,7 @@ const moduleText = (folder: string): string => `
   }`
 
 export function startsSuite({ harness }: SuiteContext): void {
-  describe('no handler begins after its end', () => {
+  describe('a handler does not start after its attempt has ended', () => {
     let hf: Holdfast
     beforeEach(async () => {
       hf = await harness().connect()
@@ -68,7 +72,7 @@ export function startsSuite({ harness }: SuiteContext): void {
         { state: 'cancelled', lastFailure: { code: 'CANCELLED' } },
       ],
       [
-        'a cancellation by force, which takes its lease',
+        'a forced cancellation',
         () => ({}),
         async (id, worker) => {
           const lost = nextEvent(worker, 'lost')
@@ -78,14 +82,14 @@ export function startsSuite({ harness }: SuiteContext): void {
         { state: 'cancelled' },
       ],
       [
-        'the end of its worker',
+        'a worker stop',
         () => ({}),
         (_id, worker) => within(worker.stop({ deadline: 0 }), 'stop'),
         { state: 'queued', attempts: 0 },
       ],
     ]
 
-    /** The id of a job that is on its way to its handler. */
+    /** Enqueues a job and returns its id once it is claimed but has not reached its handler. */
     async function begin(
       type: string,
       input: string,
@@ -102,58 +106,52 @@ export function startsSuite({ harness }: SuiteContext): void {
       }
     }
 
-    it.each(endings)(
-      'inline: %s, while the schema of its input has not answered',
-      async (name, options, end, record) => {
-        const answer = gate()
-        let isAsked = false
-        const calls: unknown[] = []
-        const slow = checkedBy(async (value) => {
-          isAsked = true
-          await answer.passed
-          return { value }
-        })
-        const handler = handle(slow, (input) => {
-          calls.push(input)
-          return input
-        })
-        const worker = await harness().worker(hf, { handlers: [handler], ...OPTIONS })
-        const id = await begin('checked', 'unwanted', options, () => isAsked)
-        await end(id, worker)
-        await eventually(async () => (await hf.get(id))?.state !== 'running', 'it has ended')
-        expect(await hf.get(id)).toMatchObject(record)
-        expect(worker.activeJobs).toBe(0)
-        answer.open()
-        const isStopped = name === 'the end of its worker'
-        if (isStopped) await harness().worker(hf, { handlers: [handler], ...OPTIONS })
-        expect(await (await hf.enqueue('checked', 'next')).result()).toBe('next')
-        expect(calls).toEqual(isStopped ? ['unwanted', 'next'] : ['next'])
-      },
-    )
+    it.each(endings)('inline: ended by %s while input validation is pending', async (name, options, end, record) => {
+      const answer = gate()
+      let isAsked = false
+      const calls: unknown[] = []
+      const slow = checkedBy(async (value) => {
+        isAsked = true
+        await answer.passed
+        return { value }
+      })
+      const handler = handle(slow, (input) => {
+        calls.push(input)
+        return input
+      })
+      const worker = await harness().worker(hf, { handlers: [handler], ...OPTIONS })
+      const id = await begin('checked', 'unwanted', options, () => isAsked)
+      await end(id, worker)
+      await eventually(async () => (await hf.get(id))?.state !== 'running', 'it has ended')
+      expect(await hf.get(id)).toMatchObject(record)
+      expect(worker.activeJobs).toBe(0)
+      answer.open()
+      const isStopped = name === 'a worker stop'
+      if (isStopped) await harness().worker(hf, { handlers: [handler], ...OPTIONS })
+      expect(await (await hf.enqueue('checked', 'next')).result()).toBe('next')
+      expect(calls).toEqual(isStopped ? ['unwanted', 'next'] : ['next'])
+    })
 
     it.each([
-      // Enough to be claimed in on a busy machine.
+      // Long enough for the job to be claimed on a busy machine.
       ['deadline', 'DEADLINE_EXCEEDED', 800],
       ['timeout', 'TIMEOUT', 20],
-    ] as const)(
-      'inline: its %s, when the schema has held up the loop that would have told',
-      async (limit, code, ms) => {
-        let calls = 0
-        const blocking = checkedBy((value) => {
-          block(ms + 50)
-          return { value }
-        })
-        const handler = handle(blocking, () => {
-          calls += 1
-        })
-        const worker = await harness().worker(hf, { handlers: [handler], ...OPTIONS })
-        const ended = nextEvent(worker, 'dead')
-        const options = limit === 'timeout' ? { timeout: ms } : { deadline: harness().now() + ms }
-        await hf.enqueue('checked', 1, { retry: retry.none(), ...options })
-        expect(await ended).toMatchObject({ failure: { code } })
-        expect(calls).toBe(0)
-      },
-    )
+    ] as const)('inline: its %s passes while input validation blocks the event loop', async (limit, code, ms) => {
+      let calls = 0
+      const blocking = checkedBy((value) => {
+        block(ms + 50)
+        return { value }
+      })
+      const handler = handle(blocking, () => {
+        calls += 1
+      })
+      const worker = await harness().worker(hf, { handlers: [handler], ...OPTIONS })
+      const ended = nextEvent(worker, 'dead')
+      const options = limit === 'timeout' ? { timeout: ms } : { deadline: harness().now() + ms }
+      await hf.enqueue('checked', 1, { retry: retry.none(), ...options })
+      expect(await ended).toMatchObject({ failure: { code } })
+      expect(calls).toBe(0)
+    })
 
     describe.each(['thread', 'process'] as const)('in a %s', (isolation) => {
       let folder: string
@@ -167,7 +165,7 @@ export function startsSuite({ harness }: SuiteContext): void {
       const whileItLoads = endings.filter(([name]) => !/timeout|worker/.test(name))
 
       it.each(whileItLoads)(
-        'that loads its module: %s, at once, and what comes next has the module',
+        'ended by %s while the module loads, after which the next job reuses the module',
         async (_name, options, end, record) => {
           writeFileSync(at('module.mjs'), moduleText(folder))
           appendFileSync(at('open'), '')
@@ -182,7 +180,7 @@ export function startsSuite({ harness }: SuiteContext): void {
           await end(first, worker)
           await eventually(async () => (await hf.get(first))?.state !== 'running', 'it has ended')
           expect(await hf.get(first)).toMatchObject(record)
-          // The thread or process is at its module still, so this one waits for it.
+          // The thread or process is still loading the module, so this job has to wait too.
           const cancelled = nextEvent(worker, 'cancelled')
           const unwanted = await hf.enqueue(contract, 'unwanted')
           await eventually(async () => (await hf.get(unwanted.id))?.state === 'running', 'it is claimed')

@@ -1,4 +1,4 @@
-/** A lease of its own for a type of jobs, beside the worker's: on every store, and by processes that die or stand still. Case C021. */
+/** Tests per-type lease durations that override the worker's, including processes that are killed or frozen. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -13,20 +13,20 @@ import { over } from '../support/faulty-backend.ts'
 
 const FAST_MS = 2_000
 const SLOW_MS = 10_000
-/** What a reaper and a claim take on a busy machine. */
+/** Time allowed for reaping and claiming on a busy machine. */
 const SLACK_MS = 2_500
 const SHORT_MS = 600
-/** Of a worker whose types have shorter ones: if it counted, nothing would end in time. */
+/** A worker lease so long that the tests would time out if it applied instead of the type's lease. */
 const LONG_MS = 60_000
 /**
- * A stop falls where it falls: once in some 150 times between the look at the clock and the call that was then made, which no look can prevent.
- * A second try tells that from a fault.
+ * In about 1 run of 150, SIGSTOP lands between the clock check and the next call, which no check can prevent. The retry
+ * separates that from a real bug.
  */
 const STOPPED_IN_A_CALL = { retry: 1 }
 
 const task = defineJob<unknown, string>('task')
 
-/** Renewals go to the store as long as `passes` says so; the others are never answered. */
+/** Forwards renewals to the store while `passes` returns true. Other renewals never get a reply. */
 const renewing = (backend: Backend, passes: (leaseMs: number) => boolean): Backend =>
   over(backend, {
     call: (type, request) =>
@@ -39,15 +39,15 @@ const renewing = (backend: Backend, passes: (leaseMs: number) => boolean): Backe
 export function typeLeaseSuite(context: SuiteContext): void {
   const { harness } = context
 
-  /** What is left of the lease by the store's clock. */
+  /** Returns the remaining lease time by the store's clock. */
   const leftMs = async (hf: Holdfast, { id }: JobHandle<unknown>): Promise<number> =>
     ((await hf.get(id))?.leaseExpiresAt ?? Number.POSITIVE_INFINITY) - harness().now()
 
   const isOwn = (hf: Holdfast, job: JobHandle<unknown>, leaseMs: number): Promise<true> =>
     eventually(async () => (await leftMs(hf, job)) <= leaseMs, `the lease is one of ${leaseMs} ms`)
 
-  describe('leases of types', () => {
-    it('C021 a job is recovered when the lease of its type is over, and one of another type of the same worker stands', async () => {
+  describe('per-type leases', () => {
+    it("recovers a job when its type's lease expires, while other types on the same worker keep running", async () => {
       const hf = await harness().connect()
       const [short, long] = [defineJob('short', { lease: SHORT_MS }), defineJob('long', { lease: 2 * LONG_MS })]
       let isCut = false
@@ -61,7 +61,7 @@ export function typeLeaseSuite(context: SuiteContext): void {
           return end.passed
         }),
       )
-      // With its slots taken it cannot claim again what it has lost.
+      // All slots stay occupied, so this worker cannot reclaim the job that it loses.
       await harness().worker(cut, { handlers: held, lease: LONG_MS, concurrency: 3, killGrace: '15s' })
       await isOwn(hf, jobs[0], SHORT_MS)
       await eventually(async () => (await leftMs(hf, jobs[2])) > LONG_MS, 'the longest of the three')
@@ -83,7 +83,7 @@ export function typeLeaseSuite(context: SuiteContext): void {
       end.open('of the first')
     })
 
-    it('C021 where the renewal that asks for it does not get through, a longer lease is given up with the one of the claim', async () => {
+    it("loses a job after the claim's lease if the renewal to its longer lease never succeeds", async () => {
       const hf = await harness().connect()
       const long = defineJob('long', { lease: LONG_MS })
       const cut = await harness().connect({ wrap: (backend) => renewing(backend, () => false), callDeadline: SHORT_MS })
@@ -101,7 +101,7 @@ export function typeLeaseSuite(context: SuiteContext): void {
       expect(code).toBe('LEASE_LOST')
     })
 
-    it('C021 what is held when its worker stops goes back uncharged', async () => {
+    it('releases a job on stop without using an attempt', async () => {
       const hf = await harness().connect()
       const short = defineJob('short', { lease: SHORT_MS })
       const job = await hf.enqueue(short, null)
@@ -113,7 +113,7 @@ export function typeLeaseSuite(context: SuiteContext): void {
 
     if (!isSharedByProcesses(context)) return
 
-    it('C021 SIGKILL: fast is recovered in about its two seconds while slow still stands, and slow in its ten', async () => {
+    it("recovers each job after its own type's lease when the process is killed", async () => {
       const hf = await harness().connect()
       const [fast, slow] = [defineJob('fast', { lease: FAST_MS }), defineJob('slow', { lease: SLOW_MS })]
       const [quick, lengthy] = [await hf.enqueue(fast, null), await hf.enqueue(slow, null)]
@@ -123,7 +123,7 @@ export function typeLeaseSuite(context: SuiteContext): void {
       await child.kill()
       const killedAt = harness().now()
       const handlers = [fast, slow].map((type) => handle(type, () => 'of the second'))
-      // What the worker's own default makes of the two leases is part of the case.
+      // Use the default reap interval, because the test also covers how the worker derives it from the two leases.
       await hf.worker({ handlers, poll: 20 })
       await harness().advance(FAST_MS)
       expect(await quick.result({ timeout: '8s' })).toBe('of the second')
@@ -144,7 +144,10 @@ export function typeLeaseSuite(context: SuiteContext): void {
       free(): void
     }
 
-    /** A child that holds the only job, of a type with the given lease, and a worker of this process that would take it. */
+    /**
+     * Starts a child that holds the only job under the given type lease, and a worker in this process that would claim
+     * it.
+     */
     async function scene(how: 'spinUntil' | 'wait', lease: number, workerLease: number): Promise<Scene> {
       const folder = mkdtempSync(join(tmpdir(), 'holdfast-type-lease-'))
       onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
@@ -159,7 +162,7 @@ export function typeLeaseSuite(context: SuiteContext): void {
       return { hf, job, child, free: () => writeFileSync(file, '') }
     }
 
-    it('C021 a main loop that is blocked keeps a short lease, renewed at the pace of its type', async () => {
+    it('renews a short type lease in time while the event loop is blocked', async () => {
       const { hf, job, free } = await scene('spinUntil', SHORT_MS, LONG_MS)
       await isOwn(hf, job, SHORT_MS)
       const blockedAt = harness().now()
@@ -174,7 +177,7 @@ export function typeLeaseSuite(context: SuiteContext): void {
     })
 
     it(
-      'C021 stopped past the lease of its type a process renews before anything else, and what it lost can write nothing',
+      'renews first after a SIGSTOP past the type lease, and rejects writes under the lost lease',
       STOPPED_IN_A_CALL,
       async () => {
         const { hf, job, child } = await scene('wait', SHORT_MS, LONG_MS)
@@ -185,7 +188,7 @@ export function typeLeaseSuite(context: SuiteContext): void {
         child.signal('SIGCONT')
         expect(await child.line('signal')).toBe('signal LEASE_LOST')
         const first = child.lines.slice(heard).find((line) => /^(call|signal)/.test(line))
-        // A renewal that was under way when it was stopped has told already.
+        // A renewal that was in flight at the SIGSTOP may already have reported the loss.
         expect(['call lease.renew', 'signal LEASE_LOST']).toContain(first)
         child.tell('write')
         expect(await child.line('lost')).toBe(`lost ${job.id}`)
@@ -193,7 +196,7 @@ export function typeLeaseSuite(context: SuiteContext): void {
       },
     )
 
-    it('C021 stopped past the lease of its worker a process keeps the job of a type with a longer one', async () => {
+    it("keeps a job with a long type lease through a SIGSTOP past the worker's lease", async () => {
       const { hf, job, child } = await scene('wait', LONG_MS, SHORT_MS)
       await eventually(async () => (await leftMs(hf, job)) > LONG_MS / 2, 'the lease is the longer one')
       child.signal('SIGSTOP')
@@ -207,7 +210,7 @@ export function typeLeaseSuite(context: SuiteContext): void {
   })
 }
 
-/** Where one write at a time is possible, a process that is stopped in the middle of its own keeps everybody else from theirs. */
+/** Freezes the child outside a write. On a single-writer store, freezing it mid-write would block all other writers. */
 async function stopBetweenWrites(hf: Holdfast, child: Child): Promise<void> {
   for (;;) {
     child.signal('SIGSTOP')

@@ -1,4 +1,4 @@
-/** A user with exactly the commands and keys that the documentation lists can do everything, and needs each of them. */
+/** Tests that the documented ACL commands and key patterns are sufficient, and that each command is necessary. */
 
 import { connect, defineJob, handle } from 'holdfast'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -10,7 +10,7 @@ import { RedisServer } from '../support/redis-server.ts'
 import { silent } from '../support/silent.ts'
 import { job, openBackend, wholeLife } from './support.ts'
 
-/** SELECT is in use here: the tests are in database 1. */
+/** Includes SELECT because these tests use database 1. */
 const NEEDED: readonly string[] = redisCommands().filter(
   (name) => name === 'select' || !Object.hasOwn(CONDITIONAL, name),
 )
@@ -33,13 +33,13 @@ async function permit(commands: readonly string[]): Promise<void> {
   await server.command('SCRIPT', 'FLUSH')
 }
 
-/** What was refused, but for the setting that the store only looks at. */
+/** Returns the denied commands, except CONFIG GET, which is optional. */
 async function denied(): Promise<readonly string[]> {
   const log = (await server.command('ACL', 'LOG')) as readonly (readonly unknown[])[]
   return log.map((entry) => String(entry[entry.indexOf('object') + 1])).filter((name) => name !== 'config|get')
 }
 
-/** Wake-ups: a wait, one that is widened, and the token of another process. */
+/** Exercises wake-ups: starts a blocking wait, adds a queue to it, and pushes a token from another connection. */
 async function wakeUps(waiting: RedisBackend, telling: RedisBackend, name: string): Promise<void> {
   const heard: (string | null)[] = []
   const subscription = waiting.subscribe(['mail'], (queue) => heard.push(queue))
@@ -54,13 +54,13 @@ async function wakeUps(waiting: RedisBackend, telling: RedisBackend, name: strin
   other.stop()
 }
 
-/** Somebody waits for ends, and is told of one by another process. */
+/** Exercises completion notifications: one connection subscribes and another finishes jobs. */
 async function ends(waiting: RedisBackend, telling: RedisBackend, name: string): Promise<void> {
   let heard = 0
   const stop = waiting.awaitEnds('mail', () => {
     heard += 1
   })
-  // What is told when it begins to listen counts as heard as well.
+  // The listener also fires once when the subscription starts, so wait for two calls.
   for (let round = 0; heard < 2 && (await denied()).length === 0; round += 1) {
     await put(telling, { id: `mail/${name}-e${round}`, queue: 'mail' })
     await settle(telling, complete(await claimOne(telling, { queues: ['mail'] })))
@@ -74,7 +74,7 @@ async function everything(): Promise<void> {
     const other = await openBackend(url, NAMESPACE)
     try {
       await wholeLife(backend, 'one')
-      // All that waits is cancelled: the order that is empty then is deleted.
+      // Cancelling the last waiting job deletes the emptied queue index.
       await backend.call('job.enqueue', { jobs: [{ ...job('z'), id: 'z/1', queue: 'z' }] })
       await backend.call('job.cancel', { ids: ['z/1'], force: false, keepMs: 0 })
       await wakeUps(backend, other, 'one')
@@ -87,14 +87,14 @@ async function everything(): Promise<void> {
   }
 }
 
-test('the list has no command that Redis calls dangerous but INFO', async () => {
+test('requires no command in the @dangerous category except INFO and CLUSTER subcommands', async () => {
   const dangerous = (await server.command('ACL', 'CAT', 'dangerous')) as readonly Buffer[]
   const names = new Set(dangerous.map(String))
   expect(redisCommands().filter((name) => names.has(name) && !name.startsWith('cluster|'))).toEqual(['info'])
 })
 
 describe('a user with exactly these commands', () => {
-  test('can do all there is to do, after SCRIPT FLUSH and a lost connection too', async () => {
+  test('can run every operation, also after SCRIPT FLUSH and a reconnect', async () => {
     await permit(NEEDED)
     await everything()
     await server.command('SCRIPT', 'FLUSH')
@@ -109,7 +109,7 @@ describe('a user with exactly these commands', () => {
     expect(await denied()).toEqual([])
   })
 
-  test('does not see how often the server flushes, and is told so', async () => {
+  test("gets 'unknown' as the appendfsync setting", async () => {
     await permit(NEEDED)
     const backend = await openBackend(url, NAMESPACE)
     const { details } = await backend.call('store.health', {})
@@ -142,7 +142,7 @@ describe('a user with exactly these commands', () => {
       (error: Error & { code?: string }) => error.code,
     )
     expect(await eventually(async () => (await denied()).at(-1) ?? false, `a refusal of ${name}`)).toBe(name)
-    // Hints: without them a poll finds what there is.
+    // These commands only serve notifications. Without them, polling still finds the jobs.
     if (!['blpop', 'pexpire', 'publish', 'subscribe'].includes(name)) expect(failed).toBe('STORE_DENIED')
   })
 })

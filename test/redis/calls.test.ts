@@ -1,4 +1,6 @@
-/** What the store makes of its calls: their order, what half of them done means, what is looked up again, and what is refused at once. */
+/**
+ * Tests how the Redis store issues its calls: their order, partial failures, cached lookups and immediate rejections.
+ */
 import { randomBytes } from 'node:crypto'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 import type { RedisReply } from '#dist/src/backends/redis/connection/servers.js'
@@ -36,13 +38,13 @@ const QUEUES = { listFor: () => null, ready: () => {}, left: () => {}, strange: 
 const STORE = { clock: systemClock, timers: systemTimers, queues: QUEUES, onEnded: () => {} }
 const fresh = (): string => `test-${randomBytes(6).toString('hex')}`
 
-/** A store whose calls a test sees and answers itself. */
+/** Creates a store whose calls the test observes and answers. */
 function scripted(): { readonly servers: ScriptedServers; readonly store: RedisStore } {
   const servers = new ScriptedServers()
   return { servers, store: new RedisStore(new RedisSession(servers, 'ns'), STORE) }
 }
 
-/** The same before a real server, on which a test makes single calls fail. */
+/** Creates a scripted store that forwards to a real server, so that the test can fail single calls. */
 async function faulty(namespace: string): Promise<{ readonly servers: ScriptedServers; readonly store: RedisStore }> {
   const real = await open(server.url)
   const { servers } = scripted()
@@ -54,7 +56,7 @@ async function faulty(namespace: string): Promise<{ readonly servers: ScriptedSe
   return { servers, store: new RedisStore(session, STORE) }
 }
 
-test('among 2,000 queues scripts look only near those that have jobs, and miss none', async () => {
+test('probes only the groups of queues that have jobs among 2,000 queues, and misses none', async () => {
   const { servers, store } = await faulty(fresh())
   const queues = Array.from({ length: 2_000 }, (_, index) => `l${index}`)
   await Promise.all(queues.map((queue) => store.registry.note(queue)))
@@ -87,13 +89,13 @@ function failing(servers: ScriptedServers, isMeant: (sent: Sent) => boolean): vo
 
 const inQueue = (queue: string, id: string) => job(id, { id: `${queue}/${id}`, queue })
 const namesOf = ({ sent }: ScriptedServers): readonly string[] => sent.map(({ name }) => name)
-/** Of one plain job. */
+/** The reply for adding one plain job. */
 const ADDED: RedisReply = Buffer.from('q')
 const STORED: RedisReply = [Buffer.from('q'), [], Buffer.from('')]
 const NOTHING_DUE: RedisReply = [Buffer.from(''), Buffer.from('1'), Buffer.from(''), Buffer.from(''), [], [], [], []]
 
-describe('a call that was done in part', () => {
-  test('is unknown: a turn whose first queue gave jobs', async () => {
+describe('a partly applied call', () => {
+  test("has outcome 'unknown' if a claim fails after its first queue returned jobs", async () => {
     const { servers, store } = await faulty(fresh())
     await store.handlers['job.enqueue']({ jobs: [inQueue('a', '1'), inQueue('b', '2')] })
     const { answer } = servers
@@ -105,7 +107,7 @@ describe('a call that was done in part', () => {
     expect(claimResults[0]?.jobs.map(({ id }) => id)).toContain('a/1')
   })
 
-  test('is unknown: an enqueue of which one queue was stored', async () => {
+  test("has outcome 'unknown' if an enqueue stored the jobs of only one queue", async () => {
     const { servers, store } = scripted()
     servers.answer = ({ name, keys }) =>
       keys[0]?.includes('hf:{') && keys[0].includes(':b}')
@@ -117,7 +119,7 @@ describe('a call that was done in part', () => {
     expect(await failureOf(none)).toMatchObject({ outcome: 'notDone' })
   })
 
-  test('is not: a turn on one queue that did not come through', async () => {
+  test("has outcome 'notDone' if a claim on a single queue never reached the server", async () => {
     const { servers, store } = scripted()
     servers.answer = notDone
     const turn = store.handlers['job.ackAndClaim']({ acks: [], claims: [claim({ queues: ['a'] })], resend: false })
@@ -126,7 +128,7 @@ describe('a call that was done in part', () => {
 })
 
 describe('the order of calls', () => {
-  test('a queue is noted before a job is sent to it, once', async () => {
+  test('registers a queue once, before its first job', async () => {
     const { servers, store } = scripted()
     const noted = gate()
     servers.answer = async ({ name }) => {
@@ -143,7 +145,7 @@ describe('the order of calls', () => {
     expect(namesOf(servers)).toEqual(['queue_register', 'job_add', 'job_add'])
   })
 
-  test('a queue that could not be noted gets no job', async () => {
+  test('sends no job to a queue whose registration failed', async () => {
     const { servers, store } = scripted()
     servers.answer = ({ name }) => (name === 'queue_register' ? notDone() : Promise.resolve(STORED))
     const enqueued = store.handlers['job.enqueue']({ jobs: [inQueue('a', '1')] })
@@ -151,7 +153,7 @@ describe('the order of calls', () => {
     expect(servers.count('job_add')).toBe(0)
   })
 
-  test('a claim waits while a change of server is dealt with; what has ended is told at once', async () => {
+  test('holds claims back during a server change, but sends acks immediately', async () => {
     const { servers, store } = scripted()
     const dealtWith = gate()
     servers.settled = () => dealtWith.passed
@@ -173,8 +175,8 @@ describe('the order of calls', () => {
   })
 })
 
-describe('a claim that is sent again', () => {
-  test('finds all of its first grant, however many leases there are, and none of another', async () => {
+describe('a resent claim', () => {
+  test('returns all of its own jobs and no others, regardless of the number of leases', async () => {
     const { store } = await faulty(fresh())
     const ids = Array.from({ length: 1_100 }, (_, number) => `${number}`)
     await store.handlers['job.enqueue']({ jobs: ids.map((id) => job(id)) })
@@ -190,8 +192,8 @@ describe('a claim that is sent again', () => {
   })
 })
 
-describe('the clock of the server alone counts', () => {
-  test.each([-3_600_000, 3_600_000])('by %i ms', async (aheadMs) => {
+describe("the server's clock", () => {
+  test.each([-3_600_000, 3_600_000])('determines delays and deadlines when it is off by %i ms', async (aheadMs) => {
     clock.set(aheadMs)
     const { store } = await faulty(fresh())
     const serverMs = Date.now() + aheadMs
@@ -206,7 +208,7 @@ describe('the clock of the server alone counts', () => {
     expect(Math.abs((claimResults[0]?.jobs[0]?.deadlineInMs ?? 0) - 60_000)).toBeLessThan(10_000)
   })
 
-  test('when queues that are out of use are dropped', async () => {
+  test('determines when unused queues are dropped', async () => {
     const { servers, store } = await faulty(fresh())
     await store.handlers['queue.policy']({ changes: [{ queue: 'a', paused: false }] })
     const listed = () => store.registry.list()
@@ -219,8 +221,8 @@ describe('the clock of the server alone counts', () => {
   })
 })
 
-describe('a look for leases that ran out', () => {
-  test('is one call while no queue is new, and sees one that another process made', async () => {
+describe('the check for expired leases', () => {
+  test('takes one call while no queue is new, and finds a queue that another process created', async () => {
     const namespace = fresh()
     const [{ servers, store }, other] = [await faulty(namespace), await faulty(namespace)]
     const put = (queue: string) => other.store.handlers['job.enqueue']({ jobs: [inQueue(queue, '1')] })
@@ -250,8 +252,8 @@ describe('a look for leases that ran out', () => {
   })
 })
 
-describe('a list of all queues', () => {
-  test('page by page has every job once', async () => {
+describe('a job list across all queues', () => {
+  test('returns every job once across pages', async () => {
     const { store } = await faulty(fresh())
     const ids = ['a', 'b', 'c'].flatMap((queue) => ['1', '2', '3', '4'].map((id) => inQueue(queue, id)))
     for (const each of ids) await store.handlers['job.enqueue']({ jobs: [each] })
@@ -269,8 +271,8 @@ describe('a list of all queues', () => {
   })
 })
 
-describe('another server', () => {
-  test('without the data of the one before is told of its queues anew', async () => {
+describe('a changed server', () => {
+  test('gets the queues registered again if it lost its data', async () => {
     const own = await RedisServer.start()
     closers.push(() => own.stop())
     const store = await openBackend(own.url, 'ns')
@@ -284,7 +286,7 @@ describe('another server', () => {
     expect(await own.command('ZRANGE', 'hf:{ns}:lanes', 0, -1)).toEqual(['mail'])
   })
 
-  test('with a later keyspace is refused', async () => {
+  test('is rejected if its keyspace version is newer', async () => {
     const namespace = fresh()
     await server.command('SET', `hf:{${namespace}}:keyspace`, '2')
     expect(await failureOf(openBackend(server.url, namespace))).toMatchObject({

@@ -1,4 +1,4 @@
-/** What is left after a store is closed, or was never opened: no connection, no timer, no rejection that nobody heard. */
+/** Tests that a closed store, or a failed open, leaves no connection, timer or unhandled rejection behind. */
 import { execFile } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
@@ -36,7 +36,7 @@ async function startProxy(): Promise<FaultProxy> {
 const connections = async (): Promise<number> =>
   String(await server.command('CLIENT', 'LIST')).split('name=holdfast:').length - 1
 
-test('opened and closed a thousand times, no connection is left', async () => {
+test('leaves no connection after 1,000 opens and closes', async () => {
   for (let round = 0; round < 50; round += 1) {
     const stores = await Promise.all(Array.from({ length: 20 }, () => open(server.url)))
     await Promise.all(
@@ -49,26 +49,23 @@ test('opened and closed a thousand times, no connection is left', async () => {
   await eventually(async () => (await connections()) === 0, 'no connection left')
 })
 
-test.each(['blackhole', 'stall'] as const)(
-  'in a %s it closes within two seconds, and what is under way ends',
-  async (fault) => {
-    const proxy = await startProxy()
-    const store = await open(proxy.url)
-    const wait = failureOf(store.pop(['l'], 30_000))
-    await eventually(() => store.isWaiting, 'the wait')
-    proxy.set(fault)
-    const call = failureOf(store.run(INCREMENT, ['n'], []))
-    const startedMs = performance.now()
-    await store.close()
-    expect(performance.now() - startedMs).toBeLessThan(500)
-    expect(await wait).toMatchObject({ code: 'CLOSED' })
-    expect(await call).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'unknown' })
-    expect(await failureOf(store.run(INCREMENT, ['n'], []))).toMatchObject({ code: 'CLOSED', outcome: 'notDone' })
-    await store.close()
-  },
-)
+test.each(['blackhole', 'stall'] as const)('closes promptly during a %s and rejects pending calls', async (fault) => {
+  const proxy = await startProxy()
+  const store = await open(proxy.url)
+  const wait = failureOf(store.pop(['l'], 30_000))
+  await eventually(() => store.isWaiting, 'the wait')
+  proxy.set(fault)
+  const call = failureOf(store.run(INCREMENT, ['n'], []))
+  const startedMs = performance.now()
+  await store.close()
+  expect(performance.now() - startedMs).toBeLessThan(500)
+  expect(await wait).toMatchObject({ code: 'CLOSED' })
+  expect(await call).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'unknown' })
+  expect(await failureOf(store.run(INCREMENT, ['n'], []))).toMatchObject({ code: 'CLOSED', outcome: 'notDone' })
+  await store.close()
+})
 
-test('while it connects it closes at once', async () => {
+test('closes immediately while connecting', async () => {
   const proxy = await startProxy()
   const store = await open(proxy.url)
   proxy.set('blackhole')
@@ -79,13 +76,13 @@ test('while it connects it closes at once', async () => {
   expect(performance.now() - startedMs).toBeLessThan(200)
 })
 
-test('between two tries it closes at once', async () => {
+test('closes immediately during the reconnect backoff', async () => {
   const proxy = await startProxy()
   const random = { next: () => 0.999, bytes: (count: number) => new Uint8Array(count) }
   const store = await open(proxy.url, { random })
   proxy.set('refuse')
   proxy.reset()
-  // The pause after the fifth failure is a second long.
+  // The backoff after the fifth failure is one second.
   await eventually(() => proxy.counters.refused >= 5, 'five failures')
   const failedMs = performance.now()
   await eventually(() => performance.now() - failedMs > 100, 'the pause')
@@ -94,7 +91,7 @@ test('between two tries it closes at once', async () => {
   expect(performance.now() - startedMs).toBeLessThan(400)
 })
 
-test("a caller's client is neither used nor closed", async () => {
+test("neither uses nor closes the caller's client", async () => {
   const client = new Redis({ port: server.port, host: '127.0.0.1', db: 2 })
   await client.set('x', '1')
   const location = locationOfClient(client)
@@ -115,7 +112,7 @@ test("a caller's client is neither used nor closed", async () => {
   client.disconnect()
 })
 
-test('a process can end after it closed, though the server hangs, and heard of no unhandled rejection', async () => {
+test('lets the process exit after close while the server hangs, with no unhandled rejection', async () => {
   const proxy = await startProxy()
   const dist = fileURLToPath(new URL('../../dist/src/', import.meta.url))
   const script = `

@@ -1,4 +1,6 @@
-/** A Cluster of which one node is behind a network that fails: its calls say so in time, those of the others go on. */
+/**
+ * Tests a Cluster with network faults on one node. Calls to that node fail in time, and calls to other nodes continue.
+ */
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { RedisServers } from '#dist/src/backends/redis/connection/servers.js'
 import { slotOf } from '#dist/src/backends/redis/connection/slot-map.js'
@@ -43,14 +45,14 @@ const increment = (key = KEY): Promise<unknown> => store.run(INCREMENT, [key], [
 
 const healed = (): Promise<unknown> => eventually(() => increment().catch(() => null), 'a call that comes through')
 
-test('a cut reply is unknown and the call is not sent again', async () => {
+test("reports outcome 'unknown' for a cut reply and does not resend the call", async () => {
   await increment()
   proxy.set({ mode: 'cutReply', times: 1 })
   expect(await failureOf(increment())).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'unknown' })
   expect(await healed()).toBe(3)
 })
 
-test.each(['blackhole', 'stall'] as const)('a node in a %s holds up its own calls only', async (fault) => {
+test.each(['blackhole', 'stall'] as const)('delays only the calls to a node that is in a %s', async (fault) => {
   await increment()
   proxy.set(fault)
   const failure = failureOf(increment())
@@ -58,7 +60,7 @@ test.each(['blackhole', 'stall'] as const)('a node in a %s holds up its own call
   await Promise.all(OTHERS.map(increment))
   expect(performance.now() - startedMs).toBeLessThan(CALL_MS / 2)
   expect(await failure).toMatchObject({ code: 'STORE_TIMEOUT', outcome: 'unknown' })
-  // From here on nothing is sent to it, so nothing is done.
+  // From now on no call is sent to that node, so the outcome is 'notDone'.
   for (let call = 0; call < 3; call += 1) {
     const { code, outcome } = await failureOf(increment())
     expect([code, outcome]).toEqual(['STORE_UNAVAILABLE', 'notDone'])
@@ -68,7 +70,7 @@ test.each(['blackhole', 'stall'] as const)('a node in a %s holds up its own call
   await healed()
 })
 
-test('a node that refuses is found again', async () => {
+test('reconnects to a node that refused connections', async () => {
   await increment()
   proxy.set('refuse')
   proxy.reset()
@@ -78,7 +80,7 @@ test('a node that refuses is found again', async () => {
   expect(await healed()).toBe(2)
 })
 
-test('a wait at a node that hangs is ended by close', async () => {
+test('rejects a blocking wait on a hanging node when the store closes', async () => {
   const wait = failureOf(store.pop(['{a}l'], 30_000))
   await eventually(() => store.isWaiting, 'the wait')
   proxy.set('blackhole')

@@ -1,4 +1,7 @@
-/** A Cluster at work while its slots move and its nodes die: nothing accepted is lost or done in part, and work goes on soon after. */
+/**
+ * Tests a Cluster under load while slots migrate and nodes die. No accepted job is lost or partly applied, and work
+ * resumes quickly.
+ */
 import { readFileSync } from 'node:fs'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { QueueKeys, registryKey } from '#dist/src/backends/redis/key.js'
@@ -27,7 +30,7 @@ afterEach(async () => {
   scene = undefined
 })
 
-/** A replica has what is accepted, so that a failover loses nothing. */
+/** Uses `waitReplicas=1` so that a failover loses no accepted write. */
 const start = async (isSplit = false): Promise<ClusterScene> => {
   scene = await ClusterScene.start(cluster, `${cluster.url}?waitReplicas=1`, isSplit)
   return scene
@@ -38,13 +41,13 @@ async function refusals(node: RedisServer, word: string): Promise<number> {
   return Number(new RegExp(`errorstat_${word}:count=(\\d+)`).exec(stats)?.[1] ?? 0)
 }
 
-/** Resolves when a client was told so since then. */
+/** Resolves once the node has sent another error reply with this prefix. */
 async function isTold(node: RedisServer, word: string): Promise<void> {
   const before = await refusals(node, word)
   await lookFor(`${word} is said`, async () => ((await refusals(node, word)) > before ? true : undefined))
 }
 
-/** Starts it again as a replica that has caught up. */
+/** Restarts the nodes and waits until every primary has a replica that has caught up. */
 async function bringBack(...nodes: readonly RedisServer[]): Promise<void> {
   await Promise.all(nodes.map((node) => node.restart()))
   await cluster.inOrder()
@@ -59,19 +62,19 @@ async function bringBack(...nodes: readonly RedisServer[]): Promise<void> {
 }
 
 let scenes = 0
-/** Each takes a quarter of a minute: a slice has some of them. */
+/** Registers a test. Each takes about 15 s, so a test slice runs only some of them. */
 function play(title: string, options: { readonly timeout: number }, run: () => Promise<void>): void {
   if (hasTurn(scenes, 3)) it(title, options, run)
   scenes += 1
 }
 
-/** Told with HOLDFAST_FIGURES, in milliseconds. */
+/** Timings in milliseconds, printed if HOLDFAST_FIGURES is set. */
 const figures: Record<string, number> = {}
 afterAll(() => {
   if (process.env.HOLDFAST_FIGURES !== undefined) console.log(figures)
 })
 
-/** Work goes on in each of these queues, soon. */
+/** Asserts that work resumes in each queue within `RESUME_MS`. */
 async function goesOn(at: ClusterScene, queues: readonly string[], what: string): Promise<void> {
   const times = await Promise.all(queues.map((queue) => at.resumes(queue)))
   figures[`${what}: until work goes on`] = Math.max(...times)
@@ -79,7 +82,7 @@ async function goesOn(at: ClusterScene, queues: readonly string[], what: string)
   await at.works()
 }
 
-/** Nothing is wrong in the end, and who is idle is woken. */
+/** Asserts that the final state is consistent and that idle workers are still woken. */
 async function endsWell(at: ClusterScene, what: string): Promise<void> {
   await at.settle()
   const wakeMs = await at.wakeUpMs()
@@ -88,7 +91,7 @@ async function endsWell(at: ClusterScene, what: string): Promise<void> {
   expect(wakeMs).toBeLessThan(WAKE_MS)
 }
 
-play('F29 a busy queue is moved in halves, there and back', { timeout: TEST_MS }, async () => {
+play('keeps working while a busy queue migrates back and forth', { timeout: TEST_MS }, async () => {
   const at = await start()
   const [queue = ''] = at.queues
   const slot = at.slotOf(queue)
@@ -103,7 +106,7 @@ play('F29 a busy queue is moved in halves, there and back', { timeout: TEST_MS }
     await migration.finish()
     await goesOn(at, [queue], `move ${round}`)
   }
-  // Where wake-ups and the registry of queues are.
+  // This slot holds the wake-up lists and the queue registry.
   const own = slotOf(registryKey(at.stage.namespace))
   const registry = await cluster.migrate(own, await cluster.otherMaster(await cluster.masterOf(own)))
   await registry.moveKeys(1)
@@ -114,7 +117,7 @@ play('F29 a busy queue is moved in halves, there and back', { timeout: TEST_MS }
 })
 
 play(
-  'F29 the slot of a topic is moved in halves, there and back, and every customer is served in order',
+  'keeps every key in order while the slot of a topic migrates back and forth',
   {
     timeout: TEST_MS,
   },
@@ -158,45 +161,41 @@ play(
   },
 )
 
-play('F28 a primary is killed, its replica takes over, and it comes back', { timeout: TEST_MS }, async () => {
+play('keeps working when a primary fails over and rejoins', { timeout: TEST_MS }, async () => {
   const at = await start()
   const [queue = ''] = at.queues
   for (const round of [1, 2]) {
     const { killed, promoted } = await cluster.failover(at.slotOf(queue))
     expect(promoted).not.toBe(killed)
-    // Until it is back, writes have no replica to go to.
+    // Until the node is back, writes have no replica to confirm them.
     await bringBack(killed)
     await goesOn(at, at.queues, `failover ${round}`)
   }
   await endsWell(at, 'failovers')
 })
 
-play(
-  'F28 worker processes for the queues of other primaries go on while one is away',
-  { timeout: TEST_MS },
-  async () => {
-    const at = await start(true)
-    const [queue = ''] = at.queues
-    const sick = await cluster.masterOf(at.slotOf(queue))
-    const owners = await Promise.all(at.queues.map((each) => cluster.masterOf(at.slotOf(each))))
-    const others = at.queues.filter((_queue, index) => owners[index] !== sick)
-    expect(others).toHaveLength(4)
-    let isOver = false
-    const failover = cluster.failover(at.slotOf(queue)).then(({ killed }) => {
-      isOver = true
-      return killed
-    })
-    const times = await Promise.all(others.map((each) => at.resumes(each, 30)))
-    expect(isOver).toBe(false)
-    figures['thirty jobs in queues of other primaries'] = Math.max(...times)
-    await bringBack(await failover)
-    await goesOn(at, at.queues, 'split crew')
-    await endsWell(at, 'split crew')
-  },
-)
+play('keeps serving the queues of other primaries while one primary is down', { timeout: TEST_MS }, async () => {
+  const at = await start(true)
+  const [queue = ''] = at.queues
+  const sick = await cluster.masterOf(at.slotOf(queue))
+  const owners = await Promise.all(at.queues.map((each) => cluster.masterOf(at.slotOf(each))))
+  const others = at.queues.filter((_queue, index) => owners[index] !== sick)
+  expect(others).toHaveLength(4)
+  let isOver = false
+  const failover = cluster.failover(at.slotOf(queue)).then(({ killed }) => {
+    isOver = true
+    return killed
+  })
+  const times = await Promise.all(others.map((each) => at.resumes(each, 30)))
+  expect(isOver).toBe(false)
+  figures['thirty jobs in queues of other primaries'] = Math.max(...times)
+  await bringBack(await failover)
+  await goesOn(at, at.queues, 'split crew')
+  await endsWell(at, 'split crew')
+})
 
 play(
-  'F28 two of three primaries are gone, the rest says CLUSTERDOWN, and they come back',
+  'recovers from CLUSTERDOWN after two of three primaries restart',
   {
     timeout: TEST_MS,
   },

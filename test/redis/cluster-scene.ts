@@ -1,4 +1,7 @@
-/** A Cluster at work: two worker processes on queues of every primary and a producer process for each of these, and what is held against them at the end. */
+/**
+ * Puts a Cluster under load and checks the result. Two worker processes serve queues on every primary, and each primary
+ * has a producer process.
+ */
 import { writeFileSync } from 'node:fs'
 import { defineJob, type Holdfast } from 'holdfast'
 import { expect } from 'vitest'
@@ -12,7 +15,7 @@ import { type Dump, Dumper } from './dump.ts'
 import { recount } from './recount.ts'
 import { RedisStage } from './stage.ts'
 
-/** Polls as by default, so that a start within half of a second was a wake-up. */
+/** Uses the default poll interval, so a start within half a second must come from a wake-up. */
 const WORKER = { lease: 2000, reap: 200, concurrency: 4, workMs: 10 } as const
 const PRODUCTION = { from: 0, to: 100_000, batch: 4, everyMs: 40 } as const satisfies Production
 const task = defineJob<object>('task')
@@ -20,7 +23,7 @@ const task = defineJob<object>('task')
 export const slotOfQueue = (namespace: string, queue: string): number =>
   slotOf(new QueueKeys(namespace, queue).key('defs'))
 
-/** Two queues of each primary, as pairs. */
+/** Returns a pair of queue names for each primary. */
 export async function queuesOfAll(cluster: RedisCluster, namespace: string): Promise<readonly (readonly string[])[]> {
   const queues = new Map<number, string[]>()
   for (let n = 0; [...queues.values()].flat().length < 6; n += 1) {
@@ -31,7 +34,7 @@ export async function queuesOfAll(cluster: RedisCluster, namespace: string): Pro
   return [...queues.values()]
 }
 
-/** What all primaries have of a namespace. */
+/** Dumps the namespace from all primaries. */
 export async function dumpOf(cluster: Pick<RedisCluster, 'nodes'>, namespace: string): Promise<Dump> {
   const all = new Map<string, Dump extends ReadonlyMap<string, infer C> ? C : never>()
   for (const node of cluster.nodes) {
@@ -75,7 +78,9 @@ export class ClusterScene {
     this.#producers = parts.producers
   }
 
-  /** Resolves when every queue has had work done. `isSplit`: the queues of each primary have a worker process of their own. */
+  /**
+   * Resolves once every queue has processed jobs. With `isSplit`, each primary's queues get their own worker process.
+   */
   static async start(cluster: RedisCluster, url: string, isSplit = false): Promise<ClusterScene> {
     const stage = new RedisStage()
     const { namespace } = stage
@@ -109,7 +114,7 @@ export class ClusterScene {
     return [...this.ledger().runs].reduce((sum, [id, runs]) => sum + (id.startsWith(`${queue}/`) ? runs.length : 0), 0)
   }
 
-  /** How long it takes until so many more jobs of the queue have started. */
+  /** Returns the milliseconds until `jobs` more jobs of the queue have started. */
   async resumes(queue: string, jobs = 1): Promise<number> {
     const before = this.startsIn(queue)
     const sinceMs = performance.now()
@@ -117,12 +122,12 @@ export class ClusterScene {
     return performance.now() - sinceMs
   }
 
-  /** Resolves when every queue has had much to do. */
+  /** Resolves once every queue has started 20 more jobs. */
   async works(): Promise<void> {
     await Promise.all(this.queues.map((queue) => this.resumes(queue, 20)))
   }
 
-  /** Ends the production, waits for the last job, and looks for anything that is not as it must be. */
+  /** Stops the producers, waits for the last job, and checks all invariants. */
   async settle(): Promise<void> {
     for (const each of this.#producers) each.tell('stop')
     await Promise.all(this.#producers.map((each) => each.line('done')))
@@ -135,7 +140,10 @@ export class ClusterScene {
     expect(recount(await dumpOf(this.cluster, this.stage.namespace), this.stage.namespace)).toEqual([])
   }
 
-  /** Time from an enqueue to an idle worker's start, the longest of all queues; of three rounds the best, since the machine may be busy. */
+  /**
+   * Returns the time from enqueue to start on an idle worker, for the slowest queue. Takes the best of three rounds
+   * because the machine may be busy.
+   */
   async wakeUpMs(): Promise<number> {
     const rounds: number[] = []
     for (let round = 0; round < 3; round += 1) rounds.push(await this.#longestStart())

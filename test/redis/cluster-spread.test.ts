@@ -1,4 +1,7 @@
-/** A client with the default configuration uses a Cluster as it is: queues on all primaries, one connection to each and one that waits. */
+/**
+ * Tests a client with default options on a Cluster: queues spread over all primaries, with one connection to each and
+ * one blocking connection.
+ */
 import { connect, defineJob, handle, retry } from 'holdfast'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { eventsOf } from '../support/event.ts'
@@ -37,7 +40,7 @@ const connections = async (namespace: string): Promise<readonly number[]> => {
 
 const sum = (counts: readonly number[]): number => counts.reduce((all, one) => all + one, 0)
 
-it('C040 five queues and all that can be asked, without one CROSSSLOT', async () => {
+it('runs all operations on five queues without a CROSSSLOT error', async () => {
   const hf = await connect(cluster.url)
   stage.defer(() => hf.close())
   const owners = await Promise.all(QUEUES.map((queue) => cluster.masterOf(slotOfQueue(NAMESPACE, queue))))
@@ -86,7 +89,7 @@ it('C040 five queues and all that can be asked, without one CROSSSLOT', async ()
   expect(recount(await dumpOf(cluster, NAMESPACE), NAMESPACE)).toEqual([])
 })
 
-it('C040 a process has a connection to each primary, and one that waits', async () => {
+it('opens one connection per primary and one blocking connection per process', async () => {
   const before = await connections(stage.namespace)
   expect(sum(before)).toBe(0)
   const hf = await stage.client(cluster.url)

@@ -1,4 +1,7 @@
-/** Calls in a Cluster go to the owner of their slot, follow it when it moves, and say what happened when they cannot. */
+/**
+ * Tests that Cluster calls go to the owner of their slot, follow it when it migrates, and report their outcome when
+ * they fail.
+ */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { slotOf } from '#dist/src/backends/redis/connection/slot-map.js'
 import { eventually, within } from '../support/event.ts'
@@ -18,7 +21,7 @@ afterAll(() => cluster.stop())
 const clients = async (node: RedisServer): Promise<number> =>
   String(await node.command('CLIENT', 'LIST')).split('name=holdfast:test').length - 1
 
-/** A key of every node. */
+/** One key for each node. */
 const KEYS = ['{a}n', '{b}n', '{c}n']
 
 async function otherThan(owner: RedisServer): Promise<RedisServer> {
@@ -31,7 +34,7 @@ test('keys are spread over three nodes', async () => {
   expect(new Set(await Promise.all(KEYS.map((key) => cluster.ownerOf(slotOf(key))))).size).toBe(3)
 })
 
-test('each call goes to the owner of its key, over one connection a node', async () => {
+test('sends each call to the owner of its key, over one connection per node', async () => {
   const store = await open(cluster.url)
   expect(store.facts()).toMatchObject({ isCluster: true })
   await Promise.all(KEYS.map((key) => store.run(INCREMENT, [key], [])))
@@ -48,13 +51,13 @@ test('each call goes to the owner of its key, over one connection a node', async
   )
 })
 
-test('one known node is enough, and a dead one among them does no harm', async () => {
+test('needs only one reachable seed node', async () => {
   const [, second] = cluster.nodes
   const store = await open(`redis+cluster://127.0.0.1:1,127.0.0.1:${second?.port}`)
   for (const key of KEYS) expect(Number(await store.run(INCREMENT, [key], []))).toBeGreaterThan(0)
 })
 
-test('a wait stands on the owner of its lists', async () => {
+test('blocks on the node that owns the lists', async () => {
   const store = await open(cluster.url)
   const owner = await cluster.ownerOf(slotOf('{a}wake'))
   const wait = store.pop(['{a}wake:2', '{a}wake:1'], 5000)
@@ -63,8 +66,8 @@ test('a wait stands on the owner of its lists', async () => {
   expect(await wait).toEqual({ list: '{a}wake:1', value: 'x' })
 })
 
-describe('a slot that moves', () => {
-  test('is followed with ASK while it moves and with MOVED after', async () => {
+describe('a migrating slot', () => {
+  test('is followed by ASK during the migration and by MOVED afterwards', async () => {
     const store = await open(cluster.url)
     const slot = slotOf('{mv}n')
     const from = await cluster.ownerOf(slot)
@@ -77,7 +80,7 @@ describe('a slot that moves', () => {
     await cluster.beginMove(slot, to)
     await from.command('MIGRATE', '127.0.0.1', to.port, '{mv}n', 0, 1000)
     await to.command('SCRIPT', 'FLUSH')
-    // Not there any more: the old owner says ASK; the new one has never seen the script.
+    // The key has moved, so the old owner replies ASK. The new owner does not have the script cached.
     expect(await store.run(INCREMENT, ['{mv}n'], [])).toBe(2)
     expect(await store.run(INCREMENT, ['{mv}n'], [])).toBe(3)
     expect(String(await store.command('GET', '{mv}n', ['{mv}n']))).toBe('3')
@@ -90,7 +93,7 @@ describe('a slot that moves', () => {
     expect(await redirects(from)).toBe(before)
   })
 
-  test('with keys on both sides is tried again until the deadline, and did nothing', async () => {
+  test("is retried until the deadline while its keys are split, with outcome 'notDone'", async () => {
     const store = await open(cluster.url, { callTimeoutMs: 500 })
     const slot = slotOf('{try}1')
     const from = await cluster.ownerOf(slot)
@@ -113,7 +116,7 @@ describe('a slot that moves', () => {
     await cluster.endMove(slot, to)
   })
 
-  test('takes the wait along', async () => {
+  test('moves the blocking wait to the new owner', async () => {
     const store = await open(cluster.url)
     const slot = slotOf('{wait}l')
     const from = await cluster.ownerOf(slot)
@@ -132,7 +135,7 @@ async function redirects(node: RedisServer): Promise<number> {
   return Number(/errorstat_MOVED:count=(\d+)/.exec(String(await node.command('INFO', 'errorstats')))?.[1] ?? 0)
 }
 
-test('a node that does not know the slot says so until the deadline', async () => {
+test('fails with CLUSTERDOWN after the deadline while a slot is unassigned', async () => {
   const store = await open(cluster.url, { callTimeoutMs: 400 })
   const slot = slotOf('{down}n')
   const owner = await cluster.ownerOf(slot)
@@ -145,7 +148,7 @@ test('a node that does not know the slot says so until the deadline', async () =
   expect(await later).toBe(2)
 })
 
-test('many calls to several nodes keep their replies', async () => {
+test('matches replies to calls across many concurrent calls and nodes', async () => {
   const store = await open(cluster.url)
   const replies = await Promise.all(
     Array.from({ length: 500 }, (_, number) => store.run(ECHO, [`{${number}}`], [number])),
@@ -153,7 +156,7 @@ test('many calls to several nodes keep their replies', async () => {
   expect(replies.map(Number)).toEqual(Array.from({ length: 500 }, (_, number) => number))
 })
 
-test('a Cluster is not opened as one server, nor the other way round', async () => {
+test('rejects a Cluster opened as a single server, and the reverse', async () => {
   const [first] = cluster.nodes
   expect(await failureOf(open(`redis://127.0.0.1:${first?.port}`))).toMatchObject({ code: 'UNSUPPORTED' })
   const single = await RedisServer.start()
@@ -161,13 +164,13 @@ test('a Cluster is not opened as one server, nor the other way round', async () 
   await single.stop()
 })
 
-test('nodes that are all away are named when the time is up', async () => {
+test('names the unreachable nodes when the open deadline passes', async () => {
   const failure = await failureOf(open('redis+cluster://127.0.0.1:1,127.0.0.1:2', { openDeadlineMs: 300 }))
   expect(failure).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'notDone' })
   expect(failure.message).toMatch(/127\.0\.0\.1:[12].*ECONNREFUSED/)
 })
 
-test('a primary that dies is replaced by its replica, and that is told as a change', async () => {
+test('switches to the replica when a primary dies, and reports a server change', async () => {
   const own = await startThreeNodes(1, 500)
   const [, , third, replica] = own.nodes
   if (third === undefined || replica === undefined) throw new Error('too few nodes')

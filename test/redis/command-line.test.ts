@@ -1,4 +1,4 @@
-/** What is sent is what was given: text, numbers and bytes of every kind, and nothing of it shows in errors. */
+/** Tests that text, numbers and bytes reach Redis unchanged, and that arguments never appear in errors. */
 import { inspect } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { commandOf } from '#dist/src/backends/redis/connection/command.js'
@@ -18,20 +18,20 @@ const ALL = scriptOf('return ARGV', false)
 const TEXTS = ['', 'plain', 'line\r\nbreak\r\n$3\r\n', 'nul\0', 'grüße 你好 🦊', '\ud800', 'x'.repeat(100_000)]
 const NUMBERS = [0, -1, 2 ** 53, 0.5, 1e21]
 
-test('a command is an array of bulk strings', () => {
+test('encodes a command as an array of bulk strings', () => {
   expect(commandOf('SET', ['k', 'ü', 1]).toWritable({})).toBe('*4\r\n$3\r\nSET\r\n$1\r\nk\r\n$2\r\nü\r\n$1\r\n1\r\n')
   expect(commandOf('INFO', []).toWritable({})).toBe('*1\r\n$4\r\nINFO\r\n')
 })
 
-test('text and numbers arrive as they are', async () => {
+test('sends text and numbers unchanged', async () => {
   const store = await open(server.url)
   const reply = await store.run(ALL, ['k'], [...TEXTS, ...NUMBERS])
-  // A lone surrogate has no bytes of its own.
+  // A lone surrogate has no UTF-8 encoding, so it becomes the replacement character.
   const expected = [...TEXTS.map((text) => text.toWellFormed()), ...NUMBERS.map(String)]
   expect((reply as Buffer[]).map(String)).toEqual(expected)
 })
 
-test('bytes arrive as they are, beside text', async () => {
+test('sends bytes unchanged alongside text', async () => {
   const store = await open(server.url)
   const all = Uint8Array.from({ length: 256 }, (_, byte) => byte)
   const args = [all, Buffer.from(all), all.subarray(10, 20), new Uint8Array(0), 'ü', 7]
@@ -46,13 +46,13 @@ test('bytes arrive as they are, beside text', async () => {
   ])
 })
 
-test('replies of every kind come as they are', async () => {
+test('returns every reply type unchanged', async () => {
   const store = await open(server.url)
   const kinds = scriptOf("return {1, 'text', false, redis.status_reply('OK'), {2, {}}}", false)
   expect(await store.run(kinds, ['k'], [])).toEqual([1, Buffer.from('text'), null, Buffer.from('OK'), [2, []]])
 })
 
-test('an error shows no argument', async () => {
+test('includes no command argument in an error', async () => {
   const store = await open(server.url)
   for (const secret of ['canary', Buffer.from('canary')]) {
     const error = await rejection(store.run(scriptOf('return nil .. KEYS[1]'), ['k'], [secret]))

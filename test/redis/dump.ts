@@ -1,4 +1,4 @@
-/** All keys of a namespace with their contents, read past the store on a connection of its own. */
+/** Reads all keys of a namespace and their contents on a separate connection, bypassing the store. */
 import { Redis } from 'ioredis'
 
 export type Column =
@@ -8,7 +8,7 @@ export type Column =
   | { readonly type: 'zset'; readonly scores: ReadonlyMap<string, number> }
   | { readonly type: 'stream'; readonly ids: readonly string[] }
 
-/** By the whole name of the key. Bytes that are no text are read as Latin-1. */
+/** Contents by full key name. Bytes are decoded as Latin-1. */
 export type Dump = ReadonlyMap<string, Column>
 
 const PAGE = 1000
@@ -18,7 +18,7 @@ export class Dumper {
 
   constructor(port: number) {
     this.client = new Redis({ port, host: '127.0.0.1', protocol: 2, replyMapping: 'legacy' })
-    this.client.on('error', () => {}) // What is asked rejects with it.
+    this.client.on('error', () => {}) // Pending commands reject with the same error.
   }
 
   async dump(namespace: string): Promise<Dump> {
@@ -43,7 +43,7 @@ export class Dumper {
     return names
   }
 
-  /** Null: it has expired since the scan. */
+  /** Returns null if the key has expired since the scan. */
   private async column(name: string): Promise<Column | null> {
     const type = await this.client.type(name)
     switch (type) {

@@ -1,4 +1,7 @@
-/** Ends of jobs on Redis: nothing is said while nobody waits, one word for many ends while somebody does. */
+/**
+ * Tests job completion notifications on Redis. They are published only while a client waits, and several completions
+ * share one message.
+ */
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { streamHint } from '#dist/src/backends/protocol/index.js'
@@ -27,7 +30,7 @@ async function open(namespace: string): Promise<RedisBackend> {
 
 const fresh = (): string => `test-${randomBytes(6).toString('hex')}`
 
-/** How often the server ran a command, within scripts too. */
+/** Counts the server's calls of a command, including calls from scripts. */
 async function calls(name: string, from = server): Promise<number> {
   const stats = String(await from.command('INFO', 'commandstats'))
   return Number(new RegExp(`cmdstat_${name}:calls=(\\d+)`).exec(stats)?.[1] ?? 0)
@@ -40,8 +43,8 @@ async function endOne(backend: RedisBackend): Promise<void> {
   await settle(backend, complete(await claimOne(backend, { queues: ['mail'] })))
 }
 
-describe('ends', () => {
-  test('are told to nobody while nobody waits, and a connection for them is opened by who waits alone', async () => {
+describe('completion notifications', () => {
+  test('are neither published nor subscribed to while no client waits', async () => {
     const namespace = fresh()
     const backend = await open(namespace)
     const before = [await calls('publish'), await calls('subscribe')]
@@ -49,8 +52,8 @@ describe('ends', () => {
     expect([await calls('publish'), await calls('subscribe')]).toEqual(before)
   })
 
-  test('are told of events in the same way, whatever their partition', async ({ onTestFinished }) => {
-    // What other tests have done is told a little later.
+  test('work the same way for stream events in any partition', async ({ onTestFinished }) => {
+    // Use a separate server, because delayed notifications from other tests would change the counts.
     const own = await RedisServer.start()
     const namespace = fresh()
     const [telling, waiting] = [await openBackend(own.url, namespace), await openBackend(own.url, namespace)]
@@ -80,7 +83,7 @@ describe('ends', () => {
     stop()
   })
 
-  test('are told to every process that waits in the queue, those of a moment together', async () => {
+  test('reach every client that waits on the queue, and are coalesced', async () => {
     const namespace = fresh()
     const [telling, one, two] = [await open(namespace), await open(namespace), await open(namespace)]
     const heard = [0, 0]
@@ -111,7 +114,7 @@ describe('ends', () => {
     expect(heard).toEqual(last)
   })
 
-  test('are heard again after the connection was lost', async () => {
+  test('resume after a lost connection', async () => {
     const namespace = fresh()
     const [telling, waiting] = [await open(namespace), await open(namespace)]
     let heard = 0
@@ -127,7 +130,7 @@ describe('ends', () => {
     }, 'it hears again')
   })
 
-  test('cost a user who may not subscribe nothing but the hints', async () => {
+  test('are skipped without other effects for a user who may not subscribe', async () => {
     const namespace = fresh()
     await server.command('ACL', 'SETUSER', 'deaf', 'on', '>secret', '~*', '+@all', '-subscribe', 'resetchannels')
     const backend = await openBackend(`redis://deaf:secret@127.0.0.1:${server.port}`, namespace)

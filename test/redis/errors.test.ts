@@ -1,4 +1,4 @@
-/** What each error reply of a server, and each loss of a connection, becomes. Replies are as Redis 7.0 words them. */
+/** Tests how error replies and lost connections map to Holdfast errors. The reply texts are those of Redis 7.0. */
 import { describe, expect, test } from 'vitest'
 import { cannotConnect, commandError, timedOut } from '#dist/src/backends/redis/connection/errors.js'
 
@@ -29,21 +29,21 @@ test.each([
   ["CROSSSLOT Keys in request don't hash to the same slot", 'INTERNAL', 'refused'],
   ['ERR user_script:1: attempt to index a nil value', 'INTERNAL', 'unknown'],
   ['constructor', 'INTERNAL', 'unknown'],
-])('%s', (message, code, outcome) => {
+])('maps the reply %s', (message, code, outcome) => {
   const error = commandError(reply(message), 'h:1')
   expect(error).toMatchObject({ code, details: { outcome, server: 'h:1' } })
   expect(error.retryable).toBe(outcome === 'notDone')
   expect(error.message).toMatch(/^Redis at h:1 /)
 })
 
-test('an error reply carries no argument of its command', () => {
+test('includes no command argument in an error', () => {
   const error = commandError(reply('WRONGPASS invalid username-password pair'), 'h:1')
   expect(error.cause).not.toHaveProperty('command')
   expect(JSON.stringify([error, error.cause, error.details, error.message])).not.toContain('secret')
 })
 
 describe('a lost connection', () => {
-  test('leaves the outcome open when the command was sent', () => {
+  test("has outcome 'unknown' if the command was sent", () => {
     for (const message of ['Connection is closed.', 'read ECONNRESET', 'Protocol error'])
       expect(commandError(new Error(message), 'h:1')).toMatchObject({
         code: 'STORE_UNAVAILABLE',
@@ -51,12 +51,12 @@ describe('a lost connection', () => {
       })
   })
 
-  test('did nothing when the command could not be written', () => {
+  test("has outcome 'notDone' if the command could not be written", () => {
     const error = new Error("Stream isn't writeable and enableOfflineQueue options is false")
     expect(commandError(error, 'h:1')).toMatchObject({ code: 'STORE_UNAVAILABLE', details: { outcome: 'notDone' } })
   })
 
-  test('that never stood did nothing', () => {
+  test("has outcome 'notDone' if it was never established", () => {
     const refused = Object.assign(new Error(''), { code: 'ECONNREFUSED' })
     expect(cannotConnect('h:1', refused)).toMatchObject({
       code: 'STORE_UNAVAILABLE',

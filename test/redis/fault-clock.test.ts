@@ -1,4 +1,4 @@
-/** The clock of the server jumps while jobs run, wait and are delayed. */
+/** Tests jumps of the server's clock while jobs are running or queued. */
 import { defineJob, type Holdfast, handle, type Worker } from 'holdfast'
 import { afterEach, expect, it } from 'vitest'
 import type { ServerClock } from '../support/clock/server-clock.ts'
@@ -23,7 +23,7 @@ interface Scene {
   release(): void
 }
 
-/** One worker in this process, one job under way until it is released, and some that are done. */
+/** Starts a worker in this process, with one job that runs until `release` is called. */
 async function scene(): Promise<Scene & { readonly held: string }> {
   const clock = await stage.clock()
   const server = await stage.server({ env: clock.env })
@@ -57,7 +57,7 @@ const jumps = [
 ] as const
 
 it.each(jumps)(
-  'F9 %s: work goes on, a second run only after a lost lease, epochs grow; and back again',
+  'keeps working across a clock jump of %s and back, and reruns a job only after a lost lease',
   async (_, shiftMs) => {
     const { clock, hf, ran, epochs, held, release } = await scene()
     clock.set(shiftMs)
@@ -73,7 +73,7 @@ it.each(jumps)(
   },
 )
 
-it('F9 -1 h while the owner is dead: its job waits until the clock is back, and no longer', async () => {
+it("recovers a dead worker's job as soon as a clock that jumped back 1 h is corrected", async () => {
   const clock = await stage.clock()
   const server = await stage.server({ env: clock.env })
   const hf = await stage.client(server.url)

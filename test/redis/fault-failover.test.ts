@@ -1,4 +1,7 @@
-/** A replica takes the place of its primary and lacks the last writes: what was lost is absent, and nothing is half there or done twice. */
+/**
+ * Tests failover to a replica that lacks the latest writes. Lost writes must be entirely absent, never partly applied
+ * or duplicated.
+ */
 import { defineJob, type Holdfast, handle } from 'holdfast'
 import { afterEach, expect, it } from 'vitest'
 import { loadCatalog } from '#dist/src/lua/catalog.js'
@@ -18,7 +21,10 @@ const late = defineJob<string>('task', { queue: 'late', maxCrashes: 100 })
 interface Pair {
   readonly primary: RedisServer
   readonly replica: RedisServer
-  /** Between the two: a frozen replica would still find in its socket what was sent to it. */
+  /**
+   * A proxy between primary and replica. Freezing the replica would not lose writes, because they would wait in its
+   * socket.
+   */
   readonly link: FaultProxy
 }
 
@@ -41,7 +47,7 @@ const caughtUp = (primary: RedisServer, replica: RedisServer): Promise<true> =>
     return sent !== undefined && sent === had ? true : undefined
   })
 
-/** A worker that holds each job until it is told, and notes the epochs under which it got it. */
+/** Starts a worker that holds each job until `release` is called, and records the epoch of each claim. */
 async function holdingWorker(hf: Holdfast, queues: readonly string[]) {
   const released = gate()
   const claimResults: { readonly id: string; readonly epoch: number }[] = []
@@ -57,7 +63,7 @@ async function holdingWorker(hf: Holdfast, queues: readonly string[]) {
   return { worker, claimResults, release: () => released.open() }
 }
 
-it('F26 a replica without the last writes is promoted: what is held is renewed first, stale tokens are refused, lost jobs are absent', async () => {
+it('renews leases first, rejects stale tokens and has no trace of lost jobs after a lossy failover', async () => {
   const { primary, replica, link } = await pair()
   const proxy = await stage.proxy(primary)
   const hf = await stage.client(proxy.url)
@@ -112,7 +118,7 @@ it('F26 a replica without the last writes is promoted: what is held is renewed f
     expect(await hf.get(id)).toBeNull()
     expect(await codeOf(hf.retryNow(id))).toBe('JOB_NOT_FOUND')
   }
-  // Their keys are free again, and nothing of them is left in any count.
+  // The idempotency keys of the lost jobs are free again, and no counter includes them.
   expect((await everyJob(hf)).map(({ id }) => id).sort()).toEqual([held.id, delayed.id, claimedTooLate.id].sort())
   expect((await hf.stats()).total).toBe(3)
   expect(await miscounts(replica, stage.namespace)).toEqual([])
@@ -121,7 +127,7 @@ it('F26 a replica without the last writes is promoted: what is held is renewed f
   expect(again.id).not.toBe(lost[0]?.id)
 })
 
-it('F26 in a topic what ended too late runs again before all that stands behind it, and who had started that can write nothing', async () => {
+it('reruns a topic job whose ack was lost before its followers, and fences off the follower that had started', async () => {
   const { primary, replica, link } = await pair()
   const proxy = await stage.proxy(primary)
   const hf = await stage.client(proxy.url, { topics: { orders: { partitions: 1 } } })
@@ -132,7 +138,7 @@ it('F26 in a topic what ended too late runs again before all that stands behind 
   const handler = handle(order, async (n, { leaseEpoch }) => {
     started.push(n)
     epochs.push(leaseEpoch)
-    // Those of the first runs, and the second one is deaf to its signal.
+    // Only the first two runs block. The second one ignores its abort signal.
     if (started.length <= 2) await (n === 1 ? first : second).passed
     return leaseEpoch
   })
@@ -160,7 +166,7 @@ it('F26 in a topic what ended too late runs again before all that stands behind 
   expect(await miscounts(replica, stage.namespace)).toEqual([])
 })
 
-it('C033 the server is made a replica of nobody for two seconds: work resumes, what ran is stored, nothing accepted is lost', async () => {
+it('resumes without losing jobs or results after the server was briefly a read-only replica', async () => {
   const server = await stage.server()
   const hf = await stage.client(server.url)
   const { claimResults, release } = await holdingWorker(hf, ['default'])
@@ -175,7 +181,7 @@ it('C033 the server is made a replica of nobody for two seconds: work resumes, w
   const other = await enqueued
   await lookFor('both are done', async () => ((await hf.stats()).counts.completed === 2 ? true : undefined))
   expect(performance.now() - since).toBeLessThan(5_000)
-  // On a busy machine the lease may run out meanwhile: then the job runs again, and its history says why.
+  // On a busy machine the lease may expire meanwhile. The job then runs again, and its history shows why.
   const expired = (await hf.attempts(id)).filter(({ failure }) => failure?.code === 'LEASE_EXPIRED')
   const runsOf = (job: string): number => claimResults.filter((grant) => grant.id === job).length
   expect([runsOf(id), runsOf(other.id), claimResults.length]).toEqual([1 + expired.length, 1, 2 + expired.length])

@@ -1,4 +1,7 @@
-/** A server without memory and a server without disk: what is held can be finished, nothing new is half written, and it ends by itself. */
+/**
+ * Tests a server that is out of memory or disk space. Running jobs can finish, no write is partial, and recovery is
+ * automatic.
+ */
 import { defineJob, handle } from 'holdfast'
 import { afterEach, describe, expect, it } from 'vitest'
 import { FullDisk } from '../support/disk/full-disk.ts'
@@ -18,7 +21,7 @@ async function limitMemory(server: RedisServer, roomBytes: number): Promise<void
   await server.command('CONFIG', 'SET', 'maxmemory', Number(used) + roomBytes)
 }
 
-/** Enqueues until the store is full; gives the ids that it took, and the error. */
+/** Enqueues until the store is full. Returns the accepted ids and the error. */
 async function fill(
   hf: Awaited<ReturnType<RedisStage['client']>>,
 ): Promise<{ readonly ids: string[]; readonly error: unknown }> {
@@ -32,8 +35,8 @@ async function fill(
   }
 }
 
-describe('F23 maxmemory is reached', () => {
-  it('an enqueue fails with STORE_FULL and writes nothing; renewals, outcomes, cancellations and claims go on; then there is room again', async () => {
+describe('at maxmemory', () => {
+  it('rejects enqueues with STORE_FULL but allows renewals, acks, cancels and claims, which free memory', async () => {
     const server = await stage.server({ policy: 'noeviction' })
     const hf = await stage.client(server.url, { callDeadline: 400, keepCompleted: 0, keepCancelled: 0 })
     const release = gate()
@@ -55,7 +58,7 @@ describe('F23 maxmemory is reached', () => {
     await lookFor('the lease is renewed twice', async () =>
       ((await hf.get(held.id))?.leaseExpiresAt ?? 0) > expiresAt + QUICK.lease / 2 ? true : undefined,
     )
-    // With what one cancellation frees, small jobs fit again; the rest is taken up before.
+    // Check the batch before cancelling a job, because the memory freed by one cancellation lets small jobs fit again.
     expect(
       await rejection(
         hf.enqueueMany([
@@ -80,8 +83,8 @@ describe('F23 maxmemory is reached', () => {
   })
 })
 
-describe('F23 maxmemory is reached while jobs run', () => {
-  it('that wait for their progress to be stored: it is, and they end as they would', async () => {
+describe('at maxmemory while jobs run', () => {
+  it('stores progress updates and completes the jobs', async () => {
     const server = await stage.server({ policy: 'noeviction' })
     const hf = await stage.client(server.url, { callDeadline: 1_000 })
     const full = gate()
@@ -102,7 +105,7 @@ describe('F23 maxmemory is reached while jobs run', () => {
   })
 })
 
-describe('F25 the disk is full', () => {
+describe('with a full disk', () => {
   async function onFullDisk(appendFsync: 'always' | 'everysec') {
     const disk = await FullDisk.make()
     stage.defer(() => disk.remove())
@@ -116,7 +119,7 @@ describe('F25 the disk is full', () => {
     return { disk, server, hf, ran, worker }
   }
 
-  it('everysec: writes are refused as not done, and all goes on by itself when there is room', async () => {
+  it('rejects writes with appendfsync everysec, and recovers once there is space', async () => {
     const { disk, hf, ran } = await onFullDisk('everysec')
     const first = await hf.enqueue(task, 1)
     await lookFor('it ran', async () => ((await hf.get(first.id))?.state === 'completed' ? true : undefined))
@@ -139,7 +142,7 @@ describe('F25 the disk is full', () => {
     expect(new Set(ran).size).toBe(ran.length)
   })
 
-  it('always: the server ends itself; after its restart every accepted job is there and is done', async () => {
+  it('completes every accepted job after the server exits and restarts with appendfsync always', async () => {
     const { disk, server, hf } = await onFullDisk('always')
     await hf.pause('default')
     const accepted: string[] = []

@@ -1,4 +1,4 @@
-/** One worker process is killed, frozen or held up at a chosen moment, and another one lives on. */
+/** Tests a worker process that is killed, frozen or blocked at a chosen moment while another keeps running. */
 import { writeFileSync } from 'node:fs'
 import { defineJob, type Holdfast, retry } from 'holdfast'
 import { afterEach, describe, expect, it } from 'vitest'
@@ -19,10 +19,10 @@ interface Scene {
   readonly hf: Holdfast
   readonly proxy: FaultProxy
   readonly path: string
-  /** A worker process behind the proxy, and one that is not. */
+  /** Starts a worker process on the given URL, which is either the proxy or the server. */
   crew(url: string, options?: object, env?: Readonly<Record<string, string>>): Child
   ledger(): Ledger
-  /** Resolves when nothing is left to do; then nothing may be wrong. */
+  /** Waits until all jobs have completed, then checks all invariants. */
   settle(): Promise<void>
   readonly url: string
 }
@@ -33,7 +33,7 @@ async function scene(): Promise<Scene> {
   const path = await stage.file('ledger')
   writeFileSync(path, '')
   const hf = await stage.client(server.url)
-  // Else the first reply of each is that the server does not know it.
+  // Preload the scripts. Otherwise the first reply to each would be NOSCRIPT.
   for (const { source } of Object.values(scripts)) await server.command('SCRIPT', 'LOAD', source)
   const settle = async (): Promise<void> => {
     await lookFor('all jobs are done', async () => {
@@ -59,18 +59,18 @@ async function scene(): Promise<Scene> {
   }
 }
 
-/** What a script is sent as. */
+/** Matches a request that calls the named script by its SHA-1. */
 const isCall =
   (name: keyof typeof scripts) =>
   (request: Buffer): boolean =>
     request.includes(scripts[name].sha1)
 
-describe('F1 a process is killed between what it sends and the reply', () => {
+describe('a process is killed between a request and its reply', () => {
   const ends = ['dropRequests', 'dropReplies'] as const
   const hit = ({ counters }: FaultProxy): Promise<true> =>
     lookFor('the request came', async () => (counters.droppedRequests + counters.droppedReplies > 0 ? true : undefined))
 
-  it.each(ends)('enqueue, %s: the next process asks under the same key, and there is one job', async (mode) => {
+  it.each(ends)('enqueue with %s: the next process reuses the key, and one job exists', async (mode) => {
     const { hf, proxy, path, url, crew, settle, ledger } = await scene()
     proxy.set({ mode, when: isCall('job_enqueue') })
     const production = JSON.stringify({ from: 0, to: 1, batch: 1, everyMs: 0 })
@@ -85,7 +85,7 @@ describe('F1 a process is killed between what it sends and the reply', () => {
     expect([...ledger().accepted.values()].map(({ size }) => size)).toEqual([1])
   })
 
-  it.each(ends)('claim, %s: the job runs once, elsewhere', async (mode) => {
+  it.each(ends)('claim with %s: the job runs once on another worker', async (mode) => {
     const { hf, proxy, url, crew, settle, ledger } = await scene()
     const { id } = await hf.enqueue(task, {})
     proxy.set({ mode, when: isCall('job_claim') })
@@ -99,7 +99,7 @@ describe('F1 a process is killed between what it sends and the reply', () => {
     expect((await hf.attempts(id)).length).toBe(mode === 'dropReplies' ? 2 : 1)
   })
 
-  it.each(ends)('outcome, %s: it is stored or the job runs again', async (mode) => {
+  it.each(ends)('ack with %s: the result is stored or the job runs again', async (mode) => {
     const { hf, proxy, url, crew, settle, ledger } = await scene()
     const { id } = await hf.enqueue(task, { holdMs: 200 })
     const hasStarted = (): boolean => ledger().runs.has(id)
@@ -113,7 +113,7 @@ describe('F1 a process is killed between what it sends and the reply', () => {
     expect(ledger().runs.get(id)?.length).toBe(mode === 'dropReplies' ? 1 : 2)
   })
 
-  it.each(ends)('renewal, %s: the job runs again once the lease is over', async (mode) => {
+  it.each(ends)('renewal with %s: the job runs again after the lease expires', async (mode) => {
     const { hf, proxy, url, crew, settle, ledger } = await scene()
     const { id } = await hf.enqueue(task, { holdMs: 60_000 })
     proxy.set({ mode, when: isCall('lease_renew') })
@@ -126,7 +126,7 @@ describe('F1 a process is killed between what it sends and the reply', () => {
   })
 })
 
-it('F3 frozen for three leases: the first thing it does then is renew, its handler is told, its outcome is refused', async () => {
+it('renews first after being frozen past the lease, reports the loss, and stores no result', async () => {
   const { hf, proxy, url, crew, settle, ledger } = await scene()
   const { id } = await hf.enqueue(task, { holdMs: 1_000 })
   const sent: string[] = []
@@ -150,7 +150,7 @@ it('F3 frozen for three leases: the first thing it does then is renew, its handl
   expect(ledger().runs.get(id)?.length).toBe(2)
 })
 
-it('F4 a handler that blocks the main loop for three leases keeps its job, and the worker says so', async () => {
+it('keeps the job and reports the block when a handler blocks the event loop for three lease periods', async () => {
   const { hf, url, crew, settle, ledger } = await scene()
   const blocked = crew(url)
   await blocked.line('ready')
@@ -162,7 +162,7 @@ it('F4 a handler that blocks the main loop for three leases keeps its job, and t
   expect(ledger().runs.get(id)?.length).toBe(1)
 })
 
-it('F10 the clocks of workers and producers are hours apart: leases and delays do not care', async () => {
+it('keeps leases and delays correct when worker and producer clocks are hours apart', async () => {
   const { hf, path, url, crew, settle, ledger } = await scene()
   const clocks = await Promise.all([stage.clock(), stage.clock(), stage.clock()])
   for (const [index, clock] of clocks.entries()) clock.set([3_600_000, -3_600_000, 7_200_000][index] ?? 0)
@@ -176,7 +176,7 @@ it('F10 the clocks of workers and producers are hours apart: leases and delays d
   await settle()
   expect(ledger().accepted.size).toBe(40)
   const repeated = [...ledger().runs.values()].filter((runs) => runs.length > 1).length
-  // Those that fail at first because they were told to: no lease was lost.
+  // No lease was lost. The only repeated run is the job that fails its first attempt on purpose.
   const failed = (await Promise.all([...ledger().runs.keys()].map((id) => hf.attempts(id)))).flat()
   expect(failed.filter(({ outcome }) => outcome === 'crashed')).toEqual([])
   expect(repeated).toBe(1)

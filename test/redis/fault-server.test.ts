@@ -1,4 +1,4 @@
-/** One thing at a time goes wrong with the server, and one worker and one producer live through it. */
+/** Tests that a worker and a producer survive each server fault on its own. */
 import { appendFile } from 'node:fs/promises'
 import { connect as connectSocket } from 'node:net'
 import { join } from 'node:path'
@@ -46,7 +46,7 @@ const allDone = (hf: Holdfast): Promise<true> =>
     return counts.completed === total ? true : undefined
   })
 
-/** Jobs in small batches while `disturb` goes on; then nothing is missing and nothing ran without a grant. */
+/** Enqueues small batches while `disturb` runs. Then asserts that no job is missing and every run had a claim. */
 async function live(crew: Crew, rounds: number, disturb: () => Promise<unknown>): Promise<void> {
   const ids: string[] = []
   for (let round = 0; round < rounds; round += 1) {
@@ -58,20 +58,20 @@ async function live(crew: Crew, rounds: number, disturb: () => Promise<unknown>)
   expect(await miscounts(crew, stage.namespace)).toEqual([])
 }
 
-it('F17 CLIENT KILL TYPE normal again and again', async () => {
+it('survives repeated CLIENT KILL TYPE normal', async () => {
   const server = await stage.server()
   const crew = await start(server.url)
   await live(crew, 10, () => server.command('CLIENT', 'KILL', 'TYPE', 'normal'))
 })
 
-it('F17 CLIENT PAUSE 2000 WRITE', async () => {
+it('survives CLIENT PAUSE 2000 WRITE', async () => {
   const server = await stage.server()
   const crew = await start(server.url)
   await server.command('CLIENT', 'PAUSE', 2000, 'WRITE')
   await live(crew, 2, () => Promise.resolve())
 })
 
-it('F17 maxclients reached: says so, and comes back when there is room', async () => {
+it('reports that maxclients is reached, and recovers when connections are free', async () => {
   const server = await stage.server()
   const proxy = await stage.proxy(server)
   const { hf } = await start(proxy.url)
@@ -86,7 +86,7 @@ it('F17 maxclients reached: says so, and comes back when there is room', async (
   await allDone(hf)
 })
 
-/** A restart that takes about two seconds to load, during which the server answers LOADING. */
+/** Starts a server that answers LOADING for about two seconds after a restart. */
 async function slowToLoad(): Promise<RedisServer> {
   const server = await stage.server({ args: DEBUG, config: ['loading-process-events-interval-bytes 1024'] })
   await server.command('DEBUG', 'POPULATE', 10_000)
@@ -98,7 +98,7 @@ async function slowToLoad(): Promise<RedisServer> {
   return server
 }
 
-it('F18 C034 SIGKILL and a restart with LOADING: work goes on, and a client that starts meanwhile waits', async () => {
+it('survives SIGKILL and a slow restart, and a new client waits until loading ends', async () => {
   const server = await slowToLoad()
   const crew = await start(server.url)
   const ids = await enqueue(crew.hf, 20, 5)
@@ -115,7 +115,7 @@ it('F18 C034 SIGKILL and a restart with LOADING: work goes on, and a client that
   expect(await unexplained(crew.hf, [...ids, ...more], crew.ran)).toEqual([])
 })
 
-it('F20 C041 SCRIPT FLUSH and FUNCTION FLUSH in a loop are not seen by anyone', async () => {
+it('raises no error under repeated SCRIPT FLUSH and FUNCTION FLUSH', async () => {
   const server = await stage.server()
   const crew = await start(server.url)
   const errors = eventsOf(crew.worker, 'error')
@@ -127,7 +127,7 @@ it('F20 C041 SCRIPT FLUSH and FUNCTION FLUSH in a loop are not seen by anyone', 
   expect(crew.ran.length).toBe(100)
 })
 
-it('F21 a busy script of somebody else for 1.5 s', async () => {
+it("survives another client's script that is busy for 1.5 s", async () => {
   const server = await stage.server({ config: ['busy-reply-threshold 100'] })
   const crew = await start(server.url)
   const script = `local function now() local t = redis.call('TIME') return t[1] * 1000 + t[2] / 1000 end
@@ -137,7 +137,7 @@ it('F21 a busy script of somebody else for 1.5 s', async () => {
   expect(await busy).toBe(1)
 })
 
-it.each(['DEBUG SLEEP 2', 'SIGSTOP'])('F22 %s', async (how) => {
+it.each(['DEBUG SLEEP 2', 'SIGSTOP'])('survives a server stalled by %s', async (how) => {
   const server = await stage.server({ args: DEBUG })
   const crew = await start(server.url)
   if (how === 'SIGSTOP') await server.pause()
@@ -149,7 +149,7 @@ it.each(['DEBUG SLEEP 2', 'SIGSTOP'])('F22 %s', async (how) => {
 
 type Command = readonly [string, ...string[]]
 
-describe('F27 a server that refuses writes', () => {
+describe('a server that rejects writes', () => {
   const refusals: Readonly<Record<string, { readonly begin: readonly Command[]; readonly end: readonly Command[] }>> = {
     READONLY: {
       begin: [['REPLICAOF', '127.0.0.1', '1']],
@@ -169,7 +169,7 @@ describe('F27 a server that refuses writes', () => {
   }
 
   it.each(Object.entries(refusals))(
-    '%s: an enqueue fails as not done, and all goes on afterwards',
+    "%s: fails an enqueue with outcome 'notDone', and recovers afterwards",
     async (_, { begin, end }) => {
       const server = await stage.server()
       const { hf, ran } = await start(server.url)
@@ -192,8 +192,8 @@ describe('F27 a server that refuses writes', () => {
   )
 })
 
-describe('F30 lost wake-ups cost no more than the poll', () => {
-  it('the wake lists are deleted, the blocking connections are killed', async () => {
+describe('lost wake-ups', () => {
+  it('delay a job only until the next poll when wake lists are deleted and blocking connections killed', async () => {
     const server = await stage.server()
     const { hf, ran } = await start(server.url, { poll: 300 })
     const other = await stage.client(server.url)

@@ -1,4 +1,6 @@
-/** Calls over a network that fails: each settles in time, says what may have happened, and is never sent twice. */
+/**
+ * Tests calls over a failing network. Each call settles in time, reports its possible outcome, and is never sent twice.
+ */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { RedisServers } from '#dist/src/backends/redis/connection/servers.js'
 import { eventually, within } from '../support/event.ts'
@@ -31,12 +33,12 @@ const count = async (key = 'n'): Promise<number> => Number((await server.command
 
 const increment = (servers: RedisServers): Promise<unknown> => servers.run(INCREMENT, ['n'], [])
 
-/** Once a call comes through again; each of those that did not has done nothing, or is told as unknown. */
+/** Resolves once a call succeeds again. */
 const healed = (servers: RedisServers): Promise<unknown> =>
   eventually(() => servers.run(ECHO, ['n'], ['back']).catch(() => null), 'a call that comes through')
 
 describe('a call', () => {
-  test('whose reply is cut ran once and is unknown', async () => {
+  test("runs once and has outcome 'unknown' if its reply is cut", async () => {
     const servers = await connect()
     await increment(servers)
     proxy.set({ mode: 'cutReply', times: 1 })
@@ -45,7 +47,7 @@ describe('a call', () => {
     expect(await count()).toBe(2)
   })
 
-  test('whose request is lost runs into its deadline and did not run', async () => {
+  test('times out without running if its request is lost', async () => {
     const servers = await connect()
     await increment(servers)
     proxy.set({ mode: 'dropRequests', times: 1 })
@@ -56,7 +58,7 @@ describe('a call', () => {
     expect(await count()).toBe(1)
   })
 
-  test('whose reply is lost runs into its deadline and is not sent again', async () => {
+  test('times out and is not resent if its reply is lost', async () => {
     const servers = await connect()
     await increment(servers)
     proxy.set({ mode: 'dropReplies', times: 1 })
@@ -65,7 +67,7 @@ describe('a call', () => {
     expect(await count()).toBe(2)
   })
 
-  test('that was lost by its script cache is not sent a third time', async () => {
+  test('is not sent a third time if the EVAL after NOSCRIPT loses its reply', async () => {
     const servers = await connect()
     proxy.set({ mode: 'cutReply', times: 1, when: (piece) => piece.includes('EVAL\r\n') })
     await server.command('SCRIPT', 'FLUSH')
@@ -74,22 +76,25 @@ describe('a call', () => {
     expect(await count()).toBe(1)
   })
 
-  test.each(['blackhole', 'stall'] as const)('in a %s ends at its deadline, as all beside it', async (fault) => {
-    const servers = await connect()
-    await increment(servers)
-    proxy.set(fault)
-    const failures = await within(
-      Promise.all(Array.from({ length: 50 }, () => failureOf(increment(servers)))),
-      'all failures',
-      CALL_MS * 3,
-    )
-    expect(new Set(failures.map(({ outcome }) => outcome))).toEqual(new Set(['unknown']))
-    expect(failures[0]).toMatchObject({ code: 'STORE_TIMEOUT' })
-    proxy.set('pass')
-    await healed(servers)
-  })
+  test.each(['blackhole', 'stall'] as const)(
+    'fails at its deadline in a %s, as do all concurrent calls',
+    async (fault) => {
+      const servers = await connect()
+      await increment(servers)
+      proxy.set(fault)
+      const failures = await within(
+        Promise.all(Array.from({ length: 50 }, () => failureOf(increment(servers)))),
+        'all failures',
+        CALL_MS * 3,
+      )
+      expect(new Set(failures.map(({ outcome }) => outcome))).toEqual(new Set(['unknown']))
+      expect(failures[0]).toMatchObject({ code: 'STORE_TIMEOUT' })
+      proxy.set('pass')
+      await healed(servers)
+    },
+  )
 
-  test('while nothing is connected fails at once and did nothing', async () => {
+  test("fails immediately with outcome 'notDone' while disconnected", async () => {
     const servers = await connect()
     proxy.set('refuse')
     proxy.reset()
@@ -102,7 +107,7 @@ describe('a call', () => {
     expect(await count()).toBe(0)
   })
 
-  test('gets its own reply after a late one', async () => {
+  test("gets its own reply after an earlier call's reply was late", async () => {
     const servers = await connect()
     const late = failureOf(
       (async () => {
@@ -113,21 +118,21 @@ describe('a call', () => {
     expect(await late).toMatchObject({ code: 'STORE_TIMEOUT' })
     proxy.set('pass')
     await healed(servers)
-    // On a connection of its own: the late one went with the reply.
+    // The timed-out connection was replaced, so its late reply cannot be mismatched.
     expect(proxy.counters.accepted).toBe(2)
     for (let number = 0; number < 20; number += 1)
       expect(String(await servers.run(ECHO, ['n'], [number]))).toBe(String(number))
   })
 
-  test('gets its own reply among many on a slow line', async () => {
+  test('gets its own reply among many concurrent calls on a slow network', async () => {
     const servers = await connect(2000)
     proxy.set({ mode: 'delay', ms: 20, jitterMs: 60 })
     const replies = await Promise.all(Array.from({ length: 200 }, (_, number) => servers.run(ECHO, ['n'], [number])))
     expect(replies.map(Number)).toEqual(Array.from({ length: 200 }, (_, number) => number))
   })
 
-  test('answered in time counts as answered though the process was held up past the deadline', async () => {
-    // Without the proxy, which the same process would hold up too.
+  test('succeeds if the reply arrived in time while the event loop was blocked past the deadline', async () => {
+    // Bypass the proxy, because blocking this process would block the proxy too.
     const servers = await open(server.url, { callTimeoutMs: CALL_MS })
     const reply = servers.run(ECHO, ['n'], ['here'])
     const untilMs = performance.now() + CALL_MS * 1.5
@@ -135,7 +140,7 @@ describe('a call', () => {
     expect(String(await reply)).toBe('here')
   })
 
-  test('before which the server half-closed is told as not done or unknown', async () => {
+  test("has outcome 'notDone' or 'unknown' after the server half-closes the connection", async () => {
     const servers = await connect()
     await increment(servers)
     proxy.set('halfClose')
@@ -148,7 +153,7 @@ describe('a call', () => {
   })
 })
 
-test('under a line that comes and goes no call is done twice and none is lost', async () => {
+test('neither duplicates nor loses calls on a flapping connection', async () => {
   const servers = await connect()
   proxy.set({ mode: 'flapping', upMs: 30, downMs: 30 })
   let done = 0
@@ -174,7 +179,7 @@ test('under a line that comes and goes no call is done twice and none is lost', 
   expect(proxy.connections).toBe(1)
 })
 
-test('a connection that is refused for long is tried ever more rarely', async () => {
+test('backs off while connections are refused', async () => {
   const servers = await connect()
   proxy.set('refuse')
   proxy.reset()

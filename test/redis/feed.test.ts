@@ -1,4 +1,7 @@
-/** What a queue tells of the ends of its jobs comes to the feed once, whoever carries it, and wherever one who does dies. */
+/**
+ * Tests that each job event is relayed from its queue to the feed exactly once, even if the relaying process fails
+ * midway.
+ */
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest'
 import type { RedisServers } from '#dist/src/backends/redis/connection/servers.js'
@@ -11,7 +14,7 @@ import { open } from './opening.ts'
 import { job } from './support.ts'
 
 const QUEUES = { listFor: () => null, ready: () => {}, left: () => {}, strange: () => {}, soon: () => {} }
-/** Nothing is carried but by who reads. */
+/** Disables timers, so that events are relayed only by reads. */
 const timers = { ...systemTimers, set: () => null }
 const OPTIONS = { clock: systemClock, timers, queues: QUEUES, onEnded: () => {} }
 const FEED = '$jobs'
@@ -28,7 +31,7 @@ beforeEach(async () => {
   namespace = `feed-${randomBytes(6).toString('hex')}`
 })
 
-/** A process of its own, whose next call of `broken.name` does not come through. */
+/** Simulates a separate process whose next call of `broken.name` fails. */
 function processOf(broken: { name: string }): RedisStore {
   const fail = (name: string): boolean => {
     if (name !== broken.name) return false
@@ -59,7 +62,7 @@ async function keysIn({ handlers }: RedisStore): Promise<readonly (string | null
   return parts.flatMap((part) => part?.events.map(({ key }) => key) ?? []).sort()
 }
 
-it('what was carried and not cut comes once; what was cut nowhere comes', async () => {
+it('relays each event exactly once when any step of the relay fails', async () => {
   const broken = { name: '' }
   const [one, other] = [processOf(broken), processOf({ name: '' })]
   await one.handlers['stream.describe'](look)
@@ -67,7 +70,7 @@ it('what was carried and not cut comes once; what was cut nowhere comes', async 
   for (const name of ['XTRIM', 'feed_relay', 'XRANGE', 'XTRIM']) {
     const some = Array.from({ length: 60 }, (_, index) => job(`${ids.length + index}`))
     await other.handlers['job.enqueue']({ jobs: some })
-    // An entry for each, so that there are several rounds.
+    // Cancel one job per call, so that there are enough entries for several relay rounds.
     for (const { id } of some) await other.handlers['job.cancel']({ ids: [id], force: false, keepMs: 0 })
     ids.push(...some.map(({ id }) => id))
     broken.name = name
@@ -78,7 +81,7 @@ it('what was carried and not cut comes once; what was cut nowhere comes', async 
   }
 })
 
-it('a process sends an event once, though it reads and looks at the same time', async () => {
+it('relays an event once when a process reads and describes the feed concurrently', async () => {
   const one = processOf({ name: '' })
   await one.handlers['stream.describe'](look)
   const ended = job('1')
@@ -86,7 +89,7 @@ it('a process sends an event once, though it reads and looks at the same time', 
   await one.handlers['job.cancel']({ ids: [ended.id], force: false, keepMs: 0 })
   const run = vi.spyOn(real, 'run')
   const command = real.command.bind(real)
-  // As on a busy server: the look has come to the queue before the read has cut it.
+  // Delay XTRIM as a busy server would, so that the describe reaches the queue before the read has trimmed it.
   vi.spyOn(real, 'command').mockImplementation(async (name, key, args) => {
     for (let trip = 0; name === 'XTRIM' && trip < 20; trip += 1) await command('TIME', key, [])
     return command(name, key, args)
@@ -96,7 +99,7 @@ it('a process sends an event once, though it reads and looks at the same time', 
   expect(run.mock.calls.filter(([{ name }]) => name === 'feed_relay')).toHaveLength(1)
 })
 
-it('a queue that was dropped and comes again goes on telling', async () => {
+it('keeps writing events for a queue that was dropped and recreated', async () => {
   const [one, other] = [processOf({ name: '' }), processOf({ name: '' })]
   await one.handlers['stream.describe'](look)
   const end = async ({ handlers }: RedisStore, id: string) => {

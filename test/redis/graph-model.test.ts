@@ -1,6 +1,7 @@
 /**
- * Jobs that wait for others on Redis against the memory store: graphs at random, ended in every way, whose parts know each other from their own
- * records or from sets of their own. Both stores are told the same time, and after each step the same jobs are in the same states.
+ * Compares job dependencies on Redis with the memory store, using random graphs that finish in every possible way. The
+ * graphs cover dependencies stored both in job records and in separate sets. Both stores use the same clock and must
+ * have the same job states after each step.
  */
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -40,7 +41,7 @@ afterAll(async () => {
 
 type Call = <T extends MessageType>(type: T, request: Request<T>) => Promise<Reply<T>>
 
-/** One store, and what a client and a worker do with it. */
+/** Drives one store as a client and a worker would. */
 class Side {
   readonly call: Call
   private readonly tokens = new Map<JobId, string>()
@@ -49,7 +50,7 @@ class Side {
     this.call = call
   }
 
-  /** As a client stores a graph: those from elsewhere are told of their children first. */
+  /** Stores a graph as a client does: first registers the children with parents outside the batch. */
   async store(jobs: readonly JobDefinition[], parts: number): Promise<void> {
     const own = new Set(jobs.map(({ id }) => id))
     const links = jobs.flatMap(({ id, after }) => (after?.parents ?? []).map((parent) => ({ parent, child: id })))
@@ -61,7 +62,7 @@ class Side {
     await this.answer(foreign)
   }
 
-  /** Claims all that can run, and ends what `endOf` says. */
+  /** Claims all ready jobs and sends the acks that `endOf` returns. */
   async work(endOf: (id: JobId, token: string) => Ack | null): Promise<void> {
     const claims = [claimOf({ queues: ['a', 'b'], limit: 200 })]
     for (const { jobs } of (await this.call('job.ackAndClaim', { acks: [], claims, resend: false })).claimResults)
@@ -72,7 +73,7 @@ class Side {
     await this.tell(reply.endedParents)
   }
 
-  /** What `DependencyResolver` does with a reply. */
+  /** Notifies the children of finished parents, as `DependencyResolver` does. */
   async tell(parents: readonly EndedParent[] = []): Promise<void> {
     for (let ended = parents; ended.length > 0; ) {
       await this.send(ended.flatMap(newsFrom))
@@ -110,7 +111,10 @@ class Side {
       await this.tell((await this.call('dependency.notify', { news, lostAfterMs: LOST_AFTER_MS })).endedParents)
   }
 
-  /** Of each job what can be read. When one that nobody waits for any more is taken away is each store's own affair. */
+  /**
+   * Returns the comparable state of each job. Stores may differ in when they remove a parent that no child needs any
+   * more.
+   */
   async seen(all: readonly JobDefinition[]): Promise<readonly unknown[]> {
     const { jobs } = await this.call('job.get', { ids: all.map(({ id }) => id) })
     const isOver = (at: number): boolean => isTerminal(jobs[at]?.state ?? 'completed')
@@ -128,7 +132,7 @@ const index = fc.nat(1_000)
 const node = fc.record({
   queue: fc.constantFrom('a', 'a', 'a', 'a', 'a', 'a', 'b'),
   parents: fc.array(index, { maxLength: 3 }),
-  /** A job of an earlier graph. */
+  /** Picks a parent from an earlier graph. */
   foreign: fc.option(index, { freq: 6 }),
   policy: fc.constantFrom<ParentPolicy[]>('cancel', 'cancel', 'run', 'wait'),
   delayMs: fc.constantFrom(0, 0, 0, 500),
@@ -207,7 +211,7 @@ async function take(asked: Step, sides: readonly Side[], known: JobDefinition[])
 }
 
 test(
-  `the same graphs as in the memory store, seed ${MODEL_OPTIONS.seed}`,
+  `processes random graphs like the memory store, seed ${MODEL_OPTIONS.seed}`,
   () =>
     fc.assert(
       fc.asyncProperty(fc.array(step, { minLength: 4, maxLength: 14 }), async (steps) => {

@@ -1,4 +1,7 @@
-/** The attempts of a job that fails for days: the first and the newest in full, the others as a count, and no attempt costs more than the one before. */
+/**
+ * Tests the attempt history of a job that keeps failing. The first and latest attempts are retained, the rest are
+ * counted, and the cost per attempt stays constant.
+ */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { QueueKeys } from '#dist/src/backends/redis/key.js'
@@ -35,10 +38,10 @@ const sizes = async (): Promise<readonly number[]> => {
   return values.map((value) => value.length).sort((a, b) => b - a)
 }
 
-/** 1 to 10, and the newest 50 of `count`. */
+/** The expected attempt numbers: 1 to 10, and the latest 50 of `count`. */
 const shown = (count: number) => Array.from({ length: 60 }, (_, index) => (index < 10 ? index + 1 : count - 59 + index))
 
-test('keeps the first ten and the newest fifty, each written once', async () => {
+test('retains the first 10 and the latest 50 attempts without rewriting them', async () => {
   await backend.call('job.enqueue', { jobs: [job('long')] })
   await fail(60)
   const before = await attemptsOf('mail/long')
@@ -59,7 +62,7 @@ test('keeps the first ten and the newest fifty, each written once', async () => 
   expect(await server.command('EXISTS', history)).toBe(0)
 })
 
-test('goes on behind what a process of an older release has written, and beside one', async () => {
+test('continues a history that an older release wrote or still appends to', async () => {
   await backend.call('job.enqueue', { jobs: [job('old')] })
   const line = (attempt: number): string =>
     `${attempt}|${attempt}:w:n.0|${attempt}|${attempt}|failed|1|{"code":"X","message":"m"}\n`

@@ -1,4 +1,6 @@
-/** Redis as hosts offer it: sharded behind one address, or with a log that is none of the server's own. */
+/**
+ * Tests hosted Redis services that are sharded behind one address or provide durability without an append-only file.
+ */
 import { type AddressInfo, connect as connectTo, createServer, type Server } from 'node:net'
 import { defineJob, handle } from 'holdfast'
 import { Redis } from 'ioredis'
@@ -11,7 +13,7 @@ import { RedisStage } from './stage.ts'
 const stage = new RedisStage()
 afterEach(() => stage.clear())
 
-/** What a server tells of itself, with other words of the same length: gives the URL. */
+/** Starts a proxy that replaces `words` in replies with text of the same length. Returns the proxy's URL. */
 async function disguised(server: RedisServer, words: RegExp, as: string): Promise<string> {
   const change = (chunk: Buffer): Buffer =>
     Buffer.from(
@@ -35,7 +37,7 @@ async function disguised(server: RedisServer, words: RegExp, as: string): Promis
   return `redis://127.0.0.1:${(proxy.address() as AddressInfo).port}`
 }
 
-it('a sharded service that says it is one server works: keys of several queues are not put into one call', async () => {
+it('works on a sharded service that reports a single server, by not mixing queues in one call', async () => {
   const server = await stage.server({ cluster: { nodeTimeoutMs: 5_000 } })
   await server.command('CLUSTER', 'ADDSLOTSRANGE', 0, 16_383)
   const isUp = async () => String(await server.command('CLUSTER', 'INFO')).includes('cluster_state:ok')
@@ -51,7 +53,7 @@ it('a sharded service that says it is one server works: keys of several queues a
   expect((await hf.health()).ok).toBe(true)
 })
 
-it('durability is what the host promises, where that is known or said', async () => {
+it('uses the durability of a known host, or the durability that the caller declares', async () => {
   const server = await stage.server({ appendOnly: false })
   const warned: string[] = []
   const logger = pino({ level: 'warn' }, { write: (line: string) => warned.push(line) })

@@ -1,4 +1,7 @@
-/** Names of keys: all of a queue are on one node of a Cluster, all of a namespace too, and an ACL pattern covers both. */
+/**
+ * Tests key names. The keys of a queue share a Cluster slot, as do the keys of a namespace, and the ACL patterns cover
+ * both.
+ */
 import { expect, test } from 'vitest'
 import { slotOf } from '#dist/src/backends/redis/connection/slot-map.js'
 import {
@@ -25,7 +28,7 @@ const ofNamespace = (namespace: string): readonly string[] => [
 ]
 const slotsOf = (keys: readonly string[]): ReadonlySet<number> => new Set(keys.map(slotOf))
 
-test('the keys of a queue share a slot, those of another have their own', () => {
+test("puts the keys of each queue in that queue's slot", () => {
   expect(keysOf('ns', 'mail').length).toBeGreaterThan(20)
   expect(slotsOf(keysOf('ns', 'mail'))).toEqual(new Set([slotOf('ns:mail')]))
   expect(slotsOf(keysOf('ns', 'default'))).toEqual(new Set([slotOf('ns:default')]))
@@ -35,16 +38,16 @@ test('the keys of a namespace share a slot', () => {
   expect(slotsOf(ofNamespace('ns'))).toEqual(new Set([slotOf('ns')]))
 })
 
-test('no two names meet', () => {
+test('key names do not collide', () => {
   const all = ['ns', 'ns2'].flatMap((namespace) => [
     ...ofNamespace(namespace),
     ...['mail', 'wake', 'lanes'].flatMap((queue) => keysOf(namespace, queue)),
   ])
-  // What a script declares of the namespace is not taken by queue.
+  // Namespace-level keys and per-queue keys must all be distinct.
   expect(new Set(all).size).toBe(all.length)
 })
 
-test('a wake list tells its queue', () => {
+test('reads the queue name from a wake list key', () => {
   expect(queueOfWakeKey(wakeKey('ns', 'mail'))).toBe('mail')
 })
 

@@ -1,4 +1,6 @@
-/** The version of a keyspace: the first start, many at once, newer and older ones, and a migrator that dies. */
+/**
+ * Tests keyspace versioning: the first start, concurrent starts, newer and older versions, and interrupted migrations.
+ */
 import { setImmediate } from 'node:timers/promises'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { openServers } from '#dist/src/backends/redis/connection/connect.js'
@@ -48,7 +50,7 @@ const open = (servers: RedisServers, steps?: readonly KeyspaceStep[]): Promise<v
     ...(steps === undefined ? {} : { steps }),
   })
 
-/** Steps that say that they ran, by appending to a list in the server. */
+/** Creates a migration step that records its start and end in a Redis list. */
 const noting =
   (name: string): KeyspaceStep =>
   async (servers) => {
@@ -59,27 +61,27 @@ const noting =
 const ran = () => server.command('LRANGE', 'ran', 0, -1)
 
 describe('the first start', () => {
-  test('writes the version, and nothing else', async () => {
+  test('writes only the version', async () => {
     await open(first())
     expect(await server.command('KEYS', '*')).toEqual([KEY])
     expect(await server.command('GET', KEY)).toBe('1')
   })
 
-  test('of 20 processes at once writes it once', async () => {
+  test('writes the version once when 20 clients start concurrently', async () => {
     await Promise.all(pool.map((servers) => open(servers)))
     expect(await server.command('KEYS', '*')).toEqual([KEY])
     expect(await server.command('GET', KEY)).toBe('1')
   })
 
-  test('with a later release has nothing to migrate', async () => {
+  test('runs no migration on an empty keyspace', async () => {
     await open(first(), [noting('one')])
     expect(await server.command('GET', KEY)).toBe('2')
     expect(await ran()).toEqual([])
   })
 })
 
-describe('another version', () => {
-  test.each(['2', '99', 'x', '1.5'])('%s that this release does not know is refused and left', async (version) => {
+describe('a different version', () => {
+  test.each(['2', '99', 'x', '1.5'])('rejects the unknown version %s and leaves it unchanged', async (version) => {
     await server.command('SET', KEY, version)
     const error = await rejection(openBackend(server.url, NAMESPACE))
     expect(error.code).toBe('STORE_SCHEMA_TOO_NEW')
@@ -88,7 +90,7 @@ describe('another version', () => {
     expect(await server.command('KEYS', '*')).toEqual([KEY])
   })
 
-  test('is brought up to date by one of ten openers, each step once, in order', async () => {
+  test('is migrated by one of ten concurrent clients, running each step once and in order', async () => {
     await server.command('SET', KEY, 1)
     const steps = [noting('one'), noting('two'), noting('three')]
     await Promise.all(pool.slice(0, 10).map((servers) => open(servers, steps)))
@@ -97,17 +99,17 @@ describe('another version', () => {
     expect(await server.command('EXISTS', LOCK)).toBe(0)
   })
 
-  test('a release that knows less refuses after that', async () => {
+  test('is rejected by an older release after the migration', async () => {
     await server.command('SET', KEY, 1)
     await open(first(), [noting('one')])
     expect((await rejection(open(first()))).code).toBe('STORE_SCHEMA_TOO_NEW')
   })
 })
 
-describe('a step that does not end', () => {
-  test('keeps others waiting, and what it left undone is done by the next when its lock runs out', async () => {
+describe('an interrupted migration step', () => {
+  test('blocks other clients until its lock expires, and is then rerun', async () => {
     await server.command('SET', KEY, 1)
-    // A process that died with the lock: half of its step is done.
+    // Simulate a process that died halfway through a step while holding the lock.
     await server.command('SET', LOCK, 'of the dead', 'PX', 600)
     await server.command('RPUSH', 'ran', 'half')
     const opening = open(first(), [noting('one')])
@@ -117,7 +119,7 @@ describe('a step that does not end', () => {
     expect(await server.command('EXISTS', LOCK)).toBe(0)
   })
 
-  test('and fails leaves the version, and lets go of the lock', async () => {
+  test('leaves the version unchanged and releases the lock if it fails', async () => {
     await server.command('SET', KEY, 1)
     const failing: KeyspaceStep = () => Promise.reject(new HoldfastError('STORE_UNAVAILABLE', 'away'))
     expect((await rejection(open(first(), [failing]))).code).toBe('STORE_UNAVAILABLE')
@@ -127,7 +129,7 @@ describe('a step that does not end', () => {
     expect(await server.command('GET', KEY)).toBe('2')
   })
 
-  test('and comes back after its lock was taken over changes neither version nor lock', async () => {
+  test('changes neither version nor lock if it resumes after losing the lock', async () => {
     await server.command('SET', KEY, 1)
     const [slow, other] = [pool[1] as RedisServers, pool[2] as RedisServers]
     const [begun, goOn] = [gate(), gate()]
@@ -137,7 +139,7 @@ describe('a step that does not end', () => {
     }
     const late = open(slow, [held, noting('two')])
     await begun.passed
-    // Its lock runs out; another process does both steps, and a third is about to do something else.
+    // The lock expires, another process runs both steps, and a third process takes the lock.
     await server.command('DEL', LOCK)
     await open(other, [noting('one'), noting('two')])
     expect(await server.command('GET', KEY)).toBe('3')

@@ -1,4 +1,4 @@
-/** A worker with several queues looks at all of them at once, and still does for each what it does for one. */
+/** Tests that a worker which polls several queues in one call treats each as it would treat a single queue. */
 import { setTimeout } from 'node:timers/promises'
 import { defineJob, handle } from 'holdfast'
 import { afterEach, expect, it } from 'vitest'
@@ -11,7 +11,7 @@ afterEach(() => stage.clear())
 const task = defineJob<null>('task')
 const QUEUES = ['one', 'two', 'three']
 
-it('a delayed job whose deadline passes is dead-lettered in every queue, though nothing is ready there', async () => {
+it('dead-letters a delayed job past its deadline in every queue, even with no ready jobs', async () => {
   const server = await stage.server()
   const hf = await stage.client(server.url)
   await hf.worker({ handlers: [handle(task, () => {})], queues: QUEUES, ...QUICK })
@@ -26,7 +26,7 @@ it('a delayed job whose deadline passes is dead-lettered in every queue, though 
   expect(performance.now() - since).toBeLessThan(3_000)
 })
 
-it('jobs that become due run in every queue, and all queues get their turn while one is never empty', async () => {
+it('runs due jobs in every queue while one queue has a large backlog', async () => {
   const server = await stage.server()
   const hf = await stage.client(server.url)
   const ran: string[] = []

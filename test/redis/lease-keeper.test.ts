@@ -1,4 +1,7 @@
-/** The thread that renews leases of a Redis store: its connection, its end, and clients whose options cannot cross to it. */
+/**
+ * Tests the lease renewal thread on Redis: its connection, its termination, and client options that cannot be passed to
+ * a thread.
+ */
 import { defineJob, handle } from 'holdfast'
 import { Redis } from 'ioredis'
 import { pino } from 'pino'
@@ -30,11 +33,11 @@ const connectionsOf = async (server: RedisServer): Promise<readonly { readonly i
       return name.startsWith(`holdfast:${stage.namespace}`) ? [{ id, name }] : []
     })
 
-it('F5 the thread is terminated: it is replaced, and meanwhile the main loop renews', async () => {
+it('replaces a terminated renewal thread, and renews on the main thread meanwhile', async () => {
   await threadDies((await scene()).on)
 })
 
-it('F17 the connection of the thread is cut while the main loop is blocked: it renews over the next one', async () => {
+it('reconnects the renewal thread while the event loop is blocked', async () => {
   const { server, on } = await scene()
   await connectionIsCut(on, async () => {
     const own = (await connectionsOf(server)).filter(({ name }) => name.endsWith(':leases'))
@@ -43,7 +46,7 @@ it('F17 the connection of the thread is cut while the main loop is blocked: it r
   })
 })
 
-it('a worker process holds three connections, one of them for its leases, and none once it is closed', async () => {
+it('holds three connections per worker process, one of them for leases, and none after close', async () => {
   const { server, on } = await scene()
   const child = on.child('keeper.mjs', 'spin', '0', '{}')
   await child.line('ready')
@@ -54,7 +57,7 @@ it('a worker process holds three connections, one of them for its leases, and no
   expect(await connectionsOf(server)).toEqual([])
 })
 
-it("a caller's client in plain data has its thread; one with a function in it is renewed on the main loop, and it is said", async () => {
+it("renews on the main thread with a warning if the caller's client options contain a function", async () => {
   const { server } = await scene()
   const warned: string[] = []
   const logger = pino(
@@ -73,7 +76,7 @@ it("a caller's client in plain data has its thread; one with a function in it is
 })
 
 it.each(['text', 'function'])(
-  'a password that changes is read for each connection, that of the thread included: as %s',
+  "rereads a rotating password for every connection, including the renewal thread's: given as %s",
   async (how) => {
     const server = await stage.server({ users: ['app on >token-1 ~* &* +@all'] })
     let token = 'token-1'

@@ -1,4 +1,7 @@
-/** What is particular to jobs that wait for others on Redis: who learns of them when, what a lost write or a damaged key does, and what it costs. */
+/**
+ * Tests the Redis-specific parts of job dependencies: discovery by other processes, lost writes, corrupt keys and
+ * script cost.
+ */
 import { randomBytes } from 'node:crypto'
 import { beforeAll, beforeEach, expect, it } from 'vitest'
 import type { EndedParent } from '#dist/src/backends/protocol/index.js'
@@ -27,7 +30,7 @@ beforeEach(() => {
   }
 })
 
-/** As another process has it. */
+/** Opens a separate backend, as another process would. */
 async function open(): Promise<RedisBackend> {
   const backend = await openBackend(server.url, namespace)
   backends.push(backend)
@@ -39,7 +42,7 @@ const local = ({ id }: JobDefinition): string => id.slice(id.indexOf('/') + 1)
 const completeUnkept = (job: Parameters<typeof complete>[0]) => ({ ...complete(job), keepMs: 0 })
 const sound = async (): Promise<void> => expect(await miscounts(server, namespace)).toEqual([])
 
-it('a process that knows of no links learns of them before it ends a parent, which stays with its output', async () => {
+it('discovers a dependency from another process before finishing the parent, and retains its output', async () => {
   const [worker, producer] = [await open(), await open()]
   const parent = await put(worker)
   const lease = await claimOne(worker)
@@ -51,7 +54,7 @@ it('a process that knows of no links learns of them before it ends a parent, whi
   await sound()
 })
 
-it('a queue without links any more is as it was', async () => {
+it('removes all dependency keys from a queue when its last dependency is gone', async () => {
   const backend = await open()
   const parent = await put(backend)
   const child = await putAfter(backend, [parent])
@@ -69,7 +72,7 @@ it('a queue without links any more is as it was', async () => {
   await sound()
 })
 
-it('parents that are kept for their children alone go with the last of them', async () => {
+it('removes parents that were retained only for their children when the last child finishes', async () => {
   const backend = await open()
   const parents = [await put(backend), await put(backend)]
   const children = [await putAfter(backend, parents), await putAfter(backend, parents)]
@@ -88,7 +91,7 @@ it('parents that are kept for their children alone go with the last of them', as
   await sound()
 })
 
-it('a job runs when somebody has deleted what it waits for from the keys', async () => {
+it('runs a waiting job whose open parents were deleted by hand', async () => {
   const backend = await open()
   const child = await putAfter(backend, [await put(backend, { queue: 'far' })])
   await server.command('DEL', key('open_parents'))
@@ -97,12 +100,12 @@ it('a job runs when somebody has deleted what it waits for from the keys', async
   expect((await claimOne(backend)).id).toBe(child.id)
 })
 
-it('what a process of an earlier release ends is found by the first child that asks, and told to all others', async () => {
+it('notifies all children once one of them detects a parent that an earlier release finished', async () => {
   const backend = await open()
   const parent = await put(backend)
   const children = [await putAfter(backend, [parent]), await putAfter(backend, [parent])] as const
   const lease = await claimOne(backend)
-  // It does not look at this field.
+  // An earlier release ignores this field. Deleting it simulates that.
   await server.command('HDEL', key('meta'), 'linked')
   expect(await settle(await open(), complete(lease))).toBe('applied')
   expect((await due(backend)).ended).toEqual([])
@@ -113,7 +116,7 @@ it('what a process of an earlier release ends is found by the first child that a
   await sound()
 })
 
-it('what was stored together needs no word of anybody, unless a process of an earlier release ends a part of it', async () => {
+it('needs no polling for a graph stored in one batch, unless an earlier release finishes part of it', async () => {
   const backend = await open()
   const [parent, other] = [definition(), definition()]
   const child = definition({ after: { parents: [parent.id, other.id], onFailure: 'cancel' } })
@@ -140,7 +143,7 @@ it('what was stored together needs no word of anybody, unless a process of an ea
   await sound()
 })
 
-it('a child whose note a failover has lost asks for itself', async () => {
+it('resolves a child by polling when a failover lost its registration', async () => {
   const backend = await open()
   const parent = await put(backend, { queue: 'far' })
   const child = await putAfter(backend, [parent])
@@ -153,7 +156,7 @@ it('a child whose note a failover has lost asks for itself', async () => {
   await sound()
 })
 
-it('keys of another type are refused before anything is written, and a damaged record strands nobody', async () => {
+it('rejects keys of the wrong type before writing, and strands no child behind a corrupt record', async () => {
   const backend = await open()
   const parent = await put(backend)
   const child = await putAfter(backend, [parent])
@@ -173,7 +176,7 @@ it('keys of another type are refused before anything is written, and a damaged r
   expect(await tell(backend, parent.id, child.id, 'well')).toBe('released')
 })
 
-it('parents hold up retention by number for nobody else', async () => {
+it('does not let retained parents block the retention count for other jobs', async () => {
   const backend = await open()
   const parents = await Promise.all(Array.from({ length: 30 }, () => put(backend)))
   const links = parents.map(({ id }) => ({ parent: id, child: 'far/child' }))
@@ -194,7 +197,7 @@ it('parents hold up retention by number for nobody else', async () => {
   await sound()
 })
 
-it('a queue that becomes a topic keeps what is noted under its jobs', async () => {
+it('keeps registered children when a queue becomes a topic', async () => {
   const backend = await open()
   const parent = await put(backend)
   const child = await putAfter(backend, [parent], { queue: 'far' })
@@ -207,14 +210,14 @@ it('a queue that becomes a topic keeps what is noted under its jobs', async () =
   await sound()
 })
 
-it('a queue in which a job waits does not become a topic', async () => {
+it('does not convert a queue with a waiting job into a topic', async () => {
   const backend = await open()
   await putAfter(backend, [definition({ queue: 'far' })])
   const register = { kind: 'register', topic: 'default', partitions: 2 } as const
   expect((await backend.call('topic.describe', { changes: [register], lines: null })).topics).toEqual([])
 })
 
-/** How many commands the scripts of one message sent, for each of them. */
+/** Returns the average number of Redis commands per script call that `message` causes. */
 async function commandsAScript(message: () => Promise<unknown>): Promise<number> {
   const counts = async (): Promise<readonly [all: number, scripts: number]> => {
     const lines = String(await server.command('INFO', 'commandstats')).matchAll(/cmdstat_([^:]*):calls=(\d+)/g)
@@ -229,7 +232,7 @@ async function commandsAScript(message: () => Promise<unknown>): Promise<number>
   return (after[0] - before[0]) / Math.max(1, after[1] - before[1])
 }
 
-it('C144 no script has much to do for a parent of 10,000 children', async () => {
+it('bounds the work of each script for a parent with 10,000 children', async () => {
   const backend = await open()
   const parent = await put(backend)
   const after = { parents: [parent.id], onFailure: 'cancel' } as const
@@ -257,6 +260,6 @@ it('C144 no script has much to do for a parent of 10,000 children', async () => 
   expect((await backend.call('queue.stats', { queues: ['default'] })).queues[0]?.counts.queued).toBe(10_000)
   await cost(() => due(backend, { forget: [parent.id] }))
   await sound()
-  // About 2 µs each.
+  // Each command takes about 2 µs.
   expect(Math.max(...costs)).toBeLessThan(2_500)
 }, 60_000)

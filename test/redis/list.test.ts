@@ -1,4 +1,4 @@
-/** Lists of jobs where one queue hides what another has, and where there are more queues than a cursor can name. */
+/** Tests job lists where many jobs could hide the matching jobs, and with more queues than fit in a cursor. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Reply, Request } from '#dist/src/backends/protocol/index.js'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
@@ -40,7 +40,7 @@ async function pagesOf(backend: RedisBackend, query: Partial<Query>): Promise<re
 const idsOf = (pages: readonly Reply<'job.list'>[]): readonly string[] =>
   pages.flatMap(({ jobs }) => jobs.map(({ id }) => id))
 
-test('jobs that are ready are on the first page, however many newer ones are scheduled', async () => {
+test('returns ready jobs on the first page despite many newer scheduled jobs', async () => {
   const backend = await open('hidden')
   await backend.call('job.enqueue', { jobs: [inQueue('mail', 'plain'), inQueue('mail', 'first', { priority: 5 })] })
   const later = Array.from({ length: 3_000 }, (_, index) => inQueue('mail', `later-${index}`, { delayMs: 3_600_000 }))
@@ -53,7 +53,7 @@ test('jobs that are ready are on the first page, however many newer ones are sch
   expect(idsOf(await pagesOf(backend, { states: ['queued', 'scheduled'], limit: 500 }))).toHaveLength(3_002)
 })
 
-test('over more queues than a cursor names every job comes once, the newest first, also of one moment', async () => {
+test('returns each job once, newest first, across more queues than fit in a cursor', async () => {
   const backend = await open('lanes')
   const queues = Array.from({ length: 120 }, (_, index) => `tenant-with-a-long-name-${index}`)
   for (const name of ['a', 'b', 'c']) {
@@ -71,7 +71,7 @@ test('over more queues than a cursor names every job comes once, the newest firs
   expect(idsOf(await pagesOf(backend, { limit: 50, states: ['running'] }))).toHaveLength(50)
 })
 
-test('a page that has no time left says how far it looked, and the next ones find what there is', async () => {
+test('reports how many jobs a timed-out page scanned, and finds the match on later pages', async () => {
   const backend = await open('rare')
   const many = Array.from({ length: 3_000 }, (_, index) => inQueue(`lane-${index % 2}`, `usual-${index}`))
   await backend.call('job.enqueue', { jobs: [inQueue('lane-1', 'rare', { type: 'rare' })] })

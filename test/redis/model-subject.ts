@@ -1,7 +1,8 @@
 /**
- * The Redis store as the model compares it: on a server whose clock stands still, and with what it may do otherwise. The time of the last
- * change of a job that became due by itself is that of its last write; jobs of different queues that were made in one millisecond
- * are listed in any order; and a claim that is full, or to which a queue has nothing to give, leaves that queue as it is.
+ * Adapts the Redis store for model tests, on a server with a frozen clock. It may differ from the model in three ways:
+ * - A job that became due by itself keeps the `updatedAt` of its last write.
+ * - Jobs of different queues created in the same millisecond are listed in any order.
+ * - A claim may skip a queue, and leave it unchanged, if the claim is full or the queue has no ready job.
  */
 import { randomBytes } from 'node:crypto'
 import type { BackendOptions } from '#dist/src/backends/backend.js'
@@ -27,7 +28,7 @@ export interface RedisSubject extends Subject {
   close(): Promise<void>
 }
 
-/** A fresh namespace on the server, at the same time as ever. */
+/** Opens a fresh namespace and resets the clock to `START_MS`. */
 export async function openSubject(url: string, clock: ServerClock): Promise<RedisSubject> {
   clock.freeze(START_MS)
   const namespace = `model-${randomBytes(6).toString('hex')}`
@@ -45,7 +46,7 @@ export async function openSubject(url: string, clock: ServerClock): Promise<Redi
 
 const replyOf = <T extends MessageType>(_type: T, reply: Reply<MessageType>): Reply<T> => reply as Reply<T>
 
-/** Without a pause and a wait of which the other store says nothing. */
+/** Drops the `pause` and `waitedMs` fields wherever the expected reply lacks them. */
 function alike(actual: unknown, expected: unknown): unknown {
   if (Array.isArray(actual) && Array.isArray(expected)) return actual.map((each, index) => alike(each, expected[index]))
   if (!(isRecord(actual) && isRecord(expected))) return actual
@@ -81,13 +82,13 @@ function excuseJobs<R extends { readonly jobs: readonly (StoredJob | null)[] }>(
   return { ...actual, jobs }
 }
 
-/** Not where the clock went back in between. */
+/** False if the clock went back between two enqueues. */
 const isNewestFirst = (jobs: readonly StoredJob[]): boolean =>
   jobs.every(({ createdAt }, index) => (jobs[index - 1]?.createdAt ?? createdAt) >= createdAt)
 
 type Turn = Reply<'job.ackAndClaim'>
 
-/** Whether a claim of several queues may have passed one by. */
+/** Whether a claim on several queues may have skipped one. */
 function mayPassBy({ claims }: Request<'job.ackAndClaim'>): boolean {
   return claims.some(({ queues }) => queues.length > 1)
 }
@@ -107,7 +108,7 @@ function excuseTurn(request: Request<'job.ackAndClaim'>, actual: Turn, expected:
     if (wanted === undefined || claim === undefined) return grant
     const isFull = grant.jobs.length >= claim.limit || (request.resend && grant.jobs.length > 0)
     const isOpen = isFull && (grant.more || !wanted.more)
-    // What would have been buried in a queue that was passed by is still waiting for its time.
+    // Jobs past their deadline in a skipped queue were not dead-lettered, so they still count toward `dueInMs`.
     const isSooner = mine.length < theirs.length && (grant.dueInMs ?? Infinity) <= (wanted.dueInMs ?? Infinity)
     const isSeen = (grant.limited ?? []).every((queue) => wanted.limited?.includes(queue))
     return {

@@ -1,6 +1,6 @@
 /**
- * The Redis store against the memory store: the same commands give the same replies and leave the same jobs, and after each run
- * the keys of the namespace are recounted. Both stores are told the same time, to the millisecond.
+ * Compares the Redis store with the memory store. The same commands must give the same replies and leave the same jobs,
+ * and the keys are recounted after each run. Both stores use the same clock, to the millisecond.
  */
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -27,7 +27,7 @@ afterAll(async () => {
   await clock.remove()
 })
 
-/** Ends every job and lets its time pass. */
+/** Cancels every job and lets its retention expire. */
 async function empty(pair: Pair): Promise<void> {
   await pair.send('job.cancel', { ids: pair.ids, force: true, keepMs: 0 })
   pair.clock.advance(1_000)
@@ -38,7 +38,7 @@ async function empty(pair: Pair): Promise<void> {
 }
 
 test(
-  `the same replies as the memory store, seed ${MODEL_OPTIONS.seed}`,
+  `gives the same replies as the memory store, seed ${MODEL_OPTIONS.seed}`,
   async () => {
     const states = new Set<string>()
     await fc.assert(
@@ -56,7 +56,7 @@ test(
           await subject.close()
         }
       }),
-      // Shrinking runs the same again hundreds of times; every failure tells all of its calls anyway.
+      // Shrinking is off by default. It takes hundreds of reruns, and a failure already prints all of its calls.
       { ...MODEL_OPTIONS, endOnFailure: process.env.HOLDFAST_SHRINK === undefined },
     )
     expect([...states].sort()).toEqual(ALL_STATES)

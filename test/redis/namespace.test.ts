@@ -1,4 +1,4 @@
-/** Namespaces that share a server, and nothing else, whatever their names look like. */
+/** Tests that namespaces on one server are isolated, even with similar names. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { RedisServer } from '../support/redis-server.ts'
@@ -25,13 +25,13 @@ const of = (namespace: string): RedisBackend => {
   return backend
 }
 
-/** The keys of a namespace with all that is in them. */
+/** Returns the keys of a namespace with their contents. */
 async function contents(namespace: string): Promise<ReadonlyMap<string, string>> {
   const found = (await server.command('EVAL', CONTENTS, 0, `hf:{${namespace}[:}]*`)) as (readonly [string, string])[]
   return new Map(found)
 }
 
-/** In one call, since each of those from outside is a connection. */
+/** Reads everything in one script, because each `server.command` opens a new connection. */
 const CONTENTS = `
   local ways = {
     hash = function(key) return redis.call('HGETALL', key) end,
@@ -46,7 +46,7 @@ const CONTENTS = `
   end
   return found`
 
-/** The same ids and keys everywhere; some ended and due for removal, some waiting, some running. */
+/** Creates completed, dead-lettered, running and queued jobs, with the same ids and keys in every namespace. */
 async function fill(backend: RedisBackend): Promise<void> {
   for (const queue of QUEUES) {
     const jobs = ['done', 'dead', 'held', 'waits'].map((id) =>
@@ -74,7 +74,7 @@ async function fill(backend: RedisBackend): Promise<void> {
   }
 }
 
-test('the same ids and keys are in all of them, each on its own', async () => {
+test('stores the same ids and keys independently in each namespace', async () => {
   for (const namespace of NAMESPACES) await fill(of(namespace))
   for (const namespace of NAMESPACES) {
     const { jobs } = await of(namespace).call('job.list', {
@@ -89,7 +89,7 @@ test('the same ids and keys are in all of them, each on its own', async () => {
   }
 })
 
-test.each(NAMESPACES)('whatever is done in %s, all others stay as they were', async (namespace) => {
+test.each(NAMESPACES)('leaves all other namespaces unchanged by operations in %s', async (namespace) => {
   const others = NAMESPACES.filter((other) => other !== namespace)
   const before = new Map(await Promise.all(others.map(async (other) => [other, await contents(other)] as const)))
   const backend = of(namespace)

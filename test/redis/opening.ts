@@ -1,4 +1,4 @@
-/** Opens the connections of a Redis store for a test, and makes scripts for them. */
+/** Helpers that open Redis store connections and build scripts for tests. */
 import { createHash } from 'node:crypto'
 import { afterEach } from 'vitest'
 import { openServers, type ServersOptions } from '#dist/src/backends/redis/connection/connect.js'
@@ -20,7 +20,7 @@ afterEach(async () => {
   opened.clear()
 })
 
-/** Closed after the test. */
+/** Opens connections that are closed after the test. */
 export async function open(
   where: string | RedisLocation,
   options: Partial<ServersOptions> = {},
@@ -39,8 +39,8 @@ export function scriptOf(body: string, isWriting = true): LuaScript {
   return { name: 'test', source, sha1, optionalKey: null, keys: ['key'], args: [], isWriting }
 }
 
-/** Counts its runs at the key, so that a test sees whether it ran. */
+/** Increments the key, so that a test can count how often the script ran. */
 export const INCREMENT = scriptOf("return redis.call('INCR', KEYS[1])")
 
-/** Gives back what it was given. */
+/** Returns its first argument. */
 export const ECHO = scriptOf('return ARGV[1]', false)

@@ -1,4 +1,4 @@
-/** What a client and its workers cost a server that has nothing for them, and what they do while it is away. */
+/** Tests the load that idle clients and workers put on a server, and their behaviour while it is unavailable. */
 import { connect as connectSocket } from 'node:net'
 import { createInterface } from 'node:readline'
 import { setTimeout } from 'node:timers/promises'
@@ -17,8 +17,8 @@ afterEach(() => stage.clear())
 const task = defineJob<null>('task')
 const AWAY_S = process.env.HOLDFAST_LONG_OUTAGE === undefined ? [3, 10] : [3, 10, 40]
 
-describe('C022 C023 C024 C035 C036 processes', () => {
-  it('C035 nobody listens: one typed rejection that names the address, nothing unhandled, the process ends', async () => {
+describe('process exit', () => {
+  it('rejects with a typed error that names the address when no server listens, and exits', async () => {
     const port = await freePort()
     const child = stage.child('leaver.mjs', `redis://127.0.0.1:${port}`, 'absent')
     const line = await child.line('rejected')
@@ -27,7 +27,7 @@ describe('C022 C023 C024 C035 C036 processes', () => {
     expect(await lingeredMs(child)).toBeLessThan(LINGER_MS)
   })
 
-  it('C023 an idle worker that is closed lets its process end', async () => {
+  it('exits after an idle worker is closed', async () => {
     const server = await stage.server()
     const child = stage.child('leaver.mjs', server.url, 'worker')
     await child.line('ready')
@@ -35,7 +35,7 @@ describe('C022 C023 C024 C035 C036 processes', () => {
     expect(await lingeredMs(child)).toBeLessThan(LINGER_MS)
   })
 
-  it('C024 a producer that is closed lets its process end, and its job is there', async () => {
+  it('exits after a producer is closed, with its job stored', async () => {
     const server = await stage.server()
     const child = stage.child('leaver.mjs', server.url, 'producer')
     const [, id = ''] = (await child.line('enqueued')).split(' ')
@@ -44,7 +44,7 @@ describe('C022 C023 C024 C035 C036 processes', () => {
   })
 
   it.each(WAYS_AWAY)(
-    'C022 a worker stops within its deadline and its process ends while the server is away: %s',
+    'stops a worker within its deadline and exits while the server is unavailable: %s',
     async (how) => {
       const proxy = await stage.proxy(await stage.server())
       await stopsWhileAway(stage.child('leaver.mjs', proxy.url, 'worker'), proxy, how)
@@ -52,7 +52,7 @@ describe('C022 C023 C024 C035 C036 processes', () => {
   )
 })
 
-/** Counts what clients send, not what scripts do inside. */
+/** Records the commands that clients send, excluding those inside scripts. */
 async function commandsOf(server: RedisServer): Promise<{ readonly commands: string[]; end(): void }> {
   const socket = connectSocket(server.port, '127.0.0.1')
   const lines = createInterface({ input: socket })
@@ -69,10 +69,10 @@ async function commandsOf(server: RedisServer): Promise<{ readonly commands: str
   return { commands, end: () => socket.destroy() }
 }
 
-/** They do little but wait for time to pass, and so do it side by side, each on a stage of its own. */
-describe.concurrent('while time passes', () => {
+/** These tests mostly wait, so they run concurrently, each with its own servers. */
+describe.concurrent('outages and idle periods', () => {
   it.for(AWAY_S)(
-    'C031 an idle worker whose server goes away for %d s: says so, and runs a job within 3 s of the return',
+    'reports an outage of %d s, and runs a job within 3 s after the server returns',
     async (seconds, { onTestFinished }) => {
       const own = new RedisStage()
       onTestFinished(() => own.clear())
@@ -98,9 +98,7 @@ describe.concurrent('while time passes', () => {
     },
   )
 
-  it('C036 a worker without listeners outlives an outage of 4 s, warns at most once a second, and goes on', async ({
-    onTestFinished,
-  }) => {
+  it('survives a 4 s outage without event listeners, and rate-limits its warnings', async ({ onTestFinished }) => {
     const own = new RedisStage()
     onTestFinished(() => own.clear())
     const server = await own.server()
@@ -122,7 +120,7 @@ describe.concurrent('while time passes', () => {
   })
 
   const WINDOW_MS = 20_000
-  /** Sixty a minute; what is done every few seconds (claims, looks for expired leases, beats) may fall into the window once more. */
+  /** 60 commands a minute, plus one extra of each periodic call: claim, expired lease check and heartbeat. */
   const COMMANDS_MAX = (60 * WINDOW_MS) / 60_000 + 3
 
   async function idle(stage: RedisStage, queueCount: number): Promise<number> {
@@ -130,7 +128,7 @@ describe.concurrent('while time passes', () => {
     const hf = await connect(server.url, { namespace: stage.namespace })
     stage.defer(() => hf.close())
     const queues = Array.from({ length: queueCount }, (_, index) => `lane-${index}`)
-    // Queues that have held something are looked at, those that never did need not be.
+    // Put a job in every queue first, because queues that were never used need no polling.
     await hf.enqueueMany(queues.map((queue) => ({ job: task, input: null, options: { queue } })))
     await hf.worker({ handlers: [handle(task, () => {})], queues })
     await lookFor('nothing is left', async () => {
@@ -141,7 +139,7 @@ describe.concurrent('while time passes', () => {
       const lists = (await server.command('KEYS', `hf:{${stage.namespace}}:wake:*`)) as readonly string[]
       return lists.length === 0 ? true : undefined
     })
-    // With the first beat after that.
+    // The outcome counts are written with the next heartbeat.
     await lookFor('what ended is counted', async () => {
       const isCounted = await server.command('EXISTS', `hf:{${stage.namespace}}:series_names`)
       return isCounted === 1 ? true : undefined
@@ -159,9 +157,7 @@ describe.concurrent('while time passes', () => {
     return commands.length
   }
 
-  it('C042 the price of idleness of a worker with one queue and of one with twenty is at most 60 commands a minute', async ({
-    onTestFinished,
-  }) => {
+  it('sends at most 60 commands a minute from an idle worker with 1 or 20 queues', async ({ onTestFinished }) => {
     const own = new RedisStage()
     onTestFinished(() => own.clear())
     const [one = 0, twenty = 0] = await Promise.all([idle(own, 1), idle(own, 20)])
@@ -170,13 +166,13 @@ describe.concurrent('while time passes', () => {
   }, 60_000)
 })
 
-describe('C043 connections', () => {
+describe('connections', () => {
   const connections = async (server: RedisServer): Promise<number> =>
     String(await server.command('CLIENT', 'LIST'))
       .split('\n')
       .filter((line) => line.includes('name=holdfast')).length
 
-  it('of a process with a worker on 200 queues are five at most', async () => {
+  it('number at most five for a worker on 200 queues', async () => {
     const server = await stage.server()
     const hf = await stage.client(server.url)
     const queues = Array.from({ length: 200 }, (_, index) => `lane-${index}`)
@@ -186,7 +182,7 @@ describe('C043 connections', () => {
     expect(await connections(server)).toBeLessThanOrEqual(5)
   })
 
-  it('of a thousand clients that were opened and closed are gone', async () => {
+  it('are all closed after 1,000 clients have opened and closed', async () => {
     const server = await stage.server()
     for (let round = 0; round < 40; round += 1) {
       const clients = await Promise.all(

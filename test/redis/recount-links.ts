@@ -1,4 +1,4 @@
-/** Recounts what a queue says of jobs that wait for others, and of those that others wait for, from its raw keys. */
+/** Checks the consistency of a queue's dependency data, from its raw keys. */
 import type { Column } from './dump.ts'
 
 type Columns = ReadonlyMap<string, Column>
@@ -20,7 +20,7 @@ const zset = (columns: Columns, role: string): ReadonlyMap<string, number> => {
 const idsOf = (columns: Columns, role: string): ReadonlySet<string> =>
   new Set([...zset(columns, role).keys()].map((member) => member.split(' ', 1)[0] ?? ''))
 
-/** Ids of jobs that were stored with this one, behind so many other words of its record. */
+/** Returns the ids of related jobs from the same batch. They follow the first `words` fields of the record. */
 const nearOf = (text: string, words: number): readonly string[] =>
   text
     .split(' ')

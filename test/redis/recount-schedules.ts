@@ -1,4 +1,7 @@
-/** Recounts the schedules of a namespace from its raw keys: each has its id and its next look, and each of the jobs kept beside them a time. */
+/**
+ * Checks the schedules of a namespace from its raw keys. Each schedule needs an id entry and its next check time, and
+ * each pending job needs a time.
+ */
 import type { Dump } from './dump.ts'
 
 const SCHEDULE_KEYS = ['schedules', 'schedule_ids', 'schedule_looks', 'schedule_jobs']

@@ -1,4 +1,7 @@
-/** Recounts the records and signals of a queue: each belongs to a job that is there, and is where its removal will look for it. */
+/**
+ * Checks the checkpoints and signals of a queue. Each must belong to an existing job and be stored where removal will
+ * find it.
+ */
 
 const HEAD = /^(\d+) (\d+) (,(?:\d+,)*)(?:\n.+)*$/
 
@@ -21,7 +24,9 @@ export function stepFaults(
 const upTo = (last: string, letter: string): readonly string[] =>
   Array.from({ length: Number(last) }, (_, index) => `${letter}${index + 1}`)
 
-/** The records of a replay have gaps, and a signal without a name has no key. */
+/**
+ * Lists a job's required and optional fields. A replay's checkpoints may have gaps, and an unnamed signal has no key.
+ */
 function fieldsOf(id: string, steps: ReadonlyMap<string, string>): Record<'needed' | 'allowed', readonly string[]> {
   const [head, last = '', signalled = '', untaken = ''] = HEAD.exec(steps.get(`h ${id}`) ?? '') ?? []
   if (head === undefined) return { needed: ['a sound head'], allowed: [] }

@@ -1,10 +1,13 @@
-/** Recounts the partitions of streams from their raw keys: offsets without a gap up to the last one, and groups that are in the list and not beyond it. */
+/**
+ * Checks stream partitions from their raw keys. Offsets must be gapless up to the end, and every group must be
+ * registered and not past the end.
+ */
 import type { Column, Dump } from './dump.ts'
 
 const META_FIELDS = ['end', 'joins', 'minute', 'waited']
 const TYPES = { meta: 'hash', events: 'stream', positions: 'hash', sent_even: 'hash', sent_odd: 'hash' } as const
 
-/** Of a key such as `hf:{NS:$STREAM/PARTITION}:ROLE`; null: it is no stream's. */
+/** Parses a key such as `hf:{NS:$STREAM/PARTITION}:ROLE`. Returns null if it is not a stream key. */
 export const streamKeyOf = (name: string): RegExpExecArray | null => /^hf:\{[^:]*:\$(.*)\/(\d+)\}:(.*)$/.exec(name)
 
 const fieldsOf = (column: Column | undefined): ReadonlyMap<string, string> =>

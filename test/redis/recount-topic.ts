@@ -1,4 +1,7 @@
-/** Recounts the lines of a topic from its raw keys: each unfinished job stands in one, and the first of each is its head. */
+/**
+ * Checks a topic's partitions from its raw keys. Every unfinished job must be in one partition queue, and the first job
+ * of each must be its head.
+ */
 import type { Column } from './dump.ts'
 
 type Columns = ReadonlyMap<string, Column>
@@ -34,7 +37,7 @@ export function lineFaults(columns: Columns): readonly string[] {
   for (const id of defs.keys()) {
     const place = places.get(id)
     const isOver = 'CKD'.includes(runs.get(id)?.[0] ?? '-')
-    // What ended before the queue was a topic has none.
+    // Jobs that finished before the queue became a topic have no position.
     if (place === undefined) faults.push(...(isOver ? [] : [`${id} has no place`]))
     else if (line.has(place.slice(0, PLACE) + id) === isOver) faults.push(`line ${isOver ? 'has' : 'lacks'} ${id}`)
   }
@@ -57,7 +60,10 @@ const delayedIn = (columns: Columns): ReadonlySet<string> =>
     ),
   )
 
-/** The rest as an ordinary queue would have it: what waits in a line and for no time is ready. */
+/**
+ * Converts a topic's keys to the layout of an ordinary queue. Jobs in a partition queue that are not delayed count as
+ * ready.
+ */
 export function asOrdinary(columns: Columns): Columns {
   const others = [...columns].filter(([role]) => !['line', 'heads', 'places', 'parked'].includes(role))
   const [runs, places] = [hash(columns, 'run'), hash(columns, 'places')]

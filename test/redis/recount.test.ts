@@ -1,4 +1,4 @@
-/** The recount finds nothing wrong with a sound namespace, and each kind of damage that is planted in it. */
+/** Tests that the recount accepts a consistent namespace and detects each kind of planted corruption. */
 import { expect, test } from 'vitest'
 import type { Column, Dump } from './dump.ts'
 import { recount } from './recount.ts'
@@ -26,7 +26,10 @@ function definition(number: number, { priority = 0, deadline, runAt, key }: Shap
 const run = (state: string, number: number, runAt = NOW): string =>
   `${state}${TOKEN}|1|0|${sequenceOf(number)}|${NOW},${NOW},${runAt}`
 
-/** One job in every place: fresh, of priority, later, after a retry, running, asked to cancel, and the three ends. */
+/**
+ * Builds a queue with one job of each kind: new, prioritized, delayed, retrying, running with a cancel request, and the
+ * three final states.
+ */
 function soundQueue(): Queue {
   const later = NOW + 500
   return new Map<string, Map<string, string> | Map<string, number> | string[]>([
@@ -123,13 +126,13 @@ function damaged(queue: Queue, role: string): Map<string, string | number> & str
   return queue.get(role) as unknown as Map<string, string | number> & string[]
 }
 
-test('a sound namespace', () => {
+test('finds no fault in a consistent namespace', () => {
   expect(recount(dumpOf(soundQueue()), 'ns')).toEqual([])
   expect(recount(new Map(), 'ns')).toEqual([])
   expect(recount(dumpOf(new Map([['meta', new Map([['sequence', '3']])]])), 'ns')).toEqual([])
 })
 
-/** What is done to the queue, and what must be said of it. */
+/** Each expected fault message, and the corruption that causes it. */
 const DAMAGES: readonly (readonly [says: string, (queue: Queue) => unknown])[] = [
   ['first in state - is in no place', (queue) => damaged(queue, 'ready').clear()],
   ['fresh in state - is in no place', (queue) => damaged(queue, 'fifo').pop()],
@@ -191,13 +194,13 @@ const DAMAGES: readonly (readonly [says: string, (queue: Queue) => unknown])[] =
   ['without jobs, and yet it has', (queue) => queue.delete('defs')],
 ]
 
-test.each(DAMAGES)('%s', (says, damage) => {
+test.each(DAMAGES)('detects: %s', (says, damage) => {
   const queue = soundQueue()
   damage(queue)
   expect(recount(dumpOf(queue), 'ns').some((fault) => fault.includes(says))).toBe(true)
 })
 
-test('workers without a beat, and beats without a worker', () => {
+test('detects workers without a heartbeat and heartbeats without a worker', () => {
   const extra: Dump = new Map([
     ...dumpOf(soundQueue()),
     [
@@ -224,7 +227,7 @@ test('workers without a beat, and beats without a worker', () => {
   expect(recount(extra, 'ns')).toEqual(['worker a has no beat', 'the beat of c has no worker'])
 })
 
-test('keys that nobody knows, and queues that nobody noted', () => {
+test('detects unknown keys and unregistered queues', () => {
   const extra: Dump = new Map([...dumpOf(soundQueue()), ['hf:{ns}:attic', { type: 'string', value: '' }]])
   expect(recount(extra, 'ns')).toEqual(['unknown key hf:{ns}:attic'])
   const unknown = dumpOf(soundQueue())

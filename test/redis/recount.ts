@@ -1,6 +1,7 @@
 /**
- * Recounts a namespace from its raw keys: every job is in exactly the place that its record says, and no entry anywhere is without
- * its job. Knows the layout on its own and asks nothing of the store, so that it can judge it. Pure: from a dump to what is wrong.
+ * Checks the consistency of a namespace from a dump of its raw keys. Every job must be in exactly the index that its
+ * record implies, and every index entry must have a job. This module duplicates the key layout on purpose, so that it
+ * is independent of the store that it checks.
  */
 import { createHash } from 'node:crypto'
 import type { Column, Dump } from './dump.ts'
@@ -44,12 +45,12 @@ const META_FIELDS = [
   'before',
   'linked',
 ].concat(['I', 'R', 'K', 'E'].map((letter) => `held_${letter}`))
-/** How much higher the sequence is of a queue that counts what it accepts. */
+/** The offset added to the sequence counter of a topic or a queue with an enqueue rate limit. */
 const GATED = 1e15
-/** Where a job may be, by the state of its run; `-`: it never ran. */
+/** The indexes that may hold a job, by its run state. `-` means that it never ran. */
 const PLACES: Readonly<Record<string, readonly string[]>> = {
   '-': ['fifo', 'ready', 'scheduled', 'parked'],
-  // One that waited for others, and then for its time.
+  // A job is in `scheduled` in this state if it waited for its parents and now waits for its delay.
   Q: ['ready', 'parked', 'scheduled'],
   W: ['retrying', 'scheduled', 'ready', 'parked'],
   R: ['leases'],
@@ -61,7 +62,7 @@ const PLACES: Readonly<Record<string, readonly string[]>> = {
 const ASIDE = ['ready', 'scheduled', 'retrying', 'parked']
 const WAITING = ['fifo', ...ASIDE]
 const TERMINAL = ['completed', 'cancelled', 'dlq']
-/** Time and sequence in front of an entry of fifo and ready. */
+/** Length of the time and sequence prefix of an entry in `fifo` and `ready`. */
 const ORDER_LENGTH = 27
 
 const DEFINITION = /^(\d{13}) (\d{14}) (-?\d+) (-?\d*) (-?\d*)\n([^\n]*)\n([^\n]*)\n/
@@ -71,7 +72,7 @@ interface Job {
   readonly sequence: string
   readonly priority: number
   readonly deadline: string
-  /** State of its run, or `-`. */
+  /** The run state, or `-` if the job never ran. */
   readonly state: string
   readonly runAt: number
   readonly key: string | null
@@ -80,7 +81,7 @@ interface Job {
 
 type Report = (what: string) => void
 
-/** Empty: all is where it belongs. */
+/** Returns a description of each inconsistency. */
 export function recount(dump: Dump, namespace: string): readonly string[] {
   const faults: string[] = []
   const queues = new Map<string, Map<string, Column>>()
@@ -116,7 +117,7 @@ export function recount(dump: Dump, namespace: string): readonly string[] {
   return faults
 }
 
-/** Each worker has a record and a time, or neither. */
+/** Checks that each worker has both a record and a heartbeat time. */
 function workerFaults(dump: Dump, namespace: string): readonly string[] {
   const workers = dump.get(`hf:{${namespace}}:workers`)
   const beats = dump.get(`hf:{${namespace}}:beats`)
@@ -132,7 +133,7 @@ class QueueCount {
   private readonly columns: ReadonlyMap<string, Column>
   private readonly report: Report
   private readonly jobs = new Map<string, Job>()
-  /** Places in which each job was found. */
+  /** The indexes in which each job was found. */
   private readonly places = new Map<string, string[]>()
 
   constructor(columns: ReadonlyMap<string, Column>, report: Report) {
@@ -204,7 +205,7 @@ class QueueCount {
     const meta = this.hash('meta')
     for (const field of meta.keys()) if (!META_FIELDS.includes(field)) this.report(`meta has a field ${field}`)
     const gated = meta.has('gate') || meta.has('topic') ? GATED : 0
-    // Where the feed hears of moves it is higher by twice as much.
+    // If the feed records all state changes, the counter has a further offset of twice `GATED`.
     const sequence = Number(meta.get('sequence') ?? 0)
     const last = (meta.has('feed') ? sequence % (2 * GATED) : sequence) - gated
     if (last < 0 || last >= GATED) this.report(`meta has the sequence ${last} ${gated > 0 ? 'with' : 'without'} a gate`)
@@ -248,7 +249,7 @@ class QueueCount {
       const job = this.jobs.get(id)
       if (job === undefined) continue
       if (!entry.startsWith(orderOf(job))) this.report(`ready has ${entry}, not ${orderOf(job)}${id}`)
-      // Zero has two signs.
+      // Compare by sum, so that 0 and -0 are equal.
       if (score + job.priority !== 0) this.report(`ready has ${id} at ${score}, its priority is ${job.priority}`)
     }
   }
@@ -321,7 +322,7 @@ class QueueCount {
     for (const id of deadlines.keys()) if (!this.jobs.has(id)) this.report(`deadlines has ${id}, which is not in defs`)
   }
 
-  /** Columns beside the definition: none without its job, and none that its state does not have. */
+  /** Checks that the other per-job data belongs to an existing job and matches its state. */
   private checkColumns(): void {
     for (const role of ['run', 'failures', 'terms', 'history', 'progress', 'logs'])
       for (const id of this.hash(role).keys())
@@ -364,7 +365,7 @@ class QueueCount {
 
 const orderOf = ({ runAt, sequence }: Job): string => String(runAt).padStart(13, '0') + sequence
 
-/** The keys in the options of a definition; the dump is Latin-1, the options are UTF-8. */
+/** Reads the idempotency and concurrency keys from a job's options. The dump is Latin-1, but the options are UTF-8. */
 function keysOf(options: string): Pick<Job, 'key' | 'concurrencyKey'> {
   if (options === '') return { key: null, concurrencyKey: null }
   const { idempotencyKey, concurrencyKey }: { idempotencyKey?: string; concurrencyKey?: string } = JSON.parse(options)

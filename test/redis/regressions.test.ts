@@ -1,4 +1,4 @@
-/** What the Redis store once did otherwise than the memory store, as plain calls. */
+/** Regression tests for past differences between the Redis store and the memory store. */
 import { randomBytes } from 'node:crypto'
 import { Redis } from 'ioredis'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -27,7 +27,7 @@ async function withStore(use: (store: RedisBackend, namespace: string) => Promis
   }
 }
 
-test('a paused queue has nothing that becomes due, alone or among others', () =>
+test('reports no due time for a paused queue, alone or among other queues', () =>
   withStore(async (store) => {
     await store.call('job.enqueue', { jobs: [job('later', { delayMs: 60_000 })] })
     await store.call('queue.policy', { changes: [{ queue: 'mail', paused: true }] })
@@ -41,7 +41,7 @@ test('a paused queue has nothing that becomes due, alone or among others', () =>
     }
   }))
 
-test('nothing is left of jobs that were cancelled behind the last one that ran', () =>
+test('leaves no trace of cancelled jobs behind the last claimed job', () =>
   withStore(async (store, namespace) => {
     await store.call('job.enqueue', { jobs: [job('first'), job('second'), job('third')] })
     await store.call('job.cancel', { ids: ['mail/second', 'mail/third'], force: false, keepMs: 0 })
@@ -57,7 +57,7 @@ test('nothing is left of jobs that were cancelled behind the last one that ran',
     expect(recount(dump, namespace)).toEqual([])
   }))
 
-test('that a cancellation was requested is still known when the job has ended', () =>
+test('keeps cancelRequested after the job has finished', () =>
   withStore(async (store) => {
     const ends = ['complete', 'dead', 'cancel', 'force'] as const
     await store.call('job.enqueue', { jobs: ends.map((id) => job(id)) })
@@ -88,7 +88,7 @@ test('that a cancellation was requested is still known when the job has ended', 
     ])
   }))
 
-test('jobs that somebody deleted by hand leave neither a key that is taken nor a place that is used', () =>
+test('frees the idempotency key and capacity of jobs that were deleted by hand', () =>
   withStore(async (store, namespace) => {
     const redis = new Redis(server.port, '127.0.0.1')
     const forget = (id: string, ...roles: readonly string[]) =>
@@ -107,19 +107,19 @@ test('jobs that somebody deleted by hand leave neither a key that is taken nor a
     await forget('first', 'defs', 'run')
     expect(await enqueue(keyed('second'))).toEqual(['created'])
     expect(await claimed(60_000)).toEqual([])
-    // Its worker ends it.
+    // First case: the worker acknowledges the deleted job.
     const end = { kind: 'complete', durationMs: 1, keepMs: null, output: null, keepOutputMs: null } as const
     const acks = [{ ...end, id: lease?.id ?? '', token: lease?.token ?? '' }]
     expect((await store.call('job.ackAndClaim', { acks, claims: [], resend: false })).ackResults).toEqual(['gone'])
     expect((await claimed(1)).map(({ id }) => id)).toEqual(['mail/second'])
-    // Its worker does not, and the lease runs out. What is left of the first one takes no key from the second.
+    // Second case: the lease expires without an ack. The remains of the first job must not free the second job's key.
     expect((await store.call('job.remove', { ids: ['mail/first'] })).outcomes).toEqual(['not_found'])
     expect(await enqueue(keyed('third'))).toEqual(['deduplicated'])
     await forget('second', 'defs')
     expect(await enqueue(keyed('third'))).toEqual(['created'])
     expect((await store.call('lease.reap', { decisions: [], limit: 10 })).expired).toEqual([])
     expect((await claimed(1)).map(({ id }) => id)).toEqual(['mail/third'])
-    // One of which only the run was deleted runs again.
+    // Third case: only the run record was deleted, so the job runs again.
     await forget('third', 'run')
     const again = await eventually(async () => {
       expect((await store.call('lease.reap', { decisions: [], limit: 10 })).expired).toEqual([])

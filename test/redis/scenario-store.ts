@@ -1,6 +1,6 @@
 /**
- * Redis under seeded scenarios: one client behind a proxy that cuts and drops, a server whose clock stands where it is put, and that
- * forgets its scripts, its connections, or is killed.
+ * Adapts Redis for seeded scenarios. One client is behind a proxy that cuts and drops traffic. The server has a
+ * controlled clock, and can lose its scripts, lose its connections, or be killed.
  */
 import { Redis } from 'ioredis'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
@@ -19,7 +19,7 @@ import { Dumper } from './dump.ts'
 import { openBackend } from './model-subject.ts'
 import { recount } from './recount.ts'
 
-/** Reconnects at once: pauses are not what is tested here. */
+/** Makes reconnects immediate, because backoff is not under test here. */
 const QUICK = { random: { next: () => 0.001, bytes: (count: number) => new Uint8Array(count) } }
 
 export class RedisScenarioStore implements ScenarioStore {
@@ -45,7 +45,7 @@ export class RedisScenarioStore implements ScenarioStore {
       replyMapping: 'legacy',
       retryStrategy: () => 5,
     })
-    this.observer.on('error', () => {}) // What is asked rejects with it, or is asked again.
+    this.observer.on('error', () => {}) // Pending commands reject with the error or are retried.
     this.dumper = new Dumper(port)
   }
 
@@ -63,7 +63,7 @@ export class RedisScenarioStore implements ScenarioStore {
     await this.clock.remove()
   }
 
-  /** What the server remembers of earlier scenarios must not matter. */
+  /** Resets the script cache so that earlier scenarios cannot affect this one. */
   async begin(namespace: string): Promise<void> {
     this.namespace = namespace
     this.proxy.set('pass')
@@ -83,7 +83,7 @@ export class RedisScenarioStore implements ScenarioStore {
   async arm(random: SeededRandom): Promise<void> {
     const place = {
       nth: random.pick([1, 1, 1, 2, 3]),
-      // Nobody waits for wake-ups, so when they are sent is up to the moment.
+      // Skip wake-up requests. They are not awaited, so their timing is not deterministic.
       counts: (request: Buffer) => !request.includes(':wake:'),
     }
     severAt(this.proxy, place, random.chance(0.6) ? 'reply' : 'request')

@@ -1,4 +1,4 @@
-/** Seeded scenarios on a real server, `test/scenario/many.ts` says how to replay one. */
+/** Runs seeded scenarios on a real server. See `test/scenario/many.ts` for how to replay one. */
 import { afterAll, beforeAll, test } from 'vitest'
 import { SCENARIOS_TIMEOUT_MS, Scenarios } from '../scenario/many.ts'
 import { RedisScenarioStore } from './scenario-store.ts'
@@ -11,7 +11,7 @@ beforeAll(async () => {
 afterAll(() => store.stop())
 
 test(
-  'clients on one server are safe at every moment, and every job ends when all is healed',
+  'keeps all invariants under faults, and finishes every job once the faults heal',
   () => new Scenarios(store, 'test/redis/scenario.test.ts', { NOSCRIPT: 50, 'scripts flushed': 50 }).run(),
   SCENARIOS_TIMEOUT_MS,
 )

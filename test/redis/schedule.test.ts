@@ -1,4 +1,7 @@
-/** Schedules on Redis, whose jobs are in other slots: whoever dies between the step that fires a tick and its job, the job comes once. */
+/**
+ * Tests schedules on Redis, where a schedule and its jobs are in different slots. Each job is enqueued once even if a
+ * process dies while firing the tick.
+ */
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
@@ -37,7 +40,7 @@ const has =
   (role: string, other = 'nothing') =>
   (request: Buffer): boolean =>
     request.includes(`:${role}\r`) && !request.includes(`:${other}\r`)
-/** The three steps of a tick, by the keys that each is given. */
+/** The three requests that fire a tick, identified by their keys. */
 const STEPS = {
   change: { nth: 1, counts: has('schedule_ids') },
   enqueue: { nth: 1, counts: has('fifo') },
@@ -55,7 +58,7 @@ const stateOf = async () => (await raw.call('job.states', { ids })).states[0]
 const look = () => raw.call('schedule.list', { due: true, after: null, limit: 10 })
 const nextInMs = async () => ((await announce(raw, [beatOf('w')])) as { scheduleInMs?: number }).scheduleInMs
 
-/** Fires the tick in a process that dies when this request or its reply is lost. */
+/** Fires the tick in a simulated process that dies when the given request or its reply is lost. */
 async function fireAndDie(step: keyof typeof STEPS, lost: 'request' | 'reply'): Promise<void> {
   await changeSchedules(raw, { id: 'a', from: null, to: first })
   const dying = await openBackend(proxy.url, namespace)
@@ -73,14 +76,14 @@ it.each([
   ['confirm', 'request', 'r2', 'queued', 'queued'],
   ['confirm', 'reply', 'r2', 'queued', undefined],
 ] as const)(
-  'who dies with the %s, its %s lost, leaves what others bring to its end',
+  'stays consistent when a process dies at the %s step with its %s lost',
   async (step, lost, revision, state, left) => {
     await fireAndDie(step, lost)
     const { schedules } = await raw.call('schedule.list', { due: false, after: null, limit: 10 })
     expect([schedules[0]?.revision, await stateOf()]).toEqual([revision, state])
     if (left === undefined) expect(await nextInMs()).toBeUndefined()
     else expect(await nextInMs()).toBeLessThanOrEqual(10_000)
-    // It is not for others yet.
+    // Other processes do not take over the pending jobs until 10 s have passed.
     await look()
     expect(await stateOf()).toBe(state)
     if (state === 'queued') expect(await settle(raw, complete(await claimOne(raw)))).toBe('applied')
@@ -94,7 +97,7 @@ it.each([
   },
 )
 
-it('the change sent again brings its jobs at once, and no second time when they have gone', async () => {
+it('enqueues pending jobs immediately when the change is resent, and not again after they are gone', async () => {
   await fireAndDie('change', 'reply')
   expect(await changeSchedules(raw, tick)).toEqual(['applied'])
   expect(await stateOf()).toBe('queued')
@@ -103,7 +106,7 @@ it('the change sent again brings its jobs at once, and no second time when they 
   expect([await stateOf(), await nextInMs()]).toEqual([null, undefined])
 })
 
-it('the next tick waits for the jobs of the one before, which come first', async () => {
+it('rejects the next tick until the jobs of the previous tick are enqueued', async () => {
   await fireAndDie('change', 'reply')
   const next = { id: 'a', from: 'r2', to: { ...first, revision: 'r3' }, jobs: [jobOf('a', 2)] }
   expect(await changeSchedules(raw, next)).toEqual(['refused'])
@@ -113,7 +116,7 @@ it('the next tick waits for the jobs of the one before, which come first', async
   expect(await changeSchedules(raw, next)).toEqual(['applied'])
 })
 
-it('jobs that cannot be read are passed over, and schedules beside them are told', async () => {
+it('skips unreadable pending jobs and still lists other due schedules', async () => {
   await fireAndDie('enqueue', 'request')
   const jobs = `hf:{${namespace}}:schedule_jobs`
   const [field = ''] = (await server.command('HKEYS', jobs)) as string[]

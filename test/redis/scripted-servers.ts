@@ -1,4 +1,4 @@
-/** Connections of a Redis store that a test plays itself: it sees what is sent, says what comes back, and ends the waits. */
+/** Fake Redis connections. The test sees each request, supplies each reply, and ends blocking waits. */
 import type {
   RedisArgument,
   RedisReply,
@@ -15,7 +15,7 @@ export interface Sent {
 
 interface Wait {
   readonly lists: readonly string[]
-  /** A list gave an element, or none did in time. */
+  /** Ends the wait with an element from `list`, or with a timeout if `list` is null. */
   end(list: string | null): void
   fail(): void
 }
@@ -31,9 +31,9 @@ const FACTS: ServerFacts = {
 
 export class ScriptedServers implements RedisServers {
   readonly sent: Sent[] = []
-  /** All blocking waits so far; the last one may still stand. */
+  /** All blocking waits so far. The last one may still be pending. */
   readonly waits: Wait[] = []
-  /** What a script or a command answers. */
+  /** Produces the reply to a script or command. */
   answer: (sent: Sent) => Promise<RedisReply> = () => Promise.resolve(1)
   isWaiting = false
   settled: () => Promise<void> = () => Promise.resolve()

@@ -1,4 +1,4 @@
-/** A primary that is found through Sentinels, before and after a failover, and servers behind TLS. */
+/** Tests finding a primary through Sentinels, before and after a failover, and connecting over TLS. */
 import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -20,7 +20,7 @@ beforeAll(async () => {
 
 afterAll(() => rm(folder, { recursive: true, force: true }))
 
-/** One Sentinel that watches one primary; it is the same program in another mode. */
+/** Starts a Sentinel that monitors one primary. */
 async function startSentinel(primary: RedisServer): Promise<{ port: number; process: ChildProcess }> {
   const port = await freePort()
   const path = join(folder, `sentinel-${port}.conf`)
@@ -38,7 +38,7 @@ async function startSentinel(primary: RedisServer): Promise<{ port: number; proc
 }
 
 describe('a primary behind Sentinels', () => {
-  test('is found, also past a dead Sentinel, and found again after a failover', async () => {
+  test('is found despite a dead Sentinel, and again after a failover', async () => {
     const primary = await RedisServer.start()
     const replica = await RedisServer.start({ replicaOf: primary })
     await eventually(
@@ -56,7 +56,7 @@ describe('a primary behind Sentinels', () => {
       await eventually(async () => (await replica.command('GET', 'n')) === '1', 'the copy')
       await knowsReplica(sentinel.port)
       await primary.kill()
-      // Nothing needs to be called for that.
+      // The store detects the change without any call being made.
       await eventually(() => changes === 1, 'the change', 15_000)
       await store.settled()
       const count = await eventually(() => store.run(INCREMENT, ['n'], []).catch(() => null), 'the new primary')
@@ -69,7 +69,7 @@ describe('a primary behind Sentinels', () => {
     }
   })
 
-  test('that no Sentinel knows is told, with the Sentinels', async () => {
+  test('fails with an error that names the Sentinels if none is reachable', async () => {
     const failure = await failureOf(
       open('redis+sentinel://:secret@127.0.0.1:1,127.0.0.1:2/main', { openDeadlineMs: 300 }),
     )
@@ -99,7 +99,7 @@ async function knowsReplica(port: number): Promise<void> {
 }
 
 describe('a server behind TLS', () => {
-  test('is taken by a certificate that is trusted, and by no other', async () => {
+  test('is accepted only with a trusted certificate, and errors name the fix', async () => {
     const [key, cert] = [join(folder, 'key.pem'), join(folder, 'cert.pem')]
     await promisify(execFile)('openssl', [
       ...['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes', '-days', '1'],

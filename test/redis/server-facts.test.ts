@@ -1,4 +1,4 @@
-/** What is read from INFO and CONFIG GET, and which servers are refused or warned of. */
+/** Tests parsing of INFO and CONFIG GET, and which servers are rejected or cause a warning. */
 import { describe, expect, test } from 'vitest'
 import {
   checkVersion,
@@ -28,8 +28,8 @@ function report(fields: Partial<Record<string, string>> = {}, fsync = 'always'):
   return readReport(Buffer.from(reply), [Buffer.from('appendfsync'), Buffer.from(fsync)])
 }
 
-describe('a report', () => {
-  test('is read from text', () => {
+describe('a server report', () => {
+  test('is parsed from INFO and CONFIG GET', () => {
     expect(report()).toEqual({
       compatibleVersion: '7.2.4',
       runId: 'r1',
@@ -54,18 +54,18 @@ describe('a report', () => {
     expect(report({ valkey_version: '8.1.0' }).facts.version).toBe('8.1.0')
   })
 
-  test('knows no appendfsync where CONFIG is forbidden', () => {
+  test("has appendfsync 'unknown' if CONFIG is denied", () => {
     expect(readReport(Buffer.from(''), null).facts.appendFsync).toBe('unknown')
     expect(readReport(Buffer.from(''), []).facts.appendFsync).toBe('unknown')
   })
 
-  test('tells another process and another history', () => {
+  test('detects a different run id or replication id', () => {
     expect(isSameServer(report(), report())).toBe(true)
     expect(isSameServer(report(), report({ run_id: 'r2' }))).toBe(false)
     expect(isSameServer(report(), report({ master_replid: 'm2' }))).toBe(false)
   })
 
-  test.each(['6.2.14', '', '5.0'])('of version %j is refused', (redis_version) => {
+  test.each(['6.2.14', '', '5.0'])('is rejected for version %j', (redis_version) => {
     expect(() => checkVersion(report({ redis_version }), 'h:1')).toThrow(
       expect.objectContaining({
         code: 'UNSUPPORTED',
@@ -74,13 +74,13 @@ describe('a report', () => {
     )
   })
 
-  test.each(['7.0.0', '7.2.4', '10.1.0'])('of version %s is taken', (redis_version) => {
+  test.each(['7.0.0', '7.2.4', '10.1.0'])('is accepted for version %s', (redis_version) => {
     expect(() => checkVersion(report({ redis_version }), 'h:1')).not.toThrow()
   })
 })
 
 describe('the facts of several nodes', () => {
-  test('are what each promises at least', () => {
+  test('are the weakest guarantees of all nodes', () => {
     const nodes = [
       report({ redis_version: '7.10.0', cluster_enabled: '1' }),
       report(
@@ -98,13 +98,13 @@ describe('the facts of several nodes', () => {
     })
   })
 
-  test('keep the host that all of them are at', () => {
+  test('name a host only if all nodes share it', () => {
     const [here, there] = [report({ os: 'Amazon MemoryDB' }), report()]
     expect(weakest([here, here, here], 0).host).toBe('MemoryDB')
     expect(weakest([here, there], 0)).not.toHaveProperty('host')
   })
 
-  test('of none are the worst', () => {
+  test('assume the worst if there are no nodes', () => {
     expect(weakest([], 0)).toMatchObject({ isAofEnabled: false, appendFsync: 'unknown' })
   })
 })
@@ -116,13 +116,13 @@ describe('settings', () => {
     return codes
   }
 
-  test('that keep jobs pass without a word', () => {
+  test('cause no warning if they cannot lose jobs', () => {
     expect(check({})).toEqual([])
     expect(check({ maxmemory: '1000' })).toEqual([])
     expect(check({ maxmemory_policy: 'allkeys-lru' })).toEqual([])
   })
 
-  test('C038 that evict jobs are refused unless allowed', () => {
+  test('are rejected if they can evict jobs, unless allowEviction is set', () => {
     const fields = { maxmemory: '1000', maxmemory_policy: 'allkeys-lfu' }
     expect(() => check(fields)).toThrow(
       expect.objectContaining({ code: 'UNSUPPORTED', details: expect.objectContaining({ code: 'EVICTION_POLICY' }) }),
@@ -130,18 +130,18 @@ describe('settings', () => {
     expect(check(fields, 'redis://h?allowEviction=true')).toEqual(['EVICTION_POLICY'])
   })
 
-  test('that evict only what expires are warned of', () => {
+  test('cause a warning if they evict only keys with a TTL', () => {
     expect(check({ maxmemory: '1000', maxmemory_policy: 'volatile-lru' })).toEqual(['EVICTION_POLICY'])
   })
 
-  test('without a log of writes are warned of, unless the host keeps them in its own way', () => {
+  test('cause a warning without AOF, unless the host provides durability', () => {
     expect(check({ aof_enabled: '0' })).toEqual(['NO_PERSISTENCE'])
     expect(check({ aof_enabled: '0', os: 'Amazon ElastiCache' })).toEqual(['NO_PERSISTENCE'])
     expect(check({ aof_enabled: '0', os: 'Amazon MemoryDB' })).toEqual([])
     expect(check({ aof_enabled: '0', os: 'Amazon ElastiCache' }, 'redis://h?durability=replicated')).toEqual([])
   })
 
-  test('of another topology than the URL says are refused', () => {
+  test("are rejected if the topology differs from the URL's", () => {
     expect(() => check({ cluster_enabled: '1' })).toThrow(/redis\+cluster/)
     expect(() => check({}, 'redis+cluster://h')).toThrow(/no Cluster/)
     expect(check({ cluster_enabled: '1' }, 'redis+cluster://h')).toEqual([])

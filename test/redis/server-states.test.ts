@@ -1,4 +1,7 @@
-/** Every state of a real server that refuses or hinders a call: what it becomes, and that work goes on when the state ends. */
+/**
+ * Tests each state in which a real server rejects or delays a call: the resulting error, and recovery when the state
+ * ends.
+ */
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterEach, describe, expect, test } from 'vitest'
@@ -21,8 +24,8 @@ afterEach(async () => {
 
 const quick = { callTimeoutMs: 1000, openDeadlineMs: 1000 }
 
-describe('a reply', () => {
-  test('is told by its kind', async () => {
+describe('an error reply', () => {
+  test('is mapped by its prefix', async () => {
     const server = await start({ config: ['maxmemory 4mb'], args: ['--enable-debug-command', 'local'] })
     const store = await open(server.url, quick)
     const increment = (): Promise<unknown> => store.run(INCREMENT, ['n'], [])
@@ -46,7 +49,7 @@ describe('a reply', () => {
     expect(await increment()).toBe(1)
   })
 
-  test('of MISCONF is not done', async () => {
+  test("of MISCONF has outcome 'notDone'", async () => {
     const server = await start({ save: '3600 1' })
     const store = await open(server.url, quick)
     await server.command('SET', 'x', 'y')
@@ -60,7 +63,7 @@ describe('a reply', () => {
     expect(await failureOf(store.run(INCREMENT, ['n'], []))).toMatchObject({ reply: 'MISCONF', outcome: 'notDone' })
   })
 
-  test('of BUSY is not done', async () => {
+  test("of BUSY has outcome 'notDone'", async () => {
     const server = await start({ config: ['busy-reply-threshold 50'] })
     const store = await open(server.url, quick)
     const other = await open(server.url, quick)
@@ -76,7 +79,7 @@ describe('a reply', () => {
     await eventually(() => store.run(ECHO, ['n'], ['x']).catch(() => null), 'a call after the script')
   })
 
-  test('of NOSCRIPT is met with the source, once', async () => {
+  test('of NOSCRIPT makes the store send the script source once', async () => {
     const server = await start()
     const store = await open(server.url, quick)
     for (let run = 1; run <= 3; run += 1) {
@@ -92,7 +95,7 @@ describe('a reply', () => {
 })
 
 describe('credentials', () => {
-  test('that are wrong or missing are refused at once', async () => {
+  test('are rejected immediately if wrong or missing', async () => {
     const server = await start({ password: 'right', users: ['worker on >secret ~hf:* +@all -flushall'] })
     const url = `127.0.0.1:${server.port}`
     const startedMs = performance.now()
@@ -115,13 +118,13 @@ describe('credentials', () => {
     })
   })
 
-  test('that may not read the configuration leave appendfsync unknown', async () => {
+  test('without CONFIG access leave appendfsync unknown', async () => {
     const server = await start({ appendOnly: true, users: ['worker on >secret ~* +@all -config'] })
     const store = await open(`redis://worker:secret@127.0.0.1:${server.port}`)
     expect(store.facts()).toMatchObject({ isAofEnabled: true, appendFsync: 'unknown' })
   })
 
-  test('are not needed where given, and a database that is not there is a wrong URL', async () => {
+  test('are ignored if the server needs none, but an unknown database is INVALID_URL', async () => {
     const server = await start()
     const store = await open(`redis://:any@127.0.0.1:${server.port}/5`)
     await store.run(INCREMENT, ['n'], [])
@@ -130,7 +133,7 @@ describe('credentials', () => {
   })
 })
 
-test('facts and warnings tell the settings of the server', async () => {
+test('reports the settings of the server as facts and warnings', async () => {
   const server = await start({ appendOnly: true, appendFsync: 'always', maxMemory: '50mb', policy: 'volatile-ttl' })
   const warnings: Warning[] = []
   const store = await open(server.url, {}, warnings)
@@ -147,8 +150,8 @@ test('facts and warnings tell the settings of the server', async () => {
   expect(await failureOf(open(server.url))).toMatchObject({ code: 'UNSUPPORTED' })
 })
 
-describe('a server that is away', () => {
-  test('is named when the time is up', async () => {
+describe('an unavailable server', () => {
+  test('is named in the error when the open deadline passes', async () => {
     const server = await start()
     await server.kill()
     const failure = await failureOf(open(server.url, { openDeadlineMs: 300 }))
@@ -156,7 +159,7 @@ describe('a server that is away', () => {
     expect(failure.message).toMatch(new RegExp(`within 300 ms.*127.0.0.1:${server.port}.*ECONNREFUSED`))
   })
 
-  test('that is silent is named too', async () => {
+  test('is named in the error if it never replies', async () => {
     const server = await start()
     await server.pause()
     const failure = await failureOf(open(server.url, { openDeadlineMs: 300, callTimeoutMs: 100 }))
@@ -172,7 +175,7 @@ describe('a server that is away', () => {
     expect(await (await opening).run(INCREMENT, ['n'], [])).toBe(1)
   })
 
-  test('is used again after its restart, and told as changed', async () => {
+  test('is used again after a restart, which is reported as a server change', async () => {
     const server = await start()
     const store = await open(server.url)
     const calls: string[] = []
@@ -194,7 +197,7 @@ describe('a server that is away', () => {
     expect(calls).toEqual(['renewed', 'done', 'settled'])
   })
 
-  test('loses its connections without being another one', async () => {
+  test('is not reported as changed if only its connections were lost', async () => {
     const server = await start()
     const store = await open(server.url)
     let changes = 0
@@ -206,7 +209,7 @@ describe('a server that is away', () => {
     expect(changes).toBe(0)
   })
 
-  test('holds claims back for two seconds at most when a listener hangs', async () => {
+  test('delays claims by at most two seconds if a change listener hangs', async () => {
     const server = await start()
     const store = await open(server.url)
     let isTold = false
@@ -223,7 +226,7 @@ describe('a server that is away', () => {
   })
 })
 
-test('a server that loads its data is waited for', async () => {
+test('waits for a server that is loading its data', async () => {
   const server = await start({
     appendOnly: true,
     config: ['loading-process-events-interval-bytes 1024'],
@@ -240,7 +243,7 @@ test('a server that loads its data is waited for', async () => {
   )
   await server.command('CONFIG', 'SET', 'key-load-delay', '50')
   const store = await open(server.url, { callTimeoutMs: 500 })
-  // Loads anew, slowly, while it says LOADING to all others.
+  // The server reloads its data slowly and answers LOADING to all other clients.
   const loading = server.command('DEBUG', 'LOADAOF')
   expect(await eventually(() => loadingFailure(store.run(INCREMENT, ['n'], [])), 'LOADING')).toMatchObject({
     reply: 'LOADING',
@@ -257,7 +260,7 @@ async function loadingFailure(work: Promise<unknown>): Promise<Readonly<Record<s
 }
 
 describe('a replica', () => {
-  test('is not taken for a primary', async () => {
+  test('is not accepted as a primary', async () => {
     const primary = await start()
     const replica = await start({ replicaOf: primary })
     expect(await failureOf(open(replica.url, { openDeadlineMs: 300 }))).toMatchObject({
@@ -266,7 +269,7 @@ describe('a replica', () => {
     })
   })
 
-  test('that was a primary makes the connection be sought again, and is told as changed when it is one once more', async () => {
+  test('that was the primary causes a reconnect, and a server change when it is promoted again', async () => {
     const primary = await start()
     const server = await start()
     const store = await open(server.url)
@@ -287,7 +290,7 @@ describe('a replica', () => {
     expect(changes).toBe(1)
   })
 
-  test('confirms writes where asked for; too few leave the outcome open', async () => {
+  test("confirms writes with waitReplicas, and too few confirmations give outcome 'unknown'", async () => {
     const primary = await start()
     const store = await open(`${primary.url}?waitReplicas=1`, { callTimeoutMs: 600 })
     expect(store.facts().waitReplicas).toBe(1)
@@ -302,7 +305,7 @@ describe('a replica', () => {
   })
 })
 
-test('a server without a free connection is told as such', async () => {
+test('reports a server that has reached maxclients', async () => {
   const server = await start({ config: ['maxclients 2'] })
   const store = await open(server.url)
   const hold = store.pop(['list'], 5000)

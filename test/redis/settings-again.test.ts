@@ -1,4 +1,7 @@
-/** Settings that turn bad after the store was opened are found with the next connection, told once, and are in its facts. */
+/**
+ * Tests that unsafe settings made after the store was opened are detected on the next connection, warned about once,
+ * and shown in its facts.
+ */
 import { afterEach, expect, test } from 'vitest'
 import { Cluster } from '#dist/src/backends/redis/connection/cluster.js'
 import type { RedisServers } from '#dist/src/backends/redis/connection/servers.js'
@@ -17,7 +20,7 @@ afterEach(async () => {
   await Promise.all(started.splice(0).map((each) => each.stop()))
 })
 
-/** Cuts the connections; resolves when there is another one. */
+/** Kills the connections and resolves once the store has reconnected. */
 async function reconnect(store: RedisServers, server: RedisServer): Promise<void> {
   const idOf = async (): Promise<number | null> => Number(await store.command('CLIENT', '', ['ID']).catch(() => null))
   const before = await idOf()
@@ -30,7 +33,7 @@ async function reconnect(store: RedisServers, server: RedisServer): Promise<void
 
 const codes = (warnings: readonly Warning[]): unknown[] => warnings.map(({ code }) => code)
 
-test('a server that evicts from now on is told of once, and again when it was good between', async () => {
+test('warns once when a server starts evicting, and again if it was fixed in between', async () => {
   const server = await RedisServer.start({ appendOnly: true, maxMemory: '100mb', policy: 'noeviction' })
   started.push(server)
   const warnings: Warning[] = []
@@ -50,7 +53,7 @@ test('a server that evicts from now on is told of once, and again when it was go
   expect(codes(warnings)).toEqual(['EVICTION_POLICY', 'EVICTION_POLICY'])
 })
 
-test('a server that no longer logs its writes is told of; what opening told is not repeated', async () => {
+test('warns when AOF is turned off, without repeating the warnings from opening', async () => {
   const server = await RedisServer.start({ appendOnly: true, maxMemory: '100mb', policy: 'volatile-lru' })
   started.push(server)
   const warnings: Warning[] = []
@@ -62,7 +65,7 @@ test('a server that no longer logs its writes is told of; what opening told is n
   expect(store.facts()).toMatchObject({ isAofEnabled: false, appendFsync: 'no' })
 })
 
-test('the replica that takes over in a Cluster is looked at like any other', async () => {
+test('checks the settings of a replica that is promoted in a Cluster', async () => {
   const cluster = await RedisCluster.start({ appendOnly: true, maxMemory: '100mb', nodeTimeoutMs: 500 })
   started.push(cluster)
   for (const node of cluster.nodes.slice(3)) await node.command('CONFIG', 'SET', 'maxmemory-policy', 'allkeys-lru')
@@ -77,7 +80,7 @@ test('the replica that takes over in a Cluster is looked at like any other', asy
   expect(store.facts().maxmemoryPolicy).toBe('allkeys-lru')
 })
 
-test('a Cluster is one also while none of its nodes is known', async () => {
+test('reports isCluster even while no node is known', async () => {
   const location = parseRedisUrl('redis+cluster://127.0.0.1:1')
   const store = new Cluster(location, {
     clock: systemClock,

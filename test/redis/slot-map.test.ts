@@ -1,4 +1,4 @@
-/** Which node owns a slot, as CLUSTER SLOTS tells it. */
+/** Tests the slot ownership map built from CLUSTER SLOTS. */
 import { expect, test } from 'vitest'
 import { SlotMap, slotOf } from '#dist/src/backends/redis/connection/slot-map.js'
 
@@ -16,7 +16,7 @@ test('keys of one hash tag share a slot', () => {
   expect(slotOf('hf:{ns:lane}:ready')).toBe(slotOf('ns:lane'))
 })
 
-test('the primary of each range owns its slots; replicas own none', () => {
+test('assigns each range to its primary and nothing to replicas', () => {
   const map = SlotMap.read(
     [
       [0, 99, node('a', 1), node('r', 9)],
@@ -35,7 +35,7 @@ test('the primary of each range owns its slots; replicas own none', () => {
   expect([...map.addresses()]).toEqual(['a:1', 'b:2'])
 })
 
-test('a node that does not know its own host is where it was asked', () => {
+test('uses the queried host for a node that does not report its own', () => {
   const map = SlotMap.read(
     [
       [0, 1, node('', 5)],
@@ -48,7 +48,7 @@ test('a node that does not know its own host is where it was asked', () => {
   expect([...map.addresses()]).toEqual(['asked:5', 'asked:6', 'asked:7', '[::1]:8'])
 })
 
-test('a changed owner is seen', () => {
+test('detects a changed owner', () => {
   const map = SlotMap.read([[0, 99, node('a', 1)]], asked)
   expect(map.differsFrom(SlotMap.read([[0, 199, node('a', 1)]], asked))).toBe(false)
   expect(

@@ -1,4 +1,4 @@
-/** What a test of faults on Redis needs, all of it gone at its end, and what it counts there. */
+/** Fixtures and consistency checks for Redis fault tests. All fixtures are removed when the test ends. */
 import { join } from 'node:path'
 import type { AttemptRecord, Holdfast, WorkerOptions } from 'holdfast'
 import { ServerClock } from '../support/clock/server-clock.ts'
@@ -8,7 +8,7 @@ import { Stage } from '../support/stage.ts'
 import { Dumper } from './dump.ts'
 import { recount } from './recount.ts'
 
-/** Quick enough that a lost lease is seen within a second. */
+/** Worker timings that detect a lost lease within a second. */
 export const QUICK = { lease: 600, reap: 100, poll: 100 } as const satisfies Partial<WorkerOptions>
 
 export class RedisStage extends Stage {
@@ -24,7 +24,7 @@ export class RedisStage extends Stage {
     return clock
   }
 
-  /** A file of its own folder. */
+  /** Returns a file path in a new temporary folder. */
   async file(name: string): Promise<string> {
     const folder = await ServerFolder.make('stage')
     this.defer(() => folder.remove())
@@ -32,11 +32,14 @@ export class RedisStage extends Stage {
   }
 }
 
-/** A lease that ran out is a crash, unless the store was away meanwhile: then a reaper gives the job back uncharged, and knows no duration. */
+/**
+ * Whether the attempt's lease expired. That counts as a crash, or as a release with no duration if the store was
+ * unavailable meanwhile.
+ */
 const hasRunOut = ({ outcome, durationMs, startedAt, finishedAt }: AttemptRecord): boolean =>
   outcome === 'crashed' || (outcome === 'released' && durationMs === 0 && (finishedAt ?? 0) - startedAt >= QUICK.lease)
 
-/** Of jobs that should all have been done: those that were not, and those that ran more often than their grants explain. */
+/** Lists the jobs that did not complete, or that ran more often than their claims explain. */
 export async function unexplained(
   hf: Holdfast,
   ids: readonly string[],
@@ -54,7 +57,7 @@ export async function unexplained(
   return found
 }
 
-/** What a recount of all keys of a namespace finds wrong; empty: nothing. */
+/** Recounts all keys of a namespace and returns any inconsistencies. */
 export async function miscounts(server: { readonly port: number }, namespace: string): Promise<readonly string[]> {
   const dumper = new Dumper(server.port)
   try {

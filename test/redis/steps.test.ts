@@ -1,4 +1,7 @@
-/** Steps in every form of the scripts, held against a recount of the keys, and what only Redis has: bounded removal, and records without a job. */
+/**
+ * Tests steps in every variant of the Lua scripts against a recount of the keys. Also covers Redis-specific bounded
+ * removal and orphaned checkpoints.
+ */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { Ack, Checkpoint, ClaimedJob, LeaseRef } from '#dist/src/backends/protocol/index.js'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
@@ -48,7 +51,7 @@ async function isSound(): Promise<void> {
   expect(await miscounts(server, 'n')).toEqual([])
 }
 
-describe.each(['a queue', 'a queue with limits', 'a queue with links', 'a topic', 'a topic with links'])(
+describe.each(['a queue', 'a queue with limits', 'a queue with dependencies', 'a topic', 'a topic with dependencies'])(
   'in %s',
   (form) => {
     const isTopic = form.includes('topic')
@@ -59,13 +62,14 @@ describe.each(['a queue', 'a queue with limits', 'a queue with links', 'a topic'
         : {}
     const wanted = isTopic ? { partitions: { default: [0] } } : {}
 
-    /** With two records, one signal that is taken and one that is not. */
+    /** Returns a running job with two checkpoints, one consumed signal and one pending signal. */
     async function running(): Promise<ClaimedJob> {
       if (isTopic) await makeTopic()
       if (form.includes('limits'))
         await raw.call('queue.policy', { changes: [{ queue: 'default', maxInFlight: 1, maxPerKey: 1 }] })
       const { id } = await put(raw, { ...terms, steps: records(1) })
-      if (form.includes('links')) await put(raw, { ...terms, after: { parents: ['far/away'], onFailure: 'run' } })
+      if (form.includes('dependencies'))
+        await put(raw, { ...terms, after: { parents: ['far/away'], onFailure: 'run' } })
       const job = await claimOne(raw, wanted)
       expect(job).toMatchObject({ id, resumed: true })
       expect(await send(id, 'a', 'b', 'a')).toEqual(['stored', 'stored', 'stored'])
@@ -74,7 +78,7 @@ describe.each(['a queue', 'a queue with limits', 'a queue with links', 'a topic'
       return job
     }
 
-    it('a sleeper is woken by its signal, by hand and by its time, and holds up nobody but its partition', async () => {
+    it('wakes a suspended job by signal, promotion or time, and blocks only its partition meanwhile', async () => {
       let job = await running()
       const { id } = job
       const wakers = [
@@ -102,7 +106,7 @@ describe.each(['a queue', 'a queue with limits', 'a queue with links', 'a topic'
 
     it.each<[string, (job: ClaimedJob) => Promise<unknown>]>([
       [
-        'is not kept',
+        'has zero retention',
         (job) =>
           raw.call('job.ackAndClaim', {
             acks: [{ ...complete(job), keepMs: 0 }],
@@ -111,15 +115,18 @@ describe.each(['a queue', 'a queue with limits', 'a queue with links', 'a topic'
           }),
       ],
       [
-        'was kept long enough',
+        'has outlived its retention',
         (job) =>
           settle(raw, { ...complete(job), keepMs: 1 })
             .then(() => clock.advance(1_000))
             .then(maintain),
       ],
-      ['is removed asleep', (job) => settle(raw, wait(job, 2)).then(() => raw.call('job.remove', { ids: [job.id] }))],
       [
-        'is purged asleep',
+        'is removed while suspended',
+        (job) => settle(raw, wait(job, 2)).then(() => raw.call('job.remove', { ids: [job.id] })),
+      ],
+      [
+        'is purged while suspended',
         (job) =>
           settle(raw, wait(job, 2)).then(() =>
             raw.call('queue.purge', {
@@ -132,7 +139,7 @@ describe.each(['a queue', 'a queue with limits', 'a queue with links', 'a topic'
           ),
       ],
       ['is cancelled by force', ({ id }) => raw.call('job.cancel', { ids: [id], force: true, keepMs: 0 })],
-    ])('nothing is left of a job that %s', async (_how, end) => {
+    ])('leaves no step data of a job that %s', async (_how, end) => {
       await end(await running())
       expect(await stepKeys()).toEqual([])
       await isSound()
@@ -140,7 +147,7 @@ describe.each(['a queue', 'a queue with limits', 'a queue with links', 'a topic'
   },
 )
 
-it('a job without steps has no key for them', async () => {
+it('creates no step keys for a job without steps', async () => {
   const { id } = await put(raw)
   await settle(raw, retryIn(await claimOne(raw), HOUR))
   await raw.call('job.promote', { ids: [id] })
@@ -148,13 +155,13 @@ it('a job without steps has no key for them', async () => {
   expect(await stepKeys()).toEqual([])
 })
 
-it('a signal before the first run leaves options and payload as they are', async () => {
+it('leaves the payload and options intact when a signal arrives before the first run', async () => {
   const own = { payload: new Uint8Array([10, 0, 255]), metadata: { a: '%1' } }
   await send((await put(raw, own)).id, 'a')
   expect(await claimOne(raw)).toMatchObject({ ...own, resumed: true })
 })
 
-it('a claim whose answer was lost says again that there are steps', async () => {
+it('marks a job as resumed again in a resent claim', async () => {
   await put(raw)
   await settle(raw, wait(await claimOne(raw)))
   clock.advance(2 * HOUR)
@@ -165,13 +172,13 @@ it('a claim whose answer was lost says again that there are steps', async () => 
     ])
 })
 
-it('a page ends at half a megabyte, and each job that is read gets one', async () => {
+it('ends a page at half a megabyte, and returns a page for each job', async () => {
   const steps = records(3, '1'.repeat(300_000))
   const pages = await read((await put(raw, { steps })).id, (await put(raw, { steps })).id)
   expect(pages.map((page) => `${page?.steps.length} ${page?.more}`)).toEqual(['2 true', '2 true'])
 })
 
-it('what is too much for one removal is left to upkeep, and no later job of that id finds it', async () => {
+it('defers large removals to maintenance, and hides the leftovers from a later job with the same id', async () => {
   const ids: string[] = []
   for (const count of [10_000, 10_000, 2, 2]) ids.push((await put(raw, { steps: records(count) })).id)
   await raw.call('job.remove', { ids })
@@ -184,7 +191,7 @@ it('what is too much for one removal is left to upkeep, and no later job of that
   await isSound()
 })
 
-it('upkeep removes the records that a release without steps has left, and no others', async () => {
+it('removes only the checkpoints that a release without steps has orphaned', async () => {
   const [gone, kept] = [await put(raw, { steps: records(2) }), await put(raw, { steps: records(2) })]
   await claimOne(raw, { limit: 1 })
   for (const role of ['defs', 'run']) await server.command('HDEL', keyOf(role), localOf(gone.id))
@@ -196,14 +203,14 @@ it('upkeep removes the records that a release without steps has left, and no oth
   expect((await read(kept.id))[0]?.steps).toHaveLength(2)
 })
 
-it('a replay that is not accepted, or is there already, stores no records', async () => {
+it('stores no checkpoints for a replay that is deduplicated or already exists', async () => {
   const { id } = await put(raw, { idempotencyKey: 'once' })
   const jobs = [{ idempotencyKey: 'once' }, { id }].map((own) => definition({ ...own, steps: records(2) }))
   await raw.call('job.enqueue', { jobs })
   expect(await stepKeys()).toEqual([])
 })
 
-it('damaged steps are not taken for none, and stop no other job', async () => {
+it('does not treat corrupt steps as missing, and keeps other jobs readable', async () => {
   const [bad, good] = [await put(raw, { steps: records(1) }), await put(raw, { steps: records(1) })]
   await server.command('HSET', keyOf('steps'), `h ${localOf(bad.id)}`, 'junk')
   await settle(raw, wait(await claimOne(raw, { limit: 1 })))
@@ -211,7 +218,7 @@ it('damaged steps are not taken for none, and stop no other job', async () => {
   await expect(send(bad.id, 'a')).rejects.toMatchObject({ code: 'STORE_CORRUPT' })
 })
 
-it('the steps of ended jobs go along when their queue becomes a topic', async () => {
+it('keeps the steps of finished jobs when their queue becomes a topic', async () => {
   const { id } = await put(raw, { steps: records(2) })
   await settle(raw, complete(await claimOne(raw)))
   await makeTopic()

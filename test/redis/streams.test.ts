@@ -1,4 +1,4 @@
-/** Streams on Redis where keys go missing, a failover loses events, a slot moves, or a node of a Cluster cannot be reached. */
+/** Tests streams on Redis with missing keys, a lossy failover, a migrating slot, and an unreachable Cluster node. */
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import type { RedisLocation } from '#dist/src/backends/redis/connection/location.js'
@@ -60,7 +60,7 @@ const pruneAll = (raw: RedisBackend) =>
     ...{ stream: STREAM, through: null, olderThanMs: null, events: 0, force: false, limit: 100 },
   })
 
-it('events that somebody deleted are a gap, and their offsets are not given again', async () => {
+it('treats events deleted by hand as a gap and does not reuse their offsets', async () => {
   const server = await stage.server()
   const raw = await open(server.url)
   await make(raw)
@@ -72,7 +72,7 @@ it('events that somebody deleted are a gap, and their offsets are not given agai
   expect(await miscounts(server, stage.namespace)).toEqual([])
 })
 
-it('without its counter a partition takes no event, rather than one under an offset that was given', async () => {
+it('rejects a publish to a partition whose counter is missing instead of reusing an offset', async () => {
   const server = await stage.server()
   const raw = await open(server.url)
   await make(raw)
@@ -85,7 +85,7 @@ it('without its counter a partition takes no event, rather than one under an off
   expect(await miscounts(server, stage.namespace)).toEqual([])
 })
 
-it('after a failover that lost events their consumer passes over none that come under the same offsets', async () => {
+it('does not let a consumer skip events that reuse offsets after a lossy failover', async () => {
   const primary = await stage.server()
   const link = await stage.proxy(primary)
   const replica = await stage.server({ replicaOf: link })
@@ -116,7 +116,7 @@ it('after a failover that lost events their consumer passes over none that come 
   expect(await miscounts(replica, stage.namespace)).toEqual([])
 })
 
-it('a full server takes no event, and who reads what is there makes room again', async () => {
+it('rejects publishes on a full server, but lets consumers read and prune to free memory', async () => {
   const server = await stage.server()
   const raw = await open(server.url)
   await make(raw)
@@ -137,7 +137,7 @@ it('a full server takes no event, and who reads what is there makes room again',
   expect(await publish(raw, 1, 0, large)).toEqual([taken + 1])
 })
 
-it('groups that the namespace has lost come back to where they were, and pruning is not held up by them', async () => {
+it('restores the position of a group that the stream record lost, and prunes past other lost groups', async () => {
   const server = await stage.server()
   const raw = await open(server.url)
   await make(raw)
@@ -145,7 +145,7 @@ it('groups that the namespace has lost come back to where they were, and pruning
   const [record] = (await server.command('HVALS', streamsKey(stage.namespace))) as string[]
   await raw.call('stream.group', { stream: STREAM, group: 'other', changes: [{ kind: 'join', from: 'start' }] })
   await group(raw, { kind: 'join', from: 'end' }, { kind: 'seek', partition: 0, offset: 2 })
-  // As a failover of its slot alone would leave it.
+  // Restore the old stream record, as a failover of only its slot would.
   await server.command('HSET', streamsKey(stage.namespace), STREAM, record ?? '')
   const next = await open(server.url)
   expect((await group(next, { kind: 'join', from: 'end' })).positions[0]?.offset).toBe(2)
@@ -163,7 +163,7 @@ describe('in a Cluster', () => {
   const ownerOf = (partition: number) => cluster.ownerOf(slotOf(keyOf('meta', partition)))
   const faults = async () => recount(await dumpOf(cluster, stage.namespace), stage.namespace)
 
-  it('what is published while the slot of a partition moves comes once, behind what is there', async () => {
+  it("stores a publish once and in order while the partition's slot migrates", async () => {
     const raw = await open(cluster.url)
     await make(raw)
     await publish(raw, 2)
@@ -183,7 +183,7 @@ describe('in a Cluster', () => {
     expect(await faults()).toEqual([])
   })
 
-  it('a group goes on while a partition cannot be reached, and joins it later: pruning waits for it there too', async () => {
+  it("lets a group work while a partition is unreachable, and keeps that partition's events for it", async () => {
     const whole = await open(cluster.url)
     await make(whole, PARTITIONS.length)
     for (const partition of PARTITIONS) await publish(whole, 1, partition)

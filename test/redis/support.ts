@@ -1,4 +1,4 @@
-/** Backends on a private server, and the messages of a whole life of jobs, for the tests of the Redis store. */
+/** Shared helpers for the Redis store tests: opening backends, building requests, and exercising the whole protocol. */
 import { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 import { systemClock } from '#dist/src/core/clock.js'
@@ -51,7 +51,7 @@ export const claim = (limit: number, leaseMs = 60_000, queues: readonly string[]
   keepDeadMs: null,
 })
 
-/** A job of every kind, from its enqueue to its end, and everything an operator asks. Rejects with the first refusal. */
+/** Takes jobs of every kind from enqueue to finish, and makes every operator request. Rejects on the first failure. */
 export async function wholeLife(backend: RedisBackend, name: string): Promise<void> {
   const of = (id: string) => `${name}-${id}`
   const now = Date.now()
@@ -121,7 +121,7 @@ export async function wholeLife(backend: RedisBackend, name: string): Promise<vo
   await lifeOfStream(backend, of('stream'))
 }
 
-/** Events from their publishing to their end, and a group that reads them. */
+/** Publishes, reads and prunes events with one consumer group. */
 async function lifeOfStream(backend: RedisBackend, stream: string): Promise<void> {
   await backend.call('stream.describe', { changes: [{ stream, partitions: 2, keep: null }], names: null })
   const events = [0, 1].map((partition) => ({ partition, type: 't', key: null, payload: '1' }))

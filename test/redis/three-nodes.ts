@@ -1,4 +1,4 @@
-/** A Cluster of three primaries for a test, each a server of its own, and what moves slots between them. */
+/** Starts a test Cluster of three primaries and migrates slots between them. */
 import { eventually } from '../support/event.ts'
 import { RedisServer } from '../support/redis-server.ts'
 
@@ -7,15 +7,15 @@ const SLOTS = 16_384
 export interface ThreeNodes {
   readonly nodes: readonly RedisServer[]
   readonly url: string
-  /** The node that owns the slot by its own word. */
+  /** Returns the owner of the slot according to CLUSTER SLOTS. */
   ownerOf(slot: number): Promise<RedisServer>
-  /** Marks the slot as moving from its owner, or ends the move. */
+  /** Marks the slot as migrating to `to`. `endMove` completes the migration. */
   beginMove(slot: number, to: RedisServer): Promise<void>
   endMove(slot: number, to: RedisServer): Promise<void>
   stop(): Promise<void>
 }
 
-/** `replicas` more servers join without slots. */
+/** Starts the Cluster. `replicas` additional servers join without slots. */
 export async function startThreeNodes(replicas = 0, nodeTimeoutMs = 2000): Promise<ThreeNodes> {
   const servers = await Promise.all(
     Array.from({ length: 3 + replicas }, () => RedisServer.start({ appendOnly: false, cluster: { nodeTimeoutMs } })),
@@ -28,7 +28,7 @@ export async function startThreeNodes(replicas = 0, nodeTimeoutMs = 2000): Promi
       return node.command('CLUSTER', 'ADDSLOTSRANGE', first, last)
     }),
   )
-  // An epoch each, so that no two claim the same one.
+  // Give each node a distinct config epoch to avoid collisions.
   await Promise.all(servers.map((node, index) => node.command('CLUSTER', 'SET-CONFIG-EPOCH', index + 1)))
   for (const other of servers.slice(1)) await other.command('CLUSTER', 'MEET', '127.0.0.1', servers[0]?.port ?? 0)
   const knowsAll = async (node: RedisServer): Promise<boolean> => {

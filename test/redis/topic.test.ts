@@ -1,4 +1,6 @@
-/** What is particular to topics on Redis: keys that no earlier release looks at, and lines that find their heads again. */
+/**
+ * Tests the Redis-specific parts of topics: keys that earlier releases ignore, and repair of a missing partition head.
+ */
 import { defineJob, handle } from 'holdfast'
 import { afterEach, expect, it } from 'vitest'
 import { openServers } from '#dist/src/backends/redis/connection/connect.js'
@@ -17,7 +19,7 @@ const topics = { orders: { partitions: 4 } }
 const order = defineJob<number, string>('order', { topic: 'orders', key: () => 'one' })
 const plain = defineJob<number, string>('plain', { queue: 'orders' })
 
-it('a queue that becomes a topic keeps what has ended, and whoever knows no topics finds it empty and paused', async () => {
+it('keeps finished jobs when a queue becomes a topic, which earlier releases see as empty and paused', async () => {
   const server = await stage.server()
   const before = await stage.client(server.url)
   const ended = await before.enqueue(plain, 1)
@@ -25,7 +27,7 @@ it('a queue that becomes a topic keeps what has ended, and whoever knows no topi
   const hf = await stage.client(server.url, { topics })
   const { id } = await hf.enqueue(order, 1)
 
-  // The scripts of ordinary queues are what an earlier release runs there.
+  // Simulate an earlier release by running the scripts for ordinary queues on the topic.
   const location = parseRedisUrl(server.url)
   const servers = await openServers(location, { ...storeOptions(stage.namespace), timers: systemTimers })
   stage.defer(() => servers.close())
@@ -44,7 +46,7 @@ it('a queue that becomes a topic keeps what has ended, and whoever knows no topi
   expect(await miscounts(server, stage.namespace)).toEqual([])
 })
 
-it('upkeep gives a line without a head its head', async () => {
+it('restores the missing head of a partition during maintenance', async () => {
   const server = await stage.server()
   const hf = await stage.client(server.url, { topics })
   const jobs = await hf.enqueueMany([1, 2, 3].map((input) => ({ job: order, input })))

@@ -1,4 +1,4 @@
-/** What the URLs of the Redis store and a caller's ioredis client are read as, and which are refused. */
+/** Tests how Redis URLs and a caller's ioredis client are parsed, and which are rejected. */
 import { Cluster, Redis } from 'ioredis'
 import { describe, expect, test } from 'vitest'
 import { isRedisClient, locationOfClient } from '#dist/src/backends/redis/connection/client-location.js'
@@ -42,12 +42,12 @@ describe('a URL', () => {
       'redis://h?waitReplicas=2&allowEviction=true',
       { endpoints: [{ host: 'h', port: 6379 }], waitReplicas: 2, allowEviction: true },
     ],
-  ])('%s', (url, expected) => {
+  ])('%s is parsed', (url, expected) => {
     expect(isRedisUrl(url)).toBe(true)
     expect(parseRedisUrl(url)).toEqual({ ...NOTHING, topology: 'single', ...expected })
   })
 
-  test('of a Cluster names some of its nodes', () => {
+  test('for a Cluster lists seed nodes', () => {
     const endpoints = [
       { host: 'a', port: 1 },
       { host: '::1', port: 2 },
@@ -57,7 +57,7 @@ describe('a URL', () => {
     expect(parseRedisUrl('rediss+cluster://u:p@a:1').driver).toEqual({ tls: {} })
   })
 
-  test('of Sentinels names the primary', () => {
+  test('for Sentinels names the primary', () => {
     expect(parseRedisUrl('redis+sentinel://u:p@s1,s2:2/my%20main/4')).toEqual({
       ...NOTHING,
       topology: 'sentinel',
@@ -104,7 +104,7 @@ describe('a URL', () => {
     'redis://:secret@h?waitReplicas=secret',
     'redis://:secret@h?waitReplicas=1&waitReplicas=2',
     'redis://:secret@h?allowEviction=yes',
-  ])('%s is refused, and not repeated', (url) => {
+  ])('%s is rejected without echoing it in the error', (url) => {
     let refusal: unknown
     try {
       parseRedisUrl(url)
@@ -117,18 +117,18 @@ describe('a URL', () => {
     expect(message).not.toContain(url)
   })
 
-  test('a Redis URL has several hosts only in a Cluster or of Sentinels', () => {
+  test('may have several hosts only for a Cluster or Sentinels', () => {
     expect(() => parseRedisUrl('redis://a,b')).toThrow(/redis\+cluster/)
   })
 
-  test('addresses are read as they are written', () => {
+  test('address is parsed and formatted without change', () => {
     for (const address of ['h:1', '127.0.0.1:7000', '[::1]:7000']) expect(addressOf(endpointOf(address))).toBe(address)
     expect(endpointOf('::1:7000')).toEqual({ host: '::1', port: 7000 })
   })
 })
 
 describe("a caller's client", () => {
-  test('tells its server', () => {
+  test('provides its server settings', () => {
     const client = new Redis({
       host: 'h',
       port: 7,
@@ -150,7 +150,7 @@ describe("a caller's client", () => {
     expect(client.status).toBe('wait')
   })
 
-  test('tells its Sentinels', () => {
+  test('provides its Sentinels', () => {
     const client = new Redis({
       sentinels: [{ host: 's', port: 1 }],
       name: 'main',
@@ -164,7 +164,7 @@ describe("a caller's client", () => {
     })
   })
 
-  test('tells its nodes', () => {
+  test('provides its Cluster nodes', () => {
     const nodes = [{ host: 'a', port: 1 }, 2, 'redis://c:3']
     const client = new Cluster(nodes, { redisOptions: { password: 'p' }, natMap: {}, lazyConnect: true })
     expect(locationOfClient(client)).toMatchObject({
@@ -179,7 +179,7 @@ describe("a caller's client", () => {
     })
   })
 
-  test('tells who to log in as when it is asked, one server or several', async () => {
+  test('provides its current credentials on each login, for a single server or a Cluster', async () => {
     const one = new Redis({ username: 'u', password: 'token-1', lazyConnect: true })
     const several = new Cluster([1], { redisOptions: { password: 'token-1' }, lazyConnect: true })
     const logins = [locationOfClient(one), locationOfClient(several)].map(({ login }) => login)
@@ -191,13 +191,13 @@ describe("a caller's client", () => {
     ])
   })
 
-  test('with a key prefix is refused', () => {
+  test('is rejected if it has a key prefix', () => {
     const client = new Redis({ keyPrefix: 'app:', lazyConnect: true })
     expect(() => locationOfClient(client)).toThrow(/keyPrefix/)
   })
 
   test.each([null, undefined, 'redis://h', {}, { options: {} }, { options: null, duplicate() {} }])(
-    '%s is none',
+    'is not detected in %s',
     (value) => {
       expect(isRedisClient(value)).toBe(false)
     },

@@ -1,4 +1,6 @@
-/** `waitReplicas`: what is accepted is on a replica, and a replica that does not answer leaves the outcome of a write open. */
+/**
+ * Tests `waitReplicas`. An accepted write is on a replica, and a write that no replica confirms has an unknown outcome.
+ */
 import { randomBytes } from 'node:crypto'
 import { defineJob } from 'holdfast'
 import { afterEach, beforeEach, expect, test } from 'vitest'
@@ -32,13 +34,13 @@ afterEach(() => stage.clear())
 const jobsOn = async (server: RedisServer, namespace = stage.namespace): Promise<number> =>
   Number(await server.command('HLEN', new QueueKeys(namespace, 'default').key('defs')))
 
-test('is declared as replicated', async () => {
+test("declares the durability 'replicated'", async () => {
   const hf = await stage.client(url)
   expect(hf.capabilities).toMatchObject({ durability: 'replicated', durableJobs: true })
   expect((await hf.health()).store.details).toMatchObject({ waitReplicas: 1 })
 })
 
-test('an enqueue resolves when the replica has the job, and no sooner', async () => {
+test('resolves an enqueue only once the replica has the job', async () => {
   const hf = await stage.client(url)
   for (let count = 1; count <= 20; count += 1) {
     await hf.enqueue(task, {})
@@ -58,7 +60,7 @@ test('an enqueue resolves when the replica has the job, and no sooner', async ()
   expect((await hf.stats()).total).toBe(21)
 })
 
-test('while the replica is frozen a caller is told that the job may be there', async () => {
+test("fails an enqueue with outcome 'unknown' while the replica is frozen", async () => {
   const hf = await stage.client(url, { callDeadline: 3000 })
   await hf.enqueue(task, {})
   await replica.pause()
@@ -73,7 +75,7 @@ test('while the replica is frozen a caller is told that the job may be there', a
   expect(await jobsOn(replica)).toBe(2)
 })
 
-test('what was left open is answered as created when it is sent again, and is there once', async () => {
+test("answers a resent unconfirmed enqueue with 'created' and stores the job once", async () => {
   const namespace = `t${randomBytes(5).toString('hex')}`
   const platform = { clock: systemClock, random: systemRandom, warn: () => {}, openDeadlineMs: 10_000 }
   const backend = await RedisBackend.open({ ...platform, namespace, location: parseRedisUrl(url) })
@@ -84,7 +86,7 @@ test('what was left open is answered as created when it is sent again, and is th
   const failure = await rejection(backend.call('job.enqueue', { jobs: [job] }))
   expect(failure).toMatchObject({ code: 'STORE_UNAVAILABLE', details: { outcome: 'unknown', reply: 'WAIT', count: 0 } })
   expect(await jobsOn(primary, namespace)).toBe(2)
-  // Also when it is known already: the answer is the promise.
+  // A resend must wait for the replica too, because a successful reply promises replication.
   expect(await rejection(backend.call('job.enqueue', { jobs: [job] }))).toMatchObject({ details: { reply: 'WAIT' } })
   await replica.resume()
   const { results } = await backend.call('job.enqueue', { jobs: [job] })
@@ -92,12 +94,12 @@ test('what was left open is answered as created when it is sent again, and is th
   expect([await jobsOn(primary, namespace), await jobsOn(replica, namespace)]).toEqual([2, 2])
 })
 
-test('many writes at once while the replica is frozen end in time, and neither reads nor the connection suffer', async () => {
+test('fails concurrent writes in time while the replica is frozen, without affecting reads or the connection', async () => {
   const callTimeoutMs = 1500
   const store = await open(url, { callTimeoutMs })
   const idOf = async (): Promise<number> => Number(await store.command('CLIENT', '', ['ID']))
   const before = await idOf()
-  // On a busy machine a replica that has just come up, or woken, confirms late: that is not what this is about.
+  // On a busy machine, a replica that has just started or resumed confirms late. Wait until it is responsive.
   const inTouch = (): Promise<unknown> => lookFor('the replica confirms', () => store.run(INCREMENT, ['touch'], []))
   await inTouch()
   expect(await store.run(INCREMENT, ['n'], [])).toBe(1)
@@ -120,7 +122,7 @@ test('many writes at once while the replica is frozen end in time, and neither r
   expect(await replica.command('GET', 'n')).toBe('53')
 })
 
-test('one WAIT is for all writes that were sent while another was under way', async () => {
+test('shares one WAIT among all writes sent while another WAIT is pending', async () => {
   const store = await open(url)
   await primary.command('CONFIG', 'RESETSTAT')
   await Promise.all(Array.from({ length: 200 }, () => store.run(INCREMENT, ['n'], [])))

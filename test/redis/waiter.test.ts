@@ -1,4 +1,4 @@
-/** The blocking wait: what it gives, when it ends, and that it comes back by itself after every loss. */
+/** Tests the blocking wait: its results, its timeouts, and its recovery after a lost connection. */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { RedisServers } from '#dist/src/backends/redis/connection/servers.js'
 import { eventually, within } from '../support/event.ts'
@@ -30,11 +30,11 @@ afterEach(async () => {
 
 const waiting = (): Promise<unknown> => eventually(() => store.isWaiting, 'the wait')
 
-/** The next element, by as many waits as it takes. */
+/** Returns the next element, retrying the wait until one arrives. */
 const next = (): Promise<unknown> => eventually(() => store.pop(['l'], 5000).catch(() => null), 'an element')
 
-describe('a wait', () => {
-  test('gives what is there at once, and what comes later', async () => {
+describe('a blocking wait', () => {
+  test('returns an existing element immediately, and a later element when it arrives', async () => {
     await server.command('RPUSH', 'l', 'first')
     expect(await store.pop(['k', 'l'], 1000)).toEqual({ list: 'l', value: 'first' })
     expect(store.isWaiting).toBe(false)
@@ -45,11 +45,11 @@ describe('a wait', () => {
     expect(store.isWaiting).toBe(false)
   })
 
-  test.each([0, 1, 50])('of %i ms ends with nothing', async (timeoutMs) => {
+  test.each([0, 1, 50])('returns null after a timeout of %i ms', async (timeoutMs) => {
     expect(await within(store.pop(['l'], timeoutMs), 'the end', 1000)).toBeNull()
   })
 
-  test('that the server ends gives nothing', async () => {
+  test('returns null when the server unblocks it', async () => {
     for (const how of ['TIMEOUT', 'ERROR']) {
       const wait = store.pop(['l'], 5000)
       await waiting()
@@ -58,7 +58,7 @@ describe('a wait', () => {
     }
   })
 
-  test('stands beside calls, which it does not hold up', async () => {
+  test('does not block other calls', async () => {
     const wait = store.pop(['l'], 5000)
     await waiting()
     expect(String(await store.command('PING', '', []))).toBe('PONG')
@@ -66,13 +66,13 @@ describe('a wait', () => {
     expect(await wait).toEqual({ list: 'l', value: 'x' })
   })
 
-  test('is one at a time', async () => {
+  test('rejects a second concurrent wait', async () => {
     const wait = store.pop(['l'], 200)
     expect(await failureOf(store.pop(['l'], 200))).toMatchObject({ code: 'INTERNAL' })
     expect(await wait).toBeNull()
   })
 
-  test('whose connection is cut rejects, and the next one stands again', async () => {
+  test('rejects when its connection is cut, and the next wait works', async () => {
     const wait = failureOf(store.pop(['l'], 30_000))
     await waiting()
     proxy.reset()
@@ -84,7 +84,7 @@ describe('a wait', () => {
     expect(await element).toEqual({ list: 'l', value: 'x' })
   })
 
-  test('in a blackhole ends two seconds after its time, and drops the connection', async () => {
+  test('times out two seconds after its own timeout in a blackhole, and drops the connection', async () => {
     const wait = store.pop(['l'], 100)
     const failure = failureOf(wait)
     await waiting()
@@ -98,7 +98,7 @@ describe('a wait', () => {
     expect(await next()).toEqual({ list: 'l', value: 'x' })
   })
 
-  test('comes back after a restart of the server', async () => {
+  test('recovers after a server restart', async () => {
     const wait = failureOf(store.pop(['l'], 30_000))
     await waiting()
     await server.restart()
@@ -109,7 +109,7 @@ describe('a wait', () => {
     expect(await element).toEqual({ list: 'l', value: 'x' })
   })
 
-  test('ends at once when the store is closed', async () => {
+  test('rejects immediately when the store is closed', async () => {
     const wait = failureOf(store.pop(['l'], 30_000))
     await waiting()
     const startedMs = performance.now()

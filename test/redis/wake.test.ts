@@ -1,4 +1,7 @@
-/** Who is woken, and by which token: one idle worker, never all, and never a busy one at the cost of an idle one. */
+/**
+ * Tests wake-up tokens. A ready queue wakes one idle worker, and a busy worker never consumes a token that an idle
+ * worker needs.
+ */
 import { afterEach, expect, test } from 'vitest'
 import type { ServerFacts } from '#dist/src/backends/redis/connection/servers.js'
 import { wakeKey } from '#dist/src/backends/redis/key.js'
@@ -18,7 +21,7 @@ interface Process {
   readonly servers: ScriptedServers
   readonly session: RedisSession
   readonly wake: Wake
-  /** Queues for which a token was pushed, in order. */
+  /** The queues for which a token was pushed, in order. */
   tokens(): readonly string[]
 }
 
@@ -36,7 +39,7 @@ function start(facts: Partial<ServerFacts> = {}): Process {
   }
 }
 
-/** A worker of the process, and what it heard. */
+/** Subscribes a simulated worker and records its wake-ups. */
 function worker({ wake }: Process, queues: readonly string[], isIdle = true) {
   const heard: (string | null)[] = []
   const subscription = wake.subscribe(queues, (queue) => heard.push(queue))
@@ -44,7 +47,7 @@ function worker({ wake }: Process, queues: readonly string[], isIdle = true) {
   return { heard, subscription }
 }
 
-test('a queue that is ready wakes one idle worker of its own process, and then no other process', () => {
+test('wakes one idle local worker for a ready queue, and pushes no token', () => {
   const own = start()
   const workers = [worker(own, ['a'], false), worker(own, ['b']), worker(own, ['a']), worker(own, ['a'])]
   own.wake.ready('a')
@@ -52,7 +55,7 @@ test('a queue that is ready wakes one idle worker of its own process, and then n
   expect(own.tokens()).toEqual([])
 })
 
-test('without an idle worker of its own it leaves one token for the others', () => {
+test('pushes one token for other processes if no local worker is idle', () => {
   const own = start()
   worker(own, ['a'], false)
   own.wake.ready('a')
@@ -60,11 +63,11 @@ test('without an idle worker of its own it leaves one token for the others', () 
   expect(own.servers.sent[0]?.args).toEqual([1])
 })
 
-test('a job of a topic, which one of them alone takes, wakes all that are idle, here and elsewhere', async () => {
+test('wakes all idle workers in all processes for a topic job, because only one can claim it', async () => {
   const own = start()
   own.session.metTopic('a')
   const workers = [worker(own, ['a']), worker(own, ['a'], false), worker(own, ['a'])]
-  // Two more processes take a token each; what is pushed then stays.
+  // Other processes take the first tokens. Pushing stops when a token stays in the list.
   const waiting = [1, 1, 1, 2]
   own.servers.answer = () => Promise.resolve(waiting.shift() ?? 2)
   own.wake.ready('a')
@@ -75,7 +78,7 @@ test('a job of a topic, which one of them alone takes, wakes all that are idle, 
   expect(own.wake.listFor('a')).toBeNull()
 })
 
-test('a worker that leaves work behind passes a token on, a busy one not at every turn', () => {
+test('passes a token on when a worker leaves jobs behind, but not on every claim of a busy worker', () => {
   const own = start()
   worker(own, ['a'])
   own.wake.left('a', false)
@@ -84,7 +87,7 @@ test('a worker that leaves work behind passes a token on, a busy one not at ever
   expect(own.tokens()).toEqual(['a', 'a'])
 })
 
-test('an idle worker waits for all queues that are wanted, and hears of the one that gave a token', async () => {
+test('waits on all wanted queues and reports the queue that gave a token', async () => {
   const own = start()
   const { heard } = worker(own, ['a', 'b'])
   expect(own.servers.waits[0]?.lists.slice(1)).toEqual([wakeKey('ns', 'a'), wakeKey('ns', 'b')])
@@ -94,7 +97,7 @@ test('an idle worker waits for all queues that are wanted, and hears of the one 
   expect(own.tokens()).toEqual([])
 })
 
-test('a token that comes when nobody wants it any more goes to others, and no further one is taken', async () => {
+test('passes on a token that arrives after the worker became busy, and stops waiting', async () => {
   const own = start()
   const { heard, subscription } = worker(own, ['a'])
   subscription.want(false)
@@ -105,7 +108,7 @@ test('a token that comes when nobody wants it any more goes to others, and no fu
   expect(own.servers.waits).toHaveLength(1)
 })
 
-test('a wait that lacks a queue is interrupted once, and the next one has all', async () => {
+test('interrupts a wait once when queues are added, and includes them all in the next wait', async () => {
   const own = start()
   worker(own, ['a'])
   worker(own, ['b'])
@@ -118,14 +121,14 @@ test('a wait that lacks a queue is interrupted once, and the next one has all', 
   expect(own.tokens()).toEqual([])
 })
 
-test('a wait that fails is replaced after a pause', async () => {
+test('restarts a failed wait after a pause', async () => {
   const own = start()
   worker(own, ['a'])
   own.servers.waits[0]?.fail()
   await eventually(() => own.servers.waits.length === 2, 'the next wait')
 })
 
-test('the script that stores jobs leaves the token itself, but not in a Cluster, nor where a worker of this process is idle', () => {
+test('lets the enqueue script push the token, except in a Cluster or with an idle local worker', () => {
   const own = start()
   expect(own.wake.listFor('a')).toBe(wakeKey('ns', 'a'))
   const { subscription } = worker(own, ['a'])
@@ -137,7 +140,7 @@ test('the script that stores jobs leaves the token itself, but not in a Cluster,
   expect(start({ isCluster: true }).wake.listFor('a')).toBeNull()
 })
 
-test('tokens that lie in many queues go together, but for those of topics, and their worker looks at all queues', async () => {
+test('clears a backlog of tokens in one call, except for topics, and makes the worker poll all queues', async () => {
   const own = start()
   own.session.metTopic('topic')
   const queues = Array.from({ length: 100 }, (_, index) => `l${index}`)
