@@ -31,7 +31,7 @@ export interface HintSubscription {
   /** True while hints are delivered reliably, so that the worker can poll less often. */
   readonly isReliable: boolean
   /** True while cancellation hints are delivered reliably. Otherwise the worker must poll for cancellations. */
-  readonly hearsCancels?: boolean
+  readonly receivesCancels?: boolean
   stop(): void
 }
 
@@ -62,7 +62,7 @@ export interface Backend {
    * Calls the listener when jobs of the queue may have finished or, for a `streamHint`, when events may have been
    * published. Returns a function that unsubscribes. While no process is subscribed, finishing a job has no extra cost.
    */
-  awaitEnds(queue: string, listener: () => void): () => void
+  onJobsFinished(queue: string, listener: () => void): () => void
   /**
    * Calls and awaits the listener when the server may have changed (restart or failover), so that leases are renewed
    * before the next claim. The listener must not reject. Returns a function that removes it.

@@ -74,7 +74,7 @@ export function requireCapabilities(have: Capabilities, want: Partial<Capabiliti
 }
 
 /** Throws UNSUPPORTED naming the capability that a call needs. */
-export function refuseWithout(
+export function requireFeature(
   name: 'schedules' | 'continuations' | 'partitions' | 'streams' | 'steps' | 'transactionalEnqueue',
   store: Store,
   offer: string,

@@ -8,7 +8,7 @@ import type { Random } from '../core/random.ts'
 import type { Ack } from './protocol/index.ts'
 
 /** The attempt and crash counts of a job, with their limits. */
-export interface Budget {
+export interface AttemptCounts {
   /** The number of the attempt that just finished, from 1. */
   readonly attempt: number
   readonly maxAttempts: number
@@ -37,7 +37,12 @@ export function retryDelayMs(policy: RetryPolicy, failures: number, random: Rand
 }
 
 /** Decides whether a failed attempt retries, dead-letters or cancels the job. */
-export function decideFailure(failure: Failure, budget: Budget, policy: RetryPolicy, random: Random): FailureDecision {
+export function decideFailure(
+  failure: Failure,
+  budget: AttemptCounts,
+  policy: RetryPolicy,
+  random: Random,
+): FailureDecision {
   const kind = failure.permanent === true ? 'permanent' : failureClass(failure.code)
   if (kind === 'cancelled') return { next: 'cancel', crashes: 0 }
   if (kind === 'permanent' || kind === 'deadline') return { next: 'dead', code: failure.code.toUpperCase(), crashes: 0 }
@@ -58,7 +63,7 @@ export type ExpiryDecision =
  * Decides what happens after a lease expires. If the worker died, the attempt is used and counts as a crash. If the
  * worker only failed to renew the lease, the job is not at fault and is released without using an attempt.
  */
-export function decideExpiry(budget: Budget, cancelRequested: boolean, hasDied = true): ExpiryDecision {
+export function decideExpiry(budget: AttemptCounts, cancelRequested: boolean, hasDied = true): ExpiryDecision {
   const crashes = budget.crashes + 1
   if (cancelRequested) return { next: 'cancel', crashes }
   if (!hasDied) return { next: 'release' }
@@ -123,4 +128,4 @@ export const STATES_AFTER: Readonly<Record<Ack['kind'], readonly JobState[]>> = 
 }
 
 /** How long a store remembers the nonce of a publish, so that it can deduplicate a resend. */
-export const SENT_MS = 60_000
+export const PUBLISH_DEDUP_MS = 60_000

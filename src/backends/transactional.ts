@@ -55,7 +55,7 @@ export interface TransactionalPublished {
 }
 
 /** Parses the result of the statement that wrote an event: its partition and, if already assigned, its offset. */
-export function readPlaced(text: string): TransactionalPublished {
+export function parsePublished(text: string): TransactionalPublished {
   const [partition, offset] = JSON.parse(text) as readonly [number, number | null]
   return { partition, offset }
 }

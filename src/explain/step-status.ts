@@ -1,5 +1,5 @@
 /** Computes a job's step progress from its checkpoints, its signals and its worker's last heartbeat. */
-import type { SeenWorker, StoredCheckpoint } from '../backends/protocol/index.ts'
+import type { StoredCheckpoint, StoredWorker } from '../backends/protocol/index.ts'
 import { type AttemptRecord, isTerminal, type JobRecord } from '../core/job.ts'
 import { endOf, failedForGood, headOf, isReceipts, type StepHead } from '../steps/checkpoint.ts'
 import { isWait, TAKEN_OVER } from '../steps/waterfall.ts'
@@ -96,7 +96,7 @@ function suspendedOf(
 }
 
 /** The running steps reported by the worker's last heartbeat. A heartbeat from before the current run is ignored. */
-export function runningSteps(job: Job, owner: SeenWorker | undefined, nowMs: number): StepStanding['running'] {
+export function runningSteps(job: Job, owner: StoredWorker | undefined, nowMs: number): StepStanding['running'] {
   if (job.state !== 'running' || owner?.steps === undefined) return []
   const heartbeatAt = nowMs - owner.heartbeatAgoMs
   if (heartbeatAt < (job.startedAt ?? 0)) return []

@@ -74,8 +74,8 @@ const READERS: {
     for (const id of overdue) countDeadLetter(metrics, id, 'DEADLINE_EXCEEDED')
     for (const id of unknownDead) countDeadLetter(metrics, id, 'UNKNOWN_JOB_TYPE')
   },
-  'dependency.notify': (metrics, { news }, { outcomes }) => {
-    news.forEach(({ child }, index) => {
+  'dependency.notify': (metrics, { notifications }, { outcomes }) => {
+    notifications.forEach(({ child }, index) => {
       if (outcomes[index] === 'dead') countDeadLetter(metrics, child, 'PARENT_LOST')
     })
   },

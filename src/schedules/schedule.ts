@@ -76,8 +76,8 @@ const BLOCKED_RECHECK_MS = 5_000
 /** `now` is the time on the store's clock. */
 export function toRecord({ plan, progress }: Schedule, revision: string, now: number): ScheduleRecord {
   const { nextAt, isPaused, isHeld } = progress
-  const lookAt = isPaused || nextAt === null ? null : isHeld ? now + BLOCKED_RECHECK_MS : nextAt
-  return { revision, lookAt, body: encode({ form: FORM, plan: { ...plan, job: toStored(plan.job) }, progress }) }
+  const checkAt = isPaused || nextAt === null ? null : isHeld ? now + BLOCKED_RECHECK_MS : nextAt
+  return { revision, checkAt, body: encode({ form: FORM, plan: { ...plan, job: toStored(plan.job) }, progress }) }
 }
 
 /** No size limit applies here, because the input was checked when the schedule was registered. */

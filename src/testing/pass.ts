@@ -125,7 +125,7 @@ export class Pass implements RunWatcher {
   #intercept(type: string, request: unknown): unknown {
     if (type === 'job.enqueue') this.#enqueued ??= request as Request<'job.enqueue'>
     if (type === 'job.update' && this.#first !== null && this.#options.crash !== undefined) {
-      const steps = (request as Request<'job.update'>).notes.flatMap((note) => note.steps ?? [])
+      const steps = (request as Request<'job.update'>).updates.flatMap((note) => note.steps ?? [])
       if (steps.map(headOf).some((head) => head.outcome !== 'open' && !isReceipts(head))) this.#run?.kill()
     }
     if (type === 'job.ackAndClaim' && (request as Request<'job.ackAndClaim'>).acks.length > 0) this.#run?.end()

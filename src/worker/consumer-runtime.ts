@@ -173,7 +173,7 @@ export class ConsumerRuntime {
     const { leaseMs, maxBlockedMs } = settings
     this.env.guard.start(backend.backend, { leaseMs, paceMs: leaseMs, maxBlockedMs, group: { stream, group } })
     await this.calls.change([{ kind: 'join', from: settings.from }])
-    this.stopHints = backend.backend.awaitEnds(streamHint(stream), () =>
+    this.stopHints = backend.backend.onJobsFinished(streamHint(stream), () =>
       inContext(() => {
         for (const run of this.runs.values()) run.hint()
       }),

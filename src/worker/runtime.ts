@@ -81,7 +81,7 @@ export class Runtime {
       ...{ backend, clock, timers, warn, leaseMs, maxBlockedMs, typeLeases },
       onBlocked: (blockedMs) => this.blocked(blockedMs),
     })
-    const cancels = new CancelWatch({ timers, keeper, hasReliableHints: () => notifier.hearsCancels })
+    const cancels = new CancelWatch({ timers, keeper, hasReliableHints: () => notifier.receivesCancels })
     const onCancel = (): void => inContext(() => cancels.onHint())
     const wake = (queue: string | null): void => inContext(() => this.shares.hinted(queue))
     const notifier = new Notifier(backend.backend, queues, { wake, onCancel })

@@ -1,6 +1,6 @@
 /** Lists the workers of a store for `hf.workers()` and `explain`. Liveness is decided here, using the store's clock. */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
-import type { Reply, SeenWorker } from '../backends/protocol/index.ts'
+import type { Reply, StoredWorker } from '../backends/protocol/index.ts'
 import { DEFAULTS } from '../core/options/config.ts'
 
 /** A worker that sent a heartbeat within the last 5 minutes. */
@@ -52,7 +52,7 @@ export const listWorkers = async (backend: BackendActor): Promise<readonly Worke
   infosOf(await seenWorkers(backend))
 
 function infoOf(
-  { heartbeatAgoMs, upMs, leaseMs: _leaseMs, steps: _steps, ...worker }: SeenWorker,
+  { heartbeatAgoMs, upMs, leaseMs: _leaseMs, steps: _steps, ...worker }: StoredWorker,
   nowMs: number,
 ): WorkerInfo {
   return {

@@ -46,7 +46,7 @@ function connection(store: Backend, world: World, process: VirtualProcess, rando
       }),
     subscribe: (queues, listener, onCancel) =>
       store.subscribe(queues, delayed(listener), onCancel && delayed(onCancel)),
-    awaitEnds: (queue, listener) => store.awaitEnds(queue, delayed(listener)),
+    onJobsFinished: (queue, listener) => store.onJobsFinished(queue, delayed(listener)),
   })
 }
 

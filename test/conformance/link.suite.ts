@@ -4,7 +4,7 @@ import type { Backend } from '#dist/src/backends/backend.js'
 import {
   CHILDREN_MAX,
   type ClaimedJob,
-  type Link,
+  type Dependency,
   type Reply,
   type Request,
 } from '#dist/src/backends/protocol/index.js'
@@ -72,11 +72,11 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       expect((await endNext(raw, dead)).endedParents).toEqual(ended)
       expect(await dependenciesDue(raw)).toBe(true)
       expect((await due(raw)).ended).toEqual(ended)
-      expect(await due(raw, { limit: 0 })).toEqual({ ended: [], questions: [], leaving: [] })
+      expect(await due(raw, { limit: 0 })).toEqual({ ended: [], polls: [], expiring: [] })
       expect((await due(raw)).ended).toEqual(ended)
       expect(await tell(raw, parent.id, child.id, 'badly')).toBe('released')
       expect(await claimOne(raw)).toMatchObject({ id: child.id, attempt: 1 })
-      expect((await due(raw, { told: [{ parent: parent.id, children: [child.id] }] })).ended).toEqual([])
+      expect((await due(raw, { notified: [{ parent: parent.id, children: [child.id] }] })).ended).toEqual([])
       expect(await dependenciesDue(raw)).toBe(false)
     })
 
@@ -90,10 +90,10 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       ]) {
         const { endedParents = [] } = await endNext(raw, complete)
         await tellAll(raw, endedParents.flatMap(newsFrom))
-        await due(raw, { told: endedParents })
+        await due(raw, { notified: endedParents })
         expect((await raw.call('job.states', { ids: children.map(({ id }) => id) })).states).toEqual(states)
       }
-      expect(await due(raw)).toEqual({ ended: [], questions: [], leaving: [] })
+      expect(await due(raw)).toEqual({ ended: [], polls: [], expiring: [] })
       expect(await claimOne(raw)).toMatchObject({ id: children[0]?.id, attempt: 1 })
     })
 
@@ -105,7 +105,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
         await end(parent)
         const { ended } = await due(raw)
         expect(ended.map((each) => [each.parent, each.children])).toEqual([[parent.id, [child.id]]])
-        await due(raw, { told: ended })
+        await due(raw, { notified: ended })
         return ended[0]?.state
       }
       const parents = { queues: ['parents'] }
@@ -149,7 +149,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       const { endedParents = [] } = await endNext(raw, complete)
       const { outcomes } = await tellAll(raw, endedParents.flatMap(newsFrom))
       expect(outcomes.filter((outcome) => outcome !== 'gone')).toEqual([])
-      await due(raw, { told: endedParents })
+      await due(raw, { notified: endedParents })
       await put(raw, child)
       expect(await note(raw, parent.id, child.id)).toEqual({ state: 'completed', isResolvedByReplay: false })
       expect(await tell(raw, parent.id, child.id, 'well')).toBe('released')
@@ -246,8 +246,8 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       expect(await tell(raw, parent.id, child.id, 'badly')).toBe('released')
       expect(await tell(raw, parent.id, child.id, 'badly')).toBe('gone')
       expect(await tell(raw, parent.id, child.id, 'well')).toBe('gone')
-      const told = [{ parent: parent.id, children: [child.id] }]
-      for (const _ of [1, 2]) expect(await due(raw, { told })).toEqual({ ended: [], questions: [], leaving: [] })
+      const notified = [{ parent: parent.id, children: [child.id] }]
+      for (const _ of [1, 2]) expect(await due(raw, { notified })).toEqual({ ended: [], polls: [], expiring: [] })
       await raw.call('job.enqueue', { jobs: [waiting], resend: true })
       expect(await stateOf(raw, child)).toBe('queued')
     })
@@ -259,13 +259,13 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       const question = [{ child: child.id, parents: parents.map(({ id }) => id) }]
       for (const seconds of [2, 4, 8, 16, 32, 64, 128, 256, 512, 1_024, 2_048, 3_600, 3_600]) {
         await harness().advance(seconds * 1_000 - 1_500)
-        expect([seconds, await dependenciesDue(raw), (await due(raw)).questions]).toEqual([seconds, false, []])
+        expect([seconds, await dependenciesDue(raw), (await due(raw)).polls]).toEqual([seconds, false, []])
         await harness().advance(1_500)
-        expect([seconds, await dependenciesDue(raw), (await due(raw)).questions]).toEqual([seconds, true, question])
+        expect([seconds, await dependenciesDue(raw), (await due(raw)).polls]).toEqual([seconds, true, question])
       }
       for (const { id } of parents) await tell(raw, id, child.id, 'well')
       await harness().advance(HOUR)
-      expect([await dependenciesDue(raw), (await due(raw)).questions]).toEqual([false, []])
+      expect([await dependenciesDue(raw), (await due(raw)).polls]).toEqual([false, []])
     })
 
     it('registers nothing with a missing parent, and dead-letters the child after a minute', async () => {
@@ -296,7 +296,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       await harness().advance(HOUR + 1_000)
       await maintain(raw)
       expect(await stored(raw, late.id)).toMatchObject({ state: 'dlq', dlqCode: 'DEADLINE_EXCEEDED' })
-      expect((await due(raw)).questions).toEqual([])
+      expect((await due(raw)).polls).toEqual([])
       const news = [first, second, late].map(({ id }) => newsOf(parent.id, id, 'well'))
       expect((await tellAll(raw, news)).outcomes).toEqual(['gone', 'gone', 'gone'])
       expect([await stateOf(raw, first), await stateOf(raw, second)]).toEqual(['cancelled', null])
@@ -314,20 +314,20 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
         const parent = await put(raw)
         const child = await putAfter(raw, [parent])
         const { endedParents = [] } = await endNext(raw, complete, changes)
-        await due(raw, { told: endedParents })
+        await due(raw, { notified: endedParents })
         await harness().advance(2_500)
         await maintain(raw, retention)
         expect(await stored(raw, parent.id)).toMatchObject({ state: 'completed', output: '"done"' })
         expect(await dependenciesDue(raw)).toBe(true)
-        const leaving = { parent: parent.id, endedAgoMs: expect.any(Number), children: [child.id] }
-        const [named, ...others] = (await due(raw)).leaving
-        expect([named, others]).toEqual([leaving, []])
+        const expiring = { parent: parent.id, endedAgoMs: expect.any(Number), children: [child.id] }
+        const [named, ...others] = (await due(raw)).expiring
+        expect([named, others]).toEqual([expiring, []])
         expect(named?.endedAgoMs).toBeGreaterThanOrEqual(2_500)
-        expect((await due(raw)).leaving).toEqual([])
+        expect((await due(raw)).expiring).toEqual([])
         await harness().advance(4_000)
         await maintain(raw, retention)
-        expect((await due(raw)).leaving).toEqual([leaving])
-        expect((await due(raw, { forget: [parent.id] })).leaving).toEqual([])
+        expect((await due(raw)).expiring).toEqual([expiring])
+        expect((await due(raw, { forget: [parent.id] })).expiring).toEqual([])
         await maintain(raw, retention)
         const [left = null] = (await raw.call('job.get', { ids: [parent.id] })).jobs
         expect(left?.output ?? null).toBe(null)
@@ -340,10 +340,10 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       const raw = await harness().raw()
       const parent = await put(raw)
       await putAfter(raw, [parent])
-      await due(raw, { told: (await endNext(raw, complete, { keepMs: 0 })).endedParents ?? [] })
+      await due(raw, { notified: (await endNext(raw, complete, { keepMs: 0 })).endedParents ?? [] })
       await harness().advance(2_500)
       await maintain(raw)
-      expect((await due(raw)).leaving).toMatchObject([{ parent: parent.id }])
+      expect((await due(raw)).expiring).toMatchObject([{ parent: parent.id }])
       await putAfter(raw, [parent])
 
       await due(raw, { forget: [parent.id], finishedChildren: [1] })
@@ -365,7 +365,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       const { ended } = await due(raw)
       expect(ended).toEqual([{ parent: parent.id, state: 'dlq', isResolvedByReplay: false, children: [child.id] }])
       expect((await tellAll(raw, ended.flatMap(newsFrom))).outcomes).toEqual(['released'])
-      expect(await due(raw, { told: ended })).toEqual({ ended: [], questions: [], leaving: [] })
+      expect(await due(raw, { notified: ended })).toEqual({ ended: [], polls: [], expiring: [] })
     })
 
     it('resolves a failed parent when its replay completes, or a replay of that replay', async () => {
@@ -374,7 +374,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       const [waits, runs] = [await putAfter(raw, [source], { onFailure: 'wait' }), await putAfter(raw, [source])]
       const { endedParents: bad = [] } = await endNext(raw, dead)
       expect((await tellAll(raw, bad.flatMap(newsFrom))).outcomes.toSorted()).toEqual(['cancelled', 'waits'])
-      await due(raw, { told: bad })
+      await due(raw, { notified: bad })
       const replay = await put(raw, { replayOf: source.id })
       expect((await endNext(raw, dead)).endedParents).toBeUndefined()
       expect(await note(raw, source.id, waits.id)).toEqual({ state: 'dlq', isResolvedByReplay: false })
@@ -385,7 +385,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       expect(await note(raw, source.id, waits.id)).toEqual({
         state: 'dlq',
         isResolvedByReplay: true,
-        madeGoodBy: again.id,
+        resolvedBy: again.id,
       })
       expect(await tell(raw, source.id, waits.id, 'well')).toBe('released')
       expect(await stored(raw, source.id)).toMatchObject({ state: 'dlq', dlqCode: 'PERMANENT_ERROR' })
@@ -395,12 +395,12 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
       const raw = await harness().raw()
       const source = await put(raw)
       await endNext(raw, dead)
-      const { id: madeGoodBy } = await put(raw, { replayOf: source.id })
+      const { id: resolvedBy } = await put(raw, { replayOf: source.id })
       await endNext(raw, complete)
       expect(await note(raw, source.id, definition().id)).toEqual({
         state: 'dlq',
         isResolvedByReplay: true,
-        madeGoodBy,
+        resolvedBy,
       })
     })
 
@@ -418,14 +418,14 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
         seen.push(...page)
       }
       expect(seen).toEqual(ids)
-      const told: string[] = []
+      const notified: string[] = []
       let { endedParents: ended = [] } = await endNext(raw, dead)
       while (ended.length > 0) {
         expect(ended[0]?.children.length).toBeLessThanOrEqual(CHILDREN_MAX)
-        told.push(...ended.flatMap(({ children }) => children))
-        ended = (await due(raw, { told: ended })).ended
+        notified.push(...ended.flatMap(({ children }) => children))
+        ended = (await due(raw, { notified: ended })).ended
       }
-      expect(told.sort()).toEqual(ids)
+      expect(notified.sort()).toEqual(ids)
     })
 
     if (capabilities.partitions) {
@@ -469,7 +469,7 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
             const { endedParents = [] } = await worker.call('job.ackAndClaim', { acks, claims: [], resend: false })
             if (endedParents.length === 0 || isLost()) continue
             await tellAll(worker, endedParents.flatMap(newsFrom))
-            if (!isLost()) await due(worker, { told: endedParents })
+            if (!isLost()) await due(worker, { notified: endedParents })
           }
         }
         const addChildren = async (): Promise<void> => {
@@ -485,11 +485,11 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
         if (isLossy) {
           await harness().advance(2_000)
           for (let isMore = true; isMore; ) {
-            const { questions } = await due(worker)
-            isMore = questions.length > 0
+            const { polls } = await due(worker)
+            isMore = polls.length > 0
             await answer(
               worker,
-              questions.flatMap(({ child, parents: [parent = ''] }) => ({ parent, child })),
+              polls.flatMap(({ child, parents: [parent = ''] }) => ({ parent, child })),
             )
           }
         }
@@ -510,7 +510,7 @@ function inParts<T>(all: readonly T[], random: SeededRandom): readonly (readonly
 }
 
 /** Checks the state of the parents, and notifies the children of completed parents. */
-async function answer(raw: Backend, links: readonly Link[]): Promise<void> {
+async function answer(raw: Backend, links: readonly Dependency[]): Promise<void> {
   const { parents } = await raw.call('dependency.create', { links })
   const news = links.flatMap(({ parent, child }, index) =>
     parents[index]?.state === 'completed' ? [newsOf(parent, child, 'well')] : [],

@@ -142,7 +142,7 @@ export function replayJoinSuite({ capabilities, harness }: SuiteContext): void {
     it('retains the replay of a cancelled parent whose own retention has run out', async () => {
       const graph = await failed({ a: [], b: [], x: ['a'], join: ['a', 'x', 'b'] }, ['a', 'b'], { keepCompleted: 0 })
       // Maintenance drops the dependencies of an expired parent one round before it removes the record.
-      await (await harness().raw()).call('dependency.due', { told: [], forget: [graph.id('x')], limit: 0 })
+      await (await harness().raw()).call('dependency.due', { notified: [], forget: [graph.id('x')], limit: 0 })
       await graph.replay('a')
       await graph.run()
       await graph.replay('b')

@@ -9,7 +9,7 @@ import type { SuiteContext } from './harness.ts'
 
 const SECOND = 1_000
 const LIST_ALL = { queue: null, states: null, type: null, limit: 100, cursor: null }
-const recordOf = (revision: string) => ({ revision, lookAt: null, body: '' })
+const recordOf = (revision: string) => ({ revision, checkAt: null, body: '' })
 
 const countOf = async (raw: Backend): Promise<number> => {
   const { queues } = await raw.call('queue.stats', { queues: null })

@@ -18,10 +18,10 @@ const BODY = new Uint8Array([0, 255, 10, 195, 40])
 
 const recordOf = (
   revision: string,
-  lookAt: number | null,
+  checkAt: number | null,
   body: ScheduleRecord['body'] = '{"n":1}',
 ): ScheduleRecord => ({
-  ...{ revision, lookAt, body },
+  ...{ revision, checkAt, body },
 })
 
 const change = async (raw: Backend, ...changes: readonly ScheduleChange[]): Promise<readonly ScheduleOutcome[]> =>
@@ -51,8 +51,8 @@ export function scheduleSuite({ capabilities, harness }: SuiteContext): void {
   describe('schedule', () => {
     it('stores a record verbatim and replaces it only from the latest revision', async () => {
       const raw = await harness().raw()
-      const lookAt = harness().now() + HOUR
-      const [first, second, third] = [recordOf('r1', lookAt), recordOf('r2', null, BODY), recordOf('r3', lookAt + 1)]
+      const checkAt = harness().now() + HOUR
+      const [first, second, third] = [recordOf('r1', checkAt), recordOf('r2', null, BODY), recordOf('r3', checkAt + 1)]
       expect(await change(raw, { id: 'a', from: 'r0', to: first })).toEqual(['conflict'])
       expect(await change(raw, { id: 'a', from: null, to: first })).toEqual(['applied'])
       expect((await list(raw)).schedules).toEqual([{ id: 'a', ...first }])
@@ -60,7 +60,7 @@ export function scheduleSuite({ capabilities, harness }: SuiteContext): void {
       expect(await change(raw, { id: 'a', from: 'r1', to: second })).toEqual(['applied'])
       expect(await change(raw, { id: 'a', from: 'r1', to: third })).toEqual(['conflict'])
       const [kept] = (await list(raw)).schedules
-      expect(kept).toMatchObject({ id: 'a', revision: 'r2', lookAt: null })
+      expect(kept).toMatchObject({ id: 'a', revision: 'r2', checkAt: null })
       expect(Buffer.from(kept?.body as Uint8Array)).toEqual(Buffer.from(BODY))
       expect(await jobsIn(raw)).toBe(0)
     })
@@ -151,7 +151,8 @@ export function scheduleSuite({ capabilities, harness }: SuiteContext): void {
       const raw = await harness().raw()
       const now = harness().now()
       const made = { later: now + HOUR, third: now + 3_000, first: now + 1_000, second: now + 2_000, never: null }
-      for (const [id, lookAt] of Object.entries(made)) await change(raw, { id, from: null, to: recordOf('r1', lookAt) })
+      for (const [id, checkAt] of Object.entries(made))
+        await change(raw, { id, from: null, to: recordOf('r1', checkAt) })
       const early = await list(raw, { due: true })
       expect(idsOf(early)).toEqual([])
       expect(early.nextInMs).toBeGreaterThan(0)

@@ -111,7 +111,7 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
       const wrap = (backend: Backend): Backend =>
         over(backend, {
           call: (type, request) => {
-            if (type === 'job.update') leases.push(...(request as Request<'job.update'>).notes)
+            if (type === 'job.update') leases.push(...(request as Request<'job.update'>).updates)
             return backend.call(type, request)
           },
         })

@@ -42,7 +42,7 @@ async function write(
   { id, token }: LeaseRef,
   ...steps: readonly Checkpoint[]
 ): Promise<AckResult | undefined> {
-  return (await raw.call('job.update', { notes: [{ id, token, ...NOTE, steps }] })).ackResults[0]
+  return (await raw.call('job.update', { updates: [{ id, token, ...NOTE, steps }] })).ackResults[0]
 }
 
 async function read(raw: Backend, id: string, after = 0): Promise<JobSteps> {

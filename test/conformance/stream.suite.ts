@@ -208,7 +208,7 @@ export function streamSuite({ capabilities, harness }: SuiteContext): void {
     const other = await harness().raw()
     await make(raw)
     let hints = 0
-    const stop = raw.awaitEnds(streamHint(STREAM), () => {
+    const stop = raw.onJobsFinished(streamHint(STREAM), () => {
       hints += 1
     })
     // The first notification may come from starting the subscription.

@@ -197,12 +197,12 @@ const renew = fc.record({ targets, leaseMs: fc.constantFrom(20, 1_000) }).map(
     },
 )
 
-const note = fc.record({ targets, notes: fc.array(said, { minLength: 3, maxLength: 3 }) }).map(
-  ({ targets, notes }): Command =>
+const note = fc.record({ targets, updates: fc.array(said, { minLength: 3, maxLength: 3 }) }).map(
+  ({ targets, updates }): Command =>
     async (pair) => {
       await pair.send('job.update', {
-        notes: leaseRefs(pair, targets).flatMap((lease, index) => {
-          const one = notes[index]
+        updates: leaseRefs(pair, targets).flatMap((lease, index) => {
+          const one = updates[index]
           return one === undefined ? [] : { ...lease, ...noteOf(pair, lease.token, one) }
         }),
       })

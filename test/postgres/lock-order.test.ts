@@ -31,8 +31,8 @@ const ack =
   }
 const renew: Send = async (backend, leases) => (await backend.call('lease.renew', { leases, leaseMs: 30_000 })).outcomes
 const update: Send = async (backend, leases) => {
-  const notes = leases.map((lease) => ({ ...lease, progress: '1', lines: [], keepLines: 10 }))
-  return (await backend.call('job.update', { notes })).ackResults
+  const updates = leases.map((lease) => ({ ...lease, progress: '1', lines: [], keepLines: 10 }))
+  return (await backend.call('job.update', { updates })).ackResults
 }
 
 it.each<readonly [string, Send, string]>([

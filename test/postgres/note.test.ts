@@ -41,7 +41,7 @@ it.each([true, false])(
     const acks = [{ ...complete(job), note }]
     const ended = backend.call('job.ackAndClaim', { acks, claims: isClaiming ? [claimOf()] : [], resend: false })
     await waiting(1)
-    const late = elsewhere.call('job.update', { notes: [{ id, token: job.token, ...note, progress: '1' }] })
+    const late = elsewhere.call('job.update', { updates: [{ id, token: job.token, ...note, progress: '1' }] })
     await waiting(2)
     await other.query('COMMIT')
     expect((await ended).ackResults).toEqual(['applied'])

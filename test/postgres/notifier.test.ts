@@ -183,7 +183,7 @@ describe('waking local workers', () => {
         heard += 1
       },
     )
-    expect(subscription.hearsCancels).toBe(true)
+    expect(subscription.receivesCancels).toBe(true)
     wake.cancelled()
     expect(notified).toEqual(['cancelled'])
     wake.receivedCancel()
@@ -207,7 +207,7 @@ describe('waking local workers', () => {
       { clock, notifier, listener: { ...listener, isReliable: false } },
     ]) {
       const subscription = new Wake(options).subscribe(['x'], () => {})
-      expect([subscription.isReliable, subscription.hearsCancels]).toEqual([false, false])
+      expect([subscription.isReliable, subscription.receivesCancels]).toEqual([false, false])
     }
   })
 })

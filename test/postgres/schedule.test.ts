@@ -41,10 +41,10 @@ it('a tick is atomic if its connection breaks at any request, and fires once whe
   for (const lost of ['request', 'reply'] as const) {
     for (const [index, place] of PLACES.entries()) {
       const id = `${lost}-${index}`
-      await changeSchedules(raw, { id, from: null, to: { revision: 'r1', lookAt: 1, body: '' } })
+      await changeSchedules(raw, { id, from: null, to: { revision: 'r1', checkAt: 1, body: '' } })
       const jobs = [jobOf(id, 1), jobOf(id, 2, { queue: 'mail', idempotencyKey: id })]
       const ids = jobs.map((job) => job.id)
-      const tick = { id, from: 'r1', to: { revision: 'r2', lookAt: null, body: '' }, jobs }
+      const tick = { id, from: 'r1', to: { revision: 'r2', checkAt: null, body: '' }, jobs }
       // Reconnect first, because a new connection sends extra requests.
       await cut.call('store.health', {})
       severAt(proxy, place, lost, isAnswered)

@@ -226,7 +226,7 @@ it('a consumer can renew and acknowledge while a stalled process holds the strea
 it('notifies a waiting consumer when the publishing transaction reports its end', async () => {
   const [client] = clients as readonly [Client]
   let hints = 0
-  const stop = backends[1].awaitEnds(streamHint(STREAM), () => {
+  const stop = backends[1].onJobsFinished(streamHint(STREAM), () => {
     hints += 1
   })
   const event: TransactionalEvent = { stream: STREAM, hash: 0, type: 'a', key: null, payload: '1' }

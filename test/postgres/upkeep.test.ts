@@ -126,7 +126,7 @@ it('a non-owner role archives jobs even if their day has no partition', async ()
 it("deletes log lines with their job's record, and deletes orphaned lines", async () => {
   const sendProbe = async (id: string, token: string) =>
     backend.call('job.update', {
-      notes: [{ id, token, progress: null, lines: [{ number: 1, text: '{}' }], keepLines: 9 }],
+      updates: [{ id, token, progress: null, lines: [{ number: 1, text: '{}' }], keepLines: 9 }],
     })
   await put(backend, { id: 'mail/1', queue: 'mail' })
   await put(backend, { id: 'mail/2', queue: 'mail' })

@@ -5,7 +5,7 @@ import { randomBytes } from 'node:crypto'
 import type { Client } from 'pg'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
-import type { ClaimedJob, Link } from '#dist/src/backends/protocol/index.js'
+import type { ClaimedJob, Dependency } from '#dist/src/backends/protocol/index.js'
 import { awaitSteps } from '#dist/src/backends/transactional.js'
 import { SeededRandom } from '../simulation/random.ts'
 import { eventually } from '../support/event.ts'
@@ -46,7 +46,7 @@ it('a child committed late does not block its parent, and polls for the outcome'
   expect((await due(raw)).ended).toEqual([])
   await admin.query('COMMIT')
   await admin.query('UPDATE holdfast.child SET ask_at = 1 WHERE id = $1', [child.id])
-  expect((await due(raw)).questions).toEqual([{ child: child.id, parents: [parent.id] }])
+  expect((await due(raw)).polls).toEqual([{ child: child.id, parents: [parent.id] }])
   expect(await note(raw, parent.id, child.id)).toEqual({ state: 'completed', isResolvedByReplay: false })
   expect(await tell(raw, parent.id, child.id, 'well')).toBe('released')
 })
@@ -67,7 +67,7 @@ it('registering, finishing, notifying and confirming in different orders never d
     const children = Array.from({ length: 3 }, () =>
       definition({ after: { parents: parents.map(({ id }) => id), onFailure: 'run' } }),
     )
-    const dependenciesOf = (): readonly Link[] =>
+    const dependenciesOf = (): readonly Dependency[] =>
       shuffled(parents.flatMap(({ id }) => children.map((child) => ({ parent: id, child: child.id }))))
     const make = (raw: PostgresBackend) => raw.call('dependency.create', { links: dependenciesOf() })
     const [, , { endedParents = [] }] = await Promise.all([make(second), make(third), turn(first, shuffled(leases))])

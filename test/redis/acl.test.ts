@@ -57,7 +57,7 @@ async function wakeUps(waiting: RedisBackend, telling: RedisBackend, name: strin
 /** Exercises completion notifications: one connection subscribes and another finishes jobs. */
 async function ends(waiting: RedisBackend, telling: RedisBackend, name: string): Promise<void> {
   let heard = 0
-  const stop = waiting.awaitEnds('mail', () => {
+  const stop = waiting.onJobsFinished('mail', () => {
     heard += 1
   })
   // The listener also fires once when the subscription starts, so wait for two calls.

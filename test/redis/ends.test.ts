@@ -72,7 +72,7 @@ describe('completion notifications', () => {
     for (let round = 0; round < 20; round += 1) await publish()
     expect(await calls('publish', own)).toBe(before)
     let heard = 0
-    const stop = waiting.awaitEnds(streamHint(stream), () => {
+    const stop = waiting.onJobsFinished(streamHint(stream), () => {
       heard += 1
     })
     await eventually(() => heard > 0, 'it listens')
@@ -88,12 +88,12 @@ describe('completion notifications', () => {
     const [telling, one, two] = [await open(namespace), await open(namespace), await open(namespace)]
     const heard = [0, 0]
     const stops = [one, two].map((backend, index) =>
-      backend.awaitEnds('mail', () => {
+      backend.onJobsFinished('mail', () => {
         heard[index] = (heard[index] ?? 0) + 1
       }),
     )
     const other = { heard: 0 }
-    const stopOther = one.awaitEnds('other', () => {
+    const stopOther = one.onJobsFinished('other', () => {
       other.heard += 1
     })
     await eventually(() => heard.every((count) => count > 0), 'both listen')
@@ -118,7 +118,7 @@ describe('completion notifications', () => {
     const namespace = fresh()
     const [telling, waiting] = [await open(namespace), await open(namespace)]
     let heard = 0
-    waiting.awaitEnds('mail', () => {
+    waiting.onJobsFinished('mail', () => {
       heard += 1
     })
     await eventually(() => heard > 0, 'it listens')
@@ -135,7 +135,7 @@ describe('completion notifications', () => {
     await server.command('ACL', 'SETUSER', 'deaf', 'on', '>secret', '~*', '+@all', '-subscribe', 'resetchannels')
     const backend = await openBackend(`redis://deaf:secret@127.0.0.1:${server.port}`, namespace)
     opened.push(backend)
-    const stop = backend.awaitEnds('mail', () => {})
+    const stop = backend.onJobsFinished('mail', () => {})
     await eventually(async () => String(await server.command('ACL', 'LOG')).includes('subscribe'), 'a refusal')
     for (let round = 0; round < 3; round += 1) await endOne(backend)
     stop()

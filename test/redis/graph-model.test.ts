@@ -77,20 +77,20 @@ class Side {
   async tell(parents: readonly EndedParent[] = []): Promise<void> {
     for (let ended = parents; ended.length > 0; ) {
       await this.send(ended.flatMap(newsFrom))
-      ended = (await this.call('dependency.due', { told: ended, forget: [], limit: 100 })).ended
+      ended = (await this.call('dependency.due', { notified: ended, forget: [], limit: 100 })).ended
     }
   }
 
   async look(): Promise<void> {
-    const { ended, questions, leaving } = await this.call('dependency.due', { told: [], forget: [], limit: 100 })
+    const { ended, polls, expiring } = await this.call('dependency.due', { notified: [], forget: [], limit: 100 })
     await this.tell(ended)
-    await this.answer(questions.flatMap(({ child, parents }) => parents.map((parent) => ({ parent, child }))))
+    await this.answer(polls.flatMap(({ child, parents }) => parents.map((parent) => ({ parent, child }))))
     const free: JobId[] = []
-    for (const { parent, children } of leaving) {
+    for (const { parent, children } of expiring) {
       const { states } = await this.call('job.states', { ids: children })
       if (states.every((state) => state === null || isTerminal(state))) free.push(parent)
     }
-    if (free.length > 0) await this.call('dependency.due', { told: [], forget: free, limit: 0 })
+    if (free.length > 0) await this.call('dependency.due', { notified: [], forget: free, limit: 0 })
   }
 
   private async answer(links: readonly { readonly parent: JobId; readonly child: JobId }[]): Promise<void> {
@@ -106,9 +106,11 @@ class Side {
     )
   }
 
-  private async send(news: readonly ParentNotification[]): Promise<void> {
-    if (news.length > 0)
-      await this.tell((await this.call('dependency.notify', { news, lostAfterMs: LOST_AFTER_MS })).endedParents)
+  private async send(notifications: readonly ParentNotification[]): Promise<void> {
+    if (notifications.length > 0)
+      await this.tell(
+        (await this.call('dependency.notify', { notifications, lostAfterMs: LOST_AFTER_MS })).endedParents,
+      )
   }
 
   /**

@@ -64,7 +64,7 @@ it('removes all dependency keys from a queue when its last dependency is gone', 
   })
   await tellAll(backend, endedParents.flatMap(newsFrom))
   await settle(backend, completeUnkept(await claimOne(backend)))
-  await due(backend, { told: endedParents, forget: [parent.id] })
+  await due(backend, { notified: endedParents, forget: [parent.id] })
   await backend.call('store.maintain', { limit: 10, keepDeadMs: null })
   expect(await server.command('HEXISTS', key('meta'), 'linked')).toBe(0)
   expect(await server.command('EXISTS', ...['defs', 'parents', 'children', 'waits'].map((role) => key(role)))).toBe(0)
@@ -86,7 +86,7 @@ it('removes parents that were retained only for their children when the last chi
   expect(await statesOf(parents)).toEqual(['completed', 'completed'])
   await backend.call('job.cancel', { ids: children.map(({ id }) => id), force: false, keepMs: null })
   expect(await statesOf(parents)).toEqual([null, null])
-  await due(backend, { told: endedParents })
+  await due(backend, { notified: endedParents })
   expect(await server.command('EXISTS', ...['parents', 'children', 'released'].map((role) => key(role)))).toBe(0)
   await sound()
 })
@@ -96,7 +96,7 @@ it('runs a waiting job whose open parents were deleted by hand', async () => {
   const child = await putAfter(backend, [await put(backend, { queue: 'far' })])
   await server.command('DEL', key('open_parents'))
   await server.command('ZADD', key('questions'), 0, local(child))
-  expect((await due(backend)).questions).toEqual([])
+  expect((await due(backend)).polls).toEqual([])
   expect((await claimOne(backend)).id).toBe(child.id)
 })
 
@@ -127,7 +127,7 @@ it('needs no polling for a graph stored in one batch, unless an earlier release 
   const leases = await claim(backend, { limit: 2 })
   const askNow = async () => {
     await server.command('ZADD', key('questions'), 0, local(child))
-    return (await due(backend)).questions
+    return (await due(backend)).polls
   }
   expect(await askNow()).toEqual([])
   for (const lease of leases) {
@@ -193,7 +193,7 @@ it('does not let retained parents block the retention count for other jobs', asy
     new Set((await backend.call('job.states', { ids: jobs.map(({ id }) => id) })).states)
   expect(await statesOf(parents)).toEqual(new Set(['completed']))
   expect(await statesOf(others)).toEqual(new Set([null]))
-  expect((await due(backend)).leaving).toHaveLength(30)
+  expect((await due(backend)).expiring).toHaveLength(30)
   await sound()
 })
 
@@ -254,7 +254,7 @@ it('bounds the work of each script for a parent with 10,000 children', async () 
   while (ended.length > 0) {
     await cost(() => tellAll(backend, ended.flatMap(newsFrom)))
     await cost(async () => {
-      ended = (await due(backend, { told: ended })).ended
+      ended = (await due(backend, { notified: ended })).ended
     })
   }
   expect((await backend.call('queue.stats', { queues: ['default'] })).queues[0]?.counts.queued).toBe(10_000)

@@ -19,8 +19,8 @@ export function scheduleFaults(dump: Dump, namespace: string): readonly string[]
     ReadonlyMap<string, string>,
   ]
   const due = [...records].flatMap(([id, record]) => {
-    const lookAt = record.split(' ', 2)[1] ?? ''
-    return lookAt === '' ? [] : [`s${id} ${lookAt}`]
+    const checkAt = record.split(' ', 2)[1] ?? ''
+    return checkAt === '' ? [] : [`s${id} ${checkAt}`]
   })
   const found = [...looks].map(([member, at]) => (member.startsWith('s') ? `${member} ${at}` : member))
   const wanted = [...due, ...[...jobs.keys()].map((name) => `j${name}`)]

@@ -47,9 +47,9 @@ const STEPS = {
   confirm: { nth: 1, counts: has('schedule_jobs', 'schedule_ids') },
 } satisfies Record<string, Place>
 
-const first = { revision: 'r1', lookAt: null, body: '1' }
+const first = { revision: 'r1', checkAt: null, body: '1' }
 const tick = {
-  ...{ id: 'a', from: 'r1', to: { revision: 'r2', lookAt: null, body: '2' } },
+  ...{ id: 'a', from: 'r1', to: { revision: 'r2', checkAt: null, body: '2' } },
   jobs: [jobOf('a', 1, { payload: Uint8Array.of(0, 200, 10) })],
 }
 const ids = tick.jobs.map(({ id }) => id)
@@ -122,7 +122,7 @@ it('skips unreadable pending jobs and still lists other due schedules', async ()
   const [field = ''] = (await server.command('HKEYS', jobs)) as string[]
   await server.command('HSET', jobs, field, '[{')
   clock.advance(10_001)
-  await changeSchedules(raw, { id: 'b', from: null, to: { ...first, lookAt: 1 } })
+  await changeSchedules(raw, { id: 'b', from: null, to: { ...first, checkAt: 1 } })
   expect((await look()).schedules.map(({ id }) => id)).toEqual(['b'])
   expect(await server.command('HGET', jobs, field)).toBe('[{')
 })

@@ -34,7 +34,7 @@ const localOf = (id: string): string => id.slice('default/'.length)
 const records = (count: number, value = '1'): Checkpoint[] =>
   Array.from({ length: count }, (_, index) => ({ number: index + 1, head: '{}', value }))
 const write = ({ id, token }: LeaseRef, steps: readonly Checkpoint[]) =>
-  raw.call('job.update', { notes: [{ id, token, progress: null, lines: [], keepLines: 0, steps }] })
+  raw.call('job.update', { updates: [{ id, token, progress: null, lines: [], keepLines: 0, steps }] })
 const read = async (...ids: string[]) =>
   (await raw.call('job.steps', { queries: ids.map((id) => ({ id, after: 0 })) })).jobs
 const send = async (id: string, ...names: string[]) =>

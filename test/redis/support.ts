@@ -73,7 +73,7 @@ export async function wholeLife(backend: RedisBackend, name: string): Promise<vo
   await backend.call('job.signal', { signals: [{ id: a.id, name: 'go', key: 'k', value: '1' }] })
   const steps = [{ number: 1, head: '{}', value: '1', takes: 1 }]
   await backend.call('job.update', {
-    notes: [{ ...a, progress: '1', lines: [{ number: 1, text: '{}' }], keepLines: 9, steps }],
+    updates: [{ ...a, progress: '1', lines: [{ number: 1, text: '{}' }], keepLines: 9, steps }],
   })
   await backend.call('job.steps', { queries: [{ id: a.id, after: 0 }] })
   await backend.call('job.logs', { queries: [{ id: a.id, after: null, limit: 9 }] })

@@ -119,9 +119,9 @@ export function resultSuite({ harness }: SuiteContext): void {
       const hints = { count: 0, queues: [] as string[] }
       const countingHints = (backend: Backend): Backend =>
         over(backend, {
-          awaitEnds: (queue, listener) => {
+          onJobsFinished: (queue, listener) => {
             hints.queues.push(queue)
-            return backend.awaitEnds(queue, () => {
+            return backend.onJobsFinished(queue, () => {
               hints.count += 1
               listener()
             })

@@ -20,8 +20,8 @@ function watched(fails: () => HoldfastError | null = () => null) {
   const virtual: VirtualClient = virtualClient((store) => ({
     call: async (type, request) => {
       if (type === 'job.update') {
-        const { notes } = request as Request<'job.update'>
-        written.push(...notes.map((note) => ({ at: virtual.world.time, via: 'note' as const, note })))
+        const { updates } = request as Request<'job.update'>
+        written.push(...updates.map((note) => ({ at: virtual.world.time, via: 'note' as const, note })))
         const error = fails()
         if (error !== null) throw error
       }
@@ -96,12 +96,12 @@ describe('job updates', () => {
 
   it('buffer at most twice the retained number of log lines', () => {
     const owner = { keepLines: 10, changed: () => {}, ended: () => {}, mayWrite: () => false }
-    const notes = new AttemptUpdates({ id: 'default/1', token: '1:w:n.0' }, owner, () => {})
+    const updates = new AttemptUpdates({ id: 'default/1', token: '1:w:n.0' }, owner, () => {})
     for (let line = 0; line < 1_000; line += 1) {
-      notes.log(String(line))
-      expect((Reflect.get(notes, 'lines') as unknown[]).length).toBeLessThanOrEqual(20)
+      updates.log(String(line))
+      expect((Reflect.get(updates, 'lines') as unknown[]).length).toBeLessThanOrEqual(20)
     }
-    expect(notes.take()?.lines.map(({ number }) => number)).toEqual(
+    expect(updates.take()?.lines.map(({ number }) => number)).toEqual(
       Array.from({ length: 10 }, (_, index) => 991 + index),
     )
   })

@@ -26,7 +26,7 @@ function watched() {
       const away = new HoldfastError('STORE_UNAVAILABLE', 'away', { details: { outcome: 'notDone' } })
       return state.fault === 'away' ? Promise.reject(away) : store.call(type, request)
     },
-    awaitEnds: (_queue, listener) => {
+    onJobsFinished: (_queue, listener) => {
       state.awaited += 1
       state.hint = listener
       return () => {

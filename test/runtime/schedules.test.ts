@@ -79,7 +79,7 @@ it('warns about an ambiguous cron expression that is already stored, and keeps r
   const cron = '*/20 * * * ? *'
   const register = (id: string) => done(virtual, virtual.client.schedule(id, task, 1, { cron }))
   const body = String(await elsewhere({ cron: '*/20 * * * * *' })).replace('*/20 * * * * *', cron)
-  const to = { revision: 'r', lookAt: virtual.world.startMs, body }
+  const to = { revision: 'r', checkAt: virtual.world.startMs, body }
   await virtual.store.call('schedule.change', { changes: [{ id: 'a', from: null, to }] })
   expect((await register('a')).outcome).toBe('unchanged')
   expect(virtual.warnings).toMatchObject([
@@ -100,7 +100,7 @@ it('discovers a schedule from another process with the next heartbeat', async ()
   const virtual = working()
   await virtual.world.run(20_000)
   const body = await elsewhere({ every: '7s' })
-  const to = { revision: 'r', lookAt: virtual.world.startMs + 27_000, body }
+  const to = { revision: 'r', checkAt: virtual.world.startMs + 27_000, body }
   await virtual.store.call('schedule.change', { changes: [{ id: 'a', from: null, to }] })
   await virtual.world.run(40_000)
   expect(virtual.ticks.map(([id, tick]) => [id, tick])).toEqual([['a', 27], ['a', 34]]) // biome-ignore format: a table
@@ -131,7 +131,7 @@ it('postpones a schedule whose queue rejects jobs, and keeps firing the others',
 
 it('skips a schedule written by a later release, and keeps firing the others', async () => {
   const virtual = working()
-  const to = { revision: 'r', lookAt: virtual.world.startMs, body: '{"form":99}' }
+  const to = { revision: 'r', checkAt: virtual.world.startMs, body: '{"form":99}' }
   await virtual.store.call('schedule.change', { changes: [{ id: 'new', from: null, to }] })
   await done(virtual, virtual.client.schedule('a', task, 1, { every: '10s' }))
   await virtual.world.run(35_000)

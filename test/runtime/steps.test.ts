@@ -128,8 +128,8 @@ test('receipts are written while a step runs, and not for a step that finishes q
   const heads: string[] = []
   const virtual = virtualClient((store) => ({
     call: ((type, request) => {
-      const { notes = [] } = request as Partial<Request<'job.update'>>
-      for (const { head } of notes.flatMap(({ steps = [] }) => steps)) heads.push(JSON.parse(head).name)
+      const { updates = [] } = request as Partial<Request<'job.update'>>
+      for (const { head } of updates.flatMap(({ steps = [] }) => steps)) heads.push(JSON.parse(head).name)
       return store.call(type, request)
     }) as Backend['call'],
   }))

@@ -127,10 +127,10 @@ export class ScenarioClient {
   /** The first held job reports, and logs a line more each time. */
   note(): Request<'job.update'> {
     const [lease] = this.held.values()
-    if (lease === undefined) return { notes: [] }
+    if (lease === undefined) return { updates: [] }
     this.lines += 1
     const lines = [{ number: this.lines, text: '{}' }]
-    return { notes: [{ id: lease.id, token: lease.token, progress: '0.5', lines, keepLines: 3 }] }
+    return { updates: [{ id: lease.id, token: lease.token, progress: '0.5', lines, keepLines: 3 }] }
   }
 
   /** First what was found to be expired, then a look for more. */

@@ -262,7 +262,7 @@ export class FaultyBackend implements Backend {
   }
 
   /** Hints of ends all get lost here: who waits polls. */
-  awaitEnds(): () => void {
+  onJobsFinished(): () => void {
     return () => {}
   }
 

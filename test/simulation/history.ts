@@ -144,7 +144,7 @@ const translators: Translators = {
   'lease.reap': ({ at, request, reply }, storeNow) =>
     settlementFacts({ at, storeNow, via: 'reap' }, request.decisions, reply.ackResults),
   'job.update': ({ at, request, reply }, storeNow) =>
-    request.notes.flatMap(({ id, token }, index) => {
+    request.updates.flatMap(({ id, token }, index) => {
       const ackResult = reply.ackResults[index]
       return ackResult === undefined ? [] : [{ kind: 'progress', at, storeNow, job: id, token, ackResult }]
     }),

@@ -44,7 +44,7 @@ class ScriptedBackend implements Backend {
     return everyHint(() => {})
   }
 
-  awaitEnds(): () => void {
+  onJobsFinished(): () => void {
     return () => {}
   }
 

@@ -106,7 +106,7 @@ async function simulate(
   const times = { faultyMs: FAULTY_MS, calmMs: CALM_MS }
   await runCrowd({ world, store, random, faults: FAULTS, ...times, begin, mishaps })
   const { schedules } = store.read('schedule.list', { due: false, after: null, limit: 100 })
-  return { store, nextOf: (id) => schedules.find((schedule) => schedule.id === id)?.lookAt ?? 0 }
+  return { store, nextOf: (id) => schedules.find((schedule) => schedule.id === id)?.checkAt ?? 0 }
 }
 
 async function check(seed: number): Promise<void> {

@@ -19,8 +19,8 @@ export class StepStore extends SimulatedStore {
     request: Request<T>,
     from: { origin: string; copy: number },
   ): Reply<T> {
-    const { notes = [], acks = [] } = request as Partial<Request<'job.update'> & Request<'job.ackAndClaim'>>
-    const before = [...notes, ...acks].map(({ id }) => ({
+    const { updates = [], acks = [] } = request as Partial<Request<'job.update'> & Request<'job.ackAndClaim'>>
+    const before = [...updates, ...acks].map(({ id }) => ({
       id,
       count: this.stepsOf(id)?.steps.length,
       holder: this.#holderOf(id),

@@ -330,7 +330,7 @@ test('deletes log lines when their job finishes without retention or is pruned',
   ] as const) {
     const token = take(store, { nonce: id, limit: 1 }).jobs[0]?.token ?? ''
     const note = { progress: null, lines: [{ number: 1, text: '{}' }], keepLines: 5 }
-    const noted = store.call('job.update', { notes: [{ id: `mail/${id}`, token, ...note }] })
+    const noted = store.call('job.update', { updates: [{ id: `mail/${id}`, token, ...note }] })
     expect(noted).toEqual({ ackResults: ['applied'] })
     const base = { id: `mail/${id}`, token, durationMs: 0, keepMs }
     const complete = { ...base, kind: 'complete', output: null, keepOutputMs: null } as const

@@ -15,7 +15,7 @@ it('assigns offsets inside the transaction, reuses them after a rollback, and wa
     const change = { stream: 'orders', partitions: 3, keep: null }
     await backend.call('stream.describe', { changes: [change], names: [] })
     let hints = 0
-    const stop = backend.awaitEnds(streamHint('orders'), () => {
+    const stop = backend.onJobsFinished(streamHint('orders'), () => {
       hints += 1
     })
     // Once this call returns, the thread has started watching the file.

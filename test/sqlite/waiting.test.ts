@@ -22,7 +22,7 @@ beforeEach(() => {
 
 const after = { parents: ['mail/parent'], onFailure: 'cancel' } as const
 const due = (overrides: Partial<Request<'dependency.due'>> = {}): Reply<'dependency.due'> =>
-  store.call('dependency.due', { told: [], forget: [], limit: 100, ...overrides })
+  store.call('dependency.due', { notified: [], forget: [], limit: 100, ...overrides })
 const register = (child: string) =>
   store.call('dependency.create', { links: [{ parent: 'mail/parent', child }] }).parents[0] ?? null
 
@@ -44,23 +44,23 @@ test('notifies all children once one of them polls a parent that release 0.1.0 f
   store.call('job.enqueue', { jobs: [job('parent', { children })] })
   store.call('job.enqueue', { jobs: ['a', 'b', 'c'].map((id) => job(id, { after })) })
   endUnseen({ id: 'mail/parent', from: 'queued', to: 'completed', keepMs: 10_000 })
-  expect(due()).toEqual({ ended: [], questions: [], leaving: [] })
+  expect(due()).toEqual({ ended: [], polls: [], expiring: [] })
   clock.advance(2_000)
-  expect(due().questions).toHaveLength(3)
+  expect(due().polls).toHaveLength(3)
   expect(register('mail/a')).toEqual({ state: 'completed', isResolvedByReplay: false })
   const { ended } = due()
   expect(ended).toEqual([{ parent: 'mail/parent', state: 'completed', isResolvedByReplay: false, children }])
-  const news = children.map((child) => newsOf('mail/parent', child, 'well'))
-  expect(store.call('dependency.notify', { news, lostAfterMs: 1 }).outcomes).toEqual([
+  const notifications = children.map((child) => newsOf('mail/parent', child, 'well'))
+  expect(store.call('dependency.notify', { notifications, lostAfterMs: 1 }).outcomes).toEqual([
     'released',
     'released',
     'released',
   ])
-  due({ told: ended })
+  due({ notified: ended })
   // From now on, the parent's record is pinned for its children.
   clock.advance(10_000)
   store.call('store.maintain', { limit: 10, keepDeadMs: null })
-  expect(due().leaving).toEqual([{ parent: 'mail/parent', endedAgoMs: 12_000, children }])
+  expect(due().expiring).toEqual([{ parent: 'mail/parent', endedAgoMs: 12_000, children }])
   due({ forget: ['mail/parent'] })
   expect(store.call('store.maintain', { limit: 10, keepDeadMs: null }).pruned).toBe(1)
   expect(rowsLeft()).toEqual([0, 0, 0])
@@ -70,7 +70,7 @@ test('cleans up a child that release 0.1.0 cancelled when its next poll is due',
   store.call('job.enqueue', { jobs: [job('parent'), job('a', { after })] })
   endUnseen({ id: 'mail/a', from: 'waiting', to: 'cancelled', keepMs: null })
   clock.advance(2_000)
-  expect(due().questions).toEqual([])
+  expect(due().polls).toEqual([])
   expect(rowsLeft()).toEqual([0, 0, 0])
 })
 
@@ -106,7 +106,7 @@ test("stores the dependencies of jobs enqueued in a caller's transaction when it
   const { jobs } = file.call('job.get', { ids: ['mail/parent', 'mail/a'] })
   expect(jobs).toMatchObject([{ children: { count: 1, ids: ['mail/a'] } }, { openParents: ['mail/parent'] }])
   file.call('job.cancel', { ids: ['mail/parent'], force: false, keepMs: null })
-  expect(file.call('dependency.due', { told: [], forget: [], limit: 1 }).ended).toHaveLength(1)
+  expect(file.call('dependency.due', { notified: [], forget: [], limit: 1 }).ended).toHaveLength(1)
   database.close()
   file.close()
 })

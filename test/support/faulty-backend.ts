@@ -14,7 +14,7 @@ export function over(backend: Backend, changes: Partial<Backend>): Backend {
     overlapsAcks: backend.overlapsAcks,
     call: (type, request) => backend.call(type, request),
     subscribe: (...subscription) => backend.subscribe(...subscription),
-    awaitEnds: (queue, listener) => backend.awaitEnds(queue, listener),
+    onJobsFinished: (queue, listener) => backend.onJobsFinished(queue, listener),
     onChange: (listener) => backend.onChange(listener),
     keepLeases: (terms) => backend.keepLeases(terms),
     close: () => backend.close(),
@@ -23,7 +23,7 @@ export function over(backend: Backend, changes: Partial<Backend>): Backend {
 }
 
 export const withoutHints = (backend: Backend): Backend =>
-  over(backend, { subscribe: () => everyHint(() => {}), awaitEnds: () => () => {} })
+  over(backend, { subscribe: () => everyHint(() => {}), onJobsFinished: () => () => {} })
 
 /** Does what is asked, and loses the reply when `isLost` says so. */
 export function losingReplies(backend: Backend, isLost: (type: MessageType) => boolean): Backend {

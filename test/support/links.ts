@@ -29,17 +29,23 @@ export async function note(raw: Backend, parent: JobId, child: JobId): Promise<P
   return (await raw.call('dependency.create', { links: [{ parent, child }] })).parents[0]
 }
 
-export const tellAll = (raw: Backend, news: readonly ParentNotification[]): Promise<Reply<'dependency.notify'>> =>
-  raw.call('dependency.notify', { news, lostAfterMs: LOST_AFTER_MS })
+export const tellAll = (
+  raw: Backend,
+  notifications: readonly ParentNotification[],
+): Promise<Reply<'dependency.notify'>> => raw.call('dependency.notify', { notifications, lostAfterMs: LOST_AFTER_MS })
 
-export async function tell(raw: Backend, ...news: Parameters<typeof newsOf>): Promise<NotificationOutcome | undefined> {
-  return (await tellAll(raw, [newsOf(...news)])).outcomes[0]
+export async function tell(
+  raw: Backend,
+  ...notifications: Parameters<typeof newsOf>
+): Promise<NotificationOutcome | undefined> {
+  return (await tellAll(raw, [newsOf(...notifications)])).outcomes[0]
 }
 
 export const due = (
   raw: Backend,
   overrides: Partial<Request<'dependency.due'>> = {},
-): Promise<Reply<'dependency.due'>> => raw.call('dependency.due', { told: [], forget: [], limit: 100, ...overrides })
+): Promise<Reply<'dependency.due'>> =>
+  raw.call('dependency.due', { notified: [], forget: [], limit: 100, ...overrides })
 
 /** Stores a job that waits for these, noted under each that is there. */
 export async function putAfter(

@@ -157,8 +157,8 @@ export async function renew(backend: Backend, job: LeaseRef, leaseMs = 30_000): 
 }
 
 export async function progress(backend: Backend, job: LeaseRef): Promise<AckResult | undefined> {
-  const notes = [{ id: job.id, token: job.token, progress: '0.5', lines: [], keepLines: 0 }]
-  return (await backend.call('job.update', { notes })).ackResults[0]
+  const updates = [{ id: job.id, token: job.token, progress: '0.5', lines: [], keepLines: 0 }]
+  return (await backend.call('job.update', { updates })).ackResults[0]
 }
 
 /** What a worker says of itself, with nothing special about it. */

@@ -18,7 +18,7 @@ export const jobOf = (schedule: string, tick: number, overrides: Partial<JobDefi
 
 const recordOf = (ticksLeft: number) => ({
   revision: randomBytes(9).toString('hex'),
-  lookAt: ticksLeft > 0 ? 1 : null,
+  checkAt: ticksLeft > 0 ? 1 : null,
   body: String(ticksLeft),
 })
 

@@ -3,7 +3,7 @@
  * The runtime creates the environment once, and every `JobActor` reads it.
  */
 import type { Ack, ClaimedJob, JobUpdate } from '../../backends/protocol/index.ts'
-import { type Budget, decideFailure } from '../../backends/rules.ts'
+import { type AttemptCounts, decideFailure } from '../../backends/rules.ts'
 import type { InContext } from '../../core/async-context.ts'
 import { type Clock, type Timers, withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
@@ -197,7 +197,7 @@ export async function ackFailure(
   const failure =
     resolved.policyError === undefined ? attempt.failure : { ...attempt.failure, policyError: resolved.policyError }
   const maxAttempts = job.retry !== null || job.maxAttemptsFixed ? job.maxAttempts : policy.attempts
-  const budget: Budget = { attempt: job.attempt, maxAttempts, crashes: job.crashes, maxCrashes: job.maxCrashes }
+  const budget: AttemptCounts = { attempt: job.attempt, maxAttempts, crashes: job.crashes, maxCrashes: job.maxCrashes }
   const decision = decideFailure(failure, budget, policy, env.random)
   const { cancelledMs, deadMs } = retentionOf(env.retention, job)
   switch (decision.next) {

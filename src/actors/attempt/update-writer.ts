@@ -123,7 +123,7 @@ export class UpdateWriter implements UpdateOwner {
       return
     }
     this.isWriting = true
-    this.options.backend.ask('job.update', { notes: batch }).then(
+    this.options.backend.ask('job.update', { updates: batch }).then(
       ({ ackResults }) => this.written(writing, ackResults),
       (error: HoldfastError) => this.failed(writing, error),
     )

@@ -11,8 +11,8 @@
 
 import {
   CHILDREN_MAX,
+  type Dependency,
   type EndedParent,
-  type Link,
   type ParentNotification,
   type ParentStatus,
   type Reply,
@@ -36,8 +36,8 @@ export interface DependencyResolverOptions {
   readonly onEnded: (id: JobId, state: 'cancelled' | 'dlq', failure: Failure) => void
 }
 
-type Notified = Request<'dependency.due'>['told'][number]
-type ExpiringParent = Reply<'dependency.due'>['leaving'][number]
+type Notified = Request<'dependency.due'>['notified'][number]
+type ExpiringParent = Reply<'dependency.due'>['expiring'][number]
 
 /** A parent whose children had all finished when they were read. */
 interface UnusedParent {
@@ -56,8 +56,8 @@ const BATCH_SIZE = 500
 
 export class DependencyResolver {
   readonly #options: DependencyResolverOptions
-  #toCheck: Link[] = []
-  #unregistered: Link[] = []
+  #toCheck: Dependency[] = []
+  #unregistered: Dependency[] = []
   #ended: EndedParent[] = []
   #notified: Notified[] = []
   #forget: readonly UnusedParent[] = []
@@ -77,20 +77,20 @@ export class DependencyResolver {
   }
 
   /** Checks the parents of newly stored children, because a parent may have finished since the child was registered. */
-  checkParents(links: readonly Link[]): void {
+  checkParents(links: readonly Dependency[]): void {
     if (links.length === 0) return
     this.#toCheck.push(...links)
     void this.#start()
   }
 
   /** Registers children that were stored without being registered with their parents. */
-  register(links: readonly Link[]): void {
+  register(links: readonly Dependency[]): void {
     this.#unregistered.push(...links)
     void this.#start()
   }
 
   /** Notifies these children now of the parents that have finished. Rejects if the store fails. */
-  deliver(links: readonly Link[]): Promise<void> {
+  deliver(links: readonly Dependency[]): Promise<void> {
     return this.#check(links)
   }
 
@@ -162,20 +162,18 @@ export class DependencyResolver {
     const isMore = this.#isDue || this.#notified.some(({ children }) => children.length >= CHILDREN_MAX)
     const notified = this.#notified.splice(0).map(({ parent, children }) => ({ parent, children }))
     const request = {
-      told: notified,
+      notified,
       forget: this.#forget.map(({ parent }) => parent),
       finishedChildren: this.#forget.map(({ childCount }) => childCount),
       limit: isMore ? LIMIT : 0,
     }
     this.#forget = []
     this.#isDue = false
-    const { ended, questions, leaving } = await this.#options.backend.ask('dependency.due', request)
+    const { ended, polls, expiring } = await this.#options.backend.ask('dependency.due', request)
     this.#ended.push(...ended)
-    if (isMore && [ended, questions, leaving].some(({ length }) => length >= LIMIT)) this.#isDue = true
-    await this.#registerAndNotify(
-      questions.flatMap(({ child, parents }) => parents.map((parent) => ({ parent, child }))),
-    )
-    if (leaving.length > 0) this.#forget = await this.#findUnused(leaving)
+    if (isMore && [ended, polls, expiring].some(({ length }) => length >= LIMIT)) this.#isDue = true
+    await this.#registerAndNotify(polls.flatMap(({ child, parents }) => parents.map((parent) => ({ parent, child }))))
+    if (expiring.length > 0) this.#forget = await this.#findUnused(expiring)
   }
 
   /** Builds the notification for one child. A parent without a state is missing from the store. */
@@ -190,10 +188,10 @@ export class DependencyResolver {
     return { parent, child, ended, failure: failureOf(parent, state), keepCancelledMs, keepDeadMs }
   }
 
-  async #send(news: readonly ParentNotification[]): Promise<void> {
-    for (const some of chunksOf(news, () => 1, { size: BATCH_SIZE })) {
+  async #send(notifications: readonly ParentNotification[]): Promise<void> {
+    for (const some of chunksOf(notifications, () => 1, { size: BATCH_SIZE })) {
       const { outcomes } = await this.#options.backend.ask('dependency.notify', {
-        news: some,
+        notifications: some,
         lostAfterMs: LOST_AFTER_MS,
       })
       some.forEach((one, index) => {
@@ -205,12 +203,12 @@ export class DependencyResolver {
   }
 
   /** Reads only the parents' states first, because nearly all parents are still unfinished. */
-  async #check(links: readonly Link[]): Promise<void> {
+  async #check(links: readonly Dependency[]): Promise<void> {
     const states = await readStates(
       links.map(({ parent }) => parent),
       this.#options.backend,
     )
-    const isFinished = ({ parent }: Link): boolean => {
+    const isFinished = ({ parent }: Dependency): boolean => {
       const state = states.get(parent) ?? null
       return state === null || isTerminal(state)
     }
@@ -219,26 +217,26 @@ export class DependencyResolver {
   }
 
   /** Registers the children with their parents again, and notifies them of parents that are finished or missing. */
-  async #registerAndNotify(links: readonly Link[]): Promise<void> {
+  async #registerAndNotify(links: readonly Dependency[]): Promise<void> {
     for (const some of chunksOf(links, () => 1, { size: BATCH_SIZE })) {
       const { parents } = await this.#options.backend.ask('dependency.create', { links: some })
-      const news = some.flatMap(({ parent, child }, index) => {
+      const notifications = some.flatMap(({ parent, child }, index) => {
         const status = parents[index] ?? null
         if (status !== null && !isTerminal(status.state)) return []
         return [this.#notificationFor({ parent, ...status }, child)]
       })
-      if (news.length > 0) await this.#send(news)
+      if (notifications.length > 0) await this.#send(notifications)
     }
   }
 
   /** Returns the parents whose children have all finished. */
-  async #findUnused(leaving: readonly ExpiringParent[]): Promise<readonly UnusedParent[]> {
+  async #findUnused(expiring: readonly ExpiringParent[]): Promise<readonly UnusedParent[]> {
     const states = await readStates(
-      leaving.flatMap(({ children }) => children),
+      expiring.flatMap(({ children }) => children),
       this.#options.backend,
     )
     const free: UnusedParent[] = []
-    for (const each of leaving) {
+    for (const each of expiring) {
       const childCount = await this.#countIfFinished(each, states)
       if (childCount !== null) free.push({ parent: each.parent, childCount })
     }

@@ -46,8 +46,8 @@ export class Notifier extends Actor<NotifierMessage> implements WakeUps {
     return this.subscription?.isReliable === true
   }
 
-  get hearsCancels(): boolean {
-    return this.subscription?.hearsCancels === true
+  get receivesCancels(): boolean {
+    return this.subscription?.receivesCancels === true
   }
 
   protected override onStart(): void {

@@ -3,7 +3,7 @@
  * outages that this process saw. The job is not charged with a crash if its worker is alive, or if an outage may have
  * prevented the renewal.
  */
-import type { ExpiredLease, Reply, SeenWorker } from '../../backends/protocol/index.ts'
+import type { ExpiredLease, Reply, StoredWorker } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
@@ -41,7 +41,7 @@ export async function loadCrashDetector(backend: BackendActor, clock: Clock, lea
 }
 
 /** Returns true if a new worker with the same id started after the lease was claimed. */
-function isReplaced({ heartbeatAgoMs, upMs }: SeenWorker, leasedAgoMs: number): boolean {
+function isReplaced({ heartbeatAgoMs, upMs }: StoredWorker, leasedAgoMs: number): boolean {
   return leasedAgoMs > heartbeatAgoMs + upMs + HEARTBEAT_LATENCY_MS
 }
 

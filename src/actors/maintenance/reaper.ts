@@ -6,7 +6,7 @@
  * of them takes effect.
  */
 
-import type { AckResult, ExpiredLease, ReapDecision, TypeRoll } from '../../backends/protocol/index.ts'
+import type { AckResult, ExpiredLease, ReapDecision, TypeReport } from '../../backends/protocol/index.ts'
 import { decideExpiry, expiryFailure } from '../../backends/rules.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
@@ -196,11 +196,11 @@ export async function maintainStore(options: MaintainOptions): Promise<MaintainR
   let total: MaintainResult = { pruned: 0, outputsDropped: 0, promoted: 0, deadlined: 0, unknown: 0 }
   const keepCounts = keepCountsOf(retention)
   const request = { limit: 500, ...keepDeadOf(retention), ...(keepCounts === undefined ? {} : { keepCounts }) }
-  let types: TypeRoll | undefined
-  for (let goesOn = false; ; goesOn = true) {
+  let types: TypeReport | undefined
+  for (let isContinuation = false; ; isContinuation = true) {
     const reply = await backend.ask('store.maintain', {
       ...request,
-      ...(goesOn && { goesOn }),
+      ...(isContinuation && { isContinuation }),
       ...(types && { types }),
     })
     const { aside = [], unknownDead = [], overdue = [] } = reply

@@ -2,12 +2,12 @@
  * Finds the waiting job types that no live worker handles, from the queues and types in the workers' heartbeats. The
  * store dead-letters such jobs once their type has had no handler for long enough.
  */
-import type { QueueType, SeenWorker, TypeRoll } from '../../backends/protocol/index.ts'
+import type { QueueType, StoredWorker, TypeReport } from '../../backends/protocol/index.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 
 const handles =
   ({ queue, type }: QueueType) =>
-  (worker: SeenWorker): boolean =>
+  (worker: StoredWorker): boolean =>
     (worker.queues.includes(queue) || worker.moreQueues > 0) && (worker.types.includes(type) || worker.moreTypes > 0)
 
 /**
@@ -16,9 +16,9 @@ const handles =
  */
 export function classifyTypes(
   waitingTypes: readonly QueueType[],
-  workers: readonly SeenWorker[],
+  workers: readonly StoredWorker[],
   deadAfterMs: number,
-): TypeRoll {
+): TypeReport {
   const isComplete = workers.length < DEFAULTS.workerListMax
   const isKnown = (one: QueueType): boolean => !isComplete || workers.some(handles(one))
   return {

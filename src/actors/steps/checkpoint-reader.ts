@@ -2,7 +2,7 @@
  * Reads the checkpoints of jobs from the store. The reads that a worker's jobs request in one tick of the event loop
  * share one call.
  */
-import { refuseWithout } from '../../backends/capabilities.ts'
+import { requireFeature } from '../../backends/capabilities.ts'
 import type { JobSteps, LeaseRef, StepQuery } from '../../backends/protocol/index.ts'
 import type { RecordWrite } from '../../backends/transactional.ts'
 import type { Timers } from '../../core/clock.ts'
@@ -42,7 +42,7 @@ export class CheckpointReader {
 
   /** Throws UNSUPPORTED if the backend does not support steps. */
   requireSupported(): void {
-    refuseWithout('steps', this.#options.backend.backend, 'steps')
+    requireFeature('steps', this.#options.backend.backend, 'steps')
   }
 
   /**
@@ -51,7 +51,7 @@ export class CheckpointReader {
    */
   recordWrite(lease: LeaseRef): RecordWrite {
     const { backend } = this.#options
-    refuseWithout('transactionalEnqueue', backend.backend, 'ctx.transaction')
+    requireFeature('transactionalEnqueue', backend.backend, 'ctx.transaction')
     return backend.transactional().recordWrite(lease)
   }
 
@@ -61,7 +61,7 @@ export class CheckpointReader {
    */
   async isLeaseValid({ id, token }: LeaseRef): Promise<boolean> {
     const updates = [{ id, token, progress: null, lines: [], keepLines: 0 }]
-    const { ackResults } = await this.#options.backend.ask('job.update', { notes: updates })
+    const { ackResults } = await this.#options.backend.ask('job.update', { updates })
     return ackResults[0] === 'applied'
   }
 

@@ -2,7 +2,7 @@
  * Computes which stream partitions a consumer takes, by rendezvous hashing over the live consumers of its group. The
  * assignment is only a preference. Leases ensure that no two consumers work on the same partition.
  */
-import type { SeenWorker } from '../../backends/protocol/index.ts'
+import type { StoredWorker } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import { type Member, PartitionOwners } from '../../partitions/owners.ts'
@@ -40,7 +40,7 @@ export class GroupAssignment {
   }
 
   /** If the worker list cannot be read, each consumer assumes that it is alone, and the leases decide. */
-  private async workers(): Promise<readonly SeenWorker[]> {
+  private async workers(): Promise<readonly StoredWorker[]> {
     const request = { forgetAfterMs: DEFAULTS.ownerSilentMs, limit: DEFAULTS.workerListMax }
     try {
       return (await this.options.backend.ask('worker.list', request)).workers

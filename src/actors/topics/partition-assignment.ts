@@ -4,7 +4,7 @@
  *
  * Ownership is only a preference (see `WorkStealing`). The order of jobs never depends on it.
  */
-import type { Claim, SeenWorker, Topic } from '../../backends/protocol/index.ts'
+import type { Claim, StoredWorker, Topic } from '../../backends/protocol/index.ts'
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
@@ -126,7 +126,7 @@ export class PartitionAssignment {
   }
 
   /** If the worker list cannot be read, each worker assumes that it is alone, so that every partition is served. */
-  private async others(): Promise<readonly SeenWorker[]> {
+  private async others(): Promise<readonly StoredWorker[]> {
     const request = { forgetAfterMs: DEFAULTS.ownerSilentMs, limit: DEFAULTS.workerListMax }
     try {
       const { workers } = await this.options.backend.ask('worker.list', request)
@@ -138,7 +138,7 @@ export class PartitionAssignment {
     }
   }
 
-  private async ownedAmong(topics: readonly Topic[], workers: readonly SeenWorker[]): Promise<Partitions> {
+  private async ownedAmong(topics: readonly Topic[], workers: readonly StoredWorker[]): Promise<Partitions> {
     this.choose ??= await loadRendezvous()
     const choose = this.choose
     const self = this.options.status()
@@ -155,7 +155,7 @@ export class PartitionAssignment {
 }
 
 /** Returns the workers that can own partitions of the topic. */
-export const membersOf = (topic: string, workers: readonly SeenWorker[]): readonly Member[] =>
+export const membersOf = (topic: string, workers: readonly StoredWorker[]): readonly Member[] =>
   workers.filter(({ topics }) => topics?.includes(topic) === true)
 
 /** Returns the partition count. While jobs from before a resize remain, this is the larger of the two counts. */

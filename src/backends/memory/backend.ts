@@ -110,10 +110,10 @@ export class MemoryBackend implements Backend {
       listeners.delete(listener)
       if (onCancel !== undefined) cancelListeners.delete(onCancel)
     })
-    return { ...subscription, hearsCancels: true }
+    return { ...subscription, receivesCancels: true }
   }
 
-  awaitEnds(queue: string, listener: () => void): () => void {
+  onJobsFinished(queue: string, listener: () => void): () => void {
     return this.shared.ends.add(queue, listener)
   }
 

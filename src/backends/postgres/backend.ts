@@ -206,7 +206,7 @@ export class PostgresBackend implements Backend {
     return this.parts.wake.subscribe(queues, listener, onCancel)
   }
 
-  awaitEnds(queue: string, listener: () => void): () => void {
+  onJobsFinished(queue: string, listener: () => void): () => void {
     return this.parts.ends.add(queue, listener)
   }
 

@@ -13,8 +13,8 @@ import type { AtomicStep, Plan, Row, Step, StepResult } from '../sql/plan.ts'
 import {
   driverErrorOf,
   firstValue,
+  parsePublished,
   type RecordWrite,
-  readPlaced,
   type TransactionalEnqueue,
   type TransactionalEvent,
   type TransactionalPublished,
@@ -64,7 +64,7 @@ export class PostgresTransactional implements TransactionalEnqueue {
       const [, ...values] = valuesFor(statement, 0, { rows: chunk.map((event) => ({ ...event })) })
       const rows = yield { text: this.textOf(statement, false), values: [mark, ...values.map(toText)] }
       if (rows.length === 0) return null
-      for (const row of rows) placed.push(readPlaced(String(firstValue([row]))))
+      for (const row of rows) placed.push(parsePublished(String(firstValue([row]))))
     }
     return placed
   }

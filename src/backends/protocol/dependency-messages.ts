@@ -13,7 +13,7 @@
  */
 import type { Failure, JobId, JobState, TerminalState } from '../../core/job.ts'
 
-export interface Link {
+export interface Dependency {
   readonly parent: JobId
   readonly child: JobId
 }
@@ -25,16 +25,16 @@ export interface ParentStatus {
    */
   readonly isResolvedByReplay: boolean
   /** The completed replay, whose output is used in place of this job's. Set together with `isResolvedByReplay`. */
-  readonly madeGoodBy?: JobId
+  readonly resolvedBy?: JobId
 }
 
 /** The number of children that `job.get` returns unless a page of children is requested. */
-export const CHILDREN_SEEN = 25
+export const CHILDREN_PREVIEW = 25
 
 /**
  * The backoff for a child that polls its parents, and for rechecking an expired parent. The delay doubles each time.
  */
-export const LOOK_AGAIN = { firstMs: 2_000, longestMs: 3_600_000 } as const
+export const POLL_BACKOFF = { firstMs: 2_000, longestMs: 3_600_000 } as const
 
 /** The maximum number of children in one reply entry. The rest follow after these have been notified. */
 export const CHILDREN_MAX = 500
@@ -58,13 +58,13 @@ export interface WithEndedParents {
 }
 
 /** Notifies a child that one of its parents has finished. */
-export type ParentNotification = Link & (GoodNews | BadNews)
+export type ParentNotification = Dependency & (ParentCompleted | ParentFailed)
 
-interface GoodNews {
+interface ParentCompleted {
   readonly ended: 'well'
 }
 
-export interface BadNews {
+export interface ParentFailed {
   /** `unknown` means that the parent does not exist. */
   readonly ended: 'badly' | 'unknown'
   /** The failure to record if this notification finishes the child. */
@@ -87,7 +87,7 @@ export interface DependencyProtocol {
    * it.
    */
   'dependency.create': {
-    request: { readonly links: readonly Link[] }
+    request: { readonly links: readonly Dependency[] }
     reply: { readonly parents: readonly (ParentStatus | null)[] }
   }
   /**
@@ -96,7 +96,7 @@ export interface DependencyProtocol {
    * for `lostAfterMs` is dead-lettered with PARENT_LOST.
    */
   'dependency.notify': {
-    request: { readonly news: readonly ParentNotification[]; readonly lostAfterMs: number }
+    request: { readonly notifications: readonly ParentNotification[]; readonly lostAfterMs: number }
     reply: WithEndedParents & { readonly outcomes: readonly NotificationOutcome[] }
   }
   /**
@@ -106,7 +106,7 @@ export interface DependencyProtocol {
    */
   'dependency.due': {
     request: {
-      readonly told: readonly { readonly parent: JobId; readonly children: readonly JobId[] }[]
+      readonly notified: readonly { readonly parent: JobId; readonly children: readonly JobId[] }[]
       readonly forget: readonly JobId[]
       /**
        * For each parent in `forget`, the number of children that the caller found finished. The store skips a parent
@@ -118,12 +118,12 @@ export interface DependencyProtocol {
     reply: {
       readonly ended: readonly EndedParent[]
       /** Children whose poll is due, with the parents that still block them. */
-      readonly questions: readonly { readonly child: JobId; readonly parents: readonly JobId[] }[]
+      readonly polls: readonly { readonly child: JobId; readonly parents: readonly JobId[] }[]
       /**
        * Parents that retention would remove (by age, output age or count) if they had no registered children. Each
        * entry lists the first CHILDREN_MAX children by id. `endedAgoMs` is the time since the parent finished.
        */
-      readonly leaving: readonly {
+      readonly expiring: readonly {
         readonly parent: JobId
         readonly endedAgoMs: number
         readonly children: readonly JobId[]

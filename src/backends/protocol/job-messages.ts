@@ -62,17 +62,17 @@ export interface JobUpdate {
 export interface LogQuery {
   readonly id: JobId
   /** Returns only lines after this position. Null starts at the oldest retained line. */
-  readonly after: LinePlace | null
+  readonly after: LinePosition | null
   readonly limit: number
 }
 
 /** The position of a line in a job's log. Lines are ordered by lease epoch, then by number. */
-export interface LinePlace {
+export interface LinePosition {
   readonly leaseEpoch: number
   readonly number: number
 }
 
-export type StoredLine = LinePlace & UpdateLine
+export type StoredLine = LinePosition & UpdateLine
 
 interface AckBase {
   readonly id: JobId
@@ -306,7 +306,7 @@ export interface JobProtocol {
     }
   }
   'job.update': {
-    request: { readonly notes: readonly (LeaseRef & JobUpdate)[] }
+    request: { readonly updates: readonly (LeaseRef & JobUpdate)[] }
     reply: { readonly ackResults: readonly AckResult[] }
   }
   /** Returns the log lines for each query, in order. A job that does not exist has no lines. */

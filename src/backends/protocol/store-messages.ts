@@ -39,7 +39,7 @@ export interface QueueLimits {
 }
 
 /** Who paused a queue and why, as given by the caller. */
-export interface PauseNote {
+export interface PauseInfo {
   readonly by: string | null
   readonly reason: string | null
 }
@@ -51,7 +51,7 @@ export interface QueuePolicy extends QueueLimits {
    * Set while the queue is paused, unless an older release paused it. `since` is in epoch milliseconds on the store's
    * clock.
    */
-  readonly pause?: PauseNote & { readonly since: number }
+  readonly pause?: PauseInfo & { readonly since: number }
 }
 
 /** The retention period for jobs that are dead-lettered because their deadline passed. Null means forever. */
@@ -79,7 +79,7 @@ export interface PolicyChange extends Partial<QueueLimits> {
   /** Pausing a queue that is already paused replaces `pause` but preserves the original pause time. */
   readonly paused?: boolean
   /** Used only with `paused: true`. If absent, no user or reason is recorded. */
-  readonly pause?: PauseNote
+  readonly pause?: PauseInfo
 }
 
 const THROTTLE_REASONS = ['IN_FLIGHT_EXCEEDED', 'RATE_EXCEEDED', 'KEY_LIMIT_EXCEEDED', 'ENQUEUE_RATE_EXCEEDED'] as const
@@ -120,7 +120,7 @@ export interface QueueType {
 }
 
 /** The result of comparing the deferred job types from a `store.maintain` reply with the handlers of live workers. */
-export interface TypeRoll {
+export interface TypeReport {
   /** Types that a live worker of the queue handles. The store stops tracking them. */
   readonly known: readonly QueueType[]
   /** Types that no live worker handles. The store records when each was first and last reported. */
@@ -138,7 +138,7 @@ export interface TypeRoll {
 }
 
 /** The maximum number of deferred types in one `store.maintain` reply. */
-export const ASIDE_TYPES_MAX = 500
+export const DEFERRED_TYPES_MAX = 500
 
 /** One bounded batch of a queue purge. */
 export interface Purge {
@@ -175,9 +175,9 @@ export interface StoreProtocol {
     request: KeepDead & {
       readonly limit: number
       readonly keepCounts?: KeepCounts
-      readonly types?: TypeRoll
+      readonly types?: TypeReport
       /** This call directly continues the previous one, so the store can reuse the excess counts that it found then. */
-      readonly goesOn?: boolean
+      readonly isContinuation?: boolean
     }
     reply: {
       readonly pruned: number

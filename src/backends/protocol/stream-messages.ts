@@ -233,7 +233,7 @@ export interface EndedJob extends JobChange {
 export type JobChanges = Readonly<Record<JobState, JobChange>>
 
 /**
- * Returns the name to subscribe to with `Backend.awaitEnds` for hints about published events. No queue can have this
+ * Returns the name to subscribe to with `Backend.onJobsFinished` for hints about published events. No queue can have this
  * name.
  */
 export const streamHint = (stream: string): string => `$${stream}`

@@ -23,7 +23,7 @@ export interface PartitionHead {
 }
 
 /** A partition that holds unfinished jobs. */
-export interface PartitionLine {
+export interface PartitionBacklog {
   readonly partition: number
   /** The partition belongs to the previous partition count. New partitions wait for it to drain. */
   readonly isOld: boolean
@@ -38,7 +38,7 @@ export interface Topic {
   /** The previous partition count while its partitions still have jobs, otherwise null. */
   readonly partitionsBefore: number | null
   /** The non-empty partitions in order, old ones first. Set only for topics listed in the request's `lines`. */
-  readonly lines?: readonly PartitionLine[]
+  readonly lines?: readonly PartitionBacklog[]
 }
 
 export interface TopicProtocol {

@@ -65,7 +65,7 @@ export type SeriesEveryMs = (typeof SERIES_BUCKETS)[number]['everyMs']
 export const SERIES_POINTS_MAX = 100
 
 /** A worker's last heartbeat, as the store returns it. */
-export interface SeenWorker extends Heartbeat {
+export interface StoredWorker extends Heartbeat {
   /** The age of the last heartbeat, on the store's clock. */
   readonly heartbeatAgoMs: number
 }
@@ -95,7 +95,7 @@ export interface WorkerProtocol {
   /** Returns up to `limit` workers with a heartbeat within `forgetAfterMs`, most recent first. */
   'worker.list': {
     request: { readonly forgetAfterMs: number; readonly limit: number }
-    reply: { readonly workers: readonly SeenWorker[]; readonly nowMs: number }
+    reply: { readonly workers: readonly StoredWorker[]; readonly nowMs: number }
   }
   /** Returns the non-empty buckets of this size that start at or after `since`, in order. */
   'store.series': {

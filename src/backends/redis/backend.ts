@@ -136,7 +136,7 @@ export class RedisBackend implements Backend {
     return this.parts.wake.subscribe(queues, listener)
   }
 
-  awaitEnds(queue: string, listener: () => void): () => void {
+  onJobsFinished(queue: string, listener: () => void): () => void {
     return this.parts.ends.add(queue, listener)
   }
 

@@ -50,7 +50,7 @@ export function queuesEnded(type: MessageType, request: object): ReadonlySet<str
   if (type === 'stream.publish') return new Set([streamHint((request as Request<'stream.publish'>).stream)])
   if (type === 'queue.purge') return new Set([(request as Request<'queue.purge'>).queue, FED])
   if (type === 'dependency.notify')
-    return new Set((request as Request<'dependency.notify'>).news.map(({ child }) => queueOf(child))).add(FED)
+    return new Set((request as Request<'dependency.notify'>).notifications.map(({ child }) => queueOf(child))).add(FED)
   const { acks, decisions, ids } = request as {
     readonly acks?: readonly { readonly id: string }[]
     readonly decisions?: readonly { readonly id: string }[]

@@ -28,7 +28,7 @@ export function batchesOf(changes: readonly ScheduleChange[]): readonly (readonl
   return batches
 }
 
-const lookAtOf = ({ lookAt }: StoredSchedule): number => lookAt ?? Number.POSITIVE_INFINITY
+const lookAtOf = ({ checkAt }: StoredSchedule): number => checkAt ?? Number.POSITIVE_INFINITY
 
 /** Filters, sorts and limits the schedules as the query specifies. */
 export function amongNamed(

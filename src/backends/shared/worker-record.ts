@@ -1,5 +1,5 @@
 /** Serializes a worker's heartbeat for storage. Unreadable records, such as those of a newer release, are skipped. */
-import type { Heartbeat, SeenWorker } from '../protocol/index.ts'
+import type { Heartbeat, StoredWorker } from '../protocol/index.ts'
 
 export function writeWorker({ id: _id, queues, moreQueues, ...info }: Heartbeat): string {
   return JSON.stringify({ lanes: queues, moreLanes: moreQueues, ...info })
@@ -13,7 +13,7 @@ const stepOf = (step: Readonly<Record<string, unknown>> | null): NonNullable<Hea
   isText(step?.id) && isText(step.name) ? [{ id: step.id, name: step.name, forMs: count(step.forMs) }] : []
 
 /** Returns an array with the worker, or an empty array if the record is unreadable. */
-export function readWorker(id: string, text: string, heartbeatAgoMs: number): readonly SeenWorker[] {
+export function readWorker(id: string, text: string, heartbeatAgoMs: number): readonly StoredWorker[] {
   let info: Readonly<Record<string, unknown>> | null
   try {
     info = JSON.parse(text)

@@ -163,13 +163,13 @@ export class SqliteBackend implements Backend {
       if (onCancel !== undefined) this.cancelListeners.delete(onCancel)
       this.watchFor(() => this.listeners.delete(listener))
     })
-    return { ...subscription, hearsCancels: true }
+    return { ...subscription, receivesCancels: true }
   }
 
   /**
    * Listens for jobs that other connections finish. The client already knows about the jobs that it finishes itself.
    */
-  awaitEnds(queue: string, listener: () => void): () => void {
+  onJobsFinished(queue: string, listener: () => void): () => void {
     let remove = (): void => {}
     this.watchFor(() => {
       remove = this.ends.add(queue, listener)

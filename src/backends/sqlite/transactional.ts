@@ -15,8 +15,8 @@ import type { StatementName } from '../sql/statement-name.ts'
 import {
   driverErrorOf,
   firstValue,
+  parsePublished,
   type RecordWrite,
-  readPlaced,
   type TransactionalEnqueue,
   type TransactionalEvent,
   type TransactionalPublished,
@@ -62,7 +62,7 @@ export class SqliteTransactional implements TransactionalEnqueue {
     for (const event of events) {
       const place = firstValue(yield* run('event_write', { trace: null, ...event, ...scope }))
       if (place === undefined) return null
-      placed.push(readPlaced(String(place)))
+      placed.push(parsePublished(String(place)))
     }
     return placed
   }

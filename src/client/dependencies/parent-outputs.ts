@@ -37,7 +37,7 @@ export async function parentsOf(reader: ParentsReader, backend: BackendActor): P
       state === 'completed' ? [] : [{ parent: id, child: reader.id }],
     )
     const statuses = await createDependencies(dependencies, backend)
-    const replayIds = new Map(dependencies.map(({ parent }, index) => [parent, statuses[index]?.madeGoodBy]))
+    const replayIds = new Map(dependencies.map(({ parent }, index) => [parent, statuses[index]?.resolvedBy]))
     const replays = await decoder.read(
       [...replayIds.values()].flatMap((id) => id ?? []),
       backend,

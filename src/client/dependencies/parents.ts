@@ -5,8 +5,8 @@
 
 import type { DependencyResolver } from '../../actors/dependencies/dependency-resolver.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import { refuseWithout } from '../../backends/capabilities.ts'
-import type { Link, ParentStatus } from '../../backends/protocol/index.ts'
+import { requireFeature } from '../../backends/capabilities.ts'
+import type { Dependency, ParentStatus } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { isTerminal, type JobDefinition, type JobId, type ParentPolicy } from '../../core/job.ts'
 import { withOrigin } from '../../core/origin.ts'
@@ -24,7 +24,7 @@ const DEPENDENCY_BATCH = 1_000
 
 /** Throws UNSUPPORTED if the store does not support dependencies. */
 export const requireContinuations = ({ backend }: BackendActor): void =>
-  refuseWithout('continuations', backend, 'job dependencies')
+  requireFeature('continuations', backend, 'job dependencies')
 
 /** Throws if `after` contains an entry name. Names are valid only in `enqueueMany`. */
 export function requireIds({ after }: JobDefinition): void {
@@ -60,7 +60,7 @@ export async function registerWithParents(
 
 /** Stores the dependencies and returns the status of each parent, or null for a parent that does not exist. */
 export async function createDependencies(
-  links: readonly Link[],
+  links: readonly Dependency[],
   backend: BackendActor,
 ): Promise<readonly (ParentStatus | null)[]> {
   const statuses: (ParentStatus | null)[] = []
@@ -83,8 +83,8 @@ const isOver = (status: ParentStatus | null | undefined, onFailure: ParentPolicy
   isTerminal(status.state) &&
   (status.state === 'completed' || status.isResolvedByReplay || onFailure === 'run')
 
-export function dependenciesOf(jobs: readonly JobDefinition[]): readonly Link[] {
-  const links: Link[] = []
+export function dependenciesOf(jobs: readonly JobDefinition[]): readonly Dependency[] {
+  const links: Dependency[] = []
   for (const { id, after } of jobs) for (const parent of after?.parents ?? []) links.push({ parent, child: id })
   return links
 }

@@ -11,7 +11,7 @@
 
 import { readStates } from '../../actors/kernel/job-states.ts'
 import { childrenOf } from '../../actors/kernel/read-children.ts'
-import type { EnqueueResult, Link, StoredJob } from '../../backends/protocol/index.ts'
+import type { Dependency, EnqueueResult, StoredJob } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import { invalidArgument } from '../../core/errors.ts'
 import { isCancelledWithParent, type JobDefinition, type JobId, type JobState } from '../../core/job.ts'
@@ -87,11 +87,11 @@ class ReplayPlan {
   readonly #children = new Map<JobId, readonly JobId[]>()
   readonly #planned: JobDefinition[] = []
   /** The links from the visited descendants to their parents. A parent past its retention no longer lists its children. */
-  readonly #links: Link[] = []
+  readonly #links: Dependency[] = []
   /** The replays of jobs with several parents, planned or stored. */
   readonly #joins: JobId[] = []
   /** Dependencies that retain the replays through which the parents of a waiting join are resolved. */
-  readonly #pins: Link[] = []
+  readonly #pins: Dependency[] = []
 
   constructor(source: StoredJob, replay: JobDefinition, context: Context) {
     this.#source = source
@@ -211,7 +211,7 @@ class ReplayPlan {
     const statuses = await createDependencies(dependencies, this.#context.backend)
     return new Map(
       dependencies.flatMap(({ parent }, index) => {
-        const replay = statuses[index]?.madeGoodBy
+        const replay = statuses[index]?.resolvedBy
         return replay === undefined ? [] : [[parent, replay] as const]
       }),
     )

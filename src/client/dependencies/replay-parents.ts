@@ -38,7 +38,7 @@ export async function retainParents(
   const dependencies = needs.map(({ parent, child }) => ({ parent, child }))
   const statuses = await createDependencies(dependencies, backend)
   // The output of a failed parent is that of its completed replay.
-  const holders = new Map(dependencies.map(({ parent }, index) => [parent, statuses[index]?.madeGoodBy ?? parent]))
+  const holders = new Map(dependencies.map(({ parent }, index) => [parent, statuses[index]?.resolvedBy ?? parent]))
   const holderOf = (parent: JobId): JobId => holders.get(parent) ?? parent
   await createDependencies(
     dependencies.flatMap(({ parent, child }) =>

@@ -1,5 +1,5 @@
 /** The types, options and decoding of `hf.logs()`. */
-import type { LinePlace, LogQuery, StoredLine } from '../../backends/protocol/index.ts'
+import type { LinePosition, LogQuery, StoredLine } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
 import { DEFAULTS, LIMITS, parseInteger, refuseUnknown } from '../../core/options/config.ts'
@@ -38,7 +38,7 @@ export function queryOf(id: JobId, options: LogOptions): LogQuery {
   }
 }
 
-function parseCursor(value: unknown): LinePlace {
+function parseCursor(value: unknown): LinePosition {
   const match = typeof value === 'string' ? CURSOR.exec(value) : null
   if (match === null) throw invalidArgument('after', 'expected the cursor of a log line')
   return { leaseEpoch: Number(match[1]), number: Number(match[2]) }

@@ -19,7 +19,7 @@ interface QueueHints {
 }
 
 export interface ResultHintsOptions {
-  readonly backend: Pick<Backend, 'awaitEnds'>
+  readonly backend: Pick<Backend, 'onJobsFinished'>
   readonly clock: Clock
   /** Requests a poll of the awaited jobs in this queue at the monotonic time `at`. */
   readonly onHint: (queue: string, at: number) => void
@@ -42,7 +42,7 @@ export class ResultHints {
       known.waiters += 1
       return
     }
-    const stop = this.options.backend.awaitEnds(queue, () => this.onNotification(queue))
+    const stop = this.options.backend.onJobsFinished(queue, () => this.onNotification(queue))
     this.queues.set(queue, { waiters: 1, gapMs: GAP_MIN_MS, dueAt: Number.NEGATIVE_INFINITY, stop })
   }
 

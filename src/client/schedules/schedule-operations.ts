@@ -3,7 +3,7 @@ import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { fireDue } from '../../actors/schedules/firing.ts'
 import { type Found, readSchedule } from '../../actors/schedules/read-schedule.ts'
 import { searchUnfinished } from '../../actors/schedules/unfinished-runs.ts'
-import { refuseWithout } from '../../backends/capabilities.ts'
+import { requireFeature } from '../../backends/capabilities.ts'
 import type { Reply, Request } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
@@ -213,7 +213,7 @@ export class ScheduleOperations {
   }
 
   #requireSchedules(): void {
-    refuseWithout('schedules', this.#context.backend.backend, 'schedules')
+    requireFeature('schedules', this.#context.backend.backend, 'schedules')
   }
 
   /** Updates a schedule with compare-and-set. After a conflict, it reads the schedule and calls `decide` again. */
@@ -232,7 +232,7 @@ export class ScheduleOperations {
       const change = { id, from: found?.revision ?? null, to: record, jobs }
       const { outcomes } = await backend.ask('schedule.change', { changes: [change] })
       if (outcomes[0] === 'conflict') continue
-      if (record !== null && record.lookAt !== null) onChanged(record.lookAt - nowMs)
+      if (record !== null && record.checkAt !== null) onChanged(record.checkAt - nowMs)
       return { ...update, isRefused: outcomes[0] === 'refused' }
     }
     throw new HoldfastError('STORE_BUSY', `could not update schedule ${id}: too many concurrent changes. Try again`, {

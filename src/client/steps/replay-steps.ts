@@ -1,7 +1,7 @@
 /** Selects the checkpoints and signals that a replay inherits from its source. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { readSteps } from '../../actors/kernel/read-checkpoints.ts'
-import { refuseWithout } from '../../backends/capabilities.ts'
+import { requireFeature } from '../../backends/capabilities.ts'
 import type { StoredCheckpoint } from '../../backends/protocol/index.ts'
 import { invalidArgument } from '../../core/errors.ts'
 import type { JobDefinition, JobId } from '../../core/job.ts'
@@ -21,7 +21,7 @@ export async function inheritedSteps(
   const isResumed = parseFlag(resume, 'resume')
   if (fromStep === undefined && !isResumed) return {}
   if (fromStep !== undefined && isResumed) throw invalidArgument('resume', 'cannot be combined with fromStep')
-  refuseWithout('steps', backend.backend, 'steps')
+  requireFeature('steps', backend.backend, 'steps')
   // Receipts are keyed by the id of the source, so they are of no use to the replay.
   const stored = (await readSteps(source, backend)).filter((step) => !isReceipts(headOf(step)))
   const inherited = fromStep === undefined ? succeeded(stored) : before(stored, fromStep)

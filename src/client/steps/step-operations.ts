@@ -1,7 +1,7 @@
 /** Client operations on durable steps: sending signals to jobs and reading their checkpoints. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { readSteps } from '../../actors/kernel/read-checkpoints.ts'
-import { refuseWithout } from '../../backends/capabilities.ts'
+import { requireFeature } from '../../backends/capabilities.ts'
 import { encodeValue } from '../../backends/codec.ts'
 import { type NewSignal, SIGNALS_MAX, type SignalOutcome } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
@@ -53,7 +53,7 @@ const SIGNAL_OPTIONS = new Set(['key'])
 export function stepCalls(context: StepOperationsContext): StepClient {
   const { backend, clock, random } = context
   const ulid = createUlidFactory(clock, random)
-  const requireOffered = (): void => refuseWithout('steps', backend.backend, 'steps')
+  const requireOffered = (): void => requireFeature('steps', backend.backend, 'steps')
   return {
     signal: async (id, name, value, options = {}) => {
       requireOffered()

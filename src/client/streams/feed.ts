@@ -1,6 +1,6 @@
 /** Enables or disables the job event feed. The setting is stored with the namespace, so it applies to all processes. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import { refuseWithout } from '../../backends/capabilities.ts'
+import { requireFeature } from '../../backends/capabilities.ts'
 import { FEED } from '../../backends/protocol/index.ts'
 import type { ParsedFeed } from '../../definitions/feed.ts'
 
@@ -11,7 +11,7 @@ const EVENTS = 1_000_000
 
 /** After this resolves, the new settings apply to every job. */
 export async function switchFeed(backend: BackendActor, { isOn, changes, keepMs, max }: ParsedFeed): Promise<void> {
-  if (isOn) refuseWithout('streams', backend.backend, 'streams')
+  if (isOn) requireFeature('streams', backend.backend, 'streams')
   else if (!backend.backend.capabilities.streams) return
   const { streams } = await backend.ask('stream.describe', { changes: [], names: [FEED] })
   const stored = streams[0]?.keep

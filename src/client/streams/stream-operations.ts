@@ -1,6 +1,6 @@
 /** Client operations on streams: opening, listing and publishing. */
 
-import { refuseWithout } from '../../backends/capabilities.ts'
+import { requireFeature } from '../../backends/capabilities.ts'
 import { decodeValue } from '../../backends/codec.ts'
 import { FEED } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
@@ -54,7 +54,7 @@ export class StreamOperations {
   }
 
   #require(): void {
-    refuseWithout('streams', this.#context.backend.backend, 'streams')
+    requireFeature('streams', this.#context.backend.backend, 'streams')
   }
 
   #open(name: string, options: StreamOptions): Opened {

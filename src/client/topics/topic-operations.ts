@@ -1,8 +1,8 @@
 /** Client operations on topics: registering, validating jobs, listing, repartitioning and unblocking a partition. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { countOf, membersOf } from '../../actors/topics/partition-assignment.ts'
-import { refuseWithout } from '../../backends/capabilities.ts'
-import type { PartitionLine, Topic, TopicChange } from '../../backends/protocol/index.ts'
+import { requireFeature } from '../../backends/capabilities.ts'
+import type { PartitionBacklog, Topic, TopicChange } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobDefinition, JobId, JobState } from '../../core/job.ts'
@@ -117,7 +117,7 @@ export class TopicOperations {
     return topics.map((topic) => {
       const { topic: name, partitions, lines = [] } = topic
       const winners = new PartitionOwners(name, choose).among(membersOf(name, workers), countOf(topic))
-      const infoOf = (partition: number, line: PartitionLine | undefined): PartitionInfo => {
+      const infoOf = (partition: number, line: PartitionBacklog | undefined): PartitionInfo => {
         const { id, state, ageMs, workerId = null, leaseEpoch = null } = line?.head ?? {}
         const head = id === undefined || state === undefined || ageMs === undefined ? null : { id, state, ageMs }
         const owner = workerId ?? winners[partition] ?? null
@@ -203,7 +203,7 @@ function noHead({ topic, partition, heads: [head], id }: NoHead): HoldfastError 
 }
 
 /** Throws UNSUPPORTED if the store does not support topics. */
-export const requirePartitions = ({ backend }: BackendActor): void => refuseWithout('partitions', backend, 'topics')
+export const requirePartitions = ({ backend }: BackendActor): void => requireFeature('partitions', backend, 'topics')
 
 /** The topic methods of a client. */
 export interface TopicClient {

@@ -1,6 +1,6 @@
 /** Schedules repeated checks of jobs with exponential backoff. */
 import type { JobId } from '../../../core/job.ts'
-import { LOOK_AGAIN } from '../../protocol/index.ts'
+import { POLL_BACKOFF } from '../../protocol/index.ts'
 
 interface Look {
   readonly at: number
@@ -12,13 +12,13 @@ export class Intervals {
   private readonly looks = new Map<JobId, Look>()
 
   /** Schedules the first check at `at`. A job that is already scheduled is unchanged. */
-  add(id: JobId, at: number, waitMs: number = LOOK_AGAIN.firstMs): void {
+  add(id: JobId, at: number, waitMs: number = POLL_BACKOFF.firstMs): void {
     if (!this.looks.has(id)) this.looks.set(id, { at, waitMs })
   }
 
   /** Schedules the first check after the initial delay. */
   addLater(id: JobId, now: number): void {
-    this.add(id, now + LOOK_AGAIN.firstMs, 2 * LOOK_AGAIN.firstMs)
+    this.add(id, now + POLL_BACKOFF.firstMs, 2 * POLL_BACKOFF.firstMs)
   }
 
   delete(id: JobId): void {
@@ -34,7 +34,7 @@ export class Intervals {
   take(now: number, limit: number): readonly JobId[] {
     const due = [...this.looks].filter(([, { at }]) => at <= now).sort(([, a], [, b]) => a.at - b.at)
     return due.slice(0, limit).map(([id, { waitMs }]) => {
-      this.looks.set(id, { at: now + waitMs, waitMs: Math.min(2 * waitMs, LOOK_AGAIN.longestMs) })
+      this.looks.set(id, { at: now + waitMs, waitMs: Math.min(2 * waitMs, POLL_BACKOFF.longestMs) })
       return id
     })
   }

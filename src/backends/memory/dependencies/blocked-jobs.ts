@@ -14,7 +14,7 @@ interface Held {
 
 export class HeldRows {
   private readonly held = new Map<JobId, Held>()
-  private readonly questions = new Intervals()
+  private readonly polls = new Intervals()
   private readonly onMoved: (row: JobRow) => void
 
   constructor(onMoved: (row: JobRow) => void) {
@@ -24,45 +24,45 @@ export class HeldRows {
   add(row: JobRow, now: number): void {
     const { id, after } = row.definition
     this.held.set(id, { row, open: new Set(after?.parents), unknownSince: null })
-    this.questions.addLater(id, now)
+    this.polls.addLater(id, now)
   }
 
   /** Called when a job stops waiting. */
   delete(id: JobId): void {
     this.held.delete(id)
-    this.questions.delete(id)
+    this.polls.delete(id)
   }
 
   openParentsOf(id: JobId): readonly JobId[] {
     return [...(this.held.get(id)?.open ?? [])]
   }
 
-  tell({ news, lostAfterMs }: Request<'dependency.notify'>, now: number): readonly NotificationOutcome[] {
-    return news.map((each) => this.hear(each, lostAfterMs, now))
+  tell({ notifications, lostAfterMs }: Request<'dependency.notify'>, now: number): readonly NotificationOutcome[] {
+    return notifications.map((each) => this.hear(each, lostAfterMs, now))
   }
 
-  private hear(news: ParentNotification, lostAfterMs: number, now: number): NotificationOutcome {
-    const held = this.held.get(news.child)
+  private hear(notification: ParentNotification, lostAfterMs: number, now: number): NotificationOutcome {
+    const held = this.held.get(notification.child)
     if (held === undefined) return 'gone'
     const { row, open } = held
     const policy = row.definition.after?.onFailure
-    if (!open.has(news.parent)) return 'waits'
-    if (news.ended === 'unknown') {
+    if (!open.has(notification.parent)) return 'waits'
+    if (notification.ended === 'unknown') {
       held.unknownSince ??= now
       if (now - held.unknownSince < lostAfterMs) return 'waits'
-      bury(row, news.failure, { now, keepMs: news.keepDeadMs })
+      bury(row, notification.failure, { now, keepMs: notification.keepDeadMs })
       this.onMoved(row)
       return 'dead'
     }
-    if (news.ended === 'badly' && policy === 'wait') return 'waits'
-    if (news.ended === 'badly' && policy === 'cancel') {
-      this.cancel(row, news.failure, { now, keepMs: news.keepCancelledMs })
+    if (notification.ended === 'badly' && policy === 'wait') return 'waits'
+    if (notification.ended === 'badly' && policy === 'cancel') {
+      this.cancel(row, notification.failure, { now, keepMs: notification.keepCancelledMs })
       return 'cancelled'
     }
-    open.delete(news.parent)
+    open.delete(notification.parent)
     // @guard memory-child-waits-for-all-parents
     if (open.size > 0) return 'waits'
-    this.delete(news.child)
+    this.delete(notification.child)
     // The job's delay starts when it is released.
     row.runAt = row.definition.runAt ?? now + row.definition.delayMs
     row.move(row.runAt > now ? 'schedule' : 'queue', now)
@@ -79,10 +79,10 @@ export class HeldRows {
   }
 
   isDue(now: number): boolean {
-    return this.questions.isDue(now)
+    return this.polls.isDue(now)
   }
 
-  due(limit: number, now: number): Reply<'dependency.due'>['questions'] {
-    return this.questions.take(now, limit).map((child) => ({ child, parents: this.openParentsOf(child) }))
+  due(limit: number, now: number): Reply<'dependency.due'>['polls'] {
+    return this.polls.take(now, limit).map((child) => ({ child, parents: this.openParentsOf(child) }))
   }
 }

@@ -55,7 +55,7 @@ export class Links {
   }
 
   due(request: Request<'dependency.due'>, now: number): Reply<'dependency.due'> {
-    return { ...this.notes.due(request, now), questions: this.held.due(request.limit, now) }
+    return { ...this.notes.due(request, now), polls: this.held.due(request.limit, now) }
   }
 
   /** Adds the parents that have just finished to a reply. */

@@ -3,14 +3,14 @@
  * protects its parent from retention, and outlives a removed parent until all children have been notified.
  */
 import { isTerminal, type JobDefinition, type JobId, type TerminalState } from '../../../core/job.ts'
-import { CHILDREN_MAX, CHILDREN_SEEN, type EndedParent, type Reply, type Request } from '../../protocol/index.ts'
+import { CHILDREN_MAX, CHILDREN_PREVIEW, type EndedParent, type Reply, type Request } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
 import type { JobRow } from '../jobs/row.ts'
 import { Intervals } from './backoff-schedule.ts'
 
 interface Noted {
   readonly untold: Set<JobId>
-  readonly told: Set<JobId>
+  readonly notified: Set<JobId>
   /** The parent's terminal state, or null if it is unfinished. */
   ended: TerminalState | null
 }
@@ -25,7 +25,7 @@ export class Notes {
   /** Maps a failed parent to the completed replay that resolved it. */
   private readonly madeGood = new Map<JobId, JobId>()
   /** Parents that retention would remove. */
-  private readonly leaving = new Intervals()
+  private readonly expiring = new Intervals()
   /** Parents that have finished since the last reply that reported finished parents. */
   private fresh: JobId[] = []
 
@@ -43,21 +43,22 @@ export class Notes {
       const row = this.jobs.get(parent)
       if (row === undefined) return null
       this.note(parent, child, isTerminal(row.state) ? row.state : null)
-      const madeGoodBy = this.madeGood.get(parent)
+      const resolvedBy = this.madeGood.get(parent)
       return {
         state: row.state,
-        isResolvedByReplay: madeGoodBy !== undefined,
-        ...(madeGoodBy !== undefined && { madeGoodBy }),
+        isResolvedByReplay: resolvedBy !== undefined,
+        ...(resolvedBy !== undefined && { resolvedBy }),
       }
     })
     return { parents }
   }
 
   private note(parent: JobId, child: JobId, ended: TerminalState | null): void {
-    const noted = this.notes.get(parent) ?? { untold: new Set(), told: new Set(), ended }
+    const noted = this.notes.get(parent) ?? { untold: new Set(), notified: new Set(), ended }
     this.notes.set(parent, noted)
     // If the parent has already finished, the caller learns that from the reply, so the child counts as notified.
-    if (!noted.untold.has(child) && !noted.told.has(child)) (ended === null ? noted.untold : noted.told).add(child)
+    if (!noted.untold.has(child) && !noted.notified.has(child))
+      (ended === null ? noted.untold : noted.notified).add(child)
   }
 
   /** Called for every job that finishes. */
@@ -78,8 +79,8 @@ export class Notes {
       this.madeGood.set(id, by)
       const noted = this.notes.get(id)
       if (noted !== undefined) {
-        for (const child of noted.told) noted.untold.add(child)
-        noted.told.clear()
+        for (const child of noted.notified) noted.untold.add(child)
+        noted.notified.clear()
         this.hasToTell(id)
       }
       id = source.definition.replayOf
@@ -111,43 +112,43 @@ export class Notes {
    */
   keeps(id: JobId, now: number): boolean {
     if (this.notes.size === 0 || !this.notes.has(id)) return false
-    this.leaving.add(id, now)
+    this.expiring.add(id, now)
     return true
   }
 
   /** Called for every job that is removed. */
   removed(id: JobId): void {
     if (this.madeGood.size > 0) this.madeGood.delete(id)
-    this.leaving.delete(id)
+    this.expiring.delete(id)
     if (this.notes.size > 0 && this.notes.get(id)?.untold.size === 0) this.notes.delete(id)
   }
 
   isDue(now: number): boolean {
-    return this.unheard.size > 0 || this.leaving.isDue(now)
+    return this.unheard.size > 0 || this.expiring.isDue(now)
   }
 
   due(
-    { told, forget, finishedChildren, limit }: Request<'dependency.due'>,
+    { notified, forget, finishedChildren, limit }: Request<'dependency.due'>,
     now: number,
-  ): Pick<Reply<'dependency.due'>, 'ended' | 'leaving'> {
-    for (const { parent, children } of told) this.heard(parent, children)
+  ): Pick<Reply<'dependency.due'>, 'ended' | 'expiring'> {
+    for (const { parent, children } of notified) this.heard(parent, children)
     for (const [index, parent] of forget.entries()) {
       const noted = this.notes.get(parent)
-      const count = noted === undefined ? 0 : noted.untold.size + noted.told.size
+      const count = noted === undefined ? 0 : noted.untold.size + noted.notified.size
       if (count <= (finishedChildren?.[index] ?? count)) this.drop(parent)
     }
-    const leaving = this.leaving.take(now, limit).map((parent) => ({
+    const expiring = this.expiring.take(now, limit).map((parent) => ({
       parent,
       endedAgoMs: now - (this.jobs.get(parent)?.view.finishedAt ?? now),
       children: this.idsUnder(parent).slice(0, CHILDREN_MAX),
     }))
-    return { ended: firstOf(this.unheard, limit).flatMap((id) => this.entryOf(id)), leaving }
+    return { ended: firstOf(this.unheard, limit).flatMap((id) => this.entryOf(id)), expiring }
   }
 
   private heard(parent: JobId, children: readonly JobId[]): void {
     const noted = this.notes.get(parent)
     if (noted === undefined) return
-    for (const child of children) if (noted.untold.delete(child)) noted.told.add(child)
+    for (const child of children) if (noted.untold.delete(child)) noted.notified.add(child)
     if (noted.untold.size > 0) return
     this.unheard.delete(parent)
     if (!this.jobs.has(parent)) this.notes.delete(parent)
@@ -156,7 +157,7 @@ export class Notes {
   private drop(parent: JobId): void {
     this.notes.delete(parent)
     this.unheard.delete(parent)
-    this.leaving.delete(parent)
+    this.expiring.delete(parent)
   }
 
   /** Returns the children for `job.get`, or null if there are none. */
@@ -166,13 +167,13 @@ export class Notes {
   ): { readonly count: number; readonly ids: readonly JobId[] } | null {
     if (!this.notes.has(parent)) return null
     const ids = this.idsUnder(parent)
-    const page = after === undefined ? ids.slice(0, CHILDREN_SEEN) : ids.filter((id) => id > after)
+    const page = after === undefined ? ids.slice(0, CHILDREN_PREVIEW) : ids.filter((id) => id > after)
     return { count: ids.length, ids: page.slice(0, CHILDREN_MAX) }
   }
 
   private idsUnder(parent: JobId): readonly JobId[] {
     const noted = this.notes.get(parent)
-    return noted === undefined ? [] : [...noted.untold, ...noted.told].sort()
+    return noted === undefined ? [] : [...noted.untold, ...noted.notified].sort()
   }
 }
 

@@ -25,10 +25,10 @@ function takeNote(row: JobRow, { progress, lines, keepLines, steps }: JobUpdate,
 
 export function note(
   jobs: ReadonlyMap<JobId, JobRow>,
-  { notes }: Request<'job.update'>,
+  { updates }: Request<'job.update'>,
   now: number,
 ): Reply<'job.update'> {
-  const ackResults = notes.map(({ id, token, ...each }) => {
+  const ackResults = updates.map(({ id, token, ...each }) => {
     const row = jobs.get(id)
     if (row === undefined) return 'gone' as const
     if (!row.isHeldBy(token)) return 'leaseLost' as const

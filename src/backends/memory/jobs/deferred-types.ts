@@ -4,7 +4,7 @@
  * type has had no live handler.
  */
 
-import type { TypeRoll } from '../../protocol/index.ts'
+import type { TypeReport } from '../../protocol/index.ts'
 import type { Load } from '../../shared/claim-bytes.ts'
 import type { JobRow } from './row.ts'
 import { byReadiness, isCurrent, RowQueue } from './row-heap.ts'
@@ -77,7 +77,7 @@ export class TypesAside {
   }
 
   /** Records that no live worker handles the type, and returns the jobs that have waited too long for one. */
-  stillUnknown(type: string, { gapMs, deadAfterMs }: TypeRoll, now: number): readonly JobRow[] {
+  stillUnknown(type: string, { gapMs, deadAfterMs }: TypeReport, now: number): readonly JobRow[] {
     const before = this.unknown.get(type)
     const since = before === undefined || now - before.saidAt > gapMs ? now : before.since
     this.unknown.set(type, { since, saidAt: now })

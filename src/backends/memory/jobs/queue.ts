@@ -3,7 +3,7 @@
  * time and sequence number, delayed jobs by due time, and jobs with a deadline by that deadline.
  */
 import type { JobDefinition } from '../../../core/job.ts'
-import type { PauseNote, QueueLimits } from '../../protocol/index.ts'
+import type { PauseInfo, QueueLimits } from '../../protocol/index.ts'
 import { bucketUnder, isLimited } from '../../shared/limits.ts'
 import { Limiter } from '../limits/limiter.ts'
 import type { Streams } from '../streams/streams.ts'
@@ -13,7 +13,7 @@ import { Ledger } from './job-index.ts'
 import type { JobRow } from './row.ts'
 import { byDeadline, byReadiness, byRunAt, isCurrent, RowQueue } from './row-heap.ts'
 
-export type Pause = PauseNote & { readonly since: number }
+export type Pause = PauseInfo & { readonly since: number }
 
 export class Queue {
   readonly name: string

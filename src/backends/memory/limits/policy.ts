@@ -1,12 +1,12 @@
 /** Sets and reads queue policies in the memory store. */
 
-import type { PauseNote, PolicyChange, QueuePolicy, QueueUsage } from '../../protocol/index.ts'
+import type { PauseInfo, PolicyChange, QueuePolicy, QueueUsage } from '../../protocol/index.ts'
 import { changed, isLimited, NO_LIMITS } from '../../shared/limits.ts'
 import type { Queue } from '../jobs/queue.ts'
 import type { JobRow } from '../jobs/row.ts'
 import { Limiter } from './limiter.ts'
 
-const NO_UPDATE: PauseNote = { by: null, reason: null }
+const NO_UPDATE: PauseInfo = { by: null, reason: null }
 
 /** Omitted fields are unchanged. */
 export function changePolicy(queue: Queue, { paused, pause = NO_UPDATE, ...limits }: PolicyChange, now: number): void {

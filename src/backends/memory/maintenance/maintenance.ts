@@ -3,7 +3,7 @@
  * deadline or whose type no worker handles.
  */
 import type { JobId } from '../../../core/job.ts'
-import { ASIDE_TYPES_MAX, type QueueType, type Reply, type Request } from '../../protocol/index.ts'
+import { DEFERRED_TYPES_MAX, type QueueType, type Reply, type Request } from '../../protocol/index.ts'
 import { unknownTypeFailure } from '../../rules.ts'
 import { keepDeadIn } from '../../shared/retention.ts'
 import type { Links } from '../dependencies/dependencies.ts'
@@ -34,7 +34,7 @@ export function maintain(kept: Kept, request: Request<'store.maintain'>, now: nu
     overdue.push(...kept.deadLetterExpired(queue, now, keepDeadIn(request, queue.name)))
   }
   const unknownDead = deadLetterUnknown(kept, request, now)
-  const aside = [...kept.queues.values()].flatMap(asideIn).slice(0, ASIDE_TYPES_MAX)
+  const aside = [...kept.queues.values()].flatMap(asideIn).slice(0, DEFERRED_TYPES_MAX)
   const isFeedLong = kept.streams.pruneFeed(now)
   return {
     ...{ pruned, outputsDropped, promoted, deadlined: overdue.length },

@@ -43,14 +43,14 @@ export class Schedules {
   }
 
   list({ ids, due, after, limit }: Request<'schedule.list'>, now: number): Reply<'schedule.list'> {
-    const isWanted = (id: string, { lookAt }: ScheduleRecord): boolean =>
-      due ? lookAt !== null && lookAt <= now : after === null || id > after
+    const isWanted = (id: string, { checkAt }: ScheduleRecord): boolean =>
+      due ? checkAt !== null && checkAt <= now : after === null || id > after
     const schedules = [...new Set(ids ?? this.records.keys())]
       .flatMap((id) => {
         const record = this.records.get(id)
         return record !== undefined && isWanted(id, record) ? [{ id, ...record }] : []
       })
-      .sort((a, b) => (due ? (a.lookAt ?? 0) - (b.lookAt ?? 0) : 0) || (a.id < b.id ? -1 : 1))
+      .sort((a, b) => (due ? (a.checkAt ?? 0) - (b.checkAt ?? 0) : 0) || (a.id < b.id ? -1 : 1))
     return { schedules: schedules.slice(0, limit), nowMs: now, nextInMs: this.nextInMs(now) }
   }
 
@@ -58,8 +58,8 @@ export class Schedules {
   nextInMs(now: number): number | null {
     if (this.first === undefined) {
       this.first = null
-      for (const { lookAt } of this.records.values())
-        if (lookAt !== null) this.first = Math.min(this.first ?? lookAt, lookAt)
+      for (const { checkAt } of this.records.values())
+        if (checkAt !== null) this.first = Math.min(this.first ?? checkAt, checkAt)
     }
     return this.first === null ? null : Math.max(0, this.first - now)
   }

@@ -13,7 +13,7 @@ import {
   type StreamKeep,
   type StreamPartition,
 } from '../../protocol/index.ts'
-import { SENT_MS } from '../../rules.ts'
+import { PUBLISH_DEDUP_MS } from '../../rules.ts'
 import { Load } from '../../shared/claim-bytes.ts'
 import { changeGroup, positionOf, type StoredPosition } from '../../shared/group-changes.ts'
 import { feedPruning, Pruning } from '../../shared/stream-pruning.ts'
@@ -98,7 +98,7 @@ export class Streams {
     if (before !== undefined) return { offsets: before.offsets }
     const offsets = events.map((event) => append(log, event, now))
     for (const [old, { at }] of log.sent) {
-      if (Math.abs(now - at) <= SENT_MS) break
+      if (Math.abs(now - at) <= PUBLISH_DEDUP_MS) break
       log.sent.delete(old)
     }
     log.sent.set(nonce, { at: now, offsets })

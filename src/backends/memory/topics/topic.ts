@@ -4,7 +4,7 @@
  */
 import { isTerminal, type JobDefinition, type JobId } from '../../../core/job.ts'
 import { partitionOf, partitionsBefore } from '../../../partitions/partition.ts'
-import type { PartitionLine, Topic } from '../../protocol/index.ts'
+import type { PartitionBacklog, Topic } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
 import { isBefore, type ReadyRows, type TypesAside } from '../jobs/deferred-types.ts'
 import { JobRow } from '../jobs/row.ts'
@@ -173,7 +173,7 @@ export class TopicLines {
 const linesOf = (partitions: number): readonly Line[] =>
   Array.from({ length: partitions }, (_, partition) => new Line(partition))
 
-function lineOf(line: Line, isOld: boolean, now: number): readonly PartitionLine[] {
+function lineOf(line: Line, isOld: boolean, now: number): readonly PartitionBacklog[] {
   const { partition, head } = line
   if (head === undefined) return []
   const { workerId, leaseEpoch } = head.view

@@ -58,7 +58,7 @@ export class Wake {
       get isReliable() {
         return options.listener?.isReliable === true && options.notifier !== null
       },
-      get hearsCancels() {
+      get receivesCancels() {
         return options.listener?.isReliable === true && options.notifier !== null
       },
       stop: () => void subscribers.delete(subscriber),

@@ -4,7 +4,7 @@
  */
 import type { Clock } from '../../../core/clock.ts'
 import type { NewEvent, Reply, Request } from '../../protocol/index.ts'
-import { SENT_MS } from '../../rules.ts'
+import { PUBLISH_DEDUP_MS } from '../../rules.ts'
 import { atomically, change, type Plan, read } from '../../sql/plan.ts'
 import { assignOffsets } from '../../sql/streams/partition.ts'
 import { firstsIn, offsetsFrom } from '../../sql/streams/publish-receipts.ts'
@@ -22,7 +22,7 @@ export function publishing(clock: Pick<Clock, 'monotonic'>): (request: Publish) 
     const published = request.resend ? yield* atomically(() => publishAgain(request)) : yield* publishNow(request)
     if (clock.monotonic() < trimAt) return published
     trimAt = clock.monotonic() + TRIM_MS
-    const trimmed = yield* change('sent_trim', [{ keep_ms: SENT_MS, limit: TRIM_MAX }])
+    const trimmed = yield* change('sent_trim', [{ keep_ms: PUBLISH_DEDUP_MS, limit: TRIM_MAX }])
     if (trimmed === TRIM_MAX) trimAt = Number.NEGATIVE_INFINITY
     return published
   }

@@ -8,7 +8,7 @@ import type { Changes } from '../../shared/server-changes.ts'
 import { Connection } from './connection.ts'
 import { isFinal, notConnected } from './errors.ts'
 import { addressOf, type Endpoint, endpointOf, type RedisLocation } from './location.ts'
-import { Link } from './reconnecting-connection.ts'
+import { ReconnectingConnection } from './reconnecting-connection.ts'
 import type { ServerReport } from './server-facts.ts'
 import type { RedisReply } from './servers.ts'
 import { checkTopology } from './settings-check.ts'
@@ -22,7 +22,7 @@ export class ClusterNodes {
   private readonly location: RedisLocation
   private readonly wiring: Wiring
   private readonly changes: Changes
-  private readonly links = new Map<string, Link>()
+  private readonly links = new Map<string, ReconnectingConnection>()
   private map = new SlotMap()
   private refreshing: Promise<void> | undefined
   private probe: Connection | undefined
@@ -56,10 +56,10 @@ export class ClusterNodes {
     return targetOf(this.location, this.translated(address))
   }
 
-  linkTo(address: string): Link {
+  linkTo(address: string): ReconnectingConnection {
     const known = this.links.get(address)
     if (known !== undefined) return known
-    const link = new Link(this.targetOf(address), this.wiring, {
+    const link = new ReconnectingConnection(this.targetOf(address), this.wiring, {
       onReady: (report, isOther) => {
         this.wiring.settings.again(address, report)
         if (isOther) this.changes.announce()

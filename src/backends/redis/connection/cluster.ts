@@ -10,7 +10,7 @@ import { type ChangeListener, Changes } from '../../shared/server-changes.ts'
 import { ClusterNodes } from './cluster-nodes.ts'
 import { notConnected, replyWordOf } from './errors.ts'
 import type { RedisLocation } from './location.ts'
-import type { Link } from './reconnecting-connection.ts'
+import type { ReconnectingConnection } from './reconnecting-connection.ts'
 import { runScript } from './script-call.ts'
 import { type ServerReport, weakest } from './server-facts.ts'
 import type { RedisArgument, RedisReply, RedisServers, ServerFacts } from './servers.ts'
@@ -32,7 +32,7 @@ interface Sending {
   readonly timeoutMs: number
 }
 
-type Work = (link: Link, sending: Sending) => Promise<RedisReply>
+type Work = (link: ReconnectingConnection, sending: Sending) => Promise<RedisReply>
 
 /** The destination of a call's next try. */
 interface Step {

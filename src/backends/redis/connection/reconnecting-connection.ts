@@ -34,7 +34,7 @@ function newAttempt(): Attempt {
   return { outcome, succeed, fail }
 }
 
-export interface LinkEvents {
+export interface ConnectionEvents {
   /**
    * Called after each handshake, before any command is sent. `isOther` is true if the server changed since the last
    * one.
@@ -45,11 +45,11 @@ export interface LinkEvents {
   onMessage?(message: string): void
 }
 
-export class Link {
+export class ReconnectingConnection {
   readonly server: string
   private readonly target: Target
   private readonly wiring: Wiring
-  private readonly events: LinkEvents
+  private readonly events: ConnectionEvents
   private state: State = 'idle'
   private connection: Connection | undefined
   private attempt = newAttempt()
@@ -58,7 +58,7 @@ export class Link {
   private life: Promise<void> = Promise.resolve()
   private lastReport: ServerReport | undefined
 
-  constructor(target: Target, wiring: Wiring, events: LinkEvents = {}) {
+  constructor(target: Target, wiring: Wiring, events: ConnectionEvents = {}) {
     this.server = target.server
     this.target = target
     this.wiring = wiring

@@ -6,7 +6,7 @@
 import { HoldfastError } from '../../../core/errors.ts'
 import type { LuaScript } from '../../../lua/script.ts'
 import { replyWordOf } from './errors.ts'
-import type { Link } from './reconnecting-connection.ts'
+import type { ReconnectingConnection } from './reconnecting-connection.ts'
 import type { RedisArgument, RedisReply } from './servers.ts'
 
 export interface ScriptCall {
@@ -19,7 +19,7 @@ export interface ScriptCall {
   readonly isAsking?: boolean
 }
 
-export function runScript(link: Link, call: ScriptCall): Promise<RedisReply> {
+export function runScript(link: ReconnectingConnection, call: ScriptCall): Promise<RedisReply> {
   const { script, keys, args } = call
   const head: RedisArgument[] = [script.sha1, keys.length]
   const line = head.concat(keys, args)
@@ -32,7 +32,7 @@ export function runScript(link: Link, call: ScriptCall): Promise<RedisReply> {
 
 /** Sends all commands synchronously, so that no other call's command can come between them. */
 function execute(
-  link: Link,
+  link: ReconnectingConnection,
   name: string,
   args: readonly RedisArgument[],
   { script, isAsking, timeoutMs, waitReplicas }: ScriptCall,

@@ -7,7 +7,7 @@ import type { LuaScript } from '../../../lua/script.ts'
 import { type ChangeListener, Changes } from '../../shared/server-changes.ts'
 import { replyWordOf } from './errors.ts'
 import type { RedisLocation } from './location.ts'
-import { Link } from './reconnecting-connection.ts'
+import { ReconnectingConnection } from './reconnecting-connection.ts'
 import { runScript } from './script-call.ts'
 import { type ServerReport, weakest } from './server-facts.ts'
 import type { RedisArgument, RedisReply, RedisServers, ServerFacts } from './servers.ts'
@@ -16,7 +16,7 @@ import { type Popped, Waiter } from './waiter.ts'
 import { targetOf, type Wiring } from './wiring.ts'
 
 export class Standalone implements RedisServers {
-  private readonly link: Link
+  private readonly link: ReconnectingConnection
   private readonly waiter: Waiter
   private readonly subscriber: Subscriber
   private readonly changes: Changes
@@ -30,7 +30,7 @@ export class Standalone implements RedisServers {
   constructor(location: RedisLocation, wiring: Wiring) {
     const target = targetOf(location)
     this.changes = new Changes(wiring.timers)
-    this.link = new Link(target, wiring, {
+    this.link = new ReconnectingConnection(target, wiring, {
       onReady: (report, isOther) => {
         wiring.settings.again(target.server, report)
         if (isOther) this.changes.announce()

@@ -6,7 +6,7 @@
  */
 import type { TimerHandle } from '../../../core/clock.ts'
 import { replyWordOf } from './errors.ts'
-import { Link } from './reconnecting-connection.ts'
+import { ReconnectingConnection } from './reconnecting-connection.ts'
 import type { Target, Wiring } from './wiring.ts'
 
 const AGAIN_MS = 1_000
@@ -17,7 +17,7 @@ export type OnMessage = (message: string | null) => void
 export class Subscriber {
   private readonly targetFor: (channel: string) => Target
   private readonly wiring: Wiring
-  private link: Link | null = null
+  private link: ReconnectingConnection | null = null
   private onMessage: OnMessage | null = null
   private timer: TimerHandle = null
   private isClosed = false
@@ -43,7 +43,7 @@ export class Subscriber {
   /** Creates a new connection each time, because another node may own the channel by now. */
   private open(channel: string): void {
     try {
-      const link: Link = new Link(this.targetFor(channel), this.wiring, {
+      const link: ReconnectingConnection = new ReconnectingConnection(this.targetFor(channel), this.wiring, {
         onReady: () => this.subscribe(link, channel),
         onLost: () => this.again(channel),
         onMessage: (message) => this.onMessage?.(message),
@@ -55,7 +55,7 @@ export class Subscriber {
     }
   }
 
-  private subscribe(link: Link, channel: string): void {
+  private subscribe(link: ReconnectingConnection, channel: string): void {
     // ioredis recognizes the reply only if the command name is lowercase.
     link.send('subscribe', [channel]).then(
       () => this.onMessage?.(null),

@@ -4,7 +4,7 @@
  */
 import { HoldfastError } from '../../../core/errors.ts'
 import { closed, replyWordOf } from './errors.ts'
-import { Link } from './reconnecting-connection.ts'
+import { ReconnectingConnection } from './reconnecting-connection.ts'
 import type { RedisReply } from './servers.ts'
 import type { Target, Wiring } from './wiring.ts'
 
@@ -20,7 +20,7 @@ export class Waiter {
   private readonly targetFor: (list: string) => Target
   private readonly wiring: Wiring
   private readonly onFailure: (list: string, error: unknown) => void
-  private link: Link | undefined
+  private link: ReconnectingConnection | undefined
   private isBusy = false
   private isBlocked = false
   private isClosed = false
@@ -69,12 +69,12 @@ export class Waiter {
     return readPop(await link.send('BLPOP', [...lists, Math.max(timeoutMs, 1) / 1000], timeoutMs + GRACE_MS))
   }
 
-  private linkFor(list: string): Link {
+  private linkFor(list: string): ReconnectingConnection {
     if (this.isClosed) throw closed('the store')
     const target = this.targetFor(list)
     if (this.link?.server !== target.server) {
       void this.link?.close()
-      this.link = new Link(target, this.wiring)
+      this.link = new ReconnectingConnection(target, this.wiring)
     }
     return this.link
   }

@@ -4,7 +4,7 @@
  */
 import type { JobDefinition, JobId, JobState, ParentPolicy } from '../../../core/job.ts'
 import type {
-  Link,
+  Dependency,
   NotificationOutcome,
   ParentNotification,
   ParentStatus,
@@ -35,7 +35,7 @@ export async function makeLinks(
   { links }: Request<'dependency.create'>,
 ): Promise<Reply<'dependency.create'>> {
   const parents: (ParentStatus | null)[] = links.map(() => null)
-  const calls = groupByQueue(links, ({ parent }: Link) => parent).map(async ({ queue, items }) => {
+  const calls = groupByQueue(links, ({ parent }: Dependency) => parent).map(async ({ queue, items }) => {
     for (const chunk of chunksOf(items, BATCH.claimJobs, () => 0)) {
       const args = chunk.flatMap(({ item, local }) => [local, item.child])
       const isUnknown = (reply: unknown): boolean => listOf(reply as never).some((each) => textOf(each) === 'n')
@@ -43,7 +43,7 @@ export async function makeLinks(
       chunk.forEach(({ index }, place) => {
         const answer = answers[place] ?? ''
         const state = meaningOf(STATES, answer[0])
-        const by = answer.length > 1 && { madeGoodBy: `${queue}/${answer.slice(1)}` }
+        const by = answer.length > 1 && { resolvedBy: `${queue}/${answer.slice(1)}` }
         parents[index] = state === null ? null : { state, isResolvedByReplay: by !== false, ...by }
       })
       // The queue is registered only if it has a parent, so a nonexistent queue is never listed. Children poll anyway.
@@ -66,14 +66,15 @@ const OUTCOMES: Readonly<Record<string, NotificationOutcome>> = {
 }
 const ENDED = { well: 'w', badly: 'b', unknown: 'u' } as const
 
-function newsArguments(news: ParentNotification): readonly RedisArgument[] {
-  const letter = ENDED[news.ended]
-  if (news.ended === 'well') return [news.parent, letter, '', '', '', '']
-  const { parent, keepCancelledMs, keepDeadMs, failure } = news
+function newsArguments(notification: ParentNotification): readonly RedisArgument[] {
+  const letter = ENDED[notification.ended]
+  if (notification.ended === 'well') return [notification.parent, letter, '', '', '', '']
+  const { parent, keepCancelledMs, keepDeadMs, failure } = notification
   return [parent, letter, keepCancelledMs ?? '', keepDeadMs ?? '', failure.code, JSON.stringify(failure)]
 }
 
-const bytesOf = (news: ParentNotification): number => 200 + (news.ended === 'well' ? 0 : news.failure.message.length)
+const bytesOf = (notification: ParentNotification): number =>
+  200 + (notification.ended === 'well' ? 0 : notification.failure.message.length)
 
 export interface TellContext extends LinkContext {
   readonly queues: QueueListener
@@ -83,10 +84,10 @@ export interface TellContext extends LinkContext {
 /** Applies the notifications in order, because one child may be notified about several parents. */
 export async function tellChildren(
   { session, queues, onEnded }: TellContext,
-  { news, lostAfterMs }: Request<'dependency.notify'>,
+  { notifications, lostAfterMs }: Request<'dependency.notify'>,
 ): Promise<Reply<'dependency.notify'>> {
-  const outcomes: NotificationOutcome[] = news.map(() => 'gone')
-  const calls = groupByQueue(news, ({ child }) => child).map(async ({ queue, items }) => {
+  const outcomes: NotificationOutcome[] = notifications.map(() => 'gone')
+  const calls = groupByQueue(notifications, ({ child }) => child).map(async ({ queue, items }) => {
     for (const chunk of chunksOf(items, BATCH.news, ({ item }) => bytesOf(item))) {
       const args = chunk.flatMap(({ item, local }) => [local, ...newsArguments(item)])
       const telling = session.runNamed('dependency_notify', queue, [queue, lostAfterMs, ...args], hasGone)

@@ -36,20 +36,20 @@ export const isAnyLinkDue = async (session: RedisSession, { dependencyQueues }: 
 /** Records the caller's progress, then collects due work queue by queue, up to `limit` entries of each kind. */
 export async function dependenciesDue(
   { session, registry }: LinkContext,
-  { told, forget, finishedChildren, limit }: Request<'dependency.due'>,
+  { notified, forget, finishedChildren, limit }: Request<'dependency.due'>,
 ): Promise<Reply<'dependency.due'>> {
-  await noteTold(session, told)
+  await noteTold(session, notified)
   await forgetNotes(session, forget, finishedChildren)
-  if (limit === 0) return { ended: [], questions: [], leaving: [] }
+  if (limit === 0) return { ended: [], polls: [], expiring: [] }
   await registry.list()
   const ended: Reply<'dependency.due'>['ended'][number][] = []
-  const questions: Reply<'dependency.due'>['questions'][number][] = []
-  const leaving: Reply<'dependency.due'>['leaving'][number][] = []
+  const polls: Reply<'dependency.due'>['polls'][number][] = []
+  const expiring: Reply<'dependency.due'>['expiring'][number][] = []
   const queues = [...(await dueQueues(session, registry.dependencyQueues))]
   for (const [index, queue] of queues.entries()) {
     // A queue is visited again if it has more due polls. That visit must not return the other kinds a second time.
-    const wanted = queues.indexOf(queue) < index ? [questions] : [ended, questions, leaving]
-    const left = [ended, questions, leaving].map((each) => (wanted.includes(each) ? limit - each.length : 0))
+    const wanted = queues.indexOf(queue) < index ? [polls] : [ended, polls, expiring]
+    const left = [ended, polls, expiring].map((each) => (wanted.includes(each) ? limit - each.length : 0))
     if (left.every((each) => each <= 0)) break
     const [over, asking, going, now, mayAsk] = listOf(await session.run('dependency_due', queue, left))
     if (numberOf(mayAsk) === 1) queues.push(queue)
@@ -60,19 +60,19 @@ export async function dependenciesDue(
       // The child's parent list was deleted manually, so release the child.
       if (parents.length === 0)
         await session.run('dependency_notify', queue, [queue, 0, textOf(child), '', 'w', '', '', '', ''])
-      else questions.push({ child: nameOf(child), parents: parents.map(textOf) })
+      else polls.push({ child: nameOf(child), parents: parents.map(textOf) })
     }
     for (const entry of listOf(going)) {
       const [parent, endedAt, ...children] = listOf(entry)
       const endedAgoMs = numberOf(now) - numberOf(endedAt)
-      leaving.push({ parent: nameOf(parent), endedAgoMs, children: children.map(textOf) })
+      expiring.push({ parent: nameOf(parent), endedAgoMs, children: children.map(textOf) })
     }
   }
-  return { ended, questions, leaving }
+  return { ended, polls, expiring }
 }
 
-async function noteTold(session: RedisSession, told: Request<'dependency.due'>['told']): Promise<void> {
-  const pairs = told.flatMap(({ parent, children }) => children.map((child) => ({ parent, child })))
+async function noteTold(session: RedisSession, notified: Request<'dependency.due'>['notified']): Promise<void> {
+  const pairs = notified.flatMap(({ parent, children }) => children.map((child) => ({ parent, child })))
   const calls = groupByQueue(pairs, ({ parent }) => parent).flatMap(({ queue, items }) =>
     chunksOf(items, BATCH.claimJobs, () => 0).map((chunk) =>
       session.run(

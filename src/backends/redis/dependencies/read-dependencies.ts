@@ -1,5 +1,5 @@
 /** Reads jobs together with the parents that block them and the children that depend on them. */
-import { CHILDREN_MAX, CHILDREN_SEEN, type Reply, type Request, type StoredJob } from '../../protocol/index.ts'
+import { CHILDREN_MAX, CHILDREN_PREVIEW, type Reply, type Request, type StoredJob } from '../../protocol/index.ts'
 import { type JobView, readJobs } from '../jobs/read.ts'
 import { listOf, numberOf, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
@@ -12,7 +12,7 @@ export async function getJobs(
   const jobs: (StoredJob | null)[] = views.map((view) => view?.job ?? null)
   const linked = views.filter((view): view is JobView => view?.hasDependencies === true)
   if (linked.length === 0) return { jobs }
-  const limit = childrenAfter === undefined ? CHILDREN_SEEN : CHILDREN_MAX
+  const limit = childrenAfter === undefined ? CHILDREN_PREVIEW : CHILDREN_MAX
   const found = new Map<string, StoredJob>()
   const calls = groupByQueue(linked, ({ job }) => job.id).flatMap(({ queue, items }) =>
     chunksOf(items, BATCH.values, () => 0).map(async (chunk) => {

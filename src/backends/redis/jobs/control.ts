@@ -2,8 +2,8 @@
 import { HoldfastError } from '../../../core/errors.ts'
 import type { Failure, JobId } from '../../../core/job.ts'
 import {
-  ASIDE_TYPES_MAX,
   type CancelOutcome,
+  DEFERRED_TYPES_MAX,
   type PromoteOutcome,
   type QueueType,
   type Reply,
@@ -152,7 +152,7 @@ export async function maintain(
   return {
     ...total,
     ...(overdue.length > 0 && { overdue: overdue.sort() }),
-    ...(aside.length > 0 && { aside: aside.slice(0, ASIDE_TYPES_MAX) }),
+    ...(aside.length > 0 && { aside: aside.slice(0, DEFERRED_TYPES_MAX) }),
     ...(unknownDead.length > 0 && { unknownDead }),
   }
 }

@@ -58,9 +58,9 @@ export function valueArgument(value: string | Uint8Array): string | Uint8Array {
   return Buffer.concat([Buffer.from('b'), value])
 }
 
-export async function note(session: RedisSession, { notes }: Request<'job.update'>): Promise<Reply<'job.update'>> {
-  const ackResults: AckResult[] = notes.map(() => 'gone')
-  const calls = groupByQueue(notes, ({ id }) => id).flatMap(({ queue, items }) =>
+export async function note(session: RedisSession, { updates }: Request<'job.update'>): Promise<Reply<'job.update'>> {
+  const ackResults: AckResult[] = updates.map(() => 'gone')
+  const calls = groupByQueue(updates, ({ id }) => id).flatMap(({ queue, items }) =>
     chunksOf(items, BATCH.notes, ({ item }) => updateBytes(item)).map(async (chunk) => {
       // Every step comes this way, and flatMap is slow.
       const args: RedisArgument[] = [chunk.length]

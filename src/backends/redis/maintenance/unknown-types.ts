@@ -3,7 +3,7 @@
  * and dead-letters jobs whose type has had no handler for too long.
  */
 import type { JobId } from '../../../core/job.ts'
-import { ASIDE_TYPES_MAX, type QueueType, type Request } from '../../protocol/index.ts'
+import { DEFERRED_TYPES_MAX, type QueueType, type Request } from '../../protocol/index.ts'
 import { unknownTypeFailure } from '../../rules.ts'
 import { keepDeadIn } from '../../shared/retention.ts'
 import { listOf, textOf } from '../reply.ts'
@@ -26,7 +26,7 @@ export async function keepTypes(
     all.filter((each) => each.queue === queue).map(({ type }) => type)
   const knownHere = typesIn(known)
   const args = [
-    ...[Math.min(left, BATCH.buried), keepDeadIn(request, queue) ?? '', ASIDE_TYPES_MAX, gapMs, deadAfterMs],
+    ...[Math.min(left, BATCH.buried), keepDeadIn(request, queue) ?? '', DEFERRED_TYPES_MAX, gapMs, deadAfterMs],
     ...[knownHere.length, ...knownHere],
     ...typesIn(unknown).flatMap((type) => [type, JSON.stringify(unknownTypeFailure(type))]),
   ]

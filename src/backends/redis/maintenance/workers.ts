@@ -1,5 +1,5 @@
 /** Stores one record for each worker, with the time of its last heartbeat, under the namespace's hash tag. */
-import type { Reply, Request, SeenWorker } from '../../protocol/index.ts'
+import type { Reply, Request, StoredWorker } from '../../protocol/index.ts'
 import { readWorker, writeWorker } from '../../shared/worker-record.ts'
 import { listOf, numberOf, optionalNumber, textOf } from '../reply.ts'
 import { chunksOf, type RedisSession } from '../session.ts'
@@ -29,7 +29,7 @@ export async function listWorkers(
 ): Promise<Reply<'worker.list'>> {
   const [now, ...found] = listOf(await session.runShared('worker_list', [forgetAfterMs, limit]))
   const nowMs = numberOf(now)
-  const workers: SeenWorker[] = []
+  const workers: StoredWorker[] = []
   for (let at = 0; at + 2 < found.length; at += 3) {
     workers.push(...readWorker(textOf(found[at]), textOf(found[at + 2]), nowMs - numberOf(found[at + 1])))
   }

@@ -104,15 +104,15 @@ const wordOf = (revision: string | null): string => Buffer.from(revision ?? '').
 function pack(change: ScheduleChange): readonly RedisArgument[] {
   const { id, from, to } = change
   const { name, jobs } = leftBy(change)
-  const lookAt = to?.lookAt ?? ''
+  const checkAt = to?.checkAt ?? ''
   const record = to === null ? '' : packRecord(to)
-  return [id, wordOf(from), wordOf(to?.revision ?? null), lookAt, record, name, packJobs(jobs)]
+  return [id, wordOf(from), wordOf(to?.revision ?? null), checkAt, record, name, packJobs(jobs)]
 }
 
-function packRecord({ revision, lookAt, body }: ScheduleRecord): Uint8Array {
+function packRecord({ revision, checkAt, body }: ScheduleRecord): Uint8Array {
   const value = valueArgument(body)
   return Buffer.concat([
-    Buffer.from(`${wordOf(revision)} ${lookAt ?? ''} `),
+    Buffer.from(`${wordOf(revision)} ${checkAt ?? ''} `),
     typeof value === 'string' ? Buffer.from(value) : value,
   ])
 }
@@ -121,11 +121,11 @@ function readRecord(id: string, reply: RedisReply | undefined): StoredSchedule {
   const record = bufferOf(reply)
   const first = record.indexOf(' ')
   const second = record.indexOf(' ', first + 1)
-  const lookAt = record.toString('latin1', first + 1, second)
+  const checkAt = record.toString('latin1', first + 1, second)
   return {
     id,
     revision: Buffer.from(record.toString('latin1', 0, first), 'base64url').toString(),
-    lookAt: lookAt === '' ? null : Number(lookAt),
+    checkAt: checkAt === '' ? null : Number(checkAt),
     body: storedValue(record.subarray(second + 1)) ?? '',
   }
 }

@@ -82,8 +82,11 @@ export function readView([now, end, first, places]: readonly RedisReply[]): Part
   }
 }
 
-export const lookAt = async (session: RedisSession, place: string, groups: readonly string[]): Promise<PartitionView> =>
-  readView(listOf(await session.run('stream_describe', place, groups)))
+export const describePartition = async (
+  session: RedisSession,
+  place: string,
+  groups: readonly string[],
+): Promise<PartitionView> => readView(listOf(await session.run('stream_describe', place, groups)))
 
 /** Decodes a group's position. If it has none, or only one from an earlier join, the group's starting point applies. */
 export function positionOf(
@@ -131,7 +134,7 @@ async function eventsWithin(session: RedisSession, read: EventRead): Promise<rea
 }
 
 export async function readPartition(session: RedisSession, read: EventRead): Promise<EventsRead> {
-  const looking = lookAt(session, placeOf(read.stream, read.partition), [])
+  const looking = describePartition(session, placeOf(read.stream, read.partition), [])
   const [{ first, end }, events] = await Promise.all([looking, eventsWithin(session, read)])
   // Events may have been published or pruned between the two reads, or deleted manually.
   const [next] = events

@@ -3,7 +3,7 @@ import type { Reply, Request } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import { listOf, numberOf } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
-import { eventsAfter, lookAt, placeOf } from './stream-partition.ts'
+import { describePartition, eventsAfter, placeOf } from './stream-partition.ts'
 import type { StreamRecord, StreamRecords } from './stream-record.ts'
 
 /** The number of events that one script removes, which takes a fraction of a millisecond. */
@@ -96,7 +96,7 @@ class PartitionPrune {
   async lastOfAge(limit: number): Promise<number> {
     const { olderThanMs, stream } = this.request
     if (olderThanMs === null) return 0
-    const { first, end, nowMs } = await lookAt(this.context.session, placeOf(stream, this.partition), [])
+    const { first, end, nowMs } = await describePartition(this.context.session, placeOf(stream, this.partition), [])
     const isOld = async (offset: number): Promise<boolean> => {
       const read = { stream, partition: this.partition, after: offset - 1, limit: 1 }
       const [event] = await eventsAfter(this.context.session, read)

@@ -19,7 +19,7 @@ import { type RedisSession, serverTimeMs } from '../session.ts'
 import { Feed } from './feed.ts'
 import { HeldEpochs } from './held-epochs.ts'
 import { GroupCall } from './stream-group.ts'
-import { fieldsOf, lookAt, packEvents, placeOf, positionOf, readPartition } from './stream-partition.ts'
+import { describePartition, fieldsOf, packEvents, placeOf, positionOf, readPartition } from './stream-partition.ts'
 import { prune } from './stream-prune.ts'
 import { type StreamRecord, StreamRecords } from './stream-record.ts'
 
@@ -70,7 +70,7 @@ export class Streams {
     const { keep, members } = record
     const names = members.flatMap(({ group }) => fieldsOf(group))
     const views = await Promise.all(
-      partitionsOf(record).map((partition) => lookAt(this.session, placeOf(stream, partition), names)),
+      partitionsOf(record).map((partition) => describePartition(this.session, placeOf(stream, partition), names)),
     )
     const groups = members.map((member, index) => ({
       group: member.group,

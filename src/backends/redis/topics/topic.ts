@@ -1,5 +1,5 @@
 /** Registers, repartitions and describes topics in Redis. */
-import type { PartitionLine, Reply, Request, Topic, TopicChange } from '../../protocol/index.ts'
+import type { PartitionBacklog, Reply, Request, Topic, TopicChange } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import { readJobs } from '../jobs/read.ts'
 import { QueueKeys } from '../key.ts'
@@ -61,7 +61,7 @@ async function linesOf(
   session: RedisSession,
   topic: string,
   reply: readonly RedisReply[],
-): Promise<readonly PartitionLine[]> {
+): Promise<readonly PartitionBacklog[]> {
   const now = numberOf(reply[2])
   const found: { isOld: boolean; partition: number; depth: number; id: string }[] = []
   for (let at = 3; at < reply.length; at += 4)

@@ -5,12 +5,12 @@
  */
 import type { JobDefinition, JobId } from '../../../core/job.ts'
 import {
-  type BadNews,
+  type Dependency,
   type EndedParent,
-  type Link,
-  LOOK_AGAIN,
   type NotificationOutcome,
+  type ParentFailed,
   type ParentNotification,
+  POLL_BACKOFF,
   type Reply,
   type Request,
 } from '../../protocol/index.ts'
@@ -22,7 +22,7 @@ import { type ChildRow, type Waits, waitsIn } from './release.ts'
 
 /** Returns the exponential backoff before the next dependency poll, after `count` earlier polls. */
 export const pollBackoff = (count: number): number =>
-  Math.min(LOOK_AGAIN.firstMs * 2 ** Math.min(count, 30), LOOK_AGAIN.longestMs)
+  Math.min(POLL_BACKOFF.firstMs * 2 ** Math.min(count, 30), POLL_BACKOFF.longestMs)
 
 export const isWaiting = ({ after }: JobDefinition): boolean => after !== undefined && after.parents.length > 0
 
@@ -38,15 +38,23 @@ export function holdRow({ id, queue, after, runAt, delayMs }: JobDefinition): Ro
 
 export const openParentsIn = (text: string | null, id: JobId): readonly JobId[] => waitsIn(text, id).parents
 
-export const notifyChildren = ({ news, lostAfterMs }: Request<'dependency.notify'>): Plan<Reply<'dependency.notify'>> =>
-  atomically(() => notifyAll(news, lostAfterMs))
+export const notifyChildren = ({
+  notifications,
+  lostAfterMs,
+}: Request<'dependency.notify'>): Plan<Reply<'dependency.notify'>> =>
+  atomically(() => notifyAll(notifications, lostAfterMs))
 
 /** Children are locked in id order, so that concurrent notifications cannot deadlock. */
-function* notifyAll(news: readonly ParentNotification[], lostAfterMs: number): Plan<Reply<'dependency.notify'>> {
-  const ids = [...new Set(news.map(({ child }) => child))].sort()
+function* notifyAll(
+  notifications: readonly ParentNotification[],
+  lostAfterMs: number,
+): Plan<Reply<'dependency.notify'>> {
+  const ids = [...new Set(notifications.map(({ child }) => child))].sort()
   const rows = yield* read<ChildRow>('child_find', byId(ids))
   const children = new Map(rows.flatMap((row) => (row.state === 'waiting' ? [[row.id, new Child(row)]] : [])))
-  const outcomes = news.map((one): NotificationOutcome => children.get(one.child)?.notify(one, lostAfterMs) ?? 'gone')
+  const outcomes = notifications.map(
+    (one): NotificationOutcome => children.get(one.child)?.notify(one, lostAfterMs) ?? 'gone',
+  )
   const all = [...children.values()]
   const of = (outcome: NotificationOutcome): readonly Child[] => all.filter((child) => child.outcome === outcome)
   yield* change(
@@ -79,13 +87,13 @@ class Child {
     this.waits = waitsIn(row.waits, row.id)
   }
 
-  notify(news: ParentNotification, lostAfterMs: number): NotificationOutcome {
+  notify(notification: ParentNotification, lostAfterMs: number): NotificationOutcome {
     if (this.outcome !== 'waits') return 'gone'
-    if (!this.waits.parents.includes(news.parent)) return 'waits'
+    if (!this.waits.parents.includes(notification.parent)) return 'waits'
     const { onFailure } = this.waits
-    if (news.ended === 'unknown') this.parentMissing(news, lostAfterMs)
-    else if (news.ended === 'well' || onFailure === 'run') this.removeParent(news.parent)
-    else if (onFailure === 'cancel') this.end('cancelled', news)
+    if (notification.ended === 'unknown') this.parentMissing(notification, lostAfterMs)
+    else if (notification.ended === 'well' || onFailure === 'run') this.removeParent(notification.parent)
+    else if (onFailure === 'cancel') this.end('cancelled', notification)
     return this.outcome
   }
 
@@ -100,15 +108,15 @@ class Child {
     if (parents.length === 0) this.outcome = 'released'
   }
 
-  private parentMissing(news: Link & BadNews, lostAfterMs: number): void {
+  private parentMissing(notification: Dependency & ParentFailed, lostAfterMs: number): void {
     const { now } = this.row
     const { unknownSince = now } = this.waits
     this.hasChanged ||= this.waits.unknownSince === undefined
     this.waits = { ...this.waits, unknownSince }
-    if (now - unknownSince >= lostAfterMs) this.end('dead', news)
+    if (now - unknownSince >= lostAfterMs) this.end('dead', notification)
   }
 
-  private end(outcome: 'cancelled' | 'dead', { failure, keepCancelledMs, keepDeadMs }: BadNews): void {
+  private end(outcome: 'cancelled' | 'dead', { failure, keepCancelledMs, keepDeadMs }: ParentFailed): void {
     const { id, token } = this.row
     const how = { ...ENDING, id, from: 'waiting', token, failure }
     this.outcome = outcome

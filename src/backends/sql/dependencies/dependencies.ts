@@ -3,7 +3,7 @@
  * that should poll their parents, and parents whose retention has expired.
  */
 import { isTerminal, type JobId } from '../../../core/job.ts'
-import { CHILDREN_MAX, type Link, type ParentStatus, type Reply, type Request } from '../../protocol/index.ts'
+import { CHILDREN_MAX, type Dependency, type ParentStatus, type Reply, type Request } from '../../protocol/index.ts'
 import { CONFLICT_RETRIES_MAX, keptChanging } from '../jobs/control.ts'
 import { readState } from '../jobs/row.ts'
 import { atomically, byId, change, missed, type Plan, type Row, read, write } from '../plan.ts'
@@ -40,7 +40,7 @@ interface Registration {
   readonly busy: readonly JobId[]
 }
 
-function* register(dependencies: readonly Link[], ids: readonly JobId[]): Plan<Registration> {
+function* register(dependencies: readonly Dependency[], ids: readonly JobId[]): Plan<Registration> {
   const found = yield* checkParents(ids)
   const fresh = found.filter(({ is_noted }) => is_noted === 0)
   const live = fresh.filter(isLive).map(({ id }) => id)
@@ -60,7 +60,7 @@ function* register(dependencies: readonly Link[], ids: readonly JobId[]): Plan<R
 export const markRow = (id: JobId): Row => ({ id, waits: 0 })
 
 /** The reply gives the caller the parent's current status, so the child counts as already notified of that status. */
-function dependencyRows({ parent, child }: Link, row: ParentStatusRow | undefined): readonly Row[] {
+function dependencyRows({ parent, child }: Dependency, row: ParentStatusRow | undefined): readonly Row[] {
   if (row === undefined) return []
   const level = row.made_good_by === null ? ENDED : RESOLVED
   return [{ parent, child, told: isLive(row) ? 0 : level }]
@@ -72,11 +72,11 @@ const statusOf = (row: ParentStatusRow | undefined): ParentStatus | null =>
     : {
         state: readState(row.state, row.id),
         isResolvedByReplay: row.made_good_by !== null,
-        ...(row.made_good_by !== null && { madeGoodBy: row.made_good_by }),
+        ...(row.made_good_by !== null && { resolvedBy: row.made_good_by }),
       }
 
 export const dueDependencyWork = ({
-  told: notified,
+  notified,
   forget,
   finishedChildren,
   limit,
@@ -90,11 +90,11 @@ export const dueDependencyWork = ({
     const unused = yield* withoutNewChildren(forget, finishedChildren)
     yield* change('parent_forget', byId([...new Set(unused)].sort()))
     // The caller only reports results and does not want more work.
-    if (limit === 0) return { ended: [], questions: [], leaving: [] }
+    if (limit === 0) return { ended: [], polls: [], expiring: [] }
     return {
       ended: yield* pendingNotifications(limit),
-      questions: yield* duePolls(limit),
-      leaving: yield* expiringParents(limit),
+      polls: yield* duePolls(limit),
+      expiring: yield* expiringParents(limit),
     }
   })
 
@@ -119,7 +119,7 @@ interface PollingChildRow {
   readonly is_waiting: number
 }
 
-function* duePolls(limit: number): Plan<Reply<'dependency.due'>['questions']> {
+function* duePolls(limit: number): Plan<Reply<'dependency.due'>['polls']> {
   const rows = yield* read<PollingChildRow>('child_ask', [{ limit }])
   const waiting = rows.filter(({ is_waiting }) => is_waiting === 1)
   yield* change('child_drop', byId(rows.filter(({ is_waiting }) => is_waiting === 0).map(({ id }) => id)))
@@ -136,9 +136,9 @@ interface ExpiringParentRow {
   readonly ended_ago_ms: number
 }
 
-function* expiringParents(limit: number): Plan<Reply<'dependency.due'>['leaving']> {
+function* expiringParents(limit: number): Plan<Reply<'dependency.due'>['expiring']> {
   const rows = yield* read<ExpiringParentRow>('parent_leaving', [{ limit }])
-  const dependencies = yield* read<Link>(
+  const dependencies = yield* read<Dependency>(
     'dependency_list',
     rows.map(({ id }) => ({ id, after: '', limit: CHILDREN_MAX })),
   )

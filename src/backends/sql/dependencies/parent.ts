@@ -3,7 +3,7 @@
  * replays that complete. Those jobs are finished in a transaction that also records which children to notify.
  */
 import type { JobId, TerminalState } from '../../../core/job.ts'
-import { CHILDREN_MAX, type EndedParent, type Link } from '../../protocol/index.ts'
+import { CHILDREN_MAX, type Dependency, type EndedParent } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
 import { type Ending, endRow } from '../jobs/finish.ts'
 import { atomically, byId, change, missed, type Plan, type Row, read, type Written, write } from '../plan.ts'
@@ -113,7 +113,8 @@ function* release(parents: readonly JobId[]): Plan<Notified> {
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
 /** Every transaction writes dependency rows in this order, which prevents deadlocks. */
-export const inOrder = (a: Link, b: Link): number => compare(a.parent, b.parent) || compare(a.child, b.child)
+export const inOrder = (a: Dependency, b: Dependency): number =>
+  compare(a.parent, b.parent) || compare(a.child, b.child)
 
 /**
  * Returns the parameters of `parent_finish`: how long the record and the output would be retained if the job had no

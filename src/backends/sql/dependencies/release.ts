@@ -1,6 +1,6 @@
 /** The stored dependencies of a child, and its release in the transaction that completes its last parent. */
 import type { JobId, ParentPolicy } from '../../../core/job.ts'
-import type { Link } from '../../protocol/index.ts'
+import type { Dependency } from '../../protocol/index.ts'
 import { readObject, writeObject } from '../jobs/row.ts'
 import { byId, change, type Plan, read } from '../plan.ts'
 
@@ -28,7 +28,7 @@ export interface ChildRow {
 /**
  * Removes completed parents from their children's lists. Releases and returns the children that have no parents left.
  */
-export function* removeCompletedParents(dependencies: readonly Link[]): Plan<readonly JobId[]> {
+export function* removeCompletedParents(dependencies: readonly Dependency[]): Plan<readonly JobId[]> {
   const parentsOf = new Map<JobId, Set<JobId>>()
   for (const { child, parent } of dependencies) parentsOf.set(child, (parentsOf.get(child) ?? new Set()).add(parent))
   const rows = yield* read<ChildRow>('child_find', byId([...parentsOf.keys()].sort()))

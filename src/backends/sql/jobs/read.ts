@@ -1,7 +1,7 @@
 /** Reads jobs, their states, queue positions and attempt history. None of these plans needs the write lock. */
 
 import type { AttemptRecord, JobId } from '../../../core/job.ts'
-import { CHILDREN_MAX, CHILDREN_SEEN, type Reply, type Request, type StoredJob } from '../../protocol/index.ts'
+import { CHILDREN_MAX, CHILDREN_PREVIEW, type Reply, type Request, type StoredJob } from '../../protocol/index.ts'
 import { abridged } from '../../shared/history.ts'
 import { openParentsIn } from '../dependencies/child.ts'
 import { byId, type Plan, read } from '../plan.ts'
@@ -28,7 +28,7 @@ interface JobDetailRow extends JobRow {
 function* childrenOf(id: JobId, after: JobId | undefined): Plan<NonNullable<StoredJob['children']>> {
   const [row] = yield* read<{ children: number }>('dependency_count', [{ id }])
   const dependencies = yield* read<{ child: JobId }>('dependency_list', [
-    { id, after: after ?? '', limit: after === undefined ? CHILDREN_SEEN : CHILDREN_MAX },
+    { id, after: after ?? '', limit: after === undefined ? CHILDREN_PREVIEW : CHILDREN_MAX },
   ])
   return { count: row?.children ?? 0, ids: dependencies.map(({ child }) => child) }
 }

@@ -10,7 +10,7 @@ import type { FoundRow } from './row.ts'
 
 type LeasedUpdate = LeaseRef & JobUpdate
 
-export function* updateJobs({ notes: updates }: Request<'job.update'>): Plan<Reply<'job.update'>> {
+export function* updateJobs({ updates }: Request<'job.update'>): Plan<Reply<'job.update'>> {
   const hasSteps = updates.some(({ steps }) => steps !== undefined)
   // The transaction prevents another worker from claiming the job between the lease check and the checkpoint writes.
   const applied = yield* hasSteps ? atomically(() => store(updates)) : store(updates)

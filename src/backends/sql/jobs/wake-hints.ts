@@ -41,7 +41,7 @@ function filledQueues<T extends MessageType>(
 }
 
 function releasedQueues(
-  { news: notifications }: Request<'dependency.notify'>,
+  { notifications }: Request<'dependency.notify'>,
   { outcomes }: Reply<'dependency.notify'>,
 ): readonly string[] {
   const released = notifications.filter((_, index) => outcomes[index] === 'released')

@@ -3,7 +3,7 @@
  * worker handles.
  */
 import type { JobId } from '../../../core/job.ts'
-import { ASIDE_TYPES_MAX, type QueueType, type Reply, type Request, type TypeRoll } from '../../protocol/index.ts'
+import { DEFERRED_TYPES_MAX, type QueueType, type Reply, type Request, type TypeReport } from '../../protocol/index.ts'
 import { unknownTypeFailure } from '../../rules.ts'
 import { keepDeadIn } from '../../shared/retention.ts'
 import { end } from '../dependencies/parent.ts'
@@ -20,7 +20,7 @@ import type { Trim } from './retention-by-count.ts'
 /** Each kind of work is capped at `limit` rows, so that one call never holds locks for long. */
 export function* maintain(request: Request<'store.maintain'>, trim: Trim): Plan<Reply<'store.maintain'>> {
   const { limit, keepCounts } = request
-  if (request.goesOn !== true) trim.forget()
+  if (request.isContinuation !== true) trim.forget()
   let pruned = yield* change('archive_prune', [{ limit }])
   const outputsDropped = pruned < limit ? yield* change('output_drop', [{ limit: limit - pruned }]) : 0
   const room = limit - pruned - outputsDropped
@@ -39,7 +39,7 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim): Plan<
   const topics = queues.some(({ is_topic }) => is_topic === 1) ? yield* listTopics() : []
   yield* change('topic_close', byQueue(topics.map(({ queue }) => queue)))
   for (const topic of topics) yield* moveLate(topic)
-  const deferred = [...(yield* deferredTypes(queues)), ...(yield* typesOfHeads(topics))].slice(0, ASIDE_TYPES_MAX)
+  const deferred = [...(yield* deferredTypes(queues)), ...(yield* typesOfHeads(topics))].slice(0, DEFERRED_TYPES_MAX)
   const now = (queues[0] ?? topics[0])?.now
   const { types } = request
   const unknownDead = types === undefined || now === undefined ? [] : yield* deadLetterUnknown(request, types, now)
@@ -62,7 +62,7 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim): Plan<
 function* deferredTypes(queues: readonly QueueRow[]): Plan<readonly QueueType[]> {
   const deferred: QueueType[] = []
   for (const { lane: queue, limited } of queues) {
-    const limit = ASIDE_TYPES_MAX - deferred.length
+    const limit = DEFERRED_TYPES_MAX - deferred.length
     if (limited === 0 || limit === 0) continue
     const keys = yield* read<{ key: string }>('parked_keys', [{ queue, after: '', limit }])
     for (const { key } of keys) if (isLabel(key)) deferred.push({ queue, type: typeIn(key) })
@@ -96,7 +96,11 @@ interface UnknownRow {
  * Records which job types have no worker. Dead-letters the jobs that have waited too long for one, and returns their
  * ids.
  */
-function* deadLetterUnknown(request: Request<'store.maintain'>, report: TypeRoll, now: number): Plan<readonly JobId[]> {
+function* deadLetterUnknown(
+  request: Request<'store.maintain'>,
+  report: TypeReport,
+  now: number,
+): Plan<readonly JobId[]> {
   yield* change(
     'type_drop',
     report.known.map(({ queue, type }) => ({ queue, type })),

@@ -60,7 +60,12 @@ function* writeAll(changes: readonly ScheduleChange[]): Plan<readonly ScheduleCh
   return [...fresh.filter((_, index) => added.written[index] === true), ...known]
 }
 
-const rowOf = (id: string, { revision, lookAt, body }: ScheduleRecord): Row => ({ id, revision, look_at: lookAt, body })
+const rowOf = (id: string, { revision, checkAt, body }: ScheduleRecord): Row => ({
+  id,
+  revision,
+  look_at: checkAt,
+  body,
+})
 
 function* enqueueAll(jobs: readonly JobDefinition[]): Plan<boolean> {
   const { results } = yield* enqueue({ jobs })
@@ -88,8 +93,8 @@ export const nextCheckIn = (row: NextCheckRow | undefined): number | null =>
 export function* listSchedules(query: Request<'schedule.list'>): Plan<Reply<'schedule.list'>> {
   const rows = yield* page(query)
   const nowMs = rows[0]?.now ?? 0
-  const found = rows.flatMap(({ id, revision, look_at: lookAt, body }) =>
-    id === null ? [] : [{ id, revision, lookAt, body: readPayload(body, id, 'body') }],
+  const found = rows.flatMap(({ id, revision, look_at: checkAt, body }) =>
+    id === null ? [] : [{ id, revision, checkAt, body: readPayload(body, id, 'body') }],
   )
   const schedules = query.ids === undefined ? found : amongNamed(found, query, nowMs)
   return { schedules, nowMs, nextInMs: nextCheckIn(rows[0]) }

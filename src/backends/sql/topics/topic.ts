@@ -1,6 +1,6 @@
 /** Registers, repartitions and describes topics, and provides the topic queries that maintenance and statistics use. */
 import { isTerminal } from '../../../core/job.ts'
-import type { PartitionLine, Reply, Request, Topic, TopicChange } from '../../protocol/index.ts'
+import type { PartitionBacklog, Reply, Request, Topic, TopicChange } from '../../protocol/index.ts'
 import { readState } from '../jobs/row.ts'
 import type { GateRow } from '../limits/policy-row.ts'
 import { atomically, change, type Plan, read } from '../plan.ts'
@@ -66,7 +66,7 @@ function* describe(topic: TopicLines, isWanted: boolean): Plan<Topic> {
   return { ...summary, lines }
 }
 
-function lineOf(head: HeadRow, line: Pick<PartitionLine, 'isOld' | 'depth'>): PartitionLine {
+function lineOf(head: HeadRow, line: Pick<PartitionBacklog, 'isOld' | 'depth'>): PartitionBacklog {
   const { id, lease_epoch, worker_id: workerId, now, created_at } = head
   return {
     ...line,

@@ -1,6 +1,6 @@
 /** Publishing on SQLite. The write lock makes it safe to assign offsets immediately, even in a caller's transaction. */
 import type { NewEvent, Reply, Request } from '../../protocol/index.ts'
-import { SENT_MS } from '../../rules.ts'
+import { PUBLISH_DEDUP_MS } from '../../rules.ts'
 import { change, groupBy, type Plan, read } from '../../sql/plan.ts'
 import type { StreamRow } from '../../sql/streams/partition.ts'
 import { type Firsts, firstsIn, offsetsFrom } from '../../sql/streams/publish-receipts.ts'
@@ -12,7 +12,7 @@ export function* publish({ stream, nonce, resend, events }: Request<'stream.publ
   const [sent] = resend ? yield* read<{ firsts: string }>('sent_find', [{ stream_id, nonce }]) : []
   if (sent !== undefined) return { offsets: offsetsFrom(firstsIn(sent.firsts, stream), events) }
   const firsts = yield* append(stream_id, events)
-  yield* change('sent_add', [{ stream_id, nonce, firsts: JSON.stringify([...firsts]), keep_ms: SENT_MS }])
+  yield* change('sent_add', [{ stream_id, nonce, firsts: JSON.stringify([...firsts]), keep_ms: PUBLISH_DEDUP_MS }])
   return { offsets: offsetsFrom(firsts, events) }
 }
 
