@@ -1,6 +1,6 @@
 /**
  * Throttles `ctx.progress` for one attempt in a thread, so that frequent reports cannot flood the main thread. The
- * first value is sent immediately. Of the values within the next interval only the latest is sent, when the interval or
+ * first value is sent immediately. Within the next interval only the latest value is sent, when the interval or
  * the attempt ends. Log lines are not throttled this way, because the last line before a crash matters most (see
  * `log-window.ts`).
  */

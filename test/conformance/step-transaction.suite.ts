@@ -182,7 +182,7 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
         refused(/^BAD_OUTPUT/),
       )
       expect(await run(({ step, transaction }) => refusalOf(step('a', () => transaction('b', () => 1))))).toEqual(
-        refused(/^BAD_STEP 'b' is inside/),
+        refused(/^BAD_STEP 'b' was called inside/),
       )
     })
   })

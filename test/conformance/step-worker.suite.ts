@@ -181,7 +181,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
         for (const item of ['x', 'y']) await context.step('item', () => item)
       })
       expect(await hf.get(job.id)).toMatchObject({ state: 'dlq', dlqCode: 'BAD_STEP', attempts: 1 })
-      expect((await hf.get(job.id))?.lastFailure?.message).toContain('its own name')
+      expect((await hf.get(job.id))?.lastFailure?.message).toContain('a unique name')
     })
 
     it('a retried step does not enqueue a job again that retention has removed', async () => {

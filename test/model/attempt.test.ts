@@ -22,7 +22,7 @@ describe('a retry policy function', () => {
   it('that never answers is given up, and the default stands in', async () => {
     const { policy, policyError } = await resolved(() => new Promise(() => {}))
     expect(policy).toEqual(DEFAULT_RETRY)
-    expect(policyError).toMatch(/no answer within/)
+    expect(policyError).toMatch(/did not return within/)
   })
 
   for (const [what, thrown] of [

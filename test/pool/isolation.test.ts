@@ -304,7 +304,7 @@ it.each(KINDS)('forwards the output of a handler in a %s up to a limit per attem
   const { status, stdout, stderr } = spawnSync(process.execPath, [script], { encoding: 'utf8', timeout: 20_000 })
   expect(status).toBe(0)
   const lines = (stdout + stderr).split('\n')
-  expect(lines.filter((line) => line.includes('left out'))).toHaveLength(1)
+  expect(lines.filter((line) => line.includes('output truncated'))).toHaveLength(1)
   expect(lines.filter((line) => /^(out|err) 0$/.test(line))).toHaveLength(2 * 3)
   expect(stdout.length + stderr.length).toBeLessThan(66 * 1024)
 })
@@ -356,7 +356,7 @@ describe.each(KINDS)('the %ss of a pool', (isolation) => {
     for (let cycle = 0; cycle < 2; cycle += 1) {
       const burst = await Promise.all(Array.from({ length: 6 }, (_, value) => pool.act('echo', { value })))
       expect(burst.map(output)).toEqual([0, 1, 2, 3, 4, 5])
-      await eventually(() => pool.actor.size === 0, 'nobody is left')
+      await eventually(() => pool.actor.size === 0, 'the pool is empty')
     }
     await pool.actor.stop()
   })

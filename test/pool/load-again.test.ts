@@ -70,9 +70,9 @@ it.each(['thread', 'process'] as const)(
     module.fail(1_000)
     await hf.enqueue(task, 'dies', { maxAttempts: 1 })
     const { id } = await hf.enqueue(task, 'fine')
-    const { problems } = await lookFor('health() says it', async () => {
+    const { problems } = await lookFor('health() reports the failure', async () => {
       const health = await hf.health()
-      return health.problems.join().includes('wait:') ? health : undefined
+      return health.problems.join().includes('are blocked:') ? health : undefined
     })
     expect(problems.join()).toContain("jobs of type 'task' are blocked: handler module")
     expect(problems.join()).toContain('a transient failure')

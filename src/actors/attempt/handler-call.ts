@@ -33,9 +33,9 @@ export interface CallOwner extends AttemptOwner {
   /** The input or the output is invalid. */
   fail(failure: Failure): void
   /** The handler threw `error` on the main thread, or was stopped because of it. */
-  failed(error: unknown): void
+  endWithError(error: unknown): void
   /** The handler failed in the pool. `isUnloaded` means that its module did not load. */
-  ended(failure: Failure, isUnloaded: boolean): void
+  endWithFailure(failure: Failure, isUnloaded: boolean): void
 }
 
 export class HandlerCall {
@@ -79,7 +79,7 @@ export class HandlerCall {
     }
     const { id: jobId, type, attempt } = this.owner.job
     if (isThenable(this.pending)) this.owner.env.lost.add({ jobId, type, attempt, where: 'inline' }, this.pending)
-    this.owner.failed(reason)
+    this.owner.endWithError(reason)
   }
 
   /** JSON input without a schema is parsed in the handler's thread, so that the main thread neither parses nor clones it. */
@@ -118,11 +118,11 @@ export class HandlerCall {
       if (isThenable(output)) {
         this.pending = output.then(
           (value) => this.returned(value, null),
-          (error: unknown) => this.owner.failed(error),
+          (error: unknown) => this.owner.endWithError(error),
         )
       } else this.returned(output, null)
     } catch (error) {
-      this.owner.failed(error)
+      this.owner.endWithError(error)
     }
   }
 
@@ -130,7 +130,7 @@ export class HandlerCall {
     const { owner, isSentEncoded: isEncoded } = this
     const { job, env } = owner
     if (env.pool === null) {
-      owner.failed(new HoldfastError('INTERNAL', 'the worker has a thread handler but no pool'))
+      owner.endWithError(new HoldfastError('INTERNAL', 'the worker has a thread handler but no pool'))
       return
     }
     env.spans.on?.begin(job)
@@ -148,7 +148,7 @@ export class HandlerCall {
     this.thread = env.pool.run(task, new AttemptServices(owner))
     void this.thread.outcome.then((outcome) => {
       if (outcome.kind === 'succeeded') this.returned(outcome.output, outcome.leftOut)
-      else owner.ended(outcome.failure, outcome.kind === 'unloaded')
+      else owner.endWithFailure(outcome.failure, outcome.kind === 'unloaded')
     })
   }
 
@@ -159,7 +159,7 @@ export class HandlerCall {
     const { timers, killGraceMs } = owner.env
     const grace = timers.set(() => thread.kill(), killGraceMs, true)
     void thread.outcome.then(() => timers.clear(grace))
-    owner.failed(owner.abortedBy)
+    owner.endWithError(owner.abortedBy)
   }
 
   /** `leftOut` describes the parts of the output that a thread could not send. */
@@ -168,7 +168,7 @@ export class HandlerCall {
     if (owner.isOver) return
     const code = owner.abortedBy?.code
     const schema = this.handler.contract.output ?? null
-    if (code === 'TIMEOUT' || code === 'DEADLINE_EXCEEDED' || code === 'LEASE_LOST') owner.failed(owner.abortedBy)
+    if (code === 'TIMEOUT' || code === 'DEADLINE_EXCEEDED' || code === 'LEASE_LOST') owner.endWithError(owner.abortedBy)
     else if (schema === null) this.complete(output, leftOut, false)
     else if (leftOut !== null) owner.fail({ code: 'BAD_OUTPUT', message: leftOut.why })
     else this.validate(schema, output, 'output', (valid) => this.complete(valid, null, true))

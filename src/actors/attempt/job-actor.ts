@@ -115,7 +115,7 @@ export class JobActor implements CallOwner, Member {
     this.startedAt = startedAt
     // @guard cancelled-prefetched-job-never-starts
     if (this.abortReason !== null) {
-      this.failed(this.abortReason)
+      this.endWithError(this.abortReason)
       return
     }
     const handler = this.env.handlers.get(this.job.type)
@@ -192,7 +192,7 @@ export class JobActor implements CallOwner, Member {
     if (this.phase === 'claimed') return
     // @guard aborted-attempt-never-starts
     if (this.phase === 'validating') {
-      this.failed(reason)
+      this.endWithError(reason)
       return
     }
     this.controller?.abort(reason)
@@ -216,7 +216,7 @@ export class JobActor implements CallOwner, Member {
     this.env.timers.clear(this.timer)
     if (waitMs <= 0) {
       this.abortReason = reason
-      this.failed(reason)
+      this.endWithError(reason)
       return
     }
     const at = this.env.clock.monotonic() + waitMs
@@ -230,14 +230,14 @@ export class JobActor implements CallOwner, Member {
   }
 
   /** Lets running steps finish first, so that their results are stored. An aborted attempt does not wait for them. */
-  failed(error: unknown): void {
+  endWithError(error: unknown): void {
     const steps = this.abortReason === null ? (this.openUpdates?.steps?.drainSteps() ?? null) : null
-    if (steps !== null) void steps.then(() => this.ended(failureOf(error, this.env.clock)))
-    else if (!this.isOver) this.ended(failureOf(error, this.env.clock))
+    if (steps !== null) void steps.then(() => this.endWithFailure(failureOf(error, this.env.clock)))
+    else if (!this.isOver) this.endWithFailure(failureOf(error, this.env.clock))
   }
 
   /** Ends an unsuccessful attempt. If it was aborted, the abort reason takes precedence over the handler's error. */
-  ended(failure: Failure, isUnloaded = false): void {
+  endWithFailure(failure: Failure, isUnloaded = false): void {
     if (this.isOver) return
     const reason = this.abortReason
     if (reason?.code === 'LEASE_LOST') this.end(null)

@@ -1,5 +1,5 @@
 /**
- * The steps, sleeps and signal waits of one run of a handler. Each call first looks for a checkpoint from an earlier
+ * The steps, sleeps and signal waits of one run of a handler. Each call first checks for a result from an earlier
  * run, and does its work only if there is none. When the handler is waiting only for sleeps and signals, the job is
  * suspended. The handler's promise then never settles, and a later run resumes from the checkpoints.
  */
